@@ -1,4 +1,4 @@
-"""A part of a page is drawn once for all pages on which it shows the same."""
+"""Cache rendered template fragments across pages."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from django.template.loader import render_to_string
 
 from daibiao.lib.kept import Kept
 
-MOST = 5000  # lines of a table have about 1 KB each
-_drawn: Kept[str] = Kept(MOST)
+MAX_FRAGMENTS = 5000  # lines of a table have about 1 KB each
+_fragments: Kept[str] = Kept(MAX_FRAGMENTS)
 
 
 def draw_once(template: str, key: Hashable, **values: object) -> str:
-    """`key` says all that the template shows of the values; it sees nothing of the request."""
-    return _drawn.get((template, key), lambda: render_to_string(template, values))
+    """Render without a request, cached by `key`, which must cover all that is displayed."""
+    return _fragments.get((template, key), lambda: render_to_string(template, values))

@@ -1,6 +1,7 @@
-"""Where things stand on a drawn line, in percent: clocks, thresholds, lanes, months.
+"""Geometry of the small charts, in percent: clocks, thresholds, lanes and sparklines.
 
-The pages' policy allows no inline style, so positions are attributes of SVG."""
+The content security policy forbids inline styles, so positions are SVG attributes.
+"""
 
 from __future__ import annotations
 
@@ -25,12 +26,12 @@ class Lane:
 
 
 def share(part: float, whole: float) -> float:
-    """Percent, one decimal, never outside the line."""
+    """Return a percentage with one decimal, clamped to 0–100."""
     return round(min(max(part / whole, 0), 1) * 100, 1) if whole else 0.0
 
 
 def gone(began: date, ends: date, today: date) -> float:
-    """How much of the time is over; a span without length is over on its day."""
+    """Return the elapsed percentage of a span; an empty span is complete on its day."""
     length = (ends - began).days
     if length <= 0:
         return WHOLE if today >= ends else 0.0
@@ -45,7 +46,7 @@ def urgency(ends: date, today: date) -> str:
 
 
 def ticks(months: int) -> list[float]:
-    """The marks between the parts of a line: three months have two."""
+    """Return the positions of the dividers between months: three months have two."""
     return [round(100 * month / months, 1) for month in range(1, months)]
 
 
@@ -54,7 +55,7 @@ def months_between(began: date, ends: date) -> int:
 
 
 def segments(parts: Sequence[tuple[str, int]], total: int) -> list[dict[str, object]]:
-    """Pieces one after the other: letter, where it begins, how wide."""
+    """Lay out consecutive segments, each with its letter, x and width."""
     placed, before = [], 0
     for letter, number in parts:
         placed.append({"letter": letter, "x": share(before, total), "width": share(number, total)})
@@ -69,7 +70,7 @@ def line(values: Sequence[float], scale: Scale) -> str:
 
 @dataclass(frozen=True)
 class Scale:
-    """A small drawing of months: how high a value stands and how far right a month."""
+    """Maps a month and a value to a point of a sparkline."""
 
     width: int
     height: int
@@ -106,6 +107,6 @@ def placed(lane: Lane, first: date, last: date, today: date) -> dict[str, object
 
 
 def month_words(first: date, last: date) -> list[str]:
-    """1月, 2月 … as the axis of lanes reads."""
+    """Return the axis labels: 1月, 2月 …"""
     count = (last.year - first.year) * 12 + last.month - first.month + 1
     return [f"{(first.month - 1 + n) % 12 + 1}月" for n in range(count)]

@@ -1,4 +1,4 @@
-"""A file that went along with a notice, or came back: always saved, never opened in the page."""
+"""Serve a notice's enclosure or returned file, always as a download and never inline."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Who asks, and as whom they act: the first question of every door behind the login."""
+"""The logged-in user and their active identity, checked first by every interface."""
 
 from __future__ import annotations
 
@@ -8,28 +8,28 @@ from django.http import HttpRequest
 from daibiao.people.models import Role, User
 from daibiao.people.queries import TownScope, identities_of, must_change_password, scope_of
 
-IDENTITY = "identity"  # where the session holds the number of the chosen one
-BY_CODE = "by_code"  # is in the session of who came by a code of the clerk, without a password
-# where somebody begins who asked for no page; others begin at the desk
-DOORS = {Role.UNIT.value: "/unit/", Role.DEPUTY.value: "/m/", Role.COUNTY.value: "/county/"}
+IDENTITY = "identity"  # session key of the active identity's pk
+BY_CODE = "by_code"  # session flag of a passwordless login by code
+# Other roles start at the desk.
+START_PAGES = {Role.UNIT.value: "/unit/", Role.DEPUTY.value: "/m/", Role.COUNTY.value: "/county/"}
 
 
 class NotLoggedIn(PermissionDenied):
-    """Nobody is logged in: the answer is the login page, not a refusal."""
+    """Nobody is logged in; handled by showing the login page."""
 
 
 class MustChangePassword(PermissionDenied):
-    """The password was given by somebody else: the answer is the page that changes it."""
+    """The user has an assigned password; handled by redirecting to the password page."""
 
 
 class NoDesk(PermissionDenied):
-    """The account reads no township's books: there is no way back to a desk."""
+    """The account may read no township's registers, so error pages offer no desk link."""
 
 
 def scope_in(request: HttpRequest) -> tuple[User, TownScope]:
-    """Who asks, and what they may do under the identity chosen in the session.
+    """Return the user and their permissions under the session's identity.
 
-    Raises NotLoggedIn, and MustChangePassword where the first password is still in use.
+    Raises NotLoggedIn, or MustChangePassword while the first password is in use.
     """
     user = request.user
     if not isinstance(user, User):
@@ -41,21 +41,21 @@ def scope_in(request: HttpRequest) -> tuple[User, TownScope]:
 
 
 def must_choose_password(request: HttpRequest, user: User) -> None:
-    """Raises MustChangePassword; who came by a code knows no password and needs none."""
+    """Raise MustChangePassword if a change is due; logins by code are exempt."""
     if must_change_password(user) and BY_CODE not in request.session:
         raise MustChangePassword
 
 
 def act_as_chosen(request: HttpRequest, user: User) -> None:
-    """From here on the account acts under the identity chosen in this session."""
+    """Set `user.acting_as` to the identity chosen in this session."""
     chosen = request.session.get(IDENTITY)
     user.acting_as = chosen if type(chosen) is int else None
 
 
 def first_page(request: HttpRequest) -> str:
-    """Where somebody begins who asked for no page, by who they are."""
+    """Return the start page for the user's role."""
     user = request.user
     if not isinstance(user, User):
         return "/"
     act_as_chosen(request, user)
-    return DOORS.get(scope_of(user).role, "/")
+    return START_PAGES.get(scope_of(user).role, "/")

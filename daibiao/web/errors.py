@@ -1,4 +1,4 @@
-"""The pages that say no: in words, with a way back."""
+"""Error pages, each with an explanation and a way back."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ from daibiao.web.entering import MustChangePassword, NoDesk, NotLoggedIn, first_
 from daibiao.web.kept import Typed, typed_in
 from daibiao.web.public.qr_codes import CodeRevoked, render_revoked_code
 
-ENDED = "登录已经过期。您填的还在这一页上：按保存，登录以后接着做。"
-# what whoever sits at the page can do about it
+SESSION_EXPIRED = "登录已经过期。您填的还在这一页上：按保存，登录以后接着做。"
+# Advice for the user, by kind of fault.
 FAULTS = {
     Fault.FULL: "服务器的磁盘满了，请告诉系统管理员清理磁盘。",
     Fault.UNWRITABLE: "服务器的数据文件夹写不进去，请告诉系统管理员。",
@@ -37,60 +37,63 @@ STALE = "页面放得太久，或者不是从本系统打开的。请回上一�
 
 
 def refused(request: HttpRequest, exception: Exception) -> HttpResponse:
-    """403; who is not logged in is asked to, who has no desk goes on from / to their own door."""
+    """Handle 403: ask anonymous users to log in; send deskless users from / to their start."""
     if isinstance(exception, NotLoggedIn):
-        return _door(request)
+        return _ask_to_log_in(request)
     if isinstance(exception, MustChangePassword):
         return redirect("own-password")
-    if isinstance(exception, NoDesk) and request.path == "/" and not _is_part(request):
-        door = first_page(request)
-        if door != "/":
-            return redirect(door)
+    if isinstance(exception, NoDesk) and request.path == "/" and not _is_script_request(request):
+        start_page = first_page(request)
+        if start_page != "/":
+            return redirect(start_page)
     why = str(exception) if isinstance(exception, PermissionDenied) else ""
     return render(
         request,
         "web/403.html",
-        {"why": why, "has_desk": not isinstance(exception, NoDesk), **_around(request)},
+        {"why": why, "has_desk": not isinstance(exception, NoDesk), **_layout_context(request)},
         status=403,
     )
 
 
-def _door(request: HttpRequest) -> HttpResponse:
-    """The login page, or for a script's request a sentence that the login has ended."""
-    if _is_part(request):
-        return HttpResponse(ENDED, status=401, content_type="text/plain; charset=utf-8")
-    typed = typed_in(request)
-    if typed is None:
+def _ask_to_log_in(request: HttpRequest) -> HttpResponse:
+    """Return the login page, or a plain 401 for a script's request."""
+    if _is_script_request(request):
+        return HttpResponse(SESSION_EXPIRED, status=401, content_type="text/plain; charset=utf-8")
+    unsaved = typed_in(request)
+    if unsaved is None:
         return redirect(f"/login/?{urlencode({'next': request.get_full_path()})}")
-    return show_door(request, Knock.with_typed(typed), status=403)
+    return show_door(request, Knock.with_typed(unsaved), status=403)
 
 
 def forged(request: HttpRequest, reason: str = "") -> HttpResponse:
-    """403 for a form that was not ours or waited too long; ours is not lost."""
+    """Handle a CSRF failure; input from one of our own pages is preserved."""
     del reason
-    typed = typed_in(request, alone=True) if _from_ourselves(request) else None
-    if typed is not None and not _is_part(request) and request.path != "/login/":
-        return _stale(request, typed)
+    unsaved = typed_in(request, alone=True) if _is_same_origin(request) else None
+    if unsaved is not None and not _is_script_request(request) and request.path != "/login/":
+        return _offer_input_back(request, unsaved)
     return render(
-        request, "web/403.html", {"why": STALE, "has_desk": True, **_around(request)}, status=403
+        request,
+        "web/403.html",
+        {"why": STALE, "has_desk": True, **_layout_context(request)},
+        status=403,
     )
 
 
-def _stale(request: HttpRequest, typed: Typed) -> HttpResponse:
-    """The form was opened before the last login: it is given back to whoever typed it."""
+def _offer_input_back(request: HttpRequest, unsaved: Typed) -> HttpResponse:
+    """The form predates the last login; offer its input to the user who typed it."""
     if not isinstance(request.user, User):
-        return show_door(request, Knock.with_typed(typed), status=403)
-    return render(request, "web/stale.html", {"kept": typed.signed, **_around(request)}, status=403)
+        return show_door(request, Knock.with_typed(unsaved), status=403)
+    return render(
+        request, "web/stale.html", {"kept": unsaved.signed, **_layout_context(request)}, status=403
+    )
 
 
-def _from_ourselves(request: HttpRequest) -> bool:
-    """Whether the browser says that a page of this site sent the form."""
+def _is_same_origin(request: HttpRequest) -> bool:
     origin = request.headers.get("Origin") or request.headers.get("Referer", "")
     return bool(origin) and urlsplit(origin).netloc == request.get_host()
 
 
-def _is_part(request: HttpRequest) -> bool:
-    """Whether a script inside a page asked, not somebody who followed a link or sent a form."""
+def _is_script_request(request: HttpRequest) -> bool:
     mode = request.headers.get("Sec-Fetch-Mode", "navigate")
     return "HX-Request" in request.headers or mode != "navigate"
 
@@ -98,15 +101,15 @@ def _is_part(request: HttpRequest) -> bool:
 def missing(request: HttpRequest, exception: Exception) -> HttpResponse:
     if isinstance(exception, CodeRevoked):
         return render_revoked_code(request, exception.home)
-    return render(request, "web/404.html", _around(request), status=404)
+    return render(request, "web/404.html", _layout_context(request), status=404)
 
 
-def _around(request: HttpRequest) -> dict[str, object]:
-    """The desk's bar and menu for who has a desk of their own to go on from."""
-    asked = HttpRequest()
-    asked.user, asked.session = request.user, request.session
+def _layout_context(request: HttpRequest) -> dict[str, object]:
+    """Return the desk's bar and menu, if the user has a desk."""
+    bare_request = HttpRequest()
+    bare_request.user, bare_request.session = request.user, request.session
     try:
-        return {"desk": desk_of(asked), "layout": "desk/plain.html"}
+        return {"desk": desk_of(bare_request), "layout": "desk/plain.html"}
     except PermissionDenied:
         return {}
 
@@ -115,16 +118,16 @@ def failed(request: HttpRequest) -> HttpResponse:
     if is_busy(sys.exception()):
         return busy(request)
     try:
-        again = form_again(request)
-    except (OSError, SuspiciousOperation):  # the line was cut, or it was too much to be read
-        again = {}
+        retry_context = form_again(request)
+    except (OSError, SuspiciousOperation):  # the upload was interrupted or too large
+        retry_context = {}
     fault = fault_of(sys.exception())
     why = FAULTS.get(fault, "") if fault else ""
-    return render(request, "web/500.html", {"why": why, **again}, status=500)
+    return render(request, "web/500.html", {"why": why, **retry_context}, status=500)
 
 
 def bad(request: HttpRequest, exception: Exception) -> HttpResponse:
-    """More than one form may hold is 413; its own page keeps the words, app.js sends none of it."""
+    """Handle 400, or 413 for an oversized form, which app.js normally holds back on its page."""
     if isinstance(exception, RequestDataTooBig | TooManyFieldsSent | TooManyFilesSent):
         return render(request, "web/400.html", {"is_long": True}, status=413)
     return render(request, "web/400.html", status=400)

@@ -1,4 +1,4 @@
-"""What every answer tells the browser it may do."""
+"""Security and cache headers of every response."""
 
 from __future__ import annotations
 
@@ -19,30 +19,30 @@ CONTENT_SECURITY_POLICY = "; ".join(
         "frame-ancestors 'none'",
     )
 )
-# the phone door records a voice and takes a photo; the place of a person is never asked
+# The phone pages record audio and take photos; location is never requested.
 PERMISSIONS_POLICY = "camera=(self), microphone=(self), geolocation=(), payment=(), usb=()"
 
-# after logging out, Back shows nothing; the deputies' door keeps its pages in a store of its own
-NOT_KEPT = "no-store, private"
+# Back shows nothing after logout; the phone pages use their own cache.
+NO_STORE = "no-store, private"
 
-Answer = Callable[[HttpRequest], HttpResponse]
+View = Callable[[HttpRequest], HttpResponse]
 
 
 def _is_behind_login(request: HttpRequest) -> bool:
-    """Whether the answer was made for an account; who nobody asked for is not looked up now."""
+    """Check only a user that is already loaded, to avoid a query."""
     user = getattr(request, "_cached_user", None)
     return user is not None and user.is_authenticated
 
 
-def strict_headers(answer: Answer) -> Answer:
-    """Middleware: the content security policy and the permissions policy on every answer."""
+def strict_headers(get_response: View) -> View:
+    """Middleware: add the content security and permissions policies to every response."""
 
     def with_headers(request: HttpRequest) -> HttpResponse:
-        response = answer(request)
+        response = get_response(request)
         response.headers.setdefault("Content-Security-Policy", CONTENT_SECURITY_POLICY)
         response.headers.setdefault("Permissions-Policy", PERMISSIONS_POLICY)
         if _is_behind_login(request):
-            response.headers.setdefault("Cache-Control", NOT_KEPT)
+            response.headers.setdefault("Cache-Control", NO_STORE)
         return response
 
     return with_headers

@@ -1,4 +1,4 @@
-"""`/healthz`: whether the database and the folder of uploads answer, and are whole."""
+"""`/healthz`: whether the database is reachable and intact, and uploads are writable."""
 
 from __future__ import annotations
 
@@ -12,34 +12,40 @@ from django.http import HttpRequest, JsonResponse
 from daibiao.ops.integrity import is_sound
 from daibiao.places.models import Township
 
-# what watches compares the answer letter by letter
-TIGHT = {"separators": (",", ":")}
-LOOK_AGAIN = 600  # seconds: reading every page takes a large database a second
+# Monitors compare the response byte for byte.
+COMPACT_JSON = {"separators": (",", ":")}
+RECHECK_SECONDS = 600  # a full check of a large database takes a second
 
 
 class Pages:
-    """Whether the pages of the database were whole when this process last read them all."""
+    """Caches this process's last database integrity check."""
 
     whole = True
     read_at = float("-inf")
 
     @classmethod
     def are_whole(cls) -> bool:
-        if time.monotonic() - cls.read_at > LOOK_AGAIN:
+        if time.monotonic() - cls.read_at > RECHECK_SECONDS:
             cls.whole, cls.read_at = is_sound(), time.monotonic()
         return cls.whole
 
 
 def healthz(request: HttpRequest) -> JsonResponse:
-    """200 and {"ok":true}, or 503 with what does not answer."""
+    """Respond 200 with {"ok":true}, or 503 with the failing components."""
     del request
-    broken = [name for name, works in (("database", _database()), ("files", _files())) if not works]
+    broken = [
+        name
+        for name, works in (("database", _is_database_ok()), ("files", _is_media_folder_ok()))
+        if not works
+    ]
     if broken:
-        return JsonResponse({"ok": False, "broken": broken}, status=503, json_dumps_params=TIGHT)
-    return JsonResponse({"ok": True}, json_dumps_params=TIGHT)
+        return JsonResponse(
+            {"ok": False, "broken": broken}, status=503, json_dumps_params=COMPACT_JSON
+        )
+    return JsonResponse({"ok": True}, json_dumps_params=COMPACT_JSON)
 
 
-def _database() -> bool:
+def _is_database_ok() -> bool:
     try:
         connection.ensure_connection()
         Township.objects.exists()
@@ -48,6 +54,6 @@ def _database() -> bool:
         return False
 
 
-def _files() -> bool:
+def _is_media_folder_ok() -> bool:
     folder = settings.MEDIA_ROOT
     return os.path.isdir(folder) and os.access(folder, os.R_OK | os.W_OK)  # noqa: PTH112

@@ -1,4 +1,4 @@
-"""Which drawings there are: read from icons.css, the only list."""
+"""The names of the available icons, read from icons.css."""
 
 from __future__ import annotations
 

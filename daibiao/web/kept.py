@@ -1,9 +1,8 @@
-"""What was typed outlives a session that ended meanwhile.
+"""Preserve form input across an expired session.
 
-A form that arrives after its session ended is not lost: the login page carries it in a hidden
-field, signed and compressed, and who logs in to the same account comes back to the form with the
-words in it.
-A form view needs one line: `form = TheForm(sent_or_typed(request))`.
+The login page carries the posted form in a signed, compressed hidden field. Logging in to the same
+account returns to the form with its input. A form view needs one line: `form =
+TheForm(sent_or_typed(request))`.
 """
 
 from __future__ import annotations
@@ -18,25 +17,25 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.utils.http import url_has_allowed_host_and_scheme
 
 FIELD = "kept"
-COOKIE = "who"  # whose forms this browser last opened; it opens nothing by itself
+COOKIE = "who"  # the account last used in this browser; it grants no access
 SHARED = "+"
 COOKIE_AGE = 30 * 24 * 60 * 60
 SALT = "daibiao.web.kept"
-HELD = "typed"  # where the session holds the words until the form asks for them
-LONGEST = 2_000_000  # characters of the hidden field: less than a form may be
-VALID = 24 * 60 * 60
-# what is secret or of one request only is never carried along
+SESSION_KEY = "typed"  # holds the input until its form is opened
+LONGEST = 2_000_000  # characters of the hidden field; below the request size limit
+MAX_AGE_SECONDS = 24 * 60 * 60
+# Secret and single-request fields are never preserved.
 NEVER = frozenset({"csrfmiddlewaretoken", "otp", "secret", FIELD})
 SECRET_PREFIX = "secret-"  # noqa: S105 - starts the field names of a secret ballot
 
-BACK = "您刚才填的都在下面，还没有保存。看一遍再保存。"
+INPUT_RESTORED = "您刚才填的都在下面，还没有保存。看一遍再保存。"
 FILES_AGAIN = "选过的文件（{names}）要重新选。"
-OTHERS = "登录页上留着的内容是另一个账号填的，已删除，没有保存。"
+OTHER_ACCOUNT = "登录页上留着的内容是另一个账号填的，已删除，没有保存。"
 
 
 @dataclass(frozen=True)
 class Typed:
-    """A form as it was sent: from which page, to which address, by whose browser."""
+    """A posted form: its page, action URL, data, file names and the browser's account."""
 
     page: str
     action: str
@@ -51,64 +50,66 @@ class Typed:
 
 
 def typed_in(request: HttpRequest, *, alone: bool = False) -> Typed | None:
-    """The form that this request carries; None where nothing was sent.
+    """Return the posted form without its secrets, or None if the request is not a POST.
 
-    `alone`: it is nobody's when more than one account was used in this browser.
+    With `alone`, it has no owner if several accounts have used this browser.
     """
     if request.method != "POST":
         return None
-    words = request.POST.copy()
-    for name in list(words):
+    fields = request.POST.copy()
+    for name in list(fields):
         if name in NEVER or "password" in name or name.startswith(SECRET_PREFIX):
-            del words[name]
+            del fields[name]
     files = [file.name or "" for name in request.FILES for file in request.FILES.getlist(name)]
-    here, (user, shared) = request.get_full_path(), _who(request)
-    whose = None if alone and shared else user
-    return Typed(_page(request) or here, here, words.urlencode(), tuple(files), whose)
+    action, (user, shared) = request.get_full_path(), _read_owner_cookie(request)
+    owner = None if alone and shared else user
+    return Typed(
+        _referring_page(request) or action, action, fields.urlencode(), tuple(files), owner
+    )
 
 
 def unsigned(text: str) -> Typed | None:
-    """What a hidden field carries; None where it is empty, too old or not ours."""
+    """Decode the hidden field; return None if it is empty, expired or forged."""
     try:
-        page, action, data, files, user = signing.loads(text, salt=SALT, max_age=VALID)
+        page, action, data, files, user = signing.loads(text, salt=SALT, max_age=MAX_AGE_SECONDS)
     except signing.BadSignature:
         return None
     return Typed(page, action, data, tuple(files), user)
 
 
 def hold(request: HttpRequest, typed: Typed) -> str:
-    """After a login: the words wait in the session. The address of the page to go on with."""
+    """Store the input in the session if it is this user's, and return the URL to go to."""
     if typed.user is None or typed.user != request.user.pk:
-        messages.warning(request, OTHERS)
+        messages.warning(request, OTHER_ACCOUNT)
         return "/"
-    request.session[HELD] = {"action": typed.action, "data": typed.data}
+    request.session[SESSION_KEY] = {"action": typed.action, "data": typed.data}
     again = FILES_AGAIN.format(names="、".join(typed.files)) if typed.files else ""
-    messages.info(request, BACK + again)
+    messages.info(request, INPUT_RESTORED + again)
     return typed.page
 
 
 def typed_before(request: HttpRequest, action: str | None = None) -> QueryDict | None:
-    """What was typed into the form of this page before the session ended; told only once.
+    """Pop the input preserved for this page's form, or return None.
 
-    `action` is where the form is sent to, when that is not the page's own address.
+    Pass `action` if the form posts to another URL than its page.
     """
-    held = request.session.get(HELD) if request.method == "GET" else None
+    held = request.session.get(SESSION_KEY) if request.method == "GET" else None
     if not held or urlsplit(held["action"]).path != (action or request.path):
         return None
-    del request.session[HELD]
+    del request.session[SESSION_KEY]
     return QueryDict(held["data"])
 
 
 def sent_or_typed(request: HttpRequest) -> QueryDict | None:
-    """What a form is bound to; None where it is opened anew."""
+    """Return the data to bind a form to: posted, preserved, or None."""
     return request.POST if request.method == "POST" else typed_before(request)
 
 
 def remember_whose(request: HttpRequest, response: HttpResponse, user: int) -> None:
-    """From now on the forms sent by this browser are this account's."""
-    before, shared = _who(request)
+    """Set the cookie that attributes this browser's forms to the user."""
+    before, shared = _read_owner_cookie(request)
     response.set_signed_cookie(
-        _cookie(),
+        _cookie_name(),
         f"{user}{SHARED}" if shared or before not in {None, user} else str(user),
         salt=SALT,
         max_age=COOKIE_AGE,
@@ -118,20 +119,22 @@ def remember_whose(request: HttpRequest, response: HttpResponse, user: int) -> N
     )
 
 
-def _cookie() -> str:
-    """By https a browser takes it from this very host only."""
+def _cookie_name() -> str:
+    """Under HTTPS, the prefix makes browsers accept it only from this exact host."""
     return f"__Host-{COOKIE}" if settings.SESSION_COOKIE_SECURE else COOKIE
 
 
-def _who(request: HttpRequest) -> tuple[int | None, bool]:
+def _read_owner_cookie(request: HttpRequest) -> tuple[int | None, bool]:
     """The account last logged in here, and whether there were others before it."""
-    cookie = request.get_signed_cookie(_cookie(), default="", salt=SALT, max_age=COOKIE_AGE) or ""
+    cookie = (
+        request.get_signed_cookie(_cookie_name(), default="", salt=SALT, max_age=COOKIE_AGE) or ""
+    )
     number = cookie.removesuffix(SHARED)
     return (int(number) if number else None), cookie.endswith(SHARED)
 
 
-def _page(request: HttpRequest) -> str:
-    """The page on which the form stood, by the browser's word for it."""
+def _referring_page(request: HttpRequest) -> str:
+    """Return the path of the Referer, or "" if it is not of this site."""
     address = request.headers.get("Referer", "")
     if not url_has_allowed_host_and_scheme(address, {request.get_host()}):
         return ""

@@ -1,4 +1,4 @@
-"""The page of the manual that says how much the program takes, from the numbers it goes by."""
+"""Generate the manual's table of limits from the constants that enforce them."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from daibiao.web.public.submission import MAX_REQUEST_BYTES
 MEGA = 1_000_000
 MEBI = 1024 * 1024
 TEN_THOUSAND = 10_000
-A_CHARACTER = 10  # bytes at most, as a browser sends it
+MAX_BYTES_PER_CHARACTER = 10  # URL-encoded
 
 
 def page() -> str:
@@ -39,7 +39,7 @@ def page() -> str:
 
 def _lines() -> Iterator[tuple[str, str, str]]:
     again = "说明原因，已填内容仍保留"
-    longest_form = settings.DATA_UPLOAD_MAX_MEMORY_SIZE // A_CHARACTER // TEN_THOUSAND
+    longest_form = settings.DATA_UPLOAD_MAX_MEMORY_SIZE // MAX_BYTES_PER_CHARACTER // TEN_THOUSAND
     yield "一张表单里的文字", f"{longest_form} 万字", again
     yield "一张表单里的格子和勾", f"{settings.DATA_UPLOAD_MAX_NUMBER_FIELDS} 个", "说明原因"
     yield "一次导入", f"{MAX_FILES} 个文件，共 {MAX_UPLOAD_BYTES // MEBI} MB", "不导入，说明原因"
@@ -72,10 +72,10 @@ def _lines() -> Iterator[tuple[str, str, str]]:
         "按条数计入每月上限",
     )
     yield "发消息", f"试 {MAX_ATTEMPTS} 次", "写明原因，可以再发"
-    yield from _of_guessing()
+    yield from _login_limits()
 
 
-def _of_guessing() -> Iterator[tuple[str, str, str]]:
+def _login_limits() -> Iterator[tuple[str, str, str]]:
     minutes = int(LOCKED.total_seconds() // 60)
     yield "同一地址输错密码", f"{FAILURES} 次", f"这个账号在那里 {minutes} 分钟不能登录"
     yield "同一地址输错登录码", f"{WRONG_CODES} 次", f"那里 {minutes} 分钟不能再用登录码"

@@ -1,4 +1,4 @@
-"""The control in which a place says how it decides: a number, or one of several ways."""
+"""The form field for a local parameter: a number or a choice."""
 
 from __future__ import annotations
 

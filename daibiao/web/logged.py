@@ -1,4 +1,4 @@
-"""One line for what went wrong: when, who asked for which address; then where in the program."""
+"""The log format: time, message, request and client on one line, then the traceback."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ class LogLine(logging.Formatter):
         super().__init__("%(asctime)s %(levelname)s %(name)s: %(message)s%(asked)s")
 
     def format(self, record: logging.LogRecord) -> str:
-        record.asked = _asked(getattr(record, "request", None))
+        record.asked = _describe_request(getattr(record, "request", None))
         return super().format(record)
 
 
-def _asked(request: object) -> str:
-    """Without what stands behind the question mark: it may name people."""
+def _describe_request(request: object) -> str:
+    """Omit the query string, which may name people."""
     if not isinstance(request, HttpRequest):
         return ""
     return f" [{request.method} {request.path!a} from {client_address(request)}]"

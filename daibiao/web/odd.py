@@ -1,4 +1,4 @@
-"""An address with a sign that no database can be asked for is the address of nothing."""
+"""Reject URLs containing NUL, which cannot be used in a database query."""
 
 from __future__ import annotations
 
@@ -6,15 +6,15 @@ from collections.abc import Callable
 
 from django.http import Http404, HttpRequest, HttpResponse
 
-Answer = Callable[[HttpRequest], HttpResponse]
+View = Callable[[HttpRequest], HttpResponse]
 
 
-def refuse_odd(answer: Answer) -> Answer:
-    """Middleware: 404 where the path or what is asked in it holds a NUL."""
+def refuse_odd(get_response: View) -> View:
+    """Middleware: respond 404 if the path or query string contains NUL."""
 
     def with_sound_address(request: HttpRequest) -> HttpResponse:
         if "\0" in request.path or "%00" in request.META.get("QUERY_STRING", ""):
             raise Http404
-        return answer(request)
+        return get_response(request)
 
     return with_sound_address

@@ -1,4 +1,4 @@
-"""Whoever reads a town's books and does not keep them finds no mobile number inside a text."""
+"""Mask mobile numbers in free text for read-only users."""
 
 from __future__ import annotations
 
@@ -8,23 +8,23 @@ from django.http import HttpRequest, HttpResponse
 
 from daibiao.lib.masks import mask_mobiles
 
-Answer = Callable[[HttpRequest], HttpResponse]
-MARK = "daibiao.only_reads"  # in the request's environment, where its parts leave word
+View = Callable[[HttpRequest], HttpResponse]
+READ_ONLY_FLAG = "daibiao.only_reads"  # a key of request.META
 
 
 def only_reads(request: HttpRequest) -> None:
-    """The desk says so of whoever may not write for the town that is open."""
-    request.META[MARK] = True
+    """Flag the request as that of a user who may not write in the selected town."""
+    request.META[READ_ONLY_FLAG] = True
 
 
-def hide_mobiles(answer: Answer) -> Answer:
-    """Middleware: titles stand in lists, calendars and beside other rows; one place finds all."""
+def hide_mobiles(get_response: View) -> View:
+    """Middleware: mask whole pages, since titles appear in lists, calendars and sidebars."""
 
     def with_masks(request: HttpRequest) -> HttpResponse:
-        given = answer(request)
-        is_page = given.headers.get("Content-Type", "").startswith("text/html")
-        if request.META.get(MARK) and is_page and not given.streaming:
-            given.content = mask_mobiles(given.content.decode()).encode()
-        return given
+        response = get_response(request)
+        is_page = response.headers.get("Content-Type", "").startswith("text/html")
+        if request.META.get(READ_ONLY_FLAG) and is_page and not response.streaming:
+            response.content = mask_mobiles(response.content.decode()).encode()
+        return response
 
     return with_masks

@@ -1,4 +1,4 @@
-"""Which stretch of a long list is shown."""
+"""Pagination of long lists."""
 
 from __future__ import annotations
 
@@ -18,8 +18,9 @@ class Page:
 
     @classmethod
     def asked(cls, request: HttpRequest, total: int, size: int) -> Page:
+        """Return the page named by `?page=`, clamped to the list."""
         page = request.GET.get("page", "1")
-        # a number of ten thousand digits is no page
+        # Limit the length before converting to int.
         number = int(page) if page.isdecimal() and len(page) < 10 else 1  # noqa: PLR2004
         last = max(1, -(-total // size))
         others = request.GET.copy()

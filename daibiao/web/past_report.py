@@ -1,4 +1,4 @@
-"""What the clerk is told of the past report from which a new one was begun."""
+"""Messages about the earlier report from which a new one was started."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from daibiao.reports.uploads.reader import UploadedReport
 
 
 def tell_of_the_past(request: HttpRequest, start: Start, past: UploadedReport) -> None:
+    """Warn of a different period length, and of what was tidied, removed or not imported."""
     if start.earlier and not period_of(start.earlier).is_about_as_long_as(start.period):
         messages.warning(request, "原来那份写的时间长短不同，请核对标题和正文里说时间的话。")
     tidy = tidy_text(start.words)

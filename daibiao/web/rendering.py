@@ -1,4 +1,4 @@
-"""Every form takes the look of the parts: `{{ form.x.as_field_group }}` is `parts/field.html`."""
+"""The form renderer: `{{ form.x.as_field_group }}` renders `parts/field.html`."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ Attributes = dict[str, Any]
 DASHES = dict(BLANK_CHOICE_DASH)[""]
 
 
-def look_of(widget: forms.Widget) -> str:
-    """The class of a control; buttons of choice have their own look, hidden fields none."""
+def _css_class(widget: forms.Widget) -> str:
+    """Return a control's CSS class; "" for hidden fields and radios, styled separately."""
     if widget.is_hidden or isinstance(widget, forms.RadioSelect):
         return ""
     if isinstance(widget, forms.CheckboxInput):
@@ -23,31 +23,31 @@ def look_of(widget: forms.Widget) -> str:
     return "form-select" if isinstance(widget, forms.Select) else "form-control"
 
 
-def say_nothing_chosen(field: forms.Field) -> None:
-    """In words, where Django draws a line of dashes."""
-    words = "请选择" if field.required else "不选"
+def _label_empty_choice(field: forms.Field) -> None:
+    """Replace Django's dashes with 请选择 or 不选."""
+    label = "请选择" if field.required else "不选"
     if isinstance(field, forms.ModelChoiceField):
-        field.empty_label = words if field.empty_label == DASHES else field.empty_label
+        field.empty_label = label if field.empty_label == DASHES else field.empty_label
     elif isinstance(field, forms.ChoiceField):
         choices = cast(Iterable[Any], field.choices)
-        field.choices = [("", words) if choice == ("", DASHES) else choice for choice in choices]
+        field.choices = [("", label) if choice == ("", DASHES) else choice for choice in choices]
 
 
 class PartField(BoundField):
-    """A field whose control has the class and the aria words of the parts."""
+    """A bound field whose control has the design's CSS class and ARIA attributes."""
 
     def __init__(self, form: forms.BaseForm, field: forms.Field, name: str) -> None:
-        say_nothing_chosen(field)
+        _label_empty_choice(field)
         super().__init__(form, field, name)
 
     def build_widget_attrs(
         self, attrs: Attributes, widget: forms.Widget | None = None
     ) -> Attributes:
         shown = widget or self.field.widget
-        dressed: Attributes = super().build_widget_attrs(attrs, widget)
-        names = (look_of(shown), shown.attrs.get("class", ""), attrs.get("class", ""))
-        look = " ".join(name for name in names if name)
-        return {**dressed, "class": look} if look else dressed
+        built: Attributes = super().build_widget_attrs(attrs, widget)
+        names = (_css_class(shown), shown.attrs.get("class", ""), attrs.get("class", ""))
+        css = " ".join(name for name in names if name)
+        return {**built, "class": css} if css else built
 
 
 class Parts(DjangoTemplates):

@@ -22,7 +22,7 @@ STATES: Mapping[str, tuple[str, str, str]] = {
     "same": ("", "check", "相同"),
 }
 
-# words that books write in their columns, and the state they mean
+# Choice labels in the registers, and the state that each means.
 WRITTEN: Mapping[str, str] = {
     **dict.fromkeys(("未完成", "筹建", "C类（列入计划）"), "todo"),
     **dict.fromkeys(("正在办理", "正在调解", "正在整改", "B类（正在解决）", "已建"), "doing"),

@@ -1,4 +1,4 @@
-"""The figures of a year by subject, and how their kinds are said, at the desk and in the county."""
+"""The subjects that group figures, and the labels of figure kinds, for desk and county."""
 
 from __future__ import annotations
 
@@ -46,5 +46,5 @@ KIND_WORDS = {
 
 
 def subject_of(figure: Figure) -> str:
-    room = figure.code.partition(".")[0]
-    return next(name for name, _, rooms in SUBJECTS if room in rooms)
+    prefix = figure.code.partition(".")[0]
+    return next(name for name, _, prefixes in SUBJECTS if prefix in prefixes)

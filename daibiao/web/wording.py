@@ -1,4 +1,4 @@
-"""How values are written for people."""
+"""Format values for display."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.figures.count import Value
 
 
 def written(value: Value) -> str:
-    """14, 1,240, 87.2; a rate without a base is a dash, names stand in their order."""
+    """Format a figure's value: 14, 1,240, 87.2; a dash for None; names joined in order."""
     if value is None:
         return "—"
     if isinstance(value, list):

@@ -1,5 +1,7 @@
-"""The service worker of a door: which files and pages the browser keeps for a time without a
-network. It holds names of files and pages and nobody's data."""
+"""Build an interface's service worker, which caches files and pages for offline use.
+
+The script contains only URLs, no personal data.
+"""
 
 from __future__ import annotations
 
@@ -17,10 +19,10 @@ WORKER = Path(__file__).parent / "static" / "worker.js"
 
 @dataclass(frozen=True, kw_only=True)
 class Keeps:
-    """`under` begins the addresses it answers for, `store` names its own place for files.
+    """A worker's configuration: `under` is its URL prefix and `store` its cache name.
 
-    `pages` are fetched as soon as somebody is logged in; `otherwise` is shown for a page that was
-    never opened: an address, or a pattern that finds one in the address that was asked for.
+    `pages` are prefetched after login. `otherwise` is the fallback for an uncached page: a URL, or
+    a pattern that extracts one from the requested URL.
     """
 
     under: str

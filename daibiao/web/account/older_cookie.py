@@ -18,7 +18,7 @@ LEGACY_COOKIE_NAME = "sessionid"
 View = Callable[[HttpRequest], HttpResponse]
 
 
-def take_over(answer: View) -> View:
+def take_over(get_response: View) -> View:
     """Middleware that migrates the cookie; it must run before the session is read."""
 
     def with_cookie(request: HttpRequest) -> HttpResponse:
@@ -27,12 +27,12 @@ def take_over(answer: View) -> View:
             request.COOKIES.get(LEGACY_COOKIE_NAME),
         )
         if cookie_name == LEGACY_COOKIE_NAME or legacy_key is None:
-            return answer(request)
+            return get_response(request)
         stamp = None if cookie_name in request.COOKIES else SessionStore(legacy_key).get(STAMP)
         is_telephone = stamp is not None and stamp[2] == Device.TELEPHONE
         if is_telephone:
             request.COOKIES[cookie_name] = legacy_key
-        response = answer(request)
+        response = get_response(request)
         response.delete_cookie(LEGACY_COOKIE_NAME)
         if is_telephone and cookie_name not in response.cookies:
             _set_session_cookie(response, cookie_name, legacy_key)

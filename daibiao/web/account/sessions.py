@@ -55,7 +55,7 @@ def begin(request: HttpRequest, device: Device) -> None:
     request.session.set_expiry(limits(device).longest)
 
 
-def end_sessions(answer: View) -> View:
+def end_sessions(get_response: View) -> View:
     """Middleware: ends a login that was idle too long, before any view runs."""
 
     def with_limits(request: HttpRequest) -> HttpResponse:
@@ -63,7 +63,7 @@ def end_sessions(answer: View) -> View:
         stamp = request.session.get(STAMP) if has_cookie else None
         if stamp is not None:
             _expire_or_touch(request, *stamp)
-        return answer(request)
+        return get_response(request)
 
     return with_limits
 

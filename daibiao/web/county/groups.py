@@ -35,8 +35,8 @@ NUMBERS = [figure for figure in FIGURES if figure.kind is not Kind.NAME]
 GROUPS = (
     FigureGroup("main", f"主要{len(MAIN)}项", [BY_CODE[code] for code in MAIN]),
     *(
-        FigureGroup(rooms[0], name, [figure for figure in NUMBERS if subject_of(figure) == name])
-        for name, _, rooms in SUBJECTS
+        FigureGroup(prefixes[0], name, [figure for figure in NUMBERS if subject_of(figure) == name])
+        for name, _, prefixes in SUBJECTS
     ),
 )
 

@@ -18,7 +18,7 @@ A_WHILE = 60  # seconds
 
 @dataclass(frozen=True)
 class MenuPart:
-    """One page; `view` is the name of its address and what that takes."""
+    """One page of the menu; `view` is its URL name and arguments."""
 
     words: str
     view: tuple[str, ...]
@@ -26,14 +26,13 @@ class MenuPart:
 
     @property
     def address(self) -> str:
-        """Empty as long as there is no such address."""
+        """The URL, or "" if the view does not exist."""
         return _address(self.view)
 
 
 @functools.cache
 def _address(view: tuple[str, ...]) -> str:
-    """The address of a view, empty where there is none. Kept, for every page shows the whole
-    menu."""
+    """Reverse a view, or return "". Cached, because every page renders the whole menu."""
     try:
         return reverse(view[0], args=view[1:])
     except NoReverseMatch:
@@ -41,8 +40,8 @@ def _address(view: tuple[str, ...]) -> str:
 
 
 @dataclass(frozen=True)
-class Entry:
-    """`around` begins the addresses of pages that belong here and have no line of their own."""
+class MenuSection:
+    """`around` lists the URL prefixes of pages that belong here but have no menu line."""
 
     words: str
     icon: str
@@ -54,12 +53,12 @@ def part(words: str, *view: str, only_for: str = "") -> MenuPart:
     return MenuPart(words, view, only_for)
 
 
-def books(*slugs: str) -> tuple[str, ...]:
+def _register_prefixes(*slugs: str) -> tuple[str, ...]:
     return tuple(f"/registers/{slug}/" for slug in slugs)
 
 
 MENU = (
-    Entry(
+    MenuSection(
         "今天",
         "desk",
         (
@@ -69,7 +68,7 @@ MENU = (
             part("起步", "first-day", only_for="beginners"),
         ),
     ),
-    Entry(
+    MenuSection(
         "台账",
         "list",
         (
@@ -85,7 +84,7 @@ MENU = (
         ),
         around=("/opinions/", "/households/", "/chain/"),
     ),
-    Entry(
+    MenuSection(
         "办理",
         "flow",
         (
@@ -95,7 +94,7 @@ MENU = (
             part("查摆整改", "register", "findings"),
         ),
     ),
-    Entry(
+    MenuSection(
         "会议",
         "meeting",
         (
@@ -106,12 +105,12 @@ MENU = (
         ),
         around=(
             "/meetings/",
-            *books(
+            *_register_prefixes(
                 "attendance", "bills", "special-reports", "appraisals", "inquiries", "fiscal-lines"
             ),
         ),
     ),
-    Entry(
+    MenuSection(
         "代表",
         "person",
         (
@@ -120,21 +119,23 @@ MENU = (
             part("代表名册", "register", "deputies"),
             part("代表小组", "register", "groups"),
         ),
-        around=books("districts", "mandate-changes", "deputy-reports", "awards", "posts"),
+        around=_register_prefixes(
+            "districts", "mandate-changes", "deputy-reports", "awards", "posts"
+        ),
     ),
-    Entry(
+    MenuSection(
         "代表之家",
         "house",
         (part("各代表之家", "homes"), part("上墙展板", "register", "wall-boards")),
-        around=books("homes", "equipment", "house-rules"),
+        around=_register_prefixes("homes", "equipment", "house-rules"),
     ),
-    Entry(
+    MenuSection(
         "计划",
         "plan",
         (part("年度计划", "plans"), part("日历", "calendar")),
-        around=books("plan-items", "village-plans"),
+        around=_register_prefixes("plan-items", "village-plans"),
     ),
-    Entry(
+    MenuSection(
         "报告",
         "report",
         (
@@ -168,49 +169,49 @@ class Opened:
 
 
 def menu_of(desk: Desk, request: HttpRequest) -> tuple[Opened, ...]:
-    """The menu for who looks, with the entry open to which this page belongs."""
-    groups = _groups_of(desk)
+    """Return the user's menu, with the current page's section open."""
+    groups = _audiences_of(desk)
     shown = [(entry, [part for part in entry.parts if part.only_for in groups]) for entry in MENU]
-    here = _nearest(request.path)
+    current_prefix = _longest_prefix(request.path)
     return tuple(
         Opened(
             entry.words,
             entry.icon,
-            tuple(_line(part, here, request.path) for part in parts if part.address),
-            is_here=any(here == start for start in _starts(entry)),
+            tuple(_line(part, current_prefix, request.path) for part in parts if part.address),
+            is_here=any(current_prefix == start for start in _url_prefixes(entry)),
         )
         for entry, parts in shown
     )
 
 
 @functools.cache
-def _starts(entry: Entry) -> tuple[str, ...]:
+def _url_prefixes(entry: MenuSection) -> tuple[str, ...]:
     return (*(part.address for part in entry.parts if part.address), *entry.around)
 
 
-def _nearest(path: str) -> str:
-    """The longest beginning of this address that the menu has; `/` fits only itself."""
-    known = [start for entry in MENU for start in _starts(entry)]
-    fitting = [
-        start for start in known if path == start or (start != "/" and path.startswith(start))
+def _longest_prefix(path: str) -> str:
+    """Return the longest menu URL that the path starts with; `/` matches only itself."""
+    prefixes = [start for entry in MENU for start in _url_prefixes(entry)]
+    matching = [
+        start for start in prefixes if path == start or (start != "/" and path.startswith(start))
     ]
-    return max(fitting, key=len, default="")
+    return max(matching, key=len, default="")
 
 
-def _line(menu_part: MenuPart, here: str, path: str) -> MenuEntry:
-    inside = menu_part.address == here
+def _line(menu_part: MenuPart, current_prefix: str, path: str) -> MenuEntry:
+    inside = menu_part.address == current_prefix
     current = "page" if menu_part.address == path else "true" if inside else ""
     return MenuEntry(menu_part.words, menu_part.address, current)
 
 
-def _groups_of(desk: Desk) -> set[str]:
+def _audiences_of(desk: Desk) -> set[str]:
     if not desk.may_write:
         return {""}
     return {"", "writers"} if _is_set_up(desk.town) else {"", "writers", "beginners"}
 
 
 def _is_set_up(town: Township) -> bool:
-    """Whether the first steps of the office are done; kept for a while, for every page asks."""
+    """Return whether onboarding is finished; cached briefly, as every page needs it."""
     return bool(
         cache.get_or_set(f"set-up:{town.pk}", lambda: progress_of(town).is_finished, A_WHILE)
     )

@@ -12,15 +12,17 @@ from daibiao.entries.known import Known, Unknown
 from daibiao.people.models import HandlingUnit
 from daibiao.people.queries import members_on
 
-UNITS = "known-units"  # the list that the browser offers
+UNITS_DATALIST = "known-units"
 
 
 class UnitField(forms.CharField):
     """One unit by its name; a new name is a new unit."""
 
-    def __init__(self, *, known: Known, **more: Any) -> None:
-        more.setdefault("widget", forms.TextInput(attrs={"list": UNITS, "autocomplete": "off"}))
-        super().__init__(max_length=60, **more)
+    def __init__(self, *, known: Known, **kwargs: Any) -> None:
+        kwargs.setdefault(
+            "widget", forms.TextInput(attrs={"list": UNITS_DATALIST, "autocomplete": "off"})
+        )
+        super().__init__(max_length=60, **kwargs)
         self.known = known
 
     def clean(self, value: Any) -> Any:
@@ -48,11 +50,11 @@ def _unit(known: Known, name: str) -> HandlingUnit:
 class PersonsField(forms.MultipleChoiceField):
     """Deputies of the town's own congress, ticked."""
 
-    def __init__(self, *, known: Known, on: date, but: int | None, **more: Any) -> None:
-        here = members_on(on, known.township).select_related("village")
-        self.persons = {str(person.pk): person for person in here if person.pk != but}
+    def __init__(self, *, known: Known, on: date, but: int | None, **kwargs: Any) -> None:
+        members = members_on(on, known.township).select_related("village")
+        self.persons = {str(person.pk): person for person in members if person.pk != but}
         choices = [(key, known.called(person)) for key, person in self.persons.items()]
-        super().__init__(choices=choices, widget=forms.CheckboxSelectMultiple, **more)
+        super().__init__(choices=choices, widget=forms.CheckboxSelectMultiple, **kwargs)
 
     def clean(self, value: Any) -> Any:
         return [self.persons[key] for key in super().clean(value)]

@@ -1,4 +1,4 @@
-"""The forms of the steps that ask more than the book has: each knows what it does."""
+"""Forms of the suggestion steps that need more than the register's columns."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ DECIDED = "主席团决定的日期"
 
 @dataclass(frozen=True, kw_only=True)
 class StepContext:
-    """What a step is taken with; `unit` is the one that takes it itself, None: the office does."""
+    """The context of a step; `unit` is the acting unit, or None if the office acts."""
 
     paper: Suggestion
     known: Known
@@ -34,10 +34,10 @@ class StepContext:
 
 
 class StepForm(forms.Form):
-    """One step. `act` takes it; it raises ValidationError by the names of the fields."""
+    """A workflow step. `act` performs it, raising ValidationError keyed by field name."""
 
-    def __init__(self, *given: Any, here: StepContext, **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         self.here = here
         if "on" in self.fields:
             self.fields["on"].initial = here.today
@@ -55,8 +55,8 @@ class CosignForm(StepForm):
         help_text="过了这一天不再加人。可写 1118、明天",
     )
 
-    def __init__(self, *given: Any, here: StepContext, **more: Any) -> None:
-        super().__init__(*given, here=here, **more)
+    def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
+        super().__init__(*args, here=here, **kwargs)
         self.fields["until"].initial = here.paper.cosign_until
         self.fields["persons"] = PersonsField(
             known=here.known,
@@ -70,9 +70,13 @@ class CosignForm(StepForm):
         self.order_fields(["persons"])
 
     def act(self, by: Author) -> object:
-        typed, here = self.cleaned_data, self.here
+        cleaned, here = self.cleaned_data, self.here
         return drafts.cosign(
-            paper=here.paper, persons=typed["persons"], until=typed["until"], on=here.today, by=by
+            paper=here.paper,
+            persons=cleaned["persons"],
+            until=cleaned["until"],
+            on=here.today,
+            by=by,
         )
 
 
@@ -84,11 +88,11 @@ class SubmitForm(StepForm):
         return drafts.submit(paper=self.here.paper, on=self.cleaned_data["on"], by=by)
 
 
-class HandsForm(StepForm):
-    """To which units; the lead first."""
+class AssignmentForm(StepForm):
+    """Chooses the lead and assisting units."""
 
-    def __init__(self, *given: Any, here: StepContext, **more: Any) -> None:
-        super().__init__(*given, here=here, **more)
+    def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
+        super().__init__(*args, here=here, **kwargs)
         paper = here.paper
         self.fields["lead"] = UnitField(
             known=here.known, label="主办单位", initial=str(paper.lead_unit or "")
@@ -103,11 +107,11 @@ class HandsForm(StepForm):
         self.order_fields(["lead", "assisting"])
 
     def hands(self) -> assignments.Assignment:
-        typed = self.cleaned_data
-        return assignments.Assignment(lead=typed["lead"], assisting=typed["assisting"])
+        cleaned = self.cleaned_data
+        return assignments.Assignment(lead=cleaned["lead"], assisting=cleaned["assisting"])
 
 
-class HandOverForm(HandsForm):
+class HandOverForm(AssignmentForm):
     on = DayField(label=DECIDED, help_text="答复期限从这一天算起")
     term = forms.ChoiceField(
         label="答复期限",
@@ -117,17 +121,17 @@ class HandOverForm(HandsForm):
     )
 
     def act(self, by: Author) -> object:
-        typed = self.cleaned_data
+        cleaned = self.cleaned_data
         return assignments.assign_units(
             paper=self.here.paper,
             hands=self.hands(),
-            on=typed["on"],
-            is_difficult=typed["term"] == "difficult",
+            on=cleaned["on"],
+            is_difficult=cleaned["term"] == "difficult",
             by=by,
         )
 
 
-class ReassignForm(HandsForm):
+class ReassignForm(AssignmentForm):
     on = DayField(label=DECIDED, help_text="给代表的答复期限不变，仍从第一次交办算起")
 
     def act(self, by: Author) -> object:
@@ -139,15 +143,15 @@ class ExtendForm(StepForm):
     until = DayField(label="延期至", timing=Timing.FUTURE, help_text="最晚到交办后六个月")
     on = DayField(label=DECIDED)
 
-    def __init__(self, *given: Any, here: StepContext, **more: Any) -> None:
-        super().__init__(*given, here=here, **more)
-        asked = open_requests(here.paper).filter(wish=Wish.LONGER).last()
-        self.fields["until"].initial = asked.until if asked else None
+    def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
+        super().__init__(*args, here=here, **kwargs)
+        pending = open_requests(here.paper).filter(wish=Wish.LONGER).last()
+        self.fields["until"].initial = pending.until if pending else None
 
     def act(self, by: Author) -> object:
-        typed = self.cleaned_data
+        cleaned = self.cleaned_data
         return assignments.extend(
-            paper=self.here.paper, until=typed["until"], on=typed["on"], by=by
+            paper=self.here.paper, until=cleaned["until"], on=cleaned["on"], by=by
         )
 
 
@@ -158,7 +162,7 @@ class RefuseForm(StepForm):
     on = DayField(label=DECIDED)
 
     def act(self, by: Author) -> object:
-        typed = self.cleaned_data
+        cleaned = self.cleaned_data
         return assignments.refuse(
-            paper=self.here.paper, words=typed["words"], on=typed["on"], by=by
+            paper=self.here.paper, words=cleaned["words"], on=cleaned["on"], by=by
         )

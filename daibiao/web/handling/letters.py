@@ -24,7 +24,7 @@ Write = Callable[[Suggestion, date, Limits], Paper]
 
 
 def letter_of(paper: Suggestion, kind: str, today: date) -> FileResponse:
-    """A Word file; what only people know is left open in it. Raises Http404."""
+    """Return the Word file, with placeholders for what is not recorded. Raises Http404."""
     if kind not in dict(letters_of(paper)):
         raise Http404
     name, make = LETTERS[kind]
@@ -36,8 +36,8 @@ def letter_of(paper: Suggestion, kind: str, today: date) -> FileResponse:
 
 
 def letters_of(paper: Suggestion) -> Iterator[tuple[str, str]]:
-    """Code and name of each letter that the paper needs where it stands now."""
-    for kind in (*NEEDED.get(state_of_suggestion(paper), ()), "text"):
+    """Yield (code, name) of each letter needed in the suggestion's current state."""
+    for kind in (*LETTERS_BY_STATE.get(state_of_suggestion(paper), ()), "text"):
         yield kind, LETTERS[kind][0]
 
 
@@ -45,11 +45,11 @@ def _number(paper: Suggestion) -> str:
     return f"第{paper.number}号" if paper.number else f"登记第{paper.pk}号"
 
 
-def _called(paper: Suggestion) -> str:
-    """《关于……的建议》（第2025-20号）, by whom."""
-    together = paper.cosponsors.count()
+def _citation(paper: Suggestion) -> str:
+    """Return "某某代表提出的《关于……的建议》（第2025-20号）"."""
+    cosponsors = paper.cosponsors.count()
     who = f"{paper.lead}代表" if paper.lead else "代表"
-    who += f"等{together + 1}位代表" if together else ""
+    who += f"等{cosponsors + 1}位代表" if cosponsors else ""
     return f"{who}提出的《{paper.title}》（{_number(paper)}）"
 
 
@@ -57,11 +57,11 @@ def _body(*words: str | Run) -> Block:
     return Block(Kind.BODY, tuple(w if isinstance(w, Run) else Run(w) for w in words))
 
 
-def _open(words: str) -> Run:
-    return Run(f"【{words}】", is_open=True)
+def _placeholder(label: str) -> Run:
+    return Run(f"【{label}】", is_open=True)
 
 
-def _presidium(paper: Suggestion, title: str, blocks: tuple[Block, ...], on: date) -> Paper:
+def _presidium_letter(paper: Suggestion, title: str, blocks: tuple[Block, ...], on: date) -> Paper:
     return Paper(
         title=line(title),
         addressee=_unit(paper),
@@ -72,7 +72,9 @@ def _presidium(paper: Suggestion, title: str, blocks: tuple[Block, ...], on: dat
 
 
 def _unit(paper: Suggestion) -> Line:
-    return line(f"{paper.lead_unit}：") if paper.lead_unit else (_open("承办单位"), Run("："))
+    return (
+        line(f"{paper.lead_unit}：") if paper.lead_unit else (_placeholder("承办单位"), Run("："))
+    )
 
 
 def _hand_over(paper: Suggestion, today: date, limits: Limits) -> Paper:
@@ -80,16 +82,16 @@ def _hand_over(paper: Suggestion, today: date, limits: Limits) -> Paper:
     ends, law = reply_due(handed, paper.due_on, limits)[0], limits[REPLY_MONTHS].source
     others = "、".join(unit.name for unit in assisting_units(paper))
     more = f"，{others}协助办理" if others else ""
-    return _presidium(
+    return _presidium_letter(
         paper,
         "关于交办代表建议的通知",
         (
-            _body(f"{_called(paper)}，经镇人大主席团研究，交由你单位办理{more}。"),
+            _body(f"{_citation(paper)}，经镇人大主席团研究，交由你单位办理{more}。"),
             _body(
                 f"请确定专人负责，办理中同代表当面沟通、听取意见，"
                 f"于{chinese_day(ends)}前书面答复代表，并将答复抄送镇人大主席团（{law}）。"
             ),
-            _body("联系人：", _open("姓名、电话")),
+            _body("联系人：", _placeholder("姓名、电话")),
         ),
         handed,
     )
@@ -102,14 +104,14 @@ def _urge(paper: Suggestion, today: date, limits: Limits) -> Paper:
     if last is not None:
         ends, law = last.due_on, "代表不满意，重新办理"
     late = (today - ends).days
-    stands = f"已超过期限{late}天" if late > 0 else f"距期限还有{-late}天"
-    return _presidium(
+    time_status = f"已超过期限{late}天" if late > 0 else f"距期限还有{-late}天"
+    return _presidium_letter(
         paper,
         "关于催办代表建议的函",
         (
             _body(
-                f"{_called(paper)}，已于{chinese_day(handed)}交你单位办理，"
-                f"应于{chinese_day(ends)}前答复代表（{law}）。截至今日{stands}，尚未收到答复。"
+                f"{_citation(paper)}，已于{chinese_day(handed)}交你单位办理，"
+                f"应于{chinese_day(ends)}前答复代表（{law}）。截至今日{time_status}，尚未收到答复。"
             ),
             _body("请抓紧办理，尽快书面答复代表；暂时不能办结的，请说明办理进展和预计办结时间。"),
         ),
@@ -118,21 +120,21 @@ def _urge(paper: Suggestion, today: date, limits: Limits) -> Paper:
 
 
 def _reply(paper: Suggestion, today: date, limits: Limits) -> Paper:
-    """The unit's own letter: what was written down of it; the rest is for the unit to write."""
+    """Return the unit's reply as recorded, with placeholders for the rest."""
     letter = paper.letters.last()
     last = paper.last_round()
     replied = last.replied_on if last else paper.replied_on
-    words = letter.words if letter and replied else ""
-    lead = line(f"{paper.lead}代表：") if paper.lead else (_open("代表"), Run("："))
-    asked = _open("办了什么，结果怎样；没办完的，打算何时办完；办不了的，为什么")
+    text = letter.words if letter and replied else ""
+    lead = line(f"{paper.lead}代表：") if paper.lead else (_placeholder("代表"), Run("："))
+    prompt = _placeholder("办了什么，结果怎样；没办完的，打算何时办完；办不了的，为什么")
     return Paper(
         title=line(f"对{_number(paper)}代表建议的{'再次' if last else ''}答复"),
         subtitles=(line(letter.number),) if letter and replied and letter.number else (),
         addressee=lead,
         blocks=(
             _body(f"您提出的《{paper.title}》收悉。现将办理情况答复如下："),
-            *(_body(paragraph) for paragraph in words.splitlines() if paragraph.strip()),
-            *(() if words else (_body(asked),)),
+            *(_body(paragraph) for paragraph in text.splitlines() if paragraph.strip()),
+            *(() if text else (_body(prompt),)),
             *(
                 (_body(f"不能解决的原因：{letter.obstacle}"),)
                 if letter and replied and letter.obstacle
@@ -140,18 +142,18 @@ def _reply(paper: Suggestion, today: date, limits: Limits) -> Paper:
             ),
             *_results(paper),
             _body("感谢您对我们工作的关心和支持。"),
-            _body("签发人：", (letter and letter.signer) or _open("单位负责人")),
-            _body("联系人：", (letter and letter.contact) or _open("姓名、电话")),
+            _body("签发人：", (letter and letter.signer) or _placeholder("单位负责人")),
+            _body("联系人：", (letter and letter.contact) or _placeholder("姓名、电话")),
             _body(f"抄送：{_copies(paper)}"),
         ),
-        issuer=line(str(paper.lead_unit)) if paper.lead_unit else (_open("承办单位"),),
+        issuer=line(str(paper.lead_unit)) if paper.lead_unit else (_placeholder("承办单位"),),
         issued_on=line(chinese_day(replied or today)),
         is_sealed=True,
     )
 
 
 def _copies(paper: Suggestion) -> str:
-    """Each deputy who signed with the first one gets the answer too."""
+    """Return the copy list, which includes every cosponsor."""
     others = "、".join(person.name for person in paper.cosponsors.all())
     return "镇人大主席团" + (f"，附议代表{others}" if others else "")
 
@@ -168,29 +170,29 @@ def _feedback(paper: Suggestion, today: date, limits: Limits) -> Paper:
     marks = "□满意　□基本满意　□不满意"
     return Paper(
         title=line("代表建议办理情况征询意见表"),
-        addressee=line(f"{paper.lead}代表：") if paper.lead else (_open("代表"), Run("：")),
+        addressee=line(f"{paper.lead}代表：") if paper.lead else (_placeholder("代表"), Run("：")),
         blocks=(
-            _body(f"{_called(paper)}，{paper.lead_unit or '承办单位'}已经答复。请您评价："),
+            _body(f"{_citation(paper)}，{paper.lead_unit or '承办单位'}已经答复。请您评价："),
             _body(f"一、对办理结果：{marks}"),
             _body(f"二、对办理态度：{marks}"),
-            _body("三、不满意的，请写明理由：", _open("理由")),
+            _body("三、不满意的，请写明理由：", _placeholder("理由")),
             _body("请直接交回镇人大主席团，不经过承办单位。"),
-            _body("代表签名：", _open("签名、日期")),
+            _body("代表签名：", _placeholder("签名、日期")),
         ),
         issuer=line(f"{paper.township}人民代表大会主席团"),
         issued_on=line(chinese_day(today)),
     )
 
 
-def _again(paper: Suggestion, today: date, limits: Limits) -> Paper:
+def _rework_notice(paper: Suggestion, today: date, limits: Limits) -> Paper:
     last = paper.last_round()
     why = last.why if last else ""
     due = chinese_day(last.due_on) if last else ""
-    return _presidium(
+    return _presidium_letter(
         paper,
         "关于重新办理代表建议的通知",
         (
-            _body(f"{_called(paper)}，代表对你单位的答复不满意。"),
+            _body(f"{_citation(paper)}，代表对你单位的答复不满意。"),
             _body(f"理由：{why}"),
             _body(f"经镇人大主席团研究，请重新办理，同代表当面沟通，于{due}前再次书面答复。"),
         ),
@@ -206,7 +208,7 @@ def _text(paper: Suggestion, today: date, limits: Limits) -> Paper:
         title=line(paper.title),
         subtitles=(line(f"（{_number(paper)}）"),),
         blocks=(
-            *(paragraphs or [_body(_open("建议正文"))]),
+            *(paragraphs or [_body(_placeholder("建议正文"))]),
             *([_body(f"附议代表：{others}")] if others else []),
         ),
         issuer=line(f"领衔代表：{paper.lead or ''}"),
@@ -220,11 +222,11 @@ LETTERS: dict[str, tuple[str, Write]] = {
     "urge": ("催办函", _urge),
     "reply": ("答复函", _reply),
     "feedback": ("征询意见表", _feedback),
-    "again": ("重新办理通知", _again),
+    "again": ("重新办理通知", _rework_notice),
 }
 IN_HAND = ("hand-over", "urge", "reply")
 ANSWERED = ("reply", "feedback")
-NEEDED = {
+LETTERS_BY_STATE = {
     SuggestionState.HANDLED: IN_HAND,
     SuggestionState.ASKED: IN_HAND,
     SuggestionState.REPLIED: ANSWERED,

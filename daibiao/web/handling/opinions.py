@@ -1,4 +1,4 @@
-"""The forms of what a unit asks about a resident's opinion, and of the presidium's answer."""
+"""Forms for a unit's requests about an opinion, and for the presidium's answers."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ LINES = forms.Textarea(attrs={"rows": 3})
 
 @dataclass(frozen=True, kw_only=True)
 class HeldOpinion:
-    """An opinion in somebody's hands; `unit` asks by itself, None: the office writes it down."""
+    """The context of a step; `unit` is the acting unit, or None if the office records it."""
 
     opinion: Opinion
     known: Known
@@ -35,10 +35,10 @@ class HeldOpinion:
 
 
 class OpinionForm(forms.Form):
-    """One step. `act` takes it; it raises ValidationError by the names of the fields."""
+    """A workflow step. `act` performs it, raising ValidationError keyed by field name."""
 
-    def __init__(self, *given: Any, here: HeldOpinion, **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, here: HeldOpinion, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         self.here = here
         self.fields["on"].initial = here.today
         set_start(self.fields.values(), here.opinion.received_on)
@@ -57,12 +57,16 @@ class ReturnForm(OpinionForm):
     on = DayField(label="申请日期")
 
     def act(self, by: Author) -> object:
-        here, typed = self.here, self.cleaned_data
+        here, cleaned = self.here, self.cleaned_data
         unit = here.unit or here.opinion.unit
         if unit is None:
             raise forms.ValidationError("这条意见没有写明办理单位，请先登记办理单位。")
-        asked = RequestDetails(reason=typed["reason"], on=typed["on"], until=typed.get("until"))
-        return opinion_requests.submit_request(opinion=here.opinion, unit=unit, asked=asked, by=by)
+        details = RequestDetails(
+            reason=cleaned["reason"], on=cleaned["on"], until=cleaned.get("until")
+        )
+        return opinion_requests.submit_request(
+            opinion=here.opinion, unit=unit, asked=details, by=by
+        )
 
 
 class LongerForm(ReturnForm):
@@ -77,30 +81,30 @@ class ExtendForm(OpinionForm):
     until = DayField(label="延期至", timing=Timing.FUTURE)
     on = DayField(label=DECIDED)
 
-    def __init__(self, *given: Any, here: HeldOpinion, **more: Any) -> None:
-        super().__init__(*given, here=here, **more)
-        asked = open_opinion_requests(here.opinion).filter(wish=Wish.LONGER).last()
-        self.fields["until"].initial = asked.until if asked else None
+    def __init__(self, *args: Any, here: HeldOpinion, **kwargs: Any) -> None:
+        super().__init__(*args, here=here, **kwargs)
+        pending = open_opinion_requests(here.opinion).filter(wish=Wish.LONGER).last()
+        self.fields["until"].initial = pending.until if pending else None
 
     def act(self, by: Author) -> object:
-        typed = self.cleaned_data
+        cleaned = self.cleaned_data
         return opinion_requests.extend(
-            opinion=self.here.opinion, until=typed["until"], on=typed["on"], by=by
+            opinion=self.here.opinion, until=cleaned["until"], on=cleaned["on"], by=by
         )
 
 
 class ReassignForm(OpinionForm):
     on = DayField(label=DECIDED, help_text="办理期限不变，仍从第一次交办算起")
 
-    def __init__(self, *given: Any, here: HeldOpinion, **more: Any) -> None:
-        super().__init__(*given, here=here, **more)
+    def __init__(self, *args: Any, here: HeldOpinion, **kwargs: Any) -> None:
+        super().__init__(*args, here=here, **kwargs)
         self.fields["unit"] = UnitField(known=here.known, label="办理单位")
         self.order_fields(["unit"])
 
     def act(self, by: Author) -> object:
-        typed = self.cleaned_data
+        cleaned = self.cleaned_data
         return opinion_requests.reassign(
-            opinion=self.here.opinion, unit=typed["unit"], on=typed["on"], by=by
+            opinion=self.here.opinion, unit=cleaned["unit"], on=cleaned["on"], by=by
         )
 
 
@@ -109,9 +113,9 @@ class RefuseForm(OpinionForm):
     on = DayField(label=DECIDED)
 
     def act(self, by: Author) -> object:
-        typed = self.cleaned_data
+        cleaned = self.cleaned_data
         return opinion_requests.refuse(
-            opinion=self.here.opinion, words=typed["words"], on=typed["on"], by=by
+            opinion=self.here.opinion, words=cleaned["words"], on=cleaned["on"], by=by
         )
 
 

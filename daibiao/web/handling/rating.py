@@ -1,4 +1,4 @@
-"""The deputy's word on a reply, and handling anew after it."""
+"""Forms for a deputy's rating of a reply, and for the rework that may follow."""
 
 from __future__ import annotations
 
@@ -31,11 +31,11 @@ class RateForm(StepForm):
     on = DayField(label="评价日期")
 
     def act(self, by: Author) -> object:
-        cells = self.cleaned_data
-        marks = replies.ReplyRating(
-            result=cells["result"], attitude=cells["attitude"], reason=cells["reason"]
+        cleaned = self.cleaned_data
+        rating = replies.ReplyRating(
+            result=cleaned["result"], attitude=cleaned["attitude"], reason=cleaned["reason"]
         )
-        return replies.rate_reply(paper=self.here.paper, marks=marks, on=cells["on"], by=by)
+        return replies.rate_reply(paper=self.here.paper, marks=rating, on=cleaned["on"], by=by)
 
 
 class AgainForm(StepForm):
@@ -48,5 +48,7 @@ class AgainForm(StepForm):
     )
 
     def act(self, by: Author) -> Any:
-        cells = self.cleaned_data
-        return replies.handle_again(paper=self.here.paper, on=cells["on"], due=cells["due"], by=by)
+        cleaned = self.cleaned_data
+        return replies.handle_again(
+            paper=self.here.paper, on=cleaned["on"], due=cleaned["due"], by=by
+        )

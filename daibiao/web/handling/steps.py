@@ -1,4 +1,4 @@
-"""Which form belongs to which step of a suggestion; a step is taken here, whoever takes it."""
+"""Map suggestion steps to their forms, and run a form for any interface."""
 
 from __future__ import annotations
 
@@ -36,7 +36,10 @@ def form_for(request: HttpRequest, verb: str, here: StepContext) -> StepForm:
 
 
 def is_taken(request: HttpRequest, form: StepForm | OpinionForm, by: Author) -> bool:
-    """Whether the step was taken; if not, the form says why. Raises StepGone, NotAllowed."""
+    """Run a posted step; return False if it is not posted or has errors, left on the form.
+
+    Raises StepGone, NotAllowed.
+    """
     if request.method != "POST" or not form.is_valid():
         return False
     try:
@@ -44,8 +47,8 @@ def is_taken(request: HttpRequest, form: StepForm | OpinionForm, by: Author) -> 
     except ValidationError as error:
         problems = error.error_dict if hasattr(error, "error_dict") else {NON_FIELD_ERRORS: [error]}
         for name, errors in problems.items():
-            place = name if name in form.fields else None
+            field = name if name in form.fields else None
             for problem in errors:
-                form.add_error(place, problem.messages)
+                form.add_error(field, problem.messages)
         return False
     return True

@@ -14,11 +14,11 @@ from daibiao.registers.author import Author
 from daibiao.web.days import DayField
 from daibiao.web.handling.forms import StepContext, StepForm
 
-MET = "同代表当面沟通、听取意见的日子（代表法第五十一条第二款）"
+CONSULTATION_HELP = "同代表当面沟通、听取意见的日子（代表法第五十一条第二款）"
 LINES = forms.Textarea(attrs={"rows": 3})
 LETTER = forms.Textarea(attrs={"rows": 8})
 PROMISING = {str(word) for word in replies.CLASSES_WITH_COMMITMENT}
-# the beginnings of a letter; what stands in 【】 is for the unit to write
+# Reply templates by result class; the unit fills in each 【】.
 PATTERNS: dict[str, str] = {
     "A": "您反映的问题已解决。我单位于【日期】【采取的措施】，目前【办理结果】。",
     "B": "您反映的问题正在解决。目前【办理进展】，下一步【采取的措施】，计划【日期】前办完。",
@@ -32,9 +32,9 @@ class AcceptForm(StepForm):
     handler = forms.CharField(label="经办人和电话", max_length=60)
 
     def act(self, by: Author) -> object:
-        here, typed = self.here, self.cleaned_data
+        here, cleaned = self.here, self.cleaned_data
         return assignments.accept(
-            paper=here.paper, unit=here.unit, on=typed["on"], handler=typed["handler"], by=by
+            paper=here.paper, unit=here.unit, on=cleaned["on"], handler=cleaned["handler"], by=by
         )
 
 
@@ -48,11 +48,13 @@ class ReturnForm(StepForm):
     on = DayField(label="申请日期")
 
     def act(self, by: Author) -> object:
-        here, typed = self.here, self.cleaned_data
-        asked = assignments.RequestDetails(
-            reason=typed["reason"], on=typed["on"], until=typed.get("until")
+        here, cleaned = self.here, self.cleaned_data
+        details = assignments.RequestDetails(
+            reason=cleaned["reason"], on=cleaned["on"], until=cleaned.get("until")
         )
-        return assignments.submit_unit_request(paper=here.paper, unit=here.unit, asked=asked, by=by)
+        return assignments.submit_unit_request(
+            paper=here.paper, unit=here.unit, asked=details, by=by
+        )
 
 
 class LongerForm(ReturnForm):
@@ -61,7 +63,7 @@ class LongerForm(ReturnForm):
 
 
 class ConsultForm(StepForm):
-    on = DayField(label="面商时间", help_text=MET)
+    on = DayField(label="面商时间", help_text=CONSULTATION_HELP)
     notes = forms.CharField(
         label="参加人员和沟通情况", max_length=1000, widget=LINES, required=False
     )
@@ -78,8 +80,8 @@ class AssistForm(StepForm):
     signer = forms.CharField(label="签发人", max_length=40)
     on = DayField(label="提出日期")
 
-    def __init__(self, *given: Any, here: StepContext, **more: Any) -> None:
-        super().__init__(*given, here=here, **more)
+    def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
+        super().__init__(*args, here=here, **kwargs)
         if here.unit is None:
             self.units = {str(unit.pk): unit for unit in assisting_units(here.paper)}
             choices = [(key, unit.name) for key, unit in self.units.items()]
@@ -87,21 +89,21 @@ class AssistForm(StepForm):
             self.order_fields(["unit"])
 
     def act(self, by: Author) -> object:
-        here, typed = self.here, self.cleaned_data
+        here, cleaned = self.here, self.cleaned_data
         return replies.record_assisting_reply(
             paper=here.paper,
-            unit=here.unit or self.units[typed["unit"]],
-            on=typed["on"],
-            words=typed["words"],
-            signer=typed["signer"],
+            unit=here.unit or self.units[cleaned["unit"]],
+            on=cleaned["on"],
+            words=cleaned["words"],
+            signer=cleaned["signer"],
             by=by,
         )
 
 
 class ReplyForm(StepForm):
-    """A unit itself says when it met the deputy, what it did and who signed."""
+    """Consultation date, text, signer and contact are required when the unit itself replies."""
 
-    met_on = DayField(label="面商时间", required=False, help_text=MET)
+    met_on = DayField(label="面商时间", required=False, help_text=CONSULTATION_HELP)
     on = DayField(label="答复时间")
     result_class = forms.ChoiceField(
         label="办理结果", choices=ResultClass.choices, widget=forms.RadioSelect
@@ -121,10 +123,10 @@ class ReplyForm(StepForm):
     )
     promise_due = DayField(label="承诺办成日期", required=False, timing=Timing.FUTURE)
 
-    def __init__(self, *given: Any, here: StepContext, **more: Any) -> None:
-        super().__init__(*given, here=here, **more)
-        place = here.paper.last_round() or here.paper
-        self.fields["met_on"].initial = place.consulted_on
+    def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
+        super().__init__(*args, here=here, **kwargs)
+        current_round = here.paper.last_round() or here.paper
+        self.fields["met_on"].initial = current_round.consulted_on
         if here.like in PATTERNS:
             self.fields["words"].initial = PATTERNS[here.like]
             self.fields["result_class"].initial = here.like
@@ -138,30 +140,30 @@ class ReplyForm(StepForm):
         return words
 
     def clean(self) -> dict[str, Any]:
-        typed = self.cleaned_data
-        promised, due = typed.get("promise"), typed.get("promise_due")
-        must = self.here.unit is not None and typed.get("result_class") in PROMISING
-        if (must or due) and not promised:
+        cleaned = self.cleaned_data
+        promised, due = cleaned.get("promise"), cleaned.get("promise_due")
+        needs_promise = self.here.unit is not None and cleaned.get("result_class") in PROMISING
+        if (needs_promise or due) and not promised:
             self.add_error("promise", "请写明承诺事项。")
-        if (must or promised) and not due and "promise_due" not in self.errors:
+        if (needs_promise or promised) and not due and "promise_due" not in self.errors:
             self.add_error("promise_due", "请写明办成日期。")
-        return typed
+        return cleaned
 
     def act(self, by: Author) -> object:
-        typed = self.cleaned_data
+        cleaned = self.cleaned_data
         promise = None
-        if typed["promise"]:
-            promise = replies.Promise(content=typed["promise"], due_on=typed["promise_due"])
+        if cleaned["promise"]:
+            promise = replies.Promise(content=cleaned["promise"], due_on=cleaned["promise_due"])
         letter = replies.Reply(
-            on=typed["on"],
-            met_on=typed["met_on"],
-            result_class=typed["result_class"],
-            words=typed["words"],
-            signer=typed["signer"],
-            contact=typed["contact"],
+            on=cleaned["on"],
+            met_on=cleaned["met_on"],
+            result_class=cleaned["result_class"],
+            words=cleaned["words"],
+            signer=cleaned["signer"],
+            contact=cleaned["contact"],
             promise=promise,
-            number=typed["number"],
-            obstacle=typed["obstacle"],
+            number=cleaned["number"],
+            obstacle=cleaned["obstacle"],
         )
         here = self.here
         return replies.record_reply(paper=here.paper, unit=here.unit, reply=letter, by=by)

@@ -1,4 +1,4 @@
-"""The first line of every view of the deputies' door: who, in which township, on which day."""
+"""The access check of every deputy view."""
 
 from __future__ import annotations
 
@@ -36,16 +36,16 @@ class Seat:
 
     @property
     def author(self) -> Author:
-        """Writes in the township what the views let a deputy reach: their own word."""
+        """An author for the whole township; the views restrict it to the deputy's own records."""
         return replace(author_in(self.user, self.scope), townships=frozenset({self.town.pk}))
 
 
 def seat_of(request: HttpRequest) -> Seat:
     """Raises NotLoggedIn or another PermissionDenied."""
     user, scope = scope_in(request)
-    mine = scope.identity
-    if mine is None or mine.role != Role.DEPUTY or mine.person is None:
+    identity = scope.identity
+    if identity is None or identity.role != Role.DEPUTY or identity.person is None:
         raise (PermissionDenied if scope.reads else NoDesk)(NO_SEAT)
-    town = mine.person.township
+    town = identity.person.township
     today = timezone.localdate()
-    return Seat(user=user, scope=scope, person=mine.person, town=town, today=today)
+    return Seat(user=user, scope=scope, person=identity.person, town=town, today=today)

@@ -22,29 +22,29 @@ from daibiao.web.phone.papers import asked_of, line_of
 from daibiao.web.phone.voting import open_polls
 from daibiao.web.phone.words import word_of
 
-LATEST = 3
-# what is tapped: how the book calls it, and in which words
+MAX_RECENT = 3
+# Button code: (presence, reason)
 REASONS: Mapping[str, tuple[Presence, str]] = {
     "sick": (Presence.SICK, "生病"),
     "family": (Presence.PRIVATE, "家里有事"),
     "away": (Presence.PRIVATE, "外出"),
     "farming": (Presence.PRIVATE, "农忙"),
 }
-ASKED = "已向主席团请假：{event}，{why}。批了会写在这里。"
-BACK = "已取消请假，请按时参加：{event}。"
-LATER = 4
+LEAVE_REQUESTED = "已向主席团请假：{event}，{why}。批了会写在这里。"
+LEAVE_CANCELLED = "已取消请假，请按时参加：{event}。"
+MAX_UPCOMING = 4
 MAX_HEARD = 10
 
 
 @require_safe
 def home(request: HttpRequest) -> HttpResponse:
     seat = seat_of(request)
-    ahead = upcoming_for(seat.person, seat.today)
+    upcoming = upcoming_for(seat.person, seat.today)
     lines = [line_of(seat, paper) for paper in suggestions_for_deputy(seat.person, seat.today)]
-    asked = asked_of(seat, lines)
-    own = [line for line in lines if line not in asked]  # led, or signed with its first deputy
-    heard = list(opinions_of_deputy(seat.person))
-    words = [word_of(seat, opinion) for opinion in heard]
+    to_cosign = asked_of(seat, lines)
+    own = [line for line in lines if line not in to_cosign]  # led, or signed with its first deputy
+    opinions = list(opinions_of_deputy(seat.person))
+    words = [word_of(seat, opinion) for opinion in opinions]
     letters = [word for word in words if word.is_mine]
     waiting = [line for line in own if line.verb]
     notices = (
@@ -55,25 +55,25 @@ def home(request: HttpRequest) -> HttpResponse:
     context = {
         "seat": seat,
         "polls": open_polls(seat),
-        "next": next(iter(ahead), None),
-        "day": _day_in_words(seat, ahead[0].event) if ahead else "",
-        "later": ahead[1:LATER],
+        "next": next(iter(upcoming), None),
+        "day": _day_in_words(seat, upcoming[0].event) if upcoming else "",
+        "later": upcoming[1:MAX_UPCOMING],
         "reasons": [(code, words) for code, (_, words) in REASONS.items()],
         "papers": sorted(
             (line for line in own if not line.verb), key=lambda line: not line.status.is_late
-        )[:LATEST],
+        )[:MAX_RECENT],
         "waiting": waiting,
         "letters": letters,
         "notices": notices,
-        "asked": asked,
-        "to_do": len(waiting) + len(letters) + len(notices) + len(asked),
+        "asked": to_cosign,
+        "to_do": len(waiting) + len(letters) + len(notices) + len(to_cosign),
         "unread": unread(seat.user),
         "heard": [
             word
             for at, word in enumerate(words)
-            if not word.is_mine and (at < LATEST or word.status.is_late)
+            if not word.is_mine and (at < MAX_RECENT or word.status.is_late)
         ][:MAX_HEARD],
-        "counts": counts_of(seat, year_of(seat), heard),
+        "counts": counts_of(seat, year_of(seat), opinions),
     }
     return render(request, "phone/home.html", context)
 
@@ -87,7 +87,7 @@ def _day_in_words(seat: Seat, event: Event) -> str:
 
 @require_POST
 def leave(request: HttpRequest, event: int) -> HttpResponse:
-    """One tap asks for it, with its reason; an empty reason takes it back."""
+    """Request leave with the tapped reason; an empty reason cancels the request."""
     seat = seat_of(request)
     happening = get_object_or_404(Event, pk=event, township=seat.town)
     presence, why = REASONS.get(request.POST.get("why", ""), (None, ""))
@@ -97,5 +97,8 @@ def leave(request: HttpRequest, event: int) -> HttpResponse:
     except NoLeaveNow as refused:
         messages.error(request, str(refused))
     else:
-        messages.success(request, (ASKED if mark else BACK).format(event=happening.title, why=why))
+        messages.success(
+            request,
+            (LEAVE_REQUESTED if mark else LEAVE_CANCELLED).format(event=happening.title, why=why),
+        )
     return redirect("my-home")

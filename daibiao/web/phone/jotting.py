@@ -1,4 +1,4 @@
-"""A visit, an activity, or what somebody said: written down on the spot, network or not."""
+"""Record a visit, activity or opinion on the spot, online or offline."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ from daibiao.web.phone.jotting_forms import ActivityForm, HeardForm, VisitForm, 
 
 MOST_PHOTOS = 3
 HTTP_UNPROCESSABLE = 422
-CUT = 400
-CUT_OFF = "没有收全，请再送一次。"
-OTHERS = "这一条是另一位代表在这部手机上记的，要他登录后才能送出。"
+HTTP_BAD_REQUEST = 400
+INCOMPLETE_UPLOAD = "没有收全，请再送一次。"
+OTHER_DEPUTY = "这一条是另一位代表在这部手机上记的，要他登录后才能送出。"
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -34,32 +34,32 @@ def visit(request: HttpRequest) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def activity(request: HttpRequest) -> HttpResponse:
-    """A proposal: the clerk looks at it before it counts."""
+    """Record an activity; it counts only after the clerk has reviewed it."""
     seat = seat_of(request)
     return _page(request, ActivityForm(seat, sent_or_typed(request)), "记一次活动")
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def heard(request: HttpRequest) -> HttpResponse:
-    """A row of the office's own book; the clerk decides where it goes."""
+    """Record an opinion in the office's register; the clerk routes it."""
     seat = seat_of(request)
     return _page(request, HeardForm(seat, sent_or_typed(request)), "记一条群众意见")
 
 
 def _page(request: HttpRequest, form: WrittenForm, title: str) -> HttpResponse:
-    """A script of the telephone is answered in JSON, a form as every form is."""
+    """Show or save the form; the phone's script gets JSON."""
     wrong, status = "", 200
     questions: tuple[Question, ...] = ()
     if request.method == "POST":
         try:
-            wrong, status = _taken(request, form)
+            wrong, status = _save(request, form)
         except Doubtful as error:
             wrong, status, questions = (
                 "；".join(error.messages),
                 HTTP_UNPROCESSABLE,
                 error.questions,
             )
-        if _is_script(request):
+        if _wants_json(request):
             confirm = {"confirm": [question.mark for question in questions]} if questions else {}
             return JsonResponse({"wrong": wrong, **confirm}, status=status)
         if not wrong:
@@ -79,15 +79,15 @@ def _page(request: HttpRequest, form: WrittenForm, title: str) -> HttpResponse:
     return render(request, "phone/jot.html", context, status=status)
 
 
-def _taken(request: HttpRequest, form: WrittenForm) -> tuple[str, int]:
-    """What is wrong with it, if anything, and the status that says so. Raises Doubtful.
+def _save(request: HttpRequest, form: WrittenForm) -> tuple[str, int]:
+    """Save the form, and return (error message or "", HTTP status). Raises Doubtful.
 
-    `end` is the last field of every form: without it the line was cut and a photograph may be half.
+    `end` is every form's last field: without it the upload was cut and a photo may be partial.
     """
     if "end" not in request.POST:
-        return CUT_OFF, CUT
+        return INCOMPLETE_UPLOAD, HTTP_BAD_REQUEST
     if request.POST.get("who", str(form.seat.person.pk)) != str(form.seat.person.pk):
-        return OTHERS, 409
+        return OTHER_DEPUTY, 409
     if not form.is_valid():
         return "；".join(
             str(message) for messages in form.errors.values() for message in messages
@@ -111,5 +111,5 @@ def _files(request: HttpRequest) -> Iterator[Brought]:
             yield Brought(file.name or "", file.read())
 
 
-def _is_script(request: HttpRequest) -> bool:
+def _wants_json(request: HttpRequest) -> bool:
     return request.get_preferred_type(["text/html", "application/json"]) == "application/json"

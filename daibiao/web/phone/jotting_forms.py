@@ -20,7 +20,7 @@ from daibiao.places.models import Village
 from daibiao.registers.standing import Standing
 from daibiao.web.phone.access import Seat
 
-LONGEST = 200
+MAX_TEXT_LENGTH = 200
 TODAY = "today"
 YESTERDAY = "yesterday"
 OTHER = "other"
@@ -40,9 +40,9 @@ class HouseholdField(forms.ChoiceField):
 
 
 class WrittenForm(forms.Form):
-    """`written_on` is the telephone's own day: what waited for a network says 今天 of that day."""
+    """`written_on` is the phone's date, so 今天 stays right for an entry queued offline."""
 
-    on = ""  # which of the ways to write something down it is
+    on = ""  # the kind of entry: visit, activity or opinion
     written_on = forms.DateField(required=False, widget=forms.HiddenInput)
 
     def __init__(self, seat: Seat, data: Any = None) -> None:
@@ -54,7 +54,7 @@ class WrittenForm(forms.Form):
         return min(self.cleaned_data.get("written_on") or self.seat.today, self.seat.today)
 
     def noted(self) -> dict[str, Any]:
-        """The rows that it becomes, as `jottings.actions.Noted` names them."""
+        """Return the rows to save, as keyword arguments of `jottings.actions.Noted`."""
         raise NotImplementedError
 
 
@@ -67,7 +67,7 @@ class DoneForm(WrittenForm):
     )
 
     def name_companions(self, others: QuerySet[Person], help_text: str) -> None:
-        """Nothing is asked where nobody could have come along."""
+        """Add the companions field, unless there is nobody to choose."""
         if others:
             self.fields["companions"] = forms.ModelMultipleChoiceField(
                 others,
@@ -78,18 +78,18 @@ class DoneForm(WrittenForm):
             )
 
     def clean(self) -> dict[str, Any]:
-        typed = super().clean() or {}
-        if typed.get("when") == OTHER and not typed.get("other_day"):
+        cleaned = super().clean() or {}
+        if cleaned.get("when") == OTHER and not cleaned.get("other_day"):
             self.add_error("other_day", "请选是哪一天。")
-        elif typed.get("when") == OTHER and typed["other_day"] > self.seat.today:
+        elif cleaned.get("when") == OTHER and cleaned["other_day"] > self.seat.today:
             self.add_error("other_day", "这一天还没到，请选实际发生的日期。")
-        return typed
+        return cleaned
 
     @property
     def done_on(self) -> date:
-        typed = self.cleaned_data
-        day = {YESTERDAY: self.day - timedelta(days=1), OTHER: typed["other_day"]}
-        return min(day.get(typed["when"]) or self.day, self.seat.today)
+        cleaned = self.cleaned_data
+        day = {YESTERDAY: self.day - timedelta(days=1), OTHER: cleaned["other_day"]}
+        return min(day.get(cleaned["when"]) or self.day, self.seat.today)
 
     @property
     def companions(self) -> tuple[Person, ...]:
@@ -101,7 +101,7 @@ class VisitForm(DoneForm):
     head = HeadField(label="其他户的户主姓名", max_length=40, required=False)
     matter = forms.CharField(
         label="说了什么",
-        max_length=LONGEST,
+        max_length=MAX_TEXT_LENGTH,
         widget=forms.Textarea({"rows": 3}),
         help_text="一两句就行，也可以录音",
         required=False,
@@ -111,8 +111,10 @@ class VisitForm(DoneForm):
     def __init__(self, seat: Seat, data: Any = None) -> None:
         super().__init__(seat, data)
         self.name_companions(_neighbours(seat), "一次走访由一位代表记，其他几位不用再记")
-        mine = Pairing.objects.filter(deputy=seat.person, until=None).select_related("household")
-        self.households = {str(link.household_id): link.household for link in mine}
+        pairings = Pairing.objects.filter(deputy=seat.person, until=None).select_related(
+            "household"
+        )
+        self.households = {str(link.household_id): link.household for link in pairings}
         choices = [(key, household.head) for key, household in self.households.items()]
         if choices:
             self.fields["household"] = HouseholdField(
@@ -131,18 +133,18 @@ class VisitForm(DoneForm):
         self.order_fields(["written_on", "household", "head"])
 
     def clean(self) -> dict[str, Any]:
-        typed = super().clean()
-        if self.households and not typed.get("household") and not typed.get("head"):
+        cleaned = super().clean()
+        if self.households and not cleaned.get("household") and not cleaned.get("head"):
             self.add_error("head", "请选一家，或者写上户主的名字。")
-        if typed.get("to_do") and not typed.get("matter"):
+        if cleaned.get("to_do") and not cleaned.get("matter"):
             self.add_error("matter", "要转成群众意见，请写一句是什么事。")
-        return typed
+        return cleaned
 
     def noted(self) -> dict[str, Any]:
-        seat, typed = self.seat, self.cleaned_data
-        known: Household | None = self.households.get(typed.get("household", ""))
-        head = known.head if known else typed["head"]
-        village = known.village if known else None
+        seat, cleaned = self.seat, self.cleaned_data
+        paired: Household | None = self.households.get(cleaned.get("household", ""))
+        head = paired.head if paired else cleaned["head"]
+        village = paired.village if paired else None
         visit = Visit(
             township=seat.town,
             deputy=seat.person,
@@ -150,8 +152,8 @@ class VisitForm(DoneForm):
             form=Way.HOME,
             head=head,
             village=village,
-            household=known,
-            matter=typed["matter"],
+            household=paired,
+            matter=cleaned["matter"],
         )
         opinion = Opinion(
             township=seat.town,
@@ -160,12 +162,12 @@ class VisitForm(DoneForm):
             received_on=visit.visited_on,
             village=village,
             speaker=head,
-            content=typed["matter"],
+            content=cleaned["matter"],
         )
         return {
             "visit": visit,
             "companions": self.companions,
-            "opinion": opinion if typed["to_do"] else None,
+            "opinion": opinion if cleaned["to_do"] else None,
         }
 
 
@@ -175,7 +177,7 @@ class ActivityForm(DoneForm):
     on = "activity"
     matter = forms.CharField(
         label="做了什么",
-        max_length=LONGEST,
+        max_length=MAX_TEXT_LENGTH,
         widget=forms.Textarea({"rows": 2}),
         help_text="一句话，例如：清理河道垃圾",
     )
@@ -212,8 +214,8 @@ def _neighbours(seat: Seat) -> QuerySet[Person]:
 
 def _fellows(seat: Seat) -> QuerySet[Person]:
     """Those of the same village or group; all where there are none."""
-    mine = GroupRole.objects.filter(person=seat.person, left=False).values("group")
-    grouped = GroupRole.objects.filter(group__in=mine, left=False).values("person")
+    own_groups = GroupRole.objects.filter(person=seat.person, left=False).values("group")
+    grouped = GroupRole.objects.filter(group__in=own_groups, left=False).values("person")
     others = _in_office(seat)
     near = Q(pk__in=grouped) | Q(village__isnull=False, village=seat.person.village_id)
     return others.filter(near) or others

@@ -1,4 +1,4 @@
-"""我的: what the books say of the deputy this year, and a word against what is wrong."""
+"""我的: the deputy's own records of this year, and objections to them."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def year_of(seat: Seat) -> Dossier:
 
 @dataclass(frozen=True)
 class CountedRows:
-    """A number of the year with the very rows behind it; `of` opens them."""
+    """A count with the rows behind it; `of` is the URL parameter that lists them."""
 
     words: str
     unit: str
@@ -60,37 +60,37 @@ class CountedRows:
 
 
 def counts_of(seat: Seat, dossier: Dossier, heard: Iterable[Opinion]) -> list[CountedRows]:
-    """`heard` are all words of residents that the deputy handed on."""
+    """Return the year's counts; `heard` are all opinions that the deputy passed on."""
     done = dossier.activities.deeds
     return [
-        CountedRows("参加活动", "次", "activities", _there(dossier.activities.shared)),
-        CountedRows("培训", "场次", "trainings", _there(dossier.trainings.deeds)),
+        CountedRows("参加活动", "次", "activities", _attended(dossier.activities.shared)),
+        CountedRows("培训", "场次", "trainings", _attended(dossier.trainings.deeds)),
         CountedRows("接待", "次", "receptions", dossier.activities.on_duty),
         CountedRows("走访", "户次", "visits", _visits(done)),
         CountedRows("建议", "件", "suggestions", dossier.suggestions.deeds),
-        CountedRows("意见", "条", "opinions", _heard(seat, heard, dossier)),
+        CountedRows("意见", "条", "opinions", _opinion_deeds(seat, heard, dossier)),
     ]
 
 
-def _there(deeds: Iterable[Deed]) -> tuple[Deed, ...]:
+def _attended(deeds: Iterable[Deed]) -> tuple[Deed, ...]:
     return tuple(deed for deed in deeds if deed.was_there)
 
 
 def _visits(deeds: Iterable[Deed]) -> tuple[Deed, ...]:
-    """With the names of the households: they are the deputy's own notes."""
-    mine = [deed for deed in deeds if deed.register == "visits"]
-    rows = Visit.objects.select_related("village").in_bulk([deed.row for deed in mine])
-    return tuple(replace(deed, title=_visited(rows[deed.row])) for deed in mine)
+    """Return the visits with household names unmasked, as they are the deputy's own notes."""
+    visits = [deed for deed in deeds if deed.register == "visits"]
+    rows = Visit.objects.select_related("village").in_bulk([deed.row for deed in visits])
+    return tuple(replace(deed, title=_visit_title(rows[deed.row])) for deed in visits)
 
 
-def _visited(row: Visit) -> str:
-    whose = f"{row.village or ''}{row.head}" or "未写户主"
-    return f"{whose}：{shorten(row.matter, 30)}" if row.matter else whose
+def _visit_title(row: Visit) -> str:
+    household = f"{row.village or ''}{row.head}" or "未写户主"
+    return f"{household}：{shorten(row.matter, 30)}" if row.matter else household
 
 
-def _heard(seat: Seat, heard: Iterable[Opinion], dossier: Dossier) -> tuple[Deed, ...]:
+def _opinion_deeds(seat: Seat, opinions: Iterable[Opinion], dossier: Dossier) -> tuple[Deed, ...]:
     first, last = dossier.period.first, dossier.period.last
-    rows = (row for row in heard if row.received_on and first <= row.received_on <= last)
+    rows = (row for row in opinions if row.received_on and first <= row.received_on <= last)
     return tuple(
         Deed(
             day=row.received_on,
@@ -105,7 +105,7 @@ def _heard(seat: Seat, heard: Iterable[Opinion], dossier: Dossier) -> tuple[Deed
 
 @require_safe
 def facts(request: HttpRequest) -> HttpResponse:
-    """Everything that the books hold of this year, with what was answered to objections."""
+    """Show this year's records, with the answers to any objections."""
     seat = seat_of(request)
     dossier = year_of(seat)
     counts = counts_of(seat, dossier, opinions_of_deputy(seat.person))
@@ -136,13 +136,13 @@ def facts(request: HttpRequest) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def objection(request: HttpRequest, slug: str, row: int) -> HttpResponse:
-    """Raises Http404 for what does not stand in the deputy's own dossier."""
+    """Object to a row. Raises Http404 if it is not in the deputy's own dossier."""
     seat = seat_of(request)
     deed = next((deed for deed in year_of(seat).deeds if deed.key == (slug, row)), None)
     if deed is None:
         raise Http404
     form = ObjectionForm(sent_or_typed(request))
-    if request.method == "POST" and form.is_valid() and _is_sent(seat, deed, form):
+    if request.method == "POST" and form.is_valid() and _try_object(seat, deed, form):
         messages.success(request, "已告诉镇人大干事。核实以后，答复写在那一条下面。")
         return redirect("my-facts")
     context = {"seat": seat, "deed": next(iter(_visits([deed])), deed), "form": form}
@@ -150,7 +150,7 @@ def objection(request: HttpRequest, slug: str, row: int) -> HttpResponse:
     return render(request, "phone/objection.html", context, status=status)
 
 
-def _is_sent(seat: Seat, deed: Deed, form: ObjectionForm) -> bool:
+def _try_object(seat: Seat, deed: Deed, form: ObjectionForm) -> bool:
     slug, row = deed.key
     objection = Objection(
         township=seat.town,

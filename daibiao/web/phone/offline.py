@@ -1,4 +1,4 @@
-"""What lets the pages of this door open without a network, and what waited be sent."""
+"""Offline support of the deputy pages: the service worker and the outbox."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from django.views.decorators.http import require_safe
 from daibiao.web.phone.access import seat_of
 from daibiao.web.worker import Keeps, worker_for
 
-# everything that the pages below load; a test holds it to them
+# Every file that PAGES load; a test checks this list.
 FILES = (
     "built/base.css",
     *(f"{name}.css" for name in ("tokens", "icons", "app", "parts", "public")),
@@ -35,22 +35,22 @@ PAGES = (
 
 @require_safe
 def worker(request: HttpRequest) -> HttpResponse:
-    """Every page of this door that was opened is kept, and these before they are."""
+    """Serve the service worker, which caches visited pages and prefetches PAGES."""
     del request
-    keeps = Keeps(
+    config = Keeps(
         under=reverse("my-home"),
         store="",
         files=FILES,
         pages=[reverse(name) for name in PAGES],
         otherwise=reverse("my-waiting"),
     )
-    return worker_for(keeps)
+    return worker_for(config)
 
 
 @never_cache
 @require_safe
 def sending(request: HttpRequest) -> HttpResponse:
-    """Who is logged in, and the mark that a form sent later needs. Nobody: 401."""
+    """Return the deputy and a CSRF token for queued posts, or 401."""
     try:
         seat = seat_of(request)
     except PermissionDenied:
@@ -60,5 +60,5 @@ def sending(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def waiting(request: HttpRequest) -> HttpResponse:
-    """What lies on this telephone and was not sent yet; the list is written by the telephone."""
+    """Show the outbox; the phone's script fills in the list."""
     return render(request, "phone/waiting.html", {"seat": seat_of(request)})

@@ -1,4 +1,4 @@
-"""The forms of a deputy's own suggestion: what is signed or said here is said today."""
+"""Forms for a deputy's own suggestion; their steps are always dated today."""
 
 from __future__ import annotations
 
@@ -26,34 +26,34 @@ class DraftForm(forms.ModelForm[Suggestion]):
             "cosign_until": forms.DateInput({"type": "date"}, "%Y-%m-%d"),
         }
 
-    def __init__(self, *given: Any, **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         self.fields["content"].required = True
 
 
-class SaidToday(StepForm):
-    """The office writes down the day of a paper; who acts for themselves is not asked."""
+class DatedTodayForm(StepForm):
+    """Drops the date field, which only the office needs when it records a paper."""
 
-    def __init__(self, *given: Any, here: StepContext, **more: Any) -> None:
-        super().__init__(*given, here=here, **more)
+    def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
+        super().__init__(*args, here=here, **kwargs)
         del self.fields["on"]
 
     def clean(self) -> dict[str, Any]:
         return (super().clean() or {}) | {"on": self.here.today}
 
 
-class SignForm(SaidToday, SubmitForm):
-    def __init__(self, *given: Any, here: StepContext, **more: Any) -> None:
-        super().__init__(*given, here=here, **more)
+class SignForm(DatedTodayForm, SubmitForm):
+    def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
+        super().__init__(*args, here=here, **kwargs)
         self.fields["signed"].label = "我看过（听过）全文"
         self.fields["signed"].error_messages["required"] = "请看过全文再勾选。"
 
 
-class ContentForm(SaidToday, RateForm):
-    def __init__(self, *given: Any, here: StepContext, **more: Any) -> None:
-        super().__init__(*given, here=here, **more)
+class OwnRatingForm(DatedTodayForm, RateForm):
+    def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
+        super().__init__(*args, here=here, **kwargs)
         self.fields["result"].label = "您对办理结果满意吗"
         self.fields["attitude"].label = "您对办理态度满意吗"
 
 
-OWN_FORMS: Mapping[str, type[StepForm]] = {"submit": SignForm, "rate": ContentForm}
+OWN_FORMS: Mapping[str, type[StepForm]] = {"submit": SignForm, "rate": OwnRatingForm}

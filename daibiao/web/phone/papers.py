@@ -1,4 +1,4 @@
-"""A deputy's suggestions: written, signed, signed with others, rated past the unit."""
+"""A deputy drafts, signs, cosigns and rates suggestions; ratings bypass the unit."""
 
 from __future__ import annotations
 
@@ -37,25 +37,25 @@ from daibiao.web.phone.paper_forms import OWN_FORMS, DraftForm
 from daibiao.web.phone.words import word_of
 
 HTTP_UNPROCESSABLE = 422
-SHOWN = 10  # words of residents; the earlier ones are folded
-# what the first deputy does alone: the step, and at which states it is asked for
-OWN: Mapping[str, tuple[SuggestionState, ...]] = {
+MAX_OPINIONS_EXPANDED = 10
+# Steps that only the lead deputy takes, and the states that allow them.
+LEAD_STEPS: Mapping[str, tuple[SuggestionState, ...]] = {
     "submit": (SuggestionState.DRAFT,),
     "rate": (SuggestionState.REPLIED, SuggestionState.RATED, *DISSATISFIED_STATES),
 }
-WORDS = {"submit": "签名提出", "rate": "评价答复"}
-DONE = {"submit": "建议已提出。", "rate": "评价已提交。"}
+STEP_NAMES = {"submit": "签名提出", "rate": "评价答复"}
+SUCCESS_MESSAGES = {"submit": "建议已提出。", "rate": "评价已提交。"}
 MAX_CLUES = 5
 BUTTONS = {"submit": "签名提出", "rate": "提交评价"}
-WAITS = {"submit": "草稿，等您签名提出", "rate": "已有答复，请您评价"}
+WAITING_LABELS = {"submit": "草稿，等您签名提出", "rate": "已有答复，请您评价"}
 
 
 @dataclass(frozen=True)
 class PaperLine:
     paper: Suggestion
     state: SuggestionState
-    verb: str  # what waits for this deputy; empty: nothing
-    words: str  # where it stands, as it is said to them
+    verb: str  # the step awaiting this deputy, or ""
+    words: str  # the status text
     status: Status
 
 
@@ -64,12 +64,12 @@ def line_of(seat: Seat, paper: Suggestion) -> PaperLine:
     waits = {SuggestionState.DRAFT: "submit", SuggestionState.REPLIED: "rate"}
     verb = waits.get(state, "") if is_mine else ""
     status = status_of(paper, seat.terms)
-    words = "，".join(filter(None, (WAITS.get(verb, status.state), status.time_left)))
+    words = "，".join(filter(None, (WAITING_LABELS.get(verb, status.state), status.time_left)))
     return PaperLine(paper, state, verb, words, status)
 
 
 def asked_of(seat: Seat, lines: Iterable[PaperLine]) -> list[PaperLine]:
-    """Drafts of other deputies that this one may still sign with them."""
+    """Return other deputies' drafts that this one has not cosigned."""
     drafts = [line for line in lines if line.state is SuggestionState.DRAFT]
     others = [line for line in drafts if line.paper.lead_id != seat.person.pk]
     signed = set(seat.person.cosponsored.values_list("pk", flat=True)) if others else set()
@@ -99,8 +99,8 @@ def papers(request: HttpRequest) -> HttpResponse:
         "waiting": [line for line in lines if line.verb],
         "others": others,
         "clues": _topic_clues(seat),
-        "heard": heard[:SHOWN],
-        "heard_before": heard[SHOWN:],
+        "heard": heard[:MAX_OPINIONS_EXPANDED],
+        "heard_before": heard[MAX_OPINIONS_EXPANDED:],
         "rest": [line for line in lines if not line.verb and line not in others],
     }
     return render(request, "phone/papers.html", context)
@@ -108,7 +108,7 @@ def papers(request: HttpRequest) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def write(request: HttpRequest, pk: int | None = None) -> HttpResponse:
-    """A new draft, or one's own again while nobody has signed its words."""
+    """Create a draft, or edit one's own while it has no cosigners."""
     seat = seat_of(request)
     row = Suggestion(township=seat.town, lead=seat.person, in_session=False)
     if pk is not None:
@@ -121,12 +121,17 @@ def write(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         messages.success(request, "草稿已记下。看一遍，签名以后才算提出。")
         return redirect(f"{reverse('my-paper', args=[paper.pk])}?written={pk or 'new'}")
     status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
-    context = {"seat": seat, "here": seat, "form": form, "draft": kept_as(seat, pk or "new")}
+    context = {
+        "seat": seat,
+        "here": seat,
+        "form": form,
+        "draft": _draft_storage_key(seat, pk or "new"),
+    }
     return render(request, "phone/write.html", context, status=status)
 
 
-def kept_as(seat: Seat, which: int | str) -> str:
-    """By which name the telephone keeps what is typed until it has been written."""
+def _draft_storage_key(seat: Seat, which: int | str) -> str:
+    """Return the key under which the phone stores unsaved input."""
     return f"{seat.user.pk}:paper:{which}"
 
 
@@ -136,7 +141,7 @@ def may_change(seat: Seat, row: Suggestion) -> bool:
 
 
 def may_be_signed(seat: Seat, row: Suggestion) -> bool:
-    """Whether other deputies still have time to sign with the first one."""
+    """Return whether the cosigning deadline is still open."""
     return row.cosign_until is not None and row.cosign_until >= seat.today
 
 
@@ -160,14 +165,14 @@ def paper(request: HttpRequest, pk: int) -> HttpResponse:
         "paper": paper,
         "status": line.status,
         "names": names,
-        "steps": [(v, WORDS[v]) for v, at in OWN.items() if is_mine and state in at],
-        "has_rated": state in OWN["rate"][1:],
+        "steps": [(v, STEP_NAMES[v]) for v, at in LEAD_STEPS.items() if is_mine and state in at],
+        "has_rated": state in LEAD_STEPS["rate"][1:],
         "may_change": may_change(seat, paper),
         "may_cosign": is_open and not is_mine,
         "others_may_sign": is_open and is_mine,
         "has_signed": seat.person in names,
         "turns": load_rounds(paper),
-        "written": kept_as(seat, written) if written else "",
+        "written": _draft_storage_key(seat, written) if written else "",
         "warning": warn_of_several_matters(paper.title, paper.content)
         if state is SuggestionState.DRAFT
         else "",
@@ -192,25 +197,27 @@ def cosign(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
-    """The first deputy signs, or says what they think of the answer. Others may not."""
+    """Submit or rate a suggestion; only its lead deputy may."""
     seat = seat_of(request)
     paper = paper_of(seat, pk)
-    if verb not in OWN or paper.lead_id != seat.person.pk:
+    if verb not in LEAD_STEPS or paper.lead_id != seat.person.pk:
         raise Http404
     back = redirect("my-paper", pk=pk)
-    if state_of_suggestion(paper) not in OWN[verb]:
+    if state_of_suggestion(paper) not in LEAD_STEPS[verb]:
         messages.info(request, StepGone.__doc__ or "")
         return back
-    here = StepContext(paper=paper, known=Known(seat.town, seat.today.year), today=seat.today)
-    form = OWN_FORMS[verb](sent_or_typed(request), here=here)
+    step_context = StepContext(
+        paper=paper, known=Known(seat.town, seat.today.year), today=seat.today
+    )
+    form = OWN_FORMS[verb](sent_or_typed(request), here=step_context)
     try:
         if is_taken(request, form, seat.author):
-            messages.success(request, DONE[verb])
+            messages.success(request, SUCCESS_MESSAGES[verb])
             return back
     except StepGone as error:
         messages.error(request, str(error))
         return back
-    context = {"seat": seat, "here": seat, "paper": paper, "name": WORDS[verb], "form": form}
+    context = {"seat": seat, "here": seat, "paper": paper, "name": STEP_NAMES[verb], "form": form}
     context |= {
         "answered": verb == "rate",
         "turns": load_rounds(paper)[-1:],

@@ -1,4 +1,4 @@
-"""The addresses of the deputies' own door."""
+"""URLs of the deputies' phone pages."""
 
 from __future__ import annotations
 

@@ -31,36 +31,36 @@ def open_polls(seat: Seat) -> list[PhonePoll]:
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def page(request: HttpRequest) -> HttpResponse:
-    seat, wrong = seat_of(request), ""
+    seat, error_message = seat_of(request), ""
     polls = open_polls(seat)
     if request.method == "POST":
         try:
             _cast(seat, polls, request.POST)
         except Refused as error:
-            wrong = str(error)
+            error_message = str(error)
         else:
             messages.success(request, "投票成功。")
             return redirect("my-vote")
     ballots = [_ballot(seat, poll, request.POST) for poll in polls]
-    context = {"seat": seat, "ballots": ballots, "choices": CHOICES.items(), "wrong": wrong}
-    return render(request, "phone/vote.html", context, status=422 if wrong else 200)
+    context = {"seat": seat, "ballots": ballots, "choices": CHOICES.items(), "wrong": error_message}
+    return render(request, "phone/vote.html", context, status=422 if error_message else 200)
 
 
-def _cast(seat: Seat, polls: list[PhonePoll], sent: QueryDict) -> None:
-    poll = next((poll for poll in polls if str(poll.pk) == sent.get("poll")), None)
+def _cast(seat: Seat, polls: list[PhonePoll], posted: QueryDict) -> None:
+    poll = next((poll for poll in polls if str(poll.pk) == posted.get("poll")), None)
     if poll is None:
         raise Refused(ENDED)
-    choices = {row.pk: sent.get(f"{SECRET_PREFIX}{row.pk}", "") for row in poll.totals.all()}
+    choices = {row.pk: posted.get(f"{SECRET_PREFIX}{row.pk}", "") for row in poll.totals.all()}
     present = present_for(poll.item, timezone.now())
     cast_ballot(poll=poll, person=seat.person.pk, choices=choices, present=present)
 
 
-def _ballot(seat: Seat, poll: PhonePoll, sent: QueryDict) -> dict[str, Any]:
+def _ballot(seat: Seat, poll: PhonePoll, posted: QueryDict) -> dict[str, Any]:
     rows = poll.totals.select_related("candidate")
     fields = {f"{SECRET_PREFIX}{row.pk}": row.candidate for row in rows}
     return {
         "poll": poll,
         "voter": poll.voters.filter(person=seat.person).first(),
         "is_present": seat.person.pk in present_for(poll.item, timezone.now()),
-        "lines": [(name, project, sent.get(name)) for name, project in fields.items()],
+        "lines": [(name, project, posted.get(name)) for name, project in fields.items()],
     }

@@ -1,4 +1,4 @@
-"""What a deputy handed on of residents' words: each opens to what became of it."""
+"""The opinions that a deputy received or passed on, and their outcome."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def word_of(seat: Seat, opinion: Opinion) -> HeardOpinion:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def word(request: HttpRequest, pk: int) -> HttpResponse:
-    """Raises Http404 for what another deputy handed on."""
+    """Show, answer or pass on an opinion. Raises Http404 for another deputy's."""
     seat = seat_of(request)
     opinion = get_object_or_404(opinions_of_deputy(seat.person), pk=pk)
     answer = request.POST.get("answer", "").replace("\0", "").strip()
@@ -65,8 +65,8 @@ def word(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_safe
 def file(request: HttpRequest, pk: int, file: int) -> HttpResponse:
-    """Raises Http404 for a file of anything else."""
+    """Serve an attachment of this opinion. Raises Http404 for any other."""
     seat = seat_of(request)
     opinion = get_object_or_404(opinions_of_deputy(seat.person), pk=pk)
-    of_it = Attachment.objects.filter(table=opinion._meta.label, row=opinion.pk)
-    return with_file(request, get_object_or_404(of_it, pk=file))
+    attachments = Attachment.objects.filter(table=opinion._meta.label, row=opinion.pk)
+    return with_file(request, get_object_or_404(attachments, pk=file))

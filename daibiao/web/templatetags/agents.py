@@ -1,4 +1,4 @@
-"""How the browser of a login is named."""
+"""Name a login's browser and system from its User-Agent."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from django import template
 
 register = template.Library()
 
-# the first that stands in what the browser says of itself; many also say that they are Chrome
+# The first match wins; many browsers also claim to be Chrome.
 BROWSERS = (
     ("MicroMessenger", "微信"),
     ("QIHU", "360浏览器"),
@@ -30,7 +30,7 @@ SYSTEMS = (
 
 @register.filter
 def browser(agent: str) -> str:
-    """Chrome · Windows电脑; what is not known is said to be so."""
+    """Return, for example, "Firefox · Windows电脑", or "认不出"."""
     names = [next((name for mark, name in table if mark in agent), "") for table in TABLES]
     return " · ".join(name for name in names if name) or "认不出"
 

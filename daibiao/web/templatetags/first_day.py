@@ -24,7 +24,7 @@ register = template.Library()
 
 @register.inclusion_tag("desk/first_day/note.html", takes_context=True)
 def first_day_note(context: Context) -> dict[str, Any]:
-    """Nothing once it is finished, put away, or for who may not write here."""
+    """Show the onboarding hint, unless finished, dismissed or the user is read-only."""
     desk, request = context["desk"], context["request"]
     if not desk.may_write or request.COOKIES.get(AWAY) == desk.town.code:
         return {"progress": None}
@@ -37,7 +37,7 @@ def first_day_note(context: Context) -> dict[str, Any]:
 
 @register.inclusion_tag("desk/first_day/empty.html")
 def empty_office() -> dict[str, bool]:
-    """Where the first page is found, while nobody can log in."""
+    """Explain how to reach the setup page while the installation is empty."""
     return {"is_empty": is_empty()}
 
 

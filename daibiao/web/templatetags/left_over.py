@@ -1,4 +1,4 @@
-"""What imports have not written, for the pages whose numbers it makes too small."""
+"""Rows that imports left unwritten, for the pages whose figures therefore undercount."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ register = template.Library()
 
 @register.simple_tag(takes_context=True)
 def left_over(context: Context, year: int | None = None) -> list[Left]:
-    """Of the desk's township: by year, or only what would stand in that one."""
+    """Return the desk township's unwritten rows, by year or for one year."""
     # Django loads all tags for the first page, which should not wait for the importer
     from daibiao.exchange.importing.left_over import left_by_year, left_in  # noqa: PLC0415
 

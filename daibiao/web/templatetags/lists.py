@@ -1,4 +1,4 @@
-"""How what was found is shown."""
+"""Highlight search words in results."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ register = template.Library()
 
 @register.filter
 def marked(text: str, words: str) -> list[tuple[str, bool]]:
-    """The text in parts, each with whether it is one of the words."""
-    asked = "|".join(re.escape(word) for word in sorted(words.split(), key=len, reverse=True))
-    if not asked:
+    """Split the text into (part, is a search word) pairs."""
+    pattern = "|".join(re.escape(word) for word in sorted(words.split(), key=len, reverse=True))
+    if not pattern:
         return [(text, False)]
-    parts = re.split(f"({asked})", text, flags=re.IGNORECASE)
+    parts = re.split(f"({pattern})", text, flags=re.IGNORECASE)
     return [(part, at % 2 == 1) for at, part in enumerate(parts) if part]

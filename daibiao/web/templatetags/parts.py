@@ -1,4 +1,4 @@
-"""What the parts of the design need beside plain includes; `/design/` shows each of them."""
+"""Filters and tags of the design components; `/design/` shows each of them."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def state_words(state: str) -> str:
 
 @register.filter
 def note_icon(kind: str) -> str:
-    """The icon that goes with a kind of note; a name of an icon stays what it is."""
+    """Return the icon of a kind of note; any other value is taken as an icon name."""
     return NOTE_ICONS.get(kind or "", kind)
 
 
@@ -67,7 +67,7 @@ def ticks(months: int | None) -> list[float]:
 
 @register.filter
 def words_of(line: str) -> list[str]:
-    """The words between blanks, for a list short enough to stand in a template."""
+    """Split on whitespace, for short lists written in a template."""
     return line.split()
 
 
@@ -84,7 +84,7 @@ def is_one_box(field: BoundField) -> bool:
 
 @register.filter
 def is_choice(field: BoundField) -> bool:
-    """Radios and boxes; a date of three lists is no choice."""
+    """Return whether the widget is a radio or checkbox group; a three-select date is not."""
     return isinstance(field.field.widget, forms.RadioSelect)
 
 
@@ -97,7 +97,7 @@ def part(context: template.Context, content: str, which: str, **given: Any) -> s
 
 @register.simple_tag
 def inline(which: str, **given: Any) -> str:
-    """A part inside a sentence: without the line end of its file, which would be a gap."""
+    """Render a component without its trailing newline, which would show as a space."""
     return SafeString(render_to_string(f"parts/{which}.html", given).strip())
 
 
@@ -159,15 +159,15 @@ def spark(
 
 @register.simple_tag(name="once")
 def drawn_once(part: str, **values: Hashable) -> str:
-    """An include that sees these values only, drawn once for all pages that have them."""
+    """Include a template with only these values, cached across pages."""
     return draw_once(part, tuple(values.values()), **values)
 
 
 @register.simple_tag(takes_context=True)
 def main_menu(context: template.Context, menu: str = "desk/menu.html") -> str:
-    """The menu as it stands at the side and, folded, on a phone: written once for both."""
-    around = {name: context.get(name) for name in ("desk", "here")}
-    return render_to_string(menu, around, context["request"])
+    """Render the menu once, for both the sidebar and the collapsed phone menu."""
+    values = {name: context.get(name) for name in ("desk", "here")}
+    return render_to_string(menu, values, context["request"])
 
 
 def _is_parent(name: str) -> bool:

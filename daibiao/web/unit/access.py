@@ -1,4 +1,4 @@
-"""The first line of every view of a unit's door: which unit, in which township, on which day."""
+"""The access check of every unit view."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ NO_UNIT = "这里是承办单位办理交办事项的地方，您现在的身份
 
 @dataclass(frozen=True, kw_only=True)
 class Bench:
-    """Where a unit works: it sees what was handed to it, and nothing else."""
+    """The context of a unit's request; a unit sees only the matters assigned to it."""
 
     user: User
     scope: TownScope
@@ -30,16 +30,16 @@ class Bench:
 
     @property
     def author(self) -> Author:
-        """Writes in the township what the views let it reach: its own matters."""
+        """An author for the whole township; the views restrict it to the unit's own matters."""
         return replace(author_in(self.user, self.scope), townships=frozenset({self.town.pk}))
 
 
 def bench_of(request: HttpRequest) -> Bench:
     """Raises NotLoggedIn or another PermissionDenied."""
     user, scope = scope_in(request)
-    mine = scope.identity
-    if mine is None or mine.role != Role.UNIT or mine.unit is None:
+    identity = scope.identity
+    if identity is None or identity.role != Role.UNIT or identity.unit is None:
         raise (PermissionDenied if scope.reads else NoDesk)(NO_UNIT)
-    town = mine.unit.township
+    town = identity.unit.township
     today = timezone.localdate()
-    return Bench(user=user, scope=scope, unit=mine.unit, town=town, today=today)
+    return Bench(user=user, scope=scope, unit=identity.unit, town=town, today=today)

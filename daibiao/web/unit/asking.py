@@ -37,21 +37,21 @@ class AskForm(forms.Form):
     reason = forms.CharField(label="理由", max_length=300, widget=forms.Textarea({"rows": 3}))
 
     def clean(self) -> dict[str, Any]:
-        typed = super().clean() or {}
-        if typed.get("wish") == LONGER and not typed.get("until"):
+        cleaned = super().clean() or {}
+        if cleaned.get("wish") == LONGER and not cleaned.get("until"):
             self.add_error("until", "请填写延期后的日期。")
-        return typed
+        return cleaned
 
 
 def _ask(bench: Bench, opinion: Opinion, values: dict[str, Any]) -> None:
     until = values["until"] if values["wish"] == LONGER else None
-    asked = RequestDetails(reason=values["reason"], on=bench.today, until=until)
-    submit_request(opinion=opinion, unit=bench.unit, asked=asked, by=bench.author)
+    details = RequestDetails(reason=values["reason"], on=bench.today, until=until)
+    submit_request(opinion=opinion, unit=bench.unit, asked=details, by=bench.author)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def ask(request: HttpRequest, pk: int) -> HttpResponse:
-    """The presidium finds it among what it decides; until it answers the unit goes on."""
+    """Send the request to the presidium; the unit continues until it is answered."""
     bench = bench_of(request)
     opinion = opinion_here(bench, pk)
     form = AskForm(sent_or_typed(request))

@@ -69,9 +69,9 @@ def page(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
 
 def _find(bench: Bench, kind: str, pk: int) -> tuple[Item, str, date | None]:
     """Return the unit's own item with its outcome and date so far. Raises Http404."""
-    mine = {"pk": pk, "township": bench.town, "unit": bench.unit.name}
+    filters = {"pk": pk, "township": bench.town, "unit": bench.unit.name}
     if kind == "follow-up":
-        follow_up = get_object_or_404(FollowUp, **mine)
+        follow_up = get_object_or_404(FollowUp, **filters)
         return follow_up, follow_up.outcome, follow_up.closed_on
     if kind == "promise":
         promise = get_object_or_404(
@@ -80,7 +80,7 @@ def _find(bench: Bench, kind: str, pk: int) -> tuple[Item, str, date | None]:
         return promise, promise.result, promise.done_on
     if kind == "project":
         project = get_object_or_404(
-            LivelihoodProject, chosen=True, standing=Standing.CONFIRMED, **mine
+            LivelihoodProject, chosen=True, standing=Standing.CONFIRMED, **filters
         )
         return project, "", project.completed_on
     raise Http404
@@ -98,8 +98,8 @@ def _complete(bench: Bench, row: Item, outcome: str, on: date) -> None:
         row.completed_on, row.progress = on, 100
         save(row=row, township=bench.town.pk, by=bench.author, why=outcome)
         link = reverse("row", args=["livelihood-projects", row.pk])
-    words = f"{bench.unit}已落实“{shorten(str(row))}”：{outcome}"
+    message = f"{bench.unit}已落实“{shorten(str(row))}”：{outcome}"
     tell(
         users=find_office_users(bench.town),
-        notice=Notice(township=bench.town, words=words, link=link),
+        notice=Notice(township=bench.town, words=message, link=link),
     )

@@ -1,4 +1,4 @@
-"""A resident's words that were handed to a unit: what was asked, not who asked; its result."""
+"""An opinion assigned to a unit: its text without the speaker, and its result."""
 
 from __future__ import annotations
 
@@ -45,10 +45,10 @@ LINES = forms.Textarea(attrs={"rows": 4})
 
 
 class ResultForm(forms.Form):
-    """The blanks of the step, as the book has them."""
+    """The step's fields, as the register declares them."""
 
-    def __init__(self, *given: Any, step: Step, today: date, **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, step: Step, today: date, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         for name in step.blanks:
             blank = blank_of(OPINIONS, name)
             texts: dict[str, Any] = {
@@ -62,9 +62,7 @@ class ResultForm(forms.Form):
                 self.fields[name] = forms.CharField(**texts, max_length=500, widget=LINES)
 
 
-class AnewForm(forms.Form):
-    """What came of handling it anew."""
-
+class ReworkResultForm(forms.Form):
     result = forms.ChoiceField(
         label="结果",
         choices=[(answer.value, answer.label) for answer in ANSWERS],
@@ -75,7 +73,7 @@ class AnewForm(forms.Form):
 
 
 def opinion_here(bench: Bench, pk: int) -> Opinion:
-    """Raises Http404."""
+    """Return an opinion assigned to this unit. Raises Http404."""
     return get_object_or_404(opinions_of_unit(bench.unit), pk=pk)
 
 
@@ -90,7 +88,7 @@ def opinion(request: HttpRequest, pk: int) -> HttpResponse:
         "opinion": opinion,
         "due": status.due if status.is_with(Party.UNIT, bench.unit.pk) else None,
         "steps": steps_for(opinion),
-        "anew": anew_of(opinion),
+        "anew": _open_rework(opinion),
         "files": files_of(opinion),
         "added": [(day, mask_phones(text)) for day, text in parse_additions(opinion)],
         "earlier": [
@@ -106,20 +104,19 @@ def opinion(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_safe
 def file(request: HttpRequest, pk: int, file: int) -> HttpResponse:
-    """A photograph or a voice that came with the words. Raises Http404 for any other."""
+    """Serve the opinion's photo or recording. Raises Http404 for any other file."""
     opinion = opinion_here(bench_of(request), pk)
-    of_it = Attachment.objects.filter(table=opinion._meta.label, row=opinion.pk)
-    return with_file(request, get_object_or_404(of_it, pk=file))
+    attachments = Attachment.objects.filter(table=opinion._meta.label, row=opinion.pk)
+    return with_file(request, get_object_or_404(attachments, pk=file))
 
 
 def steps_for(opinion: Opinion) -> list[Step]:
-    """Those that end it; what the unit asks of the presidium has a page of its own."""
+    """Return the steps that conclude the opinion; requests have their own page."""
     steps = WORKFLOWS[OPINIONS].next_steps(opinion)
     return [step for step in steps if step.who is Actor.UNIT and not step.beside]
 
 
-def anew_of(opinion: Opinion) -> Rework | None:
-    """The handling that was asked for again and has no result yet."""
+def _open_rework(opinion: Opinion) -> Rework | None:
     return next((row for row in opinion.reworks.all() if row.resulted_on is None), None)
 
 
@@ -134,29 +131,29 @@ def step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
         messages.info(request, StepGone.__doc__ or "")
         return redirect("unit-opinion", pk=pk)
     form = ResultForm(sent_or_typed(request), step=step, today=bench.today)
-    return _answered(
+    return _handle_result_form(
         request, bench, opinion, step.name, form, lambda: _take(bench, opinion, step, form)
     )
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def anew(request: HttpRequest, pk: int) -> HttpResponse:
-    """Whoever asked was not satisfied: the result of the next handling."""
+    """Record the result of a rework after the speaker was dissatisfied."""
     bench = bench_of(request)
     opinion = opinion_here(bench, pk)
-    rework = anew_of(opinion)
+    rework = _open_rework(opinion)
     if rework is None:
         messages.info(request, StepGone.__doc__ or "")
         return redirect("unit-opinion", pk=pk)
-    form = AnewForm(sent_or_typed(request), initial={"on": bench.today})
+    form = ReworkResultForm(sent_or_typed(request), initial={"on": bench.today})
 
     def write() -> None:
         finish_rework(rework=rework, by=bench.author, **form.cleaned_data)
 
-    return _answered(request, bench, opinion, "重新办理的结果", form, write)
+    return _handle_result_form(request, bench, opinion, "重新办理的结果", form, write)
 
 
-def _answered(
+def _handle_result_form(
     request: HttpRequest,
     bench: Bench,
     opinion: Opinion,
@@ -164,7 +161,7 @@ def _answered(
     form: forms.Form,
     write: Callable[[], None],
 ) -> HttpResponse:
-    """The form, until it could be written."""
+    """Save a valid form with its photos, or render it."""
     if request.method == "POST" and form.is_valid():
         try:
             with transaction.atomic():
@@ -188,12 +185,12 @@ def _answered(
 
 def _take(bench: Bench, opinion: Opinion, step: Step, form: ResultForm) -> None:
     known = Known(bench.town, bench.today.year)
-    held = load(OPINIONS, opinion.pk, known)
+    entry = load(OPINIONS, opinion.pk, known)
     texts = {name: as_text(form.cleaned_data[name]) for name in step.blanks}
     filled = SentForm(
-        slug=OPINIONS, texts=texts, today=bench.today, seen=seal(texts_of(held, known))
+        slug=OPINIONS, texts=texts, today=bench.today, seen=seal(texts_of(entry, known))
     )
-    take(entry=held, step=step, form=filled, known=known, by=bench.author)
+    take(entry=entry, step=step, form=filled, known=known, by=bench.author)
 
 
 def as_text(value: object) -> str:

@@ -14,11 +14,14 @@ MOST_PHOTOS = 5
 
 
 def add_photos(request: HttpRequest, bench: Bench, row: Model) -> None:
-    """Raises NotTaken for what is no photograph; then nothing is written."""
+    """Attach the posted photos.
+
+    Raises NotTaken for another kind of file; call it in a transaction.
+    """
     for file in request.FILES.getlist("photo")[:MOST_PHOTOS]:
-        brought = Brought(file.name or "", file.read())
-        if kind_of(brought.content) is not FileKind.PICTURE:
-            raise NotTaken(f"“{brought.name}”不是照片，请重新选择。")
-        photo = kept(brought, PHONE_SIDE)
+        upload = Brought(file.name or "", file.read())
+        if kind_of(upload.content) is not FileKind.PICTURE:
+            raise NotTaken(f"“{upload.name}”不是照片，请重新选择。")
+        photo = kept(upload, PHONE_SIDE)
         photo.shows_result = True
         hang(attachment=photo, row=row, township=bench.town.pk, by=bench.author)

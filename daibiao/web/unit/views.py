@@ -43,8 +43,8 @@ from daibiao.web.unit.photos import MOST_PHOTOS, add_photos
 HTTP_UNPROCESSABLE = 422
 MAX_DONE = 100
 WITH_PHOTOS = frozenset({"reply", "assist"})
-OF_LEAD = frozenset({"accept", "consult", "reply", "ask-return", "ask-longer"})
-OF_ASSISTING = frozenset({"accept", "assist", "ask-return"})
+LEAD_VERBS = frozenset({"accept", "consult", "reply", "ask-return", "ask-longer"})
+ASSISTING_VERBS = frozenset({"accept", "assist", "ask-return"})
 SUGGESTIONS = "suggestions"
 
 
@@ -95,23 +95,23 @@ def tasks(request: HttpRequest) -> HttpResponse:
 def _task(bench: Bench, paper: Suggestion, limits: Limits) -> Task:
     state = state_of_suggestion(paper)
     is_lead = paper.lead_unit_id == bench.unit.pk
-    mine = part_here(bench, paper)
-    is_open = state in IN_PROGRESS and (is_lead or mine is None or mine.replied_on is None)
+    handling = _current_handling(bench, paper)
+    is_open = state in IN_PROGRESS and (is_lead or handling is None or handling.replied_on is None)
     due = due_next(paper, bench.today, limits) if is_open else None
     part = Part.LEAD if is_lead else Part.ASSIST
     return Task(paper, part.label, due.began if due else None, due.ends if due else None, is_open)
 
 
-def part_here(bench: Bench, paper: Suggestion) -> Handling | None:
-    """None where the book alone names the unit, which has not done anything yet."""
+def _current_handling(bench: Bench, paper: Suggestion) -> Handling | None:
+    """Return None if only the register names the unit, which has not acted yet."""
     return paper.handlings.filter(unit=bench.unit, ended_on=None).first()
 
 
 def steps_for(bench: Bench, paper: Suggestion) -> Sequence[Step]:
-    """What this unit may do now: the lead replies to the deputy, who assists tells the lead."""
-    verbs = OF_LEAD if paper.lead_unit_id == bench.unit.pk else OF_ASSISTING
-    mine = part_here(bench, paper)
-    done = {"accept"} if mine is not None and mine.accepted_on else set()
+    """Return the unit's next steps: the lead replies to the deputy, others to the lead."""
+    verbs = LEAD_VERBS if paper.lead_unit_id == bench.unit.pk else ASSISTING_VERBS
+    handling = _current_handling(bench, paper)
+    done = {"accept"} if handling is not None and handling.accepted_on else set()
     steps = WORKFLOWS[SUGGESTIONS].next_steps(paper)
     return [s for s in steps if s.who is Actor.UNIT and s.verb in verbs - done]
 
@@ -126,7 +126,7 @@ def paper(request: HttpRequest, pk: int) -> HttpResponse:
         "paper": paper,
         "task": _task(bench, paper, limits_of(bench.town, bench.today)),
         "status": status_of(paper, Terms.load(bench.town, bench.today)),
-        "mine": part_here(bench, paper),
+        "mine": _current_handling(bench, paper),
         "parts": paper.handlings.filter(ended_on=None).select_related("unit"),
         "steps": steps_for(bench, paper),
         "turns": load_rounds(paper),
@@ -149,10 +149,12 @@ def step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
         return back
     known = Known(bench.town, bench.today.year)
     like = request.GET.get("like", "")
-    here = StepContext(paper=paper, known=known, today=bench.today, unit=bench.unit, like=like)
-    form = form_for(request, verb, here)
+    step_context = StepContext(
+        paper=paper, known=known, today=bench.today, unit=bench.unit, like=like
+    )
+    form = form_for(request, verb, step_context)
     try:
-        if _is_done(request, bench, paper, form):
+        if _take_step(request, bench, paper, form):
             messages.success(request, chosen.says_done)
             return back
     except StepGone as error:
@@ -175,8 +177,8 @@ def step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
 
 
 @transaction.atomic
-def _is_done(request: HttpRequest, bench: Bench, suggestion: Suggestion, form: StepForm) -> bool:
-    """The step with its photographs, or neither. Raises StepGone, NotTaken."""
+def _take_step(request: HttpRequest, bench: Bench, suggestion: Suggestion, form: StepForm) -> bool:
+    """Save the step and its photos, or neither. Raises StepGone, NotTaken."""
     if not is_taken(request, form, bench.author):
         return False
     add_photos(request, bench, suggestion)
@@ -185,10 +187,10 @@ def _is_done(request: HttpRequest, bench: Bench, suggestion: Suggestion, form: S
 
 @require_safe
 def file(request: HttpRequest, pk: int, file: int) -> HttpResponse:
-    """Raises Http404 for a file of anything else."""
+    """Serve an attachment of this suggestion. Raises Http404 for any other."""
     paper = get_object_or_404(suggestions_of_unit(bench_of(request).unit), pk=pk)
-    of_it = Attachment.objects.filter(table=paper._meta.label, row=paper.pk)
-    return with_file(request, get_object_or_404(of_it, pk=file))
+    attachments = Attachment.objects.filter(table=paper._meta.label, row=paper.pk)
+    return with_file(request, get_object_or_404(attachments, pk=file))
 
 
 @require_safe

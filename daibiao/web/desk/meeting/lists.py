@@ -1,4 +1,4 @@
-"""The list to sign and the list for the bank."""
+"""The subsidy lists of a meeting: one for signatures and one for the bank."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.homes.files import pdf
 from daibiao.web.desk.meeting.asking import meeting_of, writing
 
-SIGNED = ("审批人", "制表人", "制表日期")
+SIGNATURE_FIELDS = ("审批人", "制表人", "制表日期")
 
 
-def _plain(number: Decimal | None) -> str:
-    """1, 0.5, 80."""
+def _format_decimal(number: Decimal | None) -> str:
+    """Format without trailing zeros: 1, 0.5, 80."""
     if number is None:
         return ""
     return f"{number.normalize():f}"
@@ -56,8 +56,8 @@ def to_sign(request: HttpRequest, pk: int) -> HttpResponseBase:
             BookColumn(heading="本人签字"),
             BookColumn(heading="备注"),
         ),
-        rows=tuple(_signed(number, row) for number, row in enumerate(rows, 1)),
-        signed=SIGNED,
+        rows=tuple(_signature_row(number, row) for number, row in enumerate(rows, 1)),
+        signed=SIGNATURE_FIELDS,
     )
     try:
         return pdf(write_book(book), f"误工补贴签领表 {event.title}".replace("/", "、"))
@@ -66,16 +66,16 @@ def to_sign(request: HttpRequest, pk: int) -> HttpResponseBase:
         return redirect("meeting-money", pk=pk)
 
 
-def _signed(number: int, row: Subsidy) -> tuple[str, ...]:
+def _signature_row(number: int, row: Subsidy) -> tuple[str, ...]:
     village = str(row.deputy.village or "") if row.deputy else ""
-    numbers = (_plain(row.days), _plain(row.rate), _plain(row.amount))
+    numbers = (_format_decimal(row.days), _format_decimal(row.rate), _format_decimal(row.amount))
     remark = "；".join(filter(None, (row.deduction_note, row.remark)))
     return (str(number), str(row.deputy or ""), village, *numbers, "　" * 8, remark)
 
 
 @require_POST
 def for_the_bank(request: HttpRequest, pk: int) -> HttpResponseBase:
-    """Whole card numbers: only by who writes the books, and the log says so."""
+    """Download the bank list with full card numbers; for writers only, and logged."""
     desk, event = writing(request, pk)
     rows = [row for row in list_of(event) if row.standing in STANDS]
     cards = {card.person_id: card for card in BankCard.objects.filter(person__subsidies__in=rows)}

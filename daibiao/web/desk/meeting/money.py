@@ -42,12 +42,12 @@ from daibiao.web.desk.meeting.asking import meeting_of, message_of, writing
 from daibiao.web.desk.roll.asking import known_at
 
 EVERYBODY = 2
-MOST_DAYS = Decimal(30)
+MAX_DAYS = Decimal(30)
 
 
 class PaymentForm(forms.Form):
     days = forms.DecimalField(
-        min_value=0, max_value=MOST_DAYS, step_size=Decimal("0.5"), decimal_places=1
+        min_value=0, max_value=MAX_DAYS, step_size=Decimal("0.5"), decimal_places=1
     )
     rate = forms.DecimalField(min_value=0, max_digits=8, decimal_places=2, required=False)
     deducted = forms.DecimalField(min_value=0, max_digits=8, decimal_places=2, required=False)
@@ -76,19 +76,19 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
 
 def _warnings(event: Event, rows: list[Subsidy]) -> list[str]:
     rows, attended = [row for row in rows if row.standing in STANDS], days_attended(event)
-    found = [f"{names}的银行卡号相同，请核对。" for names in shared_cards(rows)]
+    warnings = [f"{names}的银行卡号相同，请核对。" for names in shared_cards(rows)]
     if missing := [str(row.deputy) for row in rows if not hasattr(row.deputy, "bank_card")]:
-        found.append(f"{len(missing)}人没有银行卡号，不列入银行代发表：{'、'.join(missing)}。")
+        warnings.append(f"{len(missing)}人没有银行卡号，不列入银行代发表：{'、'.join(missing)}。")
     days = [(row, attended.get(row.deputy_id or 0, Decimal())) for row in rows]
     if differing := [
         f"{row.deputy}（点名{due.normalize():f}天）" for row, due in days if row.days != due
     ]:
-        found.append(f"天数与点名不同：{'、'.join(differing)}。需要修改的，请点“更正”。")
-    return found
+        warnings.append(f"天数与点名不同：{'、'.join(differing)}。需要修改的，请点“更正”。")
+    return warnings
 
 
 def proposal(desk: Desk, event: Event) -> dict[str, Any]:
-    """By the local rule and the rate that hold on the day of the meeting."""
+    """Propose payments by the local rule and rate in force on the day of the meeting."""
     on = event.held_on or timezone.localdate()
     rate, whom = (parameter(f"subsidy.{name}", desk.town, on) for name in ("per_day", "whom"))
     people = payees(
@@ -101,7 +101,7 @@ def proposal(desk: Desk, event: Event) -> dict[str, Any]:
     listed = {row.deputy_id for row in list_of(event) if row.standing in STANDS}
     paid = [payee for payee in people if not payee.why_not]
     elsewhere, per_day = paid_elsewhere(event), Decimal(rate.value or 0)
-    lines = [ProposedPayment(one, per_day, elsewhere.get(one.person.pk, ())) for one in paid]
+    lines = [ProposedPayment(payee, per_day, elsewhere.get(payee.person.pk, ())) for payee in paid]
     return {
         "rate": rate,
         "whom": whom,
@@ -124,7 +124,7 @@ def _budget(desk: Desk, event: Event) -> dict[str, Any]:
 
 @require_POST
 def draw(request: HttpRequest, pk: int) -> HttpResponse:
-    """The days may have been corrected by hand; who is not ticked is not paid."""
+    """Create the pay list for the ticked payees, with any corrected days."""
     desk, event = writing(request, pk)
     proposed = proposal(desk, event)
     if proposed["rate"].value is None:
@@ -132,15 +132,17 @@ def draw(request: HttpRequest, pk: int) -> HttpResponse:
         return redirect("meeting-money", pk=pk)
     ticked = set(request.POST.getlist("payee"))
     days = {
-        payee.person.pk: _days(request.POST.get(f"days-{payee.person.pk}", ""), payee.days)
+        payee.person.pk: _parse_days(request.POST.get(f"days-{payee.person.pk}", ""), payee.days)
         for payee in proposed["payees"]
         if str(payee.person.pk) in ticked
     }
     money = forms.DecimalField(min_value=0, max_digits=8, decimal_places=2)
-    typed = {person: request.POST.get(f"deducted-{person}") for person in days}
+    deduction_texts = {person: request.POST.get(f"deducted-{person}") for person in days}
     try:
         deductions = {
-            person: money.clean(text) for person, text in typed.items() if text is not None
+            person: money.clean(text)
+            for person, text in deduction_texts.items()
+            if text is not None
         }
     except ValidationError:
         messages.error(request, "未生成：扣除的金额请填数字，不扣除的填0。")
@@ -151,13 +153,13 @@ def draw(request: HttpRequest, pk: int) -> HttpResponse:
     return redirect("meeting-money", pk=pk)
 
 
-def _days(text: str, otherwise: Decimal) -> Decimal:
-    """The days as typed, in halves; anything else leaves those of the roll."""
+def _parse_days(text: str, default: Decimal) -> Decimal:
+    """Parse a number of whole or half days; return `default` if it is invalid."""
     try:
         days = Decimal(text.strip())
     except InvalidOperation:
-        return otherwise
-    return days if 0 <= days <= MOST_DAYS and days * 2 % 1 == 0 else otherwise
+        return default
+    return days if 0 <= days <= MAX_DAYS and days * 2 % 1 == 0 else default
 
 
 @require_POST
@@ -177,7 +179,7 @@ def paid(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def returned(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """The bank sent it back, or it was put on the list by mistake."""
+    """Remove an unpaid row from the list, or record that the bank returned a payment."""
     desk, event = writing(request, pk)
     subsidy = get_object_or_404(Subsidy, event=event, pk=row)
     if subsidy.standing == Standing.PLANNED:
@@ -194,7 +196,7 @@ def returned(request: HttpRequest, pk: int, row: int) -> HttpResponse:
 
 @require_POST
 def corrected(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """Other days or another rate for one payment, with the reason."""
+    """Correct one payment's days, rate or deduction, with a reason."""
     desk, event = writing(request, pk)
     subsidy, form = (
         get_object_or_404(Subsidy, event=event, pk=row, standing__in=STANDS),
@@ -216,22 +218,22 @@ def corrected(request: HttpRequest, pk: int, row: int) -> HttpResponse:
 
 @require_POST
 def cards(request: HttpRequest, pk: int) -> HttpResponse:
-    """Two columns pasted from a sheet: name, number of the card."""
+    """Save bank cards pasted as two columns: name and card number."""
     desk, event = writing(request, pk)
     known = known_at(desk, event)
     persons = {known.called(person): person for person in known.persons}
-    kept, wrong = 0, []
+    saved, errors = 0, []
     for line, person, number in cards_in(request.POST.get("cards", ""), persons):
         if person is None:
-            wrong.append(f"“{line[:12]}”没有认出是哪位代表")
+            errors.append(f"“{line[:12]}”没有认出是哪位代表")
             continue
         try:
             keep_card(person=person, number=number, by=desk.author)
-            kept += 1
+            saved += 1
         except ValidationError as error:
-            wrong += error.messages
-    if kept:
-        messages.success(request, f"已保存{kept}张银行卡。")
-    if wrong:
-        messages.error(request, "；".join(wrong[:5]) + "。")
+            errors += error.messages
+    if saved:
+        messages.success(request, f"已保存{saved}张银行卡。")
+    if errors:
+        messages.error(request, "；".join(errors[:5]) + "。")
     return redirect("meeting-money", pk=pk)

@@ -1,4 +1,4 @@
-"""What lets the day of a meeting open again without a network, and what waited be sent."""
+"""Offline support of the meeting day: the service worker and the outbox's session check."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from django.views.decorators.http import require_safe
 from daibiao.web.desk.access import desk_of
 from daibiao.web.worker import Keeps, worker_for
 
-# everything that the day and the large view load; a test holds it to them
+# Every file that the day page and hall screen load; a test checks this list.
 FILES = (
     "built/base.css",
     *(f"{name}.css" for name in ("tokens", "icons", "app", "parts", "desk", "pages")),
@@ -25,17 +25,17 @@ FILES = (
 
 @require_safe
 def worker(request: HttpRequest) -> HttpResponse:
-    """A page of a meeting that was never opened gives way to that meeting's day."""
+    """Serve the service worker; an uncached page falls back to its meeting's day page."""
     del request
     under = reverse("meeting-worker").rpartition("/")[0] + "/"
-    keeps = Keeps(under=under, store="desk", files=FILES, otherwise=rf"^{under}\d+/")
-    return worker_for(keeps)
+    config = Keeps(under=under, store="desk", files=FILES, otherwise=rf"^{under}\d+/")
+    return worker_for(config)
 
 
 @never_cache
 @require_safe
 def sending(request: HttpRequest) -> HttpResponse:
-    """Who is logged in, and the mark that what waited needs. Nobody: 401."""
+    """Return the user and a CSRF token for queued posts, or 401."""
     try:
         desk = desk_of(request)
     except PermissionDenied:

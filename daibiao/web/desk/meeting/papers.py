@@ -36,7 +36,7 @@ from daibiao.web.desk.meeting.asking import key_in, meeting_of, message_of, rend
 from daibiao.web.desk.report.exports import as_file
 from daibiao.web.desk.roll.asking import known_at
 
-ACROSS = 8
+DEFAULT_SEATS_PER_ROW = 8
 MAX_VERSION = 10_000
 
 
@@ -72,7 +72,7 @@ def kit(request: HttpRequest, pk: int) -> HttpResponse:
 def texts(request: HttpRequest, pk: int) -> HttpResponse:
     """The office's letterhead and standing texts; a POST saves one of them."""
     desk, event = writing(request, pk)
-    own, key, wrong = own_texts(desk.town.pk), request.POST.get("key", ""), ""
+    own, key, error_message = own_texts(desk.town.pk), request.POST.get("key", ""), ""
     if key in DEFAULTS:
         own[key] = (
             ""
@@ -82,7 +82,7 @@ def texts(request: HttpRequest, pk: int) -> HttpResponse:
         try:
             save_text(township=desk.town.pk, key=key, text=own[key], by=desk.author)
         except ValidationError as error:
-            wrong = message_of(error)
+            error_message = message_of(error)
         else:
             messages.success(request, f"“{NAMES[key]}”已保存，以后的会议沿用；已印发的文件不变。")
             return redirect("meeting-texts", pk=pk)
@@ -93,12 +93,12 @@ def texts(request: HttpRequest, pk: int) -> HttpResponse:
             "text": text,
             "is_own": name in own,
             "is_short": name in LETTERHEAD_KEYS,
-            "wrong": wrong if name == key else "",
+            "wrong": error_message if name == key else "",
         }
         for name, text in (DEFAULTS | own).items()
     ]
     return render_page(
-        request, event, "texts", {"here": "papers", "texts": rows}, is_wrong=bool(wrong)
+        request, event, "texts", {"here": "papers", "texts": rows}, is_wrong=bool(error_message)
     )
 
 
@@ -130,18 +130,18 @@ def sheet(request: HttpRequest, pk: int, kind: str) -> HttpResponseBase:
     across = request.GET.get("across", "")
     name, write = SHEETS[kind]
     try:
-        data = write(desk, event, int(across) if across.isdecimal() else ACROSS)
+        data = write(desk, event, int(across) if across.isdecimal() else DEFAULT_SEATS_PER_ROW)
     except NoChineseFont as error:
         messages.error(request, str(error))
         return redirect("meeting-agenda", pk=pk)
     return as_pdf(data, f"{name} {event.title}".replace("/", "、"))
 
 
-def _names(desk: Desk, event: Event) -> list[str]:
-    """Group by group; who is on leave needs no seat."""
+def _seated_names(desk: Desk, event: Event) -> list[str]:
+    """Return the names by group, without those on leave or absent."""
     roll = roll_of(event, known_at(desk, event))
-    asked = (seat for seat in roll.seats if not roll.expected or seat.person.pk in roll.expected)
-    return [seat.name for seat in asked if seat.presence in {"", Presence.PRESENT}]
+    expected = (seat for seat in roll.seats if not roll.expected or seat.person.pk in roll.expected)
+    return [seat.name for seat in expected if seat.presence in {"", Presence.PRESENT}]
 
 
 def _guests(event: Event) -> list[str]:
@@ -151,14 +151,14 @@ def _guests(event: Event) -> list[str]:
 def _cards(desk: Desk, event: Event, across: int) -> bytes:
     del across
     guests = [Official.from_text(guest).name for guest in _guests(event)]
-    return write_cards([*_names(desk, event), *guests])
+    return write_cards([*_seated_names(desk, event), *guests])
 
 
 def _seating(desk: Desk, event: Event, across: int) -> bytes:
-    """The chair sits in front, where the book names them."""
+    """Draw the seating plan, with the chair in front if the register names one."""
     facts = facts_of(event, known_at(desk, event))
     front = [name for name in facts.host.replace("，", "、").split("、") if name]
-    names = [name for name in _names(desk, event) if name not in front]
+    names = [name for name in _seated_names(desk, event) if name not in front]
     plan = SeatingPlan(
         title=facts.name,
         day=facts.span,

@@ -32,22 +32,22 @@ PAPER_COUNTS = {"returned": "收回纸质票", "void": "其中废票"}
 @require_http_methods(["GET", "HEAD", "POST"])
 def page(request: HttpRequest, pk: int, item: int) -> HttpResponse:
     desk, event = writing(request, pk)
-    row, wrong = get_object_or_404(AgendaItem, event=event, pk=item), ""
+    row, error_message = get_object_or_404(AgendaItem, event=event, pk=item), ""
     if request.method == "POST":
         try:
             _write(row, request.POST, desk.author)
         except (Refused, ValidationError) as error:
-            wrong = message_of(error)
+            error_message = message_of(error)
         else:
             agenda = f"{reverse('meeting', args=[pk])}?pane=votes#i-{item}"
             return redirect(request.path if PhonePoll.objects.filter(item=row).exists() else agenda)
     poll = PhonePoll.objects.filter(item=row).first()
-    context = {"here": "day", "item": row, "poll": poll, "wrong": wrong}
+    context = {"here": "day", "item": row, "poll": poll, "wrong": error_message}
     if poll:
         context |= (
             _boxes(poll, request.POST) if poll.closed_at else _voters(poll, known_at(desk, event))
         )
-    return render_page(request, event, "poll", context, is_wrong=bool(wrong))
+    return render_page(request, event, "poll", context, is_wrong=bool(error_message))
 
 
 @transaction.atomic
@@ -59,26 +59,26 @@ def _open(item: AgendaItem, by: Author) -> None:
         raise NotYet("这一场还没有点名，请先点名。")
 
 
-def _write(item: AgendaItem, sent: QueryDict, by: Author) -> None:
-    if "open" in sent:
+def _write(item: AgendaItem, posted: QueryDict, by: Author) -> None:
+    if "open" in posted:
         _open(item, by)
         return
-    poll = PhonePoll.objects.filter(item=item, pk=key_in(sent.get("poll", ""))).first()
+    poll = PhonePoll.objects.filter(item=item, pk=key_in(posted.get("poll", ""))).first()
     if poll is None:
         raise NotYet(polls.ENDED)
     now = timezone.now()
-    if "cancel" in sent:
-        polls.cancel_poll(poll=poll, reason=sent.get("reason", ""), by=by)
-    elif "count" in sent:
-        polls.count_poll(poll=poll, paper=parse_vote(item, sent, now, poll.paper_ballots), by=by)
-    elif "take_back" in sent:
-        polls.take_back_paper(poll=poll, person=key_in(sent.get("take_back", "")), by=by)
-    elif "close" in sent:
-        if "paper" in sent:
+    if "cancel" in posted:
+        polls.cancel_poll(poll=poll, reason=posted.get("reason", ""), by=by)
+    elif "count" in posted:
+        polls.count_poll(poll=poll, paper=parse_vote(item, posted, now, poll.paper_ballots), by=by)
+    elif "take_back" in posted:
+        polls.take_back_paper(poll=poll, person=key_in(posted.get("take_back", "")), by=by)
+    elif "close" in posted:
+        if "paper" in posted:
             raise NotYet("勾选的代表还没有登记领票，请先登记再截止。")
         polls.close_poll(poll=poll, at=now, present=present_for(item, now), by=by)
     else:
-        persons = set(map(key_in, sent.getlist("paper")))
+        persons = set(map(key_in, posted.getlist("paper")))
         polls.issue_paper(poll=poll, persons=persons, present=present_for(item, now), by=by)
 
 
@@ -93,11 +93,13 @@ def _voters(poll: PhonePoll, known: Known) -> dict[str, Any]:
     }
 
 
-def _boxes(poll: PhonePoll, sent: QueryDict) -> dict[str, Any]:
+def _boxes(poll: PhonePoll, posted: QueryDict) -> dict[str, Any]:
     """The boxes of the paper count as (name, label, value)."""
 
     def boxes(labels: dict[str, str], suffix: str = "") -> list[tuple[str, str, str]]:
-        return [(key + suffix, label, sent.get(key + suffix, "")) for key, label in labels.items()]
+        return [
+            (key + suffix, label, posted.get(key + suffix, "")) for key, label in labels.items()
+        ]
 
     projects = [total.candidate for total in poll.totals.select_related("candidate")]
     return {

@@ -1,4 +1,4 @@
-"""What happens on the day, one short form each: a name tapped, opened, voted, closed."""
+"""POST handlers of the meeting day: attendance taps, opening, votes and closing."""
 
 from __future__ import annotations
 
@@ -30,16 +30,16 @@ from daibiao.events.models import ON_LEAVE, Attendance
 from daibiao.web.desk.meeting.asking import answered, key_in, said_at, writing
 from daibiao.web.desk.meeting.vote_input import parse_vote
 
-LONGEST = 4000
+MAX_NOTE_LENGTH = 4000
 APPROVED_BY = "主席团"
 
 
 @require_POST
 def tapped(request: HttpRequest, pk: int) -> HttpResponse:
     desk, event = writing(request, pk)
-    what, _, person = request.POST.get("tap", "").partition(":")
+    action, _, person = request.POST.get("tap", "").partition(":")
     at = said_at(request)
-    write = partial(tap, event=event, person=key_in(person), what=what, at=at, by=desk.author)
+    write = partial(tap, event=event, person=key_in(person), what=action, at=at, by=desk.author)
     return answered(request, event, write)
 
 
@@ -53,7 +53,7 @@ def opened(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def closed(request: HttpRequest, pk: int) -> HttpResponse:
-    """What was decided goes into the books at once."""
+    """Close the meeting and write its decisions to the registers at once."""
     desk, event = writing(request, pk)
 
     @transaction.atomic
@@ -78,8 +78,8 @@ def begun(request: HttpRequest, pk: int, item: int) -> HttpResponse:
 def noted(request: HttpRequest, pk: int, item: int) -> HttpResponse:
     desk, event = writing(request, pk)
     agenda_item = get_object_or_404(AgendaItem, event=event, pk=item)
-    words = request.POST.get("said", "").replace("\r\n", "\n").strip()[:LONGEST]
-    write = partial(note_said, item=agenda_item, words=words, by=desk.author)
+    text = request.POST.get("said", "").replace("\r\n", "\n").strip()[:MAX_NOTE_LENGTH]
+    write = partial(note_said, item=agenda_item, words=text, by=desk.author)
     return answered(request, event, write, "发言要点已记下。", "votes")
 
 
@@ -91,28 +91,28 @@ def voted(request: HttpRequest, pk: int, item: int) -> HttpResponse:
     )
     at = said_at(request)
     sitting = Timetable(event).voting_sitting(agenda_item, timezone.localdate(at))
-    there = moment(event, at, sitting=sitting)
+    attendance = moment(event, at, sitting=sitting)
 
     def write() -> None:
-        if sitting and not there.present:
+        if sitting and not attendance.present:
             raise NotYet(f"{sitting}还没有点名，请先点名再登记表决。")
         with updating_books(event, desk.author):
             reschedule_item(item=agenda_item, sitting=sitting, by=desk.author)
-            counted = parse_vote(agenda_item, request.POST, at, there.present)
-            record_vote(item=agenda_item, counted=counted, there=there, by=desk.author)
+            counted = parse_vote(agenda_item, request.POST, at, attendance.present)
+            record_vote(item=agenda_item, counted=counted, there=attendance, by=desk.author)
 
     return answered(request, event, write, "", "votes")
 
 
 @require_POST
 def leave(request: HttpRequest, pk: int) -> HttpResponse:
-    """A deputy's own word is approved, or not: then nothing is said of them yet."""
+    """Approve a deputy's leave request, or reject it, which leaves them unmarked."""
     desk, event = writing(request, pk)
-    what, _, person = request.POST.get("leave", "").partition(":")
-    asked = Attendance.objects.filter(event=event, presence__in=ON_LEAVE, approver="")
-    row = get_object_or_404(asked, person=key_in(person))
+    action, _, person = request.POST.get("leave", "").partition(":")
+    pending = Attendance.objects.filter(event=event, presence__in=ON_LEAVE, approver="")
+    row = get_object_or_404(pending, person=key_in(person))
     mark = None
-    if what == "yes":
+    if action == "yes":
         on = said_at(request).date()
         mark = Mark(presence=row.presence, reason=row.reason, approver=APPROVED_BY, approved_on=on)
     roll_call = Call(marks={row.who: mark}, seen={row.who: row.presence})

@@ -46,11 +46,19 @@ def page(request: HttpRequest, pk: int, sitting: int | None = None) -> HttpRespo
 def roll(request: HttpRequest, pk: int, sitting: int) -> HttpResponse:
     """Only the ticks that the clerk changed are applied, so a sign-in meanwhile is kept."""
     desk, event = writing(request, pk)
-    row, timetable, wrong = get_object_or_404(event.sittings, pk=sitting), Timetable(event), ""
+    row, timetable, error_message = (
+        get_object_or_404(event.sittings, pk=sitting),
+        Timetable(event),
+        "",
+    )
     ticked = stored = timetable.rolls[row.pk]
     if request.method == "POST":
-        here, seen = (set(map(key_in, request.POST.getlist(name))) for name in ("here", "seen"))
-        ticked = (stored - (seen - here)) | ((here - seen) & members_of(event))
+        now_ticked, was_ticked = (
+            set(map(key_in, request.POST.getlist(name))) for name in ("here", "seen")
+        )
+        ticked = (stored - (was_ticked - now_ticked)) | (
+            (now_ticked - was_ticked) & members_of(event)
+        )
         if "everybody" in request.POST:
             ticked = timetable.came or members_of(event)
         else:
@@ -62,7 +70,7 @@ def roll(request: HttpRequest, pk: int, sitting: int) -> HttpResponse:
                     by=desk.author,
                 )
             except Refused as error:
-                wrong = str(error)
+                error_message = str(error)
             else:
                 messages.success(request, f"{row}：出席{len(ticked)}人。")
                 return redirect(f"{reverse('meeting', args=[pk])}?pane=votes")
@@ -72,6 +80,6 @@ def roll(request: HttpRequest, pk: int, sitting: int) -> HttpResponse:
         "roll": roll_of(event, known_at(desk, event)),
         "ticked": ticked,
         "seen": stored,
-        "wrong": wrong,
+        "wrong": error_message,
     }
-    return render_page(request, event, "sitting_roll", context, is_wrong=bool(wrong))
+    return render_page(request, event, "sitting_roll", context, is_wrong=bool(error_message))

@@ -1,4 +1,4 @@
-"""会上提出的代表建议: all that a session was given, handed to their units with one press."""
+"""会上提出的代表建议: hand all of a session's suggestions to their units at once."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ from daibiao.web.desk.meeting.asking import meeting_of, writing
 from daibiao.web.desk.roll.asking import known_at
 
 HTTP_UNPROCESSABLE = 422
-LONGEST = 60
+MAX_UNIT_NAME_LENGTH = 60
 NO_UNIT = "先写主办单位，再交办。"
-NOBODY = "请写明批示人，例如：苏文海主席。"
+DECIDER_MISSING = "请写明批示人，例如：苏文海主席。"
 
 
 @dataclass(frozen=True)
-class Given:
-    """One suggestion; `unit` is what is typed for it, `wrong` why that is no unit."""
+class SuggestionRow:
+    """One suggestion, with the typed `unit` and its error (`wrong`)."""
 
     paper: Suggestion
     state: str
@@ -41,9 +41,11 @@ class Given:
     wrong: str = ""
 
 
-def _given(papers: list[Suggestion]) -> list[Given]:
+def _build_rows(papers: list[Suggestion]) -> list[SuggestionRow]:
     states = [(paper, state_of_suggestion(paper)) for paper in papers]
-    return [Given(paper, str(state), state in AWAITING_HAND_OVER) for paper, state in states]
+    return [
+        SuggestionRow(paper, str(state), state in AWAITING_HAND_OVER) for paper, state in states
+    ]
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -53,13 +55,13 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
     papers = (
         suggestions_of_session(event).select_related("lead", "lead_unit").prefetch_related("rounds")
     )
-    rows, wrong = _given(list(papers)), ""
+    rows, wrong = _build_rows(list(papers)), ""
     known = known_at(desk, event)
     if request.method == "POST":
         writing(request, pk)
-        rows = [_typed(row, request, known) for row in rows]
+        rows = [_with_posted_unit(row, request, known) for row in rows]
         try:
-            by = _on_whose_word(desk, request)
+            by = _deciding_author(desk, request)
             count = 0 if any(row.wrong for row in rows) else _hand_over(rows, request, known, by)
         except (ValidationError, StepGone) as error:
             wrong = "；".join(error.messages) if isinstance(error, ValidationError) else str(error)
@@ -81,32 +83,34 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "desk/meeting/suggestions.html", context, status=status)
 
 
-def _typed(given: Given, request: HttpRequest, known: Known) -> Given:
-    unit = request.POST.get(f"unit-{given.paper.pk}", "").strip()[:LONGEST]
-    if not unit or not given.waits:
-        return given
+def _with_posted_unit(row: SuggestionRow, request: HttpRequest, known: Known) -> SuggestionRow:
+    unit = request.POST.get(f"unit-{row.paper.pk}", "").strip()[:MAX_UNIT_NAME_LENGTH]
+    if not unit or not row.waits:
+        return row
     try:
         known.unit(unit)
     except Unknown as error:
         near = f"：{'、'.join(error.near)}" if error.near else ""
-        return replace(given, unit=unit, wrong=f"{error.message}{near}")
-    return replace(given, unit=unit)
+        return replace(row, unit=unit, wrong=f"{error.message}{near}")
+    return replace(row, unit=unit)
 
 
-def _on_whose_word(desk: Desk, request: HttpRequest) -> Author:
-    """The presidium decides; the office writes down what it signed. Raises ValidationError."""
+def _deciding_author(desk: Desk, request: HttpRequest) -> Author:
+    """Return the presidium's author, or the office's on its behalf. Raises ValidationError."""
     if desk.decides:
         return desk.author
     who = request.POST.get("decided_by", "").strip()
     if not who:
-        raise ValidationError(NOBODY)
+        raise ValidationError(DECIDER_MISSING)
     return desk.author.on_paper(desk.town.pk, who)
 
 
 @transaction.atomic
-def _hand_over(rows: list[Given], request: HttpRequest, known: Known, by: Author) -> int:
-    """All or none. A unit that is named for the first time is one unit, however often it stands
-    there. Raises ValidationError, StepGone."""
+def _hand_over(rows: list[SuggestionRow], request: HttpRequest, known: Known, by: Author) -> int:
+    """Assign all or none. A new unit named in several rows is created once.
+
+    Raises ValidationError, StepGone.
+    """
     on = read_day(request.POST.get("on", "").strip() or "今天")
     units = {row.unit: known.unit(row.unit) for row in rows if row.unit}
     if not units:

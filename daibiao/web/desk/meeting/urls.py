@@ -1,4 +1,4 @@
-"""The addresses of one meeting, by its happening: before it, on its day, after it."""
+"""URLs of a meeting, keyed by its event: preparation, the day and follow-up."""
 
 from __future__ import annotations
 

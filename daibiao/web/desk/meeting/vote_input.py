@@ -54,7 +54,7 @@ def parse_vote(item: AgendaItem, sent: QueryDict, at: datetime, present: int) ->
         returned=returned,
         void=void or 0,
         voted_again="voted_again" in sent,
-        voices=_voices(item, sent, present, list(by_name.values())),
+        voices=_parse_tallies(item, sent, present, list(by_name.values())),
         others={
             name.strip()[:MAX_NAME]: (parse_count(votes) or 0, 0, 0)
             for name, votes in others
@@ -65,27 +65,34 @@ def parse_vote(item: AgendaItem, sent: QueryDict, at: datetime, present: int) ->
     )
 
 
-def _by_name(sent: QueryDict, voters: Iterable[str]) -> dict[str, str]:
-    pairs = zip(sent.getlist("voter"), sent.getlist("choice"), strict=False)
+def _by_name(posted: QueryDict, voters: Iterable[str]) -> dict[str, str]:
+    pairs = zip(posted.getlist("voter"), posted.getlist("choice"), strict=False)
     cast = {name: choice for name, choice in pairs if choice in CHOICES}
     if absent := sorted(cast.keys() - voters):
         raise Impossible(f"{'、'.join(absent)}当时不在场，不能计票。请核对点名。")
     return cast
 
 
-def _voices(
-    item: AgendaItem, sent: QueryDict, present: int, named: list[str]
+def _parse_tallies(
+    item: AgendaItem, posted: QueryDict, present: int, named: list[str]
 ) -> dict[int | None, Three]:
     if item.chooses:
-        return {row: _three(sent, f"-{row}") for row in map(key_in, sent.getlist("candidate"))}
-    yes, no, abstain = map(named.count, CHOICES) if item.way == VoteWay.NAMED else _three(sent, "")
+        return {
+            row: _parse_yes_no_abstain(posted, f"-{row}")
+            for row in map(key_in, posted.getlist("candidate"))
+        }
+    yes, no, abstain = (
+        map(named.count, CHOICES)
+        if item.way == VoteWay.NAMED
+        else _parse_yes_no_abstain(posted, "")
+    )
     if item.way == VoteWay.MACHINE:  # some deputies may have voted on paper instead
-        yes, no, abstain = map(add, (yes, no, abstain), _three(sent, "-paper"))
-    if "rest" in sent:  # everybody else is for it
+        yes, no, abstain = map(add, (yes, no, abstain), _parse_yes_no_abstain(posted, "-paper"))
+    if "rest" in posted:  # everybody else is for it
         yes = max(present - no - abstain, 0)
     return {None: (yes, no, abstain)}
 
 
-def _three(sent: QueryDict, suffix: str) -> Three:
-    yes, no, abstain = (parse_count(sent.get(name + suffix, "")) or 0 for name in CHOICES)
+def _parse_yes_no_abstain(posted: QueryDict, suffix: str) -> Three:
+    yes, no, abstain = (parse_count(posted.get(name + suffix, "")) or 0 for name in CHOICES)
     return yes, no, abstain

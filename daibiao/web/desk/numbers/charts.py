@@ -17,8 +17,8 @@ from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column
 
-MOST_BARS = 12
-TOGETHER = 3  # the largest bars, spoken of together
+MAX_BARS = 12
+TOP_BARS = 3  # named in the summary sentence
 
 
 class Shape(StrEnum):
@@ -29,7 +29,7 @@ class Shape(StrEnum):
 
 @dataclass(frozen=True)
 class Chart:
-    """`columns` are the columns of the figure's register by which it is taken apart."""
+    """`columns` are the register columns by which the figure is broken down."""
 
     title: str
     code: str
@@ -60,7 +60,7 @@ class ChartTable:
 
 
 @dataclass(frozen=True)
-class Drawn:
+class ChartResult:
     chart: Chart
     figure: Figure
     table: ChartTable
@@ -123,25 +123,27 @@ TOPICS = (
 BY_SLUG = {topic.slug: topic for topic in TOPICS}
 
 
-def drawn(topic: Topic, town: Township, period: Period, before: Period | None) -> list[Drawn]:
-    """One query for each chart."""
+def drawn(topic: Topic, town: Township, period: Period, before: Period | None) -> list[ChartResult]:
+    """Compute the topic's charts, with one query each."""
     towns = Township.objects.filter(pk=town.pk)
-    return [_drawn(chart, towns, period, before) for chart in topic.charts]
+    return [_compute_chart(chart, towns, period, before) for chart in topic.charts]
 
 
-def _drawn(chart: Chart, towns: QuerySet[Township], period: Period, before: Period | None) -> Drawn:
+def _compute_chart(
+    chart: Chart, towns: QuerySet[Township], period: Period, before: Period | None
+) -> ChartResult:
     figure = BY_CODE[chart.code]
     if chart.shape is Shape.LINE:
-        table = _months(figure, towns, period, before)
-        return Drawn(chart, figure, table, _of_months(figure, table, period))
+        table = _monthly_table(figure, towns, period, before)
+        return ChartResult(chart, figure, table, _summarise_months(figure, table, period))
     if chart.shape is Shape.BAR:
-        table = _kinds(chart, figure, towns, period)
-        return Drawn(chart, figure, table, _of_kinds(figure, table))
-    table = _crossed(chart, figure, towns, period)
-    return Drawn(chart, figure, table, _of_crossed(figure, table))
+        table = _breakdown_table(chart, figure, towns, period)
+        return ChartResult(chart, figure, table, _summarise_breakdown(figure, table))
+    table = _cross_table(chart, figure, towns, period)
+    return ChartResult(chart, figure, table, _summarise_cross_table(figure, table))
 
 
-def _months(
+def _monthly_table(
     figure: Figure, towns: QuerySet[Township], period: Period, before: Period | None
 ) -> ChartTable:
     now, *last = by_months([figure], towns, [period, before] if before else [period])
@@ -151,15 +153,19 @@ def _months(
     return ChartTable([f"{point.month.month}月" for point in points], rows)
 
 
-def _kinds(chart: Chart, figure: Figure, towns: QuerySet[Township], period: Period) -> ChartTable:
+def _breakdown_table(
+    chart: Chart, figure: Figure, towns: QuerySet[Township], period: Period
+) -> ChartTable:
     column = _register_column(figure, chart.columns[0])
     parts = by_part(figure, towns, period, column)
-    rows = [(part.label, [part.value]) for part in parts[:MOST_BARS]]
-    rest = sum(part.value for part in parts[MOST_BARS:])
+    rows = [(part.label, [part.value]) for part in parts[:MAX_BARS]]
+    rest = sum(part.value for part in parts[MAX_BARS:])
     return ChartTable([figure.unit], [*rows, *([("其余", [rest])] if rest else [])])
 
 
-def _crossed(chart: Chart, figure: Figure, towns: QuerySet[Township], period: Period) -> ChartTable:
+def _cross_table(
+    chart: Chart, figure: Figure, towns: QuerySet[Township], period: Period
+) -> ChartTable:
     column, other = (_register_column(figure, name) for name in chart.columns)
     table = by_two(figure, towns, period, (column, other))
     heads = _largest_first(table, 1)
@@ -182,7 +188,7 @@ def _register_column(figure: Figure, name: str) -> Column:
     return figure.source.register.column(name)
 
 
-def _of_months(figure: Figure, table: ChartTable, period: Period) -> str:
+def _summarise_months(figure: Figure, table: ChartTable, period: Period) -> str:
     now = table.rows[0][1]
     if table.empty or not any(now):
         return "这一年还没有登记。"
@@ -199,11 +205,11 @@ def _of_months(figure: Figure, table: ChartTable, period: Period) -> str:
     return f"{sentence}；比去年同期（截至{until}）{more}{abs(change)}{figure.unit}。"
 
 
-def _of_kinds(figure: Figure, table: ChartTable) -> str:
+def _summarise_breakdown(figure: Figure, table: ChartTable) -> str:
     total = sum(values[0] for _, values in table.rows)
     if not total:
         return "这一年还没有登记。"
-    bars = [(label, values[0]) for label, values in table.rows if label != "其余"][:TOGETHER]
+    bars = [(label, values[0]) for label, values in table.rows if label != "其余"][:TOP_BARS]
     together = sum(value for _, value in bars)
     names = "、".join(label for label, _ in bars)
     return (
@@ -211,7 +217,7 @@ def _of_kinds(figure: Figure, table: ChartTable) -> str:
     )
 
 
-def _of_crossed(figure: Figure, table: ChartTable) -> str:
+def _summarise_cross_table(figure: Figure, table: ChartTable) -> str:
     if table.empty:
         return "这一年还没有登记。"
     total = sum(value for _, values in table.rows for value in values)

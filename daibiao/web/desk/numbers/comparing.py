@@ -19,7 +19,7 @@ from daibiao.web.subjects import KIND_WORDS, SUBJECTS, subject_of
 
 @dataclass(frozen=True)
 class Compared:
-    """`before` is None where the town has no books of the year before."""
+    """`before` is None if the town has no records of the previous year."""
 
     now: Counted
     before: Counted | None
@@ -66,31 +66,31 @@ def compared(
     figures: Sequence[Figure] = FIGURES,
     versions: Versions | None = None,
 ) -> list[Compared]:
-    """The queries of one count; names are read in both years."""
+    """Count both periods with the queries of one count; names are read for each."""
     periods = [now, before] if before else [now]
-    here = Township.objects.filter(pk=town.pk)
-    this, *last = count_periods(here, periods, figures, versions)
-    then = last[0] if last else {}
-    return [Compared(counted, then.get(code)) for code, counted in this.items()]
+    towns = Township.objects.filter(pk=town.pk)
+    current, *last = count_periods(towns, periods, figures, versions)
+    previous = last[0] if last else {}
+    return [Compared(counted, previous.get(code)) for code, counted in current.items()]
 
 
 def written_as(line: Compared) -> Hashable:
-    """All that a page can show of the line; two alike are drawn alike."""
+    """Return a cache key of everything that a page can show of the line."""
     sides = (line.now, line.before) if line.before else (line.now,)
     values = ((side.value, side.rows, side.numerator, side.denominator) for side in sides)
     return line.figure.code, repr(tuple(values))
 
 
 def by_subject(lines: Iterable[Compared]) -> list[SubjectCompared]:
-    every: dict[str, list[Compared]] = {}
+    grouped: dict[str, list[Compared]] = {}
     for line in lines:
-        every.setdefault(subject_of(line.figure), []).append(line)
-    subjects = [SubjectCompared(name, icon, every.get(name, [])) for name, icon, _ in SUBJECTS]
+        grouped.setdefault(subject_of(line.figure), []).append(line)
+    subjects = [SubjectCompared(name, icon, grouped.get(name, [])) for name, icon, _ in SUBJECTS]
     return [subject for subject in subjects if subject.lines]
 
 
 def speaks_of(line: Compared, words: str) -> bool:
-    """Whether the words stand in the figure's name, rule, subject or code."""
+    """Return whether all search words occur in the figure's name, rule, subject or code."""
     figure = line.figure
     text = f"{figure.name} {figure.counts} {figure.code} {subject_of(figure)}".lower()
     return all(word in text for word in words.lower().split())

@@ -1,4 +1,4 @@
-"""One page of the rows behind a figure, with the line of the book each was read from."""
+"""One page of the rows behind a figure, with the workbook line that each came from."""
 
 from __future__ import annotations
 
@@ -43,13 +43,15 @@ class Evidence:
 def page_of_rows(
     figure: Figure, towns: QuerySet[Township], period: Period, stretch: slice
 ) -> list[Evidence]:
-    """Two queries, however many rows the figure has."""
+    """Return a slice of the figure's rows, in two queries."""
     rows = list(rows_behind(figure, towns, period, stretch))
-    shown, sources = counted_by(figure), _sources(rows)
-    return [_shown(row, shown, sources) for row in rows]
+    shown, sources = counted_by(figure), _import_sources(rows)
+    return [_to_evidence(row, shown, sources) for row in rows]
 
 
-def _shown(row: RowBehind, figure: Figure, sources: dict[tuple[str, int], ImportedRow]) -> Evidence:
+def _to_evidence(
+    row: RowBehind, figure: Figure, sources: dict[tuple[str, int], ImportedRow]
+) -> Evidence:
     column = _column_of_titles(figure.source)
     register = BY_SLUG.get(row.register)
     return Evidence(
@@ -59,13 +61,13 @@ def _shown(row: RowBehind, figure: Figure, sources: dict[tuple[str, int], Import
         register_name=register.name if register else "",
         gives=row.gives,
         weighs=figure.measure.how is Aggregation.SUM,
-        page=_page(row, figure.source),
+        page=_row_url(row, figure.source),
         source=next((sources[key] for key in row.noted_as if key in sources), None),
     )
 
 
-def _page(row: RowBehind, source: Source) -> str:
-    """Parts of a line lead to their register only."""
+def _row_url(row: RowBehind, source: Source) -> str:
+    """Return "" for child rows, which link only to their register."""
     if source.register is None or source.name != source.register.slug:
         return ""
     return address(ActionPage.ROW, row.register, str(row.id))
@@ -78,17 +80,17 @@ def _column_of_titles(source: Source) -> Column | None:
     return next((column for column in columns if column.field == own), None)
 
 
-def _sources(rows: Sequence[RowBehind]) -> dict[tuple[str, int], ImportedRow]:
-    wanted: dict[str, set[int]] = defaultdict(set)
+def _import_sources(rows: Sequence[RowBehind]) -> dict[tuple[str, int], ImportedRow]:
+    keys_by_table: dict[str, set[int]] = defaultdict(set)
     for table, key in _pairs(rows):
-        wanted[table].add(key)
-    if not wanted:
+        keys_by_table[table].add(key)
+    if not keys_by_table:
         return {}
     condition = Q()
-    for table, keys in wanted.items():
+    for table, keys in keys_by_table.items():
         condition |= Q(table=table, row__in=keys)
-    alive = ImportedRow.objects.filter(condition, batch__undone_at=None).order_by("-pk")
-    return {(row.table, row.row): row for row in alive}
+    imported = ImportedRow.objects.filter(condition, batch__undone_at=None).order_by("-pk")
+    return {(row.table, row.row): row for row in imported}
 
 
 def _pairs(rows: Iterable[RowBehind]) -> Iterable[tuple[str, int]]:

@@ -1,7 +1,7 @@
-"""What follows from the books alone is made once and shown until somebody writes.
+"""Cache values computed from the registers until the next write.
 
-Every write lengthens the chain of the audit log in the same transaction: while its last digest is
-the same, so are all rows, in whichever process they were written.
+Every write extends the audit chain in the same transaction, so an unchanged last digest means
+unchanged rows, whichever process wrote them.
 """
 
 from __future__ import annotations
@@ -13,13 +13,12 @@ from daibiao.audit.queries import newest_digest
 from daibiao.lib.kept import Kept
 
 Made = TypeVar("Made")
-MOST = 64  # pages of some 100 KB, in each process
+MAX_CACHED_PAGES = 64  # pages of some 100 KB, in each process
 
-_pages: Kept[object] = Kept(MOST)
+_pages: Kept[object] = Kept(MAX_CACHED_PAGES)
 
 
 def until_a_write(key: Hashable, make: Callable[[], Made]) -> Made:
-    """The result of `make`, kept until somebody writes. `key` names all else on which it
-    depends."""
+    """Return `make()`, cached until the next write. `key` must cover its other inputs."""
     digest = newest_digest()
     return cast(Made, _pages.get((digest, key), make)) if digest else make()

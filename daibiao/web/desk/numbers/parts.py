@@ -1,4 +1,4 @@
-"""One figure taken apart for its page: by month, by the columns of its book, by its control sum."""
+"""Break a figure down by month, by register column and by its control sum."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ from daibiao.figures.sums import CONTROL_SUMS
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 
-MOST_COLUMNS = 6
-MOST_PARTS = 30
-WHOLE = 100
+MAX_COLUMNS = 6
+MAX_PARTS = 30
+FULL_PERCENT = 100
 
 
 @dataclass(frozen=True)
@@ -29,8 +29,8 @@ class PartBar:
 
 
 @dataclass(frozen=True)
-class Parted:
-    """`adds_up` is False where one thing may stand in several parts."""
+class Breakdown:
+    """`adds_up` is False if one item may count in several parts, or parts are omitted."""
 
     heading: str
     bars: Sequence[PartBar]
@@ -44,22 +44,22 @@ class Parted:
         return f"{total}＝" + "＋".join(str(bar.value) for bar in self.bars)
 
 
-def months_of(figure: Figure, towns: QuerySet[Township], period: Period) -> Parted | None:
+def months_of(figure: Figure, towns: QuerySet[Township], period: Period) -> Breakdown | None:
     points = by_month([figure], towns, period).get(figure.code)
     if not points:
         return None
     months = [(f"{point.month.month}月", point.value) for point in points]
-    return Parted(f"按月（{_day_heading(figure)}）", _bars(months), parts_add_up(figure))
+    return Breakdown(f"按月（{_day_heading(figure)}）", _bars(months), parts_add_up(figure))
 
 
-def parts_of(figure: Figure, towns: QuerySet[Township], period: Period) -> list[Parted]:
-    """One query for each column; a column that does not tell these rows apart is left out."""
-    parted = []
-    for column in columns_of(figure)[:MOST_COLUMNS]:
+def parts_of(figure: Figure, towns: QuerySet[Township], period: Period) -> list[Breakdown]:
+    """Return a breakdown per column with more than one value, at one query each."""
+    breakdowns = []
+    for column in columns_of(figure)[:MAX_COLUMNS]:
         parts = by_part(figure, towns, period, column)
         if len(parts) > 1 and any(part.key is not None for part in parts):
-            parted.append(_parted(figure, f"按{column.heading}", parts))
-    return parted
+            breakdowns.append(_build_breakdown(figure, f"按{column.heading}", parts))
+    return breakdowns
 
 
 def control_sum(figure: Figure, counted: Counted, towns: QuerySet[Township], period: Period) -> str:
@@ -72,16 +72,19 @@ def control_sum(figure: Figure, counted: Counted, towns: QuerySet[Township], per
     return f"{counted.value}＝{words}"
 
 
-def _parted(figure: Figure, heading: str, parts: Sequence[Share]) -> Parted:
+def _build_breakdown(figure: Figure, heading: str, parts: Sequence[Share]) -> Breakdown:
     values = [(part.label, part.value) for part in parts]
-    shown = _bars(values)[:MOST_PARTS]
-    adds_up = parts_add_up(figure) and len(values) <= MOST_PARTS
-    return Parted(heading, shown, adds_up, len(values) - len(shown))
+    shown = _bars(values)[:MAX_PARTS]
+    adds_up = parts_add_up(figure) and len(values) <= MAX_PARTS
+    return Breakdown(heading, shown, adds_up, len(values) - len(shown))
 
 
 def _bars(counts: Sequence[tuple[str, Number]]) -> list[PartBar]:
     top = max((float(value) for _, value in counts), default=0) or 1
-    return [PartBar(label, value, round(float(value) / top * WHOLE, 1)) for label, value in counts]
+    return [
+        PartBar(label, value, round(float(value) / top * FULL_PERCENT, 1))
+        for label, value in counts
+    ]
 
 
 def _day_heading(figure: Figure) -> str:

@@ -61,7 +61,7 @@ def rows_behind(desk: Desk, counted: Counted, rows: Iterable[Evidence]) -> Sheet
         title=f"{desk.town}{desk.year}年{figure.name}的依据",
         lines=(f"{_period(desk)}；{figure.name}{value}；{figure.counts}",),
         columns=columns,
-        rows=_proof(rows) if desk.may_write else map(without_phones, _proof(rows)),
+        rows=_evidence_rows(rows) if desk.may_write else map(without_phones, _evidence_rows(rows)),
     )
 
 
@@ -73,7 +73,7 @@ def _lines(lines: Iterable[Compared]) -> Iterator[SheetRow]:
         yield SheetRow(cells=(*cells, before, line.kind, figure.counts, figure.code))
 
 
-def _proof(rows: Iterable[Evidence]) -> Iterator[SheetRow]:
+def _evidence_rows(rows: Iterable[Evidence]) -> Iterator[SheetRow]:
     for number, row in enumerate(rows, start=1):
         source = row.source
         origin = f"{source.file} {source.sheet} 第{source.line}行" if source else "直接登记"

@@ -25,13 +25,12 @@ from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.numbers.sheets import download
 from daibiao.web.subjects import SUBJECTS, subject_of
 
-SHOWN = (Kind.FLOW, Kind.RATE)
+SHOWN_KINDS = (Kind.FLOW, Kind.RATE)
 
 
 @dataclass(frozen=True)
 class FigureLine:
-    """`adds_up` is False where one thing is counted in several years, or stood otherwise at the end
-    of a year than it stands now."""
+    """`adds_up` is False if an item counts in several years, or changed after a year's end."""
 
     whole: Counted
     years: tuple[Counted, ...]
@@ -58,8 +57,8 @@ def years_in(period: Period) -> list[Period]:
 
 
 def lines_of(town: Township, period: Period) -> list[FigureLine]:
-    """Every rate is made of the sums over the whole term, never of the years' rates."""
-    figures = [figure for figure in FIGURES if figure.kind in SHOWN]
+    """Count the term and its years. Rates come from the term's sums, not from yearly rates."""
+    figures = [figure for figure in FIGURES if figure.kind in SHOWN_KINDS]
     towns = Township.objects.filter(pk=town.pk)
     whole, *years = count_periods(towns, [period, *years_in(period)], figures)
     return [
@@ -70,37 +69,39 @@ def lines_of(town: Township, period: Period) -> list[FigureLine]:
 
 
 @dataclass(frozen=True)
-class TermWish:
+class TermSelection:
     desk: Desk
     terms: Sequence[tuple[Term, Period]]
     term: Term | None = None
     period: Period | None = None
 
 
-def asked_for(request: HttpRequest) -> TermWish:
-    """`?term=` is the number of one; else the latest that has begun."""
+def _select_term(request: HttpRequest) -> TermSelection:
+    """Select the term numbered by `?term=`, by default the latest that has begun."""
     desk = desk_of(request)
     terms = terms_until(desk.town, timezone.localdate())
-    wanted = [pair for pair in terms if str(pair[0].number) == request.GET.get("term", "")]
+    matching = [pair for pair in terms if str(pair[0].number) == request.GET.get("term", "")]
     if not terms:
-        return TermWish(desk, terms)
-    return TermWish(desk, terms, *(wanted or terms)[0])
+        return TermSelection(desk, terms)
+    return TermSelection(desk, terms, *(matching or terms)[0])
 
 
 @require_safe
 def term(request: HttpRequest) -> HttpResponse:
-    asked = asked_for(request)
-    lines = lines_of(asked.desk.town, asked.period) if asked.period else []
+    selection = _select_term(request)
+    lines = lines_of(selection.desk.town, selection.period) if selection.period else []
     by_subject = [
         (name, icon, [line for line in lines if subject_of(line.whole.figure) == name])
         for name, icon, _ in SUBJECTS
     ]
     context = {
-        "desk": asked.desk,
-        "terms": [term for term, _ in asked.terms],
-        "term": asked.term,
-        "period": asked.period,
-        "years": [year.last.year for year in years_in(asked.period)] if asked.period else [],
+        "desk": selection.desk,
+        "terms": [term for term, _ in selection.terms],
+        "term": selection.term,
+        "period": selection.period,
+        "years": [year.last.year for year in years_in(selection.period)]
+        if selection.period
+        else [],
         "subjects": [subject for subject in by_subject if subject[2]],
     }
     return render(request, "desk/numbers/term.html", context)
@@ -108,10 +109,10 @@ def term(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def export(request: HttpRequest) -> HttpResponse | FileResponse:
-    asked = asked_for(request)
-    if asked.period is None:
+    selection = _select_term(request)
+    if selection.period is None:
         return term(request)
-    heads = [f"{year.last.year}年" for year in years_in(asked.period)]
+    heads = [f"{year.last.year}年" for year in years_in(selection.period)]
     columns = (
         SheetColumn(heading="内容", width=18),
         SheetColumn(heading="名称", width=28),
@@ -128,9 +129,9 @@ def export(request: HttpRequest) -> HttpResponse | FileResponse:
                 *(_cell(counted) for counted in (line.whole, *line.years)),
             ]
         )
-        for line in lines_of(asked.desk.town, asked.period)
+        for line in lines_of(selection.desk.town, selection.period)
     ]
-    name = f"{asked.desk.town}{asked.term}工作回顾"
+    name = f"{selection.desk.town}{selection.term}工作回顾"
     return download(SheetTable(tab="全届", title=name, columns=columns, rows=rows), name)
 
 

@@ -45,15 +45,17 @@ def figures(request: HttpRequest) -> HttpResponse:
     before = desk.period_last_year
     words = request.GET.get("q", "").strip()[:40]
     key = ("figures", desk.town.pk, desk.period, timezone.localdate(), before, words)
-    counted = until_a_write(key, lambda: _counted(desk.town, desk.period, before, words))
+    counted = until_a_write(key, lambda: _render_tables(desk.town, desk.period, before, words))
     context = {"desk": desk, "before": before, "words": words, **counted}
     return render(request, "desk/numbers/figures.html", context)
 
 
-def _counted(town: Township, now: Period, before: Period | None, words: str) -> dict[str, object]:
-    """The tables as they stand in the page, for every account alike."""
+def _render_tables(
+    town: Township, now: Period, before: Period | None, search: str
+) -> dict[str, object]:
+    """Return the rendered tables, which are the same for every account."""
     lines = compared(town, now, before, versions=versions())
-    shown = [line for line in lines if speaks_of(line, words)]
+    shown = [line for line in lines if speaks_of(line, search)]
     subjects = by_subject(shown)
     return {
         "subjects": [{"name": subject.name} for subject in subjects],

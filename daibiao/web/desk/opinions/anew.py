@@ -1,4 +1,4 @@
-"""重新办理: asked for, resulted, told; each time a row of its own."""
+"""重新办理: reopen an opinion, then record the result and feedback; one row per round."""
 
 from __future__ import annotations
 
@@ -33,22 +33,24 @@ from daibiao.web.desk.rows.asking import must_write
 from daibiao.web.desk.rows.spoken import call_of
 
 HTTP_UNPROCESSABLE = 422
-ROWS = {"rows": 3}
+TEXTAREA_ATTRS = {"rows": 3}
 
 
-class Begin(forms.Form):
+class ReopenForm(forms.Form):
     """退回重新办理"""
 
-    why = forms.CharField(label="哪里不满意", widget=forms.Textarea(attrs=ROWS), max_length=500)
+    why = forms.CharField(
+        label="哪里不满意", widget=forms.Textarea(attrs=TEXTAREA_ATTRS), max_length=500
+    )
     on = DayField(label="反映日期")
 
     def write(self, opinion: Opinion, last: Rework | None, by: Author) -> None:
         del last
-        typed = self.cleaned_data
-        reopen_opinion(opinion=opinion, why=typed["why"], on=typed["on"], by=by)
+        cleaned = self.cleaned_data
+        reopen_opinion(opinion=opinion, why=cleaned["why"], on=cleaned["on"], by=by)
 
 
-class Conclude(forms.Form):
+class ResultForm(forms.Form):
     """登记重新办理的结果"""
 
     result = forms.ChoiceField(
@@ -57,20 +59,24 @@ class Conclude(forms.Form):
         initial=Result.CLOSED,
     )
     answer = forms.CharField(
-        label="告诉本人的话", widget=forms.Textarea(attrs=ROWS), max_length=500
+        label="告诉本人的话", widget=forms.Textarea(attrs=TEXTAREA_ATTRS), max_length=500
     )
     on = DayField(label="办结日期")
 
     def write(self, opinion: Opinion, last: Rework | None, by: Author) -> None:
         del opinion
         if last is not None:
-            typed = self.cleaned_data
+            cleaned = self.cleaned_data
             finish_rework(
-                rework=last, result=typed["result"], answer=typed["answer"], on=typed["on"], by=by
+                rework=last,
+                result=cleaned["result"],
+                answer=cleaned["answer"],
+                on=cleaned["on"],
+                by=by,
             )
 
 
-class Tell(forms.Form):
+class FeedbackForm(forms.Form):
     """登记反馈"""
 
     told_by = forms.ChoiceField(label="反馈方式", choices=Told)
@@ -80,7 +86,7 @@ class Tell(forms.Form):
     )
     why = forms.CharField(
         label="哪里不满意",
-        widget=forms.Textarea(attrs=ROWS),
+        widget=forms.Textarea(attrs=TEXTAREA_ATTRS),
         max_length=500,
         required=False,
         help_text="不满意的要写：退回再办一次",
@@ -88,17 +94,17 @@ class Tell(forms.Form):
 
     def write(self, opinion: Opinion, last: Rework | None, by: Author) -> None:
         del last
-        typed = self.cleaned_data
-        word = Feedback(
-            on=typed["on"],
-            by=typed["told_by"],
-            satisfaction=typed["satisfaction"],
-            why=typed["why"],
+        cleaned = self.cleaned_data
+        feedback = Feedback(
+            on=cleaned["on"],
+            by=cleaned["told_by"],
+            satisfaction=cleaned["satisfaction"],
+            why=cleaned["why"],
         )
-        record_feedback(opinion=opinion, feedback=word, by=by)
+        record_feedback(opinion=opinion, feedback=feedback, by=by)
 
 
-class Reassign(forms.Form):
+class ReassignForm(forms.Form):
     """改交办理"""
 
     def __init__(self, data: Any, opinion: Opinion) -> None:
@@ -120,23 +126,23 @@ class Reassign(forms.Form):
         reassign_rework(opinion=opinion, route=route, unit=unit, on=timezone.localdate(), by=by)
 
 
-def form_for(last: Rework | None) -> type[Begin | Conclude | Tell]:
+def form_for(last: Rework | None) -> type[ReopenForm | ResultForm | FeedbackForm]:
     if last is None or last.told_on:
-        return Begin
-    return Tell if last.resulted_on else Conclude
+        return ReopenForm
+    return FeedbackForm if last.resulted_on else ResultForm
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def page(request: HttpRequest, pk: int) -> HttpResponse:
-    """One page, which asks for what comes next."""
+    """Show the form for the next step of the rework."""
     desk = desk_of(request)
     must_write(desk)
     opinion = opinion_of(desk, pk)
     last = opinion.reworks.last()
     form = (
-        Reassign(request.POST or None, opinion)
+        ReassignForm(request.POST or None, opinion)
         if "reassign" in request.GET
-        else form_for(last)(request.POST or None, initial=_begun(timezone.localdate()))
+        else form_for(last)(request.POST or None, initial=_initial(timezone.localdate()))
     )
     title = type(form).__doc__ or ""
     if request.method == "POST" and form.is_valid():
@@ -148,10 +154,10 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
             messages.success(request, f"已{title}。")
             return redirect("row", slug=BOOK, pk=pk)
     context = {"desk": desk, "opinion": opinion, "form": form, "title": title, "last": last}
-    context["call"] = call_of(desk, opinion) if isinstance(form, Tell) else None
+    context["call"] = call_of(desk, opinion) if isinstance(form, FeedbackForm) else None
     status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/opinions/anew.html", context, status=status)
 
 
-def _begun(today: date) -> dict[str, Any]:
+def _initial(today: date) -> dict[str, Any]:
     return {"on": today}

@@ -1,4 +1,4 @@
-"""同一件事: one of several opinions is handled, the others go with it."""
+"""同一件事: merge opinions about one matter, so that they are handled together."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.rows.asking import must_write
 
 BOOK = opinions.REGISTER.slug
-SHOWN = 30
+MAX_CANDIDATES = 30
 HTTP_UNPROCESSABLE = 422
 
 
@@ -32,7 +32,7 @@ def opinion_of(desk: Desk, pk: int) -> Opinion:
 def page(request: HttpRequest, pk: int) -> HttpResponse:
     desk = desk_of(request)
     must_write(desk)
-    opinion, wrong = opinion_of(desk, pk), ""
+    opinion, error_message = opinion_of(desk, pk), ""
     if request.method == "POST":
         into = request.POST.get("into", "")
         if into.isdecimal():
@@ -40,34 +40,37 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
                 other, on = opinion_of(desk, int(into)), timezone.localdate()
                 main = merge(opinion=opinion, into=other, on=on, by=desk.author)
             except NotMerged as error:
-                wrong = str(error)
+                error_message = str(error)
             else:
                 messages.success(request, f"已并入第{main.pk}号：一起办理，分别反馈。")
                 return redirect("row", slug=BOOK, pk=pk)
         else:
-            wrong = "请选一条意见。"
-    asked = request.GET.get("q", "").strip()
+            error_message = "请选一条意见。"
+    search = request.GET.get("q", "").strip()
     context = {
         "desk": desk,
         "opinion": opinion,
-        "asked": asked,
-        "rows": _others(opinion, asked)[:SHOWN],
+        "asked": search,
+        "rows": _merge_candidates(opinion, search)[:MAX_CANDIDATES],
         "chosen": request.GET.get("into", ""),
-        "wrong": wrong,
+        "wrong": error_message,
     }
     return render(
-        request, "desk/opinions/merge.html", context, status=HTTP_UNPROCESSABLE if wrong else 200
+        request,
+        "desk/opinions/merge.html",
+        context,
+        status=HTTP_UNPROCESSABLE if error_message else 200,
     )
 
 
-def _others(opinion: Opinion, asked: str) -> QuerySet[Opinion]:
-    """Of the same village in the year before; with words, of the whole town and any year."""
+def _merge_candidates(opinion: Opinion, search: str) -> QuerySet[Opinion]:
+    """Offer the village's opinions from a year earlier on, or search the whole town's."""
     rows = Opinion.objects.filter(
         township=opinion.township_id, standing=Standing.CONFIRMED, merged_into=None
     )
     rows = rows.exclude(pk=opinion.pk).exclude(route__in=(Route.ON_SPOT, Route.PETITION))
-    if asked:
-        rows = rows.filter(content__contains=asked)
+    if search:
+        rows = rows.filter(content__contains=search)
     elif opinion.village_id and opinion.received_on:
         since = months_after(opinion.received_on, -12)
         rows = rows.filter(village=opinion.village_id, received_on__gte=since)

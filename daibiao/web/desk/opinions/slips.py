@@ -1,4 +1,4 @@
-"""A slip on paper for somebody at the counter, and who they are where they asked for secrecy."""
+"""Print a receipt for a walk-in visitor, and unmask a secret opinion's speaker."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ ONLY_THE_CLERK = "反映人要求保密，只有本乡镇人大干事能看。"
 
 @require_POST
 def paper(request: HttpRequest, pk: int) -> HttpResponse:
-    """The page that its holder sees, to be printed and given away. Only the holder rates."""
+    """Issue the receipt and open its page for printing. Only its holder can rate."""
     desk = desk_of(request)
     must_write(desk)
     slip = issue(opinion=opinion_of(desk, pk), by=desk.author)
@@ -29,7 +29,7 @@ def paper(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def speaker(request: HttpRequest, pk: int) -> HttpResponse:
-    """For ten minutes; the log says who looked."""
+    """Unmask the speaker for ten minutes, and log who did."""
     desk = desk_of(request)
     must_write(desk)
     entry, opinion = row_of(desk, BOOK, pk), opinion_of(desk, pk)

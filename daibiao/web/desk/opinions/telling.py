@@ -21,8 +21,8 @@ from daibiao.web.desk.rows.spoken import call_of
 
 
 @dataclass(frozen=True)
-class Aloud:
-    """What is said to a whole village, without a name."""
+class VillageAnnouncement:
+    """Results announced to a whole village, without names."""
 
     village: Village
     opinions: Sequence[Opinion]
@@ -36,18 +36,25 @@ def page(request: HttpRequest) -> HttpResponse:
     waiting = find_awaiting_feedback(desk.town)
     if request.method == "POST":
         village = request.POST.get("village", "")
-        heard = [aloud for aloud in _aloud(waiting) if str(aloud.village.pk) == village]
-        for aloud in heard:
-            mark_informed(opinions=aloud.opinions, told_by=Told.WALL, on=today, by=desk.author)
+        selected = [
+            announcement
+            for announcement in _announcements(waiting)
+            if str(announcement.village.pk) == village
+        ]
+        for announcement in selected:
+            mark_informed(
+                opinions=announcement.opinions, told_by=Told.WALL, on=today, by=desk.author
+            )
             messages.success(
-                request, f"{aloud.village}的 {len(aloud.opinions)} 条已记下：张榜或广播。"
+                request,
+                f"{announcement.village}的 {len(announcement.opinions)} 条已记下：张榜或广播。",
             )
         return redirect("telling")
     context = {
         "desk": desk,
         "today": today,
         "calls": [call for opinion in waiting if (call := call_of(desk, opinion)).phone],
-        "aloud": _aloud(waiting),
+        "aloud": _announcements(waiting),
         "rest": [
             opinion for opinion in waiting if not opinion.village_id and not _reachable(opinion)
         ],
@@ -59,10 +66,10 @@ def _reachable(opinion: Opinion) -> bool:
     return bool(opinion.phone or opinion.hidden_phone)
 
 
-def _aloud(waiting: Sequence[Opinion]) -> list[Aloud]:
-    """Nothing that was said in secret is read out."""
+def _announcements(waiting: Sequence[Opinion]) -> list[VillageAnnouncement]:
+    """Group opinions without a phone number by village; secret ones are never announced."""
     by_village: dict[Village, list[Opinion]] = {}
     for opinion in waiting:
         if opinion.village is not None and not _reachable(opinion) and not opinion.secret:
             by_village.setdefault(opinion.village, []).append(opinion)
-    return [Aloud(village, opinions) for village, opinions in by_village.items()]
+    return [VillageAnnouncement(village, opinions) for village, opinions in by_village.items()]

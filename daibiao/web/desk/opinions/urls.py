@@ -1,4 +1,4 @@
-"""What is done with residents' opinions beside the steps of their book."""
+"""URLs of the actions on opinions that are not workflow steps."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the year's plan says on the page of a row: done by it, or perhaps meant by it."""
+"""The plan items that a row fulfils or may fulfil, for the row's page."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from daibiao.registers.standing import Standing
 
 
 def plan_beside(entry: BookRow) -> Beside | None:
-    """None for books that no plan speaks of, and for rows without a day."""
+    """Return None for a register without plans, and for an unconfirmed or undated row."""
     if not entry.register.planned or standing_of(entry) != Standing.CONFIRMED:
         return None
     if entry.value(entry.register.day) is None:

@@ -1,4 +1,4 @@
-"""One item of the plan: said otherwise, done by a row of a book, open again."""
+"""Add, edit, complete and reopen a plan item."""
 
 from __future__ import annotations
 
@@ -64,9 +64,9 @@ class ItemForm(forms.ModelForm[PlanItem]):
         """The row as typed, with its owner."""
         item = self.instance
         key = self.cleaned_data["owner"]
-        whose = self.owners.get(key)
-        item.group = whose if key.startswith("group") else None
-        item.home = whose if key.startswith("home") else None
+        owner = self.owners.get(key)
+        item.group = owner if key.startswith("group") else None
+        item.home = owner if key.startswith("home") else None
         return item
 
 
@@ -103,7 +103,7 @@ def item_of(desk: Desk, pk: int) -> PlanItem:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def done(request: HttpRequest, pk: int) -> HttpResponse:
-    """Which row fulfilled the item; without one, on which day it was done."""
+    """Offer the rows that may fulfil the item, or complete it with a date alone."""
     desk = desk_of(request)
     must_write(desk)
     item = item_of(desk, pk)
@@ -114,14 +114,14 @@ def done(request: HttpRequest, pk: int) -> HttpResponse:
         except ValidationError as error:
             form.add_error("day", error.messages)
         else:
-            return _back(request, item, "已登记完成。")
-    books = candidate_registers(item.content)
+            return _redirect_to_plan(request, item, "已登记完成。")
+    registers = candidate_registers(item.content)
     context = {
         "desk": desk,
         "item": item,
         "is_done": item.state == PlanState.DONE,
-        "deeds": [(deed, BY_SLUG[deed.register].name) for deed in deeds(item, books)],
-        "books": books[:1] if len(books) == 1 else [],
+        "deeds": [(deed, BY_SLUG[deed.register].name) for deed in deeds(item, registers)],
+        "books": registers[:1] if len(registers) == 1 else [],
         "form": form,
     }
     status = HTTP_UNPROCESSABLE if form.errors else 200
@@ -134,7 +134,7 @@ class DayForm(forms.Form):
 
 @require_POST
 def match(request: HttpRequest, pk: int, slug: str, row: int) -> HttpResponse:
-    """One tap: this row is what the plan meant."""
+    """Mark the item as fulfilled by this row."""
     desk = desk_of(request)
     must_write(desk)
     item = item_of(desk, pk)
@@ -143,7 +143,7 @@ def match(request: HttpRequest, pk: int, slug: str, row: int) -> HttpResponse:
     except ValidationError as error:
         messages.error(request, error.messages[0])
         return redirect("plan-done", pk=pk)
-    return _back(request, item, f"“{item}”已完成，对上了这一条。")
+    return _redirect_to_plan(request, item, f"“{item}”已完成，对上了这一条。")
 
 
 @require_POST
@@ -152,19 +152,19 @@ def undo(request: HttpRequest, pk: int) -> HttpResponse:
     must_write(desk)
     item = item_of(desk, pk)
     reopen(item=item, by=desk.author)
-    return _back(request, item, f"“{item}”改回未完成。")
+    return _redirect_to_plan(request, item, f"“{item}”改回未完成。")
 
 
 def deed_in(desk: Desk, slug: str, row: int) -> Deed:
-    """A dated, confirmed row of one of the town's books. Raises Http404."""
-    book = BY_SLUG.get(slug)
-    if book is None or not book.day:
+    """Return a dated, confirmed row of one of the town's registers. Raises Http404."""
+    register = BY_SLUG.get(slug)
+    if register is None or not register.day:
         raise Http404
-    here = {book.township: desk.town, book.standing: Standing.CONFIRMED}
-    rows = book.model._default_manager.filter(**here, **{f"{book.day}__isnull": False})
-    return deed_of(get_object_or_404(rows, pk=row), book)
+    filters = {register.township: desk.town, register.standing: Standing.CONFIRMED}
+    rows = register.model._default_manager.filter(**filters, **{f"{register.day}__isnull": False})
+    return deed_of(get_object_or_404(rows, pk=row), register)
 
 
-def _back(request: HttpRequest, item: PlanItem, text: str) -> HttpResponse:
+def _redirect_to_plan(request: HttpRequest, item: PlanItem, text: str) -> HttpResponse:
     messages.success(request, text)
     return redirect(f"{reverse('plans')}?of={item.year}")

@@ -1,4 +1,4 @@
-"""A year's plan is filled in one step: from what law and place ask, or from last year's."""
+"""Fill a year's plan in one step, from legal and local requirements or from last year's."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def start(request: HttpRequest) -> HttpResponse:
 
 
 def proposed(desk: Desk, year: int, *, is_last: bool) -> list[PlanItem]:
-    """What the plan of that year has not yet."""
+    """Return the proposed items that the year's plan does not have yet."""
     if is_last:
         items = again(desk.town, year)
     else:

@@ -25,7 +25,7 @@ QUARTER = 3
 
 @dataclass(frozen=True)
 class PlanLine:
-    """One item with the look of its progress, and where it is written up."""
+    """A plan item with its progress style and the name of its register (`book`)."""
 
     item: PlanItem
     icon: str
@@ -68,20 +68,20 @@ def plans(request: HttpRequest) -> HttpResponse:
         "shown": len(shown),
         "done": counted[Progress.DONE],
         "legend": [(icon, look, words, counted[p]) for p, words, icon, look in PROGRESS],
-        "stretches": stretches(shown),
+        "stretches": _group_by_quarter(shown),
     }
     return render(request, "desk/plans/plan.html", context)
 
 
 def year_asked(request: HttpRequest, desk: Desk) -> int:
-    """`?of=`: a year that has books, or the one after the desk's."""
-    asked = request.GET.get("of", "")
-    known = {row.year for row in desk.years} | {desk.year, desk.year + 1}
-    return int(asked) if asked.isdecimal() and int(asked) in known else desk.year
+    """Return `?of=` if it is a report year or the next one, else the desk's year."""
+    requested = request.GET.get("of", "")
+    offered = {row.year for row in desk.years} | {desk.year, desk.year + 1}
+    return int(requested) if requested.isdecimal() and int(requested) in offered else desk.year
 
 
-def stretches(plan: Sequence[Planned]) -> list[PlanQuarter]:
-    """By the quarter in which an item ends; what has the whole year stands by itself."""
+def _group_by_quarter(plan: Sequence[Planned]) -> list[PlanQuarter]:
+    """Group by the quarter in which an item ends; whole-year and undated items come last."""
     names = (*QUARTERS, "全年", NO_TIME)
     by_quarter: dict[str, list[PlanLine]] = {name: [] for name in names}
     for planned in sorted(plan, key=lambda item: item.when.last.toordinal() if item.when else 0):
@@ -98,7 +98,9 @@ def _quarter(planned: Planned) -> str:
 
 
 def line(planned: Planned) -> PlanLine:
-    looks = {progress: (icon, look, words) for progress, words, icon, look in PROGRESS}
+    styles = {progress: (icon, look, words) for progress, words, icon, look in PROGRESS}
     slug = match_register(planned.item.content)
-    book = BY_SLUG[slug].name if slug else ""
-    return PlanLine(planned.item, *looks[planned.progress], planned.progress is Progress.DONE, book)
+    register_name = BY_SLUG[slug].name if slug else ""
+    return PlanLine(
+        planned.item, *styles[planned.progress], planned.progress is Progress.DONE, register_name
+    )

@@ -44,8 +44,8 @@ def promise(request: HttpRequest, pk: int) -> HttpResponse:
     promise = get_object_or_404(promises_of(desk.town), pk=pk)
     form = DoneForm(sent_or_typed(request), initial={"on": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
-        typed = form.cleaned_data
-        keep_promise(commitment=promise, on=typed["on"], result=typed["result"], by=desk.author)
+        cleaned = form.cleaned_data
+        keep_promise(commitment=promise, on=cleaned["on"], result=cleaned["result"], by=desk.author)
         messages.success(request, f"已登记办成：{promise.content.rstrip('。')}。")
         return redirect("promises")
     context = {"desk": desk, "promise": promise, "form": form}

@@ -1,4 +1,4 @@
-"""The book that an address names."""
+"""Look up the register named in a URL."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.registers.register import Register
 
 
 def book_of(slug: str) -> Register:
-    """Raises Http404 for a book that the catalogue has not."""
+    """Return the register with this slug. Raises Http404."""
     if slug not in BY_SLUG:
         raise Http404
     return BY_SLUG[slug]

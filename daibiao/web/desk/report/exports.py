@@ -66,10 +66,10 @@ def export(request: HttpRequest, report: int, ending: str) -> HttpResponse:
 
 def as_file(data: bytes, name: str, ending: str) -> HttpResponse:
     """Return a download called `name`, without the characters that file names forbid."""
-    safe_name = _NOT_IN_A_NAME.sub("", name).strip(". ") or "报告"
+    stem = _NOT_IN_A_NAME.sub("", name).strip(". ") or "报告"
     response = HttpResponse(data, content_type=TYPES[ending])
-    # the name in ASCII is for old programs that know no other
+    # The ASCII name is a fallback for old clients.
     response["Content-Disposition"] = (
-        f"attachment; filename=\"report.{ending}\"; filename*=UTF-8''{quote(f'{safe_name}.{ending}')}"
+        f"attachment; filename=\"report.{ending}\"; filename*=UTF-8''{quote(f'{stem}.{ending}')}"
     )
     return response

@@ -1,4 +1,4 @@
-"""The recovery code of the identity numbers: printed, typed in again, or begun anew."""
+"""Print, enter or reset the recovery code for encrypted identity numbers."""
 
 from __future__ import annotations
 
@@ -30,32 +30,35 @@ WRITERS = {"docx": (docx.write, FileKind.WORD), "pdf": (pdf.write, FileKind.PDF)
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def id_key(request: HttpRequest) -> HttpResponse:
-    """What is typed wrong comes back to be mended: it is shown to whoever typed it alone."""
-    desk, wrong = keeper_at(request), ""
+    """Take a recovery code. A wrong one is redisplayed, but only to the user who typed it."""
+    desk, error_message = keeper_at(request), ""
     if request.method == "POST":
         try:
             key = take(code=request.POST.get("code", ""), by=desk.author)
         except Refused as error:
-            wrong = str(error)
+            error_message = str(error)
         else:
             messages.success(request, f"恢复码对了，{key.numbers - key.closed}个号码都能显示。")
             return redirect("settings-id-key")
     context = {
         "desk": desk,
         "key": state(),
-        "wrong": wrong,
+        "wrong": error_message,
         "typed": request.POST.get("code", ""),
         "phrase": CONFIRMATION_WORD,
     }
     return render(
-        request, "desk/settings/id_key.html", context, status=HTTP_UNPROCESSABLE if wrong else 200
+        request,
+        "desk/settings/id_key.html",
+        context,
+        status=HTTP_UNPROCESSABLE if error_message else 200,
     )
 
 
 @never_cache
 @require_POST
 def sheet(request: HttpRequest) -> HttpResponse:
-    """On a page, as Word or as PDF; each time it is noted."""
+    """Show the recovery sheet as HTML, Word or PDF; every view is logged."""
     desk = keeper_at(request)
     try:
         paper = recovery_sheet(office_of(desk), desk.author)
@@ -75,24 +78,24 @@ def office_of(desk: Desk) -> str:
 
 def _file(paper: Paper, ending: str) -> HttpResponse:
     write, kind = WRITERS[ending]
-    answer = HttpResponse(write(paper), content_type=MEDIA[kind])
+    response = HttpResponse(write(paper), content_type=MEDIA[kind])
     name = content_disposition_header(True, f"恢复码.{ending}")  # noqa: FBT003 - its own order
-    answer.headers["Content-Disposition"] = name or ""
-    return answer
+    response.headers["Content-Disposition"] = name or ""
+    return response
 
 
 @require_POST
 def anew(request: HttpRequest) -> HttpResponse:
-    """The sheet is lost for good: numbers that nobody can open go, after a backup."""
+    """For a lost code: back up, erase the undecryptable numbers and create a new key."""
     desk = keeper_at(request)
     if request.POST.get("said", "").strip() != CONFIRMATION_WORD:
         messages.error(request, f"没有清空：请在框里写上“{CONFIRMATION_WORD}”两个字。")
         return redirect("settings-id-key")
-    before = replacing.make_now()
-    gone = begin_anew(by=desk.author)
+    backup = replacing.make_now()
+    erased = begin_anew(by=desk.author)
     messages.success(
         request,
-        f"已清空{gone}个打不开的号码，换了新的密钥，请打印新的恢复码。"
-        f"清空以前备份了一份：{before.name}。",
+        f"已清空{erased}个打不开的号码，换了新的密钥，请打印新的恢复码。"
+        f"清空以前备份了一份：{backup.name}。",
     )
     return redirect("settings-id-key")

@@ -1,4 +1,4 @@
-"""A town that kept its books on a PC of its own joins the others: first a look, then a press."""
+"""Merge a town's standalone installation into this one: preview, then confirm."""
 
 from __future__ import annotations
 
@@ -31,42 +31,42 @@ def joining(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         try:
             if "seen" in request.POST:
-                return _taken_in(request, desk)
-            context |= _looked_over(request)
+                return _merge_previewed(request, desk)
+            context |= _preview_upload(request)
         except Refused as error:
             messages.error(request, f"没有并入，现在的台账没有变。{error}")
             return redirect("settings-join")
-    else:  # whoever comes back has not taken it in: another office's books do not stay here
+    else:  # an abandoned merge must not leave another office's data here
         (replacing.folder() / replacing.JOINING).unlink(missing_ok=True)
     return render(request, "desk/settings/join.html", context)
 
 
-def _looked_over(request: HttpRequest) -> dict[str, object]:
-    """Raises Refused. The file stays until it is taken in or another is brought."""
+def _preview_upload(request: HttpRequest) -> dict[str, object]:
+    """Store and preview the backup; it stays until merged or replaced. Raises Refused."""
     file, county = request.FILES.get("file"), request.POST.get("county", "")
     if file is None:
         raise Refused("请选乡镇的备份文件。")
     path = replacing.bring(file.chunks(), replacing.JOINING)
     try:
-        meeting = preview(path, county)
+        summary = preview(path, county)
     except Refused:
         path.unlink(missing_ok=True)
         raise
-    return {"meeting": meeting, "lines": lines_of(meeting), "seen": _mark(meeting)}
+    return {"meeting": summary, "lines": lines_of(summary), "seen": _fingerprint(summary)}
 
 
-def _taken_in(request: HttpRequest, desk: Desk) -> HttpResponse:
-    """Exactly what was looked at. Raises Refused."""
+def _merge_previewed(request: HttpRequest, desk: Desk) -> HttpResponse:
+    """Merge the file, provided that it is the one previewed. Raises Refused."""
     path, county = replacing.folder() / replacing.JOINING, request.POST.get("county", "")
-    if not path.is_file() or _mark(preview(path, county)) != request.POST["seen"]:
+    if not path.is_file() or _fingerprint(preview(path, county)) != request.POST["seen"]:
         raise Refused(CHANGED)
-    before = replacing.make_now()
-    meeting = join(path, county, desk.author)
+    backup = replacing.make_now()
+    summary = join(path, county, desk.author)
     path.unlink(missing_ok=True)
-    words = f"{meeting.town}已并入{meeting.county}。并入以前的样子备份在 {before.name}。"
-    messages.success(request, words)
-    return redirect(f"{reverse('home')}?town={meeting.move.code}")
+    message = f"{summary.town}已并入{summary.county}。并入以前的样子备份在 {backup.name}。"
+    messages.success(request, message)
+    return redirect(f"{reverse('home')}?town={summary.move.code}")
 
 
-def _mark(meeting: Meeting) -> str:
-    return f"{meeting.town} {meeting.rows}"
+def _fingerprint(summary: Meeting) -> str:
+    return f"{summary.town} {summary.rows}"

@@ -100,19 +100,19 @@ def operations(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/settings/log.html", context)
 
 
-def _select(desk: Desk, keeper: Keeper, wanted: dict[str, Any]) -> QuerySet[Any]:
-    """What belongs to no town or account is shown to whoever looks after the installation."""
+def _select(desk: Desk, keeper: Keeper, criteria: dict[str, Any]) -> QuerySet[Any]:
+    """Entries of no town or account are shown only to whoever manages the installation."""
     rows: QuerySet[Any]
-    if wanted["kind"] in {"login", "failed"}:
-        rows = (Login if wanted["kind"] == "login" else FailedLogin).objects.all()
+    if criteria["kind"] in {"login", "failed"}:
+        rows = (Login if criteria["kind"] == "login" else FailedLogin).objects.all()
         rows = rows.annotate(actor_name=F("user__name"))
         own, unowned = Q(user__in=accounts_of(keeper)), Q(user=None)
     else:
         rows = Entry.objects.defer("change")
-        rows = rows.filter(verb__in=DISCLOSING_VERBS) if wanted["kind"] else rows
+        rows = rows.filter(verb__in=DISCLOSING_VERBS) if criteria["kind"] else rows
         own, unowned = Q(township=desk.town.pk), Q(township=None)
     lookups = {"who": "actor_name__contains", "first": "at__date__gte", "last": "at__date__lte"}
-    filters = {lookup: wanted[name] for name, lookup in lookups.items() if wanted[name]}
+    filters = {lookup: criteria[name] for name, lookup in lookups.items() if criteria[name]}
     return rows.filter(own | unowned if keeps_backups(desk) else own, **filters).order_by("-pk")
 
 

@@ -1,4 +1,4 @@
-"""The wizard of a new term: its number and day, who was elected again, a look, and it is done."""
+"""The wizard for a new term: number, date and re-elected deputies, then a review."""
 
 from __future__ import annotations
 
@@ -36,27 +36,27 @@ class NextTermForm(forms.Form):
     )
     again = forms.TypedMultipleChoiceField(coerce=int, required=False)
 
-    def __init__(self, *given: Any, roll: list[Mandate], **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, roll: list[Mandate], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         self.fields["again"].choices = [(mandate.pk, mandate.person.name) for mandate in roll]  # type: ignore[attr-defined]
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def next_term(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
-    asked = request.GET.get("level", "")
-    level = Level(asked) if asked in Level.values else Level.TOWNSHIP
+    requested = request.GET.get("level", "")
+    level = Level(requested) if requested in Level.values else Level.TOWNSHIP
     if request.method != "POST" and request.GET.get("done", "").isdecimal():
-        return _done(request, desk, int(request.GET["done"]))
+        return _render_remaining_tasks(request, desk, int(request.GET["done"]))
     roll = mandates_before(desk.town, level, timezone.localdate())
     old = last_term(desk.town, level)
-    typed = request.POST if request.method == "POST" else typed_before(request)
-    form = NextTermForm(typed, roll=roll, initial={"number": old.number + 1 if old else None})
+    posted = request.POST if request.method == "POST" else typed_before(request)
+    form = NextTermForm(posted, roll=roll, initial={"number": old.number + 1 if old else None})
     if request.method == "POST":
         must_write(desk)
         if form.is_valid() and "sure" in request.POST and (term := _change(desk, level, form)):
             return redirect(f"{reverse('settings-next-term')}?done={term.pk}")
-    looks = request.method == "POST" and form.is_valid() and "back" not in request.POST
+    is_review = request.method == "POST" and form.is_valid() and "back" not in request.POST
     again = set(form.cleaned_data["again"]) if form.is_bound and form.is_valid() else set()
     context = {
         "desk": desk,
@@ -69,7 +69,7 @@ def next_term(request: HttpRequest) -> HttpResponse:
         "again": [mandate for mandate in roll if mandate.pk in again],
         "gone": [mandate for mandate in roll if mandate.pk not in again],
         "steps": STEPS,
-        "at": 2 if looks else 1,
+        "at": 2 if is_review else 1,
     }
     return render(request, "desk/settings/next_term.html", context)
 
@@ -85,23 +85,22 @@ def by_village(roll: list[Mandate], again: set[int]) -> list[dict[str, Any]]:
 
 
 def _change(desk: Desk, level: Level, form: NextTermForm) -> Term | None:
-    cells = form.cleaned_data
-    wanted = NextTerm(
+    cleaned = form.cleaned_data
+    new_term = NextTerm(
         township=desk.town,
-        number=cells["number"],
-        began_on=cells["began_on"],
-        again=frozenset(cells["again"]),
+        number=cleaned["number"],
+        began_on=cleaned["began_on"],
+        again=frozenset(cleaned["again"]),
         level=level,
     )
     try:
-        return change_term(wanted=wanted, by=desk.author).term
+        return change_term(wanted=new_term, by=desk.author).term
     except ValidationError as error:
         say_in(form, error)
         return None
 
 
-def _done(request: HttpRequest, desk: Desk, pk: int) -> HttpResponse:
-    """What is left to do by hand after the change."""
+def _render_remaining_tasks(request: HttpRequest, desk: Desk, pk: int) -> HttpResponse:
     term = Term.objects.filter(township=desk.town, pk=pk).first()
     if term is None:
         return redirect("settings-term")

@@ -1,4 +1,4 @@
-"""The first page of the settings: every part with what stands in it now."""
+"""The settings index, with the current state of each section."""
 
 from __future__ import annotations
 
@@ -46,60 +46,62 @@ def overview(request: HttpRequest) -> HttpResponse:
 def _town(desk: Desk) -> SettingsPart:
     town = desk.town
     people = f"，{town.population:,}人" if town.population else "，人口没有填"
-    words = f"{town.county or ''}{town.name}{people}"
-    return SettingsPart("乡镇", "flag", reverse("settings-town"), words, lacks=not town.population)
+    summary = f"{town.county or ''}{town.name}{people}"
+    return SettingsPart(
+        "乡镇", "flag", reverse("settings-town"), summary, lacks=not town.population
+    )
 
 
 def _sections(desk: Desk) -> list[SettingsPart]:
     parts = []
     for section in SECTIONS:
         count = section.rows(desk.town).count()
-        words = f"{count:,} 项" if count else "还没有填"
+        summary = f"{count:,} 项" if count else "还没有填"
         optional = section.slug == "groups"
         address = reverse(f"settings-{section.slug}")
         parts.append(
-            SettingsPart(section.name, section.icon, address, words, not (count or optional))
+            SettingsPart(section.name, section.icon, address, summary, not (count or optional))
         )
     return parts
 
 
 def _standards(desk: Desk) -> SettingsPart:
     names = [row.name for row in standards_for(desk.town)]
-    words = "、".join(names) or "还没有选定建设标准"
+    summary = "、".join(names) or "还没有选定建设标准"
     return SettingsPart(
-        "代表之家标准", "house", reverse("settings-standards"), words, lacks=not names
+        "代表之家标准", "house", reverse("settings-standards"), summary, lacks=not names
     )
 
 
 def _parameters(desk: Desk) -> SettingsPart:
     values = parameters(desk.town, timezone.localdate()).values()
-    still = sum(setting.value is None for setting in values)
+    unset = sum(setting.value is None for setting in values)
     local = sum(setting.is_local for setting in values)
-    words = f"本地设定 {local} 项，还空着 {still} 项"
+    summary = f"本地设定 {local} 项，还空着 {unset} 项"
     return SettingsPart(
-        "本地参数", "sliders", reverse("settings-parameters"), words, lacks=still > 0
+        "本地参数", "sliders", reverse("settings-parameters"), summary, lacks=unset > 0
     )
 
 
 def _holidays() -> SettingsPart:
     known, year = calendar(), timezone.localdate().year
     missing = [y for y in (year, year + 1) if not known.knows(y)]
-    words = f"{missing[0]}年的放假安排还没有录入" if missing else f"已录入到{year + 1}年"
+    summary = f"{missing[0]}年的放假安排还没有录入" if missing else f"已录入到{year + 1}年"
     return SettingsPart(
-        "节假日", "calendar", reverse("settings-holidays"), words, lacks=bool(missing)
+        "节假日", "calendar", reverse("settings-holidays"), summary, lacks=bool(missing)
     )
 
 
-def _code_words() -> str:
-    here = get_key_ring()
-    if here.current is None:
+def _recovery_code_status() -> str:
+    key_ring = get_key_ring()
+    if key_ring.current is None:
         return "密钥不在这台电脑上，请录入恢复码"
-    return "已打印；换了电脑，在这里录入" if here.is_printed else NOT_PRINTED
+    return "已打印；换了电脑，在这里录入" if key_ring.is_printed else NOT_PRINTED
 
 
 def _system(desk: Desk) -> list[SettingsPart]:
     parts = []
-    mine = {
+    is_allowed = {
         "accounts": keeps_accounts(desk.author),
         "settings-log": keeps_accounts(desk.author),
         "settings-retention": desk.identity.role == Role.CLERK,
@@ -108,7 +110,7 @@ def _system(desk: Desk) -> list[SettingsPart]:
         "settings-second-look": keeps_backups(desk),
         "settings-join": desk.identity.role == Role.SYSTEM,
     }
-    for name, icon, view, words in (
+    for name, icon, view, summary in (
         ("账号", "person", "accounts", "登录账号和身份"),
         ("消息渠道", "bell", "settings-channels", "将当天待办发送到邮箱、工作群、手机"),
         ("接口令牌", "link", "tokens", "供其他程序读取台账和登记"),
@@ -118,18 +120,18 @@ def _system(desk: Desk) -> list[SettingsPart]:
         ("操作记录", "list", "settings-log", "谁在什么时候做了什么，登录记录"),
         ("保存期限", "calendar", "settings-retention", "到期的个人信息，由您决定是否删除"),
         ("并入一个乡镇", "house", "settings-join", "把它在自己电脑上的台账接到这里"),
-        ("恢复码", "lock", "settings-id-key", _code_words()),
+        ("恢复码", "lock", "settings-id-key", _recovery_code_status()),
         ("校对设置", "pen", "settings-proofreading", "停用校对规则，添加本地用词"),
         ("语义校对", "search", "settings-second-look", "按上下文查找错别字，需要另外安装"),
         ("起步", "flag", "first-day", "从空白到第一份报告的五步"),
         ("使用说明", "book", "help", "带图的中文手册"),
         ("关于本系统", "info", "settings-about", "版本、数据库、备份、许可"),
     ):
-        if not mine.get(view, True):
+        if not is_allowed.get(view, True):
             continue
         try:
-            lacks = words == NOT_PRINTED
-            parts.append(SettingsPart(name, icon, reverse(view), words, lacks=lacks))
+            lacks = summary == NOT_PRINTED
+            parts.append(SettingsPart(name, icon, reverse(view), summary, lacks=lacks))
         except NoReverseMatch:  # a page of another part of the desk that is not there
             continue
     return parts

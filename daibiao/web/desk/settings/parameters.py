@@ -1,4 +1,4 @@
-"""The local numbers: all of them with where each comes from, and one with its history."""
+"""Local parameters: the list with their sources, and one with its history."""
 
 from __future__ import annotations
 
@@ -45,8 +45,8 @@ class NumberForm(forms.Form):
         label="适用范围", choices=[(TOWN, "本乡镇"), (COUNTY, "全县")], widget=forms.RadioSelect
     )
 
-    def __init__(self, *words: Any, counties: bool, towns: bool, **more: Any) -> None:
-        super().__init__(*words, **more)
+    def __init__(self, *args: Any, counties: bool, towns: bool, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         chosen = [(TOWN, "本乡镇")] * towns + [(COUNTY, "全县")] * counties
         field = self.fields["place"]
         if isinstance(field, forms.ChoiceField):
@@ -61,8 +61,8 @@ def listing(request: HttpRequest) -> HttpResponse:
     subjects = [
         (n, list(s)) for n, s in groupby(values, key=lambda setting: setting.parameter.subject)
     ]
-    still = sum(setting.value is None for setting in values)
-    context = {"desk": desk, "subjects": subjects, "still": still, "total": len(values)}
+    unset = sum(setting.value is None for setting in values)
+    context = {"desk": desk, "subjects": subjects, "still": unset, "total": len(values)}
     return render(request, "desk/settings/parameters.html", context)
 
 
@@ -86,11 +86,11 @@ def show_parameter(request: HttpRequest, parameter: str) -> HttpResponse:
             raise PermissionDenied(NotAllowed.__doc__)
         if _write(request, desk, declared, form, by):
             return redirect("settings-parameter", declared.code)
-    return render(request, "desk/settings/parameter.html", _page(desk, declared, form, counties))
+    return render(request, "desk/settings/parameter.html", _context(desk, declared, form, counties))
 
 
-def _page(desk: Desk, declared: Parameter, form: forms.Form, counties: bool) -> dict[str, Any]:  # noqa: FBT001
-    held = list(values_of_place(desk.town).filter(code=declared.code))
+def _context(desk: Desk, declared: Parameter, form: forms.Form, counties: bool) -> dict[str, Any]:  # noqa: FBT001
+    local_values = list(values_of_place(desk.town).filter(code=declared.code))
     now = setting_of(declared.code, desk.town, timezone.localdate())
     return {
         "desk": desk,
@@ -99,35 +99,35 @@ def _page(desk: Desk, declared: Parameter, form: forms.Form, counties: bool) -> 
         "form": form,
         "counties": counties,
         "may": counties or (desk.may_write and not now.is_fixed),
-        "held": held[::-1],
-        "seen": _seen(held),
-        "past": [past for row in _rows(desk.town, declared) for past in history(row)],
+        "held": local_values[::-1],
+        "seen": _version_token(local_values),
+        "past": [past for row in _all_values(desk.town, declared) for past in history(row)],
     }
 
 
-def _rows(town: Township, declared: Parameter) -> list[LocalValue]:
-    """Those taken back too."""
+def _all_values(town: Township, declared: Parameter) -> list[LocalValue]:
+    """Include withdrawn values."""
     own = LocalValue.objects.filter(code=declared.code, township=town)
     return [*own, *LocalValue.objects.filter(code=declared.code, county=town.county_id or 0)]
 
 
-def _seen(held: list[LocalValue]) -> str:
-    return ",".join(f"{row.pk}:{row.value}:{row.since}" for row in held)
+def _version_token(local_values: list[LocalValue]) -> str:
+    return ",".join(f"{row.pk}:{row.value}:{row.since}" for row in local_values)
 
 
 def _write(
     request: HttpRequest, desk: Desk, declared: Parameter, form: NumberForm, by: Author
 ) -> bool:
-    held = list(values_of_place(desk.town).filter(code=declared.code))
+    local_values = list(values_of_place(desk.town).filter(code=declared.code))
     try:
-        if request.POST.get("seen", "") != _seen(held):
+        if request.POST.get("seen", "") != _version_token(local_values):
             form.is_valid()
             raise ChangedMeanwhile(ChangedMeanwhile.__doc__)
-        gone = [row for row in held if request.POST.get("withdraw") == str(row.pk)]
-        if gone:
-            withdraw_parameter(row=gone[0], by=by)
+        withdrawn = [row for row in local_values if request.POST.get("withdraw") == str(row.pk)]
+        if withdrawn:
+            withdraw_parameter(row=withdrawn[0], by=by)
             messages.success(
-                request, f"{declared.name}：{declared.in_words(gone[0].value)}已撤回。"
+                request, f"{declared.name}：{declared.in_words(withdrawn[0].value)}已撤回。"
             )
             return True
         return _set(request, desk, declared, form, by)
@@ -143,19 +143,19 @@ def _set(
 ) -> bool:
     if not form.is_valid():
         return False
-    typed = form.cleaned_data
+    cleaned = form.cleaned_data
     county = desk.town.county
-    place: Township | County = county if county and typed["place"] == COUNTY else desk.town
+    place: Township | County = county if county and cleaned["place"] == COUNTY else desk.town
     wanted = Wanted(
         code=declared.code,
-        value=typed["value"],
-        source=typed["source"],
-        since=typed["since"],
-        is_fixed=setting_of(declared.code, desk.town, typed["since"]).is_fixed,  # as it was
+        value=cleaned["value"],
+        source=cleaned["source"],
+        since=cleaned["since"],
+        is_fixed=setting_of(declared.code, desk.town, cleaned["since"]).is_fixed,  # as it was
     )
     set_parameter(place=place, wanted=wanted, by=by)
-    day = typed["since"]
+    day = cleaned["since"]
     since = f"{day.year}年{day.month}月{day.day}日"
-    words = f"{declared.name}：{place.name}自{since}起 {declared.in_words(wanted.value)}。"
-    messages.success(request, words)
+    message = f"{declared.name}：{place.name}自{since}起 {declared.in_words(wanted.value)}。"
+    messages.success(request, message)
     return True

@@ -26,59 +26,61 @@ from daibiao.web.kept import sent_or_typed
 @require_safe
 def rows(request: HttpRequest, section: str) -> HttpResponse:
     desk = desk_of(request)
-    kept = BY_SLUG[section]
-    heads = kept.headings[1:]
+    definition = BY_SLUG[section]
+    heads = definition.headings[1:]
     lines = [
-        (row, name_of(kept, row), zip(heads, kept.cells(row), strict=True))
-        for row in kept.rows(desk.town)
+        (row, name_of(definition, row), zip(heads, definition.cells(row), strict=True))
+        for row in definition.rows(desk.town)
     ]
-    context = {"desk": desk, "section": kept, "lines": lines}
+    context = {"desk": desk, "section": definition, "lines": lines}
     return render(request, "desk/settings/rows.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def row(request: HttpRequest, section: str, pk: int | None = None) -> HttpResponse:
     desk = desk_of(request)
-    kept = BY_SLUG[section]
-    here = get_object_or_404(kept.rows(desk.town), pk=pk) if pk else kept.fresh(desk.town)
+    definition = BY_SLUG[section]
+    instance = (
+        get_object_or_404(definition.rows(desk.town), pk=pk) if pk else definition.fresh(desk.town)
+    )
     if pk is None:
         must_write(desk)
-    form = form_of(kept, desk, here, request)
+    form = _build_form(definition, desk, instance, request)
     if request.method == "POST":
         must_write(desk)
         by = author_of(request.user)
-        if written(form, request.POST.get("seen", ""), lambda: kept.keep(form, by)):
+        if written(form, request.POST.get("seen", ""), lambda: definition.keep(form, by)):
             others = form.others if isinstance(form, NewVillagesForm) else ()
-            names = "、".join((name_of(kept, form.instance), *others))
-            words = f"{kept.name}：{names}已{'改好' if pk else '添加'}。"
-            messages.success(request, words)
+            names = "、".join((name_of(definition, form.instance), *others))
+            message = f"{definition.name}：{names}已{'改好' if pk else '添加'}。"
+            messages.success(request, message)
             if pk is None and isinstance(form.instance, ReportYear):
                 request.session["year"] = form.instance.year  # whoever begins a year works in it
                 return redirect("home")
-            return redirect(f"settings-{kept.slug}")
-    return render(request, "desk/settings/row.html", _page(desk, kept, form, pk))
+            return redirect(f"settings-{definition.slug}")
+    return render(request, "desk/settings/row.html", _context(desk, definition, form, pk))
 
 
-def _page(
-    desk: Desk, kept: SettingsSection, form: forms.ModelForm[Any], pk: int | None
+def _context(
+    desk: Desk, definition: SettingsSection, form: forms.ModelForm[Any], pk: int | None
 ) -> dict[str, Any]:
-    stored = kept.rows(desk.town).filter(pk=pk).first() if pk else None
+    stored = definition.rows(desk.town).filter(pk=pk).first() if pk else None
     return {
         "desk": desk,
-        "section": kept,
+        "section": definition,
         "form": form,
-        "title": name_of(kept, stored) if stored else f"加{kept.noun}",
+        "title": name_of(definition, stored) if stored else f"加{definition.noun}",
         "seen": version_of(stored) if stored else 0,
         "past": history(stored) if stored else [],
     }
 
 
-def form_of(
-    kept: SettingsSection, desk: Desk, here: Model, request: HttpRequest
+def _build_form(
+    definition: SettingsSection, desk: Desk, instance: Model, request: HttpRequest
 ) -> forms.ModelForm[Any]:
     """Only villages of this town can be chosen."""
-    kind = kept.form if here.pk else kept.form_of_new or kept.form
-    form = kind(sent_or_typed(request), instance=here)
+    form_class = definition.form if instance.pk else definition.form_of_new or definition.form
+    form = form_class(sent_or_typed(request), instance=instance)
     for name in ("village", "villages"):
         chosen = form.fields.get(name)
         if isinstance(chosen, forms.ModelChoiceField):
@@ -87,6 +89,6 @@ def form_of(
 
 
 def must_write(desk: Desk) -> None:
-    """Raises PermissionDenied for who only reads this township."""
+    """Raise PermissionDenied if the user may only read this township."""
     if not desk.may_write:
         raise PermissionDenied(NotAllowed.__doc__)

@@ -1,4 +1,4 @@
-"""What the second look of the proofreader is good for, and how its model comes here."""
+"""Install, download or remove the proofreader's language model."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def second_look(request: HttpRequest) -> HttpResponse:
         raise PermissionDenied(NOT_YOURS)
     if request.method == "POST":
         try:
-            _press(request)
+            _handle_post(request)
         except Refused as error:
             messages.error(request, f"没有安装。{error}")
         return redirect("settings-second-look")
@@ -42,28 +42,28 @@ def second_look(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/settings/second_look.html", context)
 
 
-def _press(request: HttpRequest) -> None:
+def _handle_post(request: HttpRequest) -> None:
     """Raises Refused."""
-    data, brought = _data(), request.FILES.get("file")
+    data_dir, upload = _data_dir(), request.FILES.get("file")
     if "remove" in request.POST:
-        language_model.remove(data)
+        language_model.remove(data_dir)
         messages.success(request, "已删除语言模型。其他校对照常进行。")
     elif "download" in request.POST:
         fetching.begin()
-    elif brought is None:
+    elif upload is None:
         raise Refused("请选择模型文件。")
     else:
-        _take(brought, data)
+        _install_upload(upload, data_dir)
         messages.success(request, "语义校对已安装，写报告时自动进行。")
 
 
-def _take(brought: UploadedFile[Any], data: Path) -> None:
+def _install_upload(upload: UploadedFile[Any], data_dir: Path) -> None:
     """Raises Refused."""
-    path = data / f".{MODEL_FILE}.brought{ENDING}"
+    path = data_dir / f".{MODEL_FILE}.brought{ENDING}"
     try:
         with path.open("wb") as file:
-            file.writelines(brought.chunks())
-        language_model.take(path, data)
+            file.writelines(upload.chunks())
+        language_model.take(path, data_dir)
     finally:
         path.unlink(missing_ok=True)
 
@@ -71,7 +71,7 @@ def _take(brought: UploadedFile[Any], data: Path) -> None:
 @require_safe
 def file(request: HttpRequest) -> FileResponse:
     """The converted model, for an office that has no network."""
-    path = _data() / MODEL_FILE
+    path = _data_dir() / MODEL_FILE
     if not keeps_backups(desk_of(request)):
         raise PermissionDenied(NOT_YOURS)
     if not path.is_file():
@@ -79,5 +79,5 @@ def file(request: HttpRequest) -> FileResponse:
     return FileResponse(path.open("rb"), as_attachment=True, filename=MODEL_FILE)
 
 
-def _data() -> Path:
+def _data_dir() -> Path:
     return Path(settings.CONFIGURATION.data)

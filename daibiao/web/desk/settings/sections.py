@@ -1,4 +1,4 @@
-"""The lists that the settings keep row by row: what each shows, how it is written."""
+"""Declarations of the editable lists in the settings: columns, form and save action."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ Line = tuple[str, ...]
 
 @dataclass(frozen=True, kw_only=True)
 class SettingsSection:
-    """`cells` gives the columns after the row's own name; `more` leads on (address, word)."""
+    """`cells` returns the columns after the row's name; `more` is a link (view, label)."""
 
     slug: str
     name: str
@@ -63,12 +63,12 @@ def _district_cells(row: District) -> Line:
     return (villages, _number(row.population), _number(row.voters), str(row.seats), share)
 
 
-def _keep_district(form: forms.ModelForm[Any], by: Author) -> Model:
+def _save_district(form: forms.ModelForm[Any], by: Author) -> Model:
     chosen = form.cleaned_data["villages"]
     return changing.keep_district(district=form.instance, villages=chosen, by=by)
 
 
-def _keep_village(form: forms.ModelForm[Any], by: Author) -> Model:
+def _save_villages(form: forms.ModelForm[Any], by: Author) -> Model:
     first: Village = form.instance
     others = form.others if isinstance(form, NewVillagesForm) else ()
     more = [Village(township=first.township, name=name) for name in others]
@@ -109,7 +109,7 @@ SECTIONS: tuple[SettingsSection, ...] = (
             day_text(row.retired_on),
         ),
         fresh=lambda town: Village(township=town),
-        keep=_keep_village,
+        keep=_save_villages,
         form_of_new=NewVillagesForm,
     ),
     SettingsSection(
@@ -142,7 +142,7 @@ SECTIONS: tuple[SettingsSection, ...] = (
         rows=lambda town: districts_now(town).prefetch_related("villages"),
         cells=_district_cells,
         fresh=lambda town: District(township=town),
-        keep=_keep_district,
+        keep=_save_district,
     ),
     SettingsSection(
         slug="units",

@@ -63,11 +63,11 @@ def show_standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     form = StandardForm(
         sent_or_typed(request),
         instance=stored,
-        initial=_begin(stored, desk, request.GET.get("from", "")),
+        initial=_initial(stored, desk, request.GET.get("from", "")),
     )
     if request.method == "POST":
         by = author_of(request.user)
-        if written(form, request.POST.get("seen", ""), lambda: _keep(form, by)):
+        if written(form, request.POST.get("seen", ""), lambda: _save(form, by)):
             messages.success(request, f"建设标准“{form.instance.name}”已保存。")
             return redirect("settings-standards")
     context = {
@@ -82,26 +82,26 @@ def show_standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
 
 @require_POST
 def take_proposed(request: HttpRequest) -> HttpResponse:
-    """What nearly all homes have is from now on what a home must have."""
+    """Make the equipment that nearly all homes have the town's standard."""
     desk = desk_of(request)
     must_write(desk)
     if items := proposed_items(desk.town):
         demand_equipment(township=desk.town, items=items, by=author_of(request.user))
         messages.success(request, f"代表之家的配备标准：{'、'.join(items)}。以后在“设置”里改。")
-    asked = request.POST.get("next", "")
-    is_ours = url_has_allowed_host_and_scheme(asked, {request.get_host()})
-    return redirect(asked if is_ours else "settings-standards")
+    next_url = request.POST.get("next", "")
+    is_safe = url_has_allowed_host_and_scheme(next_url, {request.get_host()})
+    return redirect(next_url if is_safe else "settings-standards")
 
 
-def _begin(stored: HomeStandard, desk: Desk, template: str) -> dict[str, Any]:
-    """Its own items; for a new one those of another place, or what the county offers."""
+def _initial(stored: HomeStandard, desk: Desk, template: str) -> dict[str, Any]:
+    """Return a stored standard's items, or those of a built-in or county template."""
     if stored.pk:
         return {"items": lines_of(stored)}
-    if taken := BY_NAME.get(template):
-        return {"name": taken.name, "items": as_lines(taken.items)}
+    if preset := BY_NAME.get(template):
+        return {"name": preset.name, "items": as_lines(preset.items)}
     offered = offered_to(desk.town).filter(name=template).first()
     return {"name": offered.name, "items": lines_of(offered)} if offered else {}
 
 
-def _keep(form: StandardForm, by: Author) -> HomeStandard:
+def _save(form: StandardForm, by: Author) -> HomeStandard:
     return keep_standard(standard=form.instance, wanted=form.cleaned_data["items"], by=by)

@@ -1,4 +1,4 @@
-"""What the town says of itself."""
+"""Edit the town's basic details."""
 
 from __future__ import annotations
 
@@ -31,27 +31,27 @@ def _change(form: TownForm, by: Author) -> None:
 @require_http_methods(["GET", "HEAD", "POST"])
 def town(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
-    here = Township.objects.get(pk=desk.town.pk)
-    county = here.county.name if here.county else ""
-    form = TownForm(sent_or_typed(request), instance=here, initial={"county_name": county})
-    if not has_county_alone(here):
+    edited = Township.objects.get(pk=desk.town.pk)
+    county = edited.county.name if edited.county else ""
+    form = TownForm(sent_or_typed(request), instance=edited, initial={"county_name": county})
+    if not has_county_alone(edited):
         del form.fields["county_name"]
     if request.method == "POST":
         must_write(desk)
         by = author_of(request.user)
         seen = request.POST.get("seen", "")
         if written(form, seen, lambda: _change(form, by)):
-            messages.success(request, f"{here.name}的基本情况已改好。")
+            messages.success(request, f"{edited.name}的基本情况已改好。")
             return redirect("settings-town")
     stored = Township.objects.get(pk=desk.town.pk)
-    drawn = districts_now(stored).aggregate(seats=Sum("seats"))["seats"]
+    district_seats = districts_now(stored).aggregate(seats=Sum("seats"))["seats"]
     context = {
         "desk": desk,
         "form": form,
         "seen": version_of(stored),
         "past": history(stored),
         "by_law": seats_of(stored.population) if stored.population else None,
-        "drawn": drawn,
+        "drawn": district_seats,
         "is_town": stored.kind == TownshipKind.TOWN,
     }
     return render(request, "desk/settings/town.html", context)

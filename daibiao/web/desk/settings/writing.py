@@ -1,4 +1,4 @@
-"""How a form of the settings is written: checked, unchanged since it was opened, by an action."""
+"""Save a model form through an action, with optimistic locking."""
 
 from __future__ import annotations
 
@@ -15,7 +15,10 @@ from daibiao.web.desk.settings.history import must_be_unchanged
 
 
 def written(form: forms.ModelForm[Any], seen: str, write: Callable[[], object]) -> bool:
-    """Whether it was written; if not, the form says why."""
+    """Run `write` if the form is valid and its row is still at version `seen`.
+
+    Return whether it succeeded; otherwise the errors are on the form.
+    """
     if not form.is_valid():
         return False
     try:
@@ -32,11 +35,9 @@ def written(form: forms.ModelForm[Any], seen: str, write: Callable[[], object]) 
 
 
 def say_in(form: forms.BaseForm, error: ValidationError) -> None:
-    """Complaints about fields that the form does not show stand above it."""
+    """Add the errors to the form; those of fields that it lacks become non-field errors."""
     if not hasattr(error, "error_dict"):
         form.add_error(None, error)
         return
-    for name, complaints in error.error_dict.items():
-        form.add_error(
-            name if name in form.fields and name != NON_FIELD_ERRORS else None, complaints
-        )
+    for name, errors in error.error_dict.items():
+        form.add_error(name if name in form.fields and name != NON_FIELD_ERRORS else None, errors)

@@ -41,7 +41,7 @@ def page(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     if request.method == "POST":
         must_write(desk)
         try:
-            messages.success(request, _written(entry, request.POST, desk.author))
+            messages.success(request, _handle_post(entry, request.POST, desk.author))
         except ValidationError as error:
             messages.error(request, "；".join(error.messages))
         else:
@@ -56,37 +56,37 @@ def page(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "rows": rows,
         "waiting": sum(row.handed_over_on is None for row in rows),
         "closed": sum(row.closed_on is not None for row in rows),
-        "proposed": request.POST.get("texts") or _decided(book_row.row, rows),
+        "proposed": request.POST.get("texts") or _unlisted_decisions(book_row.row, rows),
         "sent": request.POST,
         "today": timezone.localdate(),
     }
     return render(request, "desk/supervision/following.html", context)
 
 
-def _decided(row: Any, rows: Iterable[FollowUp]) -> str:
-    """What a presidium meeting decided and nobody has listed yet, one a line."""
+def _unlisted_decisions(row: Any, rows: Iterable[FollowUp]) -> str:
+    """Return a presidium meeting's decisions that have no follow-up yet, one per line."""
     listed = {follow_up.text for follow_up in rows}
     decision = getattr(row, "decision", "") if isinstance(row, PresidiumMeeting) else ""
     lines = (line.strip(" 。") for line in re.split(r"[；;\n]", decision))
     return "\n".join(line for line in lines if line and line not in listed)
 
 
-def _written(entry: Entry, sent: QueryDict, by: Author) -> str:
-    """What was done, in one sentence. Raises ValidationError."""
+def _handle_post(entry: Entry, posted: QueryDict, by: Author) -> str:
+    """Return the success message. Raises ValidationError."""
     today = timezone.localdate()
-    if "texts" in sent:
-        texts = listed(sent.get("texts", ""))
+    if "texts" in posted:
+        texts = listed(posted.get("texts", ""))
         return _list(entry, texts, by)
-    if "unit" in sent:
-        deadline = sent.get("until", "").strip()
-        on = read_day(sent.get("on", "").strip() or "今天")
+    if "unit" in posted:
+        deadline = posted.get("until", "").strip()
+        on = read_day(posted.get("on", "").strip() or "今天")
         until = read_day(deadline, Timing.FUTURE, after=on) if deadline else None
-        count = hand_over(entry=entry, unit=sent.get("unit", ""), on=on, until=until, by=by)
+        count = hand_over(entry=entry, unit=posted.get("unit", ""), on=on, until=until, by=by)
         return f"已转交{count}条。"
     township, book, row = entry
-    mine = FollowUp.objects.filter(township=township, book=book, row=row)
-    follow_up = get_object_or_404(mine, pk=key_in(sent.get("close", "")))
-    close(follow_up=follow_up, outcome=sent.get("outcome", ""), on=today, by=by)
+    rows = FollowUp.objects.filter(township=township, book=book, row=row)
+    follow_up = get_object_or_404(rows, pk=key_in(posted.get("close", "")))
+    close(follow_up=follow_up, outcome=posted.get("outcome", ""), on=today, by=by)
     return "已销号。"
 
 

@@ -21,7 +21,7 @@ from daibiao.web.desk.rows.asking import must_write
 from daibiao.web.wording import chinese_day
 
 HEADINGS = ("视察点", "看什么", f"评分（满分{FULL}分）", "意见建议")
-HOW = "请在每个视察点看完后打分，不写姓名，视察结束时交给工作人员。"
+INSTRUCTIONS = "请在每个视察点看完后打分，不写姓名，视察结束时交给工作人员。"
 
 
 def _inspection(desk: Desk, pk: int) -> Inspection:
@@ -40,41 +40,41 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
             set_route(inspection=inspection, lines=lines, by=desk.author)
             messages.success(request, "视察路线已保存。")
             return redirect("stops", pk=pk)
-        if not (wrong := _scored(desk, inspection, request.POST)):
+        if not (errors := _save_scores(desk, inspection, request.POST)):
             messages.success(request, "评分已登记。")
             return redirect("stops", pk=pk)
-        messages.error(request, wrong)
+        messages.error(request, errors)
     stops = list(inspection.stops.all())
     route = "\n".join(f"{stop}：{stop.look_at}" if stop.look_at else stop.name for stop in stops)
-    typed = [(stop, *_typed(stop, request.POST)) for stop in stops]
+    typed = [(stop, *_score_inputs(stop, request.POST)) for stop in stops]
     context = {"desk": desk, "inspection": inspection, "lines": typed, "route": route}
     return render(request, "desk/supervision/stops.html", context)
 
 
-def _typed(stop: Stop, sent: QueryDict) -> tuple[object, object]:
-    """Both numbers as they were just typed, else as they are stored."""
+def _score_inputs(stop: Stop, posted: QueryDict) -> tuple[object, object]:
+    """Return (sheets, points) as posted, else as stored."""
     stored = {"sheets": stop.sheets, "points": stop.points}
-    sheets, points = (sent.get(f"{name}-{stop.pk}", stored[name]) for name in stored)
+    sheets, points = (posted.get(f"{name}-{stop.pk}", stored[name]) for name in stored)
     return sheets, points
 
 
-def _scored(desk: Desk, inspection: Inspection, sent: QueryDict) -> str:
-    """Every stop with its two numbers; what is wrong, in one sentence."""
-    wrong = []
+def _save_scores(desk: Desk, inspection: Inspection, posted: QueryDict) -> str:
+    """Save the valid scores, and return the errors of the others as one string."""
+    errors = []
     for stop in Stop.objects.filter(inspection=inspection).select_related("inspection__event"):
         sheets, points = (
-            sent.get(f"{name}-{stop.pk}", "").strip() for name in ("sheets", "points")
+            posted.get(f"{name}-{stop.pk}", "").strip() for name in ("sheets", "points")
         )
         if not sheets and not points:
             continue
         if not (sheets.isdecimal() and points.isdecimal()):
-            wrong.append(f"{stop}：张数和总分都填整数。")
+            errors.append(f"{stop}：张数和总分都填整数。")
             continue
         try:
             count_sheets(stop=stop, sheets=int(sheets), points=int(points), by=desk.author)
         except ValidationError as error:
-            wrong.append(f"{stop}：{''.join(error.messages)}")
-    return "".join(wrong)
+            errors.append(f"{stop}：{''.join(error.messages)}")
+    return "".join(errors)
 
 
 @require_safe
@@ -88,7 +88,7 @@ def sheet(request: HttpRequest, pk: int) -> HttpResponseBase:
     paper = Paper(
         title=line(f"{event.title}评分表"),
         subtitles=(line(f"（{chinese_day(event.held_on)}）"),),
-        blocks=(Block(Kind.BODY, line(HOW)), Block(Kind.TABLE, rows=rows)),
+        blocks=(Block(Kind.BODY, line(INSTRUCTIONS)), Block(Kind.TABLE, rows=rows)),
     )
     try:
         return as_pdf(pdf.write(paper), f"{event.title}评分表".replace("/", "、"))

@@ -1,4 +1,4 @@
-"""The keys with which other programs read and write this town's books."""
+"""Issue and revoke the town's API tokens."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.settings.rows import must_write
 from daibiao.web.kept import sent_or_typed
 
-USUAL_DAYS = 365
+DEFAULT_DAYS = 365
 
 
 class TokenForm(forms.Form):
@@ -32,7 +32,7 @@ class TokenForm(forms.Form):
         widget=forms.CheckboxSelectMultiple,
     )
     days = forms.IntegerField(
-        label="有效天数", initial=USUAL_DAYS, min_value=1, max_value=LONGEST_DAYS
+        label="有效天数", initial=DEFAULT_DAYS, min_value=1, max_value=LONGEST_DAYS
     )
 
 
@@ -54,7 +54,7 @@ def tokens(request: HttpRequest) -> HttpResponse:
                 by=author_of(request.user),
             )
         except ValidationError as error:
-            _blame(form, error)
+            _add_errors(form, error)
         else:
             return render(
                 request, "desk/tokens/issued.html", {"desk": desk, "token": token, "key": key}
@@ -69,7 +69,7 @@ def tokens(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/tokens/list.html", context, status=status)
 
 
-def _blame(form: TokenForm, error: ValidationError) -> None:
+def _add_errors(form: TokenForm, error: ValidationError) -> None:
     problems = error.message_dict if hasattr(error, "error_dict") else {"name": error.messages}
     for field, sentences in problems.items():
         form.add_error(field if field in form.fields else "name", sentences)
