@@ -1,4 +1,4 @@
-"""Which figures are seen together: the main ones, then every subject of the catalogue."""
+"""The groups of figures shown together: the main ones, then one group per subject."""
 
 from __future__ import annotations
 
@@ -35,12 +35,12 @@ NUMBERS = [figure for figure in FIGURES if figure.kind is not Kind.NAME]
 GROUPS = (
     FigureGroup("main", f"主要{len(MAIN)}项", [BY_CODE[code] for code in MAIN]),
     *(
-        FigureGroup(rooms[0], name, [figure for figure in NUMBERS if subject_of(figure) == name])
-        for name, _, rooms in SUBJECTS
+        FigureGroup(prefixes[0], name, [figure for figure in NUMBERS if subject_of(figure) == name])
+        for name, _, prefixes in SUBJECTS
     ),
 )
 
 
 def group_of(slug: str) -> FigureGroup:
-    """The main figures where there is no group of that name."""
+    """Return the group with this slug, by default the main figures."""
     return next((group for group in GROUPS if group.slug == slug), GROUPS[0])
