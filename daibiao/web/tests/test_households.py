@@ -125,3 +125,10 @@ def test_a_household_gets_its_copy_and_is_forgotten(household: Household) -> Non
     assert f"匿名{household.pk}号" in page
     row = client.get(f"/registers/households/{household.pk}/").content.decode()
     assert "赵" not in row, "the history is silent too"
+
+
+@pytest.mark.parametrize("role", [Role.CLERK, Role.PRESIDIUM])
+def test_only_the_clerk_prints_full_names(household: Household, role: Role) -> None:
+    form = {"as": "docx", "private": "1"}
+    response = client_of(household, role).post("/registers/households/print/?all=1", form)
+    assert ("赵金锁" in read(response.getvalue())) is (role is Role.CLERK)

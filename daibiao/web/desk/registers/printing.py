@@ -25,6 +25,7 @@ from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.registers.asked_book import book_of
 from daibiao.web.desk.registers.asking import WantedRows
 from daibiao.web.desk.registers.listing import all_keys, year_path
+from daibiao.web.desk.rows.asking import may_open
 
 MOST = 3000  # rows: about 150 sheets; nobody reads more on paper
 NUMBERED = BookColumn(heading="序号", is_number=True, is_key=True)
@@ -43,6 +44,7 @@ def paper(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
         return _file(request, desk, register, query, frozenset(keys))
     context = {
         "desk": desk,
+        "may_open": may_open(desk, slug),
         "book": register,
         "wanted": query,
         "rows": len(keys),
@@ -71,7 +73,7 @@ def _file(
     request: HttpRequest, desk: Desk, register: Register, query: WantedRows, keys: frozenset[int]
 ) -> FileResponse:
     year, ending = _year(desk, register, query), request.POST["as"]
-    unmasked = desk.may_write and "private" in request.POST
+    unmasked = may_open(desk, register.slug) and "private" in request.POST
     rows = printed(
         register, desk.town, SheetPart(keys=keys, year=year, unmasked=unmasked), desk.year
     )
