@@ -8,6 +8,7 @@ from datetime import date
 
 from django.db.models import Count, Max
 from django.urls import reverse
+from django.utils import timezone
 
 from daibiao.catalogue import REGISTERS
 from daibiao.documents.paper import Block, Kind, Paper, line
@@ -110,7 +111,7 @@ def _accounts_section(desk: Desk) -> HandoverSection:
                 str(account.user),
                 account.user.username,
                 account.get_role_display(),
-                day_text(account.last.date() if account.last else None),
+                day_text(timezone.localdate(account.last) if account.last else None),
             ),
         )
         for account in linked.order_by("role", "pk")

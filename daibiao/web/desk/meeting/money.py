@@ -159,7 +159,7 @@ def _parse_days(text: str, default: Decimal) -> Decimal:
         days = Decimal(text.strip())
     except InvalidOperation:
         return default
-    return days if 0 <= days <= MAX_DAYS and days * 2 % 1 == 0 else default
+    return days if days.is_finite() and 0 <= days <= MAX_DAYS and days * 2 % 1 == 0 else default
 
 
 @require_POST

@@ -113,7 +113,7 @@ def leave(request: HttpRequest, pk: int) -> HttpResponse:
     row = get_object_or_404(pending, person=key_in(person))
     mark = None
     if action == "yes":
-        on = said_at(request).date()
+        on = timezone.localdate(said_at(request))
         mark = Mark(presence=row.presence, reason=row.reason, approver=APPROVED_BY, approved_on=on)
     roll_call = Call(marks={row.who: mark}, seen={row.who: row.presence})
     write = partial(call, event=event, roll=roll_call, by=desk.author)
