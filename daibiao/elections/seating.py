@@ -8,6 +8,7 @@ from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.utils import timezone
 
 from daibiao.elections.book import ElectionBook
 from daibiao.elections.kinds.candidates import Opinion
@@ -166,7 +167,8 @@ def _link_person(candidate: Candidate, contest: Contest, seats: Seats, by: Autho
 def seat_after_by_election(*, book: ElectionBook, seats: Seats, by: Author) -> int:
     """Seat the winners from their confirmation to the end of the term; return how many."""
     township = book.election.township
-    by_number = {district.number: district for district in districts_now(township)}
+    districts = districts_now(township) if book.election.level == Level.TOWNSHIP else ()
+    by_number = {district.number: district for district in districts}
     term = last_term(township, Level(book.election.level))
     rows = [
         Mandate(
@@ -188,7 +190,7 @@ def seat_after_by_election(*, book: ElectionBook, seats: Seats, by: Author) -> i
 def forget_voters(*, book: ElectionBook, by: Author) -> int:
     """Delete the voter list after the first session and return its size. The counts stay."""
     election = book.election
-    if election.session_on is None:
+    if election.session_on is None or election.session_on > timezone.localdate():
         raise ValidationError("第一次会议召开以后才能清理选民名单。")
     pairs = list(ToldApart.objects.filter(election=election).order_by("pk"))
     delete(rows=pairs, township=election.township_id, by=by, verb="forget")

@@ -53,7 +53,10 @@ def next_round(results: Sequence[PollResult]) -> NextRound | None:
     if outcome.tied and last.seats_left == outcome.tied_seats:
         slate = Slate(tuple(outcome.tied))
         return NextRound(round=Round.AGAIN, seats=outcome.tied_seats, slate=slate)
-    winners = {str(candidate.pk) for result in results for candidate in result.poll.elected.all()}
+    elected = [candidate for result in results for candidate in result.poll.elected.all()]
+    winners = {str(candidate.pk) for candidate in elected}
+    # Write-in votes are keyed by name.
+    winners |= {one.name for one in elected if one.state == CandidateState.WRITTEN_IN}
     full_rounds = [
         result for result in results if result.poll.round in FULL_ROUNDS and result.poll.is_valid
     ]

@@ -23,7 +23,13 @@ from daibiao.elections.models import Candidate, Contest, Credential, Election, P
 from daibiao.elections.queries import StepState, days_of, lines_of, moves
 from daibiao.elections.rules.ballots import CountSheet
 from daibiao.elections.rules.counting import Round
-from daibiao.elections.seating import Seats, examine, seat_after_by_election, take_seats
+from daibiao.elections.seating import (
+    Seats,
+    examine,
+    forget_voters,
+    seat_after_by_election,
+    take_seats,
+)
 from daibiao.elections.voting import (
     Declared,
     Entered,
@@ -284,3 +290,34 @@ def test_too_few_voters_vote_again_with_the_same_candidates() -> None:
     again = next_round(ElectionBook(election).results[contest.pk])
     assert again
     assert (again.round, again.seats, len(again.slate.certain)) == (Round.REPEATED, 1, 2)
+
+
+def test_an_elected_write_in_does_not_stand_for_the_remaining_seat() -> None:
+    election = an_election(a_township())
+    poll = a_first_round(of_district(election, 1))
+    counted(poll, (1012, 88, 1096, 0), {"方小兰": 702, "王建国": 500, "李春梅": 400, "丁大山": 21})
+    declared(poll)
+    assert poll.elected.get().state == "written_in"
+    further = next_round(ElectionBook(election).results[poll.contest_id])
+    keys = {candidate.name: str(candidate.pk) for candidate in poll.candidates.all()}
+    assert further.slate.certain == (keys["王建国"], keys["李春梅"])
+
+
+def test_a_county_deputy_gets_no_township_district_in_a_by_election() -> None:
+    town = a_township()
+    an_old_term(town)
+    District.objects.get_or_create(township=town, number=1)
+    election = an_election(town, term=18)
+    voted(election)
+    all_confirmed(election)
+    election.kind, election.level = "by_election", "county"
+    seats = Seats(began_on=FIRST_SESSION, known={})
+    seat_after_by_election(book=ElectionBook(election), seats=seats, by=OPERATOR)
+    assert {mandate.district for mandate in Mandate.objects.filter(by_election=True)} == {None}
+
+
+def test_the_voter_list_stays_while_the_first_session_is_only_planned() -> None:
+    election = an_election(a_township())
+    election.session_on = FIRST_SESSION
+    with pytest.raises(ValidationError, match="第一次会议召开以后"):
+        forget_voters(book=ElectionBook(election), by=OPERATOR)
