@@ -57,7 +57,8 @@ def hand_out_codes(*, persons: Iterable[Person], by: Author) -> list[tuple[Perso
     """
     codes = []
     for person in persons:
-        user = account_of(person) or _create_passwordless_account(person, by)
+        closed = User.objects.filter(username=_username(person), is_active=False)
+        user = account_of(person) or closed.first() or _create_passwordless_account(person, by)
         if not why_no_code(user):
             codes.append((person, hand_out_code(user=user, by=by)))
     return codes
@@ -101,8 +102,12 @@ def end_device(*, login: Login, by: Author) -> None:
         _log(login.user, "end_device", by)
 
 
+def _username(person: Person) -> str:
+    return f"daibiao-{person.pk}"
+
+
 def _create_passwordless_account(person: Person, by: Author) -> User:
-    user = User(username=f"daibiao-{person.pk}", name=person.name, township=person.township)
+    user = User(username=_username(person), name=person.name, township=person.township)
     user.set_unusable_password()
     user.full_clean()
     user.save()

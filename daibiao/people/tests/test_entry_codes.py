@@ -112,3 +112,13 @@ def test_giving_and_using_stand_in_the_log(deputy: User) -> None:
     assert list(mine.values_list("verb", flat=True))[-2:] == ["entry_code", "enter_by_code"]
     assert mine.last() is not None
     assert timezone.now() - mine.latest("pk").at < timedelta(minutes=5)
+
+
+def test_a_deputy_with_a_closed_account_is_skipped() -> None:
+    town = a_township()
+    first, second = a_deputy(town, "王建国"), a_deputy(town, "李春梅")
+    hand_out_codes(persons=[first], by=OPERATOR)
+    close_account(user=account_of(first), by=OPERATOR)
+    assert [person for person, _ in hand_out_codes(persons=[first, second], by=OPERATOR)] == [
+        second
+    ]
