@@ -60,7 +60,7 @@ def _count_query(register: Register, townships: QuerySet[Township], period: Peri
         register.standing: Standing.CONFIRMED,
     }
     if any(field.name == "year" for field in register.model._meta.concrete_fields):
-        conditions["year"] = period.last.year
+        conditions["year"] = period.book_year
     in_period = Q()
     if register.day:
         conditions[f"{register.day}__lte"] = period.last
