@@ -85,7 +85,9 @@ def assert_is_backed(chip: Chip, scope: Scope) -> None:
         assert int(chip.text) == kind.rows(scope).count()
         return
     row = kind.rows(scope).get(pk=citation.key + scope.place.pk)
-    assert getattr(getattr(row, "event", None) or row, "standing", "") != "void"
+    # A plan item has a standing of its own; its event is only what fulfilled it.
+    owner = row if hasattr(row, "standing") else getattr(row, "event", None)
+    assert getattr(owner, "standing", "") != "void"
     if citation.kind == "solved_suggestion":
         assert "A" in {row.result_class, row.first_result_class}
         assert row.replied_on <= scope.period.last
