@@ -154,6 +154,8 @@ class Facts:
     def words(self, record: Record, name: str) -> str:
         """Return a detail of a record; empty where it is not known or names a resident."""
         if (record, name) not in self._words:
+            if name not in KINDS[record.kind].details:
+                raise KeyError(f"{record.kind} has no detail {name} in reports/facts/kinds.py")
             detail = KINDS[record.kind].details[name]
             words = chip("", detail.write(record.row, self.scope)).text
             is_private = not detail.is_person and self.residents.find(words)

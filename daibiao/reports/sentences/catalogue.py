@@ -18,11 +18,12 @@ _FIGURE_CODE = re.compile(r"[a-z_]+(?:\.[a-z_]+)+")
 
 
 class SentencePattern(BaseModel):
-    """One thing to say, in several wordings.
+    """One sentence, in several wordings.
 
-    With `each` it is said of single records of that kind: `cases` many in a short, usual and long
-    paper, and of every starred one. `fallback` is used where no wording can be filled. A `lead`
-    stands only before other sentences; a `frame` needs no fact.
+    With `each`, it is written for single records of that kind: every starred one, and `cases` many
+    in a short, usual and long paper. `fallback` is used if no wording can be filled. Papers shorter
+    than `from_length` omit it. A `lead` appears only if other sentences follow; a `frame` needs no
+    fact.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
