@@ -78,8 +78,11 @@ class Match:
     def unknown_headings(self) -> list[Heading]:
         """Headings of which this register knows nothing."""
         words = ((heading, heading.spellings[-1]) for heading in self.rest)
-        usual = REMARK | SEQ | self.kind.noted
-        return [heading for heading, word in words if word not in usual and not is_needless(word)]
+        return [
+            heading
+            for heading, word in words
+            if not (word in REMARK or word in SEQ or word in self.kind.noted or is_needless(word))
+        ]
 
 
 def is_signature_heading(heading: Heading) -> bool:

@@ -55,12 +55,14 @@ def infer_graded_words(choices: str, words: set[str]) -> dict[str, str]:
     meanings: dict[str, str] = {}
     for root in unknown:
         grades = {word.removesuffix(root) for word in short if word.endswith(root)}
+        if len(grades) == 1:
+            continue
         scales = {
             model: [known[grade + model] for grade in grades]
             for model in known
             if len(model) > 1 and all(grade + model in known for grade in grades)
         }
-        scales = {m: scale for m, scale in scales.items() if len({*scale}) == len(grades) > 1}
+        scales = {m: scale for m, scale in scales.items() if len({*scale}) == len(grades)}
         # of several the one by which the choice itself is called: 满意, not 可以
         preferred = [m for m in scales if m == preferred_label(choices, known[m])] or [*scales]
         if len({tuple(scales[model]) for model in preferred}) == 1:
