@@ -46,8 +46,6 @@ def save_county_template(
     template = existing or Template(county=county, name=name)
     _fill(template, past)
     save_shared(row=template, by=by)
-    old = [file for file in files_of(template) if file.brought not in past.pictures]
-    delete(rows=old, township=0, by=as_shared(by), verb="detach")
     attached = {file.brought for file in files_of(template)}
     for digest in past.pictures.keys() - attached:
         picture = past.pictures[digest]

@@ -18,15 +18,12 @@ from daibiao.demo.builders import a_township, an_account
 from daibiao.documents.docx import write as as_word
 from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, line
 from daibiao.documents.reading import parse_document
-from daibiao.files.queries import files_of
 from daibiao.ops.archive import papers
 from daibiao.people.models import Role
-from daibiao.places.models import County, Township
+from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
-from daibiao.reports.templates import save_county_template
-from daibiao.reports.uploads.reader import UploadedReport
 from daibiao.web.tests.reporting import TIMES
 
 pytestmark = pytest.mark.django_db
@@ -163,11 +160,3 @@ def test_this_years_photograph_takes_the_place_of_last_years(clerk: Client, repo
     send(words="图2　视察现场")
     assert len(pictures_in(clerk, report)) == 4
     assert list(kinds(report))[-2:] == [("body", ""), ("body", "图2　视察现场")]
-
-
-def test_a_replaced_county_template_loses_its_old_pictures() -> None:
-    county, by = County.objects.create(name="安远县"), Author.operator()
-    for digest, colour in (("a", "red"), ("b", "blue")):
-        upload = UploadedReport("工作小结", pictures={digest: a_photo(colour).picture})
-        template = save_county_template(county=county, name="小结", past=upload, by=by)
-    assert [file.brought for file in files_of(template)] == ["b"]
