@@ -204,11 +204,17 @@ def test_both_readmes_give_the_same_commands() -> None:
 
 
 def test_the_readme_gets_every_figure_right(readme: Walkthrough) -> None:
-    assert "数字 217／217 对" in readme.output_of("figures_right")
+    assert "数字 217／217 对" in readme.output_of("compare_figures")
 
 
 def test_the_readme_writes_only_into_its_own_folder(readme: Walkthrough) -> None:
-    assert {path.name for path in readme.clone.iterdir()} == {".venv", "script", "tests", "var"}
+    assert {path.name for path in readme.clone.iterdir()} == {
+        ".venv",
+        "script",
+        "tests",
+        "tools",
+        "var",
+    }
     assert list((readme.clone / "var").iterdir()) == [readme.data]
 
 
