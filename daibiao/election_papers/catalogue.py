@@ -19,8 +19,13 @@ PRESIDIUM = Issuer.PRESIDIUM
 
 def notice(number: int, code: str, name: str, **options: object) -> PaperTemplate:
     return PaperTemplate(
-        code=code, number=number, name=name, is_notice=True, is_text=True, **options
-    )  # type: ignore[arg-type]
+        code=code,
+        number=number,
+        name=name,
+        is_notice=True,
+        is_text=True,
+        **options,  # type: ignore[arg-type]
+    )
 
 
 def form(number: int, code: str, name: str, **options: object) -> PaperTemplate:
