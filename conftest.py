@@ -205,5 +205,5 @@ def isolated_cache() -> Iterator[None]:
     expires during a slow test adds queries to whichever page is being counted.
     """
     caches["default"].clear()
-    with patch("daibiao.web.desk.menu.A_WHILE", None):
+    with patch("daibiao.web.desk.menu.CACHE_SECONDS", None):
         yield

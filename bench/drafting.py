@@ -23,7 +23,7 @@ from django.test import Client
 
 from tests.support.standalone import FOLDER
 from bench.lists import log_in
-from daibiao.demo.county import WishedCounty, tell
+from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.ops.tables import make_tables
 from daibiao.people.models import User
 from daibiao.reports.models import Report
@@ -37,7 +37,7 @@ def main() -> None:
     parser.add_argument("--times", type=int, default=9)
     times = parser.parse_args().times
     make_tables()
-    tell(WishedCounty(towns=1), lambda _: None)
+    generate_county(DemoOptions(towns=1), lambda _: None)
     clerk = Client(headers={"host": "localhost"})
     log_in(clerk, User.objects.get(username="maxiaoyun"))
     timed = {name: measure(request, times) for name, request in requests(clerk).items()}

@@ -25,8 +25,8 @@ from django.test.utils import CaptureQueriesContext
 from tests.support.standalone import FOLDER  # first: it sets Django up
 from bench.lists import fill, log_in, middle_and_95, timed
 from daibiao.demo.builders import a_report, an_account
-from daibiao.demo.county import WishedCounty, tell
-from daibiao.demo.words import STORY_TOWN
+from daibiao.demo.county import DemoOptions, generate_county
+from daibiao.demo.words import MAIN_TOWN
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role, User
 from daibiao.places.models import Township
@@ -43,11 +43,11 @@ def main() -> None:
     args = parser.parse_args()
     call_command("migrate", verbosity=0)
     began = time.perf_counter()
-    tell(WishedCounty())
+    generate_county(DemoOptions())
     build()
     say(f"{connection.vendor}, the demo county, told in {time.perf_counter() - began:.0f} s")
     clerk = User.objects.get(username=STORY)
-    measure(clerk, Township.objects.get(name=STORY_TOWN), args.times)
+    measure(clerk, Township.objects.get(name=MAIN_TOWN), args.times)
     call_command("flush", interactive=False, verbosity=0)
     town = fill(args.rows)
     build()

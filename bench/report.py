@@ -22,10 +22,10 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from django.db import connection
 
 from tests.support.standalone import FOLDER
-from daibiao.demo.county import WishedCounty, tell
+from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.documents import docx, html, pdf, txt
 from daibiao.documents.reading import read
-from daibiao.ops.warming import warm
+from daibiao.ops.warming import preload_fonts
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from daibiao.reports.paper.exporting import export
@@ -43,9 +43,9 @@ def main() -> None:
     parser.add_argument("--times", type=int, default=20)
     args = parser.parse_args()
     daibiao("init")
-    tell(WishedCounty(towns=1), lambda _: None)
+    generate_county(DemoOptions(towns=1), lambda _: None)
     town = Township.objects.get(code=CODE)
-    warm()  # as a worker and `daibiao report -o OUT.pdf` do when they start
+    preload_fonts()  # as a worker and `daibiao report -o OUT.pdf` do when they start
     for name, step in steps(town, args.template).items():
         took = [timed(step) for _ in range(args.times + 1)]
         say(name, took[0], took[1:])

@@ -25,7 +25,7 @@ from tests.support.standalone import FOLDER
 from bench.report import daibiao
 from daibiao.demo.builders import a_township
 from daibiao.demo.first_session import hold_session, prepare_session
-from daibiao.session_papers.facts import facts_of
+from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.session_papers.folder import papers_of
 
 
@@ -54,12 +54,14 @@ def main() -> None:
     event = prepare_session(a_township(), date(2026, 1, 20), deputies=65)
     hold_session(event)
     ours = {
-        ending: seconds(lambda ending=ending: list(papers_of(facts_of(event), ending)), times)
+        ending: seconds(
+            lambda ending=ending: list(papers_of(load_meeting_facts(event), ending)), times
+        )
         for ending in ("docx", "pdf")
     }
     texts = [
         docx.Document(BytesIO(data)).element.xpath("//w:t/text()")
-        for _, data in papers_of(facts_of(event))
+        for _, data in papers_of(load_meeting_facts(event))
     ]
     peer = statistics.median(seconds(lambda: write_plainly(texts), times))
     print(f"{len(texts)} papers; python-docx {peer:.2f} s")

@@ -33,7 +33,7 @@ PRAGMAS = (
 )
 
 
-class WrongSetting(Refused):
+class InvalidSetting(Refused):
     """A setting of the environment cannot be used."""
 
 
@@ -94,7 +94,7 @@ class Configuration:
     def demand_secret_key(self) -> None:
         """Raise WrongSetting unless a persistent secret key is configured."""
         if self.secret_key is None:
-            raise WrongSetting(f"{self.data} 里还没有密钥。请先运行 daibiao init。")
+            raise InvalidSetting(f"{self.data} 里还没有密钥。请先运行 daibiao init。")
 
     @property
     def is_office_pc(self) -> bool:
@@ -147,17 +147,17 @@ def postgresql(url: str, *, pooled: bool = False) -> dict[str, Any]:
         parts = urlsplit(url)
         port = parts.port
     except ValueError as error:
-        raise WrongSetting(_DATABASE_HINT.format(why="地址或端口写法不对")) from error
+        raise InvalidSetting(_DATABASE_HINT.format(why="地址或端口写法不对")) from error
     if parts.scheme not in {"postgres", "postgresql"}:
-        raise WrongSetting(_DATABASE_HINT.format(why="只支持 PostgreSQL"))
+        raise InvalidSetting(_DATABASE_HINT.format(why="只支持 PostgreSQL"))
     name = unquote(parts.path.removeprefix("/"))
     if not name or "/" in name:
-        raise WrongSetting(_DATABASE_HINT.format(why="缺少数据库名"))
+        raise InvalidSetting(_DATABASE_HINT.format(why="缺少数据库名"))
     options: dict[str, Any] = dict(parse_qsl(parts.query))
     schema = options.pop("schema", "")
     if schema:
         if not SCHEMA.fullmatch(schema):
-            raise WrongSetting(_DATABASE_HINT.format(why="schema 只能用小写字母、数字和 _"))
+            raise InvalidSetting(_DATABASE_HINT.format(why="schema 只能用小写字母、数字和 _"))
         options["options"] = f"{SEARCH_PATH_OPTION}{schema}"
     if pooled:
         options["pool"] = {"min_size": 1, "max_size": POOL_SIZE, "timeout": POOL_TIMEOUT_SECONDS}
@@ -183,7 +183,7 @@ _DATABASE_HINT = (
 def _parse_data_folder(text: str, default: Path) -> Path:
     folder = Path(text).expanduser().absolute() if text else default
     if folder.exists() and not folder.is_dir():
-        raise WrongSetting(f"DAIBIAO_DATA 不能用：{folder} 不是文件夹。请改成一个文件夹的路径。")
+        raise InvalidSetting(f"DAIBIAO_DATA 不能用：{folder} 不是文件夹。请改成一个文件夹的路径。")
     return folder
 
 
@@ -192,7 +192,7 @@ def _parse_backup_folder(text: str, data: Path) -> Path | None:
         return None
     folder = Path(text).expanduser().absolute() if text else data / "backups"
     if folder.exists() and not folder.is_dir():
-        raise WrongSetting(
+        raise InvalidSetting(
             f"DAIBIAO_BACKUPS 不能用：{folder} 不是文件夹。请改成一个文件夹的路径，或者写 0。"
         )
     return folder
@@ -201,7 +201,7 @@ def _parse_backup_folder(text: str, data: Path) -> Path | None:
 def _parse_file_path(name: str, text: str) -> Path | None:
     file = Path(text).expanduser().absolute() if text else None
     if file and (file.is_dir() or not file.parent.is_dir()):
-        raise WrongSetting(
+        raise InvalidSetting(
             f"{name} 不能用：{file} 不是文件。请写一个文件的路径，它的文件夹要先建好。"
         )
     return file
@@ -214,7 +214,7 @@ def _load_secret_key(text: str, file: Path) -> str | None:
             return None
         key, source = _read_key_file(file), str(file)
     if len(key) < SHORTEST_KEY:
-        raise WrongSetting(
+        raise InvalidSetting(
             f"密钥太短：{source} 至少要 {SHORTEST_KEY} 个字符。"
             "请换一个长的随机串，或者不设它，让 daibiao init 生成。"
         )
@@ -225,7 +225,7 @@ def _read_key_file(file: Path) -> str:
     try:
         return file.read_text(encoding="utf-8").strip()
     except (OSError, UnicodeDecodeError) as error:
-        raise WrongSetting(
+        raise InvalidSetting(
             f"密钥文件读不了：{file}。请用建立数据库的那个用户运行，或检查这个文件的权限。"
         ) from error
 
@@ -236,7 +236,7 @@ def _parse_hosts(text: str, address: str) -> tuple[str, ...]:
     named = tuple(host for host in hosts if host)
     for host in named:
         if not HOST.fullmatch(host):
-            raise WrongSetting(
+            raise InvalidSetting(
                 f"DAIBIAO_ALLOWED_HOSTS 里的“{host}”不是主机名。"
                 "请只写主机名或 IP，用逗号分开，不带 http:// 和端口，"
                 "例如 jia.example.cn,192.168.1.8。"
@@ -251,7 +251,7 @@ def _parse_networks(text: str) -> tuple[IPv4Network | IPv6Network, ...]:
     try:
         return tuple(ip_network(network, strict=False) for network in named if network)
     except ValueError as error:
-        raise WrongSetting(
+        raise InvalidSetting(
             f"DAIBIAO_INNER_CHANNELS 只能写 IP 或网段，现在是“{text}”。"
             "请写成 192.168.1.20,10.8.0.0/16 这样，或者不设它。"
         ) from error
@@ -260,7 +260,7 @@ def _parse_networks(text: str) -> tuple[IPv4Network | IPv6Network, ...]:
 def _parse_address(text: str) -> str:
     parts = urlsplit(text.strip())
     if text and (parts.scheme not in {"http", "https"} or not parts.netloc or parts.query):
-        raise WrongSetting(
+        raise InvalidSetting(
             f"DAIBIAO_ADDRESS 不是网址：“{text}”。请写成 https://jia.example.cn 这样，或者不设它。"
         )
     return text.strip().rstrip("/")
@@ -270,7 +270,7 @@ def _parse_polish_service(environ: Mapping[str, str]) -> PolishService | None:
     url = environ.get("DAIBIAO_POLISH_URL", "").strip().rstrip("/")
     model = environ.get("DAIBIAO_POLISH_MODEL", "").strip()
     if url and not (re.fullmatch(r"https?://[^\s?#]+", url) and model):
-        raise WrongSetting(
+        raise InvalidSetting(
             "DAIBIAO_POLISH_URL 要写成 https://llm.example.cn/v1 这样，"
             "并用 DAIBIAO_POLISH_MODEL 写明模型。不用润色就不设它。"
         )
@@ -282,7 +282,7 @@ def _parse_bool(name: str, text: str) -> bool:
         return True
     if text.lower() in NO:
         return False
-    raise WrongSetting(f"{name} 只能是 1 或 0，现在是“{text}”。请改正，或者不设它。")
+    raise InvalidSetting(f"{name} 只能是 1 或 0，现在是“{text}”。请改正，或者不设它。")
 
 
 def _parse_int(name: str, environ: Mapping[str, str], allowed: range, default: int) -> int:
@@ -291,7 +291,7 @@ def _parse_int(name: str, environ: Mapping[str, str], allowed: range, default: i
         return default
     if value.isascii() and value.isdecimal() and int(value) in allowed:
         return int(value)
-    raise WrongSetting(
+    raise InvalidSetting(
         f"{name} 只能是 {allowed.start} 到 {allowed.stop - 1} 的整数，现在是“{value}”。"
         "请改正，或者不设它。"
     )

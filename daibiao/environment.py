@@ -12,109 +12,113 @@ class Setting:
     """The manual's entry for one environment variable."""
 
     name: str
-    what: str
-    otherwise: str  # the default
+    description: str
+    default: str  # the default
     example: str = ""
 
 
 SETTINGS = (
     Setting(
         name="DAIBIAO_DATA",
-        what="数据文件夹：数据库、上传的文件、密钥。相对路径从启动的地方算起",
-        otherwise="从源代码运行：项目里的 `var/`；安装的：本用户自己的文件夹，"
+        description="数据文件夹：数据库、上传的文件、密钥。相对路径从启动的地方算起",
+        default="从源代码运行：项目里的 `var/`；安装的：本用户自己的文件夹，"
         "如 `~/.local/share/daibiao`",
         example="/srv/daibiao",
     ),
     Setting(
         name="DATABASE_URL",
-        what="用 PostgreSQL 代替本机文件数据库，全县合用时设；"
+        description="用 PostgreSQL 代替本机文件数据库，全县合用时设；"
         "几个县共用一个库时，末尾加 `?schema=县的拼音`",
-        otherwise="数据文件夹里的 SQLite",
+        default="数据文件夹里的 SQLite",
         example="postgresql://用户:密码@主机:5432/数据库名",
     ),
     Setting(
         name="DAIBIAO_WORKERS",
-        what=f"处理页面的进程数，每个最多用 {POOL_SIZE} 个 PostgreSQL 连接。"
+        description=f"处理页面的进程数，每个最多用 {POOL_SIZE} 个 PostgreSQL 连接。"
         "SQLite 加一个进程最省内存：导入和校对用到时才加载，闲置后释放。Windows 上只能是一个",
-        otherwise="SQLite：`1`；PostgreSQL：`2`",
+        default="SQLite：`1`；PostgreSQL：`2`",
         example="4",
     ),
     Setting(
         name="DAIBIAO_SECRET_KEY",
-        what=f"密钥，至少 {SHORTEST_KEY} 个字符；换了它，已登录的人都要重新登录",
-        otherwise="`daibiao init` 生成一次，存在数据文件夹里，只有本用户能读",
+        description=f"密钥，至少 {SHORTEST_KEY} 个字符；换了它，已登录的人都要重新登录",
+        default="`daibiao init` 生成一次，存在数据文件夹里，只有本用户能读",
     ),
     Setting(
         name="DAIBIAO_ID_KEY",
-        what="身份证号的密钥放在哪个文件。几台服务器合用一个 PostgreSQL 时，"
+        description="身份证号的密钥放在哪个文件。几台服务器合用一个 PostgreSQL 时，"
         "每台都要有这个文件：复制过去，或者在那台上用 `daibiao key --enter` 录入恢复码",
-        otherwise="数据文件夹里的 `id_number_key`，不进备份",
+        default="数据文件夹里的 `id_number_key`，不进备份",
         example="/etc/daibiao/id_number_key",
     ),
     Setting(
         name="DAIBIAO_TYPO_DATA",
-        what="错别字数据所在的文件夹，由 `script/build-typo-data` 生成；没有它，错别字只按词表查",
-        otherwise="Python 环境里的 `share/daibiao/typo-data`",
+        description="错别字数据所在的文件夹，由 `script/build-typo-data` 生成；"
+        "没有它，错别字只按词表查",
+        default="Python 环境里的 `share/daibiao/typo-data`",
     ),
     Setting(
         name="DAIBIAO_POLISH_URL",
-        what="报告“润色”所用的服务，须兼容 OpenAI 的接口，最多等45秒。只用本机的模拟服务试过"
+        description="报告“润色”所用的服务，须兼容 OpenAI 的接口，最多等45秒。只用本机的模拟服务试过"
         "（超时、429、答复不全），没有接过真实的模型，文字质量和占位符能否保住都未经验证",
-        otherwise="不开通，不向外发送",
+        default="不开通，不向外发送",
         example="https://llm.example.cn/v1",
     ),
     Setting(
-        name="DAIBIAO_POLISH_MODEL", what="润色所用模型的名称，开通时必填", otherwise="不能开通"
+        name="DAIBIAO_POLISH_MODEL",
+        description="润色所用模型的名称，开通时必填",
+        default="不能开通",
     ),
-    Setting(name="DAIBIAO_POLISH_KEY", what="润色服务的密钥", otherwise="不带密钥"),
+    Setting(name="DAIBIAO_POLISH_KEY", description="润色服务的密钥", default="不带密钥"),
     Setting(
         name="DAIBIAO_ALLOWED_HOSTS",
-        what="除本机外，可以用哪些主机名或 IP 打开，用逗号分开，不带 http:// 和端口",
-        otherwise="本机，以及 `DAIBIAO_ADDRESS` 里的主机名",
+        description="除本机外，可以用哪些主机名或 IP 打开，用逗号分开，不带 http:// 和端口",
+        default="本机，以及 `DAIBIAO_ADDRESS` 里的主机名",
         example="jia.example.cn,192.168.1.8",
     ),
     Setting(
         name="DAIBIAO_ADDRESS",
-        what="群众的手机打开系统用的网址，印在展板和门牌码上；印了就不要再换",
-        otherwise="“设置 › 访问范围”里保存的；没有保存过，用打开页面时的网址。本机网址不印二维码",
+        description="群众的手机打开系统用的网址，印在展板和门牌码上；印了就不要再换",
+        default="“设置 › 访问范围”里保存的；没有保存过，用打开页面时的网址。本机网址不印二维码",
         example="https://jia.example.cn",
     ),
     Setting(
         name="DAIBIAO_BACKUPS",
-        what="夜间备份（`daibiao tick`）放在哪个文件夹，最好在另一块盘上；`0`：不做夜间备份",
-        otherwise="数据文件夹里的 `backups/`",
+        description="夜间备份（`daibiao tick`）放在哪个文件夹，最好在另一块盘上；`0`：不做夜间备份",
+        default="数据文件夹里的 `backups/`",
         example="/mnt/usb/daibiao",
     ),
     Setting(
         name="DAIBIAO_HTTPS",
-        what="`1`：前面有一台提供 https 的服务器，登录凭据只走加密连接",
-        otherwise="`0`",
+        description="`1`：前面有一台提供 https 的服务器，登录凭据只走加密连接",
+        default="`0`",
         example="1",
     ),
     Setting(
         name="DAIBIAO_IDLE_MINUTES",
-        what="多少分钟没有操作就自动退出（等保二级要求有，数值由单位定）；"
+        description="多少分钟没有操作就自动退出（等保二级要求有，数值由单位定）；"
         "登录时勾了“这台电脑只有我用”的不算",
-        otherwise="`30`",
+        default="`30`",
         example="15",
     ),
     Setting(
         name="DAIBIAO_PASSWORD_DAYS",
-        what="密码用满多少天必须换；`0` 不强制（常换会让人把密码写在纸上）。测评要求定期更换时设",
-        otherwise="`0`",
+        description="密码用满多少天必须换；`0` 不强制（常换会让人把密码写在纸上）。"
+        "测评要求定期更换时设",
+        default="`0`",
         example="90",
     ),
     Setting(
         name="DAIBIAO_INNER_CHANNELS",
-        what="消息渠道可以用哪些内部地址（IP 或网段，用逗号分开），"
+        description="消息渠道可以用哪些内部地址（IP 或网段，用逗号分开），"
         "例如单位自己的邮件服务器、短信网关",
-        otherwise="只能用外网的",
+        default="只能用外网的",
         example="192.168.1.20,10.8.0.0/16",
     ),
     Setting(
         name="DAIBIAO_TRACE",
-        what="设了它，命令意外出错时打印出处，给修程序的人看",
-        otherwise="只说一句话",
+        description="设了它，命令意外出错时打印出处，给修程序的人看",
+        default="只说一句话",
         example="1",
     ),
 )

@@ -8,16 +8,16 @@ from contextlib import nullcontext
 from django.core.wsgi import get_wsgi_application
 from django.urls import get_resolver
 
-from daibiao.lib.alone import alone
+from daibiao.lib.alone import exclusive_lock
 from daibiao.ops import office_pc
 from daibiao.ops.orphans import end_with_parent
 from daibiao.ops.output import use_utf8
-from daibiao.ops.warming import warm_later
+from daibiao.ops.warming import schedule_preload
 from daibiao.settings import CONFIGURATION
 
 # seconds
 LOADING = "loading"
-PATIENCE = 60
+LOADING_TIMEOUT = 60
 
 if CONFIGURATION.collected:  # `daibiao serve` is the parent
     use_utf8()
@@ -33,7 +33,9 @@ if CONFIGURATION.collected and CONFIGURATION.is_office_pc:
 else:
     # one worker after the other: the first answers sooner where all would share one processor
     with (
-        alone(CONFIGURATION.data / LOADING, PATIENCE) if CONFIGURATION.collected else nullcontext()
+        exclusive_lock(CONFIGURATION.data / LOADING, LOADING_TIMEOUT)
+        if CONFIGURATION.collected
+        else nullcontext()
     ):
         _ = get_resolver().url_patterns  # every page is read before the first visitor comes
-    warm_later()
+    schedule_preload()

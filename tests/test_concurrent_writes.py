@@ -12,16 +12,16 @@ from django.db import close_old_connections, connection
 from daibiao.audit.queries import first_broken
 from daibiao.demo.builders import a_township, some_opinions
 from daibiao.entries.actions import (
-    ChangedMeanwhile,
-    NotRight,
-    SentForm,
+    EditConflict,
+    InvalidForm,
+    SubmittedForm,
     change_row,
     load,
     register_row,
 )
-from daibiao.entries.known import Known
-from daibiao.entries.showing import texts_of
-from daibiao.entries.versions import seal
+from daibiao.entries.known import TownLookups
+from daibiao.entries.showing import build_form_texts
+from daibiao.entries.versions import digest_fields
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -55,16 +55,16 @@ def test_of_clerks_who_save_one_row_together_one_writes_and_the_others_are_told(
     town = a_township()
     some_opinions(town, 1)
     pk = Opinion.objects.get().pk
-    texts = texts_of(load("opinions", pk, Known(town, 2025)), Known(town, 2025))
+    texts = build_form_texts(load("opinions", pk, TownLookups(town, 2025)), TownLookups(town, 2025))
 
     def save(number: int) -> str:
-        known = Known(Township.objects.get(pk=town.pk), 2025)
+        known = TownLookups(Township.objects.get(pk=town.pk), 2025)
         changed = texts | {"content": f"第{number}位写的"}
-        form = SentForm(slug="opinions", texts=changed, today=TODAY, seen=seal(texts))
+        form = SubmittedForm(slug="opinions", texts=changed, today=TODAY, seen=digest_fields(texts))
         entry = load("opinions", pk, known)
         try:
             change_row(entry=entry, form=form, known=known, by=Author.operator())
-        except ChangedMeanwhile:
+        except EditConflict:
             return "told"
         return changed["content"]
 
@@ -78,9 +78,9 @@ def test_one_form_pressed_many_times_at_once_is_one_row() -> None:
     town = a_township()
 
     def press(_: int) -> str:
-        known = Known(Township.objects.get(pk=town.pk), 2025)
+        known = TownLookups(Township.objects.get(pk=town.pk), 2025)
         texts = {"received_on": "2025-11-18", "content": "路灯不亮"}
-        form = SentForm(slug="opinions", texts=texts, today=TODAY, ticket="one-press")
+        form = SubmittedForm(slug="opinions", texts=texts, today=TODAY, ticket="one-press")
         return str(register_row(form=form, known=known, by=Author.operator()).row.pk)
 
     results = at_once(press)
@@ -92,9 +92,9 @@ def test_papers_that_come_in_together_have_each_their_own_number() -> None:
     town = a_township()
 
     def register(number: int) -> str:
-        known = Known(Township.objects.get(pk=town.pk), 2025)
+        known = TownLookups(Township.objects.get(pk=town.pk), 2025)
         texts = {"received_on": "2025-11-18", "title": f"第{number}件", "lead": ""}
-        form = SentForm(slug="suggestions", texts=texts, today=TODAY)
+        form = SubmittedForm(slug="suggestions", texts=texts, today=TODAY)
         return str(register_row(form=form, known=known, by=Author.operator()).row.number)
 
     assert sorted(at_once(register)) == ["1", "2", "3", "4"]
@@ -104,14 +104,14 @@ def test_a_number_typed_by_several_clerks_at_once_is_written_once() -> None:
     town = a_township()
 
     def register(clerk: int) -> str:
-        known = Known(Township.objects.get(pk=town.pk), 2025)
+        known = TownLookups(Township.objects.get(pk=town.pk), 2025)
         texts = {"received_on": "2025-11-18", "title": f"第{clerk}件", "lead": "", "number": "7"}
-        form = SentForm(slug="suggestions", texts=texts, today=TODAY)
+        form = SubmittedForm(slug="suggestions", texts=texts, today=TODAY)
         try:
             register_row(
                 form=form, known=known, by=Author(name="干事", townships=frozenset({town.pk}))
             )
-        except NotRight as doubt:
+        except InvalidForm as doubt:
             return doubt.typed.questions[0].code
         return "written"
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.configuration import Configuration, WrongSetting
+from daibiao.configuration import Configuration, InvalidSetting
 
 KEY = "k" * 32
 
@@ -33,7 +33,7 @@ class TestNothingSaid:
     def test_no_key_is_invented(self, tmp_path: Path) -> None:
         configuration = read(tmp_path)
         assert configuration.secret_key is None
-        with pytest.raises(WrongSetting, match="daibiao init"):
+        with pytest.raises(InvalidSetting, match="daibiao init"):
             configuration.demand_secret_key()
 
     def test_reading_writes_nothing(self, tmp_path: Path) -> None:
@@ -53,7 +53,7 @@ class TestDataFolder:
 
     def test_a_file_is_refused(self, tmp_path: Path) -> None:
         (tmp_path / "file").touch()
-        with pytest.raises(WrongSetting, match="不是文件夹"):
+        with pytest.raises(InvalidSetting, match="不是文件夹"):
             read(tmp_path, DAIBIAO_DATA=str(tmp_path / "file"))
 
 
@@ -69,17 +69,17 @@ class TestSecretKey:
         assert settings.secret_key == key
 
     def test_a_key_of_31_characters_is_refused(self, tmp_path: Path) -> None:
-        with pytest.raises(WrongSetting, match="至少要 32 个字符"):
+        with pytest.raises(InvalidSetting, match="至少要 32 个字符"):
             read(tmp_path, DAIBIAO_SECRET_KEY="k" * 31)
 
     def test_a_cut_off_key_file_is_refused(self, tmp_path: Path) -> None:
         (tmp_path / "secret_key").touch()
-        with pytest.raises(WrongSetting, match="密钥太短"):
+        with pytest.raises(InvalidSetting, match="密钥太短"):
             read(tmp_path, DAIBIAO_DATA=str(tmp_path))
 
     def test_a_damaged_key_file_is_refused(self, tmp_path: Path) -> None:
         (tmp_path / "secret_key").write_bytes(b"\xff" * 40)
-        with pytest.raises(WrongSetting, match="密钥文件读不了"):
+        with pytest.raises(InvalidSetting, match="密钥文件读不了"):
             read(tmp_path, DAIBIAO_DATA=str(tmp_path))
 
 
@@ -120,7 +120,7 @@ class TestDatabaseUrl:
         ],
     )
     def test_another_address_is_refused(self, tmp_path: Path, url: str, why: str) -> None:
-        with pytest.raises(WrongSetting, match=why):
+        with pytest.raises(InvalidSetting, match=why):
             read(tmp_path, DATABASE_URL=url)
 
 
@@ -135,7 +135,7 @@ class TestAllowedHosts:
 
     @pytest.mark.parametrize("host", ["http://jia.cn", "jia.cn:8000", "青山.cn", "jia cn", "[x]"])
     def test_what_is_no_host_is_refused(self, tmp_path: Path, host: str) -> None:
-        with pytest.raises(WrongSetting, match="不是主机名"):
+        with pytest.raises(InvalidSetting, match="不是主机名"):
             read(tmp_path, DAIBIAO_ALLOWED_HOSTS=host)
 
 
@@ -145,5 +145,5 @@ class TestHttps:
         assert read(tmp_path, DAIBIAO_HTTPS=switch).https is meant
 
     def test_anything_else_is_refused(self, tmp_path: Path) -> None:
-        with pytest.raises(WrongSetting, match="DAIBIAO_HTTPS 只能是 1 或 0"):
+        with pytest.raises(InvalidSetting, match="DAIBIAO_HTTPS 只能是 1 或 0"):
             read(tmp_path, DAIBIAO_HTTPS="也许")

@@ -44,7 +44,7 @@ def test_only_who_writes_the_books_may_take_a_step(slug: str) -> None:
         for role in WRITERS:
             assert clients[role].get(here).status_code in {200, 302}, (step.verb, role)
         before = written()
-        if step.decides:
+        if step.presidium_only:
             assert clients[Role.CLERK].post(here, {"remark": "字"}).status_code == 403, step.verb
         for role in others:
             with without_words():

@@ -15,7 +15,7 @@ from daibiao.lib.periods import Period
 from daibiao.matters.feedback import Feedback, finish_rework, record_feedback
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Person, Role
-from daibiao.places.actions import hang_code
+from daibiao.places.actions import create_wall_code
 from daibiao.places.models import Home, Township
 from daibiao.reports.queries import wanted
 from daibiao.reports.renewal import renew_text
@@ -57,7 +57,7 @@ def said_everywhere(doors: dict[Role, Client]) -> dict[str, str]:
 def four_opinions(town: Township) -> list[Opinion]:
     """Of one deputy; three have a result, one of them rated 不满意 in the book alone."""
     home = Home.objects.create(township=town, name="镇机关代表之家")
-    hang_code(home=home, token=CODE, by=OPERATOR)
+    create_wall_code(home=home, token=CODE, by=OPERATOR)
     rows = some_opinions(town, 4, SAID)
     deputy = Person.objects.get(township=town, name="代表本人")
     town.opinion_set.update(deputy=deputy)

@@ -13,9 +13,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.entries.actions import SentForm, load, register_row
-from daibiao.entries.known import Known
-from daibiao.entries.showing import texts_of
+from daibiao.entries.actions import SubmittedForm, load, register_row
+from daibiao.entries.known import TownLookups
+from daibiao.entries.showing import build_form_texts
 from daibiao.exchange.examining.verdicts import RowState, Verdict
 from daibiao.exports.rows import rows_of
 from daibiao.exports.sheet import SheetPart, export, part_of
@@ -147,10 +147,10 @@ def workbooks(slug: str, rows: list[int], here: Township, folder: Path) -> Itera
 
 
 def typed(slug: str, row: int, here: Township, there: Township) -> None:
-    stored = texts_of(load(slug, row, Known(here, YEAR)), Known(here, YEAR))
+    stored = build_form_texts(load(slug, row, TownLookups(here, YEAR)), TownLookups(here, YEAR))
     texts = stored | {name: "" for name in stored if name == "attendances"}
-    form = SentForm(slug=slug, texts=texts, today=TODAY)
-    register_row(form=form, known=Known(there, YEAR), by=Author.operator())
+    form = SubmittedForm(slug=slug, texts=texts, today=TODAY)
+    register_row(form=form, known=TownLookups(there, YEAR), by=Author.operator())
 
 
 @settings(settings.get_profile("slow"))

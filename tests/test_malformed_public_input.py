@@ -11,7 +11,7 @@ from django.test import Client
 from daibiao.demo.builders import a_home, a_township, a_training, an_account
 from daibiao.people.models import Role
 from daibiao.places.models import Door
-from daibiao.slips.actions import SpokenWord, say
+from daibiao.slips.actions import Submission, store_submission
 from daibiao.slips.tests.test_submission import sent
 from tests.permissions.interfaces import BEHIND_CODES, COME_IN
 
@@ -33,7 +33,7 @@ def right() -> dict[str, str]:
     a_training(home.township)
     return {
         "token": "liuwan",
-        "code": say(home=home, word=SpokenWord(words="灯"), sending=sent()).code,
+        "code": store_submission(home=home, word=Submission(words="灯"), sending=sent()).code,
     }
 
 

@@ -13,17 +13,17 @@ from django.test import Client
 from django.utils import timezone
 
 from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.entries.actions import SentForm, load, register_row, restore_row, void_row
-from daibiao.entries.blanks import CAME, How, blanks_of, field_at
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.carrying import SEVERAL, carried
-from daibiao.entries.cleaning import clean
+from daibiao.entries.actions import SubmittedForm, load, register_row, restore_row, void_row
+from daibiao.entries.blanks import ATTENDEES_COLUMN, InputType, field_at, get_form_fields
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.carrying import SEVERAL, build_prefill
+from daibiao.entries.cleaning import parse_form
 from daibiao.entries.history import history_of
-from daibiao.entries.known import Known
-from daibiao.entries.queries import spoken
+from daibiao.entries.known import TownLookups
+from daibiao.entries.queries import format_field_text
 from daibiao.entries.second_book import numbers_of
-from daibiao.entries.showing import texts_of
-from daibiao.entries.tallies import books_of
+from daibiao.entries.showing import build_form_texts
+from daibiao.entries.tallies import event_register_rows
 from daibiao.entries.tests.test_form_round_trip import made_new
 from daibiao.events.models import Event
 from daibiao.exports.sheet import sheet_of
@@ -33,7 +33,7 @@ from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from daibiao.registers.author import Author
 from daibiao.registers.masking import mask_value
-from daibiao.web.desk.rows.counting import Moves, moves_of
+from daibiao.web.desk.rows.counting import FigureImpact, preview_impact
 from tests.support.permission_walk import written
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("story")]
@@ -43,13 +43,13 @@ TODAY = date(2025, 11, 20)
 Values = dict[str, Any]
 
 
-def values(known: Known) -> Values:
+def values(known: TownLookups) -> Values:
     period = period_of(known.township, known.year)
     counted = count(Township.objects.filter(pk=known.township.pk), period)
     return {code: figure.value for code, figure in counted.items()}
 
 
-def a_form(slug: str, known: Known) -> SentForm:
+def a_form(slug: str, known: TownLookups) -> SubmittedForm:
     """The book's last row of the year as a new one, told apart where the book demands it."""
     book = next(register for register in REGISTERS if register.slug == slug)
     mine = book.model._default_manager.filter(**{book.township: known.township})
@@ -57,11 +57,11 @@ def a_form(slug: str, known: Known) -> SentForm:
     mine = mine.filter(year=known.year) if slug == "plan-items" else mine
     row = mine.order_by("pk").last()
     assert row is not None
-    texts = texts_of(load(slug, row.pk, known), known)
-    return SentForm(slug=slug, texts=made_new(slug, texts, row.pk, known), today=TODAY)
+    texts = build_form_texts(load(slug, row.pk, known), known)
+    return SubmittedForm(slug=slug, texts=made_new(slug, texts, row.pk, known), today=TODAY)
 
 
-def as_pairs(moves: Moves) -> dict[str, tuple[Any, Any]]:
+def as_pairs(moves: FigureImpact) -> dict[str, tuple[Any, Any]]:
     return {m.figure.code: (m.before, m.after) for m in (*moves.numbers, *moves.rates)}
 
 
@@ -69,22 +69,24 @@ def moved(before: Values, after: Values) -> dict[str, tuple[Any, Any]]:
     return {code: (before[code], v) for code, v in after.items() if v != before[code]}
 
 
-def exported(slug: str, known: Known) -> int:
+def exported(slug: str, known: TownLookups) -> int:
     book = next(register for register in REGISTERS if register.slug == slug)
     return len(list(sheet_of(book, known.township, known.year).table.rows))
 
 
-def must_be_on_its_page(entry: BookRow, known: Known) -> None:
+def must_be_on_its_page(entry: RegisterRow, known: TownLookups) -> None:
     """Every column in words; personal data behind its mask."""
     client = Client()
     client.force_login(User.objects.get(username="maxiaoyun"))
     page = client.get(
         f"/registers/{entry.slug}/{entry.row.pk}/", {"year": known.year}
     ).content.decode()
-    texts = texts_of(entry, known)
-    came = next((blank for blank in blanks_of(entry.slug) if blank.column is CAME), None)
-    for blank in blanks_of(entry.slug):
-        words = spoken(entry, blank, texts[blank.name])
+    texts = build_form_texts(entry, known)
+    came = next(
+        (blank for blank in get_form_fields(entry.slug) if blank.column is ATTENDEES_COLUMN), None
+    )
+    for blank in get_form_fields(entry.slug):
+        words = format_field_text(entry, blank, texts[blank.name])
         words = mask_value(words, blank.column) if blank.column.restricted else words
         lines = words.split("、") if blank is came else words.splitlines()
         assert all(line in page for line in lines), blank.name
@@ -92,15 +94,15 @@ def must_be_on_its_page(entry: BookRow, known: Known) -> None:
 
 @pytest.mark.parametrize("slug", SLUGS)
 def test_a_typed_row_counts_as_was_said_and_no_more_once_it_is_void(slug: str) -> None:
-    known = Known(Township.objects.get(), 2025)
+    known = TownLookups(Township.objects.get(), 2025)
     form = a_form(slug, known)
     before, lines, rows = values(known), exported(slug, known), written()
-    promised = moves_of(form=form, known=known, by=BY)
+    promised = preview_impact(form=form, known=known, by=BY)
     assert written() == rows  # trying writes nothing
-    entry = register_row(form=form, known=Known(known.township, 2025), by=BY)
+    entry = register_row(form=form, known=TownLookups(known.township, 2025), by=BY)
     assert as_pairs(promised) == moved(before, values(known))
     assert exported(slug, known) == lines + 1
-    must_be_on_its_page(entry, Known(known.township, 2025))
+    must_be_on_its_page(entry, TownLookups(known.township, 2025))
     counted = values(known)
     void_row(entry=entry, reason="重复", by=BY)
     assert {c: v for c, v in values(known).items() if v != before[c]} == {}
@@ -110,7 +112,7 @@ def test_a_typed_row_counts_as_was_said_and_no_more_once_it_is_void(slug: str) -
     assert acts == ["restore", "void", "add"]
 
 
-def newest(slug: str, known: Known) -> BookRow:
+def newest(slug: str, known: TownLookups) -> RegisterRow:
     book = BY_SLUG[slug]
     mine = book.model._default_manager.filter(**{book.township: known.township})
     row = mine.order_by("pk").last()
@@ -118,11 +120,11 @@ def newest(slug: str, known: Known) -> BookRow:
     return load(slug, row.pk, known)
 
 
-def things(entry: BookRow, known: Known, how: How) -> set[Any]:
+def things(entry: RegisterRow, known: TownLookups, how: InputType) -> set[Any]:
     """The persons, homes or villages that a row names, read from its own form."""
-    typed = clean(entry.slug, texts_of(entry, known), known, TODAY).values
+    typed = parse_form(entry.slug, build_form_texts(entry, known), known, TODAY).values
     named: set[Any] = set()
-    for blank in blanks_of(entry.slug):
+    for blank in get_form_fields(entry.slug):
         if SEVERAL.get(blank.how, blank.how) is how and typed.get(blank.name):
             value = typed[blank.name]
             named |= set(value) if isinstance(value, tuple) else {value}
@@ -131,15 +133,20 @@ def things(entry: BookRow, known: Known, how: How) -> set[Any]:
 
 def test_of_no_pair_of_books_the_second_asks_what_the_first_knows() -> None:
     """The one person, home or village of a row stands in every form that begins with the row."""
-    known = Known(Township.objects.get(), 2025)
+    known = TownLookups(Township.objects.get(), 2025)
     walked = 0
     for slug in SLUGS:
         entry = newest(slug, known)
-        knows = {how: things(entry, known, how) for how in (How.PERSON, How.HOME, How.VILLAGE)}
+        knows = {
+            how: things(entry, known, how)
+            for how in (InputType.PERSON, InputType.HOME, InputType.VILLAGE)
+        }
         for other in SLUGS:
-            begun = clean(other, carried(entry, other, known), known, timezone.localdate())
+            begun = parse_form(
+                other, build_prefill(entry, other, known), known, timezone.localdate()
+            )
             assert begun.is_right, (slug, other, begun.wrong)
-            for blank in blanks_of(other):
+            for blank in get_form_fields(other):
                 named = knows.get(blank.how, set())
                 if len(named) == 1:
                     assert {begun.values[blank.name]} == named, (slug, other, blank.name)
@@ -149,7 +156,9 @@ def test_of_no_pair_of_books_the_second_asks_what_the_first_knows() -> None:
 
 def columns_of(slug: str) -> set[tuple[type[Model], str]]:
     """The tables and columns into which the form of a book writes."""
-    fields = [field_at(BY_SLUG[slug].model, b.name) for b in blanks_of(slug) if not b.together]
+    fields = [
+        field_at(BY_SLUG[slug].model, b.name) for b in get_form_fields(slug) if not b.together
+    ]
     return {(field.model, field.name) for field in fields if field is not None}
 
 
@@ -173,11 +182,11 @@ def test_two_books_write_one_column_only_where_they_share_the_happening() -> Non
     ],
 )
 def test_a_happening_of_two_books_is_typed_into_one(typed: str, also: str, kind: str) -> None:
-    known = Known(Township.objects.get(), 2025)
+    known = TownLookups(Township.objects.get(), 2025)
     form = a_form(typed, known)
     texts = {**form.texts, "attendances": "", **({"kind": kind} if kind else {})}
     before = exported(also, known)
     entry = register_row(form=replace(form, texts=texts), known=known, by=BY)
     assert exported(also, known) == before + 1
-    there = books_of(entry.shared)[also]
+    there = event_register_rows(entry.shared)[also]
     assert numbers_of(load(also, there.pk, known))["present"] == numbers_of(entry)["present"]

@@ -11,11 +11,11 @@ from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township, a_unit
-from daibiao.entries.actions import SentForm, load, restore_row, void_row
-from daibiao.entries.known import Known
-from daibiao.entries.showing import texts_of
-from daibiao.entries.stepping import take
-from daibiao.entries.versions import seal
+from daibiao.entries.actions import SubmittedForm, load, restore_row, void_row
+from daibiao.entries.known import TownLookups
+from daibiao.entries.showing import build_form_texts
+from daibiao.entries.stepping import apply_step
+from daibiao.entries.versions import digest_fields
 from daibiao.figures.catalogue.opinions import FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.sums import CONTROL_SUMS
@@ -50,7 +50,7 @@ class OpinionBook:
     """What happened so far; a number picks one of the opinions."""
 
     town: Township
-    known: Known
+    known: TownLookups
     rows: list[int] = field(default_factory=list)
 
     def at(self, number: int) -> Opinion:
@@ -63,10 +63,15 @@ class OpinionBook:
     def step(self, verb: str, number: int) -> None:
         entry, step = load(BOOK, self.at(number).pk, self.known), step_of(BOOK, verb)
         assert step is not None
-        texts = {name: SAID[name] for name in step.asks}
-        form = SentForm(slug=BOOK, texts=texts, today=DAY, seen=seal(texts_of(entry, self.known)))
+        texts = {name: SAID[name] for name in step.required_fields}
+        form = SubmittedForm(
+            slug=BOOK,
+            texts=texts,
+            today=DAY,
+            seen=digest_fields(build_form_texts(entry, self.known)),
+        )
         if entry.row.standing == Standing.CONFIRMED:
-            take(entry=entry, step=step, form=form, known=self.known, by=OPERATOR)
+            apply_step(entry=entry, step=step, form=form, known=self.known, by=OPERATOR)
 
     def merge(self, number: int, other: int) -> None:
         merge(opinion=self.at(number), into=self.at(other), by=OPERATOR)
@@ -124,7 +129,7 @@ class TestAnyOrder(TestCase):
         town = a_township()
         a_deputy(town)
         a_unit(town)
-        book = OpinionBook(town, Known(town, 2025))
+        book = OpinionBook(town, TownLookups(town, 2025))
         for _ in range(3):
             book.say()
         for name, number, other in acts:

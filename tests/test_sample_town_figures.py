@@ -8,11 +8,11 @@ import pytest
 
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
-from daibiao.figures.rows import rows_behind
+from daibiao.figures.rows import list_counted_rows
 from daibiao.lib.periods import Period
 from daibiao.ops.commands import rows
 from daibiao.ops.commands.figures import as_json
-from daibiao.ops.origins import origins
+from daibiao.ops.origins import find_origins
 from daibiao.places.models import Township
 from tests.support import truth
 from tests.support.towns import Imported
@@ -30,7 +30,7 @@ def test_every_figure_of_a_clerks_folder_is_true_and_proven(
     expected = {figure["code"]: figure["value"] for figure in document["figures"]}
     assert {code: as_json(counted[code].value) for code in expected} == expected
     for figure in FIGURES:
-        behind = list(rows_behind(figure, alone, period))
-        assert rows.proves(counted[figure.code], behind), figure.code
+        behind = list(list_counted_rows(figure, alone, period))
+        assert rows.recount_matches(counted[figure.code], behind), figure.code
         if figure.source.register:
-            assert set(origins(behind)) == {row.id for row in behind}, figure.code
+            assert set(find_origins(behind)) == {row.id for row in behind}, figure.code

@@ -16,13 +16,13 @@ from django.apps import apps
 from django.test import override_settings
 from django.utils.module_loading import import_string
 
-from daibiao.election_papers.questions import Found
-from daibiao.entries.versions import seal
+from daibiao.election_papers.questions import PreviewEntry
+from daibiao.entries.versions import digest_fields
 from daibiao.events.models import Event
 from daibiao.events.queries import code_of
 from daibiao.people import entry_codes, factors
 from daibiao.web.desk.elections.importing import _read_before
-from daibiao.web.kept import Typed, unsigned
+from daibiao.web.kept import SavedInput, decode_input
 
 KEY = "a fixed key for tests"
 SIGNED_AT = datetime(2026, 12, 29, tzinfo=UTC)
@@ -60,7 +60,7 @@ def test_salt_of_printed_check_in_codes() -> None:
 
 
 def test_salt_of_open_edit_forms() -> None:
-    assert seal({"content": "路灯不亮"}) == '{"content":"14183aeb082d"}'
+    assert digest_fields({"content": "路灯不亮"}) == '{"content":"14183aeb082d"}'
 
 
 def test_salt_of_election_import_previews() -> None:
@@ -69,7 +69,9 @@ def test_salt_of_election_import_previews() -> None:
         "NJEnm7ue73X0bmehv-6mvePTJNFJUeXPR_kDtO-TGqvWKg2iwl8FTK0m1KK6bQanCPV7bF75dLW0:1xi"
         "KdE:of1SP8-_SGJWIUuOf0ymM_8JhnjMVgr-U0upGj1yBrM"
     )
-    assert _read_before(signed) == [Found("选区", 2, "第一选区", "名额2名", {"seats": 2}, [])]
+    assert _read_before(signed) == [
+        PreviewEntry("选区", 2, "第一选区", "名额2名", {"seats": 2}, [])
+    ]
 
 
 def test_salt_of_forms_kept_across_a_login() -> None:
@@ -77,7 +79,7 @@ def test_salt_of_forms_kept_across_a_login() -> None:
         "WyIvZm9ybS8iLCIvc2F2ZS8iLCJjb250ZW50PWxhbXAiLFsiYS5qcGciXSw3XQ:1xiKdE:iyTDUTULit"
         "O747HhQXAvBPzLJr3mXzKoMyzFuQPN_gs"
     )
-    assert unsigned(signed) == Typed("/form/", "/save/", "content=lamp", ("a.jpg",), 7)
+    assert decode_input(signed) == SavedInput("/form/", "/save/", "content=lamp", ("a.jpg",), 7)
 
 
 @pytest.mark.parametrize(("path", "arguments"), TASKS.items(), ids=list(TASKS))

@@ -24,7 +24,7 @@ from daibiao.configuration import POOL_SIZE
 from daibiao.ops.running import answers
 from daibiao.ops.tests.test_serving import PROJECT, SILENT, daibiao
 from daibiao.ops.tests.test_worker import act, until
-from daibiao.people.rules import FAILURES
+from daibiao.people.rules import MAX_FAILURES
 from daibiao.slips.rules import LIMIT_WITHOUT_PROOF
 from tests.support import desk
 from tests.support.nginx import HOST, free_ports, nginx
@@ -177,7 +177,7 @@ def test_a_login_and_a_logout_hold_on_both(county: County, clerk: Visitor) -> No
 
 def test_wrong_passwords_add_up(county: County) -> None:
     visitor = Visitor(county)
-    for attempt in range(FAILURES):
+    for attempt in range(MAX_FAILURES):
         assert not visitor.log_in(county.ports[attempt % 2], "forgetful", "wrong")
     assert not any(visitor.log_in(port, "forgetful") for port in county.ports)
     assert Visitor(county, "192.0.2.2").log_in(county.ports[0], "forgetful")

@@ -25,7 +25,7 @@ from daibiao.people.models import Person, Role
 from daibiao.places.models import Township, Village
 from daibiao.registers.actions import save, save_new
 from daibiao.registers.author import Author
-from daibiao.registers.rules import Doubtful
+from daibiao.registers.rules import ConfirmationNeeded
 from daibiao.supervision.models import Appraisal, LivelihoodProject
 from tests.support import desk
 from tests.support.wrong_rows import ASKED, OPINION, REFUSED, Wrong
@@ -201,7 +201,7 @@ def test_an_answer_holds_for_its_question_alone(here: Township) -> None:
     for payee in payees:
         payee.refresh_from_db()
         row = Subsidy(township=here, deputy=payee, paid_on=DAY, occasion="开会", amount=100)
-        with pytest.raises(Doubtful) as asked:
+        with pytest.raises(ConfirmationNeeded) as asked:
             save(row=row, township=here.pk, by=by.confirming(marks))
         marks = [question.mark for question in asked.value.questions]
         save(row=row, township=here.pk, by=by.confirming(marks))

@@ -6,14 +6,14 @@ from datetime import date
 
 from daibiao.activities.kinds import activities, trainings
 from daibiao.activities.models import Activity
-from daibiao.events.queries import Announced, announced
+from daibiao.events.queries import ReminderSpec, find_planned_reminders
 from daibiao.places.models import Township
 from daibiao.registers.due import MAX_ITEMS_PER_KIND, Due, shorten
 from daibiao.registers.standing import Standing
 
-BOOKS = (
-    Announced(trainings.REGISTER, "学习培训", "登记培训"),
-    Announced(activities.REGISTER, "代表活动", "登记活动"),
+REMINDER_SPECS = (
+    ReminderSpec(trainings.REGISTER, "学习培训", "登记培训"),
+    ReminderSpec(activities.REGISTER, "代表活动", "登记活动"),
 )
 
 
@@ -23,7 +23,7 @@ def due(township: Township, today: date) -> list[Due]:
     noted_keys = {(due.register, due.row) for due in noted}
     dues = [
         due
-        for due in announced(township, today, BOOKS)
+        for due in find_planned_reminders(township, today, REMINDER_SPECS)
         if (due.register, due.row) not in noted_keys
     ]
     unique = {(due.title, due.ends): due for due in reversed(dues)}

@@ -30,7 +30,7 @@ class Bearer(HttpBearer):
         return issued_token
 
 
-def token_of(request: HttpRequest, scope: Scope) -> Token:
+def require_token(request: HttpRequest, scope: Scope) -> Token:
     """Return the request's token. Raises NotInScope."""
     token = cast(Token, request.auth)  # type: ignore[attr-defined]
     if scope not in token.scopes:

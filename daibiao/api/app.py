@@ -11,7 +11,7 @@ from ninja.errors import ValidationError as WrongShape
 from daibiao.api.access import Bearer, NotInScope
 from daibiao.api.resources import archive, events, figures, opinions, registers
 from daibiao.registers.author import NotAllowed
-from daibiao.registers.rules import Doubtful
+from daibiao.registers.rules import ConfirmationNeeded
 
 UNAUTHORIZED = 401
 FORBIDDEN = 403
@@ -37,7 +37,7 @@ def error_response(
 
 
 @api.exception_handler(AuthenticationError)
-def unknown(request: HttpRequest, error: AuthenticationError) -> HttpResponse:
+def handle_unauthenticated(request: HttpRequest, error: AuthenticationError) -> HttpResponse:
     del error
     message = "没有带令牌，或者令牌不对、已过期、已收回。请带上 Authorization: Bearer 令牌。"
     answer = error_response(request, UNAUTHORIZED, message)
@@ -47,25 +47,25 @@ def unknown(request: HttpRequest, error: AuthenticationError) -> HttpResponse:
 
 @api.exception_handler(NotInScope)
 @api.exception_handler(NotAllowed)
-def forbidden(request: HttpRequest, error: Exception) -> HttpResponse:
+def handle_forbidden(request: HttpRequest, error: Exception) -> HttpResponse:
     return error_response(request, FORBIDDEN, str(error))
 
 
 @api.exception_handler(HttpError)
-def refused(request: HttpRequest, error: HttpError) -> HttpResponse:
+def handle_refused(request: HttpRequest, error: HttpError) -> HttpResponse:
     return error_response(request, error.status_code, str(error))
 
 
 @api.exception_handler(WrongShape)
-def wrong_shape(request: HttpRequest, error: WrongShape) -> HttpResponse:
+def handle_schema_error(request: HttpRequest, error: WrongShape) -> HttpResponse:
     fields: dict[str, list[str]] = {}
     for problem in error.errors:
         fields.setdefault(str(problem["loc"][-1]), []).append(str(problem["msg"]))
     return error_response(request, UNPROCESSABLE, f"这些内容不对：{'、'.join(fields)}。", fields)
 
 
-@api.exception_handler(Doubtful)
-def doubtful(request: HttpRequest, error: Doubtful) -> HttpResponse:
+@api.exception_handler(ConfirmationNeeded)
+def handle_unconfirmed(request: HttpRequest, error: ConfirmationNeeded) -> HttpResponse:
     """409 with the questions: nothing is written until their marks come back in `confirmed`."""
     body = {
         "error": "；".join(error.messages),
@@ -79,7 +79,7 @@ def doubtful(request: HttpRequest, error: Doubtful) -> HttpResponse:
 
 
 @api.exception_handler(ValidationError)
-def unfit(request: HttpRequest, error: ValidationError) -> HttpResponse:
+def handle_validation_error(request: HttpRequest, error: ValidationError) -> HttpResponse:
     """The values are well formed but do not fit what is registered; the answer names the fields."""
     fields = error.message_dict if hasattr(error, "error_dict") else {}
     return error_response(request, CONFLICT, "；".join(error.messages), fields)

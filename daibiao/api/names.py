@@ -8,7 +8,7 @@ from daibiao.people.models import Person
 from daibiao.places.models import Home, Township, Village
 
 
-def village(town: Township, name: str) -> Village | None:
+def find_village(town: Township, name: str) -> Village | None:
     """None for an empty name. Raises ValidationError for one that is not registered."""
     if not name:
         return None
@@ -18,7 +18,7 @@ def village(town: Township, name: str) -> Village | None:
     return village
 
 
-def home(town: Township, name: str) -> Home | None:
+def find_home(town: Township, name: str) -> Home | None:
     if not name:
         return None
     home = Home.objects.filter(township=town, name=name).first()
@@ -27,7 +27,7 @@ def home(town: Township, name: str) -> Home | None:
     return home
 
 
-def person(town: Township, name: str, village_name: str = "") -> Person:
+def find_person(town: Township, name: str, village_name: str = "") -> Person:
     """Raises ValidationError where nobody, or more than one, is called so."""
     persons = Person.objects.filter(township=town, name=name)
     if village_name:

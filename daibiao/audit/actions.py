@@ -32,7 +32,7 @@ class Note:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Alike:
+class BulkNote:
     """The log record of a bulk write to one table.
 
     `keys` are sorted; each of `columns` holds one value for every key.
@@ -51,14 +51,14 @@ def note(*, actor: int | None, actor_name: str, notes: Iterable[Note]) -> None:
     _append([Entry(**author, **vars(note)) for note in notes])
 
 
-def note_alike(*, actor: int | None, actor_name: str, notes: Alike) -> None:
+def log_bulk_write(*, actor: int | None, actor_name: str, notes: BulkNote) -> None:
     """Append one entry for each run of up to 200 consecutive keys."""
     author = {"actor": actor, "actor_name": actor_name}
     common = {"verb": notes.verb, "table": notes.table, "township": notes.township}
     _append([Entry(**author, **common, **values) for values in _group_rows(notes)])
 
 
-def _group_rows(notes: Alike) -> Iterator[dict[str, Any]]:
+def _group_rows(notes: BulkNote) -> Iterator[dict[str, Any]]:
     for run in find_consecutive_runs(notes.keys, MAX_ROWS_PER_ENTRY):
         first, last = notes.keys[run.start], notes.keys[run.stop - 1]
         columns = {name: column[run] for name, column in notes.columns.items()}
@@ -78,3 +78,8 @@ def _append(entries: Sequence[Entry]) -> None:
         head.digest = entry.digest = digest_of(head.digest, entry.digested())
     Entry.objects.bulk_create(entries)
     head.save(update_fields=["digest"])
+
+
+# Names of earlier releases.
+Alike = BulkNote
+note_alike = log_bulk_write

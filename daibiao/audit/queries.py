@@ -21,7 +21,7 @@ def first_broken() -> Entry | None:
     return _verify_chain(Entry.objects.order_by("pk").iterator())[0]
 
 
-def is_whole(log: OlderLog) -> bool:
+def is_chain_intact(log: OlderLog) -> bool:
     """Return whether a merged installation's log is intact."""
     broken, last = _verify_chain(log.entries.order_by("pk").iterator())
     return broken is None and last == log.digest
@@ -110,7 +110,7 @@ def _history_before_merge(joined: Entry, places: Collection[Place]) -> Iterator[
             yield part
 
 
-def one_by_one(entries: Iterable[Entry]) -> Iterator[Entry]:
+def split_bulk_entries(entries: Iterable[Entry]) -> Iterator[Entry]:
     """Yield the entries with bulk entries split by row. The results must not be saved."""
     for entry in entries:
         yield from _split_entry(entry, [(entry.table, row) for row in _rows_of(entry)])
@@ -151,3 +151,8 @@ def edited_rows(table: str, township: int) -> set[int]:
     older = OlderEntry.objects.filter(table=table, last=None).exclude(verb="add")
     moved = older.order_by().annotate(key=F("row") + F("log__moved")).values_list("key")
     return {row for (row,) in own.order_by().values_list("row").union(moved) if row is not None}
+
+
+# Names of earlier releases.
+is_whole = is_chain_intact
+one_by_one = split_bulk_entries

@@ -18,7 +18,7 @@ Rows = range | None  # None: any row of the table
 
 
 @dataclass(frozen=True)
-class Write:
+class LoggedWrite:
     """The rows that one entry wrote, with its digest, which is unique."""
 
     entry: int
@@ -37,7 +37,7 @@ class Write:
 class Versions:
     """The newest writes, the oldest of them first; never empty."""
 
-    writes: tuple[Write, ...]
+    writes: tuple[LoggedWrite, ...]
 
     def of(self, tables: Collection[str], rows: Rows = None) -> str:
         """Return a digest that changes with each write to these tables, or to `rows` of them."""
@@ -50,7 +50,7 @@ class Versions:
         return self.writes[0].digest
 
     @cached_property
-    def _newest(self) -> dict[str, Write]:
+    def _newest(self) -> dict[str, LoggedWrite]:
         return {write.table: write for write in self.writes}
 
 
@@ -58,7 +58,7 @@ class _Log:
     """This process's copy of the end of the log; rolled-back writes drop out of it."""
 
     def __init__(self) -> None:
-        self._writes: tuple[Write, ...] = ()
+        self._writes: tuple[LoggedWrite, ...] = ()
         self._lock = Lock()
 
     def versions(self) -> Versions | None:
@@ -66,7 +66,7 @@ class _Log:
             self._writes = self._catch_up() or _newest()
             return Versions(self._writes) if self._writes else None
 
-    def _catch_up(self) -> tuple[Write, ...]:
+    def _catch_up(self) -> tuple[LoggedWrite, ...]:
         """Return the known writes plus newer ones; () if there are too many or the log differs."""
         for known in (self._writes, self._writes[:1]):
             later = _read_from(known[-1].entry) if known else ()
@@ -75,20 +75,22 @@ class _Log:
         return ()
 
 
-def _read_from(entry: int) -> tuple[Write, ...]:
+def _read_from(entry: int) -> tuple[LoggedWrite, ...]:
     writes = Entry.objects.filter(pk__gte=entry).order_by("pk")
     return _read(
         writes.values_list("pk", "digest", "table", "row", "last")[: MAX_TRACKED_WRITES + 1]
     )
 
 
-def _newest() -> tuple[Write, ...]:
+def _newest() -> tuple[LoggedWrite, ...]:
     writes = Entry.objects.order_by("-pk")
     return _read(writes.values_list("pk", "digest", "table", "row", "last")[:1])
 
 
-def _read(entries: Collection[tuple[int, str, str, int | None, int | None]]) -> tuple[Write, ...]:
-    return tuple(Write(*row) for row in entries)
+def _read(
+    entries: Collection[tuple[int, str, str, int | None, int | None]],
+) -> tuple[LoggedWrite, ...]:
+    return tuple(LoggedWrite(*row) for row in entries)
 
 
 versions = _Log().versions

@@ -47,8 +47,8 @@ def _lines() -> Iterator[str]:
 
 def _describe_register(register: Register) -> Iterator[str]:
     parts = [f"代码 {code(register.slug)}。"]
-    if register.also:
-        parts.append(f"表名也可以写：{'、'.join(register.also)}。")
+    if register.import_hints.aliases:
+        parts.append(f"表名也可以写：{'、'.join(register.import_hints.aliases)}。")
     parts.append(_describe_period(register))
     yield "".join(parts)
 
@@ -64,7 +64,7 @@ def _describe_period(register: Register) -> str:
 def _cells(column: Column) -> tuple[str, ...]:
     return (
         column.heading,
-        "、".join(column.also),
+        "、".join(column.aliases),
         _kind(column),
         column.unit,
         "必填" if column.required else "",
@@ -73,10 +73,12 @@ def _cells(column: Column) -> tuple[str, ...]:
 
 
 def _kind(column: Column) -> str:
-    words = KINDS[column.kind]
+    description = KINDS[column.kind]
     if column.choices is not None:
         labels = "、".join(str(label) for label in column.choices.labels)
-        words = f"{words}：{labels}"
-    elif column.words:
-        words = f"{words}，可写：{'、'.join(written for written, _ in column.words)}"
-    return f"{words}。{column.help}" if column.help else words
+        description = f"{description}：{labels}"
+    elif column.value_aliases:
+        description = (
+            f"{description}，可写：{'、'.join(written for written, _ in column.value_aliases)}"
+        )
+    return f"{description}。{column.help}" if column.help else description

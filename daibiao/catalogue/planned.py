@@ -3,20 +3,24 @@
 from __future__ import annotations
 
 from daibiao.catalogue import REGISTERS
-from daibiao.registers.register import Register, Stage
+from daibiao.registers.import_hints import Stage
+from daibiao.registers.register import Register
 
 # The general activity register comes last, so that a training matches its own register first.
 PLANNED: tuple[Register, ...] = tuple(
     sorted(
-        (book for book in REGISTERS if book.planned),
-        key=lambda book: (book.stage is Stage.ALL_HAPPENINGS, book.stage),
+        (candidate for candidate in REGISTERS if candidate.plan_keywords),
+        key=lambda candidate: (
+            candidate.import_hints.stage is Stage.GENERAL_EVENTS,
+            candidate.import_hints.stage,
+        ),
     )
 )
 
 
 def match_register(content: str) -> str:
     """Return the slug of the first register with a keyword in `content`, or ""."""
-    return next((b.slug for b in PLANNED if any(word in content for word in b.planned)), "")
+    return next((b.slug for b in PLANNED if any(word in content for word in b.plan_keywords)), "")
 
 
 def candidate_registers(content: str) -> tuple[Register, ...]:

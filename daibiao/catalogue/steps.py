@@ -28,24 +28,24 @@ def _lines() -> Iterator[str]:
 
 def _state_diagram(course: Workflow) -> Iterator[str]:
     """Yield the lines of a Mermaid state diagram."""
-    names = {state: state.name.lower() for state in type(course.begins)}
+    names = {state: state.name.lower() for state in type(course.initial_state)}
     yield from ("```mermaid", "stateDiagram-v2")
     yield from (f'  state "{state}" as {name}' for state, name in names.items())
-    yield f"  [*] --> {names[course.begins]}"
+    yield f"  [*] --> {names[course.initial_state]}"
     for step in course.steps:
-        for state in step.after:
-            yield from (f"  {names[state]} --> {names[to]}: {step.name}" for to in step.to)
-    yield from (f"  {names[state]} --> [*]" for state in names if state in course.ends)
+        for state in step.sources:
+            yield from (f"  {names[state]} --> {names[to]}: {step.name}" for to in step.targets)
+    yield from (f"  {names[state]} --> [*]" for state in names if state in course.final_states)
     yield "```"
 
 
 def _row(register: Register, step: Step) -> tuple[str, ...]:
     return (
         step.name,
-        step.who,
-        "；".join(step.after),
-        "；".join(step.to),
-        "、".join(register.column(name).heading for name in step.asks),
-        "、".join(register.column(name).heading for name in step.may),
+        step.actor,
+        "；".join(step.sources),
+        "；".join(step.targets),
+        "、".join(register.column(name).heading for name in step.required_fields),
+        "、".join(register.column(name).heading for name in step.optional_fields),
         step.law,
     )

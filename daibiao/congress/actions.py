@@ -15,9 +15,9 @@ from daibiao.congress.results import NextVote, result_of, results_of, round_afte
 from daibiao.congress.rules import (
     Ballots,
     Turn,
-    impossible_ballots,
-    impossible_sum,
-    impossible_voices,
+    find_ballot_errors,
+    find_vote_count_error,
+    find_vote_sum_error,
     quorum,
 )
 from daibiao.congress.vote_text import describe_vote
@@ -29,11 +29,11 @@ from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 
-Three = tuple[int, int, int]  # for, against, abstained
+VoteCounts = tuple[int, int, int]  # for, against, abstained
 
 
 @dataclass(frozen=True)
-class Moment:
+class Headcount:
     """The number of members of the meeting, and how many are present at one time."""
 
     deputies: int
@@ -50,8 +50,8 @@ class CountedVote:
 
     key: str
     at: datetime
-    voices: Mapping[int | None, Three]
-    others: Mapping[str, Three] = field(default_factory=dict)
+    voices: Mapping[int | None, VoteCounts]
+    others: Mapping[str, VoteCounts] = field(default_factory=dict)
     issued: int | None = None
     returned: int | None = None
     void: int = 0
@@ -61,11 +61,11 @@ class CountedVote:
     by_name: Mapping[str, str] = field(default_factory=dict)
 
 
-class NotYet(Refused):
+class WrongMeetingState(Refused):
     """The meeting or item is not in a state that allows the action."""
 
 
-class Impossible(Refused):
+class InconsistentCount(Refused):
     """The numbers of a count are inconsistent; the message says which."""
 
 
@@ -76,7 +76,7 @@ class VoidsLaterRounds(Refused):
 def require_no_poll(*items: AgendaItem) -> None:
     """Raise NotYet while one of the items has an uncounted vote by phone."""
     if poll := PhonePoll.objects.filter(item__in=items).first():
-        raise NotYet(f"“{poll.item}”正在用手机投票，请先合并计票或者取消。")
+        raise WrongMeetingState(f"“{poll.item}”正在用手机投票，请先合并计票或者取消。")
 
 
 def sitting_of(event: Event) -> Sitting:
@@ -85,7 +85,7 @@ def sitting_of(event: Event) -> Sitting:
 
 
 @transaction.atomic
-def open_meeting(*, event: Event, at: datetime, there: Moment, by: Author) -> Sitting:
+def open_meeting(*, event: Event, at: datetime, there: Headcount, by: Author) -> Sitting:
     """Open the meeting (宣布开会), fixing the base of every majority. Raises NotYet, NotAllowed."""
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)
@@ -95,7 +95,9 @@ def open_meeting(*, event: Event, at: datetime, there: Moment, by: Author) -> Si
     needed = quorum(there.deputies) if event.kind == EventKind.SESSION else 1
     if there.present < needed:
         missing = needed - there.present
-        raise NotYet(f"现在到会{there.present}人，开会至少要{needed}人，还差{missing}人。")
+        raise WrongMeetingState(
+            f"现在到会{there.present}人，开会至少要{needed}人，还差{missing}人。"
+        )
     sitting.opened_at, sitting.deputies = at, there.deputies
     save(row=sitting, township=event.township_id, by=by, verb="open")
     return sitting
@@ -106,7 +108,7 @@ def close_meeting(*, event: Event, at: datetime, by: Author) -> Sitting:
     """宣布闭会. Raises NotYet, NotAllowed."""
     sitting = sitting_of(event)
     if sitting.opened_at is None:
-        raise NotYet("还没有宣布开会，不能闭会。")
+        raise WrongMeetingState("还没有宣布开会，不能闭会。")
     if sitting.closed_at is None:
         require_no_poll(*event.agenda.all())
         sitting.closed_at = at
@@ -115,7 +117,7 @@ def close_meeting(*, event: Event, at: datetime, by: Author) -> Sitting:
 
 
 @transaction.atomic
-def record_vote(*, item: AgendaItem, counted: CountedVote, there: Moment, by: Author) -> Vote:
+def record_vote(*, item: AgendaItem, counted: CountedVote, there: Headcount, by: Author) -> Vote:
     """Store and return a counted vote. A repeated `counted.key` returns the stored vote.
 
     Raises NotYet, Impossible, NotAllowed; then nothing is written.
@@ -127,12 +129,12 @@ def record_vote(*, item: AgendaItem, counted: CountedVote, there: Moment, by: Au
     require_no_poll(item)
     sitting = sitting_of(item.event)
     if sitting.opened_at is None:
-        raise NotYet("还没有宣布开会，不能表决。")
-    there = Moment(sitting.deputies or there.deputies, there.present)
+        raise WrongMeetingState("还没有宣布开会，不能表决。")
+    there = Headcount(sitting.deputies or there.deputies, there.present)
     current_round = next_round(item)
     if counted.asked not in {None, (current_round.turn, current_round.places)}:
         expected = _format_round(current_round.turn, current_round.places)
-        raise NotYet(
+        raise WrongMeetingState(
             f"这是{_format_round(*counted.asked)}的票数，按已登记的结果，现在应是{expected}。请核对前一次的票数。"
         )
     vote = _build_vote(item, counted, there, current_round)
@@ -150,7 +152,7 @@ def next_round(item: AgendaItem) -> NextVote:
         return NextVote(Turn.FIRST, 1, ())
     if result.next is None:
         reason = "已经选满，不用再投票" if item.chooses else "已经表决过"
-        raise NotYet(f"这一项{reason}。要改票数，请点“登记有误”。")
+        raise WrongMeetingState(f"这一项{reason}。要改票数，请点“登记有误”。")
     return result.next
 
 
@@ -159,7 +161,7 @@ def _format_round(turn: str, places: int) -> str:
 
 
 def _build_vote(
-    item: AgendaItem, counted: CountedVote, headcount: Moment, current_round: NextVote
+    item: AgendaItem, counted: CountedVote, headcount: Headcount, current_round: NextVote
 ) -> Vote:
     yes, no, abstain = counted.voices.get(None, (None, None, None))
     return Vote(
@@ -183,14 +185,14 @@ def _build_vote(
 def validate_count(ballots: Ballots, counted: CountedVote, then: NextVote) -> None:
     """Raise Impossible if these ballots cannot give this count in the round `then`."""
     if errors := "".join(_find_count_errors(ballots, counted, then)):
-        raise Impossible(errors)
+        raise InconsistentCount(errors)
 
 
 def _find_count_errors(
     ballots: Ballots, counted: CountedVote, current_round: NextVote
 ) -> Iterator[str]:
     names = {candidate.pk: candidate.name for candidate in current_round.candidates}
-    yield from impossible_ballots(ballots)
+    yield from find_ballot_errors(ballots)
     if ballots.is_void:
         if not counted.voted_again:
             yield f"收回{ballots.returned}张，多于发出的{ballots.issued}张，投票无效，要重新投票。"
@@ -200,10 +202,10 @@ def _find_count_errors(
     }
     yield from _find_name_errors(counted, current_round, counts_by_name.keys())
     for name, counts in counts_by_name.items():
-        if error := impossible_voices(ballots, *counts):
+        if error := find_vote_count_error(ballots, *counts):
             yield f"{name}：{error}" if name else error
     if names:
-        yield impossible_sum(
+        yield find_vote_sum_error(
             ballots, sum(counts[0] for counts in counts_by_name.values()), current_round.places
         )
 
@@ -277,7 +279,7 @@ def split_rounds(vote: Vote) -> tuple[list[Vote], list[Vote]]:
     """The item's valid votes before and after this one. Raises NotYet if it was voided."""
     votes = list(Vote.objects.filter(item=vote.item_id, standing=Standing.CONFIRMED))
     if vote not in votes:
-        raise NotYet("这次表决已经作废，请刷新页面。")
+        raise WrongMeetingState("这次表决已经作废，请刷新页面。")
     index = votes.index(vote)
     return votes[:index], votes[index + 1 :]
 
@@ -315,7 +317,7 @@ def correct_vote(
     validate_count(vote.ballots, counted, due)
     cast = (sum(three) for three in counted.voices.values())
     if min(cast, default=0) < vote.phone_ballots:
-        raise Impossible(f"这次有{vote.phone_ballots}张手机票，请填写纸质票和手机票的合计。")
+        raise InconsistentCount(f"这次有{vote.phone_ballots}张手机票，请填写纸质票和手机票的合计。")
     save(row=vote, township=township, by=by, why=reason)
     if item.chooses:
         delete(rows=vote.voices.all(), township=township, by=by, verb="drop")
@@ -355,14 +357,14 @@ def dispose_of_open_items(*, event: Event, answers: Mapping[int, str], by: Autho
     for item in items:
         item.disposition = answers.get(item.pk) or item.disposition
     if missing := [item.title for item in items if item.disposition not in Disposition.values]:
-        raise NotYet(
+        raise WrongMeetingState(
             f"还有{len(missing)}项没有表决结果：{'、'.join(missing)}。请逐项说明后再闭会。"
         )
     for item in items:
         save(row=item, township=event.township_id, by=by)
 
 
-def note_said(*, item: AgendaItem, words: str, by: Author) -> None:
+def save_discussion_summary(*, item: AgendaItem, words: str, by: Author) -> None:
     """Store a summary of the item's discussion for the minutes. Raises NotAllowed."""
     item.said = words
     save(row=item, township=item.event.township_id, by=by, verb="note")
@@ -373,3 +375,10 @@ def begin_item(*, item: AgendaItem, at: datetime, by: Author) -> None:
     """Mark the item as begun, so that the large screen shows it. Raises NotAllowed."""
     item.begun_at = at
     save(row=item, township=item.event.township_id, by=by, verb="begin")
+
+
+# Names of earlier releases.
+Impossible = InconsistentCount
+Moment = Headcount
+NotYet = WrongMeetingState
+note_said = save_discussion_summary

@@ -10,7 +10,7 @@ from daibiao.congress.kinds.sittings import SittingKind
 
 
 @dataclass(frozen=True)
-class Slot:
+class SittingSlot:
     """A usual sitting. In a session of several days, one with `last_day_at` moves to the last."""
 
     name: str
@@ -19,12 +19,12 @@ class Slot:
     last_day_at: time | None = None
 
 
-PREPARATORY = Slot("预备会议", SittingKind.PREPARATORY, time(8, 30))
-FIRST_PRESIDIUM = Slot("主席团第一次会议", SittingKind.PRESIDIUM, time(9))
-OPENING = Slot("第一次全体会议", SittingKind.PLENARY, time(9, 30))
-GROUPS = Slot("分组审议", SittingKind.GROUPS, time(14))
-SECOND_PRESIDIUM = Slot("主席团第二次会议", SittingKind.PRESIDIUM, time(15), time(8, 30))
-CLOSING = Slot("第二次全体会议", SittingKind.PLENARY, time(15, 30), time(9))
+PREPARATORY = SittingSlot("预备会议", SittingKind.PREPARATORY, time(8, 30))
+FIRST_PRESIDIUM = SittingSlot("主席团第一次会议", SittingKind.PRESIDIUM, time(9))
+OPENING = SittingSlot("第一次全体会议", SittingKind.PLENARY, time(9, 30))
+GROUPS = SittingSlot("分组审议", SittingKind.GROUPS, time(14))
+SECOND_PRESIDIUM = SittingSlot("主席团第二次会议", SittingKind.PRESIDIUM, time(15), time(8, 30))
+CLOSING = SittingSlot("第二次全体会议", SittingKind.PLENARY, time(15, 30), time(9))
 
 
 @dataclass(frozen=True)
@@ -34,7 +34,7 @@ class AgendaLine:
     What is decided without a `decision` is procedure: no resolution is made or counted.
     """
 
-    slot: Slot | None
+    slot: SittingSlot | None
     title: str
     speaker: str = ""
     topic: str = ""
@@ -57,7 +57,7 @@ class AgendaLine:
         )
 
 
-def _question(slot: Slot | None, title: str, topic: str = "") -> AgendaLine:
+def _question(slot: SittingSlot | None, title: str, topic: str = "") -> AgendaLine:
     return AgendaLine(slot, title, topic=topic, deciding=Deciding.QUESTION)
 
 

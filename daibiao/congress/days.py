@@ -15,7 +15,7 @@ NOT_SET = "国家法律没有规定天数，按本省规定填写。"
 
 
 @dataclass(frozen=True, kw_only=True)
-class SessionDay:
+class SessionDeadline:
     """A deadline.
 
     `on` is the last day allowed, or None if the office has not set the limit `code`.
@@ -27,12 +27,12 @@ class SessionDay:
     code: str = ""
 
 
-def days_around(event: Event, limits: Limits) -> list[SessionDay]:
+def list_session_deadlines(event: Event, limits: Limits) -> list[SessionDeadline]:
     """Return the session's deadlines, or an empty list if it has no date."""
     return [*_iter_deadlines(event, event.held_on, limits)] if event.held_on else []
 
 
-def _iter_deadlines(event: Event, first_day: date, limits: Limits) -> Iterator[SessionDay]:
+def _iter_deadlines(event: Event, first_day: date, limits: Limits) -> Iterator[SessionDeadline]:
     for code, task in ADVANCE_DEADLINES:
         if limit := limits.get(code):
             deadline = first_day - timedelta(days=limit.number)
@@ -41,8 +41,8 @@ def _iter_deadlines(event: Event, first_day: date, limits: Limits) -> Iterator[S
                 if limit.source
                 else f"提前{limit.number}天"
             )
-            yield SessionDay(what=task, on=deadline, why=basis, code=code)
+            yield SessionDeadline(what=task, on=deadline, why=basis, code=code)
         else:
-            yield SessionDay(what=task, why=NOT_SET, code=code)
+            yield SessionDeadline(what=task, why=NOT_SET, code=code)
     deadline = (event.ended_on or first_day) + timedelta(days=PUBLISH_DAYS)
-    yield SessionDay(what="公开批准的预算、决算", on=deadline, why=PUBLISH_LAW)
+    yield SessionDeadline(what="公开批准的预算、决算", on=deadline, why=PUBLISH_LAW)

@@ -16,7 +16,7 @@ from daibiao.registers.standing import Standing
 Posts = Mapping[int, str]  # a person and their post in a delegation, mostly none
 
 
-def divided(event: Event) -> dict[str, Posts]:
+def load_delegations(event: Event) -> dict[str, Posts]:
     """Return the members of each delegation, by name and in order; one query."""
     rows = Delegate.objects.filter(delegation__event=event).order_by("delegation__position", "pk")
     delegations: dict[str, dict[int, str]] = {}
@@ -26,11 +26,11 @@ def divided(event: Event) -> dict[str, Posts]:
 
 
 @transaction.atomic
-def divide(*, event: Event, parts: Mapping[str, Posts], by: Author) -> None:
+def replace_delegations(*, event: Event, parts: Mapping[str, Posts], by: Author) -> None:
     """Replace the meeting's delegations with `parts`. Raises ValidationError, NotAllowed."""
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)
-    if [(name, dict(members)) for name, members in divided(event).items()] == [
+    if [(name, dict(members)) for name, members in load_delegations(event).items()] == [
         (name, dict(members)) for name, members in parts.items()
     ]:
         return
@@ -51,7 +51,7 @@ def divide(*, event: Event, parts: Mapping[str, Posts], by: Author) -> None:
     save_new(rows=rows, township=town, by=by)
 
 
-def divided_before(event: Event) -> dict[str, Posts]:
+def load_previous_delegations(event: Event) -> dict[str, Posts]:
     """Return the delegations of the latest earlier meeting of this kind that had any, or {}."""
     before = Event.objects.filter(
         township=event.township_id, kind=event.kind, delegations__isnull=False
@@ -59,10 +59,10 @@ def divided_before(event: Event) -> dict[str, Posts]:
     if event.held_on:
         before = before.filter(held_on__lte=event.held_on)
     last = before.exclude(standing=Standing.VOID).order_by("-held_on", "-pk").first()
-    return divided(last) if last else {}
+    return load_delegations(last) if last else {}
 
 
-def by_village(persons: Sequence[Person]) -> dict[str, Posts]:
+def group_by_village(persons: Sequence[Person]) -> dict[str, Posts]:
     """Return one delegation per village. Deputies without a village are left out."""
     delegations: dict[str, dict[int, str]] = {}
     for person in persons:

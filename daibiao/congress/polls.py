@@ -16,9 +16,9 @@ from django.db.models import F
 
 from daibiao.congress.actions import (
     CountedVote,
-    Impossible,
-    Moment,
-    NotYet,
+    Headcount,
+    InconsistentCount,
+    WrongMeetingState,
     next_round,
     record_vote,
     sitting_of,
@@ -42,13 +42,13 @@ def _lock(poll: PhonePoll) -> PhonePoll:
     AgendaItem.objects.select_for_update().get(pk=poll.item_id)
     if stored := PhonePoll.objects.filter(pk=poll.pk).first():
         return stored
-    raise NotYet(ENDED)
+    raise WrongMeetingState(ENDED)
 
 
 def _lock_open(poll: PhonePoll) -> PhonePoll:
     poll = _lock(poll)
     if poll.closed_at:
-        raise NotYet(ENDED)
+        raise WrongMeetingState(ENDED)
     return poll
 
 
@@ -60,12 +60,12 @@ def open_poll(*, item: AgendaItem, by: Author) -> None:
         raise Refused("只有表决和民生实事票决可以用手机投票；选举、记名投票不用手机。")
     sitting, township = sitting_of(item.event), item.event.township_id
     if not sitting.opened_at or sitting.closed_at:
-        raise NotYet("宣布开会以后、闭会以前，才能用手机投票。")
+        raise WrongMeetingState("宣布开会以后、闭会以前，才能用手机投票。")
     if item.has_poll:
         return
     due = next_round(item)
     if item.chooses and not due.candidates:
-        raise NotYet("还没有候选项目，请先填写名单。")
+        raise WrongMeetingState("还没有候选项目，请先填写名单。")
     poll = PhonePoll(item=item, turn=due.turn, places=due.places)
     save(row=poll, township=township, by=by)
     totals = [PollTotal(poll=poll, candidate=row) for row in due.candidates or (None,)]
@@ -84,16 +84,18 @@ def cast_ballot(
         raise Refused("您已领纸质票，请投入票箱。" if voter.on_paper else "您已投过票，不能再投。")
     marks = {total.pk: choices.get(total.pk, "") for total in poll.totals.all()}
     if not set(marks.values()) <= CHOICES.keys():
-        raise Impossible("每一项都请选择赞成、反对或者弃权。")
+        raise InconsistentCount("每一项都请选择赞成、反对或者弃权。")
     if list(marks.values()).count("yes") > poll.places:
-        raise Impossible(f"最多赞成{poll.places}项，请修改后再投。")
+        raise InconsistentCount(f"最多赞成{poll.places}项，请修改后再投。")
     PollVoter.objects.create(poll=poll, person_id=person)
     for total, choice in marks.items():
         poll.totals.filter(pk=total).update(**{choice: F(choice) + 1})
 
 
 @transaction.atomic
-def issue_paper(*, poll: PhonePoll, persons: Set[int], present: Set[int], by: Author) -> None:
+def issue_paper_ballots(
+    *, poll: PhonePoll, persons: Set[int], present: Set[int], by: Author
+) -> None:
     """Give all of `persons` a paper ballot, or none of them. Raises Refused, NotAllowed."""
     by.must_write(poll.item.event.township_id)
     poll = _lock_open(poll)
@@ -107,7 +109,7 @@ def issue_paper(*, poll: PhonePoll, persons: Set[int], present: Set[int], by: Au
 
 
 @transaction.atomic
-def take_back_paper(*, poll: PhonePoll, person: int, by: Author) -> None:
+def return_paper_ballot(*, poll: PhonePoll, person: int, by: Author) -> None:
     """A blank ballot came back, so the deputy may vote by phone. Raises NotYet, NotAllowed."""
     by.must_write(poll.item.event.township_id)
     _lock_open(poll).voters.filter(person=person, on_paper=True).delete()
@@ -148,16 +150,16 @@ def count_poll(*, poll: PhonePoll, paper: CountedVote, by: Author) -> Vote:
     """Record one vote from the phone totals and the `paper` count. Raises Refused, NotAllowed."""
     poll = _lock(poll)
     if poll.closed_at is None:
-        raise NotYet("请先截止投票，再计票。")
+        raise WrongMeetingState("请先截止投票，再计票。")
     if poll.paper_ballots and paper.returned is None:
-        raise Impossible("请填写收回的纸质票张数。")
+        raise InconsistentCount("请填写收回的纸质票张数。")
     item, returned = AgendaItem.objects.get(pk=poll.item_id), paper.returned or 0
     ballots = Ballots(
         present=poll.present, issued=poll.paper_ballots, returned=returned, void=paper.void
     )
     validate_count(ballots, paper, next_round(item))
     if ballots.valid and not ballots.is_void and not any(map(any, paper.voices.values())):
-        raise Impossible("请填写纸质票的票数。")
+        raise InconsistentCount("请填写纸质票的票数。")
     voices, lines = {}, []
     for total in poll.totals.select_related("candidate"):
         yes, no, abstain = paper.voices.get(total.candidate_id, (0, 0, 0))
@@ -175,7 +177,7 @@ def count_poll(*, poll: PhonePoll, paper: CountedVote, by: Author) -> Vote:
     _discard(poll, by)
     item.way = VoteWay.PAPER  # it was a secret ballot, whatever had been planned
     save(row=item, township=item.event.township_id, by=by)
-    headcount = Moment(sitting_of(item.event).deputies or poll.present, poll.present)
+    headcount = Headcount(sitting_of(item.event).deputies or poll.present, poll.present)
     vote = record_vote(item=item, counted=merged, there=headcount, by=by)
     vote.phone_ballots, vote.remark = poll.phone_ballots, "；".join(lines)
     save(row=vote, township=item.event.township_id, by=by)

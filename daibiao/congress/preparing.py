@@ -8,7 +8,14 @@ from collections.abc import Mapping, Sequence
 from django.db import transaction
 
 from daibiao.congress.actions import require_no_poll
-from daibiao.congress.agendas import JOINT_METHOD, METHOD, OATH, PROJECT_METHOD, TEMPLATES, Slot
+from daibiao.congress.agendas import (
+    JOINT_METHOD,
+    METHOD,
+    OATH,
+    PROJECT_METHOD,
+    TEMPLATES,
+    SittingSlot,
+)
 from daibiao.congress.kinds.agenda import Deciding
 from daibiao.congress.models import (
     AgendaItem,
@@ -42,7 +49,7 @@ class HasVotes(Refused):
 
 
 @transaction.atomic
-def begin_agenda(*, event: Event, template: str, by: Author) -> int:
+def apply_agenda_template(*, event: Event, template: str, by: Author) -> int:
     """Append a template's items to the agenda and return how many. Raises NotAllowed."""
     by.must_write(event.township_id)
     last = event.agenda.count()
@@ -66,7 +73,7 @@ def last_day(event: Event) -> int:
     return (event.ended_on - event.held_on).days if event.held_on and event.ended_on else 0
 
 
-def _get_or_create_sitting(event: Event, slot: Slot, by: Author) -> SessionSitting:
+def _get_or_create_sitting(event: Event, slot: SittingSlot, by: Author) -> SessionSitting:
     sitting = event.sittings.filter(name=slot.name).first()
     if sitting is None:
         sitting = SessionSitting(event=event, name=slot.name, kind=slot.kind)
@@ -118,7 +125,7 @@ def reschedule_item(*, item: AgendaItem, sitting: SessionSitting | None, by: Aut
 
 
 @transaction.atomic
-def drop_session_sitting(*, sitting: SessionSitting, by: Author) -> None:
+def delete_session_sitting(*, sitting: SessionSitting, by: Author) -> None:
     """Remove a sitting that has no items. Raises Refused, NotAllowed."""
     if sitting.items.exists():
         raise Refused("这一场还有议程，请先把议程改到其他场次或者删除。")
@@ -139,7 +146,7 @@ def typed_agenda(event: Event) -> list[str]:
 
 
 @transaction.atomic
-def agenda_as_typed(*, event: Event, by: Author) -> int:
+def create_typed_agenda(*, event: Event, by: Author) -> int:
     """Create an item, with a title only, for each line of `typed_agenda`. Return how many."""
     by.must_write(event.township_id)
     last = event.agenda.count()
@@ -153,7 +160,7 @@ def agenda_as_typed(*, event: Event, by: Author) -> int:
 
 
 @transaction.atomic
-def keep_item(
+def save_item(
     *, item: AgendaItem, names: str, by: Author, rows: Mapping[str, int] | None = None
 ) -> AgendaItem:
     """Save an item with its candidates and return it. A new item comes last.
@@ -207,14 +214,16 @@ def _add_procedure(election: AgendaItem, items: list[AgendaItem], by: Author) ->
         save_if_changed(item, event.township_id, by)
 
 
-def candidate_line(candidate: Candidate) -> str:
-    """A candidate as a line of `keep_item`'s `names`."""
+def format_candidate_line(candidate: Candidate) -> str:
+    """A candidate as a line of `save_item`'s `names`."""
     return f"{candidate}（{candidate.proposed_by}）" if candidate.proposed_by else candidate.name
 
 
 def _parse_names(item: AgendaItem, names: str) -> dict[str, str]:
     """Map each name to its nominator. Brackets that name no nominator are part of the name."""
-    known = {candidate_line(row): (row.name, row.proposed_by) for row in item.candidates.all()}
+    known = {
+        format_candidate_line(row): (row.name, row.proposed_by) for row in item.candidates.all()
+    }
     parsed: dict[str, str] = {}
     for line in filter(None, map(str.strip, names.splitlines())):
         match = NAME_WITH_NOMINATOR.fullmatch(line) if item.deciding == Deciding.ELECTION else None
@@ -272,7 +281,7 @@ def move_item(*, item: AgendaItem, by_places: int, by: Author) -> None:
 
 
 @transaction.atomic
-def drop_item(*, item: AgendaItem, by: Author) -> None:
+def delete_item(*, item: AgendaItem, by: Author) -> None:
     """Remove an item with its voided votes. Raises HasVotes, NotAllowed."""
     require_no_poll(item)
     if _has_votes(item):
@@ -282,6 +291,6 @@ def drop_item(*, item: AgendaItem, by: Author) -> None:
         delete(rows=rows, township=item.event.township_id, by=by, verb="drop")
 
 
-def keep_sitting(*, sitting: Sitting, by: Author) -> None:
+def save_sitting(*, sitting: Sitting, by: Author) -> None:
     """Save the meeting's start time, guests and vote counters. Raises NotAllowed."""
     save(row=sitting, township=sitting.event.township_id, by=by)

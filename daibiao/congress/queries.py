@@ -15,7 +15,7 @@ from daibiao.congress.kinds.posts import Tenure
 from daibiao.congress.results import result_of
 from daibiao.congress.sittings import Timetable
 from daibiao.events.models import Attendance, Event, EventKind, Presence
-from daibiao.events.queries import Announced, announced
+from daibiao.events.queries import ReminderSpec, find_planned_reminders
 from daibiao.lib.months import quarter_of
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.queries import in_office
@@ -53,10 +53,10 @@ def due(township: Township, today: date, limits: Limits = STANDARD) -> list[Due]
     dues += [*_find_absence_warnings(township, today), *_find_publications_due(township, today)]
     notice = limits.get(NOTICE_DAYS, Limit(0, ""))
     planned = (
-        Announced(sessions.REGISTER, "人代会", "登记会议", notice.number, notice.source),
-        Announced(presidium_meetings.REGISTER, "主席团会议", "登记会议"),
+        ReminderSpec(sessions.REGISTER, "人代会", "登记会议", notice.number, notice.source),
+        ReminderSpec(presidium_meetings.REGISTER, "主席团会议", "登记会议"),
     )
-    return [*dues, *announced(township, today, planned)]
+    return [*dues, *find_planned_reminders(township, today, planned)]
 
 
 def _last_held(township: Township, today: date) -> dict[str, date]:

@@ -11,6 +11,7 @@ from daibiao.congress.kinds.agenda import Deciding
 from daibiao.congress.models import AgendaItem, Candidate, Vote
 from daibiao.congress.rules import Turn, elect, passes
 from daibiao.events.models import Event
+from daibiao.lib.compat import with_old_names
 from daibiao.registers.standing import Standing
 
 
@@ -23,6 +24,7 @@ class NextVote:
     candidates: tuple[Candidate, ...]
 
 
+@with_old_names({"beside": "other_candidates"})
 @dataclass(frozen=True)
 class VoteResult:
     """The outcome of an item's votes so far.
@@ -48,7 +50,7 @@ class VoteResult:
         return (self.item.places or 1) - len(self.elected) if self.item.chooses else 0
 
     @property
-    def beside(self) -> list[Candidate]:
+    def other_candidates(self) -> list[Candidate]:
         """The candidates who are neither elected nor on the next ballot; a later vote may include
         them."""
         excluded = {*self.elected, *(self.next.candidates if self.next else ())}

@@ -85,7 +85,7 @@ class Ballots:
         return self.present if self.returned is None else self.returned - self.void
 
 
-def impossible_ballots(ballots: Ballots) -> Iterator[str]:
+def find_ballot_errors(ballots: Ballots) -> Iterator[str]:
     """Yield a message for each inconsistency in the ballot numbers."""
     if ballots.issued is None or ballots.returned is None:
         return
@@ -95,7 +95,7 @@ def impossible_ballots(ballots: Ballots) -> Iterator[str]:
         yield f"废票{ballots.void}张，多于收回的{ballots.returned}张。请核对。"
 
 
-def impossible_voices(ballots: Ballots, yes: int, no: int, abstain: int) -> str:
+def find_vote_count_error(ballots: Ballots, yes: int, no: int, abstain: int) -> str:
     """Return an error if one motion or candidate has more votes than valid ballots, else ""."""
     total = yes + no + abstain
     if total <= ballots.valid:
@@ -106,7 +106,7 @@ def impossible_voices(ballots: Ballots, yes: int, no: int, abstain: int) -> str:
     return f"赞成、反对、弃权相加{total}票，多于{limit_text}。请核对。"
 
 
-def impossible_sum(ballots: Ballots, votes: int, places: int) -> str:
+def find_vote_sum_error(ballots: Ballots, votes: int, places: int) -> str:
     """Return an error if the votes exceed `places` per valid ballot, else "".
 
     A ballot that marks more names than places is void, hence the limit.

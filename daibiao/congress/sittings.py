@@ -14,7 +14,7 @@ from django.utils import timezone
 from daibiao.congress.models import AgendaItem, Candidate, SessionSitting, SittingMark
 from daibiao.congress.results import VoteResult
 from daibiao.events.models import Event
-from daibiao.events.presence import NOON, Half, who_came
+from daibiao.events.presence import NOON, Half, present_attendances
 from daibiao.registers.actions import delete, save_new
 from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
@@ -42,7 +42,7 @@ class Timetable:
     @cached_property
     def came(self) -> frozenset[int]:
         """Who is present on the roll of the whole session."""
-        return frozenset(who_came(self.event).values_list("person", flat=True))
+        return frozenset(present_attendances(self.event).values_list("person", flat=True))
 
     @cached_property
     def rolls(self) -> dict[int, frozenset[int]]:

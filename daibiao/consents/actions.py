@@ -12,7 +12,7 @@ from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 
 
-def let_show(*, consent: Consent, row: Model, by: Author) -> Consent:
+def grant_consent(*, consent: Consent, row: Model, by: Author) -> Consent:
     """Record consent to publish a part of `row`.
 
     Raises NotAllowed, or ValidationError for a duplicate or a missing guardian.
@@ -22,14 +22,14 @@ def let_show(*, consent: Consent, row: Model, by: Author) -> Consent:
     return consent
 
 
-def has_read(*, consent: Consent, on: date, by: Author) -> None:
+def mark_reviewed(*, consent: Consent, on: date, by: Author) -> None:
     """Record the office's review, which allows publication. Raises NotAllowed."""
     consent.read_on = on
     save(row=consent, township=consent.township_id, by=by, verb="publish")
 
 
 @transaction.atomic
-def take_back(*, row: Model, on: date, by: Author, part: Part | None = None) -> int:
+def withdraw_consent(*, row: Model, on: date, by: Author, part: Part | None = None) -> int:
     """Withdraw the consents for `row`, or only for one `part`. Return how many were withdrawn."""
     live = Consent.objects.filter(table=row._meta.label, row=row.pk, withdrawn_on=None)
     consents = list(live.filter(part=part) if part else live)
@@ -37,3 +37,9 @@ def take_back(*, row: Model, on: date, by: Author, part: Part | None = None) -> 
         consent.withdrawn_on = max(on, consent.given_on)
         save(row=consent, township=consent.township_id, by=by, verb="withdraw")
     return len(consents)
+
+
+# Names of earlier releases.
+has_read = mark_reviewed
+let_show = grant_consent
+take_back = withdraw_consent

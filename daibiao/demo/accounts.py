@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from daibiao.demo import words
-from daibiao.people.actions import grant, open_account, open_doors
+from daibiao.people.actions import create_deputy_codes, grant, open_account
 from daibiao.people.models import HandlingUnit, Identity, Person, Role, User
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -24,17 +24,17 @@ class Account:
 
 
 ACCOUNTS = (
-    Account(login="maxiaoyun", name="马晓芸", role=Role.CLERK, town=words.STORY_CODE),
-    Account(login="zhuxi", name="苏文海", role=Role.PRESIDIUM, town=words.STORY_CODE),
-    Account(login="wangjianguo", name="王建国", role=Role.DEPUTY, town=words.STORY_CODE),
-    Account(login="jianshe", name=UNIT, role=Role.UNIT, town=words.STORY_CODE),
+    Account(login="maxiaoyun", name="马晓芸", role=Role.CLERK, town=words.MAIN_TOWN_CODE),
+    Account(login="zhuxi", name="苏文海", role=Role.PRESIDIUM, town=words.MAIN_TOWN_CODE),
+    Account(login="wangjianguo", name="王建国", role=Role.DEPUTY, town=words.MAIN_TOWN_CODE),
+    Account(login="jianshe", name=UNIT, role=Role.UNIT, town=words.MAIN_TOWN_CODE),
     Account(login="gaomin", name="高敏", role=Role.COUNTY),
     Account(login="guanli", name="系统管理员", role=Role.SYSTEM),
     Account(login="linzhen", name="邻镇干事", role=Role.CLERK, town=words.TOWNS[0][1]),
 )
 
 
-def tell_accounts(*, by: Author) -> None:
+def generate_accounts(*, by: Author) -> None:
     """Create the demo accounts and grant their roles."""
     towns = Township.objects.select_related("county").in_bulk(field_name="code")
     for account in ACCOUNTS:
@@ -44,14 +44,16 @@ def tell_accounts(*, by: Author) -> None:
         user = open_account(login=account.login, password=PASSWORD, name=account.name, by=by)
         identity = Identity(user=user, role=account.role, township=town)
         if account.role == Role.COUNTY:
-            identity.county = towns[words.STORY_CODE].county
+            identity.county = towns[words.MAIN_TOWN_CODE].county
         if account.role == Role.DEPUTY:
             identity.person = Person.objects.get(township=town, name=account.name)
-            open_doors(persons=[identity.person], township=identity.person.township_id, by=by)
+            create_deputy_codes(
+                persons=[identity.person], township=identity.person.township_id, by=by
+            )
         if account.role == Role.UNIT:
             identity.unit = HandlingUnit.objects.get(township=town, name=account.name)
         grant(identity=identity, by=by)
-    _grant_second_identity(towns[words.STORY_CODE], by=by)
+    _grant_second_identity(towns[words.MAIN_TOWN_CODE], by=by)
 
 
 def _grant_second_identity(town: Township, *, by: Author) -> None:

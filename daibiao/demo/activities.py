@@ -10,10 +10,10 @@ from daibiao.activities.kinds.trainings import TrainingCategory
 from daibiao.activities.models import Activity, Training
 from daibiao.demo import words
 from daibiao.demo.campaigns import ACTION
-from daibiao.demo.days import on
-from daibiao.demo.rolls import roll_call, some_went
+from daibiao.demo.days import demo_date
+from daibiao.demo.rolls import build_full_roll, build_rotating_roll
 from daibiao.demo.scale import Scale
-from daibiao.demo.tale import Tale
+from daibiao.demo.tale import DemoBuilder
 from daibiao.events.models import Event, EventKind, Presence
 from daibiao.places.models import Home
 from daibiao.registers.recording import record
@@ -31,28 +31,30 @@ ACTIVITY_TITLES = {
 HALL = "镇中学礼堂"
 
 
-def tell_activities(tale: Tale, year: int, scale: Scale) -> None:
-    add_trainings(tale, year, scale)
-    add_inspections(tale, year, scale)
+def generate_activities(builder: DemoBuilder, year: int, scale: Scale) -> None:
+    add_trainings(builder, year, scale)
+    add_inspections(builder, year, scale)
     counts = (scale.visit_activities, scale.forums, scale.services, scale.policy_talks)
     own = zip(ACTIVITY_TITLES, (*counts, scale.searches), strict=True)
     for kind in (kind for kind, count in own for _ in range(count)):
-        event = _build_event(tale, EventKind.ACTIVITY, ACTIVITY_TITLES[kind], tale.days(year, 1)[0])
-        activity = _build_activity(tale, event, kind)
-        roll = some_went(tale, event, activity.present or 0, activity.leave or 0)
-        record(row=activity, attendances=roll, by=tale.by)
+        event = _build_event(
+            builder, EventKind.ACTIVITY, ACTIVITY_TITLES[kind], builder.days(year, 1)[0]
+        )
+        activity = _build_activity(builder, event, kind)
+        roll = build_rotating_roll(builder, event, activity.present or 0, activity.leave or 0)
+        record(row=activity, attendances=roll, by=builder.by)
 
 
 def _build_event(
-    tale: Tale, kind: EventKind, title: str, day: date, home: Home | None = None
+    builder: DemoBuilder, kind: EventKind, title: str, day: date, home: Home | None = None
 ) -> Event:
-    group = None if home else tale.pick(tale.groups)
+    group = None if home else builder.pick(builder.groups)
     return Event(
-        township=tale.town,
+        township=builder.town,
         kind=kind,
         title=title,
         held_on=day,
-        place=home.name if home else tale.pick(tale.villages).name,
+        place=home.name if home else builder.pick(builder.villages).name,
         home=home,
         group=group,
         industry=next((trade for sign, trade in words.INDUSTRIES if sign in title), ""),
@@ -60,9 +62,11 @@ def _build_event(
     )
 
 
-def _build_activity(tale: Tale, event: Event, kind: ActivityKind, present: int = 0) -> Activity:
-    due = max(present, tale.number(8, 14))
-    attended = present or due - tale.number(0, 3)
+def _build_activity(
+    builder: DemoBuilder, event: Event, kind: ActivityKind, present: int = 0
+) -> Activity:
+    due = max(present, builder.number(8, 14))
+    attended = present or due - builder.number(0, 3)
     return Activity(
         event=event,
         kind=kind,
@@ -70,12 +74,12 @@ def _build_activity(tale: Tale, event: Event, kind: ActivityKind, present: int =
         due=due,
         present=attended,
         leave=due - attended,
-        opinions=tale.number(0, 3),
-        cost=tale.number(1, 8) * 50,
+        opinions=builder.number(0, 3),
+        cost=builder.number(1, 8) * 50,
     )
 
 
-def courses(scale: Scale) -> Iterable[tuple[TrainingCategory, str]]:
+def list_courses(scale: Scale) -> Iterable[tuple[TrainingCategory, str]]:
     """The year's trainings by category, with their subjects."""
     for category, count, titles in (
         (TrainingCategory.PRACTICAL, scale.practical, words.PRACTICAL),
@@ -88,55 +92,55 @@ def courses(scale: Scale) -> Iterable[tuple[TrainingCategory, str]]:
             yield category, titles[index % len(titles)]
 
 
-def add_trainings(tale: Tale, year: int, scale: Scale) -> None:
+def add_trainings(builder: DemoBuilder, year: int, scale: Scale) -> None:
     """The homes take turns; the last course is held in a hall that is no home."""
-    planned = list(courses(scale))
-    hosts = tale.built_homes(on(year, 1, 1))[: scale.training_homes]
+    planned = list(list_courses(scale))
+    hosts = builder.built_homes(demo_date(year, 1, 1))[: scale.training_homes]
     for index, (day, (category, title)) in enumerate(
-        zip(tale.days(year, len(planned)), planned, strict=True)
+        zip(builder.days(year, len(planned)), planned, strict=True)
     ):
         home = None if index == len(planned) - 1 else hosts[index % len(hosts)]
-        event = _build_event(tale, EventKind.TRAINING, title, day, home)
+        event = _build_event(builder, EventKind.TRAINING, title, day, home)
         event.place = home.name if home else HALL
-        deputies = tale.number(8, 20)
+        deputies = builder.number(8, 20)
         training = Training(
             event=event,
             category=category,
             audience="党员代表" if category == TrainingCategory.PARTY else "",
             trainer="农技站技术员" if category == TrainingCategory.PRACTICAL else "人大主席",
             deputies=deputies,
-            residents=tale.number(10, 40) if category == TrainingCategory.PRACTICAL else 3,
+            residents=builder.number(10, 40) if category == TrainingCategory.PRACTICAL else 3,
             materials=deputies * 2,
         )
-        activity = _build_activity(tale, event, ActivityKind.TRAINING, deputies)
-        roll = some_went(tale, event, deputies)
-        record(row=training, activity=activity, attendances=roll, by=tale.by)
+        activity = _build_activity(builder, event, ActivityKind.TRAINING, deputies)
+        roll = build_rotating_roll(builder, event, deputies)
+        record(row=training, activity=activity, attendances=roll, by=builder.by)
 
 
-def add_inspections(tale: Tale, year: int, scale: Scale) -> None:
+def add_inspections(builder: DemoBuilder, year: int, scale: Scale) -> None:
     planned: list[tuple[InspectionKind, tuple[str, ...], int]]
     planned = [(InspectionKind.TOUR, words.TOURS, n) for n in range(scale.tours)]
     planned += [(InspectionKind.STUDY, words.STUDIES, n) for n in range(scale.studies)]
     planned += [(InspectionKind.ENFORCE, words.ENFORCEMENT, n) for n in range(scale.enforcement)]
     for index, (day, (kind, titles, number)) in enumerate(
-        zip(tale.days(year, len(planned)), planned, strict=True)
+        zip(builder.days(year, len(planned)), planned, strict=True)
     ):
-        event = _build_event(tale, EventKind.INSPECTION, titles[number % len(titles)], day)
+        event = _build_event(builder, EventKind.INSPECTION, titles[number % len(titles)], day)
         # the first tour of a year is for all, with a roll; the others go in small parties
-        roll = [] if index else roll_call(tale, event, (Presence.SICK, Presence.PRIVATE))
-        deputies = len(roll) - 2 if roll else tale.number(6, 18)
+        roll = [] if index else build_full_roll(builder, event, (Presence.SICK, Presence.PRIVATE))
+        deputies = len(roll) - 2 if roll else builder.number(6, 18)
         inspection = Inspection(
             event=event,
             kind=kind,
             leader="人大主席",
             deputies=deputies,
-            problems=tale.number(1, 4),
-            opinions=tale.number(2, 6),
+            problems=builder.number(1, 4),
+            opinions=builder.number(2, 6),
             has_report=True,
             area=tuple(Area)[index % len(Area)],
-            forwarded_on=tale.later(day, 3, 10),
-            fed_back_on=tale.later(day, 25, 60) if index % 3 != 2 else None,  # noqa: PLR2004
+            forwarded_on=builder.later(day, 3, 10),
+            fed_back_on=builder.later(day, 25, 60) if index % 3 != 2 else None,  # noqa: PLR2004
         )
-        roll = roll or some_went(tale, event, deputies)
-        activity = _build_activity(tale, event, ActivityKind.INSPECTION, deputies)
-        record(row=inspection, activity=activity, attendances=roll, by=tale.by)
+        roll = roll or build_rotating_roll(builder, event, deputies)
+        activity = _build_activity(builder, event, ActivityKind.INSPECTION, deputies)
+        record(row=inspection, activity=activity, attendances=roll, by=builder.by)

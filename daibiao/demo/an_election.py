@@ -6,8 +6,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, timedelta
 
 from daibiao.demo.builders import OPERATOR
-from daibiao.elections.actions import keep_row
-from daibiao.elections.book import ElectionBook
+from daibiao.elections.actions import save_election_row
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import (
     Candidate,
     CommitteeMember,
@@ -17,7 +17,13 @@ from daibiao.elections.models import (
     Station,
 )
 from daibiao.elections.rules.ballots import CountSheet
-from daibiao.elections.voting import Declared, Entered, begin_round, declare, enter_sheet
+from daibiao.elections.voting import (
+    Declaration,
+    SheetEntry,
+    begin_round,
+    declare_result,
+    enter_sheet,
+)
 from daibiao.elections.voting import first_round as the_first
 from daibiao.places.models import Township, Village
 from daibiao.registers.actions import save
@@ -56,7 +62,7 @@ def rest_of_an_election(election: Election) -> None:
             member = CommitteeMember(
                 election=election, name=name, post=post, appointed_on=election.decided_on
             )
-            keep_row(row=member, election=election, by=OPERATOR)
+            save_election_row(row=member, election=election, by=OPERATOR)
     villages = list(Village.objects.filter(township=election.township).order_by("pk"))
     names = iter(NAMES)
     for number, seats in enumerate(SEATS, start=1):
@@ -68,13 +74,13 @@ def rest_of_an_election(election: Election) -> None:
             seats=seats,
             listed=VOTERS[number - 1],
         )
-        keep_row(row=contest, election=election, by=OPERATOR, links={"villages": where})
+        save_election_row(row=contest, election=election, by=OPERATOR, links={"villages": where})
         _add_candidates(contest, [next(names) for _ in range(seats + 1)])
         place = f"{where[0]}村委会" if where else "镇政府会议室"
         station = Station(
             contest=contest, place=place, hours="8:00至17:00", scrutineers="吴长贵、钱守义"
         )
-        keep_row(row=station, election=election, by=OPERATOR)
+        save_election_row(row=station, election=election, by=OPERATOR)
 
 
 def _add_candidates(contest: Contest, names: Sequence[str]) -> None:
@@ -99,12 +105,12 @@ def _add_candidates(contest: Contest, names: Sequence[str]) -> None:
             state="final",
             position=position,
         )
-        keep_row(row=candidate, election=contest.election, by=OPERATOR)
+        save_election_row(row=candidate, election=contest.election, by=OPERATOR)
 
 
 def a_first_round(contest: Contest) -> Poll:
     election = contest.election
-    wanted = the_first(contest, ElectionBook(election).final(contest))
+    wanted = the_first(contest, ElectionRecords(election).final(contest))
     return begin_round(
         contest=contest, wanted=wanted, keys=wanted.slate.certain, held_on=election.day, by=OPERATOR
     )
@@ -126,14 +132,14 @@ def counted(poll: Poll, numbers: Sequence[int], votes: Mapping[str, int]) -> Non
     )
     station = poll.contest.stations.get()
     for _ in range(2):
-        enter_sheet(poll=poll, station=station, entered=Entered(sheet=sheet), by=OPERATOR)
+        enter_sheet(poll=poll, station=station, entered=SheetEntry(sheet=sheet), by=OPERATOR)
 
 
 def declared(poll: Poll, elected: Iterable[str] | None = None) -> Poll:
     """Declare the result as counted, or with the names in `elected` as the winners."""
     result = next(
         result
-        for result in ElectionBook(poll.contest.election).results[poll.contest_id]
+        for result in ElectionRecords(poll.contest.election).results[poll.contest_id]
         if result.poll == poll
     )
     if result.outcome is None:
@@ -141,5 +147,5 @@ def declared(poll: Poll, elected: Iterable[str] | None = None) -> Poll:
     keys = {candidate.name: str(candidate.pk) for candidate in poll.candidates.all()}
     won = result.outcome.elected if elected is None else tuple(keys[name] for name in elected)
     is_valid = result.outcome.verdict == "valid"
-    declaration = Declared(on=poll.held_on, name="高志远", elected=won, is_valid=is_valid)
-    return declare(result=result, declared=declaration, by=OPERATOR)
+    declaration = Declaration(on=poll.held_on, name="高志远", elected=won, is_valid=is_valid)
+    return declare_result(result=result, declared=declaration, by=OPERATOR)

@@ -6,8 +6,8 @@ from datetime import timedelta
 
 from daibiao.activities.kinds.received_papers import Above
 from daibiao.activities.models import Campaign, ReceivedPaper
-from daibiao.demo.days import book_year, on
-from daibiao.demo.tale import Tale
+from daibiao.demo.days import demo_date, shifted_year
+from daibiao.demo.tale import DemoBuilder
 from daibiao.money.models import BudgetLine
 from daibiao.registers.recording import record_all
 
@@ -25,28 +25,28 @@ PAPERS = (
 BUDGET_PER_HOME = 3_000
 
 
-def tell_campaigns(tale: Tale, year: int) -> None:
+def generate_campaigns(builder: DemoBuilder, year: int) -> None:
     """Create campaigns that start in `year` and run for several years."""
     rows = [
         Campaign(
-            township=tale.town,
+            township=builder.town,
             name=name,
-            began_on=on(year, 2, 20),
+            began_on=demo_date(year, 2, 20),
             launched_by="县人大常委会",
-            document=f"{tale.town.county}人大办发〔{book_year(year)}〕{number}号",
+            document=f"{builder.town.county}人大办发〔{shifted_year(year)}〕{number}号",
         )
         for number, name in enumerate(CAMPAIGNS, start=3)
     ]
-    record_all(rows=rows, township=tale.town.pk, by=tale.by)
+    record_all(rows=rows, township=builder.town.pk, by=builder.by)
 
 
-def tell_received(tale: Tale, year: int) -> None:
+def generate_received_papers(builder: DemoBuilder, year: int) -> None:
     rows = []
     for month, title, above, receivers, way in PAPERS:
-        day = on(year, month, 8)
+        day = demo_date(year, month, 8)
         rows.append(
             ReceivedPaper(
-                township=tale.town,
+                township=builder.town,
                 title=title,
                 sender=f"{above.label[0]}人大常委会",
                 above=above,
@@ -56,21 +56,21 @@ def tell_received(tale: Tale, year: int) -> None:
                 way=way,
             )
         )
-    record_all(rows=rows, township=tale.town.pk, by=tale.by)
+    record_all(rows=rows, township=builder.town.pk, by=builder.by)
 
 
-def tell_budget(tale: Tale, year: int) -> None:
+def generate_budget(builder: DemoBuilder, year: int) -> None:
     """Create a budget line for each home that existed when the budget was approved."""
-    day = on(year, 1, 16)
+    day = demo_date(year, 1, 16)
     rows = [
         BudgetLine(
-            township=tale.town,
+            township=builder.town,
             approved_on=day,
             home=home,
             purpose="代表之家活动经费",
             amount=BUDGET_PER_HOME,
             basis="镇人代会批准的年度预算",
         )
-        for home in tale.built_homes(day)
+        for home in builder.built_homes(day)
     ]
-    record_all(rows=rows, township=tale.town.pk, by=tale.by)
+    record_all(rows=rows, township=builder.town.pk, by=builder.by)

@@ -20,11 +20,11 @@ from daibiao.congress.models import (
     Session,
     Tenure,
 )
-from daibiao.demo.days import on, written_year
-from daibiao.demo.meetings import tell_votes
-from daibiao.demo.rolls import roll_call
+from daibiao.demo.days import demo_date, reference_year
+from daibiao.demo.meetings import generate_votes
+from daibiao.demo.rolls import build_full_roll
 from daibiao.demo.scale import Scale
-from daibiao.demo.tale import Tale
+from daibiao.demo.tale import DemoBuilder
 from daibiao.events.models import Event, EventKind, Presence
 from daibiao.lib.numerals import in_chinese
 from daibiao.registers.actions import save
@@ -44,34 +44,38 @@ SUPPORT = (
 )
 
 
-def tell_congress(tale: Tale, year: int, scale: Scale) -> None:
+def generate_congress(builder: DemoBuilder, year: int, scale: Scale) -> None:
     for number, (day, resolutions, posts) in enumerate(SESSIONS, start=1):
-        add_session(tale, on(year, *day), resolutions, posts, number + 2 * (year - 2022))
-    add_budget(tale, on(year, 1, 16))
-    add_presidium_meetings(tale, year, scale)
-    add_reports_to_voters(tale, year, scale)
+        add_session(builder, demo_date(year, *day), resolutions, posts, number + 2 * (year - 2022))
+    add_budget(builder, demo_date(year, 1, 16))
+    add_presidium_meetings(builder, year, scale)
+    add_reports_to_voters(builder, year, scale)
     rows = [
-        PartySupport(township=tale.town, held_on=day, kind=kind, body=body, topic=topic)
+        PartySupport(township=builder.town, held_on=day, kind=kind, body=body, topic=topic)
         for kind, body, topic, times in SUPPORT
-        for day in tale.days(year, times)
+        for day in builder.days(year, times)
     ]
-    record_all(rows=rows, township=tale.town.pk, by=tale.by)
+    record_all(rows=rows, township=builder.town.pk, by=builder.by)
 
 
 OFFICIALS = ("何志强（镇长）", "罗文斌（副镇长，答复询问）", "曹玉梅（财政所所长，答复询问）")
 
 
 def add_session(
-    tale: Tale, day: date, resolutions: tuple[str, ...], posts: tuple[str, ...], number: int
+    builder: DemoBuilder,
+    day: date,
+    resolutions: tuple[str, ...],
+    posts: tuple[str, ...],
+    number: int,
 ) -> None:
     event = Event(
-        township=tale.town,
+        township=builder.town,
         kind=EventKind.SESSION,
-        title=f"{tale.town.name}第十八届人民代表大会第{in_chinese(number)}次会议",
+        title=f"{builder.town.name}第十八届人民代表大会第{in_chinese(number)}次会议",
         held_on=day,
         place="镇政府会议室",
     )
-    roll = roll_call(tale, event, ABSENCES if not posts else ABSENCES[:3])
+    roll = build_full_roll(builder, event, ABSENCES if not posts else ABSENCES[:3])
     kinds = [row.presence for row in roll]
     session = Session(
         event=event,
@@ -81,33 +85,35 @@ def add_session(
         leave=len(roll) - kinds.count(Presence.PRESENT) - kinds.count(Presence.ABSENT),
         host="主席团常务主席",
     )
-    elected = [f"{tale.name()}（{post}）" for post in posts]
+    elected = [f"{builder.name()}（{post}）" for post in posts]
     record(
         row=session,
         resolutions=resolutions,
         elected=elected,
         officials=OFFICIALS,
         attendances=roll,
-        by=tale.by,
+        by=builder.by,
     )
-    earlier_sessions = tale.sessions.setdefault(written_year(day), [])
+    earlier_sessions = builder.sessions.setdefault(reference_year(day), [])
     earlier_items = AgendaItem.objects.filter(event__in=earlier_sessions).count()
-    tell_votes(tale, session, resolutions, earlier_items)
+    generate_votes(builder, session, resolutions, earlier_items)
     earlier_sessions.append(event)
 
     tenures = [
-        Tenure(township=tale.town, name=row.name, post=row.post, started_on=day, basis=event.title)
+        Tenure(
+            township=builder.town, name=row.name, post=row.post, started_on=day, basis=event.title
+        )
         for row in session.elected.all()
     ]
     for old in Tenure.objects.filter(
-        township=tale.town, post__in=posts, ended_on=None, started_on__lt=day
+        township=builder.town, post__in=posts, ended_on=None, started_on__lt=day
     ):
         old.ended_on = day
-        save(row=old, township=tale.town.pk, by=tale.by)
-    record_all(rows=tenures, township=tale.town.pk, by=tale.by)
+        save(row=old, township=builder.town.pk, by=builder.by)
+    record_all(rows=tenures, township=builder.town.pk, by=builder.by)
     asker = next(row.person for row in roll if row.presence == Presence.PRESENT)
     inquiry = Inquiry(
-        township=tale.town,
+        township=builder.town,
         asked_on=day,
         deputy=asker,
         organ="财政所",
@@ -116,7 +122,7 @@ def add_session(
         answered_on=day,
         answer="按里程分配到村，每季度拨付一次。",
     )
-    record(row=inquiry, by=tale.by)
+    record(row=inquiry, by=builder.by)
 
 
 # Approved, adjusted and settled, in 万元.
@@ -129,11 +135,11 @@ BUDGET = (
 )
 
 
-def add_budget(tale: Tale, day: date) -> None:
+def add_budget(builder: DemoBuilder, day: date) -> None:
     """The budget that is approved on `day`; only a past year has final accounts."""
     rows = [
         FiscalLine(
-            township=tale.town,
+            township=builder.town,
             year=day.year,
             side=side,
             name=name,
@@ -146,48 +152,48 @@ def add_budget(tale: Tale, day: date) -> None:
     ]
     for row in rows if day.year >= timezone.localdate().year else ():
         row.settled = None
-    record_all(rows=rows, township=tale.town.pk, by=tale.by)
+    record_all(rows=rows, township=builder.town.pk, by=builder.by)
 
 
-def add_presidium_meetings(tale: Tale, year: int, scale: Scale) -> None:
+def add_presidium_meetings(builder: DemoBuilder, year: int, scale: Scale) -> None:
     for number in range(scale.presidium_meetings):
-        day = on(year, 2 + 3 * number % 10, 20)
+        day = demo_date(year, 2 + 3 * number % 10, 20)
         event = Event(
-            township=tale.town,
+            township=builder.town,
             kind=EventKind.PRESIDIUM,
             title=f"第{number + 1}次主席团会议",
             held_on=day,
             place="人大办公室",
         )
         meeting = PresidiumMeeting(event=event, number=number + 1, host="主席", due=9, present=8)
-        topics = tale.some(TOPICS, 2 + number % 2)
-        record(row=meeting, topics=topics, by=tale.by)
+        topics = builder.some(TOPICS, 2 + number % 2)
+        record(row=meeting, topics=topics, by=builder.by)
 
 
-def add_reports_to_voters(tale: Tale, year: int, scale: Scale) -> None:
+def add_reports_to_voters(builder: DemoBuilder, year: int, scale: Scale) -> None:
     """Four meetings; one deputy reports a second time."""
-    deputies = tale.some(tale.deputies_on(on(year, 1, 31)), scale.reporting_deputies)
-    days = [on(year, 9, 5) + timedelta(days=14 * step) for step in range(4)]
+    deputies = builder.some(builder.deputies_on(demo_date(year, 1, 31)), scale.reporting_deputies)
+    days = [demo_date(year, 9, 5) + timedelta(days=14 * step) for step in range(4)]
     for index, deputy in enumerate([*deputies, deputies[0]]):
         event = Event(
-            township=tale.town,
+            township=builder.town,
             kind=EventKind.DEPUTY_REPORT,
             title=f"{deputy.name}述职",
             held_on=days[index % len(days)] if index < len(deputies) else days[-1] + ONE_WEEK,
             place=f"{deputy.village}",
         )
-        good, fair = tale.number(30, 50), tale.number(3, 9)
+        good, fair = builder.number(30, 50), builder.number(3, 9)
         report = DeputyReport(
             event=event,
             deputy=deputy,
             form=ReportForm.ORAL if index % 3 else ReportForm.WRITTEN,
             voters=good + fair + 1,
-            opinions=tale.number(1, 5),
+            opinions=builder.number(1, 5),
             satisfied=good,
             basically=fair,
             dissatisfied=1,
         )
-        record(row=report, by=tale.by)
+        record(row=report, by=builder.by)
 
 
 ONE_DAY = timedelta(days=1)

@@ -1,6 +1,6 @@
 """Shift the demo's dates, which are written relative to WRITTEN, to end on any day.
 
-Throughout the demo `year` is the unshifted year; `book_year` returns the shifted one.
+Throughout the demo `year` is the unshifted year; `shifted_year` returns the shifted one.
 """
 
 from __future__ import annotations
@@ -10,38 +10,38 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from datetime import date, timedelta
 
-WRITTEN = date(2025, 11, 20)
+REFERENCE_DATE = date(2025, 11, 20)
 MID_YEAR = (7, 1)  # decides which calendar year holds most of a shifted year
 _offset: ContextVar[timedelta] = ContextVar("moved", default=timedelta())
 
 
 @contextmanager
-def told_on(today: date) -> Iterator[None]:
+def shift_dates_to(today: date) -> Iterator[None]:
     """Shift all demo dates inside the block so that WRITTEN falls on `today`."""
-    token = _offset.set(today - WRITTEN)
+    token = _offset.set(today - REFERENCE_DATE)
     try:
         yield
     finally:
         _offset.reset(token)
 
 
-def on(year: int, month: int, day: int) -> date:
+def demo_date(year: int, month: int, day: int) -> date:
     """Return the shifted date."""
-    return moved(date(year, month, day))
+    return shift_date(date(year, month, day))
 
 
-def moved(written: date) -> date:
+def shift_date(written: date) -> date:
     return written + _offset.get()
 
 
-def written_year(day: date) -> int:
+def reference_year(day: date) -> int:
     return (day - _offset.get()).year
 
 
-def book_year(year: int) -> int:
-    return on(year, *MID_YEAR).year
+def shifted_year(year: int) -> int:
+    return demo_date(year, *MID_YEAR).year
 
 
 def month_of(year: int, month: int) -> str:
     """As forms write a month: 2025-11."""
-    return f"{on(year, month, 15):%Y-%m}"
+    return f"{demo_date(year, month, 15):%Y-%m}"

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date
 from itertools import cycle
 
-from daibiao.demo.days import moved, on
-from daibiao.demo.tale import Tale
+from daibiao.demo.days import demo_date, shift_date
+from daibiao.demo.tale import DemoBuilder
 from daibiao.people.actions import begin_term
 from daibiao.people.kinds.groups import GroupPart
 from daibiao.people.kinds.mandates import Category, EndReason, Level, Party, Sex
@@ -28,52 +28,55 @@ CATEGORIES = (Category.FARMER,) * 6 + (
 )
 
 
-def tell_deputies(tale: Tale, years: range) -> None:
-    tale.terms = {level: _add_term(tale, level) for level in TERMS}
+def generate_deputies(builder: DemoBuilder, years: range) -> None:
+    builder.terms = {level: _add_term(builder, level) for level in TERMS}
     seats = [
-        district for district in District.objects.filter(township=tale.town).order_by("number")
+        district for district in District.objects.filter(township=builder.town).order_by("number")
         for _ in range(district.seats)
     ]  # fmt: skip
-    tale.mandates = [
-        _build_mandate(tale, _build_person(tale, index), seat) for index, seat in enumerate(seats)
+    builder.mandates = [
+        _build_mandate(builder, _build_person(builder, index), seat)
+        for index, seat in enumerate(seats)
     ]
-    first = tale.mandates[0].person  # every account of the story town leads to the same deputy
+    first = builder.mandates[0].person  # every account of the story town leads to the same deputy
     first.name, first.sex = "王建国", Sex.MALE
-    tale.names.add(first.name)
+    builder.names.add(first.name)
     cadres = (
-        mandate.person for mandate in tale.mandates if mandate.person.category == Category.CADRE
+        mandate.person for mandate in builder.mandates if mandate.person.category == Category.CADRE
     )
     if chair := next(cadres, None):
-        chair.post = f"{tale.town.name[-1]}人大主席"
-    add_higher_seats(tale)
-    record_all(rows=tale.mandates, township=tale.town.pk, by=tale.by)
-    add_groups(tale)
+        chair.post = f"{builder.town.name[-1]}人大主席"
+    add_higher_seats(builder)
+    record_all(rows=builder.mandates, township=builder.town.pk, by=builder.by)
+    add_groups(builder)
     for year in years:
-        add_mandate_change(tale, year)
+        add_mandate_change(builder, year)
 
 
-def _build_person(tale: Tale, index: int) -> Person:
+def _build_person(builder: DemoBuilder, index: int) -> Person:
     category = CATEGORIES[index % len(CATEGORIES)]
-    village = tale.villages[index % len(tale.villages)]
-    birth = f"{tale.number(1962, 1994)}-{tale.number(1, 12):02d}"
+    village = builder.villages[index % len(builder.villages)]
+    birth = f"{builder.number(1962, 1994)}-{builder.number(1, 12):02d}"
     return Person(
-        township=tale.town,
-        name=tale.new_name(),
-        sex=tale.pick((Sex.FEMALE, Sex.MALE, Sex.MALE)),
+        township=builder.town,
+        name=builder.new_name(),
+        sex=builder.pick((Sex.FEMALE, Sex.MALE, Sex.MALE)),
         birth=birth,
-        ethnicity=tale.pick(("汉族", "汉族", "汉族", "回族")),
-        education=tale.pick(("初中", "高中", "中专", "大专", "本科")),
+        ethnicity=builder.pick(("汉族", "汉族", "汉族", "回族")),
+        education=builder.pick(("初中", "高中", "中专", "大专", "本科")),
         post=f"{village.name}{category.label}",
         has_fixed_wage=category in WITH_WAGE,
         category=category,
-        party=tale.pick((Party.CPC, Party.CPC, Party.MASS, Party.NONE)),
+        party=builder.pick((Party.CPC, Party.CPC, Party.MASS, Party.NONE)),
         village=village,
-        id_number=invented_id(f"{birth[:4]}{birth[5:]}{tale.number(1, 28):02d}{index:03d}"),
-        phone=f"138000{tale.number(0, 99_999):05d}",
+        id_number=make_fake_id_number(
+            f"{birth[:4]}{birth[5:]}{builder.number(1, 28):02d}{index:03d}"
+        ),
+        phone=f"138000{builder.number(0, 99_999):05d}",
     )
 
 
-def invented_id(digits: str) -> str:
+def make_fake_id_number(digits: str) -> str:
     """An identity number of no region (000000) whose check digit is wrong."""
     number = "000000" + digits
     weights = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
@@ -82,79 +85,83 @@ def invented_id(digits: str) -> str:
 
 
 def _build_mandate(
-    tale: Tale, person: Person, seat: District | None, **overrides: object
+    builder: DemoBuilder, person: Person, seat: District | None, **overrides: object
 ) -> Mandate:
     values: dict[str, object] = {
         "level": Level.TOWNSHIP,
-        "started_on": moved(TERM_BEGAN),
+        "started_on": shift_date(TERM_BEGAN),
     } | overrides
-    term = tale.terms[Level(str(values["level"]))]
+    term = builder.terms[Level(str(values["level"]))]
     return Mandate(person=person, district=seat, term=term, **values)
 
 
-def _add_term(tale: Tale, level: Level) -> Term:
-    term = Term(township=tale.town, level=level, number=TERMS[level], began_on=moved(TERM_BEGAN))
-    return begin_term(term=term, by=tale.by)
+def _add_term(builder: DemoBuilder, level: Level) -> Term:
+    term = Term(
+        township=builder.town, level=level, number=TERMS[level], began_on=shift_date(TERM_BEGAN)
+    )
+    return begin_term(term=term, by=builder.by)
 
 
-def add_higher_seats(tale: Tale) -> None:
+def add_higher_seats(builder: DemoBuilder) -> None:
     """Add county and city mandates; some holders are not township deputies."""
-    size = tale.size
-    outside = [_build_person(tale, 900 + index) for index in range(size.outside)]
-    own = [mandate.person for mandate in tale.mandates][1:]
+    size = builder.size
+    outside = [_build_person(builder, 900 + index) for index in range(size.outside)]
+    own = [mandate.person for mandate in builder.mandates][1:]
     levels = [Level.CITY] * size.city_seats + [Level.COUNTY] * size.county_seats
     holders = [outside[0], *own[: size.city_seats - 1], *outside[1:], *own[size.city_seats :]]
     for level, holder in zip(levels, holders, strict=False):
-        tale.mandates.append(_build_mandate(tale, holder, None, level=level))
+        builder.mandates.append(_build_mandate(builder, holder, None, level=level))
 
 
-def add_groups(tale: Tale) -> None:
+def add_groups(builder: DemoBuilder) -> None:
     """Every deputy in a group, but for the last two; the leaders come first."""
-    persons = list({m.person.pk: m.person for m in tale.mandates}.values())[:-2]
-    count, vices = tale.size.groups, tale.size.vice_leaders
+    persons = list({m.person.pk: m.person for m in builder.mandates}.values())[:-2]
+    count, vices = builder.size.groups, builder.size.vice_leaders
     parts = [GroupPart.LEADER] * count + [GroupPart.VICE] * vices
     parts += [GroupPart.MEMBER] * (len(persons) - len(parts))
     seats: list[list[tuple[Person, GroupPart]]] = [[] for _ in range(count)]
     for seat, person, part in zip(cycle(seats), persons, parts, strict=False):
         seat.append((person, part))
     for index, members in enumerate(seats):
-        village = tale.villages[index % len(tale.villages)]
+        village = builder.villages[index % len(builder.villages)]
         group = Group(
-            township=tale.town,
+            township=builder.town,
             name=f"第{'一二三四五六七八九十'[index]}代表小组",
             area=village.name,
-            home=tale.homes[index % len(tale.homes)],
-            founded_on=on(2022, 1, 20),
+            home=builder.homes[index % len(builder.homes)],
+            founded_on=demo_date(2022, 1, 20),
         )
         roles = [GroupRole(group=group, person=p, part=part) for p, part in members]
-        tale.groups.append(record(row=group, roles=roles, villages=[village], by=tale.by))
+        builder.groups.append(record(row=group, roles=roles, villages=[village], by=builder.by))
 
 
-def add_mandate_change(tale: Tale, year: int) -> None:
+def add_mandate_change(builder: DemoBuilder, year: int) -> None:
     """One deputy moves away in March, the district elects another in June."""
     gone = next(
-        mandate for mandate in reversed(tale.mandates)
+        mandate for mandate in reversed(builder.mandates)
         if mandate.level == Level.TOWNSHIP and mandate.ended_on is None and not mandate.by_election
     )  # fmt: skip
-    person = _build_person(tale, 950 + year % 50)
-    new = _build_mandate(tale, person, gone.district, started_on=on(year, 6, 20), by_election=True)
-    record_all(rows=[new], township=tale.town.pk, by=tale.by)
+    person = _build_person(builder, 950 + year % 50)
+    new = _build_mandate(
+        builder, person, gone.district, started_on=demo_date(year, 6, 20), by_election=True
+    )
+    record_all(rows=[new], township=builder.town.pk, by=builder.by)
     change = MandateChange(
-        township=tale.town,
+        township=builder.town,
         deputy=gone.person,
         level=gone.level,
         reason=EndReason.MOVED,
-        happened_on=on(year, 3, 12),
+        happened_on=demo_date(year, 3, 12),
         successor=person,
-        elected_on=on(year, 6, 20),
+        elected_on=demo_date(year, 6, 20),
     )
-    record(row=change, by=tale.by)
+    record(row=change, by=builder.by)
     gone.refresh_from_db(fields=["ended_on", "end_reason"])
-    tale.mandates.append(new)
+    builder.mandates.append(new)
     role = gone.person.group_roles.get()
-    role.leave(on(year, 3, 12))
-    save(row=role, township=tale.town.pk, by=tale.by)
+    role.leave(demo_date(year, 3, 12))
+    save(row=role, township=builder.town.pk, by=builder.by)
     joined = GroupRole(
-        group=role.group, person=person, part=GroupPart.MEMBER, since=on(year, 6, 20)
+        group=role.group, person=person, part=GroupPart.MEMBER, since=demo_date(year, 6, 20)
     )
-    save(row=joined, township=tale.town.pk, by=tale.by)
+    save(row=joined, township=builder.town.pk, by=builder.by)

@@ -6,16 +6,16 @@ from datetime import date, timedelta
 
 from django.db.models import Model
 
-from daibiao.demo.days import on, written_year
+from daibiao.demo.days import demo_date, reference_year
 from daibiao.demo.homes import HOURS
-from daibiao.demo.tale import CLOSING, Tale
+from daibiao.demo.tale import CLOSING, DemoBuilder
 from daibiao.events.models import Event, EventKind
 from daibiao.homes.models import Reception
 from daibiao.lib.months import months_after
 from daibiao.matters.kinds.disputes import Performed
 from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.places.local import Wanted, set_parameter
+from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.registers.actions import save
 from daibiao.registers.recording import record
 from daibiao.registers.standing import Standing
@@ -32,67 +32,71 @@ PENDING_FEEDBACK_COUNT = 4
 SOURCE_DOCUMENT = "云川县人大常委会办公室云人办发〔2021〕12号（演示）"
 
 
-def tell_terms(tale: Tale) -> None:
+def generate_time_limits(builder: DemoBuilder) -> None:
     """Set the limits that the law leaves to local rules, citing their source."""
     for code, value in LOCAL_PARAMETERS:
-        wanted = Wanted(code=code, value=value, source=SOURCE_DOCUMENT, since=on(2021, 12, 8))
-        set_parameter(place=tale.town, wanted=wanted, by=tale.by)
+        wanted = ParameterInput(
+            code=code, value=value, source=SOURCE_DOCUMENT, since=demo_date(2021, 12, 8)
+        )
+        set_parameter(place=builder.town, wanted=wanted, by=builder.by)
 
 
-def tell_announced(tale: Tale, year: int) -> None:
+def generate_planned_events(builder: DemoBuilder, year: int) -> None:
     """A reception day tomorrow and a tour next week: planned, so that nothing counts them."""
-    tomorrow = on(year, 11, 21)
-    home = tale.built_homes(tomorrow)[1]
-    event = _build_planned_event(tale, EventKind.RECEPTION, f"{home}接待日{HOURS}", tomorrow)
+    tomorrow = demo_date(year, 11, 21)
+    home = builder.built_homes(tomorrow)[1]
+    event = _build_planned_event(builder, EventKind.RECEPTION, f"{home}接待日{HOURS}", tomorrow)
     event.home, event.place = home, home.address
-    deputies = tale.deputies_on(tomorrow)[:2]
+    deputies = builder.deputies_on(tomorrow)[:2]
     reception = Reception(event=event, hours=HOURS)
-    record(row=reception, on_duty=deputies, by=tale.by)
+    record(row=reception, on_duty=deputies, by=builder.by)
     tour = _build_planned_event(
-        tale, EventKind.INSPECTION, "全镇重点工作视察评议", on(year, 11, 24)
+        builder, EventKind.INSPECTION, "全镇重点工作视察评议", demo_date(year, 11, 24)
     )
     inspection = Inspection(event=tour, kind=InspectionKind.TOUR, leader="人大主席")
-    record(row=inspection, by=tale.by)
+    record(row=inspection, by=builder.by)
 
 
-def tell_what_was_left(tale: Tale, year: int) -> None:
+def generate_pending_work(builder: DemoBuilder, year: int) -> None:
     """Close old matters, leaving only the latest results awaiting feedback."""
-    first = on(year, 1, 1)
-    resulted = Opinion.objects.filter(township=tale.town, told_on=None).exclude(resulted_on=None)
+    first = demo_date(year, 1, 1)
+    resulted = Opinion.objects.filter(township=builder.town, told_on=None).exclude(resulted_on=None)
     rows = resulted.filter(result__in=("closed", "cannot")).order_by("-resulted_on", "pk")
     for opinion in rows[PENDING_FEEDBACK_COUNT:]:
         day = opinion.resulted_on or first
-        opinion.told_on = min(day + timedelta(days=5), on(written_year(day), *CLOSING))
-        _save_change(tale, opinion)
+        opinion.told_on = min(day + timedelta(days=5), demo_date(reference_year(day), *CLOSING))
+        _save_change(builder, opinion)
     for paper in Suggestion.objects.filter(
-        township=tale.town, replied_on=None, received_on__lt=first, fate=Fate.ACCEPTED
+        township=builder.town, replied_on=None, received_on__lt=first, fate=Fate.ACCEPTED
     ):
         paper.handed_over_on = paper.handed_over_on or first + timedelta(days=20)
         paper.due_on = paper.due_on or months_after(paper.handed_over_on, 3)
         paper.replied_on = first + timedelta(days=60)
-        _save_change(tale, paper)
+        _save_change(builder, paper)
     for report in SpecialReport.objects.filter(
-        township=tale.town, followed_up_on=None, heard_on__lt=first
+        township=builder.town, followed_up_on=None, heard_on__lt=first
     ):
         report.followed_up_on = first + timedelta(days=45)
-        _save_change(tale, report)
+        _save_change(builder, report)
     for case in Dispute.objects.filter(
-        township=tale.town, followed_up_on=None, settled_on__lt=first
+        township=builder.town, followed_up_on=None, settled_on__lt=first
     ):
         case.followed_up_on, case.performed = first + timedelta(days=12), Performed.DONE
-        _save_change(tale, case)
-    for finding in Finding.objects.filter(township=tale.town, closed_on=None, found_on__lt=first):
+        _save_change(builder, case)
+    for finding in Finding.objects.filter(
+        township=builder.town, closed_on=None, found_on__lt=first
+    ):
         finding.state, finding.closed_on = FindingState.DONE, first + timedelta(days=50)
-        _save_change(tale, finding)
+        _save_change(builder, finding)
 
 
-def _save_change(tale: Tale, row: Model) -> None:
-    save(row=row, township=tale.town.pk, by=tale.by, verb="change")
+def _save_change(builder: DemoBuilder, row: Model) -> None:
+    save(row=row, township=builder.town.pk, by=builder.by, verb="change")
 
 
-def _build_planned_event(tale: Tale, kind: EventKind, title: str, day: date) -> Event:
+def _build_planned_event(builder: DemoBuilder, kind: EventKind, title: str, day: date) -> Event:
     return Event(
-        township=tale.town,
+        township=builder.town,
         kind=kind,
         title=title,
         held_on=day,

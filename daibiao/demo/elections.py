@@ -9,13 +9,13 @@ from typing import Any
 
 from django.db.models import Model
 
-from daibiao.demo.days import on
-from daibiao.demo.tale import Tale
+from daibiao.demo.days import demo_date
+from daibiao.demo.tale import DemoBuilder
 from daibiao.documents.paper import Paper
 from daibiao.election_papers.catalogue import BY_CODE
-from daibiao.election_papers.template import Occasion
-from daibiao.election_papers.writing import kept
-from daibiao.elections.book import ElectionBook
+from daibiao.election_papers.template import PaperContext
+from daibiao.election_papers.writing import serialize_notice
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import (
     Candidate,
     CommitteeMember,
@@ -28,7 +28,7 @@ from daibiao.elections.models import (
     Tally,
 )
 from daibiao.elections.rules.counting import Round
-from daibiao.lib.strokes import order_of
+from daibiao.lib.strokes import stroke_sort_key
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Person
 from daibiao.places.models import District
@@ -46,13 +46,13 @@ VOTE_SHARES = (0.62, 0.3)  # of the ballots: who is elected, who is not
 NEAR_MISS_SHARE = 0.49
 
 
-def tell_election(tale: Tale, year: int) -> None:
-    election = _add_election(tale, year)
-    districts = list(District.objects.filter(township=tale.town).order_by("number"))
-    contests = [_build_contest(tale, election, district) for district in districts]
-    _add(tale, contests)
+def generate_election(builder: DemoBuilder, year: int) -> None:
+    election = _add_election(builder, year)
+    districts = list(District.objects.filter(township=builder.town).order_by("number"))
+    contests = [_build_contest(builder, election, district) for district in districts]
+    _add(builder, contests)
     _link(
-        tale,
+        builder,
         Contest.villages.through,
         [
             {"contest": contest, "village": village}
@@ -60,69 +60,69 @@ def tell_election(tale: Tale, year: int) -> None:
             for village in district.villages.all()
         ],
     )
-    stations = [_build_station(tale, contest) for contest in contests]
-    _add(tale, stations)
-    people = _add_candidates(tale, contests)
-    _publish(tale, election)
-    _count(tale, stations, people)
+    stations = [_build_station(builder, contest) for contest in contests]
+    _add(builder, stations)
+    people = _add_candidates(builder, contests)
+    _publish(builder, election)
+    _count(builder, stations, people)
 
 
-def _add(tale: Tale, rows: Sequence[Model]) -> None:
-    save_new(rows=rows, township=tale.town.pk, by=tale.by)
+def _add(builder: DemoBuilder, rows: Sequence[Model]) -> None:
+    save_new(rows=rows, township=builder.town.pk, by=builder.by)
 
 
-def _link(tale: Tale, through: Any, pairs: Sequence[dict[str, Model]]) -> None:
-    _add(tale, [through(**pair) for pair in pairs])
+def _link(builder: DemoBuilder, through: Any, pairs: Sequence[dict[str, Model]]) -> None:
+    _add(builder, [through(**pair) for pair in pairs])
 
 
-def _add_election(tale: Tale, year: int) -> Election:
-    day = on(year, *VOTED)
+def _add_election(builder: DemoBuilder, year: int) -> Election:
+    day = demo_date(year, *VOTED)
     election = Election(
-        township=tale.town,
-        term=tale.terms[Level.TOWNSHIP].number + 1,
+        township=builder.town,
+        term=builder.terms[Level.TOWNSHIP].number + 1,
         day=day,
         decision=PAPER,
         decided_on=day - timedelta(days=90),
-        population=tale.size.population,
-        seats=tale.size.township_seats,
+        population=builder.size.population,
+        seats=builder.size.township_seats,
         registered_from=day - timedelta(days=60),
         registered_until=day - timedelta(days=25),
         registered_at="各村党群服务中心",
         office="镇人大办公室",
         office_phone="000-5550012",
     )
-    save(row=election, township=tale.town.pk, by=tale.by)
+    save(row=election, township=builder.town.pk, by=builder.by)
     members = [
         CommitteeMember(
             election=election,
-            name=tale.new_name(),
+            name=builder.new_name(),
             post=post,
             appointed_on=election.decided_on,
             document=PAPER,
         )
         for post in POSTS
     ]
-    _add(tale, members)
+    _add(builder, members)
     received = day - timedelta(days=19)
     objection = Objection(
         election=election,
         received_on=received,
-        objector=tale.name(),
-        about=tale.name(),
+        objector=builder.name(),
+        about=builder.name(),
         content="今年春天迁入本村，名单里没有。",
         decision="added",
         decided_on=received + timedelta(days=2),
         told_on=received + timedelta(days=2),
     )
-    save(row=objection, township=tale.town.pk, by=tale.by)
+    save(row=objection, township=builder.town.pk, by=builder.by)
     return election
 
 
-def _build_contest(tale: Tale, election: Election, district: District) -> Contest:
+def _build_contest(builder: DemoBuilder, election: Election, district: District) -> Contest:
     """Build a contest whose population is proportional to its seats."""
-    share = tale.size.population / tale.size.township_seats
-    people = round(share * district.seats) + tale.number(-60, 60)
-    voters = round(people * tale.number(74, 80) / 100)
+    share = builder.size.population / builder.size.township_seats
+    people = round(share * district.seats) + builder.number(-60, 60)
+    voters = round(people * builder.number(74, 80) / 100)
     return Contest(
         election=election,
         number=district.number,
@@ -134,51 +134,55 @@ def _build_contest(tale: Tale, election: Election, district: District) -> Contes
     )
 
 
-def _build_station(tale: Tale, contest: Contest) -> Station:
-    village = tale.villages[(contest.number - 1) // 2]
+def _build_station(builder: DemoBuilder, contest: Contest) -> Station:
+    village = builder.villages[(contest.number - 1) // 2]
     return Station(
         contest=contest,
         place=f"{village}党群服务中心",
         hours="8:00至17:00",
-        presiding=tale.name(),
-        scrutineers=f"{tale.name()}、{tale.name()}",
-        tellers=tale.name(),
+        presiding=builder.name(),
+        scrutineers=f"{builder.name()}、{builder.name()}",
+        tellers=builder.name(),
         expected=contest.listed,
     )
 
 
-def _add_candidates(tale: Tale, contests: Sequence[Contest]) -> dict[int, list[Candidate]]:
+def _add_candidates(
+    builder: DemoBuilder, contests: Sequence[Contest]
+) -> dict[int, list[Candidate]]:
     """One more than seats; of each district's deputies one stands again."""
-    sitting = iter(tale.deputies_on(contests[0].election.day))
+    sitting = iter(builder.deputies_on(contests[0].election.day))
     people = {}
     for contest in contests:
         incumbent = next(sitting)
         ways = cycle(PROPOSED)
-        rows = [_build_candidate(tale, contest, next(ways), incumbent)]
-        rows += [_build_candidate(tale, contest, next(ways), None) for _ in range(contest.seats)]
-        rows.sort(key=lambda candidate: order_of(candidate.name))
+        rows = [_build_candidate(builder, contest, next(ways), incumbent)]
+        rows += [_build_candidate(builder, contest, next(ways), None) for _ in range(contest.seats)]
+        rows.sort(key=lambda candidate: stroke_sort_key(candidate.name))
         for position, candidate in enumerate(rows, start=1):
             candidate.position = position
         people[contest.pk] = rows
-    _add(tale, [candidate for rows in people.values() for candidate in rows])
+    _add(builder, [candidate for rows in people.values() for candidate in rows])
     return people
 
 
-def _build_candidate(tale: Tale, contest: Contest, way: str, incumbent: Person | None) -> Candidate:
+def _build_candidate(
+    builder: DemoBuilder, contest: Contest, way: str, incumbent: Person | None
+) -> Candidate:
     day = contest.election.day
-    signers = [f"{tale.name()} {number}" for number in range(11, 22)] if way == "voters" else []
-    female = tale.number(0, 2) == 0
+    signers = [f"{builder.name()} {number}" for number in range(11, 22)] if way == "voters" else []
+    female = builder.number(0, 2) == 0
     return Candidate(
         contest=contest,
-        name=incumbent.name if incumbent else tale.new_name(),
+        name=incumbent.name if incumbent else builder.new_name(),
         sex=incumbent.sex if incumbent else ("female" if female else "male"),
         birth=incumbent.birth
         if incumbent
-        else f"{tale.number(1966, 1998)}-{tale.number(1, 12):02d}",
+        else f"{builder.number(1966, 1998)}-{builder.number(1, 12):02d}",
         ethnicity=incumbent.ethnicity if incumbent else "汉族",
-        education=incumbent.education if incumbent else tale.pick(("高中", "大专", "本科")),
-        party=incumbent.party if incumbent else tale.pick(("cpc", "mass", "mass")),
-        post=incumbent.post if incumbent else f"{tale.villages[(contest.number - 1) // 2]}村民",
+        education=incumbent.education if incumbent else builder.pick(("高中", "大专", "本科")),
+        party=incumbent.party if incumbent else builder.pick(("cpc", "mass", "mass")),
+        post=incumbent.post if incumbent else f"{builder.villages[(contest.number - 1) // 2]}村民",
         category=incumbent.category if incumbent else "farmer",
         proposed_by=way,
         proposer=PROPOSERS[way],
@@ -187,29 +191,31 @@ def _build_candidate(tale: Tale, contest: Contest, way: str, incumbent: Person |
         received_on=day - timedelta(days=18),
         agrees=True,
         no_foreign_support=True,
-        checked_by=tale.by.name or "人大干事",
+        checked_by=builder.by.name or "人大干事",
         checked_on=day - timedelta(days=12),
         state="final",
     )
 
 
-def _publish(tale: Tale, election: Election) -> None:
+def _publish(builder: DemoBuilder, election: Election) -> None:
     """The notices with their words and numbers, as they went out."""
-    book = ElectionBook(election)
+    records = ElectionRecords(election)
     rows: list[Done] = []
     for what, days in (EARLY_NOTICE_DAYS | LATE_NOTICE_DAYS).items():
         row = Done(election=election, what=what, on=election.day - timedelta(days=days))
         template = BY_CODE.get(what)
-        paper = template.make(Occasion(book=book, on=row.on)) if template else None
+        paper = template.make(PaperContext(records=records, on=row.on)) if template else None
         if isinstance(paper, Paper):
-            row.words, row.number = kept(paper), len(rows)
+            row.words, row.number = serialize_notice(paper), len(rows)
         else:
             row.document = PAPER
         rows.append(row)
-    _add(tale, rows)
+    _add(builder, rows)
 
 
-def _count(tale: Tale, stations: Sequence[Station], people: dict[int, list[Candidate]]) -> None:
+def _count(
+    builder: DemoBuilder, stations: Sequence[Station], people: dict[int, list[Candidate]]
+) -> None:
     """Every district is declared; in the first one a seat is left, voted on in five days."""
     polls, tallies, won = [], [], []
     for station in stations:
@@ -219,12 +225,12 @@ def _count(tale: Tale, stations: Sequence[Station], people: dict[int, list[Candi
         polls.append(poll)
         seats = contest.seats - (station is stations[0])
         won.append(standing[:seats])
-        tallies += _build_tallies(tale, poll, station, standing, seats)
-    _add(tale, polls)
-    _add(tale, tallies)
+        tallies += _build_tallies(builder, poll, station, standing, seats)
+    _add(builder, polls)
+    _add(builder, tallies)
     pairs = [(poll, candidate) for poll in polls for candidate in people[poll.contest_id]]
     _link(
-        tale,
+        builder,
         Poll.candidates.through,
         [{"poll": p, "candidate": candidate} for p, candidate in pairs],
     )
@@ -232,19 +238,19 @@ def _count(tale: Tale, stations: Sequence[Station], people: dict[int, list[Candi
         (poll, candidate) for poll, ones in zip(polls, won, strict=True) for candidate in ones
     ]
     _link(
-        tale,
+        builder,
         Poll.elected.through,
         [{"poll": p, "candidate": candidate} for p, candidate in elected],
     )
-    _add_further_round(tale, polls[0], people[polls[0].contest_id][-2:])
+    _add_further_round(builder, polls[0], people[polls[0].contest_id][-2:])
 
 
 def _build_tallies(
-    tale: Tale, poll: Poll, station: Station, candidates: Sequence[Candidate], seats: int
+    builder: DemoBuilder, poll: Poll, station: Station, candidates: Sequence[Candidate], seats: int
 ) -> list[Tally]:
     """The signed sheet of a box, entered twice alike."""
-    in_person = round((poll.contest.listed or 0) * tale.number(78, 90) / 100)
-    by_proxy, returned = tale.number(8, 30), in_person
+    in_person = round((poll.contest.listed or 0) * builder.number(78, 90) / 100)
+    by_proxy, returned = builder.number(8, 30), in_person
     shares = [VOTE_SHARES[0] + 0.02 * at for at in range(seats)][::-1]
     shares += [NEAR_MISS_SHARE if seats < poll.seats else VOTE_SHARES[1], VOTE_SHARES[1]][
         : len(candidates) - seats
@@ -261,16 +267,16 @@ def _build_tallies(
             in_person=in_person,
             by_proxy=by_proxy,
             returned=returned,
-            void=tale.number(3, 3),
+            void=builder.number(3, 3),
             votes=votes,
             signed_by=station.scrutineers,
-            typed_by=tale.by.name,
+            typed_by=builder.by.name,
         )
         for entry in (1, 2)
     ]
 
 
-def _add_further_round(tale: Tale, first: Poll, candidates: Sequence[Candidate]) -> None:
+def _add_further_round(builder: DemoBuilder, first: Poll, candidates: Sequence[Candidate]) -> None:
     poll = Poll(
         contest=first.contest,
         number=2,
@@ -278,9 +284,9 @@ def _add_further_round(tale: Tale, first: Poll, candidates: Sequence[Candidate])
         held_on=first.held_on + timedelta(days=5),
         seats=1,
     )
-    save(row=poll, township=tale.town.pk, by=tale.by)
+    save(row=poll, township=builder.town.pk, by=builder.by)
     _link(
-        tale,
+        builder,
         Poll.candidates.through,
         [{"poll": poll, "candidate": candidate} for candidate in candidates],
     )

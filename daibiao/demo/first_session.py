@@ -6,14 +6,20 @@ from datetime import date, datetime, time, timedelta
 
 from django.utils import timezone
 
-from daibiao.congress.actions import CountedVote, Three, close_meeting, open_meeting, record_vote
+from daibiao.congress.actions import (
+    CountedVote,
+    VoteCounts,
+    close_meeting,
+    open_meeting,
+    record_vote,
+)
 from daibiao.congress.kinds.agenda import Deciding
 from daibiao.congress.models import AgendaItem
-from daibiao.congress.preparing import begin_agenda, keep_item
+from daibiao.congress.preparing import apply_agenda_template, save_item
 from daibiao.demo.builders import OPERATOR, a_session
-from daibiao.entries.meeting import members_of, moment
-from daibiao.entries.meeting_books import write_books
-from daibiao.entries.roll_call import call_sitting
+from daibiao.entries.meeting import count_present, members_of
+from daibiao.entries.meeting_books import write_meeting_results
+from daibiao.entries.roll_call import save_sitting_roll
 from daibiao.events.models import Event
 from daibiao.people.models import Person
 from daibiao.places.models import Township
@@ -35,7 +41,7 @@ def prepare_session(town: Township, day: date, deputies: int = 0) -> Event:
     event = a_session(town, day, deputies).event
     event.title, event.ended_on = "第十九届人民代表大会第一次会议", day + timedelta(days=1)
     save(row=event, township=town.pk, by=OPERATOR)
-    begin_agenda(event=event, template="first", by=OPERATOR)
+    apply_agenda_template(event=event, template="first", by=OPERATOR)
     names = iter(dict.fromkeys(map(str, Person.objects.filter(pk__in=members_of(event)))))
     for item in event.agenda.all():
         if item.post:
@@ -45,7 +51,7 @@ def prepare_session(town: Township, day: date, deputies: int = 0) -> Event:
             lines = list(PROJECTS) if item.chooses else [next(names) for _ in range(SLATE_SIZE)]
         else:
             continue
-        keep_item(item=item, names="\n".join(lines), by=OPERATOR)
+        save_item(item=item, names="\n".join(lines), by=OPERATOR)
     return event
 
 
@@ -60,8 +66,8 @@ def hold_session(event: Event) -> None:
             sitting.begins_at or time(9),
             timezone.get_current_timezone(),
         )
-        call_sitting(sitting=sitting, present=members_of(event), reason="", by=OPERATOR)
-        there = moment(event, at, sitting=sitting)
+        save_sitting_roll(sitting=sitting, present=members_of(event), reason="", by=OPERATOR)
+        there = count_present(event, at, sitting=sitting)
         open_meeting(event=event, at=at, there=there, by=OPERATOR)
         for item in sitting.items.exclude(deciding=Deciding.NOTHING):
             record_vote(
@@ -69,14 +75,14 @@ def hold_session(event: Event) -> None:
             )
     close_meeting(event=event, at=at + timedelta(hours=2), by=OPERATOR)
     event.refresh_from_db()
-    write_books(event=event, by=OPERATOR)
+    write_meeting_results(event=event, by=OPERATOR)
 
 
 def _count(item: AgendaItem, at: datetime, present: int) -> CountedVote:
     key = f"first-session-{item.pk}"
     if not item.chooses:
         return CountedVote(key=key, at=at, voices={None: (present - 1, 0, 1)})
-    voices: dict[int | None, Three] = {
+    voices: dict[int | None, VoteCounts] = {
         row.pk: (present - 5 - rank if rank < (item.places or 1) else 4, 0, 0)
         for rank, row in enumerate(item.candidates.all())
     }

@@ -8,8 +8,8 @@ from itertools import islice
 
 from daibiao.demo import words
 from daibiao.demo.accounts import UNIT
-from daibiao.demo.days import on
-from daibiao.demo.tale import Tale
+from daibiao.demo.days import demo_date
+from daibiao.demo.tale import DemoBuilder
 from daibiao.matters.assignments import (
     Assignment,
     RequestDetails,
@@ -27,7 +27,7 @@ from daibiao.matters.replies import (
     ReplyRating,
     add_commitment,
     consult,
-    handle_again,
+    open_next_round,
     rate_reply,
 )
 from daibiao.people.models import HandlingUnit
@@ -42,7 +42,7 @@ DRAFT = (
 
 
 A_MONTH = timedelta(days=30)
-ANSWERS = {
+HANDLING_ANSWERS = {
     "A": "您反映的问题已解决。我单位已完成{work}，请代表和群众监督。",
     "B": "您反映的问题正在解决。{work}已经启动，完成后向您报告。",
     "C": "{work}已列入明年计划。今年资金已安排完，明年春季实施。",
@@ -50,76 +50,78 @@ ANSWERS = {
 }
 
 
-def tell_handling(tale: Tale, year: int) -> None:
+def generate_handling_states(builder: DemoBuilder, year: int) -> None:
     """Create the handling steps as they stand on the cut-off day."""
     mine = Suggestion.objects.filter(
-        township=tale.town,
-        received_on__range=(on(year, 1, 1), on(year, 12, 31)),
+        township=builder.town,
+        received_on__range=(demo_date(year, 1, 1), demo_date(year, 12, 31)),
         fate=Fate.ACCEPTED,
         standing=Standing.CONFIRMED,
         handed_over_on__isnull=False,
     )
     _assign_to_units(
-        tale, list(mine.filter(replied_on=None).order_by("-handed_over_on", "pk")[:4]), year
+        builder, list(mine.filter(replied_on=None).order_by("-handed_over_on", "pk")[:4]), year
     )
-    _add_rework(tale, list(mine.filter(replied_on__isnull=False, satisfaction="")[:1]), year)
-    _add_commitments(tale, mine.filter(result_class__in=(ResultClass.B, ResultClass.C)), year)
-    _add_reply_letters(tale)
-    _add_draft(tale, year)
-    _add_opinion_deadlines(tale)
+    _add_rework(builder, list(mine.filter(replied_on__isnull=False, satisfaction="")[:1]), year)
+    _add_commitments(builder, mine.filter(result_class__in=(ResultClass.B, ResultClass.C)), year)
+    _add_reply_letters(builder)
+    _add_draft(builder, year)
+    _add_opinion_deadlines(builder)
 
 
-def _add_reply_letters(tale: Tale) -> None:
-    answered = Suggestion.objects.filter(township=tale.town, replied_on__isnull=False)
+def _add_reply_letters(builder: DemoBuilder) -> None:
+    answered = Suggestion.objects.filter(township=builder.town, replied_on__isnull=False)
     rows = [
         Letter(
             suggestion=paper,
-            words=ANSWERS[paper.result_class].format(work=words.lookup(words.WORKS, paper.title)),
+            words=HANDLING_ANSWERS[paper.result_class].format(
+                work=words.lookup(words.WORKS, paper.title)
+            ),
             signer="镇长",
         )
         for paper in answered.exclude(result_class="").order_by("pk")
     ]
-    save_new(rows=rows, township=tale.town.pk, by=tale.by)
+    save_new(rows=rows, township=builder.town.pk, by=builder.by)
 
 
-def _add_opinion_deadlines(tale: Tale) -> None:
+def _add_opinion_deadlines(builder: DemoBuilder) -> None:
     """Give two of the demo unit's opinions a deadline, and one an extension request."""
-    unit = HandlingUnit.objects.get(township=tale.town, name=UNIT)
+    unit = HandlingUnit.objects.get(township=builder.town, name=UNIT)
     waiting = Opinion.objects.filter(
-        township=tale.town, route=Route.TOWNSHIP, result=Result.OPEN, merged_into=None, unit=unit
+        township=builder.town, route=Route.TOWNSHIP, result=Result.OPEN, merged_into=None, unit=unit
     )
     for at, opinion in enumerate(waiting.order_by("-handed_over_on", "pk")[:2]):
         handed = opinion.handed_over_on
         opinion.due_on = handed + A_MONTH if handed else None
-        save(row=opinion, township=tale.town.pk, by=tale.by)
+        save(row=opinion, township=builder.town.pk, by=builder.by)
         if handed and not at:
             until = handed + A_MONTH + timedelta(days=20)
             asked = RequestDetails(
                 reason="需要与县级部门协调，正在等待答复。", on=handed, until=until
             )
-            submit_request(opinion=opinion, unit=unit, asked=asked, by=tale.by)
+            submit_request(opinion=opinion, unit=unit, asked=asked, by=builder.by)
 
 
-def _assign_to_units(tale: Tale, papers: Sequence[Suggestion], year: int) -> None:
+def _assign_to_units(builder: DemoBuilder, papers: Sequence[Suggestion], year: int) -> None:
     """The unit that has an account of its own leads those of its trade and assists with others."""
-    unit = HandlingUnit.objects.get(township=tale.town, name=UNIT)
-    today = on(year, 11, 18)
+    unit = HandlingUnit.objects.get(township=builder.town, name=UNIT)
+    today = demo_date(year, 11, 18)
     for at, paper in enumerate(papers):
         lead = paper.lead_unit or unit
         hands = Assignment(lead=lead, assisting=[] if lead == unit else [unit])
         taken = min((paper.handed_over_on or today) + timedelta(days=3), today)
-        reassign(paper=paper, hands=hands, on=taken, by=tale.by)
+        reassign(paper=paper, hands=hands, on=taken, by=builder.by)
         if at:
-            accept(paper=paper, on=taken, handler="周勇", by=tale.by)
-            consult(paper=paper, on=today, by=tale.by)
+            accept(paper=paper, on=taken, handler="周勇", by=builder.by)
+            consult(paper=paper, on=today, by=builder.by)
     if papers and (due := papers[0].due_on) and due > today:
         asked = RequestDetails(
             reason="所需资金正在审批。", on=today, until=due + timedelta(days=30)
         )
-        submit_unit_request(paper=papers[0], asked=asked, by=tale.by)
+        submit_unit_request(paper=papers[0], asked=asked, by=builder.by)
 
 
-def _add_rework(tale: Tale, papers: Sequence[Suggestion], year: int) -> None:
+def _add_rework(builder: DemoBuilder, papers: Sequence[Suggestion], year: int) -> None:
     """One deputy is not satisfied: the unit begins anew."""
     for paper in papers:
         marks = ReplyRating(
@@ -127,24 +129,24 @@ def _add_rework(tale: Tale, papers: Sequence[Suggestion], year: int) -> None:
             attitude="basically",
             reason="答复说已经安排了，实际还和原来一样。",
         )
-        rate_reply(paper=paper, marks=marks, on=on(year, 11, 3), by=tale.by)
-        handle_again(paper=paper, on=on(year, 11, 5), by=tale.by)
+        rate_reply(paper=paper, marks=marks, on=demo_date(year, 11, 3), by=builder.by)
+        open_next_round(paper=paper, on=demo_date(year, 11, 5), by=builder.by)
 
 
-def _add_commitments(tale: Tale, papers: Iterable[Suggestion], year: int) -> None:
+def _add_commitments(builder: DemoBuilder, papers: Iterable[Suggestion], year: int) -> None:
     for at, paper in enumerate(islice(papers, 3)):
-        due = on(year + at // 2, 12 if at < 2 else 6, 15)  # noqa: PLR2004
+        due = demo_date(year + at // 2, 12 if at < 2 else 6, 15)  # noqa: PLR2004
         commitment = Promise(content=f"完成{words.lookup(words.WORKS, paper.title)}", due_on=due)
-        add_commitment(paper=paper, promised=commitment, by=tale.by)
+        add_commitment(paper=paper, promised=commitment, by=builder.by)
 
 
-def _add_draft(tale: Tale, year: int) -> None:
+def _add_draft(builder: DemoBuilder, year: int) -> None:
     """Dictated to the clerk; two others have signed with the deputy."""
-    day = on(year, 11, 17)
-    _, lead, *others = tale.deputies_on(day)  # the first is still to be asked
+    day = demo_date(year, 11, 17)
+    _, lead, *others = builder.deputies_on(day)  # the first is still to be asked
     title, content = DRAFT
     draft = Suggestion(
-        township=tale.town,
+        township=builder.town,
         title=title,
         content=content,
         lead=lead,
@@ -152,6 +154,6 @@ def _add_draft(tale: Tale, year: int) -> None:
         in_session=False,
         standing=Standing.PLANNED,
     )
-    record(row=draft, by=tale.by)
+    record(row=draft, by=builder.by)
     until = day + timedelta(days=7)
-    cosign(paper=draft, persons=others[:2], until=until, on=day, by=tale.by)
+    cosign(paper=draft, persons=others[:2], until=until, on=day, by=builder.by)

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from datetime import date
 
 from daibiao.demo import words
-from daibiao.demo.days import on, written_year
-from daibiao.demo.tale import Tale
+from daibiao.demo.days import demo_date, reference_year
+from daibiao.demo.tale import DemoBuilder
 from daibiao.events.models import Event, EventKind
 from daibiao.homes.actions import check_home, put_up_boards, set_standard, take_board_down
 from daibiao.homes.belonging import Member, members_of
@@ -38,9 +38,9 @@ EVIDENCE = {
 HOURS = "9:00—11:30"
 
 
-def tell_equipment(tale: Tale) -> None:
+def generate_equipment(builder: DemoBuilder) -> None:
     """Every home has everything but the newest, whose computer is broken and bookcase ordered."""
-    standard = HomeStandard(township=tale.town, name="十有")
+    standard = HomeStandard(township=builder.town, name="十有")
     items = [
         StandardItem(
             standard=standard,
@@ -51,12 +51,16 @@ def tell_equipment(tale: Tale) -> None:
         )
         for text in words.STANDARD
     ]
-    set_standard(standard=standard, items=items, by=tale.by)
-    things = [_build_equipment(home, item) for home in tale.homes for item in words.EQUIPMENT]
-    record_all(rows=things, township=tale.town.pk, by=tale.by)
-    year = max(written_year(home.opened_on) for home in tale.homes if home.opened_on)
-    checks = [_build_check(home, item, on(year, 10, 28)) for home in tale.homes for item in items]
-    check_home(checks=checks, township=tale.town.pk, by=tale.by)
+    set_standard(standard=standard, items=items, by=builder.by)
+    things = [_build_equipment(home, item) for home in builder.homes for item in words.EQUIPMENT]
+    record_all(rows=things, township=builder.town.pk, by=builder.by)
+    year = max(reference_year(home.opened_on) for home in builder.homes if home.opened_on)
+    checks = [
+        _build_check(home, item, demo_date(year, 10, 28))
+        for home in builder.homes
+        for item in items
+    ]
+    check_home(checks=checks, township=builder.town.pk, by=builder.by)
 
 
 def _is_newest(home: Home) -> bool:
@@ -86,35 +90,35 @@ def _build_check(home: Home, item: StandardItem, day: date) -> HomeCheck:
     )
 
 
-def tell_boards(tale: Tale, year: int) -> None:
+def generate_boards(builder: DemoBuilder, year: int) -> None:
     """Every year the plan of each home is replaced; a new home gets all its boards."""
-    for home in tale.built_homes(on(year, 12, 31)):
-        plaque = home.opened_on or on(year, 1, 1)
+    for home in builder.built_homes(demo_date(year, 12, 31)):
+        plaque = home.opened_on or demo_date(year, 1, 1)
         if not home.boards.exists():
-            first = plaque if written_year(plaque) == year else on(year - 1, 3, 1)
-            _put_up(tale, home, words.BOARDS, first)
-        if written_year(plaque) < year:
+            first = plaque if reference_year(plaque) == year else demo_date(year - 1, 3, 1)
+            _put_up(builder, home, words.BOARDS, first)
+        if reference_year(plaque) < year:
             last = home.boards.get(board=words.BOARDS[1], taken_down_on=None)
-            take_board_down(board=last, on=on(year, 2, 20), by=tale.by)
-            _put_up(tale, home, words.BOARDS[1:2], on(year, 2, 20))
+            take_board_down(board=last, on=demo_date(year, 2, 20), by=builder.by)
+            _put_up(builder, home, words.BOARDS[1:2], demo_date(year, 2, 20))
 
 
-def _put_up(tale: Tale, home: Home, names: Sequence[str], day: date) -> None:
+def _put_up(builder: DemoBuilder, home: Home, names: Sequence[str], day: date) -> None:
     boards = [
         WallBoard(home=home, board=name, version=f"{day.year}版", put_up_on=day) for name in names
     ]
-    put_up_boards(boards=boards, township=tale.town.pk, by=tale.by)
+    put_up_boards(boards=boards, township=builder.town.pk, by=builder.by)
 
 
-def _draw_duty_deputies(tale: Tale, day: date, members: Sequence[Member]) -> list[Person]:
+def _draw_duty_deputies(builder: DemoBuilder, day: date, members: Sequence[Member]) -> list[Person]:
     """Draw up to two of the home's deputies who are in office on `day`."""
-    in_office = tale.deputies_on(day)
+    in_office = builder.deputies_on(day)
     eligible = [member.person for member in members if member.person in in_office]
-    lots = [in_office.index(drawn) for drawn in tale.some(in_office, 2)]
+    lots = [in_office.index(drawn) for drawn in builder.some(in_office, 2)]
     return list(dict.fromkeys(eligible[lot % len(eligible)] for lot in lots)) if eligible else []
 
 
-def tell_receptions(tale: Tale, opinions: Sequence[Opinion]) -> None:
+def generate_receptions(builder: DemoBuilder, opinions: Sequence[Opinion]) -> None:
     """Create a reception for each home and day on which opinions were received."""
     counts = Counter(
         (opinion.received_on or date.min, opinion.home)
@@ -122,13 +126,13 @@ def tell_receptions(tale: Tale, opinions: Sequence[Opinion]) -> None:
         if opinion.channel == Channel.RECEPTION
     )
     days = []
-    year = max(written_year(day) for day, _ in counts) if counts else 1
-    members = members_of(tale.homes, on(year, 12, 31))
+    year = max(reference_year(day) for day, _ in counts) if counts else 1
+    members = members_of(builder.homes, demo_date(year, 12, 31))
     for (day, home), items in sorted(
         counts.items(), key=lambda counted: (counted[0][0], str(counted[0][1]))
     ):
         event = Event(
-            township=tale.town,
+            township=builder.town,
             kind=EventKind.RECEPTION,
             title=f"{home}接待日{HOURS}",
             held_on=day,
@@ -138,10 +142,10 @@ def tell_receptions(tale: Tale, opinions: Sequence[Opinion]) -> None:
         reception = Reception(
             event=event,
             hours=HOURS,
-            visitors=items + tale.number(2, 6),
+            visitors=items + builder.number(2, 6),
             items=items,
         )
-        on_duty = _draw_duty_deputies(tale, day, members[home.pk] if home else [])
-        came = on_duty if tale.number(0, 5) else on_duty[:1]
+        on_duty = _draw_duty_deputies(builder, day, members[home.pk] if home else [])
+        came = on_duty if builder.number(0, 5) else on_duty[:1]
         days.append((reception, on_duty, came))
-    record_receptions(days=days, township=tale.town.pk, by=tale.by)
+    record_receptions(days=days, township=builder.town.pk, by=builder.by)

@@ -6,9 +6,9 @@ from collections import defaultdict
 from datetime import date
 
 from daibiao.demo import words
-from daibiao.demo.days import book_year, month_of, on
+from daibiao.demo.days import demo_date, month_of, shifted_year
 from daibiao.demo.scale import Scale
-from daibiao.demo.tale import Tale, first_free
+from daibiao.demo.tale import DemoBuilder, first_free
 from daibiao.households.kinds.households import PovertyStatus
 from daibiao.households.kinds.visits import VisitForm
 from daibiao.households.models import (
@@ -36,67 +36,71 @@ SKILL_INTERVAL = 6  # one household in six says what it wants to learn
 MISSING_TRANSFER_INTERVAL = 27  # every 27th survey lacks the transfer income
 
 
-def tell_households(tale: Tale, scale: Scale) -> list[Pairing]:
-    deputies = tale.deputies_on(on(2022, 3, 1))
+def generate_households(builder: DemoBuilder, scale: Scale) -> list[Pairing]:
+    deputies = builder.deputies_on(demo_date(2022, 3, 1))
     pairings = []
     heads: dict[int | None, set[str]] = defaultdict(set)
     for number in range(scale.households):
-        deputy, name = deputies[number % len(deputies)], tale.name()
-        names = (name, *(name[0] + given for given in words.GIVEN))
+        deputy, name = deputies[number % len(deputies)], builder.name()
+        names = (name, *(name[0] + given for given in words.GIVEN_NAMES))
         trade = TRADES[number % len(TRADES)]
         household = Household(
-            township=tale.town,
+            township=builder.town,
             head=first_free(names, heads[deputy.village_id]),
             village=deputy.village,
-            members=tale.number(2, 6),
-            labour=tale.number(1, 3),
+            members=builder.number(2, 6),
+            labour=builder.number(1, 3),
             status=STATUSES[number % len(STATUSES)],
-            difficulty=tale.pick(("缺技术", "缺资金", "因病", "")),
-            wish=tale.pick(("发展果园", "养牛", "务工", "")),
+            difficulty=builder.pick(("缺技术", "缺资金", "因病", "")),
+            wish=builder.pick(("发展果园", "养牛", "务工", "")),
             industry=trade,
             skill=SKILLS.get(trade, "") if number // len(TRADES) % SKILL_INTERVAL == 0 else "",
         )
-        pairings.append(Pairing(household=household, deputy=deputy, since=on(2022, 3, 1)))
-    record_all(rows=pairings, township=tale.town.pk, by=tale.by)
+        pairings.append(Pairing(household=household, deputy=deputy, since=demo_date(2022, 3, 1)))
+    record_all(rows=pairings, township=builder.town.pk, by=builder.by)
     return pairings
 
 
-def tell_household_year(tale: Tale, year: int, scale: Scale, pairings: list[Pairing]) -> None:
-    surveys = [_build_survey(tale, year, n, pairing) for n, pairing in enumerate(pairings)]
-    record_all(rows=surveys, township=tale.town.pk, by=tale.by)
+def generate_household_year(
+    builder: DemoBuilder, year: int, scale: Scale, pairings: list[Pairing]
+) -> None:
+    surveys = [_build_survey(builder, year, n, pairing) for n, pairing in enumerate(pairings)]
+    record_all(rows=surveys, township=builder.town.pk, by=builder.by)
     forms = [VisitForm.HOME] * scale.visits + [VisitForm.PHONE] * scale.phone_calls
     forms += [VisitForm.FORUM] * scale.forum_contacts
     visits = [
-        _build_visit(tale, day, form, pairings[number * 7 % len(pairings)])
-        for number, (form, day) in enumerate(zip(forms, tale.days(year, len(forms)), strict=True))
+        _build_visit(builder, day, form, pairings[number * 7 % len(pairings)])
+        for number, (form, day) in enumerate(
+            zip(forms, builder.days(year, len(forms)), strict=True)
+        )
     ]
-    record_all(rows=visits, township=tale.town.pk, by=tale.by)
+    record_all(rows=visits, township=builder.town.pk, by=builder.by)
     plans = [
-        _build_plan_measures(tale, year, n, pairing)
+        _build_plan_measures(builder, year, n, pairing)
         for n, pairing in enumerate(pairings[: scale.plans])
     ]
     measures = [measure for plan in plans for measure in plan]
-    record_all(rows=measures, township=tale.town.pk, by=tale.by)
+    record_all(rows=measures, township=builder.town.pk, by=builder.by)
 
 
-def _build_survey(tale: Tale, year: int, number: int, pairing: Pairing) -> IncomeSurvey:
+def _build_survey(builder: DemoBuilder, year: int, number: int, pairing: Pairing) -> IncomeSurvey:
     return IncomeSurvey(
         household=pairing.household,
-        year=book_year(year),
-        wage=tale.number(0, 40) * 1000,
-        business=tale.number(2, 45) * 1000,
-        property=tale.number(0, 3) * 500,
-        consented_on=on(year, 3, 1 + number % 28),
+        year=shifted_year(year),
+        wage=builder.number(0, 40) * 1000,
+        business=builder.number(2, 45) * 1000,
+        property=builder.number(0, 3) * 500,
+        consented_on=demo_date(year, 3, 1 + number % 28),
         industry=pairing.household.industry,
         transfer=None
         if number % MISSING_TRANSFER_INTERVAL == MISSING_TRANSFER_INTERVAL - 1
-        else tale.number(1, 9) * 300,
+        else builder.number(1, 9) * 300,
     )
 
 
-def _build_visit(tale: Tale, day: date, form: VisitForm, pairing: Pairing) -> Visit:
+def _build_visit(builder: DemoBuilder, day: date, form: VisitForm, pairing: Pairing) -> Visit:
     return Visit(
-        township=tale.town,
+        township=builder.town,
         deputy=pairing.deputy,
         visited_on=day,
         form=form,
@@ -105,21 +109,23 @@ def _build_visit(tale: Tale, day: date, form: VisitForm, pairing: Pairing) -> Vi
         household=pairing.household,
         needs=NEEDS[day.day % len(NEEDS)][0],
         next_step=NEEDS[day.day % len(NEEDS)][1],
-        matter=tale.pick(("了解收入情况", "宣传惠农政策", "征求意见", "看望老人")),
+        matter=builder.pick(("了解收入情况", "宣传惠农政策", "征求意见", "看望老人")),
     )
 
 
-def _build_plan_measures(tale: Tale, year: int, number: int, pairing: Pairing) -> list[PlanMeasure]:
-    measures = tale.some(words.MEASURES, 2 + number % 2)
+def _build_plan_measures(
+    builder: DemoBuilder, year: int, number: int, pairing: Pairing
+) -> list[PlanMeasure]:
+    measures = builder.some(words.MEASURES, 2 + number % 2)
     plan = AssistancePlan(
-        township=tale.town,
+        township=builder.town,
         household=pairing.household,
         head=pairing.household.head,
         village=pairing.household.village,
         deputy=pairing.deputy,
         goal="户均增收三千元",
-        approved_on=on(year, 3, 1 + number % 28),
-        funds=tale.number(5, 30) * 100,
+        approved_on=demo_date(year, 3, 1 + number % 28),
+        funds=builder.number(5, 30) * 100,
         deadline=month_of(year, 11),
         aligned_with=ALIGNED[number % len(ALIGNED)] if number % 6 else "",
         measures_done=len(measures) - (number % 5 == 0),
@@ -129,5 +135,5 @@ def _build_plan_measures(tale: Tale, year: int, number: int, pairing: Pairing) -
 
 def _build_measure(plan: AssistancePlan, year: int, index: int, text: str) -> PlanMeasure:
     """Build a measure. Completed ones are dated two months apart; open ones have no date."""
-    done = on(year, 5 + 2 * index, 12) if index < (plan.measures_done or 0) else None
-    return PlanMeasure(plan=plan, text=text, due_on=on(year, 11, 30), done_on=done)
+    done = demo_date(year, 5 + 2 * index, 12) if index < (plan.measures_done or 0) else None
+    return PlanMeasure(plan=plan, text=text, due_on=demo_date(year, 11, 30), done_on=done)

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from daibiao.congress.kinds.agenda import Deciding, VoteWay
 from daibiao.congress.models import AgendaItem, Session, SessionSitting, Sitting, Vote
-from daibiao.demo.tale import Tale
+from daibiao.demo.tale import DemoBuilder
 from daibiao.registers.recording import record_all
 
 START_TIME = time(8, 30)
@@ -16,7 +16,9 @@ SITTING_LENGTH = timedelta(hours=3)
 TIME_PER_ITEM = timedelta(minutes=25)
 
 
-def tell_votes(tale: Tale, session: Session, decisions: tuple[str, ...], given: int) -> None:
+def generate_votes(
+    builder: DemoBuilder, session: Session, decisions: tuple[str, ...], given: int
+) -> None:
     """Record `decisions` as adopted by show of hands, numbered from `given` + 1."""
     event, present = session.event, session.present or 0
     day = event.held_on or timezone.localdate()
@@ -58,4 +60,4 @@ def tell_votes(tale: Tale, session: Session, decisions: tuple[str, ...], given: 
         for item in items
     ]
     for rows in ([sitting], [plenary], items, votes):
-        record_all(rows=rows, township=tale.town.pk, by=tale.by)
+        record_all(rows=rows, township=builder.town.pk, by=builder.by)

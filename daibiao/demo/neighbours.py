@@ -12,15 +12,15 @@ SHARE = (0.08, 0.3)  # what happens in a neighbouring town, as a share of the st
 
 
 @dataclass(frozen=True, kw_only=True)
-class Habits:
+class RecordKeeping:
     """Gaps in a town's records.
 
-    `unkept` lists the registers that are empty in the last year. `is_new` means that only the last
-    year has records, and `is_behind` that the last year has none.
+    `empty_registers` lists the registers that are empty in the last year. `is_new` means that only
+    the last year has records, and `is_behind` that the last year has none.
     """
 
     is_punctual: bool = False
-    unkept: Collection[str] = ()
+    empty_registers: Collection[str] = ()
     is_new: bool = False
     is_behind: bool = False
 
@@ -31,16 +31,16 @@ class Habits:
         return all_years[-1:] if self.is_new else all_years[:-1] if self.is_behind else all_years
 
 
-USUAL = Habits()
-HABITS = {
-    "baishi": Habits(is_punctual=True),
-    "songling": Habits(unkept=("disputes",)),
-    "liuquan": Habits(is_punctual=True),
-    "yuntai": Habits(unkept=("supervision", "money")),
-    "huangping": Habits(is_new=True),
-    "longwan": Habits(is_punctual=True),
-    "taihe": Habits(is_punctual=True, unkept=("money",)),
-    "changling": Habits(is_behind=True),
+DEFAULT_RECORD_KEEPING = RecordKeeping()
+RECORD_KEEPING = {
+    "baishi": RecordKeeping(is_punctual=True),
+    "songling": RecordKeeping(empty_registers=("disputes",)),
+    "liuquan": RecordKeeping(is_punctual=True),
+    "yuntai": RecordKeeping(empty_registers=("supervision", "money")),
+    "huangping": RecordKeeping(is_new=True),
+    "longwan": RecordKeeping(is_punctual=True),
+    "taihe": RecordKeeping(is_punctual=True, empty_registers=("money",)),
+    "changling": RecordKeeping(is_behind=True),
 }
 
 

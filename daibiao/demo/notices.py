@@ -12,12 +12,12 @@ from daibiao.people.actions import grant, open_account
 from daibiao.people.models import Identity, Role
 from daibiao.places.models import County, Township
 from daibiao.registers.author import Author
-from daibiao.rollup.circulars import confirm_read, note_told, send_circular
+from daibiao.rollup.circulars import confirm_read, record_offline_receipt, send_circular
 from daibiao.rollup.models import Circular
 from daibiao.rollup.queries import can_read_here, receipts_of
 
 OFFICER = Author(name="高敏", townships=None)
-WITHOUT_NETWORK = ("shimen", "ankou")
+OFFLINE_TOWNS = ("shimen", "ankou")
 READ_PER_UNREAD = 3  # three in four connected towns have read the new notice
 OLD_TITLE = "关于更换代表之家公示栏的通知"
 OLD_TEXT = """各乡镇人大：
@@ -33,7 +33,7 @@ NEW_TEXT = """各乡镇人大：
 没有联网的乡镇，请做一份“上报文件”送来。"""
 
 
-def tell_notices(county: County) -> None:
+def generate_notices(county: County) -> None:
     """Send both notices, leaving the newer one unread in the story town."""
     towns = list(Township.objects.filter(county=county))
     _add_clerk_accounts(towns)
@@ -46,7 +46,7 @@ def tell_notices(county: County) -> None:
         if receipt.township_id in connected:
             confirm_read(receipt=receipt, by=_clerk(receipt.township))
         else:
-            note_told(receipt=receipt, heard="人大主席（电话）", by=OFFICER)
+            record_offline_receipt(receipt=receipt, heard="人大主席（电话）", by=OFFICER)
     new = Circular(county=county, title=NEW_TITLE, words=NEW_TEXT)
     new.due_on = (timezone.localtime() + timedelta(days=7)).date()
     send_circular(circular=new, towns=towns, by=OFFICER)
@@ -55,14 +55,14 @@ def tell_notices(county: County) -> None:
             confirm_read(receipt=receipt, by=_clerk(receipt.township))
 
 
-def without_network(towns: list[Township]) -> list[Township]:
-    return [town for town in towns if town.code in WITHOUT_NETWORK]
+def list_offline_towns(towns: list[Township]) -> list[Township]:
+    return [town for town in towns if town.code in OFFLINE_TOWNS]
 
 
 def _add_clerk_accounts(towns: list[Township]) -> None:
     """Give each connected town a clerk's account with a random, discarded password."""
     connected = can_read_here(towns[0].county) if towns[0].county else frozenset()
-    offline = without_network(towns)
+    offline = list_offline_towns(towns)
     for town in towns:
         if town.pk not in connected and town not in offline:
             name = _clerk(town).name
@@ -71,5 +71,5 @@ def _add_clerk_accounts(towns: list[Township]) -> None:
 
 
 def _clerk(town: Township) -> Author:
-    name = "马晓芸" if town.code == words.STORY_CODE else f"{town.name}干事"
+    name = "马晓芸" if town.code == words.MAIN_TOWN_CODE else f"{town.name}干事"
     return Author(name=name, townships=frozenset({town.pk}))

@@ -5,8 +5,8 @@ from __future__ import annotations
 from daibiao.activities.kinds.bulletins import BulletinGenre
 from daibiao.activities.kinds.materials import MaterialKind
 from daibiao.activities.models import Bulletin, Material
-from daibiao.demo.days import book_year, on
-from daibiao.demo.tale import Tale
+from daibiao.demo.days import demo_date, shifted_year
+from daibiao.demo.tale import DemoBuilder
 from daibiao.matters.kinds.bills import BillDecision, BillResult
 from daibiao.matters.models import Bill
 from daibiao.registers.recording import record, record_all
@@ -49,23 +49,23 @@ PROJECTS = (
 )
 
 
-def tell_papers(tale: Tale, year: int) -> None:
-    add_bills(tale, year)
-    add_materials(tale, year)
-    add_bulletins(tale, year)
-    add_supervised_projects(tale, year)
+def generate_papers(builder: DemoBuilder, year: int) -> None:
+    add_bills(builder, year)
+    add_materials(builder, year)
+    add_bulletins(builder, year)
+    add_supervised_projects(builder, year)
 
 
-def add_bills(tale: Tale, year: int) -> None:
-    day = on(year, 1, 16)
-    deputies = tale.deputies_on(day)
+def add_bills(builder: DemoBuilder, year: int) -> None:
+    day = demo_date(year, 1, 16)
+    deputies = builder.deputies_on(day)
     for number, (title, grounds, proposal, decision, result) in enumerate(BILLS, start=1):
         first = number * 10 % (len(deputies) - SIGNERS)
         lead, *others = deputies[first : first + 1 + SIGNERS]
         bill = Bill(
-            township=tale.town,
-            number=f"{book_year(year)}-{number}",
-            session=f"{book_year(year)}年第一次人代会",
+            township=builder.town,
+            number=f"{shifted_year(year)}-{number}",
+            session=f"{shifted_year(year)}年第一次人代会",
             received_on=day,
             title=title,
             grounds=grounds,
@@ -75,14 +75,14 @@ def add_bills(tale: Tale, year: int) -> None:
             decided_on=day,
             result=result,
         )
-        record(row=bill, cosponsors=others, by=tale.by)
+        record(row=bill, cosponsors=others, by=builder.by)
 
 
-def add_materials(tale: Tale, year: int) -> None:
+def add_materials(builder: DemoBuilder, year: int) -> None:
     rows = [
         Material(
-            township=tale.town,
-            handed_on=on(year, month, 15),
+            township=builder.town,
+            handed_on=demo_date(year, month, 15),
             title=title,
             kind=kind,
             printed=printed,
@@ -93,14 +93,14 @@ def add_materials(tale: Tale, year: int) -> None:
         )
         for month, title, kind, printed, copies, receivers in MATERIALS
     ]
-    record_all(rows=rows, township=tale.town.pk, by=tale.by)
+    record_all(rows=rows, township=builder.town.pk, by=builder.by)
 
 
-def add_bulletins(tale: Tale, year: int) -> None:
+def add_bulletins(builder: DemoBuilder, year: int) -> None:
     rows = [
         Bulletin(
-            township=tale.town,
-            issued_on=on(year, month, 10),
+            township=builder.town,
+            issued_on=demo_date(year, month, 10),
             issue=f"第{number}期",
             title=title,
             genre=genre,
@@ -110,23 +110,23 @@ def add_bulletins(tale: Tale, year: int) -> None:
         )
         for number, (month, title, genre, sent_to, printed_in) in enumerate(BULLETINS, start=1)
     ]
-    record_all(rows=rows, township=tale.town.pk, by=tale.by)
+    record_all(rows=rows, township=builder.town.pk, by=builder.by)
 
 
-def add_supervised_projects(tale: Tale, year: int) -> None:
+def add_supervised_projects(builder: DemoBuilder, year: int) -> None:
     rows = [
         SupervisedProject(
-            township=tale.town,
-            supervised_on=on(year, month, 20),
-            name=f"{tale.villages[number].name}{name}",
+            township=builder.town,
+            supervised_on=demo_date(year, month, 20),
+            name=f"{builder.villages[number].name}{name}",
             kind=kind,
             owner=owner,
-            village=tale.villages[number],
+            village=builder.villages[number],
             visits=visits,
             problems=problems,
             feedback=feedback,
-            fed_back_on=on(year, month + 1, 8) if feedback else None,
+            fed_back_on=demo_date(year, month + 1, 8) if feedback else None,
         )
         for number, (month, name, kind, owner, visits, problems, feedback) in enumerate(PROJECTS)
     ]
-    record_all(rows=rows, township=tale.town.pk, by=tale.by)
+    record_all(rows=rows, township=builder.town.pk, by=builder.by)

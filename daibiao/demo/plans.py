@@ -5,12 +5,12 @@ from __future__ import annotations
 from daibiao.catalogue import BY_SLUG
 from daibiao.catalogue.planned import match_register
 from daibiao.demo import words
-from daibiao.demo.days import book_year, month_of, on
+from daibiao.demo.days import demo_date, month_of, shifted_year
 from daibiao.demo.scale import Scale
-from daibiao.demo.tale import Tale
+from daibiao.demo.tale import DemoBuilder
 from daibiao.people.models import Group
 from daibiao.plans.actions import fulfil, plan_year
-from daibiao.plans.fitting import deeds
+from daibiao.plans.fitting import candidate_rows
 from daibiao.plans.kinds.plan_items import PlanState
 from daibiao.plans.models import PlanItem
 
@@ -25,63 +25,65 @@ SHARE_DONE = 28 / 36
 GROUP_TASKS = ("走访联系户", "排查矛盾纠纷")
 
 
-def tell_plan(tale: Tale, year: int, scale: Scale) -> None:
+def generate_plan(builder: DemoBuilder, year: int, scale: Scale) -> None:
     """Groups have plans of their own; what was done is matched to the row that did it."""
     done = round(scale.plan_items * SHARE_DONE)
     items = [
         PlanItem(
-            township=tale.town,
-            year=book_year(year),
+            township=builder.town,
+            year=shifted_year(year),
             due=month_of(year, 1 + number * 12 // scale.plan_items),
             content=words.PLAN[number % len(words.PLAN)],
             participants="全体代表" if number % 3 else "各代表小组",
-            group=_group(tale, number),
+            group=_group(builder, number),
             place="各代表之家",
             person_in_charge="人大干事",
             state=PlanState.DONE if number < done else PlanState.OPEN,
             done_on=day if number < done else None,
         )
-        for number, day in enumerate(tale.days(year, scale.plan_items))
+        for number, day in enumerate(builder.days(year, scale.plan_items))
     ]
     dropped = PlanItem(
-        township=tale.town,
-        year=book_year(year),
+        township=builder.town,
+        year=shifted_year(year),
         due=month_of(year, 9),
         content="赴外地考察学习",
         state=PlanState.CANCELLED,
         standing="cancelled",
         remark="上级要求精简，取消",
     )
-    plan_year(items=[*items, dropped], township=tale.town.pk, by=tale.by)
-    link_completed_items(tale, year)
+    plan_year(items=[*items, dropped], township=builder.town.pk, by=builder.by)
+    link_completed_items(builder, year)
 
 
-def plan_next_year(tale: Tale, year: int) -> None:
+def plan_next_year(builder: DemoBuilder, year: int) -> None:
     """Give the report's outlook something to quote. Draws no random numbers."""
     items = [
         PlanItem(
-            township=tale.town,
-            year=book_year(year) + 1,
-            due=f"{book_year(year) + 1}-{month:02}",
+            township=builder.town,
+            year=shifted_year(year) + 1,
+            due=f"{shifted_year(year) + 1}-{month:02}",
             content=content,
             participants="全体代表",
         )
         for month, content in NEXT_YEAR
     ]
-    plan_year(items=items, township=tale.town.pk, by=tale.by)
+    plan_year(items=items, township=builder.town.pk, by=builder.by)
 
 
-def _group(tale: Tale, number: int) -> Group | None:
+def _group(builder: DemoBuilder, number: int) -> Group | None:
     """The groups visit and search; everything else is the presidium's."""
     own = words.PLAN[number % len(words.PLAN)] in GROUP_TASKS
-    return tale.groups[number % len(tale.groups)] if own else None
+    return builder.groups[number % len(builder.groups)] if own else None
 
 
-def link_completed_items(tale: Tale, year: int) -> None:
+def link_completed_items(builder: DemoBuilder, year: int) -> None:
     """Link completed items to records dated up to the cut-off, so the figures still count them."""
-    items = PlanItem.objects.filter(township=tale.town, year=book_year(year), state=PlanState.DONE)
+    items = PlanItem.objects.filter(
+        township=builder.town, year=shifted_year(year), state=PlanState.DONE
+    )
     for item in items:
         slug = match_register(item.content)
-        likely = deeds(item, [BY_SLUG[slug]]) if slug else []
-        if likely and likely[0].day <= on(year, 11, 18):
-            fulfil(item=item, deed=likely[0], by=tale.by)
+        likely = candidate_rows(item, [BY_SLUG[slug]]) if slug else []
+        if likely and likely[0].day <= demo_date(year, 11, 18):
+            fulfil(item=item, deed=likely[0], by=builder.by)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import date
 
-from daibiao.demo.days import book_year, on
-from daibiao.demo.tale import CLOSING, Tale
+from daibiao.demo.days import demo_date, shifted_year
+from daibiao.demo.tale import CLOSING, DemoBuilder
 from daibiao.lib.periods import Period
 from daibiao.reports.signing.publishing import publish
 from daibiao.reports.signing.sign_off import SignOff, sign_off
@@ -19,12 +19,12 @@ REPORT_TEMPLATE = """{town}人大{year}年上半年做了这些事
 """
 
 
-def tell_published(tale: Tale, year: int) -> None:
+def generate_published_report(builder: DemoBuilder, year: int) -> None:
     """Sign off a short half-year report and publish it on the homes' public pages."""
-    book, today = book_year(year), on(year, *CLOSING)
-    period = Period(date(book, 1, 1), min(date(book, 6, 30), today))
-    words = REPORT_TEMPLATE.format(town=tale.town, year=book)
-    start = Start(township=tale.town, year=book, period=period, words=words)
-    report = start_report(start=start, by=tale.by)
-    edition = sign_off(report=report, wish=SignOff(version=report.version), by=tale.by)
-    publish(edition=edition, on=min(date(book, 7, 8), today), by=tale.by)
+    report_year, today = shifted_year(year), demo_date(year, *CLOSING)
+    period = Period(date(report_year, 1, 1), min(date(report_year, 6, 30), today))
+    text = REPORT_TEMPLATE.format(town=builder.town, year=report_year)
+    start = Start(township=builder.town, year=report_year, period=period, words=text)
+    report = start_report(start=start, by=builder.by)
+    edition = sign_off(report=report, wish=SignOff(version=report.version), by=builder.by)
+    publish(edition=edition, on=min(date(report_year, 7, 8), today), by=builder.by)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from daibiao.demo.days import on
-from daibiao.messages.actions import keep_channel
+from daibiao.demo.days import demo_date
+from daibiao.messages.actions import save_channel
 from daibiao.messages.models import Channel, Means
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -19,8 +19,8 @@ REPLY = "suggestion.reply"
 UNREACHABLE_URL = "https://robot.example.invalid/send?key=demo"
 
 
-def tell_reminders(town: Township, year: int, *, by: Author) -> None:
-    today = on(year, 11, 20)
+def generate_reminders(town: Township, year: int, *, by: Author) -> None:
+    today = demo_date(year, 11, 20)
     send_digest(town, today)
     late = [due for due in dues_on(town, today) if due.kind == REPLY and due.row]
     for due in late[-1:]:
@@ -38,4 +38,4 @@ def tell_reminders(town: Township, year: int, *, by: Author) -> None:
     channel = Channel(
         township=town, means=Means.WECOM, name="镇人大工作群", address=UNREACHABLE_URL
     )
-    keep_channel(channel=channel, by=by)
+    save_channel(channel=channel, by=by)

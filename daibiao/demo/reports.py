@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from daibiao.demo.days import book_year, on
-from daibiao.demo.tale import Tale
+from daibiao.demo.days import demo_date, shifted_year
+from daibiao.demo.tale import DemoBuilder
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.places.queries import period_of
 from daibiao.reports.actions import add_chart, dress_report, save_text
@@ -29,48 +29,48 @@ ASKED = (
 )
 
 
-def tell_report(tale: Tale, written: int) -> None:
+def generate_report(builder: DemoBuilder, written: int) -> None:
     """Two reports of the year, one of them ready to be sent, and a bulletin of its last quarter."""
-    year, sent = book_year(written), on(written, 12, 22)
-    period = period_of(tale.town, year)
+    year, sent = shifted_year(written), demo_date(written, 12, 22)
+    period = period_of(builder.town, year)
     *_, quarter = (
         span
-        for span in spans(tale.town, year, period)
+        for span in spans(builder.town, year, period)
         if span.key in QUARTERS and span.period.last < period.last
     )
     bulletin = Start(
-        township=tale.town, year=year, period=quarter.period, span=quarter, form="bulletin"
+        township=builder.town, year=year, period=quarter.period, span=quarter, form="bulletin"
     )
-    start_report(start=bulletin, by=tale.by)
-    speech = Start(township=tale.town, year=year, period=period, form="presidium")
-    start_report(start=speech, by=tale.by)
-    briefing = Start(township=tale.town, year=year, period=period, form="briefing")
-    report = start_report(start=briefing, by=tale.by)
+    start_report(start=bulletin, by=builder.by)
+    speech = Start(township=builder.town, year=year, period=period, form="presidium")
+    start_report(start=speech, by=builder.by)
+    briefing = Start(township=builder.town, year=year, period=period, form="briefing")
+    report = start_report(start=briefing, by=builder.by)
     after = next(n for n, p in enumerate(report.paragraphs) if "四、" in str(p["pieces"][0]))
-    add_chart(report=report, version=report.version, slug="opinions", after=after, by=tale.by)
-    decide(report=report, version=report.version, decision=Decision("accept_all"), by=tale.by)
+    add_chart(report=report, version=report.version, slug="opinions", after=after, by=builder.by)
+    decide(report=report, version=report.version, decision=Decision("accept_all"), by=builder.by)
     # Save once more, so that the first visitor is not offered to undo the chart.
     draft = draft_of_report(report)
-    save_text(report=report, version=report.version, draft=draft, by=tale.by)
+    save_text(report=report, version=report.version, draft=draft, by=builder.by)
     dress = Dress(
-        mark=f"{tale.town.name}人民代表大会文件",
+        mark=f"{builder.town.name}人民代表大会文件",
         number=f"青人〔{year}〕12号",
         copies_to="镇党委，镇人民政府。",
-        printed_by=f"{tale.town.name}人大办公室",
+        printed_by=f"{builder.town.name}人大办公室",
         printed_on=f"{sent.year}年{sent.month}月{sent.day}日印发",
     )
-    dress_report(report=report, dress=dress, by=tale.by)
+    dress_report(report=report, dress=dress, by=builder.by)
     name = "县人大乡镇工作统计表"
-    create_table(township=tale.town, name=name, data=county_book(), by=tale.by)
+    create_table(township=builder.town, name=name, data=build_county_workbook(), by=builder.by)
 
 
-def county_book() -> bytes:
+def build_county_workbook() -> bytes:
     """An empty table as a county sends it round."""
     columns = (
         SheetColumn(heading="类别", width=12),
         SheetColumn(heading="项目", width=26),
         SheetColumn(heading="单位", width=8),
-        SheetColumn(heading="数量", look=CellFormat.NUMBER, width=12),
+        SheetColumn(heading="数量", cell_format=CellFormat.NUMBER, width=12),
         SheetColumn(heading="备注", width=20),
     )
     rows = [SheetRow(cells=(*asked, None, None)) for asked in ASKED]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
-from daibiao.demo.tale import Tale
+from daibiao.demo.tale import DemoBuilder
 from daibiao.events.models import ON_LEAVE, Attendance, Event, Presence, Way
 from daibiao.people.models import Person
 
@@ -12,20 +12,24 @@ REASONS = {Presence.SICK: "住院治疗", Presence.PRIVATE: "家中有事"}
 STEP = 7  # days that follow each other begin with other deputies
 
 
-def roll_call(tale: Tale, event: Event, missing: tuple[Presence, ...]) -> list[Attendance]:
+def build_full_roll(
+    builder: DemoBuilder, event: Event, missing: tuple[Presence, ...]
+) -> list[Attendance]:
     """Every township deputy in office on the day; a few of them are not there."""
-    persons = tale.deputies_on(event.held_on or date.min)
-    away = dict(zip((p.pk for p in tale.some(persons, len(missing))), missing, strict=False))
+    persons = builder.deputies_on(event.held_on or date.min)
+    away = dict(zip((p.pk for p in builder.some(persons, len(missing))), missing, strict=False))
     return [
         _build_attendance(event, person, away.get(person.pk, Presence.PRESENT))
         for person in persons
     ]
 
 
-def some_went(tale: Tale, event: Event, present: int, leave: int = 0) -> list[Attendance]:
+def build_rotating_roll(
+    builder: DemoBuilder, event: Event, present: int, leave: int = 0
+) -> list[Attendance]:
     """The event's own group first, then the others in turn; the last of them are on leave."""
     day = event.held_on or date.min
-    persons = tale.deputies_on(day)
+    persons = builder.deputies_on(day)
     begin = day.toordinal() * STEP % len(persons)
     own = set(event.group.roles.values_list("person", flat=True)) if event.group else set()
     in_turn = sorted(persons[begin:] + persons[:begin], key=lambda person: person.pk not in own)

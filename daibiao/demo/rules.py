@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from daibiao.demo.days import on
-from daibiao.homes.actions import keep_standard
+from daibiao.demo.days import demo_date
+from daibiao.homes.actions import save_standard
 from daibiao.homes.items import read_items
 from daibiao.homes.models import HomeStandard
-from daibiao.places.local import Wanted, set_parameter
+from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.places.models import County
 from daibiao.registers.author import Author
 from daibiao.reports.templates import save_county_template
@@ -27,12 +27,14 @@ TEMPLATE = """XX镇人大主席团XXXX年上半年工作小结
 下半年，继续办好代表建议，督促还没有办结的事项。"""
 
 
-def tell_rules(county: County, year: int) -> None:
-    since = on(year, 1, 1)
+def generate_county_rules(county: County, year: int) -> None:
+    since = demo_date(year, 1, 1)
     for code, value, is_fixed in NUMBERS:
-        wanted = Wanted(code=code, value=value, source=PAPER, since=since, is_fixed=is_fixed)
+        wanted = ParameterInput(
+            code=code, value=value, source=PAPER, since=since, is_fixed=is_fixed
+        )
         set_parameter(place=county, wanted=wanted, by=OFFICER)
     standard = HomeStandard(county=county, name="村级联络站五有")
-    keep_standard(standard=standard, wanted=read_items(OFFERED), by=OFFICER)
+    save_standard(standard=standard, wanted=read_items(OFFERED), by=OFFICER)
     past = UploadedReport(TEMPLATE)
     save_county_template(county=county, name="上半年工作小结（县里的样子）", past=past, by=OFFICER)

@@ -5,13 +5,13 @@ from __future__ import annotations
 from django.utils import timezone
 
 from daibiao.demo.photos import PICTURES
-from daibiao.demo.tale import Tale
-from daibiao.files.actions import Brought
+from daibiao.demo.tale import DemoBuilder
+from daibiao.files.actions import IncomingFile
 from daibiao.matters.feedback import Feedback, record_feedback
 from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.merging import merge
-from daibiao.slips.actions import Sending, SpokenWord, issue, say
+from daibiao.slips.actions import RequestInfo, Submission, issue, store_submission
 
 SUBMISSIONS = (
     ("2社到学校那段路，路灯有四盏不亮，娃娃晚上放学走黑路。", "lamps.jpg"),
@@ -20,35 +20,35 @@ SUBMISSIONS = (
 )
 
 
-def tell_slips(tale: Tale) -> None:
+def generate_slips(builder: DemoBuilder) -> None:
     """Nobody of the office has looked at them yet; the first two are one matter."""
-    home = tale.homes[1]
+    home = builder.homes[1]
     first, second, _ = (
-        say(
+        store_submission(
             home=home,
-            word=_build_submission(words, picture),
-            sending=Sending(at=timezone.now(), form=words),
+            word=_build_submission(text, picture),
+            sending=RequestInfo(at=timezone.now(), form=text),
         )
-        for words, picture in SUBMISSIONS
+        for text, picture in SUBMISSIONS
     )
-    merge(opinion=second.opinion, into=first.opinion, by=tale.by)
-    _add_feedback(tale)
+    merge(opinion=second.opinion, into=first.opinion, by=builder.by)
+    _add_feedback(builder)
 
 
-def _build_submission(words: str, picture: str) -> SpokenWord:
-    files = (Brought(picture, (PICTURES / picture).read_bytes()),) if picture else ()
-    return SpokenWord(words=words, files=files)
+def _build_submission(text: str, picture: str) -> Submission:
+    files = (IncomingFile(picture, (PICTURES / picture).read_bytes()),) if picture else ()
+    return Submission(words=text, files=files)
 
 
-def _add_feedback(tale: Tale) -> None:
+def _add_feedback(builder: DemoBuilder) -> None:
     """One has a result and may be rated; one was not satisfied, and it is handled anew."""
-    resulted = Opinion.objects.filter(township=tale.town, result=Result.CLOSED, satisfaction="")
+    resulted = Opinion.objects.filter(township=builder.town, result=Result.CLOSED, satisfaction="")
     unrated, *_, unhappy = resulted.exclude(resulted_on=None).order_by("-resulted_on", "pk")[:9]
     for opinion in (unrated, unhappy):
-        issue(opinion=opinion, by=tale.by)
+        issue(opinion=opinion, by=builder.by)
     day = unhappy.told_on or unhappy.resulted_on
     if day is not None:
         feedback = Feedback(
             on=day, satisfaction="dissatisfied", why="问题只解决了一部分，请再来看看。"
         )
-        record_feedback(opinion=unhappy, feedback=feedback, by=tale.by)
+        record_feedback(opinion=unhappy, feedback=feedback, by=builder.by)

@@ -9,7 +9,7 @@ from random import Random
 from typing import TypeVar
 
 from daibiao.demo import words
-from daibiao.demo.days import on, written_year
+from daibiao.demo.days import demo_date, reference_year
 from daibiao.demo.scale import Size
 from daibiao.events.models import Event
 from daibiao.people.models import Group, HandlingUnit, Mandate, Person, Term
@@ -23,7 +23,7 @@ CLOSING = (11, 18)
 
 
 @dataclass(kw_only=True)
-class Tale:
+class DemoBuilder:
     town: Township
     size: Size
     random: Random
@@ -56,17 +56,19 @@ class Tale:
         return name
 
     def name(self) -> str:
-        return self.pick(words.SURNAMES) + self.pick(words.GIVEN)
+        return self.pick(words.SURNAMES) + self.pick(words.GIVEN_NAMES)
 
     def days(self, year: int, count: int) -> list[date]:
         """Days in their order, spread over the year."""
-        first, last = on(year, *OPENING), on(year, *CLOSING)
+        first, last = demo_date(year, *OPENING), demo_date(year, *CLOSING)
         span = (last - first).days
         return sorted(first + timedelta(days=self.number(0, span)) for _ in range(count))
 
     def later(self, day: date, low: int, high: int) -> date:
         """Some days later, but still before the story of that year closes."""
-        return min(day + timedelta(days=self.number(low, high)), on(written_year(day), *CLOSING))
+        return min(
+            day + timedelta(days=self.number(low, high)), demo_date(reference_year(day), *CLOSING)
+        )
 
     def deputies_on(self, day: date) -> list[Person]:
         """The township deputies in office on a day."""

@@ -21,24 +21,24 @@ ADDRESSES = {
 }
 
 
-def is_told() -> bool:
+def is_demo_installed() -> bool:
     """Whether the demo county has been created."""
     return User.objects.filter(username=ACCOUNTS[0].login).exists()
 
 
 def is_taken() -> bool:
     """Whether the story town's code belongs to a town that somebody made by hand."""
-    return not is_told() and Township.objects.filter(code=words.STORY_CODE).exists()
+    return not is_demo_installed() and Township.objects.filter(code=words.MAIN_TOWN_CODE).exists()
 
 
-def description() -> dict[str, Any]:
+def describe_demo() -> dict[str, Any]:
     """The document of `daibiao demo --json`."""
     logins = set(User.objects.values_list("username", flat=True))
-    doors = Door.objects.filter(home__township__code=words.STORY_CODE).order_by("pk")
-    newest = ReportYear.objects.filter(township__code=words.STORY_CODE).order_by("year").last()
-    deputies = DeputyDoor.objects.filter(person__township__code=words.STORY_CODE).order_by("pk")
+    doors = Door.objects.filter(home__township__code=words.MAIN_TOWN_CODE).order_by("pk")
+    newest = ReportYear.objects.filter(township__code=words.MAIN_TOWN_CODE).order_by("year").last()
+    deputies = DeputyDoor.objects.filter(person__township__code=words.MAIN_TOWN_CODE).order_by("pk")
     return {
-        "town": words.STORY_CODE,
+        "town": words.MAIN_TOWN_CODE,
         "year": newest.year if newest else None,
         "tokens": list(doors.values_list("token", flat=True)),
         "deputy_tokens": list(deputies.values_list("token", flat=True)),

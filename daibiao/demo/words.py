@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from daibiao.matters.kinds.opinion_choices import Topic
-from daibiao.places.queries import STORY_COUNTY
+from daibiao.places.queries import DEMO_COUNTY
 
-COUNTY = STORY_COUNTY
+COUNTY = DEMO_COUNTY
 CITY = "拟远市"
-STORY_TOWN = "青山镇"
-STORY_CODE = "qingshan"
+MAIN_TOWN = "青山镇"
+MAIN_TOWN_CODE = "qingshan"
 TOWNS = (
     ("水源镇", "shuiyuan"), ("白石镇", "baishi"), ("红沙镇", "hongsha"), ("松岭乡", "songling"),
     ("双河镇", "shuanghe"), ("柳泉镇", "liuquan"), ("云台乡", "yuntai"), ("石门镇", "shimen"),
@@ -22,7 +22,7 @@ VILLAGES = (
     "双碾村", "阳洼村", "小寨村", "河沿村",
 )  # fmt: skip
 SURNAMES = "王李张刘陈杨赵黄周吴马苏何郭孙朱高林罗郑梁谢宋唐许韩冯邓曹彭"
-GIVEN = (
+GIVEN_NAMES = (
     "建国", "玉梅", "占林", "永强", "秀珍", "桂英", "文海", "志刚", "秀莲", "建平", "晓东", "国栋",
     "红霞", "俊杰", "淑兰", "海燕", "立新", "春花", "德明", "小军", "凤英", "保平", "金锁", "雪梅",
     "学文", "振华", "玉兰", "成林", "宏伟", "彩霞", "守信", "兰芳", "新民", "双喜", "月琴", "长青",

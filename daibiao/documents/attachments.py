@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from daibiao.documents import sheet
 from daibiao.documents.paper import Line, Paper
-from daibiao.documents.signature import width
+from daibiao.documents.signature import text_width
 
 _WORD = "附件："
 
@@ -22,9 +22,9 @@ class Attachment:
     hanging: float
 
 
-def attachments(paper: Paper) -> Iterator[Attachment]:
+def lay_out_attachments(paper: Paper) -> Iterator[Attachment]:
     for number, name in enumerate(paper.attachments, 1):
         count = f"{number}." if len(paper.attachments) > 1 else ""
         label = (_WORD if number == 1 else "") + count
-        left = sheet.INDENT.amount + width(_WORD + count)
-        yield Attachment(label, name, left, width(label))
+        left = sheet.INDENT.amount + text_width(_WORD + count)
+        yield Attachment(label, name, left, text_width(label))

@@ -13,7 +13,7 @@ from daibiao.documents.front_matter import (
     TITLE_END,
     may_be_title,
 )
-from daibiao.documents.outline import numbering
+from daibiao.documents.outline import parse_numbering
 from daibiao.documents.paper import Part
 
 ATTACHMENT_LIST = re.compile(r"附件[：:]\s*")
@@ -119,7 +119,12 @@ def _signature(lines: Sequence[str]) -> list[Part]:
 
 def _is_signature(text: str) -> bool:
     is_short = len(text) <= MAX_LINE_CHARS and not text.endswith(tuple("。；：:，！？、"))
-    return is_short and "\t" not in text and not numbering(text) and not ATTACHMENT_LIST.match(text)
+    return (
+        is_short
+        and "\t" not in text
+        and not parse_numbering(text)
+        and not ATTACHMENT_LIST.match(text)
+    )
 
 
 def _attachment_list_length(lines: Sequence[str]) -> int:

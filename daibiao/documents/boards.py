@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import asdict, dataclass
 from enum import Enum
 
-from daibiao.documents.pdf import available_families, picture, system_fonts, typeset
+from daibiao.documents.pdf import available_families, render_first_page, system_fonts, typeset
 from daibiao.documents.pdf_data import Json
 from daibiao.lib.qr import drawing
 
@@ -67,7 +67,9 @@ def write(board: Board, size: Size = Size.WALL) -> bytes:
 def preview(board: Board, width: int = 800) -> bytes:
     """A PNG of that many pixels across."""
     across = Size.WALL.value[0]
-    return picture("board.typ", {"board": _data(board, Size.WALL)}, ppi=width / across * 25.4)
+    return render_first_page(
+        "board.typ", {"board": _data(board, Size.WALL)}, ppi=width / across * 25.4
+    )
 
 
 def _data(board: Board, size: Size) -> dict[str, Json]:

@@ -8,7 +8,7 @@ SIGNATURE_LABELS = ("审核人", "填表人", "填表日期")
 
 
 @dataclass(frozen=True, kw_only=True)
-class BookColumn:
+class PrintedColumn:
     """A column. `is_key` columns are repeated when a wide register needs several tables."""
 
     heading: str
@@ -17,11 +17,11 @@ class BookColumn:
 
 
 @dataclass(frozen=True, kw_only=True)
-class PrintedBook:
+class PrintedRegister:
     """A table of formatted cells. `lines` go under the title: 填报单位, 年度, the row count."""
 
     title: str
     lines: tuple[str, ...]
-    columns: tuple[BookColumn, ...]
+    columns: tuple[PrintedColumn, ...]
     rows: tuple[tuple[str, ...], ...]
     signed: tuple[str, ...] = SIGNATURE_LABELS

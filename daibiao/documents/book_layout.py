@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from daibiao.documents.book import BookColumn, PrintedBook
+from daibiao.documents.book import PrintedColumn, PrintedRegister
 from daibiao.documents.sheet import POINTS_PER_MM
 
 # mm: A4 across
@@ -36,10 +36,10 @@ _WORD = re.compile(r"[\d.,:：年月日%*—–-]+|[A-Za-z0-9]+")
 
 
 @dataclass(frozen=True)
-class BookTable:
+class TableLayout:
     """One table: its column indexes, their widths in points, and the font size."""
 
-    places: tuple[int, ...]
+    column_indexes: tuple[int, ...]
     widths: tuple[float, ...]
     size: float
 
@@ -52,33 +52,37 @@ class ColumnWidth:
     preferred: float
 
 
-def lay_out_tables(book: PrintedBook) -> list[BookTable]:
+def lay_out_tables(register: PrintedRegister) -> list[TableLayout]:
     """One table if it fits at either size; else several, each beginning with the key columns."""
-    needs = [_measure_column(column, _cells(book, at)) for at, column in enumerate(book.columns)]
+    needs = [
+        _measure_column(column, _cells(register, at)) for at, column in enumerate(register.columns)
+    ]
     every = tuple(range(len(needs)))
     for size in SIZES:
         if _capacity(len(every), size) >= sum(need.minimum for need in needs):
             return [_table(every, needs, size)]
-    return [_table(places, needs, SIZES[0]) for places in _split_columns(book, needs, SIZES[0])]
+    return [_table(places, needs, SIZES[0]) for places in _split_columns(register, needs, SIZES[0])]
 
 
-def _cells(book: PrintedBook, at: int) -> list[str]:
-    step = max(1, len(book.rows) // SAMPLE_ROWS)
-    return [row[at] for row in book.rows[::step] if row[at]]
+def _cells(register: PrintedRegister, at: int) -> list[str]:
+    step = max(1, len(register.rows) // SAMPLE_ROWS)
+    return [row[at] for row in register.rows[::step] if row[at]]
 
 
-def _measure_column(column: BookColumn, cells: Sequence[str]) -> ColumnWidth:
-    heading = length(column.heading)
-    longest = max(map(length, cells), default=0.0)
-    unbroken = max((length(word) for cell in cells for word in _WORD.findall(cell)), default=0.0)
-    mean = sum(min(length(cell), 4 * MAX_CELL_CHARS) for cell in cells) / max(1, len(cells))
+def _measure_column(column: PrintedColumn, cells: Sequence[str]) -> ColumnWidth:
+    heading = text_length(column.heading)
+    longest = max(map(text_length, cells), default=0.0)
+    unbroken = max(
+        (text_length(word) for cell in cells for word in _WORD.findall(cell)), default=0.0
+    )
+    mean = sum(min(text_length(cell), 4 * MAX_CELL_CHARS) for cell in cells) / max(1, len(cells))
     short = min(longest, MIN_SENTENCE_WIDTH if mean > SENTENCE_MEAN_CHARS else MIN_TEXT_WIDTH)
     minimum = max(MIN_HEADING_WIDTH, heading / 3, min(unbroken, MAX_UNBROKEN), short) + FONT_SLACK
     preferred = max(minimum, min(longest, MAX_CELL_CHARS, 3 + mean), min(heading, MIN_TEXT_WIDTH))
     return ColumnWidth(minimum, preferred)
 
 
-def length(text: str) -> float:
+def text_length(text: str) -> float:
     """In Chinese characters; of several lines the longest."""
     return max((_line(line) for line in text.splitlines()), default=0.0)
 
@@ -92,7 +96,7 @@ def _capacity(columns: int, size: float) -> float:
     return ((WIDTH - 2 * SIDE) * POINTS_PER_MM - columns * PADDING) / size
 
 
-def _table(places: tuple[int, ...], needs: Sequence[ColumnWidth], size: float) -> BookTable:
+def _table(places: tuple[int, ...], needs: Sequence[ColumnWidth], size: float) -> TableLayout:
     """Widths for these columns: the least that each needs, then what it would like, then the rest
     in proportion."""
     wanted = [needs[place] for place in places]
@@ -100,7 +104,7 @@ def _table(places: tuple[int, ...], needs: Sequence[ColumnWidth], size: float) -
     more = _distribute([need.preferred - need.minimum for need in wanted], free)
     widths = [need.minimum + extra for need, extra in zip(wanted, more, strict=True)]
     stretch = _capacity(len(places), size) / sum(widths)
-    return BookTable(places, tuple(width * stretch * size + PADDING for width in widths), size)
+    return TableLayout(places, tuple(width * stretch * size + PADDING for width in widths), size)
 
 
 def _distribute(wanted: Sequence[float], free: float) -> list[float]:
@@ -113,10 +117,10 @@ def _distribute(wanted: Sequence[float], free: float) -> list[float]:
 
 
 def _split_columns(
-    book: PrintedBook, needs: Sequence[ColumnWidth], size: float
+    register: PrintedRegister, needs: Sequence[ColumnWidth], size: float
 ) -> list[tuple[int, ...]]:
     """The columns in their order, as many as fit; the next table begins with the key columns."""
-    keys = [place for place, column in enumerate(book.columns) if column.is_key]
+    keys = [place for place, column in enumerate(register.columns) if column.is_key]
     others = [place for place in range(len(needs)) if place not in keys]
     count = 2
     while True:

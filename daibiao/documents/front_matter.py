@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from daibiao.documents.outline import is_heading, numbering
+from daibiao.documents.outline import is_heading, parse_numbering
 from daibiao.documents.paper import Part
 
 MAX_TITLE_CHARS = 60
@@ -152,13 +152,13 @@ def _is_table_caption(line: str, below: Sequence[str], first: str) -> bool:
 
 def may_be_title(text: str) -> bool:
     is_short = len(text) <= MAX_TITLE_CHARS and not text.endswith(tuple("。；：:，！"))
-    return is_short and "\t" not in text and not numbering(text)
+    return is_short and "\t" not in text and not parse_numbering(text)
 
 
 def _is_subtitle(text: str) -> bool:
     is_short = len(text) <= MAX_TITLE_CHARS and not text.endswith("。") and "\t" not in text
     is_one = _SUBTITLE.match(text) or DATE.fullmatch(text) or _NUMBER.fullmatch(text)
-    return is_short and bool(is_one) and not numbering(text)
+    return is_short and bool(is_one) and not parse_numbering(text)
 
 
 def _is_speaker(lines: Sequence[str]) -> bool:
@@ -168,4 +168,4 @@ def _is_speaker(lines: Sequence[str]) -> bool:
 
 
 def _is_address(text: str) -> bool:
-    return len(text) <= MAX_TITLE_CHARS and text.endswith(("：", ":")) and not numbering(text)
+    return len(text) <= MAX_TITLE_CHARS and text.endswith(("：", ":")) and not parse_numbering(text)

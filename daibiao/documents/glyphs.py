@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.documents.pdf import available_families, pictures, system_fonts
+from daibiao.documents.pdf import available_families, render_pages, system_fonts
 
 UNDRAWABLE = "\U0010fffd"  # no font draws it: what looks like it is missing too
 
@@ -11,7 +11,7 @@ def missing_glyphs(words: str) -> list[str]:
     """The characters of the words that cannot be printed, each once. Raises NoChineseFont."""
     characters = [character for character in dict.fromkeys(words) if not character.isspace()]
     fonts = available_families(system_fonts())["song"]
-    images = pictures(
+    images = render_pages(
         "glyphs.typ", {"glyphs": {"signs": [*characters, UNDRAWABLE], "fonts": fonts}}, ppi=72
     )
     return [

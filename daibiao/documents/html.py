@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from html import escape
 from pathlib import Path
 
-from daibiao.documents.attachments import attachments
+from daibiao.documents.attachments import lay_out_attachments
 from daibiao.documents.bars import Bar, bars_of
 from daibiao.documents.grid import grid_of
 from daibiao.documents.paper import (
@@ -111,7 +111,7 @@ def _bar(bar: Bar) -> str:
 
 
 def _attachments(paper: Paper, link: Link | None) -> Iterator[str]:
-    for number, each in enumerate(attachments(paper)):
+    for number, each in enumerate(lay_out_attachments(paper)):
         first = " is-first" if number == 0 else ""
         label = f'<span class="label">{escape(each.label)}</span>'
         yield f'<p class="attachment{first}">{label}<span>{_words(each.name, link)}</span></p>'

@@ -27,7 +27,7 @@ MAX_HEADING_CHARS = 40
 MAX_LEAD_CHARS = 30
 
 
-def numbering(text: str) -> tuple[Kind, int] | None:
+def parse_numbering(text: str) -> tuple[Kind, int] | None:
     """The heading level that the numbering at the start stands for, and where it ends."""
     for kind, pattern in _NUMBERINGS:
         if match := pattern.match(text):
@@ -35,9 +35,9 @@ def numbering(text: str) -> tuple[Kind, int] | None:
     return None
 
 
-def heading(text: str) -> tuple[Kind, int]:
+def classify_heading(text: str) -> tuple[Kind, int]:
     """The kind of a paragraph, and how many of its characters are the heading."""
-    prefix = numbering(text)
+    prefix = parse_numbering(text)
     if prefix is None:
         return (Kind.HEADING_1, len(text)) if _PART.fullmatch(text) else (Kind.BODY, 0)
     kind, start = prefix
@@ -57,4 +57,4 @@ def _length(text: str, start: int) -> int:
 
 
 def is_heading(text: str) -> bool:
-    return heading(text)[0] in HEADINGS
+    return classify_heading(text)[0] in HEADINGS

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from daibiao.documents.back_matter import classify_back_matter, find_annexes, find_imprint
 from daibiao.documents.front_matter import classify_front_matter, classify_head
-from daibiao.documents.outline import heading
+from daibiao.documents.outline import classify_heading
 from daibiao.documents.paper import Kind, Part
 
 _MARKS = re.compile("【(?:去年的事，请核|待核)】")  # behind what somebody should look at
@@ -37,9 +37,9 @@ def _classify_body(lines: Sequence[str], bare: Sequence[str]) -> Iterator[str]:
         )
         is_row = "\t" in words or (is_row and is_cell)
         is_item = before.endswith(("；", ";"))
-        yield Part.ROW if is_row else Kind.BODY if is_item else heading(words)[0]
+        yield Part.ROW if is_row else Kind.BODY if is_item else classify_heading(words)[0]
         before = words
 
 
 def _starts_with_heading(words: str) -> bool:
-    return heading(words)[0] is not Kind.BODY
+    return classify_heading(words)[0] is not Kind.BODY

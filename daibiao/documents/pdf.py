@@ -11,9 +11,9 @@ from threading import Lock
 import typst
 
 from daibiao.documents import book_data
-from daibiao.documents.book import PrintedBook
+from daibiao.documents.book import PrintedRegister
 from daibiao.documents.paper import Paper
-from daibiao.documents.pdf_data import Json, data_of, wanted_fonts
+from daibiao.documents.pdf_data import Json, build_paper_data, wanted_fonts
 from daibiao.lib.refusal import Refused
 
 PACKAGE_ROOT = Path(__file__).parent.parent
@@ -41,14 +41,14 @@ class NoChineseFont(Refused):
 
 def write(paper: Paper, fonts: typst.Fonts | None = None) -> bytes:
     fonts = fonts or system_fonts()
-    data = {**data_of(paper), "fonts": available_families(fonts)}
+    data = {**build_paper_data(paper), "fonts": available_families(fonts)}
     return typeset("paper.typ", {"paper": data}, fonts)
 
 
-def write_book(book: PrintedBook, fonts: typst.Fonts | None = None) -> bytes:
+def write_register(register: PrintedRegister, fonts: typst.Fonts | None = None) -> bytes:
     """Write a register as a ruled table on landscape A4."""
     fonts = fonts or system_fonts()
-    data = {**book_data.data_of(book), "fonts": available_families(fonts)}
+    data = {**book_data.build_register_data(register), "fonts": available_families(fonts)}
     return typeset("book.typ", {"book": data}, fonts)
 
 
@@ -59,12 +59,12 @@ def typeset(template: str, inputs: dict[str, Json], fonts: typst.Fonts | None = 
     )
 
 
-def picture(template: str, inputs: dict[str, Json], ppi: float) -> bytes:
+def render_first_page(template: str, inputs: dict[str, Json], ppi: float) -> bytes:
     """The first page as a PNG."""
-    return pictures(template, inputs, ppi)[0]
+    return render_pages(template, inputs, ppi)[0]
 
 
-def pictures(template: str, inputs: dict[str, Json], ppi: float) -> list[bytes]:
+def render_pages(template: str, inputs: dict[str, Json], ppi: float) -> list[bytes]:
     """Every page as a PNG."""
     output = _compiler(template).compile(format="png", ppi=ppi, sys_inputs=_json_inputs(inputs))
     return [_require_bytes(page) for page in (output if isinstance(output, list) else [output])]
@@ -87,14 +87,14 @@ def _require_bytes(output: bytes | list[bytes] | None) -> bytes:
 def system_fonts() -> typst.Fonts:
     """Return the installed fonts, waiting if another thread is scanning for them."""
     with _FONT_SCAN_LOCK:
-        return found_fonts()
+        return scan_fonts()
 
 
 _FONT_SCAN_LOCK = Lock()
 
 
 @lru_cache(maxsize=1)
-def found_fonts() -> typst.Fonts:
+def scan_fonts() -> typst.Fonts:
     """Takes 0.1 to 0.2 s, so it is done once."""
     return typst.Fonts(font_paths=[folder for folder in FONT_FOLDERS if folder.is_dir()])
 

@@ -7,7 +7,7 @@ from dataclasses import asdict
 from typing import Any
 
 from daibiao.documents import sheet, signature
-from daibiao.documents.attachments import attachments
+from daibiao.documents.attachments import lay_out_attachments
 from daibiao.documents.bars import bars_of
 from daibiao.documents.grid import grid_of
 from daibiao.documents.paper import (
@@ -37,7 +37,7 @@ _LENGTHS = {
 }  # fmt: skip
 
 
-def data_of(paper: Paper) -> dict[str, Json]:
+def build_paper_data(paper: Paper) -> dict[str, Json]:
     return {
         "sheet": {**{name: value.points for name, value in _LENGTHS.items()}, "red": sheet.RED},
         "plain_title": paper.title_text,
@@ -130,12 +130,12 @@ def _imprint(imprint: Imprint) -> dict[str, Json]:
 def _attachments(paper: Paper) -> list[Json]:
     return [
         {"label": each.label, "runs": _line(each.name), "left": each.left, "hanging": each.hanging}
-        for each in attachments(paper)
+        for each in lay_out_attachments(paper)
     ]
 
 
 def _signature(paper: Paper) -> dict[str, Json]:
-    place = signature.place(paper)
+    place = signature.place_signature(paper)
     return {
         "issuer": _line(paper.issuer), "issuer_at": place.issuer,
         "issued_on": _line(paper.issued_on), "issued_on_at": place.issued_on,

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from daibiao.documents.assembly import ClassifiedLine, assemble_paper
-from daibiao.documents.outline import heading
+from daibiao.documents.outline import classify_heading
 from daibiao.documents.paper import (
     Block,
     Kind,
@@ -75,13 +75,13 @@ def _blocks(lines: Sequence[ClassifiedLine]) -> Iterator[Block]:
         if part == Part.ROW and rows[1:]:
             yield Block(Kind.TABLE, rows=tuple(map(cells_of, rows)))
         elif part == Part.ROW:
-            yield _block(heading(text_of(rows[0]))[0], rows[0])
+            yield _block(classify_heading(text_of(rows[0]))[0], rows[0])
         elif part in set(Kind):
             yield from (_block(Kind(part), words) for words in rows)
 
 
 def _block(kind: Kind, words: Line) -> Block:
-    length = heading(text_of(words))[1] if kind.level else 0
+    length = classify_heading(text_of(words))[1] if kind.level else 0
     return Block(kind, *split_line(words, length)) if length else Block(kind, words)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, dataclass
 from enum import Enum
 
-from daibiao.documents.pdf import available_families, picture, system_fonts, typeset
+from daibiao.documents.pdf import available_families, render_first_page, system_fonts, typeset
 from daibiao.documents.pdf_data import Json
 from daibiao.lib.qr import drawing
 
@@ -51,7 +51,7 @@ def write_poster(poster: Poster, size: PosterSize = PosterSize.A3) -> bytes:
 def preview_poster(poster: Poster, width: int = 800) -> bytes:
     """A PNG of that many pixels across."""
     across = PosterSize.A3.value[0]
-    return picture(
+    return render_first_page(
         "poster.typ", {"poster": _data(poster, PosterSize.A3)}, ppi=width / across * 25.4
     )
 

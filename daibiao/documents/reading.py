@@ -11,7 +11,7 @@ from daibiao.documents.reading_docx import docx_lines
 from daibiao.documents.reading_html import html_lines, is_html
 from daibiao.documents.reading_pdf import read_pdf
 from daibiao.documents.reading_text import plain_text
-from daibiao.documents.unreadable import Unreadable
+from daibiao.documents.unreadable import UnreadableDocument
 
 MAX_FILE_BYTES = 30_000_000
 MAX_TEXT_CHARS = 100_000  # characters: two hundred pages
@@ -44,14 +44,16 @@ def parse_document(source: Path | bytes) -> ParsedDocument:
     """Return a file's text and structure. Raises Unreadable."""
     data = source if isinstance(source, bytes) else _bytes(source)
     if len(data) > MAX_FILE_BYTES:
-        raise Unreadable("文件超过30兆，太大了。请删去图片另存后再试。")
+        raise UnreadableDocument("文件超过30兆，太大了。请删去图片另存后再试。")
     if not data.strip(b"\0 \t\r\n"):
-        raise Unreadable("文件是空的，没有内容。请检查是否选对了文件。")
+        raise UnreadableDocument("文件是空的，没有内容。请检查是否选对了文件。")
     document = _parse_by_signature(data)
     if not document.text.strip():
-        raise Unreadable("文件里没有文字（可能只有图片）。请换成有文字的 .docx 或 .txt 文件。")
+        raise UnreadableDocument(
+            "文件里没有文字（可能只有图片）。请换成有文字的 .docx 或 .txt 文件。"
+        )
     if len(document.text) > MAX_TEXT_CHARS:
-        raise Unreadable(
+        raise UnreadableDocument(
             f"文字有{len(document.text)}个，最多{MAX_TEXT_CHARS}个。请检查是否选对了文件，或者拆开再试。"
         )
     return document
@@ -62,9 +64,9 @@ def _bytes(path: Path) -> bytes:
         with path.open("rb") as file:
             return file.read(MAX_FILE_BYTES + 1)
     except FileNotFoundError as error:
-        raise Unreadable(f"找不到文件：{path.name}。请检查路径和文件名。") from error
+        raise UnreadableDocument(f"找不到文件：{path.name}。请检查路径和文件名。") from error
     except OSError as error:
-        raise Unreadable(
+        raise UnreadableDocument(
             f"打不开文件：{path.name}。请检查它是不是文件夹，有没有读取权限。"
         ) from error
 
@@ -78,12 +80,12 @@ def _parse_by_signature(data: bytes) -> ParsedDocument:
         return read_pdf(data)
     for start, message in _FOREIGN:
         if data.startswith(start):
-            raise Unreadable(message)
+            raise UnreadableDocument(message)
     if is_html(data):
         lines, lost = html_lines(data)
         return ParsedDocument("".join(f"{line}\n" for line in lines), lost=tuple(lost))
     if data[:200].lstrip(b"\xef\xbb\xbf \t\r\n").startswith(b"<?xml"):
-        raise Unreadable("这是 XML 文件。请用 Word 或 WPS 打开，另存为 .docx 后再试。")
+        raise UnreadableDocument("这是 XML 文件。请用 Word 或 WPS 打开，另存为 .docx 后再试。")
     return ParsedDocument(plain_text(data))
 
 
@@ -93,7 +95,7 @@ def _docx(data: bytes) -> ParsedDocument:
 
 def _ole(data: bytes) -> ParsedDocument:
     if "WordDocument".encode("utf-16-le") not in data:
-        raise Unreadable(_ole_error_message(data))
+        raise UnreadableDocument(_ole_error_message(data))
     converted = convert_to_docx(data)
     return _docx(converted) if converted else read_plain_doc(data)
 

@@ -11,7 +11,7 @@ from tempfile import TemporaryDirectory
 from legacy_doc import extract_text
 
 from daibiao.documents.parsed_document import ParsedDocument
-from daibiao.documents.unreadable import Unreadable
+from daibiao.documents.unreadable import UnreadableDocument
 
 TIMEOUT_SECONDS = 60
 NOTICE = (
@@ -62,4 +62,4 @@ def read_plain_doc(data: bytes) -> ParsedDocument:
     try:
         return ParsedDocument(extract_text(data).text + "\n", notice=NOTICE)
     except Exception as error:  # a damaged file also raises struct and index errors
-        raise Unreadable(_DAMAGED) from error
+        raise UnreadableDocument(_DAMAGED) from error

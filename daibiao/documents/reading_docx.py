@@ -13,11 +13,11 @@ from lxml import etree
 
 from daibiao.documents.ooxml import Node, attribute, children, local_name
 from daibiao.documents.reading_insets import InsetCollector, Omission
-from daibiao.documents.reading_margins import KINDS, margin_omissions
+from daibiao.documents.reading_margins import MARGIN_KINDS, margin_omissions
 from daibiao.documents.reading_numbers import ListNumbering
 from daibiao.documents.reading_paragraphs import lines
 from daibiao.documents.reading_runs import RunStyles
-from daibiao.documents.unreadable import Unreadable
+from daibiao.documents.unreadable import UnreadableDocument
 
 MAX_PART_BYTES = 60_000_000
 MAX_PICTURE_BYTES = 30_000_000
@@ -43,9 +43,9 @@ def docx_lines(data: bytes) -> tuple[list[str], InsetCollector]:
         with zipfile.ZipFile(BytesIO(data)) as archive:
             return _lines(archive)
     except (zipfile.BadZipFile, zlib.error, etree.XMLSyntaxError, EOFError, OSError) as error:
-        raise Unreadable(_DAMAGED) from error
+        raise UnreadableDocument(_DAMAGED) from error
     except (NotImplementedError, UnicodeDecodeError, ValueError) as error:
-        raise Unreadable(_DAMAGED) from error
+        raise UnreadableDocument(_DAMAGED) from error
 
 
 def read_picture_part(data: bytes, name: str) -> bytes:
@@ -60,7 +60,7 @@ def read_picture_part(data: bytes, name: str) -> bytes:
 
 def _lines(archive: zipfile.ZipFile) -> tuple[list[str], InsetCollector]:
     if any(info.flag_bits & 1 for info in archive.infolist()):
-        raise Unreadable(_LOCKED)
+        raise UnreadableDocument(_LOCKED)
     name = _main_part(archive)
     folder, _, file = name.rpartition("/")
     document = _parse(archive, name)
@@ -68,7 +68,7 @@ def _lines(archive: zipfile.ZipFile) -> tuple[list[str], InsetCollector]:
     numbers = ListNumbering(_optional(archive, f"{folder}/numbering.xml"), styles)
     body = next(iter(children(document, "body")), None)
     if body is None:
-        raise Unreadable(_DAMAGED)
+        raise UnreadableDocument(_DAMAGED)
     notes = {each: _optional(archive, f"{folder}/{each}.xml") for each in _NOTES}
     known = {name: part for name, part in notes.items() if part is not None}
     parts = dict(_related_parts(archive, folder, f"{folder}/_rels/{file}.rels"))
@@ -84,7 +84,7 @@ def _chunks(archive: zipfile.ZipFile, body: Node, parts: Mapping[str, str]) -> d
     keys = (attribute(chunk, "id") or "" for chunk in body.iter("{*}altChunk"))
     names = [(key, parts[key]) for key in keys if key in parts]
     if sum(archive.getinfo(name).file_size for _, name in names) > MAX_PART_BYTES:
-        raise Unreadable(_HUGE)
+        raise UnreadableDocument(_HUGE)
     return {key: archive.read(name) for key, name in names}
 
 
@@ -95,9 +95,9 @@ def _header_footer_omissions(
     references = body.iter("{*}headerReference", "{*}footerReference")
     names = (parts.get(attribute(reference, "id") or "") for reference in references)
     for name in dict.fromkeys(filter(None, names)):
-        with suppress(Unreadable, etree.XMLSyntaxError):
+        with suppress(UnreadableDocument, etree.XMLSyntaxError):
             part = _parse(archive, name)
-            yield from margin_omissions(part) if local_name(part) in KINDS else ()
+            yield from margin_omissions(part) if local_name(part) in MARGIN_KINDS else ()
 
 
 def _related_parts(
@@ -125,8 +125,8 @@ def _main_part(archive: zipfile.ZipFile) -> str:
                 return target
     for start, message in _FOREIGN:
         if any(name.startswith(start) for name in names):
-            raise Unreadable(message)
-    raise Unreadable(_DAMAGED if "[Content_Types].xml" in names else _PLAIN_ZIP)
+            raise UnreadableDocument(message)
+    raise UnreadableDocument(_DAMAGED if "[Content_Types].xml" in names else _PLAIN_ZIP)
 
 
 def _targets(archive: zipfile.ZipFile) -> Iterator[str]:
@@ -144,9 +144,9 @@ def _parse(archive: zipfile.ZipFile, name: str) -> Node:
     with archive.open(name) as part:
         blob = part.read(MAX_PART_BYTES + 1)
     if len(blob) > MAX_PART_BYTES:
-        raise Unreadable(_HUGE)
+        raise UnreadableDocument(_HUGE)
     if b"<!DOCTYPE" in blob[:2000] or b"<!ENTITY" in blob:
-        raise Unreadable(_DAMAGED)
+        raise UnreadableDocument(_DAMAGED)
     parser = etree.XMLParser(resolve_entities=False, no_network=True, load_dtd=False)
     root = etree.fromstring(blob, parser)
     if local_name(root) not in {
@@ -155,7 +155,7 @@ def _parse(archive: zipfile.ZipFile, name: str) -> Node:
         "numbering",
         "styles",
         *_NOTES,
-        *KINDS,
+        *MARGIN_KINDS,
     }:
-        raise Unreadable(_DAMAGED)
+        raise UnreadableDocument(_DAMAGED)
     return root

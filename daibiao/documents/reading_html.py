@@ -12,7 +12,7 @@ from daibiao.documents.ooxml import Node
 from daibiao.documents.reading_insets import INSET_MARK, Omission
 from daibiao.documents.reading_tables import is_layout
 from daibiao.documents.reading_text import plain_text
-from daibiao.documents.unreadable import Unreadable
+from daibiao.documents.unreadable import UnreadableDocument
 
 _START = re.compile(
     rb"\s*(?:<\?xml[^>]*>\s*)?<(?:!doctype html|!--|html|head|body|meta|div|table|p[ >]|h1)",
@@ -38,7 +38,7 @@ def html_lines(data: bytes) -> tuple[list[str], list[Omission]]:
     page = re.sub("(?i)</(?:html|body)>", "", plain_text(_page(data)))
     root = etree.fromstring(f"<html>{page}".encode(), parser)
     if any(error.level_name == "FATAL" for error in parser.error_log):
-        raise Unreadable("网页文件没有读全。请用浏览器打开，把正文复制到 Word 后再试。")
+        raise UnreadableDocument("网页文件没有读全。请用浏览器打开，把正文复制到 Word 后再试。")
     lost: list[Omission] = []
     return _lines(root, lost), lost
 
@@ -51,7 +51,7 @@ def _page(data: bytes) -> bytes:
         content = part.get_payload(decode=True)
         if part.get_content_type() == "text/html" and isinstance(content, bytes):
             return content
-    raise Unreadable("网页文件里没有找到正文。请用 Word 或 WPS 打开，另存为 .docx 后再试。")
+    raise UnreadableDocument("网页文件里没有找到正文。请用 Word 或 WPS 打开，另存为 .docx 后再试。")
 
 
 def _lines(node: Node, lost: list[Omission]) -> list[str]:

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from daibiao.documents.ooxml import Node, attribute, local_name
 from daibiao.documents.reading_insets import Omission
 
-KINDS = {"hdr": "页眉文字", "ftr": "页脚文字"}
+MARGIN_KINDS = {"hdr": "页眉文字", "ftr": "页脚文字"}
 _PAGE = "\ue000"  # stands for what a field that counts pages shows
 _COUNTS_PAGES = re.compile(r"\b(?:NUM|SECTION)?PAGES?\b", re.IGNORECASE)
 _FOLIO = re.compile(
@@ -20,12 +20,12 @@ _NO_WORDS = re.compile(r"[\W_]*(?:\d{1,3}[\W_]*){0,2}")
 def margin_omissions(part: Node) -> Iterator[Omission]:
     """Yield one omission per paragraph with text; compatibility fallbacks give duplicates."""
     for paragraph in (each for each in part.iter() if local_name(each) == "p"):
-        words = " ".join(_FOLIO.sub(" ", "".join(_words(paragraph))).split())
+        words = " ".join(_FOLIO.sub(" ", "".join(_margin_texts(paragraph))).split())
         if not _NO_WORDS.fullmatch(words):
-            yield Omission(KINDS[local_name(part)], words)
+            yield Omission(MARGIN_KINDS[local_name(part)], words)
 
 
-def _words(paragraph: Node) -> Iterator[str]:
+def _margin_texts(paragraph: Node) -> Iterator[str]:
     is_page = False
     for each in _own_nodes(paragraph):
         name = local_name(each)

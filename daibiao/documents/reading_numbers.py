@@ -24,7 +24,7 @@ class Level:
     text: str
 
 
-def chinese(number: int) -> str:
+def format_chinese_number(number: int) -> str:
     """一 to 九十九; beyond that digits, which no heading needs."""
     if number not in range(1, 100):
         return str(number)
@@ -35,7 +35,7 @@ def chinese(number: int) -> str:
 
 def format_counter(number: int, form: str) -> str:
     if form in _CHINESE:
-        return chinese(number)
+        return format_chinese_number(number)
     if form.startswith("decimalEnclosedCircle") and number in range(1, 21):
         return chr(_CIRCLED_ONE + number - 1)
     if form in {"lowerLetter", "upperLetter"} and number in range(1, 27):

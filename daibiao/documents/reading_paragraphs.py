@@ -13,7 +13,7 @@ from daibiao.documents.reading_numbers import ListNumbering
 from daibiao.documents.reading_runs import to_superscript
 from daibiao.documents.reading_tables import is_frame, rows
 from daibiao.documents.title import unbreak_subtitle
-from daibiao.documents.unreadable import Unreadable
+from daibiao.documents.unreadable import UnreadableDocument
 
 # words that are struck out, moved away, or shown a second time for old programs
 _SKIPPED = {"del", "moveFrom", "Fallback", "pPr", "rPr", "instrText", "delText"}
@@ -71,7 +71,7 @@ def _embedded(chunk: Node, collector: InsetCollector) -> list[str]:
     """Return the lines of embedded HTML; any other embedded text is recorded as not read."""
     data = collector.chunks.get(attribute(chunk, "id") or "", b"")
     if is_html(data):
-        with suppress(Unreadable):
+        with suppress(UnreadableDocument):
             text, lost = html_lines(data)
             collector.lost += lost
             return text

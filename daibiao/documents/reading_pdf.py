@@ -9,7 +9,7 @@ from io import BytesIO
 
 from daibiao.documents.parsed_document import ParsedDocument
 from daibiao.documents.reading_insets import Omission
-from daibiao.documents.unreadable import Unreadable
+from daibiao.documents.unreadable import UnreadableDocument
 
 MAX_PAGES = 300
 MIN_PAGE_TEXT = 12
@@ -37,11 +37,13 @@ def read_pdf(data: bytes) -> ParsedDocument:
         pages = PdfReader(BytesIO(data)).pages[: MAX_PAGES + 1]
         contents = [(page.extract_text().strip(), len(page.images)) for page in pages]
     except Exception as error:  # pypdf raises anything from KeyError to RecursionError
-        raise Unreadable(_DAMAGED) from error
+        raise UnreadableDocument(_DAMAGED) from error
     if len(contents) > MAX_PAGES:
-        raise Unreadable(f"这个 PDF 文件超过{MAX_PAGES}页。请检查是否选对了文件，或者拆开再试。")
+        raise UnreadableDocument(
+            f"这个 PDF 文件超过{MAX_PAGES}页。请检查是否选对了文件，或者拆开再试。"
+        )
     if not any(text for text, _ in contents):
-        raise Unreadable(_SCANNED)
+        raise UnreadableDocument(_SCANNED)
     lost = []
     for number, (text, pictures) in enumerate(contents, 1):
         is_scan = not text or (pictures and len(text) < MIN_PAGE_TEXT)

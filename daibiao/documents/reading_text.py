@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import codecs
 
-from daibiao.documents.unreadable import Unreadable
+from daibiao.documents.unreadable import UnreadableDocument
 
 _UNKNOWN = "认不出文字的编码，可能文件已损坏。请用记事本打开，另存为“UTF-8”编码的文本文件后再试。"
 _BINARY = "这不是文本文件，也不是 Word 文件。请用 .docx 或 .txt 文件再试。"
@@ -22,7 +22,7 @@ def plain_text(data: bytes) -> str:
     text = _decode(data)
     sample = text[:_SAMPLE_SIZE]
     if sum(map(_is_control, sample)) > 0.01 * len(sample):
-        raise Unreadable(_BINARY)
+        raise UnreadableDocument(_BINARY)
     return text.replace("\r\n", "\n").replace("\r", "\n")
 
 
@@ -42,7 +42,7 @@ def _decode_strictly(data: bytes, encoding: str) -> str:
     try:
         return data.decode(encoding)
     except UnicodeDecodeError as error:
-        raise Unreadable(_UNKNOWN) from error
+        raise UnreadableDocument(_UNKNOWN) from error
 
 
 def _guess_utf16(data: bytes) -> str | None:
@@ -59,7 +59,7 @@ def _decode_gb18030(data: bytes) -> str:
     text = _decode_strictly(data, "gb18030")
     wide = [c for c in text[:_SAMPLE_SIZE] if not c.isascii()]
     if wide and sum(map(_is_everyday, wide)) < 0.9 * len(wide):
-        raise Unreadable(_UNKNOWN)
+        raise UnreadableDocument(_UNKNOWN)
     return text
 
 

@@ -19,13 +19,13 @@ class SignaturePlace:
     issued_on: float
 
 
-def width(text: str) -> float:
+def text_width(text: str) -> float:
     """The width in characters: a Latin letter or digit is half of one."""
     return sum(1.0 if unicodedata.east_asian_width(c) in "WFA" else 0.5 for c in text)
 
 
-def place(paper: Paper) -> SignaturePlace:
-    issuer, date = width(text_of(paper.issuer)), width(text_of(paper.issued_on))
+def place_signature(paper: Paper) -> SignaturePlace:
+    issuer, date = text_width(text_of(paper.issuer)), text_width(text_of(paper.issued_on))
     at = _sealed(issuer, date) if paper.is_sealed else _unsealed(issuer, date)
     more = _LANDSCAPE_EXTRA_CHARS if paper.is_landscape else 0
     return SignaturePlace(at.issuer + more, at.issued_on + more)
@@ -49,5 +49,5 @@ def _sealed(issuer: float, date: float) -> SignaturePlace:
 
 def mark_size(mark: str) -> float:
     """As large as the standard's example, smaller when the mark must fit one line."""
-    fitting_size = sheet.TEXT_WIDTH.points / max(width(mark), 1)
+    fitting_size = sheet.TEXT_WIDTH.points / max(text_width(mark), 1)
     return min(sheet.MARK_SIZE.points, int(fitting_size * 2) / 2)

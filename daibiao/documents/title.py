@@ -8,7 +8,7 @@ from itertools import combinations, pairwise
 
 from daibiao.documents.paper import Line, Run, text_of
 from daibiao.documents.sheet import COLUMNS
-from daibiao.documents.signature import width
+from daibiao.documents.signature import text_width
 
 # 20 characters of 22 pt fit on a line; two are left free so that the title does not touch the edge
 MAX_LINE_CHARS = 18
@@ -32,12 +32,12 @@ def title_lines(title: Line) -> tuple[Line, ...]:
     """The title's lines: as the writer broke it, or broken here when it is too long."""
     written = _cut(title, [i + 1 for i, sign in enumerate(text_of(title)) if sign == "\n"])
     bare = (_without_newline(part) for part in written)
-    return tuple(piece for part in bare if part for piece in _cut(part, breaks(text_of(part))))
+    return tuple(piece for part in bare if part for piece in _cut(part, find_breaks(text_of(part))))
 
 
 def subtitle_lines(words: Line) -> tuple[Line, ...]:
     """One line where it fits; else broken in good shape, not with one character left over."""
-    return (words,) if width(text_of(words)) < COLUMNS.amount else title_lines(words)
+    return (words,) if text_width(text_of(words)) < COLUMNS.amount else title_lines(words)
 
 
 def unbreak_subtitle(text: str) -> str:
@@ -52,16 +52,16 @@ def unbreak_subtitle(text: str) -> str:
     return joined if text == as_written or _OCCASION.fullmatch(joined) else text
 
 
-def breaks(text: str) -> list[int]:
+def find_breaks(text: str) -> list[int]:
     """Where to break the text so that every line fits, with as few lines as can be."""
-    fewest = -(-len(text) // MAX_LINE_CHARS)
-    if fewest <= 1:
+    min_lines = -(-len(text) // MAX_LINE_CHARS)
+    if min_lines <= 1:
         return []
     costs = {i: _cost_at(text, i) for i in range(2, len(text) - 1)}
     places = [i for i, cost in costs.items() if cost < _FORBIDDEN]
     splits = [
         (0, *split, len(text))
-        for lines in range(fewest, _MAX_LINES + 1)
+        for lines in range(min_lines, _MAX_LINES + 1)
         for split in combinations(places, lines - 1)
     ]
     fitting = [split for split in splits if max(_lengths(split)) <= MAX_LINE_CHARS]

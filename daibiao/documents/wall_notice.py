@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from daibiao.documents.paper import Paper
 from daibiao.documents.pdf import available_families, system_fonts, typeset
-from daibiao.documents.pdf_data import data_of
+from daibiao.documents.pdf_data import build_paper_data
 
 A4_TO_A3 = 2**0.5
 MARGIN = 45.0  # points; the wider page keeps the larger names on one line
@@ -14,7 +14,7 @@ NAME_PITCH = 32.0
 
 def write(paper: Paper) -> bytes:
     """A PDF. Raises NoChineseFont."""
-    fonts, data = system_fonts(), data_of(paper)
+    fonts, data = system_fonts(), build_paper_data(paper)
     sheet = {
         name: value if isinstance(value, str) else value * A4_TO_A3
         for name, value in data["sheet"].items()

@@ -10,8 +10,8 @@ import docx
 from docx.oxml.section import CT_SectPr
 
 from daibiao.documents import sheet
-from daibiao.documents.book import PrintedBook
-from daibiao.documents.book_data import data_of
+from daibiao.documents.book import PrintedRegister
+from daibiao.documents.book_data import build_register_data
 from daibiao.documents.sheet import POINTS_PER_MM, TWIPS_PER_POINT, Font
 from daibiao.documents.word_page import blank_document
 from daibiao.documents.word_xml import Element, clean, el, field, fonts, off, text, val
@@ -20,8 +20,8 @@ _SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
 _FOOTER_SIZE = 9.0
 
 
-def write(book: PrintedBook) -> bytes:
-    data = data_of(book)
+def write(register: PrintedRegister) -> bytes:
+    data = build_register_data(register)
     document = docx.Document(BytesIO(blank_document()))
     end = document.element.body.sectPr
     for element in _elements(data):
@@ -32,7 +32,7 @@ def write(book: PrintedBook) -> bytes:
     footer = section.footer._element  # noqa: SLF001 -- a footer has no public element
     footer.clear()
     footer.append(_folio())
-    document.core_properties.title = clean(book.title)
+    document.core_properties.title = clean(register.title)
     buffer = BytesIO()
     document.save(buffer)
     return buffer.getvalue()

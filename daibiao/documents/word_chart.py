@@ -32,7 +32,7 @@ COLOUR = "17566A"
 _NAMES = {"c": _C, "a": _A, "r": _R}
 
 
-def chart(block: Block, part: Part, number: int) -> Iterator[Element]:
+def build_chart(block: Block, part: Part, number: int) -> Iterator[Element]:
     """The words over the chart and the chart, kept on one page."""
     bars = list(bars_of(block))
     if block.runs:

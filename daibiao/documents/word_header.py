@@ -11,7 +11,7 @@ from daibiao.documents.word_xml import Element, clean, el, fonts, paragraph, run
 _EIGHTHS_OF_A_POINT = 8
 
 
-def header(content: Header | None) -> Iterator[Element]:
+def build_header(content: Header | None) -> Iterator[Element]:
     if content is None:
         return
     yield _mark(content.mark)
@@ -46,7 +46,7 @@ def _number(content: Header) -> Element:
 
 
 def _with_signer(content: Header) -> list[Element]:
-    used = signature.width(f"{text_of(line(content.number))}签发人：{content.signer}") + 2
+    used = signature.text_width(f"{text_of(line(content.number))}签发人：{content.signer}") + 2
     gap = "\u3000" * max(int(sheet.COLUMNS.amount - used), 1)
     label = (Run("\u3000"), *line(content.number), Run(f"{gap}签发人："))
     return [

@@ -14,7 +14,7 @@ _BLANK = "\u3000"
 _COPIES = "抄送："
 
 
-def imprint(content: Imprint | None) -> Iterator[Element]:
+def build_imprint(content: Imprint | None) -> Iterator[Element]:
     """Yield a floating table at the bottom of the text area, as wide as the text."""
     if content is None:
         return

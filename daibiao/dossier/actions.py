@@ -14,7 +14,7 @@ from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 
 
-def is_themselves(person: Person, by: Author) -> bool:
+def is_own_dossier(person: Person, by: Author) -> bool:
     """Whether the author acts as that very deputy."""
     if by.identity is None:
         return False
@@ -28,7 +28,7 @@ def object_to(*, objection: Objection, by: Author) -> Objection:
 
     A deputy's account has no write access to the township; it is granted for this row only.
     """
-    if is_themselves(objection.deputy, by):
+    if is_own_dossier(objection.deputy, by):
         by = replace(by, townships=frozenset({objection.deputy.township_id}))
     else:
         objection.taken_by = by.name
@@ -50,3 +50,7 @@ def answer(*, objection: Objection, outcome: str, words: str, on: date, by: Auth
     objection.answered_on, objection.answered_by = on, by.name
     save(row=objection, township=objection.township_id, by=by, verb="answer")
     return objection
+
+
+# Names of earlier releases.
+is_themselves = is_own_dossier

@@ -9,9 +9,9 @@ from typing import Any
 
 from django.db.models import Q
 
-from daibiao.catalogue import HAPPENINGS
+from daibiao.catalogue import EVENT_REGISTERS
 from daibiao.congress.models import DeputyReport
-from daibiao.dossier.parts import Deed
+from daibiao.dossier.parts import DossierRecord
 from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind, Presence
 from daibiao.homes.models import Reception
 from daibiao.households.models import Visit
@@ -24,9 +24,9 @@ from daibiao.registers.due import shorten
 from daibiao.registers.standing import Standing
 
 REGISTERS_BY_EVENT_KIND = {
-    EventKind(register.happening): register for register in HAPPENINGS.values()
+    EventKind(register.event_kind): register for register in EVENT_REGISTERS.values()
 }
-OWN_ROWS = tuple(register.beside_event for register in REGISTERS_BY_EVENT_KIND.values())
+OWN_ROWS = tuple(register.event_relation for register in REGISTERS_BY_EVENT_KIND.values())
 RATING_TEMPLATE = "满意{}票、基本满意{}票、不满意{}票"
 
 
@@ -34,7 +34,7 @@ def within(period: Period, path: str) -> Q:
     return Q(**{f"{path}__gte": period.first, f"{path}__lte": period.last})
 
 
-def attended(person: Person, period: Period) -> list[tuple[EventKind, Deed]]:
+def read_attendance(person: Person, period: Period) -> list[tuple[EventKind, DossierRecord]]:
     """Return (event kind, deed) for each attendance row, except at the deputy's own 述职."""
     rows = Attendance.objects.filter(
         within(period, "event__held_on"),
@@ -50,9 +50,9 @@ def attended(person: Person, period: Period) -> list[tuple[EventKind, Deed]]:
     ]
 
 
-def _attendance_deed(attendance: Attendance) -> Deed:
-    register, row = book_of(attendance.event) or ("attendance", attendance.pk)
-    return Deed(
+def _attendance_deed(attendance: Attendance) -> DossierRecord:
+    register, row = find_register_row(attendance.event) or ("attendance", attendance.pk)
+    return DossierRecord(
         day=attendance.event.held_on,
         kind=attendance.event.get_kind_display(),
         title=attendance.event.title,
@@ -64,10 +64,10 @@ def _attendance_deed(attendance: Attendance) -> Deed:
     )
 
 
-def book_of(event: Event) -> tuple[str, int] | None:
+def find_register_row(event: Event) -> tuple[str, int] | None:
     """Return the event's (register slug, row key), or None. Select `OWN_ROWS` with the event."""
     register = REGISTERS_BY_EVENT_KIND.get(EventKind(event.kind))
-    row: Any = getattr(event, register.beside_event, None) if register else None
+    row: Any = getattr(event, register.event_relation, None) if register else None
     return (register.slug, row.pk) if register and row else None
 
 
@@ -88,14 +88,14 @@ def _describe_absence(attendance: Attendance) -> str:
     )
 
 
-def received(person: Person, period: Period) -> Iterator[Deed]:
+def read_receptions(person: Person, period: Period) -> Iterator[DossierRecord]:
     """Yield the receptions at which the deputy received voters."""
     rows = Reception.objects.filter(
         within(period, "event__held_on"), received_by=person, event__standing=Standing.CONFIRMED
     )
     for reception in rows.select_related("event__home"):
         note = f"接待{reception.visitors}人次" if reception.visitors else ""
-        yield Deed(
+        yield DossierRecord(
             day=reception.event.held_on,
             kind="接待选民",
             title=str(reception.event.home or reception.event.title),
@@ -105,21 +105,21 @@ def received(person: Person, period: Period) -> Iterator[Deed]:
         )
 
 
-def went(person: Person) -> Q:
+def visited_by(person: Person) -> Q:
     """Return a filter for the visits that the deputy made, alone or with others."""
     accompanied = Visit.companions.through._default_manager.filter(person=person)
     return Q(deputy=person) | Q(pk__in=accompanied.values("visit"))
 
 
-def visited(person: Person, period: Period) -> list[tuple[int | None, Deed]]:
+def read_visits(person: Person, period: Period) -> list[tuple[int | None, DossierRecord]]:
     """Return (household key, deed) for each visit. Names and addresses stay out of dossiers."""
     rows = Visit.objects.filter(
-        went(person), within(period, "visited_on"), standing=Standing.CONFIRMED
+        visited_by(person), within(period, "visited_on"), standing=Standing.CONFIRMED
     )
     return [
         (
             visit.household_id,
-            Deed(
+            DossierRecord(
                 day=visit.visited_on,
                 kind=visit.get_form_display() or "走访联系",
                 title=f"{visit.village or '本乡镇'}1户",
@@ -132,15 +132,15 @@ def visited(person: Person, period: Period) -> list[tuple[int | None, Deed]]:
 
 
 @dataclass(frozen=True)
-class Signed:
+class SignedSuggestion:
     """A suggestion that the deputy leads or only signed."""
 
-    deed: Deed
+    deed: DossierRecord
     leads: bool
     is_settled: bool
 
 
-def suggested(person: Person, period: Period) -> Iterator[Signed]:
+def read_suggestions(person: Person, period: Period) -> Iterator[SignedSuggestion]:
     """Yield the suggestions that the deputy led or co-signed, including withdrawn ones."""
     rows = Suggestion.objects.filter(
         Q(lead=person) | Q(cosponsors=person),
@@ -155,8 +155,8 @@ def suggested(person: Person, period: Period) -> Iterator[Signed]:
             or ("已答复" if suggestion.replied_on else "办理中")
         )
         notes = (result, suggestion.get_satisfaction_display())
-        yield Signed(
-            Deed(
+        yield SignedSuggestion(
+            DossierRecord(
                 day=suggestion.received_on,
                 kind="领衔建议" if leads else "附议建议",
                 title=shorten(suggestion.title),
@@ -169,13 +169,13 @@ def suggested(person: Person, period: Period) -> Iterator[Signed]:
         )
 
 
-def mediated(person: Person, period: Period) -> Iterator[Deed]:
+def read_disputes(person: Person, period: Period) -> Iterator[DossierRecord]:
     """Disputes that the deputy helped with, by village and kind and never by their parties."""
     rows = Dispute.objects.filter(
         within(period, "found_on"), deputies=person, standing=Standing.CONFIRMED
     )
     for case in rows.select_related("village"):
-        yield Deed(
+        yield DossierRecord(
             day=case.found_on,
             kind=case.get_part_display() or "参与调解",
             title=case.called,
@@ -185,7 +185,7 @@ def mediated(person: Person, period: Period) -> Iterator[Deed]:
         )
 
 
-def reported(person: Person, period: Period) -> Iterator[Deed]:
+def read_voter_reports(person: Person, period: Period) -> Iterator[DossierRecord]:
     """Yield the deputy's reports to voters, with their ratings."""
     rows = DeputyReport.objects.filter(
         within(period, "event__held_on"), deputy=person, event__standing=Standing.CONFIRMED
@@ -194,7 +194,7 @@ def reported(person: Person, period: Period) -> Iterator[Deed]:
         voters = f"{report.voters}名选民参加" if report.voters else ""
         votes = (report.satisfied, report.basically, report.dissatisfied)
         ballot = "" if None in votes else RATING_TEMPLATE.format(*votes)
-        yield Deed(
+        yield DossierRecord(
             day=report.event.held_on,
             kind="述职",
             title=report.event.place or "向选民述职",
@@ -204,13 +204,13 @@ def reported(person: Person, period: Period) -> Iterator[Deed]:
         )
 
 
-def honoured(person: Person, period: Period) -> Iterator[Deed]:
+def read_awards(person: Person, period: Period) -> Iterator[DossierRecord]:
     """Yield the deputy's awards."""
     rows = Award.objects.filter(
         within(period, "awarded_on"), deputy=person, standing=Standing.CONFIRMED
     )
     for award in rows:
-        yield Deed(
+        yield DossierRecord(
             day=award.awarded_on,
             kind="表彰奖励",
             title=award.title,
@@ -220,7 +220,7 @@ def honoured(person: Person, period: Period) -> Iterator[Deed]:
         )
 
 
-def sessions_held(person: Person, seats: list[tuple[date | None, date | None]]) -> int:
+def count_sessions_held(person: Person, seats: list[tuple[date | None, date | None]]) -> int:
     """How many sessions of the township were held while the deputy was in office."""
     held = Event.objects.filter(
         township=person.township_id, kind=EventKind.SESSION, standing=Standing.CONFIRMED

@@ -13,7 +13,7 @@ from daibiao.documents.form import (
     fit_items,
     truncate,
 )
-from daibiao.dossier.parts import Basics, Deed, Dossier
+from daibiao.dossier.parts import Basics, Dossier, DossierRecord
 from daibiao.dossier.queries import AROUND
 
 PART_NUMERALS = "二三四五六七八"
@@ -24,9 +24,11 @@ TEXT_WIDTH = 20
 LINES_PER_PART = (5, 3, 5, 8, 6, 3, 3)  # of the parts two to eight
 
 
-def form_of(dossier: Dossier, town: str) -> PrintedForm:
+def build_dossier_form(dossier: Dossier, town: str) -> PrintedForm:
     first, last = dossier.period.first, dossier.period.last
-    parts = zip(PART_NUMERALS, dossier.parts[1:], sentences(dossier), LINES_PER_PART, strict=True)
+    parts = zip(
+        PART_NUMERALS, dossier.parts[1:], part_summaries(dossier), LINES_PER_PART, strict=True
+    )
     return PrintedForm(
         title=f"{town}人大代表履职档案",
         under=(f"{_format_day(first)}—{_format_day(last)}", "由台账汇总；不打分，不排名"),
@@ -41,7 +43,7 @@ def form_of(dossier: Dossier, town: str) -> PrintedForm:
     )
 
 
-def sentences(dossier: Dossier) -> tuple[str, ...]:
+def part_summaries(dossier: Dossier) -> tuple[str, ...]:
     """Return one summary sentence for each of parts two to eight."""
     meetings, activities, suggestions = dossier.meetings, dossier.activities, dossier.suggestions
     absent = f"，未经批准缺席{meetings.absences}次" if meetings.absences else ""
@@ -50,7 +52,7 @@ def sentences(dossier: Dossier) -> tuple[str, ...]:
         f"参加活动{activities.together}次，接待选民{activities.receptions}次，"
         f"走访联系{activities.visits}户次"
     )
-    sentences = (
+    part_summaries = (
         f"本届人代会{len(meetings.sessions)}次，出席{meetings.present}次{leave}{absent}。",
         f"参加{_count_attended(dossier.inspections.deeds)}次。",
         f"参加{_count_attended(dossier.trainings.deeds)}场次。",
@@ -63,15 +65,15 @@ def sentences(dossier: Dossier) -> tuple[str, ...]:
     parts = (part for _, part in dossier.parts[1:])
     return tuple(
         sentence if part.deeds or part in always_shown else NO_RECORDS
-        for sentence, part in zip(sentences, parts, strict=True)
+        for sentence, part in zip(part_summaries, parts, strict=True)
     )
 
 
-def _count_attended(deeds: Iterable[Deed]) -> int:
+def _count_attended(deeds: Iterable[DossierRecord]) -> int:
     return sum(deed.was_there for deed in deeds)
 
 
-def _part_row(label: str, summary: str, deeds: Sequence[Deed], lines: int) -> FormRow:
+def _part_row(label: str, summary: str, deeds: Sequence[DossierRecord], lines: int) -> FormRow:
     """Build one part's row. Visits are only counted, because listing them would fill the page."""
     years = {deed.day.year for deed in deeds if deed.day}
     shown = [deed for deed in deeds if deed.register != "visits"]
@@ -80,7 +82,7 @@ def _part_row(label: str, summary: str, deeds: Sequence[Deed], lines: int) -> Fo
     return FormRow((FormCell(label, LABEL_WIDTH, is_label=True), FormCell(text, TEXT_WIDTH)), lines)
 
 
-def _format_deed(deed: Deed, *, with_year: bool) -> str:
+def _format_deed(deed: DossierRecord, *, with_year: bool) -> str:
     day = f"{deed.day.month}月{deed.day.day}日" if deed.day else ""
     year = f"{deed.day.year}年" if deed.day and with_year else ""
     return f"{year}{day}{deed.title}{'' if deed.was_there else f'（{deed.note}）'}"

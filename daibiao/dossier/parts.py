@@ -10,7 +10,7 @@ from daibiao.lib.periods import Period
 
 
 @dataclass(frozen=True, kw_only=True)
-class Deed:
+class DossierRecord:
     """One register row that involves the deputy, identified by `register` and `row`.
 
     `note` describes their attendance or role: 请假（病假，主席批准）, 附议, 满意35票.
@@ -30,11 +30,11 @@ class Deed:
         return self.register, self.row
 
 
-Deeds = tuple[Deed, ...]
+DossierRecords = tuple[DossierRecord, ...]
 
 
 @dataclass(frozen=True, kw_only=True)
-class SeatInWords:
+class MandateSummary:
     """One mandate in words."""
 
     level: str
@@ -60,19 +60,19 @@ class Basics:
     party: str
     education: str
     has_fixed_wage: bool | None
-    seats: tuple[SeatInWords, ...]
+    seats: tuple[MandateSummary, ...]
     groups: tuple[str, ...]
     homes: tuple[str, ...]
     missing: tuple[str, ...]
-    deeds: Deeds = ()
+    deeds: DossierRecords = ()
 
 
 @dataclass(frozen=True, kw_only=True)
 class Meetings:
     """二、会议. `sessions` cover the term; `unknown` counts those with no attendance row."""
 
-    deeds: Deeds
-    sessions: Deeds
+    deeds: DossierRecords
+    sessions: DossierRecords
     unknown: int = 0
 
     @property
@@ -93,14 +93,14 @@ class Meetings:
 class Inspections:
     """三、视察调研."""
 
-    deeds: Deeds
+    deeds: DossierRecords
 
 
 @dataclass(frozen=True, kw_only=True)
 class Trainings:
     """四、学习培训."""
 
-    deeds: Deeds
+    deeds: DossierRecords
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -117,21 +117,21 @@ class Household:
 class Activities:
     """五、代表活动和联系群众. `shared` are activities of deputies, `on_duty` their receptions."""
 
-    deeds: Deeds
+    deeds: DossierRecords
     together: int
     receptions: int
     visits: int
     opinions: int
     households: tuple[Household, ...]
-    shared: Deeds = ()
-    on_duty: Deeds = ()
+    shared: DossierRecords = ()
+    on_duty: DossierRecords = ()
 
 
 @dataclass(frozen=True, kw_only=True)
 class Suggestions:
     """六、议案建议. `settled` are those of which the matter was solved."""
 
-    deeds: Deeds
+    deeds: DossierRecords
     led: int
     cosponsored: int
     settled: int
@@ -141,7 +141,7 @@ class Suggestions:
 class Reports:
     """七、述职和接受监督. `in_term` counts the whole term."""
 
-    deeds: Deeds
+    deeds: DossierRecords
     in_term: int
 
 
@@ -149,7 +149,7 @@ class Reports:
 class Awards:
     """八、表彰奖励."""
 
-    deeds: Deeds
+    deeds: DossierRecords
 
 
 Part = Basics | Meetings | Inspections | Trainings | Activities | Suggestions | Reports | Awards
@@ -194,10 +194,10 @@ class Dossier:
         return tuple(zip(TITLES, parts, strict=True))
 
     @property
-    def deeds(self) -> Deeds:
+    def deeds(self) -> DossierRecords:
         """The deeds of all parts, newest first."""
         return tuple(newest_first(deed for _, part in self.parts for deed in part.deeds))
 
 
-def newest_first(deeds: Iterable[Deed]) -> Iterator[Deed]:
+def newest_first(deeds: Iterable[DossierRecord]) -> Iterator[DossierRecord]:
     yield from sorted(deeds, key=lambda deed: (deed.day or date.min, deed.row), reverse=True)

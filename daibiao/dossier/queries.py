@@ -14,14 +14,14 @@ from daibiao.dossier.parts import (
     Activities,
     Awards,
     Basics,
-    Deed,
-    Deeds,
     Dossier,
+    DossierRecord,
+    DossierRecords,
     Household,
     Inspections,
+    MandateSummary,
     Meetings,
     Reports,
-    SeatInWords,
     Suggestions,
     Trainings,
     newest_first,
@@ -44,7 +44,7 @@ NEEDED = (
     ("phone", "电话"),
 )
 AROUND = date(1954, 9, 15)  # stands in for an unknown start: no congress is older
-Attended = Sequence[tuple[EventKind, Deed]]
+Attended = Sequence[tuple[EventKind, DossierRecord]]
 
 
 @dataclass(frozen=True)
@@ -74,9 +74,9 @@ def _current_term(mandates: Iterable[Mandate], today: date) -> Period:
 def dossier_of(person: Person, period: Period, held: HeldMandates) -> Dossier:
     """Return the dossier for a period, in a fixed number of queries."""
     span = Period(min(period.first, held.term.first), max(period.last, held.term.last))
-    attended = books.attended(person, span)
-    reports = tuple(newest_first(books.reported(person, span)))
-    suggested = list(books.suggested(person, period))
+    attended = books.read_attendance(person, span)
+    reports = tuple(newest_first(books.read_voter_reports(person, span)))
+    suggested = list(books.read_suggestions(person, period))
     return Dossier(
         person=person.pk,
         period=period,
@@ -95,7 +95,7 @@ def dossier_of(person: Person, period: Period, held: HeldMandates) -> Dossier:
             deeds=_filter_by_period(period, reports),
             in_term=len(_filter_by_period(held.term, reports)),
         ),
-        awards=Awards(deeds=tuple(newest_first(books.honoured(person, period)))),
+        awards=Awards(deeds=tuple(newest_first(books.read_awards(person, period)))),
     )
 
 
@@ -120,8 +120,8 @@ def _build_basics(person: Person, mandates: Sequence[Mandate]) -> Basics:
     )
 
 
-def _describe_seat(mandate: Mandate) -> SeatInWords:
-    return SeatInWords(
+def _describe_seat(mandate: Mandate) -> MandateSummary:
+    return MandateSummary(
         level=mandate.get_level_display(),
         term=str(mandate.term or ""),
         since=mandate.started_on,
@@ -138,7 +138,7 @@ def _build_meetings(
 ) -> Meetings:
     seats = [mandate for mandate in held.mandates if mandate.level == Level.TOWNSHIP][:1]
     sessions = _filter_by_kind(attended, EventKind.SESSION, held.term)
-    session_count = books.sessions_held(
+    session_count = books.count_sessions_held(
         person, [(mandate.started_on, mandate.ended_on) for mandate in seats]
     )
     return Meetings(
@@ -151,11 +151,11 @@ def _build_meetings(
 
 
 def _build_activities(person: Person, period: Period, attended: Attended) -> Activities:
-    receptions = list(books.received(person, period))
+    receptions = list(books.read_receptions(person, period))
     on_duty = {deed.key for deed in receptions}
     activities = _filter_by_kind(attended, EventKind.ACTIVITY, period)
     others = _filter_by_kind(attended, (EventKind.RECEPTION, EventKind.DEPUTY_REPORT), period)
-    visits = books.visited(person, period)
+    visits = books.read_visits(person, period)
     opinions = Opinion.objects.filter(
         books.within(period, "received_on"), deputy=person, standing=Standing.CONFIRMED
     )
@@ -163,7 +163,7 @@ def _build_activities(person: Person, period: Period, attended: Attended) -> Act
         *activities,
         *receptions,
         *(deed for _, deed in visits),
-        *books.mediated(person, period),
+        *books.read_disputes(person, period),
     ]
     deeds += [deed for deed in others if deed.key not in on_duty]
     return Activities(
@@ -179,7 +179,7 @@ def _build_activities(person: Person, period: Period, attended: Attended) -> Act
 
 
 def _build_households(
-    person: Person, period: Period, visits: Sequence[tuple[int | None, Deed]]
+    person: Person, period: Period, visits: Sequence[tuple[int | None, DossierRecord]]
 ) -> tuple[Household, ...]:
     """Return the households paired with the deputy in the period, numbered in register order."""
     rows = Pairing.objects.filter(
@@ -199,14 +199,14 @@ def _build_households(
 
 def _filter_by_kind(
     attended: Attended, kinds: EventKind | tuple[EventKind, ...], period: Period
-) -> Deeds:
+) -> DossierRecords:
     wanted = kinds if isinstance(kinds, tuple) else (kinds,)
     return _filter_by_period(
         period, newest_first(deed for kind, deed in attended if kind in wanted)
     )
 
 
-def _filter_by_period(period: Period, deeds: Iterable[Deed]) -> Deeds:
+def _filter_by_period(period: Period, deeds: Iterable[DossierRecord]) -> DossierRecords:
     return tuple(deed for deed in deeds if deed.day and deed.day in period)
 
 

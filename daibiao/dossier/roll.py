@@ -41,7 +41,7 @@ BETWEEN_SESSIONS = frozenset({INSPECTIONS, TRAININGS, ACTIVITIES, SUGGESTIONS, R
 LastDayByPart = dict[int, date]  # by part, the last day in the period
 
 
-class Lack(StrEnum):
+class DossierGap(StrEnum):
     """A gap in a dossier, by which the office can filter the list."""
 
     IDLE = "idle"
@@ -49,15 +49,15 @@ class Lack(StrEnum):
     INCOMPLETE = "incomplete"
 
 
-LACKS = {
-    Lack.IDLE: "闭会期间没有履职记录",
-    Lack.UNREPORTED: "本届没有述职",
-    Lack.INCOMPLETE: "基本情况不全",
+DOSSIER_GAPS = {
+    DossierGap.IDLE: "闭会期间没有履职记录",
+    DossierGap.UNREPORTED: "本届没有述职",
+    DossierGap.INCOMPLETE: "基本情况不全",
 }
 
 
 @dataclass(frozen=True, kw_only=True)
-class RollLine:
+class OverviewRow:
     person: int
     name: str
     village: str
@@ -66,7 +66,7 @@ class RollLine:
     ended_on: date | None
     has: tuple[bool, ...]
     last: date | None
-    lacks: tuple[Lack, ...]
+    lacks: tuple[DossierGap, ...]
 
     @property
     def parts(self) -> list[tuple[str, bool]]:
@@ -74,10 +74,10 @@ class RollLine:
 
     @property
     def lacking(self) -> list[str]:
-        return [LACKS[lack] for lack in self.lacks]
+        return [DOSSIER_GAPS[lack] for lack in self.lacks]
 
 
-def roll(township: Township, period: Period) -> list[RollLine]:
+def build_overview(township: Township, period: Period) -> list[OverviewRow]:
     """Return a line per holder of a township seat in the period, in a fixed number of queries."""
     seats = _seats(township, period)
     days = _last_days(township, period)
@@ -103,16 +103,16 @@ def _seats(township: Township, period: Period) -> list[Mandate]:
 
 def _build_line(
     seat: Mandate, last: LastDayByPart, groups: dict[int, list[str]], reported: frozenset[int]
-) -> RollLine:
+) -> OverviewRow:
     person = seat.person
     group_names = tuple(groups.get(person.pk, ()))
     is_complete = all(getattr(person, name) not in {"", None} for name, _ in NEEDED)
     lacks = {
-        Lack.IDLE: not BETWEEN_SESSIONS & last.keys(),
-        Lack.UNREPORTED: person.pk not in reported,
-        Lack.INCOMPLETE: not (is_complete and group_names),
+        DossierGap.IDLE: not BETWEEN_SESSIONS & last.keys(),
+        DossierGap.UNREPORTED: person.pk not in reported,
+        DossierGap.INCOMPLETE: not (is_complete and group_names),
     }
-    return RollLine(
+    return OverviewRow(
         person=person.pk,
         name=person.name,
         village=str(person.village or ""),

@@ -12,7 +12,14 @@ from django.db import transaction
 
 from daibiao.dossier.models import Allowance, RuleItem, RuleSet
 from daibiao.dossier.queries import dossier_of, mandates_of
-from daibiao.dossier.scoring import BY_CODE, WHOLE, Item, Scored, scored, total
+from daibiao.dossier.scoring import (
+    BY_CODE,
+    WHOLE,
+    ScoreLine,
+    ScoringRule,
+    compute_score_lines,
+    total,
+)
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person
 from daibiao.places.models import Township
@@ -20,16 +27,16 @@ from daibiao.places.queries import parameter
 from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
 
-SWITCH = "deputy.score_total"
+SCORING_PARAMETER = "deputy.score_total"
 
 
 def full_score(township: Township, on: date) -> int | None:
     """Return the maximum score, or None if scoring is off and must not be shown at all."""
-    return parameter(SWITCH, township, on).value
+    return parameter(SCORING_PARAMETER, township, on).value
 
 
 @transaction.atomic
-def adopt_rules(*, rules: RuleSet, items: Sequence[Item], full: int, by: Author) -> RuleSet:
+def adopt_rules(*, rules: RuleSet, items: Sequence[ScoringRule], full: int, by: Author) -> RuleSet:
     """Create or replace a year's rules. Raises ValidationError, NotAllowed."""
     by.must_write(rules.township_id)
     if not items or not {item.measure for item in items} <= BY_CODE.keys():
@@ -54,7 +61,7 @@ def adopt_rules(*, rules: RuleSet, items: Sequence[Item], full: int, by: Author)
 
 
 @transaction.atomic
-def allow(*, allowance: Allowance, by: Author) -> Allowance:
+def save_allowance(*, allowance: Allowance, by: Author) -> Allowance:
     """Store a deputy's allowance for age, illness or distance, replacing that of the same year."""
     existing = Allowance.objects.filter(deputy=allowance.deputy, year=allowance.year).first()
     if existing:
@@ -70,7 +77,7 @@ class Score:
 
     rules: RuleSet
     period: Period
-    lines: Sequence[Scored]
+    lines: Sequence[ScoreLine]
     total: Decimal
     allowance: Allowance | None
 
@@ -84,7 +91,7 @@ def score_of(person: Person, year: int, today: date) -> Score | None:
         return None
     period = Period(first, last)
     allowance = Allowance.objects.filter(deputy=person, year=year).first()
-    lines = scored(
+    lines = compute_score_lines(
         dossier_of(person, period, mandates_of(person, today)),
         items_of(rules),
         allowance.share if allowance else WHOLE,
@@ -92,6 +99,6 @@ def score_of(person: Person, year: int, today: date) -> Score | None:
     return Score(rules, period, lines, total(lines), allowance)
 
 
-def items_of(rules: RuleSet) -> list[Item]:
+def items_of(rules: RuleSet) -> list[ScoringRule]:
     rows = rules.items.all()
-    return [Item(row.measure, row.points, row.cap, row.weight) for row in rows]
+    return [ScoringRule(row.measure, row.points, row.cap, row.weight) for row in rows]

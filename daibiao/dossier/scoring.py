@@ -62,7 +62,7 @@ BY_CODE = {measure.code: measure for measure in MEASURES}
 
 
 @dataclass(frozen=True)
-class Item:
+class ScoringRule:
     """A scoring rule: `points` per occurrence, up to `cap`, weighted by `weight` percent."""
 
     measure: str
@@ -76,25 +76,27 @@ class Item:
 
 
 @dataclass(frozen=True)
-class Scored:
+class ScoreLine:
     measure: ScoreMeasure
-    item: Item
+    item: ScoringRule
     count: int
     points: Decimal
 
 
-def scored(dossier: Dossier, items: Iterable[Item], share: int = WHOLE) -> list[Scored]:
+def compute_score_lines(
+    dossier: Dossier, items: Iterable[ScoringRule], share: int = WHOLE
+) -> list[ScoreLine]:
     """Return the points for each item. `share` is the deputy's target, in percent of the usual."""
     lines = []
     for item in items:
         measure = BY_CODE[item.measure]
         count = measure.count(dossier)
         earned = min(item.points * count * WHOLE / share, item.cap) * item.weight / WHOLE
-        lines.append(Scored(measure, item, count, _round_to_tenth(earned)))
+        lines.append(ScoreLine(measure, item, count, _round_to_tenth(earned)))
     return lines
 
 
-def total(lines: Sequence[Scored]) -> Decimal:
+def total(lines: Sequence[ScoreLine]) -> Decimal:
     return sum((line.points for line in lines), Decimal(0))
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from daibiao.dossier.parts import Deed
+from daibiao.dossier.parts import DossierRecord
 from daibiao.lib.periods import Period
 
 # A square's side and the pitch of the grid, in drawing units.
@@ -17,7 +17,7 @@ MAX_SHADE = 2  # deeds on a day that are drawn dark
 
 
 @dataclass(frozen=True)
-class Square:
+class DayCell:
     day: date
     x: int
     y: int
@@ -28,16 +28,16 @@ class Square:
         return min(len(self.deeds), MAX_SHADE)
 
     @property
-    def words(self) -> str:
+    def label(self) -> str:
         return f"{self.day.month}月{self.day.day}日 {'；'.join(self.deeds)}"
 
 
 @dataclass(frozen=True)
-class Strip:
+class HeatMap:
     """One year. `months` are the deeds of each month up to the last day shown."""
 
     year: int
-    squares: tuple[Square, ...]
+    squares: tuple[DayCell, ...]
     months: tuple[tuple[int, int], ...]
     width: int
     height: int = 7 * STEP
@@ -51,7 +51,7 @@ class Strip:
         return sum(number for _, number in self.months)
 
 
-def strips(deeds: Iterable[Deed], period: Period) -> list[Strip]:
+def build_heat_maps(deeds: Iterable[DossierRecord], period: Period) -> list[HeatMap]:
     """Return a strip for each year with deeds, newest first. Absences are left out."""
     by_day: defaultdict[date, list[str]] = defaultdict(list)
     for deed in deeds:
@@ -61,7 +61,7 @@ def strips(deeds: Iterable[Deed], period: Period) -> list[Strip]:
     return [_build_strip(year, by_day, period) for year in years]
 
 
-def _build_strip(year: int, deeds_by_day: dict[date, list[str]], period: Period) -> Strip:
+def _build_strip(year: int, deeds_by_day: dict[date, list[str]], period: Period) -> HeatMap:
     first, last = date(year, 1, 1), min(date(year, 12, 31), period.last)
     offset = first.weekday()
     squares = []
@@ -69,9 +69,9 @@ def _build_strip(year: int, deeds_by_day: dict[date, list[str]], period: Period)
         day = first + timedelta(days=number)
         week, weekday = divmod(number + offset, 7)
         deeds = tuple(deeds_by_day.get(day, ()))
-        squares.append(Square(day, week * STEP, weekday * STEP, deeds))
+        squares.append(DayCell(day, week * STEP, weekday * STEP, deeds))
     per_month = Counter(
         day.month for day, deeds in deeds_by_day.items() for _ in deeds if day.year == year
     )
     months = tuple((month, per_month[month]) for month in range(1, last.month + 1))
-    return Strip(year, tuple(squares), months, squares[-1].x + SIDE)
+    return HeatMap(year, tuple(squares), months, squares[-1].x + SIDE)

@@ -11,11 +11,11 @@ from daibiao.election_papers.lists import (
     ListContext,
     ListHeading,
     ListLine,
-    day_in,
-    month_in,
+    parse_day_cell,
+    parse_month_cell,
 )
-from daibiao.election_papers.questions import SKIP, Found, ListQuestion
-from daibiao.elections.actions import keep_row
+from daibiao.election_papers.questions import SKIP, ListQuestion, PreviewEntry
+from daibiao.elections.actions import save_election_row
 from daibiao.elections.kinds.candidates import ProposedBy
 from daibiao.elections.models import Candidate, Contest, Election
 from daibiao.lib.sheets.table import SheetColumn, SheetTable
@@ -42,7 +42,7 @@ LAYOUT = Layout(
         "proposers": ListHeading(Kind.TEXT, ("联名选民", "联名人", "推荐选民", "联名选民姓名")),
         "received_on": ListHeading(Kind.DATE, ("收到推荐", "推荐日期", "推荐时间")),
     },
-    must=("name",),
+    required=("name",),
 )
 CHOICES = {"sex": Sex, "party": Party, "category": Category}
 TEXT_FIELDS = ("ethnicity", "education", "post", "phone", "proposers")
@@ -52,7 +52,7 @@ NEW = "new"
 UNSUMMARIZED_FIELDS = ("contest", "received_on")  # not set on the preview's Candidate
 
 
-def read_candidates(data: bytes, name: str, election: Election) -> list[Found]:
+def read_candidates(data: bytes, name: str, election: Election) -> list[PreviewEntry]:
     """Return a preview entry for each row of the workbook. Raises UnreadableFile."""
     context = ListContext(election)
     rows = Candidate.objects.filter(contest__election=election, standing="confirmed")
@@ -62,22 +62,22 @@ def read_candidates(data: bytes, name: str, election: Election) -> list[Found]:
 
 def _read_line(
     line: ListLine, context: ListContext, existing: Mapping[tuple[int, str], Candidate]
-) -> Found:
+) -> PreviewEntry:
     cells, flaws = LAYOUT.values_of(line)
     values = {name: str(cells[name] or "") for name in (*TEXT_FIELDS, *CHOICES)}
     values["name"] = str(cells["name"]).strip()
-    values["birth"] = month_in(line.raw.get("birth", ""))
-    day = day_in(line.raw.get("received_on", ""))
+    values["birth"] = parse_month_cell(line.raw.get("birth", ""))
+    day = parse_day_cell(line.raw.get("received_on", ""))
     values["received_on"] = day.isoformat() if day else ""
     values["proposed_by"], values["proposer"] = parse_proposer(str(cells["proposed_by"] or ""))
     contest = context.contest(cells["contest"], context.villages.get(str(cells["village"] or "")))
     values["contest"] = str(contest.pk) if contest else ""
     questions = [*_iter_questions(values, contest, context, existing)]
-    notes = [f"{words}，这一栏先空着" for flaw, words in flaws if flaw != "check_digit"]
+    notes = [f"{summary}，这一栏先空着" for flaw, summary in flaws if flaw != "check_digit"]
     if line.raw.get("birth") and not values["birth"]:
         notes.append(f"“出生年月”写的是“{line.raw['birth']}”，看不出是哪年哪月，这一栏先空着")
-    words = _summarize_candidate(values, contest)
-    return Found(line.sheet, line.number, values["name"], words, values, questions, notes)
+    summary = _summarize_candidate(values, contest)
+    return PreviewEntry(line.sheet, line.number, values["name"], summary, values, questions, notes)
 
 
 def _summarize_candidate(values: Mapping[str, str], contest: Contest | None) -> str:
@@ -155,13 +155,13 @@ def write_candidate(
         if value and name != "contest":
             setattr(candidate, name, value)
     candidate.proposed_by = answers.get("proposed_by") or candidate.proposed_by
-    keep_row(row=candidate, election=election, by=by)
+    save_election_row(row=candidate, election=election, by=by)
     return candidate
 
 
-def blank(election: Election) -> SheetTable:
+def build_candidate_template(election: Election) -> SheetTable:
     """Return an empty import template."""
-    columns = tuple(SheetColumn(heading=heading.words[0]) for heading in LAYOUT.headings.values())
+    columns = tuple(SheetColumn(heading=heading.aliases[0]) for heading in LAYOUT.headings.values())
     return SheetTable(
-        tab="候选人", title=f"{election}代表候选人名单", columns=columns, rows=(), room=20
+        tab="候选人", title=f"{election}代表候选人名单", columns=columns, rows=(), empty_rows=20
     )

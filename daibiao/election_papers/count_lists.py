@@ -12,10 +12,10 @@ from typing import Any
 from django.core.exceptions import ValidationError
 
 from daibiao.election_papers.lists import DISTRICT, Layout, ListContext, ListHeading, ListLine
-from daibiao.election_papers.questions import SKIP, Found, ListQuestion
+from daibiao.election_papers.questions import SKIP, ListQuestion, PreviewEntry
 from daibiao.elections.models import Election, Poll, Station, Tally
 from daibiao.elections.rules.ballots import CountSheet
-from daibiao.elections.voting import Entered, enter_sheet
+from daibiao.elections.voting import SheetEntry, enter_sheet
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable
 from daibiao.reading.spelling import plain
 from daibiao.registers.author import Author
@@ -36,7 +36,7 @@ LAYOUT = Layout(
         "signed_by": ListHeading(Kind.TEXT, ("监票人", "签字的监票人")),
         "remark": ListHeading(Kind.TEXT, ("说明", "备注")),
     },
-    must=("station",),
+    required=("station",),
 )
 BALLOT_FIELDS = ("in_person", "by_proxy", "returned", "void")
 VOTE_FIELDS = ("for", "against", "abstain")
@@ -44,7 +44,7 @@ NON_CANDIDATE_HEADINGS = ("合计", "小计", "总计", "有效票", "序号")
 WRITTEN_IN = "written_in"
 
 
-def read_counts(data: bytes, name: str, election: Election) -> list[Found]:
+def read_counts(data: bytes, name: str, election: Election) -> list[PreviewEntry]:
     """Return a preview entry for each ballot box. Raises UnreadableFile."""
     context = ListContext(election)
     boxes: dict[tuple[Any, str], list[ListLine]] = defaultdict(list)
@@ -70,7 +70,7 @@ def _stations_of(number: Any, context: ListContext, stations: list[Station]) -> 
 
 def _read_box(
     key: tuple[Any, str], lines: list[ListLine], stations: list[Station], polls: Mapping[int, Poll]
-) -> Found:
+) -> PreviewEntry:
     box_name, first = key[1], lines[0]
     matches = [
         station
@@ -98,13 +98,13 @@ def _read_box(
         else:
             questions += _ask_about_unknown_names(values["votes"], poll)
     title = f"{station.contest}{station}" if station else box_name
-    return Found(
+    return PreviewEntry(
         first.sheet, first.number, title, _summarize_count(values), values, questions, notes
     )
 
 
 def _summarize_count(values: Mapping[str, Any]) -> str:
-    labels = (LAYOUT.headings[name].words[0] for name in BALLOT_FIELDS)
+    labels = (LAYOUT.headings[name].aliases[0] for name in BALLOT_FIELDS)
     ballots = [
         f"{label}{values.get(name, 0)}张" for label, name in zip(labels, BALLOT_FIELDS, strict=True)
     ]
@@ -159,7 +159,7 @@ def write_count(
         against={key: marks[1] for key, marks in votes.items() if marks[1]},
         abstained={key: marks[2] for key, marks in votes.items() if marks[2]},
     )
-    entered = Entered(
+    entered = SheetEntry(
         sheet=sheet,
         remark=str(values.get("remark") or ""),
         signed_by=str(values.get("signed_by") or ""),
@@ -168,10 +168,10 @@ def write_count(
     return enter_sheet(poll=poll, station=station, entered=entered, by=by)
 
 
-def blank(election: Election) -> SheetTable:
+def build_count_template(election: Election) -> SheetTable:
     """Return an import template with a row per box and candidate of the undeclared rounds."""
     names = ("contest", "station", *BALLOT_FIELDS, "name", *VOTE_FIELDS, "signed_by", "remark")
-    columns = tuple(SheetColumn(heading=LAYOUT.headings[name].words[0]) for name in names)
+    columns = tuple(SheetColumn(heading=LAYOUT.headings[name].aliases[0]) for name in names)
     polls = Poll.objects.filter(contest__election=election, declared_on=None)
     rows = []
     for poll in polls.select_related("contest").prefetch_related("candidates"):

@@ -8,8 +8,8 @@ from typing import Any
 from django.db.models import Model
 
 from daibiao.election_papers.lists import DISTRICT, Layout, ListContext, ListHeading, ListLine
-from daibiao.election_papers.questions import SKIP, Found, ListQuestion
-from daibiao.elections.actions import keep_row
+from daibiao.election_papers.questions import SKIP, ListQuestion, PreviewEntry
+from daibiao.elections.actions import save_election_row
 from daibiao.elections.kinds.polls import StationKind
 from daibiao.elections.models import Contest, Election, Station
 from daibiao.lib.places import names_in
@@ -31,7 +31,7 @@ DISTRICTS = Layout(
         ),
         "leader": ListHeading(Kind.TEXT, ("选区工作组负责人", "负责人")),
     },
-    must=("seats",),
+    required=("seats",),
 )
 STATIONS = Layout(
     headings={
@@ -44,21 +44,21 @@ STATIONS = Layout(
         "tellers": ListHeading(Kind.TEXT, ("计票人",)),
         "expected": ListHeading(Kind.NUMBER, ("预计选民数",)),
     },
-    must=("place",),
+    required=("place",),
 )
 TEXT_FIELDS = ("name", "units", "leader")
 COUNT_FIELDS = ("population", "seats", "listed")
 UNIT = "unit"
 
 
-def read_districts(data: bytes, name: str, election: Election) -> list[Found]:
+def read_districts(data: bytes, name: str, election: Election) -> list[PreviewEntry]:
     """Return a preview entry for each district. Raises UnreadableFile."""
     context = ListContext(election)
     lines = [line for line in DISTRICTS.lines(data, name) if DISTRICTS.values_of(line)[0]["number"]]
     return [_read_district(line, context) for line in lines]
 
 
-def _read_district(line: ListLine, context: ListContext) -> Found:
+def _read_district(line: ListLine, context: ListContext) -> PreviewEntry:
     cells, flaws = DISTRICTS.values_of(line)
     number = int(cells["number"])
     names = names_in(str(cells["villages"] or ""))
@@ -72,15 +72,17 @@ def _read_district(line: ListLine, context: ListContext) -> Found:
         _ask_about_village(village, context) for village in names if village not in context.villages
     ]
     existing = context.contests.get(number)
-    notes = [f"{words}，这一栏先空着" for _, words in flaws]
+    notes = [f"{summary}，这一栏先空着" for _, summary in flaws]
     notes += [f"已经登记过{existing}，按这一行更新"] if existing else []
     facts = (
         "、".join([*values["villages"], values["units"]]).strip("、"),
         f"应选{values['seats']}名" if "seats" in values else "",
         f"选民{values['listed']}人" if "listed" in values else "",
     )
-    words = "，".join(filter(None, facts))
-    return Found(line.sheet, line.number, f"第{number}选区", words, values, questions, notes)
+    summary = "，".join(filter(None, facts))
+    return PreviewEntry(
+        line.sheet, line.number, f"第{number}选区", summary, values, questions, notes
+    )
 
 
 def _ask_about_village(name: str, context: ListContext) -> ListQuestion:
@@ -110,18 +112,18 @@ def write_district(
     ]
     villages = Village.objects.filter(township=election.township, name__in=names)
     links: dict[str, Iterable[Model]] = {"villages": villages} if names else {}
-    keep_row(row=contest, election=election, by=by, links=links)
+    save_election_row(row=contest, election=election, by=by, links=links)
     return contest
 
 
-def blank_districts(election: Election) -> SheetTable:
+def build_district_template(election: Election) -> SheetTable:
     columns = tuple(
-        SheetColumn(heading=heading.words[0]) for heading in DISTRICTS.headings.values()
+        SheetColumn(heading=heading.aliases[0]) for heading in DISTRICTS.headings.values()
     )
-    return SheetTable(tab="选区", title=f"{election}选区", columns=columns, rows=(), room=40)
+    return SheetTable(tab="选区", title=f"{election}选区", columns=columns, rows=(), empty_rows=40)
 
 
-def read_stations(data: bytes, name: str, election: Election) -> list[Found]:
+def read_stations(data: bytes, name: str, election: Election) -> list[PreviewEntry]:
     """Return a preview entry for each polling place. Raises UnreadableFile."""
     context = ListContext(election)
     rows = Station.objects.filter(contest__election=election, standing="confirmed")
@@ -131,7 +133,7 @@ def read_stations(data: bytes, name: str, election: Election) -> list[Found]:
 
 def _read_station(
     line: ListLine, context: ListContext, existing: Mapping[tuple[int, str], Station]
-) -> Found:
+) -> PreviewEntry:
     cells, flaws = STATIONS.values_of(line)
     names = ("place", "hours", "presiding", "scrutineers", "tellers")
     values: dict[str, Any] = {name: str(cells[name] or "").strip() for name in names}
@@ -142,13 +144,13 @@ def _read_station(
     values["kind"] = kind or ""
     match = existing.get((contest.pk, values["place"])) if contest else None
     values["known"] = str(match.pk) if match else ""
-    notes = [f"{words}，这一栏先空着" for _, words in flaws]
+    notes = [f"{summary}，这一栏先空着" for _, summary in flaws]
     notes += ["已经登记过，按这一行更新"] if match else []
     questions = list(_iter_station_questions(contest, kind, str(cells["kind"] or ""), context))
     label = kind.label if kind else ""
-    words = "，".join(filter(None, (label, values["hours"], values["scrutineers"])))
+    summary = "，".join(filter(None, (label, values["hours"], values["scrutineers"])))
     title = f"{contest or ''}{values['place']}"
-    return Found(line.sheet, line.number, title, words, values, questions, notes)
+    return PreviewEntry(line.sheet, line.number, title, summary, values, questions, notes)
 
 
 def _parse_station_kind(text: str) -> StationKind | None:
@@ -187,18 +189,20 @@ def write_station(
     for name in ("place", "hours", "presiding", "scrutineers", "tellers", "expected"):
         if values[name]:
             setattr(station, name, values[name])
-    keep_row(row=station, election=election, by=by)
+    save_election_row(row=station, election=election, by=by)
     return station
 
 
-def blank_stations(election: Election) -> SheetTable:
+def build_station_template(election: Election) -> SheetTable:
     """Return an import template with a row for each district that has no polling place."""
-    columns = tuple(SheetColumn(heading=heading.words[0]) for heading in STATIONS.headings.values())
+    columns = tuple(
+        SheetColumn(heading=heading.aliases[0]) for heading in STATIONS.headings.values()
+    )
     empty = election.contests.filter(standing="confirmed", stations=None).order_by("number")
     padding = [None] * (len(columns) - 2)
     rows = [
         SheetRow(cells=[str(contest), StationKind.STATION.label, *padding]) for contest in empty
     ]
     return SheetTable(
-        tab="投票安排", title=f"{election}投票安排", columns=columns, rows=rows, room=20
+        tab="投票安排", title=f"{election}投票安排", columns=columns, rows=rows, empty_rows=20
     )

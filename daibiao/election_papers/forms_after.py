@@ -6,24 +6,24 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
-from daibiao.documents.book import BookColumn
-from daibiao.documents.book import PrintedBook as Roll
+from daibiao.documents.book import PrintedColumn
+from daibiao.documents.book import PrintedRegister as Roll
 from daibiao.documents.paper import Header, Paper, line
-from daibiao.election_papers.template import Occasion
+from daibiao.election_papers.template import PaperContext
 from daibiao.election_papers.words import (
     BLANK,
     LAW,
     body,
     day,
     days,
-    given,
     heading,
     table,
+    text_or_placeholder,
 )
-from daibiao.elections.book import ElectionBook
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.candidates import Opinion
-from daibiao.elections.numbers import Numbers, numbers_of, share, together
-from daibiao.elections.seating import confirmed
+from daibiao.elections.numbers import ElectionStatistics, compute_statistics, share, sum_statistics
+from daibiao.elections.seating import confirmed_winners
 
 STATISTICS_COLUMNS: tuple[tuple[str, str], ...] = (
     ("选民", "voters"),
@@ -49,17 +49,17 @@ def _join_papers(pages: Sequence[Paper]) -> Paper:
     return replace(pages[0], annexes=tuple(pages[1:]))
 
 
-def letters(occasion: Occasion) -> Paper:
+def build_winner_letters(occasion: PaperContext) -> Paper:
     """A letter to everybody who was elected; a blank one before that."""
     elected = [
         (str(c), str(candidate))
         for c in occasion.contests
-        for candidate in occasion.book.elected(c)
+        for candidate in occasion.records.elected(c)
     ]
     return _join_papers([_letter(occasion, *pair) for pair in elected or [("第＿＿选区", BLANK)]])
 
 
-def _letter(occasion: Occasion, district: str, name: str) -> Paper:
+def _letter(occasion: PaperContext, district: str, name: str) -> Paper:
     return Paper(
         title=line("当选通知书"),
         addressee=line(f"{name}同志："),
@@ -77,12 +77,12 @@ def _letter(occasion: Occasion, district: str, name: str) -> Paper:
     )
 
 
-def certificates(occasion: Occasion) -> Paper:
+def build_certificates(occasion: PaperContext) -> Paper:
     """A certificate for everybody whose credentials are confirmed; a blank one before that."""
-    book = occasion.book
+    records = occasion.records
     rows = [
-        (str(contest), str(candidate), day(book.credentials[candidate.pk].confirmed_on))
-        for contest, candidate in confirmed(book)
+        (str(contest), str(candidate), day(records.credentials[candidate.pk].confirmed_on))
+        for contest, candidate in confirmed_winners(records)
         if contest in occasion.contests
     ]
     return _join_papers(
@@ -104,18 +104,18 @@ def certificates(occasion: Occasion) -> Paper:
     )
 
 
-def credentials(occasion: Occasion) -> Paper:
+def build_credentials_report(occasion: PaperContext) -> Paper:
     """The report of the credentials committee to the presidium (选举法 47)."""
-    book = occasion.book
+    records = occasion.records
     elected = [
-        (contest, candidate, book.credentials.get(candidate.pk))
-        for contest, candidate in book.every_elected
+        (contest, candidate, records.credentials.get(candidate.pk))
+        for contest, candidate in records.every_elected
     ]
     rows = [
         (contest, candidate, checked.get_opinion_display() if checked else "")
         for contest, candidate, checked in elected
     ]
-    seats = sum(contest.seats for contest in book.contests)
+    seats = sum(contest.seats for contest in records.contests)
     valid = sum(
         checked is not None and checked.opinion == Opinion.VALID for _, _, checked in elected
     )
@@ -133,7 +133,7 @@ def credentials(occasion: Occasion) -> Paper:
                 f"当选{len(elected)}名。代表资格审查委员会依照{LAW}第四十七条的规定，对当选代表是否符合"
                 "宪法、法律规定的代表的基本条件，选举是否符合法律规定的程序，以及是否存在破坏选举和其他"
                 "当选无效的违法行为进行了审查。经审查，",
-                given(f"{valid}名代表的当选有效" if valid else "", "审查意见"),
+                text_or_placeholder(f"{valid}名代表的当选有效" if valid else "", "审查意见"),
                 "。",
             ),
             *others,
@@ -145,17 +145,18 @@ def credentials(occasion: Occasion) -> Paper:
     )
 
 
-def statistics(occasion: Occasion) -> Roll:
+def statistics(occasion: PaperContext) -> Roll:
     """Return a table of each district and the total, whose rate is computed from the sums."""
-    by_district = numbers_of(occasion.book)
+    by_district = compute_statistics(occasion.records)
     rows = [
-        _statistics_row(str(contest), by_district[contest.pk]) for contest in occasion.book.contests
+        _statistics_row(str(contest), by_district[contest.pk])
+        for contest in occasion.records.contests
     ]
-    total = together(by_district.values())
+    total = sum_statistics(by_district.values())
     columns = (
-        BookColumn(heading="选区", is_key=True),
-        *(BookColumn(heading=label, is_number=True) for label, _ in STATISTICS_COLUMNS),
-        BookColumn(heading="参选率", is_number=True),
+        PrintedColumn(heading="选区", is_key=True),
+        *(PrintedColumn(heading=label, is_number=True) for label, _ in STATISTICS_COLUMNS),
+        PrintedColumn(heading="参选率", is_number=True),
     )
     return Roll(
         title="换届选举统计表",
@@ -165,15 +166,18 @@ def statistics(occasion: Occasion) -> Roll:
     )
 
 
-def _statistics_row(name: str, statistics: Numbers) -> tuple[str, ...]:
+def _statistics_row(name: str, statistics: ElectionStatistics) -> tuple[str, ...]:
     rate = f"{statistics.turnout}%" if statistics.turnout is not None else ""
     numbers = [getattr(statistics, field) for _, field in STATISTICS_COLUMNS]
     return (name, *("" if number is None else str(number) for number in numbers), rate)
 
 
-def summary(occasion: Occasion) -> Paper:
+def build_summary_report(occasion: PaperContext) -> Paper:
     """Return the election's summary report, with gaps for methods and lessons."""
-    book, numbers = occasion.book, together(numbers_of(occasion.book).values())
+    records, numbers = (
+        occasion.records,
+        sum_statistics(compute_statistics(occasion.records).values()),
+    )
     rate = f"，参选率{numbers.turnout}%" if numbers.turnout is not None else ""
     further = (
         f"{numbers.further_elections}个选区进行了另行选举。" if numbers.further_elections else ""
@@ -191,16 +195,18 @@ def summary(occasion: Occasion) -> Paper:
             body(
                 f"{occasion.congress}代表选举于{days(*occasion.voting_days)}举行。"
                 "在县人大常委会领导下，",
-                given("选举工作已经完成" if book.completed_on else "", "有的选区还没有完成选举"),
+                text_or_placeholder(
+                    "选举工作已经完成" if records.completed_on else "", "有的选区还没有完成选举"
+                ),
                 "，现总结如下。",
             ),
             heading("一、基本情况"),
             body(
                 f"全{occasion.kind}划分{numbers.districts}个选区，登记选民{numbers.voters}人"
-                f"{_describe_voter_change(book, numbers)}{_describe_new_adults(numbers)}，"
+                f"{_describe_voter_change(records, numbers)}{_describe_new_adults(numbers)}，"
                 f"参加投票{numbers.took_part}人{rate}。"
                 f"委托投票{numbers.by_proxy}人{_describe_proxy_share(numbers)}，流动票箱投票"
-                f"{numbers.in_mobile_boxes}人。{_describe_objections(book)}"
+                f"{numbers.in_mobile_boxes}人。{_describe_objections(records)}"
             ),
             body(
                 f"共推荐初步候选人{numbers.first_candidates}名，其中政党推荐{numbers.by_parties}名、人民团体推荐"
@@ -212,44 +218,44 @@ def summary(occasion: Occasion) -> Paper:
                 f"应选代表{numbers.seats}名，当选{numbers.elected}名{vacant}。其中：{_describe_composition(numbers)}。"
             ),
             heading("三、主要做法"),
-            body(given("", "由选举委员会填写")),
+            body(text_or_placeholder("", "由选举委员会填写")),
             heading("四、存在问题和建议"),
-            body(given("", "由选举委员会填写")),
+            body(text_or_placeholder("", "由选举委员会填写")),
         ),
         issuer=line(occasion.committee),
         issued_on=line(day(occasion.on)),
     )
 
 
-def _describe_voter_change(book: ElectionBook, numbers: Numbers) -> str:
+def _describe_voter_change(records: ElectionRecords, numbers: ElectionStatistics) -> str:
     """Compare the voters with the previous election; "" if unknown or unchanged."""
-    before = book.voters_before
+    before = records.voters_before
     if before is None or before == numbers.voters:
         return ""
     change = numbers.voters - before
     return f"，比上届{'增加' if change > 0 else '减少'}{abs(change)}人"
 
 
-def _describe_new_adults(numbers: Numbers) -> str:
+def _describe_new_adults(numbers: ElectionStatistics) -> str:
     return f"，其中新满18周岁{numbers.came_of_age}人" if numbers.came_of_age else ""
 
 
-def _describe_proxy_share(numbers: Numbers) -> str:
+def _describe_proxy_share(numbers: ElectionStatistics) -> str:
     part = share(numbers.by_proxy, numbers.took_part) if numbers.by_proxy else None
     return f"，占参加投票的{part}%" if part is not None else ""
 
 
-def _describe_objections(book: ElectionBook) -> str:
-    if not book.objections:
+def _describe_objections(records: ElectionRecords) -> str:
+    if not records.objections:
         return "没有收到对选民名单的申诉。"
     decided = Counter(
-        objection.get_decision_display() for objection in book.objections if objection.decision
+        objection.get_decision_display() for objection in records.objections if objection.decision
     )
     parts = "、".join(f"{label}{number}件" for label, number in decided.items())
-    return f"受理对选民名单的申诉{len(book.objections)}件{f'（{parts}）' if parts else ''}。"
+    return f"受理对选民名单的申诉{len(records.objections)}件{f'（{parts}）' if parts else ''}。"
 
 
-def _describe_composition(numbers: Numbers) -> str:
+def _describe_composition(numbers: ElectionStatistics) -> str:
     parts = (
         ("连任", numbers.re_elected),
         ("妇女代表", numbers.women),

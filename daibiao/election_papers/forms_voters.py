@@ -4,21 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from daibiao.documents.book import BookColumn
-from daibiao.documents.book import PrintedBook as Roll
+from daibiao.documents.book import PrintedColumn
+from daibiao.documents.book import PrintedRegister as Roll
 from daibiao.documents.form import FormCell, FormRow, PrintedForm, stretch_to_page
 from daibiao.documents.paper import Paper, line
-from daibiao.election_papers.template import Occasion
+from daibiao.election_papers.template import PaperContext
 from daibiao.election_papers.words import (
     BLANK,
     LAW,
     body,
     day,
     days,
+    format_short_day,
+    full_width_row,
     headings,
-    pairs,
-    short_day,
-    whole,
+    label_value_row,
 )
 from daibiao.elections.models import Contest, Proxy
 
@@ -28,33 +28,33 @@ CARD_LINES = 6
 REGISTRATION_SIGNATURES = ("登记员：", "登记人：", "　　年　　月　　日")
 
 
-def registration(occasion: Occasion) -> tuple[PrintedForm, ...]:
+def build_registration_forms(occasion: PaperContext) -> tuple[PrintedForm, ...]:
     """A page for each district, its head filled in; the voter's facts are written by hand."""
     return tuple(stretch_to_page(_registration(occasion, contest)) for contest in occasion.contests)
 
 
-def _registration(occasion: Occasion, contest: Contest) -> PrintedForm:
+def _registration(occasion: PaperContext, contest: Contest) -> PrintedForm:
     return PrintedForm(
         title="选民登记表",
         under=(f"{occasion.congress}代表选举", str(contest)),
         rows=(
-            pairs(("姓名", ""), ("性别", ""), ("民族", "")),
-            pairs(("出生日期", ""), ("选民号", ""), ("电话", "")),
-            whole("身份证号", ""),
-            whole("户籍所在地", "", 2),
-            whole("现居住地", "", 2),
-            whole("登记依据", "□户籍　□单位　□居住证明　□居住证　□原籍登记"),
-            whole("资格证明", "开具单位：　　　　　　　　　　　　收到日期："),
-            whole("是否外出", "□在本地　□外出，联系方式："),
-            whole("投票方式", "□到现场　□流动票箱　□委托投票"),
-            whole("登记意见", "□列入名单　□暂不登记　□不列入", 2),
-            whole("备注", "", 3),
+            label_value_row(("姓名", ""), ("性别", ""), ("民族", "")),
+            label_value_row(("出生日期", ""), ("选民号", ""), ("电话", "")),
+            full_width_row("身份证号", ""),
+            full_width_row("户籍所在地", "", 2),
+            full_width_row("现居住地", "", 2),
+            full_width_row("登记依据", "□户籍　□单位　□居住证明　□居住证　□原籍登记"),
+            full_width_row("资格证明", "开具单位：　　　　　　　　　　　　收到日期："),
+            full_width_row("是否外出", "□在本地　□外出，联系方式："),
+            full_width_row("投票方式", "□到现场　□流动票箱　□委托投票"),
+            full_width_row("登记意见", "□列入名单　□暂不登记　□不列入", 2),
+            full_width_row("备注", "", 3),
         ),
         signs=REGISTRATION_SIGNATURES,
     )
 
 
-def roll(occasion: Occasion) -> Roll:
+def build_voter_roll(occasion: PaperContext) -> Roll:
     """Return the voter roll, which voters sign when they collect a ballot."""
     has_district_column = occasion.contest is None
     voter_headings = ("选民号", "姓名", "性别", "村民小组", "领票人签名", "代投人签名", "备注")
@@ -70,17 +70,17 @@ def roll(occasion: Occasion) -> Roll:
             f"{occasion.congress}代表选举　{occasion.contest or ''}".strip(),
             f"选举日：{days(*occasion.voting_days)}",
         ),
-        columns=tuple(BookColumn(heading=head, is_key=head == "选民号") for head in heads),
+        columns=tuple(PrintedColumn(heading=head, is_key=head == "选民号") for head in heads),
         rows=tuple(rows),
         signed=("监票人：", "发票人：", "日期："),
     )
 
 
-def _roll_rows(occasion: Occasion, contest: Contest) -> Sequence[tuple[str, ...]]:
+def _roll_rows(occasion: PaperContext, contest: Contest) -> Sequence[tuple[str, ...]]:
     empty = [("",) * 7 for _ in range(EMPTY_LINES)]
-    if not occasion.book.has_names:
+    if not occasion.records.has_names:
         return empty
-    listed = occasion.book.voters_of(contest)
+    listed = occasion.records.voters_of(contest)
     rows = [
         (str(voter.number or ""), voter.name, voter.get_sex_display(), voter.group, "", "", "")
         for voter in listed
@@ -88,7 +88,7 @@ def _roll_rows(occasion: Occasion, contest: Contest) -> Sequence[tuple[str, ...]
     return rows or empty
 
 
-def cards(occasion: Occasion) -> tuple[PrintedForm, ...]:
+def build_voter_cards(occasion: PaperContext) -> tuple[PrintedForm, ...]:
     """Return voter cards, eight per page for cutting; blank if no names are stored."""
     texts = [text for contest in occasion.contests for text in _card_texts(occasion, contest)]
     starts = range(0, len(texts), CARDS_PER_PAGE)
@@ -97,12 +97,12 @@ def cards(occasion: Occasion) -> tuple[PrintedForm, ...]:
     )
 
 
-def _card_texts(occasion: Occasion, contest: Contest) -> list[str]:
+def _card_texts(occasion: PaperContext, contest: Contest) -> list[str]:
     tail = f"投票日期：{days(*occasion.voting_days)}\n{occasion.committee}（盖章）"
     blank = f"{contest}　　　第　　　　号\n姓名：　　　　　　性别：\n{tail}"
-    if not occasion.book.has_names:
+    if not occasion.records.has_names:
         return [blank] * CARDS_PER_PAGE
-    listed = occasion.book.voters_of(contest)
+    listed = occasion.records.voters_of(contest)
     return [
         f"{contest}　　　第{voter.number or '　　'}号\n"
         f"姓名：{voter.name}　　性别：{voter.get_sex_display()}\n{tail}"
@@ -110,7 +110,7 @@ def _card_texts(occasion: Occasion, contest: Contest) -> list[str]:
     ] or [blank] * CARDS_PER_PAGE
 
 
-def _page_of_cards(occasion: Occasion, texts: list[str]) -> PrintedForm:
+def _page_of_cards(occasion: PaperContext, texts: list[str]) -> PrintedForm:
     """Lay out cards in pairs, each with a title row above its text."""
     padded = [*texts, *[""] * (len(texts) % 2)]
     rows = []
@@ -130,7 +130,7 @@ def _page_of_cards(occasion: Occasion, texts: list[str]) -> PrintedForm:
     )
 
 
-def proof(occasion: Occasion) -> Paper:
+def build_eligibility_proof(occasion: PaperContext) -> Paper:
     """Return the blank 选民资格证明, for a voter who votes where they now live."""
     return Paper(
         title=line("选民资格证明"),
@@ -148,13 +148,13 @@ def proof(occasion: Occasion) -> Paper:
     )
 
 
-def decision(occasion: Occasion) -> tuple[PrintedForm, ...]:
+def build_objection_decisions(occasion: PaperContext) -> tuple[PrintedForm, ...]:
     """A page for each objection on which something was decided, else an empty one."""
-    decided = [objection for objection in occasion.book.objections if objection.decision]
+    decided = [objection for objection in occasion.records.objections if objection.decision]
     rows = [
         (
             objection.objector,
-            short_day(objection.received_on),
+            format_short_day(objection.received_on),
             objection.about,
             objection.content,
             objection.get_decision_display(),
@@ -165,18 +165,18 @@ def decision(occasion: Occasion) -> tuple[PrintedForm, ...]:
     return tuple(stretch_to_page(_decision(occasion, *cells)) for cells in rows)
 
 
-def _decision(occasion: Occasion, *cells: str) -> PrintedForm:
+def _decision(occasion: PaperContext, *cells: str) -> PrintedForm:
     objector, received, about, content, decided, on = cells
     return PrintedForm(
         title="选民名单申诉处理决定",
         under=(occasion.committee, on),
         rows=(
-            pairs(("申诉人", objector), ("收到日期", received)),
-            whole("涉及选民", about),
-            whole("申诉内容", content, 6),
-            whole("处理决定", decided, 4),
-            whole("理由", "", 5),
-            whole(
+            label_value_row(("申诉人", objector), ("收到日期", received)),
+            full_width_row("涉及选民", about),
+            full_width_row("申诉内容", content, 6),
+            full_width_row("处理决定", decided, 4),
+            full_width_row("理由", "", 5),
+            full_width_row(
                 "救济",
                 "不服本决定的，可以在选举日的五日以前向人民法院起诉（选举法第二十九条）。",
                 2,
@@ -186,12 +186,12 @@ def _decision(occasion: Occasion, *cells: str) -> PrintedForm:
     )
 
 
-def proxies(occasion: Occasion) -> tuple[PrintedForm, ...]:
+def build_proxy_forms(occasion: PaperContext) -> tuple[PrintedForm, ...]:
     """A page for each proxy that is entered, and an empty one."""
     entered = [
         (contest, proxy)
         for contest in occasion.contests
-        for proxy in occasion.book.proxies.get(contest.pk, [])
+        for proxy in occasion.records.proxies.get(contest.pk, [])
     ]
     forms = [_proxy(occasion, str(contest), proxy) for contest, proxy in entered]
     return tuple(
@@ -199,7 +199,7 @@ def proxies(occasion: Occasion) -> tuple[PrintedForm, ...]:
     )
 
 
-def _proxy(occasion: Occasion, district: str, proxy: Proxy | None) -> PrintedForm:
+def _proxy(occasion: PaperContext, district: str, proxy: Proxy | None) -> PrintedForm:
     names = (proxy.name, f"{proxy.number}号", proxy.reason) if proxy else ("", "", "")
     others = (proxy.proxy_name, f"{proxy.proxy_number}号") if proxy else ("", "")
     approved = (
@@ -211,34 +211,36 @@ def _proxy(occasion: Occasion, district: str, proxy: Proxy | None) -> PrintedFor
         title="委托投票书",
         under=(f"{occasion.congress}代表选举", district),
         rows=(
-            pairs(("委托人", names[0]), ("选民号", names[1])),
-            whole("委托原因", names[2], 2),
-            pairs(("受委托人", others[0]), ("选民号", others[1])),
-            whole(
+            label_value_row(("委托人", names[0]), ("选民号", names[1])),
+            full_width_row("委托原因", names[2], 2),
+            label_value_row(("受委托人", others[0]), ("选民号", others[1])),
+            full_width_row(
                 "委托事项",
                 f"本人在{days(*occasion.voting_days)}不能到场投票，委托上列选民按照本人的意愿代为投票。",
                 3,
             ),
-            whole("选委会意见", approved, 3),
-            whole("说明", "每一选民接受的委托不得超过三人，不得转委托（选举法第四十二条）。", 2),
+            full_width_row("选委会意见", approved, 3),
+            full_width_row(
+                "说明", "每一选民接受的委托不得超过三人，不得转委托（选举法第四十二条）。", 2
+            ),
         ),
         signs=("委托人签名：", "受委托人签名：", "　　年　　月　　日"),
     )
 
 
-def mobile(occasion: Occasion) -> tuple[PrintedForm, ...]:
+def build_mobile_box_forms(occasion: PaperContext) -> tuple[PrintedForm, ...]:
     """A page for each mobile box, else an empty one: who was visited, in which order."""
     boxes = [
         (str(contest), station.place, station.scrutineers)
         for contest in occasion.contests
-        for station in occasion.book.stations_of(contest)
+        for station in occasion.records.stations_of(contest)
         if station.kind == "mobile"
     ] or [(str(occasion.contest or ""), "", "")]
     return tuple(stretch_to_page(_mobile_box_form(occasion, *cells)) for cells in boxes)
 
 
 def _mobile_box_form(
-    occasion: Occasion, district: str, route: str, scrutineers: str
+    occasion: PaperContext, district: str, route: str, scrutineers: str
 ) -> PrintedForm:
     heads = (
         ("序号", 2),
@@ -260,12 +262,17 @@ def _mobile_box_form(
     return PrintedForm(
         title="流动票箱登记册",
         under=(f"{occasion.congress}代表选举", district),
-        rows=(whole("路线", route), whole("监票人", scrutineers), headings(*heads), *lines),
+        rows=(
+            full_width_row("路线", route),
+            full_width_row("监票人", scrutineers),
+            headings(*heads),
+            *lines,
+        ),
         signs=("监票人签名：", "领出选票　　张，收回　　张"),
     )
 
 
-def method(occasion: Occasion) -> Paper:
+def build_voting_rules(occasion: PaperContext) -> Paper:
     """Return the 投票办法, which is read out before voting begins."""
     rules = (
         f"根据{LAW}，制定本办法。",

@@ -10,27 +10,27 @@ from math import ceil
 
 from daibiao.documents.form import COLUMNS, FormCell, FormRow, PrintedForm, stretch_to_page
 from daibiao.documents.paper import Block, Paper, line
-from daibiao.election_papers.template import Occasion
+from daibiao.election_papers.template import PaperContext
 from daibiao.election_papers.words import (
     BLANK,
     ROUNDS,
     body,
-    by_whom,
     day,
     days,
+    describe_nominators,
+    format_short_day,
+    full_width_row,
     heading,
     headings,
-    pairs,
-    short_day,
-    whole,
+    label_value_row,
 )
-from daibiao.elections.book import ElectionBook
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.candidates import ProposedBy
 from daibiao.elections.models import Candidate, Contest, Poll, Station
-from daibiao.elections.results import PollResult, in_words
+from daibiao.elections.results import PollResult, describe_result
 from daibiao.elections.rules.counting import Round
 from daibiao.elections.rules.signers import Signer, read_signers
-from daibiao.elections.together import beside
+from daibiao.elections.together import find_concurrent_election
 
 MIN_SIGNER_ROWS = 15
 NAME_WIDTH = 12
@@ -47,12 +47,12 @@ BOX_LINES = 1.72  # a line of boxes, in lines of text
 DEFAULT_BOX_SIZE = 1000  # ballots
 
 
-def recommendations(occasion: Occasion) -> tuple[PrintedForm, ...]:
+def build_recommendation_forms(occasion: PaperContext) -> tuple[PrintedForm, ...]:
     """A page for everybody whom voters proposed, and an empty one."""
     proposed = [
         (contest, candidate)
         for contest in occasion.contests
-        for candidate in occasion.book.proposed(contest)
+        for candidate in occasion.records.proposed(contest)
         if candidate.proposed_by == ProposedBy.VOTERS
     ]
     pages = tuple(
@@ -62,7 +62,7 @@ def recommendations(occasion: Occasion) -> tuple[PrintedForm, ...]:
     return tuple(map(stretch_to_page, (*pages, empty)))
 
 
-def _recommendation(occasion: Occasion, district: str, candidate: Candidate) -> PrintedForm:
+def _recommendation(occasion: PaperContext, district: str, candidate: Candidate) -> PrintedForm:
     heads = (("序号", 2), ("推荐人姓名", 6), ("选民号", 4), ("签名", 7), ("日期", 5))
     signers = read_signers(candidate.proposers)
     rows = []
@@ -75,8 +75,8 @@ def _recommendation(occasion: Occasion, district: str, candidate: Candidate) -> 
         under=(f"{occasion.congress}代表选举", district),
         rows=(
             *_basics_rows(candidate),
-            whole("推荐理由", "", 3),
-            whole("说明", "选民十人以上联名；每人推荐的人数不得超过本选区应选名额。"),
+            full_width_row("推荐理由", "", 3),
+            full_width_row("说明", "选民十人以上联名；每人推荐的人数不得超过本选区应选名额。"),
             headings(*heads),
             *rows,
         ),
@@ -86,51 +86,51 @@ def _recommendation(occasion: Occasion, district: str, candidate: Candidate) -> 
 
 def _basics_rows(candidate: Candidate) -> tuple[FormRow, ...]:
     return (
-        pairs(
+        label_value_row(
             ("姓名", candidate.name),
             ("性别", candidate.get_sex_display()),
             ("出生年月", candidate.birth.replace("-", ".")[:7]),
         ),
-        pairs(
+        label_value_row(
             ("民族", candidate.ethnicity),
             ("文化程度", candidate.education),
             ("政治面貌", candidate.get_party_display()),
         ),
-        whole("单位职务", candidate.post),
+        full_width_row("单位职务", candidate.post),
     )
 
 
-def facts(occasion: Occasion) -> tuple[PrintedForm, ...]:
+def build_candidate_forms(occasion: PaperContext) -> tuple[PrintedForm, ...]:
     """A page for each candidate, with what the law asks them to declare."""
     candidates = [
-        (str(c), candidate) for c in occasion.contests for candidate in occasion.book.proposed(c)
+        (str(c), candidate) for c in occasion.contests for candidate in occasion.records.proposed(c)
     ]
     return tuple(
         stretch_to_page(_facts(occasion, *pair)) for pair in candidates or [("", Candidate())]
     )
 
 
-def _facts(occasion: Occasion, district: str, candidate: Candidate) -> PrintedForm:
+def _facts(occasion: PaperContext, district: str, candidate: Candidate) -> PrintedForm:
     accepted = {True: "未接受", None: "□未接受　□接受", False: "接受"}[candidate.no_foreign_support]
     return PrintedForm(
         title="代表候选人情况表",
         under=(f"{occasion.congress}代表选举", district),
         rows=(
             *_basics_rows(candidate),
-            whole("推荐者", by_whom(candidate) if candidate.pk else ""),
-            whole("简历", "", 14),
-            whole("在别处任代表", candidate.other_seat or "□没有　□有："),
-            whole(
+            full_width_row("推荐者", describe_nominators(candidate) if candidate.pk else ""),
+            full_width_row("简历", "", 14),
+            full_width_row("在别处任代表", candidate.other_seat or "□没有　□有："),
+            full_width_row(
                 "本人声明", f"{accepted}境外机构、组织、个人提供的与选举有关的任何形式的资助。", 2
             ),
-            whole("姓名核对", f"与居民身份证逐字核对一致。核对人：{candidate.checked_by}"),
+            full_width_row("姓名核对", f"与居民身份证逐字核对一致。核对人：{candidate.checked_by}"),
         ),
         signs=("本人签名：", "　　年　　月　　日"),
     )
 
 
 @dataclass(frozen=True)
-class Vote:
+class BallotSpec:
     """What the voters of a district are to decide: who stands for how many seats, and when."""
 
     contest: Contest
@@ -140,31 +140,33 @@ class Vote:
     kind: str = ""
 
 
-def ballots(occasion: Occasion) -> tuple[PrintedForm, ...]:
+def ballots(occasion: PaperContext) -> tuple[PrintedForm, ...]:
     """One ballot for each district: of the round that is to be held, else of the first."""
-    return tuple(ballot(occasion, next_vote(occasion, contest)) for contest in occasion.contests)
+    return tuple(
+        build_ballot(occasion, next_vote(occasion, contest)) for contest in occasion.contests
+    )
 
 
-def next_vote(occasion: Occasion, contest: Contest) -> Vote:
+def next_vote(occasion: PaperContext, contest: Contest) -> BallotSpec:
     """The round that was begun and is not declared yet, else the first one as it is planned."""
-    polls = occasion.book.polls.get(contest.pk, [])
+    polls = occasion.records.polls.get(contest.pk, [])
     upcoming = next((poll for poll in polls if poll.declared_on is None), None)
     if upcoming:
         return vote_of(occasion, upcoming)
     when = days(*occasion.voting_days)
-    return Vote(contest, contest.seats, occasion.book.final(contest), when)
+    return BallotSpec(contest, contest.seats, occasion.records.final(contest), when)
 
 
-def vote_of(occasion: Occasion, poll: Poll) -> Vote:
+def vote_of(occasion: PaperContext, poll: Poll) -> BallotSpec:
     candidates = sorted(
         poll.candidates.all(), key=lambda candidate: (candidate.position or 999, candidate.pk)
     )
     first, last = occasion.voting_days
     when = days(first, last) if first <= poll.held_on <= last else day(poll.held_on)
-    return Vote(poll.contest, poll.seats, candidates, when, ROUNDS[Round(poll.round)])
+    return BallotSpec(poll.contest, poll.seats, candidates, when, ROUNDS[Round(poll.round)])
 
 
-def ballot(occasion: Occasion, vote: Vote) -> PrintedForm:
+def build_ballot(occasion: PaperContext, vote: BallotSpec) -> PrintedForm:
     seats, names = vote.seats, [str(candidate) for candidate in vote.candidates]
     rows = [
         FormRow(
@@ -203,12 +205,12 @@ def digest_of(form: PrintedForm) -> str:
     return hashlib.sha256(content.encode()).hexdigest()
 
 
-def count_sheets(occasion: Occasion) -> tuple[PrintedForm, ...]:
+def build_count_sheets(occasion: PaperContext) -> tuple[PrintedForm, ...]:
     """The pages of each box, with room for a mark from every voter for every candidate."""
     pages = []
     for contest in occasion.contests:
         vote = next_vote(occasion, contest)
-        for station in occasion.book.stations_of(contest) or [Station()]:
+        for station in occasion.records.stations_of(contest) or [Station()]:
             ballots = station.ballots or station.expected or contest.on_the_day or DEFAULT_BOX_SIZE
             parts = _paginate(list(_tally_rows(vote, ballots)))
             for number, rows in enumerate(parts, 1):
@@ -219,7 +221,7 @@ def count_sheets(occasion: Occasion) -> tuple[PrintedForm, ...]:
     return tuple(pages)
 
 
-def _tally_rows(vote: Vote, ballots: int) -> Iterator[FormRow]:
+def _tally_rows(vote: BallotSpec, ballots: int) -> Iterator[FormRow]:
     needed = [(str(candidate), ceil(ballots / VOTES_PER_LINE)) for candidate in vote.candidates]
     max_lines = int(PAGE_LINES / BOX_LINES)
     for name, lines in [*needed, *[("另选：", 1)] * vote.seats]:
@@ -244,7 +246,7 @@ def _paginate(rows: Sequence[FormRow]) -> list[list[FormRow]]:
 
 
 def _count_sheet(
-    occasion: Occasion, vote: Vote, station: Station, lines: Sequence[FormRow]
+    occasion: PaperContext, vote: BallotSpec, station: Station, lines: Sequence[FormRow]
 ) -> PrintedForm:
     contest = vote.contest
     heads = (("姓名", 3), ("赞成（每格一个“正”字，一行一百票）", 17), ("合计", 4))
@@ -253,22 +255,22 @@ def _count_sheet(
         title="计票单",
         under=(f"{occasion.congress}代表选举　{contest}　{vote.kind}".strip(), place),
         rows=(
-            pairs(("本人领票", "　　　　张"), ("代投领票", "　　　　张")),
-            pairs(("收回选票", "　　　　张"), ("其中废票", "　　　　张")),
+            label_value_row(("本人领票", "　　　　张"), ("代投领票", "　　　　张")),
+            label_value_row(("收回选票", "　　　　张"), ("其中废票", "　　　　张")),
             headings(*heads),
             *lines,
-            whole("说明", "收回的选票与发出的不符的，写明原因。", 3),
+            full_width_row("说明", "收回的选票与发出的不符的，写明原因。", 3),
         ),
         signs=("监票人：", "计票人：", "　　年　　月　　日"),
     )
 
 
-def reports(occasion: Occasion) -> tuple[PrintedForm, ...]:
+def build_result_reports(occasion: PaperContext) -> tuple[PrintedForm, ...]:
     """The record of a district's vote, a page for each round that was counted."""
     results = [
         result
         for contest in occasion.contests
-        for result in occasion.book.results[contest.pk]
+        for result in occasion.records.results[contest.pk]
         if result.total.issued
     ]
     return tuple(stretch_to_page(_report(occasion, result)) for result in results) or (
@@ -276,39 +278,41 @@ def reports(occasion: Occasion) -> tuple[PrintedForm, ...]:
     )
 
 
-def _report(occasion: Occasion, result: PollResult) -> PrintedForm:
+def _report(occasion: PaperContext, result: PollResult) -> PrintedForm:
     poll, total = result.poll, result.total
     kind = ROUNDS[Round(poll.round)]
     return PrintedForm(
         title="选举结果报告单",
         under=(
             f"{occasion.congress}代表选举",
-            f"{result.contest}　{short_day(poll.held_on)}{kind}",
+            f"{result.contest}　{format_short_day(poll.held_on)}{kind}",
         ),
         rows=(
-            pairs(("应选名额", f"{poll.seats}名"), ("选民数", f"{result.contest.on_the_day}人")),
-            pairs(("发出选票", f"{total.issued}张"), ("收回选票", f"{total.returned}张")),
-            pairs(("有效票", f"{total.valid}张"), ("废票", f"{total.void}张")),
+            label_value_row(
+                ("应选名额", f"{poll.seats}名"), ("选民数", f"{result.contest.on_the_day}人")
+            ),
+            label_value_row(("发出选票", f"{total.issued}张"), ("收回选票", f"{total.returned}张")),
+            label_value_row(("有效票", f"{total.valid}张"), ("废票", f"{total.void}张")),
             headings(("姓名", 9), ("赞成", 5), ("反对", 5), ("弃权", 5)),
             *(
                 FormRow((FormCell(name, 9), *(FormCell(str(number), 5) for number in votes)))
                 for _, name, *votes in result.lines
             ),
-            whole("结果", in_words(result), 5),
+            full_width_row("结果", describe_result(result), 5),
         ),
         signs=("主持人：", "监票人：", "计票人："),
     )
 
 
-def _empty_report(occasion: Occasion) -> PrintedForm:
+def _empty_report(occasion: PaperContext) -> PrintedForm:
     return PrintedForm(
         title="选举结果报告单",
         under=(f"{occasion.congress}代表选举", ""),
-        rows=(whole("结果", "还没有录入计票单。"),),
+        rows=(full_width_row("结果", "还没有录入计票单。"),),
     )
 
 
-def script(occasion: Occasion) -> Paper:
+def build_chair_script(occasion: PaperContext) -> Paper:
     """Return the chair's script for voters' meetings; a joint one if two levels vote together."""
     meetings = list(_meetings(occasion))
     blocks: list[Block] = []
@@ -320,15 +324,15 @@ def script(occasion: Occasion) -> Paper:
     return Paper(title=line(f"{name}代表选举大会主持词"), blocks=tuple(blocks))
 
 
-def _meetings(occasion: Occasion) -> Iterator[list[tuple[str, Vote]]]:
+def _meetings(occasion: PaperContext) -> Iterator[list[tuple[str, BallotSpec]]]:
     """For each meeting of voters, (congress, vote) of every ballot, the township's first."""
-    other = beside(occasion.election)
-    second = Occasion(book=ElectionBook(other), on=occasion.on) if other else occasion
+    other = find_concurrent_election(occasion.election)
+    second = PaperContext(records=ElectionRecords(other), on=occasion.on) if other else occasion
     town, county = (second, occasion) if occasion.is_of_the_county else (occasion, second)
     pairs = [
         (part, union)
-        for union in county.book.contests
-        for part in county.book.parts.get(union.pk, [])
+        for union in county.records.contests
+        for part in county.records.parts.get(union.pk, [])
         if other
     ]
     for contest in occasion.contests:
@@ -341,7 +345,7 @@ def _meetings(occasion: Occasion) -> Iterator[list[tuple[str, Vote]]]:
         yield from joint or [[(occasion.congress, own)]]
 
 
-def _script_paragraphs(votes: Sequence[tuple[str, Vote]]) -> list[Block]:
+def _script_paragraphs(votes: Sequence[tuple[str, BallotSpec]]) -> list[Block]:
     first, is_joint = votes[0][1], len(votes) > 1
     offices = "和".join(f"{congress}代表" for congress, _ in votes)
     lists = "".join(

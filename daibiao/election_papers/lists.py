@@ -30,7 +30,7 @@ class ListHeading:
     """A column's kind and accepted headings. `choices` names a choice list of the cell parsers."""
 
     kind: Kind
-    words: tuple[str, ...]
+    aliases: tuple[str, ...]
     choices: str = ""
 
 
@@ -46,18 +46,22 @@ class ListLine:
 
 @dataclass(frozen=True)
 class Layout:
-    """The columns of one kind of table. A header row needs all of `must`, and `fewest` in all."""
+    """The columns of one kind of table. A header needs all `required` ones, and `min_headings`."""
 
     headings: Mapping[str, ListHeading]
-    must: tuple[str, ...]
-    fewest: int = MIN_HEADINGS
+    required: tuple[str, ...]
+    min_headings: int = MIN_HEADINGS
 
     @cached_property
     def readers(self) -> Mapping[str, Callable[[Any], cells.ParsedCell]]:
         return {
             name: cells.cell_parser_for(
                 Field(
-                    name, heading.words[0], heading.kind, frozenset(heading.words), heading.choices
+                    name,
+                    heading.aliases[0],
+                    heading.kind,
+                    frozenset(heading.aliases),
+                    heading.choices,
                 )
             )
             for name, heading in self.headings.items()
@@ -69,14 +73,16 @@ class Layout:
             plain(str(cell)): index for index, cell in enumerate(row) if cell not in ("", None)
         }
         return {
-            name: next(indexes[plain(alias)] for alias in heading.words if plain(alias) in indexes)
+            name: next(
+                indexes[plain(alias)] for alias in heading.aliases if plain(alias) in indexes
+            )
             for name, heading in self.headings.items()
-            if any(plain(alias) in indexes for alias in heading.words)
+            if any(plain(alias) in indexes for alias in heading.aliases)
         }
 
     def is_head(self, row: list[Any]) -> bool:
         columns = self.columns(row)
-        return len(columns) >= self.fewest and all(name in columns for name in self.must)
+        return len(columns) >= self.min_headings and all(name in columns for name in self.required)
 
     def lines(self, data: bytes, name: str) -> Iterator[ListLine]:
         """Every line of every sheet that has such a table. Raises UnreadableFile."""
@@ -92,7 +98,7 @@ class Layout:
                         for column, cell in enumerate(row)
                         if column not in taken and str(cell or "").strip()
                     }
-                elif columns and _is_filled(row, columns[self.must[0]]):
+                elif columns and _is_filled(row, columns[self.required[0]]):
                     raw = {key: row[column] for key, column in columns.items() if column < len(row)}
                     others = {
                         other_headings[column]: row[column]
@@ -109,7 +115,7 @@ class Layout:
 
     @cached_property
     def _required_headings(self) -> frozenset[str]:
-        return frozenset(word for name in self.must for word in self.headings[name].words)
+        return frozenset(word for name in self.required for word in self.headings[name].aliases)
 
     def values_of(
         self, line: ListLine, only: Collection[str] = ()
@@ -127,7 +133,7 @@ class Layout:
             value = read(raw)
             values[name] = value.value
             if value.flaw:
-                heading = self.headings[name].words[0]
+                heading = self.headings[name].aliases[0]
                 note = "…" if self.headings[name].kind is Kind.ID_NUMBER else str(raw).strip()
                 flaws.append((value.flaw, MESSAGES[value.flaw].format(name=heading, note=note)))
         return values, flaws
@@ -137,7 +143,7 @@ def _is_filled(row: list[Any], column: int) -> bool:
     return column < len(row) and str(row[column] or "").strip() != ""
 
 
-def day_in(raw: Any) -> date | None:
+def parse_day_cell(raw: Any) -> date | None:
     """Return the full date in a cell, or None."""
     if isinstance(raw, datetime):
         return raw.date()
@@ -147,7 +153,7 @@ def day_in(raw: Any) -> date | None:
     return date(year, month, day) if year and month and day else None
 
 
-def month_in(raw: Any) -> str:
+def parse_month_cell(raw: Any) -> str:
     """Return "1971-03" for 1971.03, 1971年3月 or a full date; "" if there is no month."""
     if isinstance(raw, date):
         return f"{raw:%Y-%m}"

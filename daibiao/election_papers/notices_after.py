@@ -7,29 +7,29 @@ from itertools import groupby
 
 from daibiao.congress.models import ElectionResult, Resolution, Session
 from daibiao.documents.paper import Block, Paper
-from daibiao.election_papers.template import Occasion
+from daibiao.election_papers.template import PaperContext
 from daibiao.election_papers.words import (
     LAW,
     ROUNDS,
     body,
     day,
     days,
-    given,
+    format_short_day,
     heading,
     notice,
-    short_day,
-    still,
+    placeholder,
     table,
+    text_or_placeholder,
 )
 from daibiao.elections.models import Contest
 from daibiao.elections.results import PollResult
 from daibiao.elections.rules.counting import Round, Verdict
-from daibiao.elections.seating import confirmed
+from daibiao.elections.seating import confirmed_winners
 from daibiao.entries.first_session import first_session_of
 from daibiao.places.models import TownshipKind
 
 
-def result(occasion: Occasion) -> Paper:
+def result(occasion: PaperContext) -> Paper:
     return notice(
         occasion,
         "关于代表选举结果的公告",
@@ -44,11 +44,11 @@ def result(occasion: Occasion) -> Paper:
     )
 
 
-def _district_result_blocks(occasion: Occasion, contest: Contest) -> Iterator[Block]:
-    results = [result for result in occasion.book.results[contest.pk] if result.poll.declared_on]
+def _district_result_blocks(occasion: PaperContext, contest: Contest) -> Iterator[Block]:
+    results = [result for result in occasion.records.results[contest.pk] if result.poll.declared_on]
     yield heading(str(contest))
     if not results:
-        yield body(still("（还没有宣布结果）"))
+        yield body(placeholder("（还没有宣布结果）"))
     for declared in results:
         yield body(_describe_count(declared))
         rows = [
@@ -69,7 +69,7 @@ def _winner_keys(result: PollResult) -> set[str]:
 def _describe_count(result: PollResult) -> str:
     poll, total = result.poll, result.total
     kind = ROUNDS[Round(poll.round)]
-    first = f"{short_day(poll.held_on)}{kind}，" if kind else ""
+    first = f"{format_short_day(poll.held_on)}{kind}，" if kind else ""
     valid = "选举有效" if poll.is_valid else f"选举无效，{_invalidity_reason(result)}"
     return (
         f"{first}选民{result.contest.on_the_day}人，参加投票{result.took_part}人；发出选票{total.issued}张，"
@@ -84,21 +84,23 @@ def _invalidity_reason(result: PollResult) -> str:
     return "收回的选票多于发出的选票" if has_excess_ballots else "参加投票的选民没有超过半数"
 
 
-def describe_vacancies(occasion: Occasion, last: PollResult) -> str:
+def describe_vacancies(occasion: PaperContext, last: PollResult) -> str:
     """What happens to the seats that are still empty."""
     if last.is_over:
         return f"缺额{last.seats_left}名暂缺。" if last.seats_left else ""
-    upcoming = [poll for poll in occasion.book.polls[last.contest.pk] if poll.declared_on is None]
+    upcoming = [
+        poll for poll in occasion.records.polls[last.contest.pk] if poll.declared_on is None
+    ]
     if not upcoming:
         return f"还有{last.seats_left}个名额，另行选举的时间另行公告。"
     poll = upcoming[0]
     names = "、".join(str(candidate) for candidate in poll.candidates.all())
     kind = ROUNDS[Round(poll.round)]
-    return f"另有{poll.seats}个名额于{short_day(poll.held_on)}{kind}，候选人{names}。"
+    return f"另有{poll.seats}个名额于{format_short_day(poll.held_on)}{kind}，候选人{names}。"
 
 
-def deputies(occasion: Occasion) -> Paper:
-    seated = confirmed(occasion.book)
+def build_deputies_notice(occasion: PaperContext) -> Paper:
+    seated = confirmed_winners(occasion.records)
     number = f"{len(seated)}名" if seated else ""
     rows = [
         (contest, "、".join(str(candidate) for _, candidate in group))
@@ -112,13 +114,15 @@ def deputies(occasion: Occasion) -> Paper:
                 f"依照{LAW}第四十七条的规定，经代表资格审查委员会审查，{occasion.confirmer}确认，"
                 f"{occasion.congress}{number}代表的代表资格有效，现将名单予以公布："
             ),
-            table(("选区", "代表姓名"), rows) if rows else body(still("（资格已经确认的代表）")),
+            table(("选区", "代表姓名"), rows)
+            if rows
+            else body(placeholder("（资格已经确认的代表）")),
         ),
         occasion.presidium,
     )
 
 
-def session(occasion: Occasion) -> Paper:
+def build_session_notice(occasion: PaperContext) -> Paper:
     election = occasion.election
     is_town = election.township.kind == TownshipKind.TOWN
     head = "镇长、副镇长" if is_town else "乡长、副乡长"
@@ -138,9 +142,11 @@ def session(occasion: Occasion) -> Paper:
         (
             body(
                 f"{occasion.congress}第一次会议定于",
-                given(day(election.session_on) if election.session_on else "", "会议日期"),
+                text_or_placeholder(
+                    day(election.session_on) if election.session_on else "", "会议日期"
+                ),
                 "在",
-                given(election.session_at, "会议地点"),
+                text_or_placeholder(election.session_at, "会议地点"),
                 "召开。建议议程如下：",
             ),
             *(body(f"{number}.{item}；") for number, item in enumerate(agenda[:-1], start=1)),
@@ -150,7 +156,7 @@ def session(occasion: Occasion) -> Paper:
     )
 
 
-def congress(occasion: Occasion) -> Paper:
+def build_session_results_notice(occasion: PaperContext) -> Paper:
     """Return the notice of the first session's results, read from the sessions register."""
     event = first_session_of(occasion.election)
     held = Session.objects.filter(event=event).first() if event else None
@@ -164,10 +170,10 @@ def congress(occasion: Occasion) -> Paper:
         (
             body(
                 f"{occasion.congress}第一次会议于",
-                given(when, "会议日期"),
+                text_or_placeholder(when, "会议日期"),
                 "选举产生下列人员，现予公告：",
             ),
-            table(("职务", "姓名"), people) if people else body(still("（当选人和职务）")),
+            table(("职务", "姓名"), people) if people else body(placeholder("（当选人和职务）")),
             *(body(f"会议通过了{resolution.title}。") for resolution in resolutions),
         ),
         f"{occasion.congress}第一次会议主席团",

@@ -6,17 +6,17 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 from daibiao.documents.paper import Block, Paper, Run
-from daibiao.election_papers.template import Occasion
+from daibiao.election_papers.template import PaperContext
 from daibiao.election_papers.words import (
     LAW,
     body,
     day,
     days,
-    given,
+    format_short_day,
     notice,
-    short_day,
-    still,
+    placeholder,
     table,
+    text_or_placeholder,
 )
 from daibiao.elections.models import Contest, Objection
 from daibiao.elections.rules.days import latest_birth, objections_until
@@ -34,8 +34,8 @@ OUTSIDE_STAFF_WORDING = {
 }
 
 
-def committee(occasion: Occasion) -> Paper:
-    members = [member for member in occasion.book.committee if member.left_on is None]
+def build_committee_notice(occasion: PaperContext) -> Paper:
+    members = [member for member in occasion.records.committee if member.left_on is None]
     document = next(
         (member.document for member in members if member.document), occasion.election.decision
     )
@@ -47,27 +47,27 @@ def committee(occasion: Occasion) -> Paper:
         (
             body(
                 f"根据{LAW}第九条的规定，经{county}任命（",
-                Run(document) if document else still("任命文件"),
+                Run(document) if document else placeholder("任命文件"),
                 f"），{occasion.committee}由下列人员组成，主持{occasion.congress}代表的选举工作：",
             ),
             table(
                 ("职务", "姓名"), [(member.get_post_display(), member.name) for member in members]
             )
             if members
-            else body(still("（成员名单）")),
+            else body(placeholder("（成员名单）")),
             body(
                 "办公地点：",
-                given(election.office, "办公地点"),
+                text_or_placeholder(election.office, "办公地点"),
                 "；联系电话：",
-                given(election.office_phone, "办公电话"),
+                text_or_placeholder(election.office_phone, "办公电话"),
                 "。",
             ),
         ),
     )
 
 
-def districts(occasion: Occasion) -> Paper:
-    contests = occasion.book.contests
+def build_districts_notice(occasion: PaperContext) -> Paper:
+    contests = occasion.records.contests
     rows = [(contest, describe_area(contest), contest.seats) for contest in contests]
     total = sum(contest.seats for contest in contests)
     return notice(
@@ -88,10 +88,14 @@ def describe_area(contest: Contest) -> str:
     return "、".join([*names, *([contest.units] if contest.units else [])]) or contest.name
 
 
-def election_day(occasion: Occasion) -> Paper:
+def build_election_day_notice(occasion: PaperContext) -> Paper:
     election = occasion.election
-    begins = given(day(election.registered_from) if election.registered_from else "", "开始日期")
-    ends = given(day(election.registered_until) if election.registered_until else "", "截止日期")
+    begins = text_or_placeholder(
+        day(election.registered_from) if election.registered_from else "", "开始日期"
+    )
+    ends = text_or_placeholder(
+        day(election.registered_until) if election.registered_until else "", "截止日期"
+    )
     born = latest_birth(election.day)
     return notice(
         occasion,
@@ -102,7 +106,7 @@ def election_day(occasion: Occasion) -> Paper:
                 "现将选民登记事项公告如下："
             ),
             body("一、登记时间：", begins, "至", ends, "。"),
-            body("二、登记地点：", given(election.registered_at, "登记地点"), "。"),
+            body("二、登记地点：", text_or_placeholder(election.registered_at, "登记地点"), "。"),
             body(
                 f"三、{day(born)}以前（含当日）出生、没有被剥夺政治权利的中华人民共和国公民，都有选举权"
                 "和被选举权。"
@@ -119,7 +123,7 @@ def election_day(occasion: Occasion) -> Paper:
     )
 
 
-def _outside_staff_clause(occasion: Occasion) -> Iterator[Block]:
+def _outside_staff_clause(occasion: PaperContext) -> Iterator[Block]:
     """Yield the province's rule, if any, for staff of units led from above the county.
 
     It does not apply to county elections.
@@ -132,7 +136,7 @@ def _outside_staff_clause(occasion: Occasion) -> Iterator[Block]:
         )
 
 
-def voter_list(occasion: Occasion) -> Paper:
+def build_voter_list_notice(occasion: PaperContext) -> Paper:
     """Return the voter list notice: names if the town stores them, otherwise counts."""
     until = objections_until(occasion.on)
     return notice(
@@ -145,7 +149,7 @@ def voter_list(occasion: Occasion) -> Paper:
             ),
             *_voter_list_blocks(occasion),
             body(
-                f"对选民名单有不同意见的，请在{short_day(until)}以前向{occasion.committee}提出，"
+                f"对选民名单有不同意见的，请在{format_short_day(until)}以前向{occasion.committee}提出，"
                 "三日内答复。对处理决定不服的，可以在选举日的五日以前向人民法院起诉。"
             ),
             *_late_registration_clause(occasion),
@@ -154,17 +158,17 @@ def voter_list(occasion: Occasion) -> Paper:
     )
 
 
-def _late_registration_clause(occasion: Occasion) -> Iterator[Block]:
+def _late_registration_clause(occasion: PaperContext) -> Iterator[Block]:
     """Yield the deadline for adding omitted voters, if the province sets one."""
-    days_before = occasion.book.number("election.late_days")
+    days_before = occasion.records.number("election.late_days")
     if days_before is not None:
         until = occasion.election.day - timedelta(days=days_before)
-        yield body(f"漏登的选民，可以在{short_day(until)}以前申请补登。")
+        yield body(f"漏登的选民，可以在{format_short_day(until)}以前申请补登。")
 
 
-def _voter_list_blocks(occasion: Occasion) -> Iterator[Block]:
+def _voter_list_blocks(occasion: PaperContext) -> Iterator[Block]:
     """Yield the names, or only counts if each district posts its own list beside the notice."""
-    if occasion.book.has_names:
+    if occasion.records.has_names:
         for contest in occasion.contests:
             yield from _district_voter_blocks(occasion, contest)
         return
@@ -174,8 +178,8 @@ def _voter_list_blocks(occasion: Occasion) -> Iterator[Block]:
     yield table(("选区", "选民人数"), [*rows, *([("合计", sum(numbers))] if len(rows) > 1 else [])])
 
 
-def _district_voter_blocks(occasion: Occasion, contest: Contest) -> Iterator[Block]:
-    rows = occasion.book.voters_of(contest)
+def _district_voter_blocks(occasion: PaperContext, contest: Contest) -> Iterator[Block]:
+    rows = occasion.records.voters_of(contest)
     names = [f"{voter.name}（{voter.get_sex_display()}）" for voter in rows]
     yield body(f"{contest}选民{len(names)}人，名单如下：")
     starts = range(0, len(names), NAMES_PER_ROW)
@@ -185,11 +189,11 @@ def _district_voter_blocks(occasion: Occasion, contest: Contest) -> Iterator[Blo
     )
 
 
-def list_changes(occasion: Occasion) -> Paper:
+def list_changes(occasion: PaperContext) -> Paper:
     """Return the notice of who was added, struck off or corrected; it never gives reasons."""
     decided = [
         objection
-        for objection in occasion.book.objections
+        for objection in occasion.records.objections
         if objection.decided_on and objection.about
     ]
     sentences = [
@@ -199,14 +203,14 @@ def list_changes(occasion: Occasion) -> Paper:
     ]
     rows = [
         (contest, contest.listed or "", contest.on_the_day or "")
-        for contest in occasion.book.contests
+        for contest in occasion.records.contests
     ]
     return notice(
         occasion,
         "关于补正选民名单的公告",
         (
             body("选民名单公布以后，经核实，对名单补正如下："),
-            *(sentences or [body(still("（补登、除名、更正的选民姓名）"))]),
+            *(sentences or [body(placeholder("（补登、除名、更正的选民姓名）"))]),
             body("补正以后各选区选民人数："),
             table(("选区", "原公布人数", "补正后人数"), rows),
         ),

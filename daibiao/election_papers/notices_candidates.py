@@ -6,39 +6,39 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from daibiao.documents.paper import Block, Paper
 from daibiao.election_papers.notices_before import BRING
-from daibiao.election_papers.template import Occasion
+from daibiao.election_papers.template import PaperContext
 from daibiao.election_papers.words import (
     FACTS,
     LAW,
     body,
-    by_whom,
     common_widths,
     day,
     days,
+    describe_nominators,
     facts,
-    given,
     heading,
     notice,
-    still,
+    placeholder,
     table,
+    text_or_placeholder,
 )
 from daibiao.elections.checks import ALSO_ILL
 from daibiao.elections.models import Candidate, Contest
 from daibiao.elections.nominating import BY_VOTES
-from daibiao.elections.rules.counting import on_the_ballot
-from daibiao.lib.strokes import order_of as by_strokes
+from daibiao.elections.rules.counting import allowed_candidate_counts
+from daibiao.lib.strokes import stroke_sort_key as by_strokes
 
 BRING_EITHER = "领取选票时请带选民证或者居民身份证。"
 AWAY = "选举期间外出的选民"
 AWAY_OR_ILL = "选举期间外出的，或者因病、因残疾不能到场的选民"
 
 
-def first_list(occasion: Occasion) -> Paper:
+def build_nominees_notice(occasion: PaperContext) -> Paper:
     """Everybody who was proposed: nobody is left out or exchanged (选举法 32)."""
     # by strokes: the order on the ballot is settled later, and must not change this list
     people = {
         contest: sorted(
-            occasion.book.proposed(contest), key=lambda candidate: by_strokes(candidate.name)
+            occasion.records.proposed(contest), key=lambda candidate: by_strokes(candidate.name)
         )
         for contest in occasion.contests
     }
@@ -65,7 +65,7 @@ def _candidate_tables(
     )
     for contest, rows in people.items():
         yield heading(f"{contest}（应选{contest.seats}名）")
-        yield table(FACTS, map(facts, rows), widths) if rows else body(still("（候选人）"))
+        yield table(FACTS, map(facts, rows), widths) if rows else body(placeholder("（候选人）"))
         if note := build_note(rows):
             yield body(note)
 
@@ -74,19 +74,20 @@ def _describe_proposers(people: Sequence[Candidate]) -> str:
     """Who proposed whom, each party, organisation or group of voters once."""
     by_proposer: dict[str, list[str]] = {}
     for candidate in people:
-        by_proposer.setdefault(by_whom(candidate), []).append(str(candidate))
+        by_proposer.setdefault(describe_nominators(candidate), []).append(str(candidate))
     parts = [
         f"{'、'.join(names)}由{proposer}推荐" for proposer, names in by_proposer.items() if proposer
     ]
     return f"{'；'.join(parts)}。" if parts else ""
 
 
-def pre_election(occasion: Occasion) -> Paper:
+def build_pre_election_notice(occasion: PaperContext) -> Paper:
     """Return the notice for districts with a pre-election date or too many nominees."""
     contests = [
         contest
         for contest in occasion.contests
-        if contest.pre_on or len(occasion.book.proposed(contest)) > on_the_ballot(contest.seats)[-1]
+        if contest.pre_on
+        or len(occasion.records.proposed(contest)) > allowed_candidate_counts(contest.seats)[-1]
     ]
     names = "、".join(map(str, contests))
     turnout = occasion.decided("election.pre_turnout")
@@ -96,7 +97,7 @@ def pre_election(occasion: Occasion) -> Paper:
         "关于举行预选的公告",
         (
             body(
-                given(names, "选区"),
+                text_or_placeholder(names, "选区"),
                 "推荐的代表候选人超过法定差额，经选民小组讨论、协商，不能形成较为一致的意见。"
                 f"依照{LAW}第三十二条的规定，举行预选，根据得票多少确定正式代表候选人。",
             ),
@@ -115,11 +116,17 @@ def _pre_election_paragraph(contest: Contest | None) -> Block:
     when = day(contest.pre_on) if contest and contest.pre_on else ""
     where = contest.pre_at if contest else ""
     name = f"{contest}：" if contest else ""
-    return body(name, given(when, "预选日期"), "，", given(where, "预选地点"), "。")
+    return body(
+        name,
+        text_or_placeholder(when, "预选日期"),
+        "，",
+        text_or_placeholder(where, "预选地点"),
+        "。",
+    )
 
 
-def final_list(occasion: Occasion) -> Paper:
-    people = {contest: occasion.book.final(contest) for contest in occasion.contests}
+def build_candidates_notice(occasion: PaperContext) -> Paper:
+    people = {contest: occasion.records.final(contest) for contest in occasion.contests}
     return notice(
         occasion,
         "关于正式代表候选人名单的公告",
@@ -133,24 +140,24 @@ def final_list(occasion: Occasion) -> Paper:
     )
 
 
-def order_of(occasion: Occasion) -> str:
+def order_of(occasion: PaperContext) -> str:
     """By strokes; where the province wants it, by votes in districts that had a pre-election."""
-    by_votes = occasion.book.number("election.order") == BY_VOTES
+    by_votes = occasion.records.number("election.order") == BY_VOTES
     has_pre_votes = [
         candidate.pre_votes is not None
         for contest in occasion.contests
-        for candidate in occasion.book.final(contest)
+        for candidate in occasion.records.final(contest)
     ]
     if not by_votes or not any(has_pre_votes):
         return "按姓名笔画"
     return "按预选得票多少" if all(has_pre_votes) else "预选过的按得票多少，其他按姓名笔画"
 
 
-def places(occasion: Occasion) -> Paper:
+def build_polling_places_notice(occasion: PaperContext) -> Paper:
     rows = [
         (contest, station.get_kind_display(), station.place, station.hours)
         for contest in occasion.contests
-        for station in occasion.book.stations_of(contest)
+        for station in occasion.records.stations_of(contest)
     ]
     bring = BRING.get(occasion.decided("election.card_needed"), BRING_EITHER)
     return notice(
@@ -168,6 +175,6 @@ def places(occasion: Occasion) -> Paper:
     )
 
 
-def describe_proxy_eligibility(occasion: Occasion) -> str:
+def describe_proxy_eligibility(occasion: PaperContext) -> str:
     """Who may vote by proxy: the law names those who are away, some provinces the ill as well."""
-    return AWAY_OR_ILL if occasion.book.number("election.proxy_reasons") == ALSO_ILL else AWAY
+    return AWAY_OR_ILL if occasion.records.number("election.proxy_reasons") == ALSO_ILL else AWAY

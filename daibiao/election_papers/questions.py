@@ -20,7 +20,7 @@ class ListQuestion:
 
 
 @dataclass(frozen=True)
-class Found:
+class PreviewEntry:
     """One row as it would be written. `words` summarises it; `notes` do not block the import."""
 
     sheet: str
@@ -35,7 +35,7 @@ class Found:
         return asdict(self)
 
 
-def found_in(stored: Mapping[str, Any]) -> Found:
+def entry_from_json(stored: Mapping[str, Any]) -> PreviewEntry:
     """Rebuild an entry from the output of `Found.as_json`."""
     questions = [
         ListQuestion(
@@ -46,10 +46,10 @@ def found_in(stored: Mapping[str, Any]) -> Found:
         )
         for question in stored["questions"]
     ]
-    return Found(**{**stored, "questions": questions})
+    return PreviewEntry(**{**stored, "questions": questions})
 
 
-def unanswered(entry: Found, answers: Mapping[str, str]) -> list[ListQuestion]:
+def find_unanswered(entry: PreviewEntry, answers: Mapping[str, str]) -> list[ListQuestion]:
     """Return the entry's questions whose answer is missing or not among their choices."""
     return [
         question

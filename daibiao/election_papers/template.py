@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 
-from daibiao.documents.book import PrintedBook as Roll
+from daibiao.documents.book import PrintedRegister as Roll
 from daibiao.documents.form import PrintedForm
 from daibiao.documents.paper import Paper
-from daibiao.elections.book import ElectionBook
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.elections import Issuer
 from daibiao.elections.models import Contest, Election
 from daibiao.lib.numerals import in_chinese
@@ -18,21 +18,21 @@ from daibiao.people.kinds.mandates import Level
 from daibiao.places.models import TownshipKind
 from daibiao.places.parameters import BY_CODE
 
-Made = Paper | Roll | tuple[PrintedForm, ...]
+BuiltPaper = Paper | Roll | tuple[PrintedForm, ...]
 
 
 @dataclass(frozen=True, kw_only=True)
-class Occasion:
+class PaperContext:
     """A paper's election, issue date and number; `contest` narrows it to one district."""
 
-    book: ElectionBook
+    records: ElectionRecords
     on: date
     number: int | None = None
     contest: Contest | None = None
 
     @property
     def election(self) -> Election:
-        return self.book.election
+        return self.records.election
 
     @property
     def town(self) -> str:
@@ -77,15 +77,15 @@ class Occasion:
 
     @property
     def voting_days(self) -> tuple[date, date]:
-        return self.election.day, self.book.last_day
+        return self.election.day, self.records.last_day
 
     @property
     def contests(self) -> list[Contest]:
-        return [self.contest] if self.contest else self.book.contests
+        return [self.contest] if self.contest else self.records.contests
 
     def decided(self, code: str) -> str:
         """Return the wording of a provincial setting, or "" if it is unset."""
-        number = self.book.number(code)
+        number = self.records.number(code)
         return "" if number is None else BY_CODE[code].in_words(number)
 
 
@@ -107,7 +107,7 @@ class PaperTemplate:
     code: str
     number: int
     name: str
-    make: Callable[[Occasion], Made]
+    make: Callable[[PaperContext], BuiltPaper]
     is_notice: bool = False
     issuer: Issuer = Issuer.COMMITTEE
     scope: PaperScope = PaperScope.ELECTION

@@ -13,7 +13,7 @@ from daibiao.election_papers.lists import (
     ListContext,
     ListHeading,
     ListLine,
-    day_in,
+    parse_day_cell,
 )
 from daibiao.elections.comparing import ListedVoter
 from daibiao.elections.models import Election, Voter
@@ -39,7 +39,7 @@ LAYOUT = Layout(
         "living_at": ListHeading(Kind.TEXT, ("现居住地", "现住址", "居住地")),
         "phone": ListHeading(Kind.PHONE, ("电话", "联系电话", "手机", "手机号", "手机号码")),
     },
-    must=("name",),
+    required=("name",),
 )
 COMPARED_FIELDS = frozenset({"name", "contest", "id_number", "village"})
 SEXES = {"男": "male", "女": "female"}
@@ -53,7 +53,7 @@ class Problem:
 
     sheet: str
     line: int
-    words: str
+    message: str
     is_harmless: bool = False
 
 
@@ -94,7 +94,7 @@ def _read_listed_voter(line: ListLine) -> ListedVoter:
     return ListedVoter(
         name=str(cells["name"] or "").replace(" ", ""),
         id_number=number,
-        birth=day_in(line.raw.get("birth", "")) or _birth_from_id(number),
+        birth=parse_day_cell(line.raw.get("birth", "")) or _birth_from_id(number),
         district=int(cells["contest"]) if cells["contest"] else None,
         village=str(cells["village"] or ""),
     )
@@ -114,7 +114,7 @@ def _fill_voter(voter: Voter, line: ListLine, context: ListContext) -> Iterator[
 
 
 def _fill_birth(voter: Voter, raw: Any) -> Iterator[tuple[str, bool]]:
-    written, from_id = day_in(raw), _birth_from_id(voter.id_number)
+    written, from_id = parse_day_cell(raw), _birth_from_id(voter.id_number)
     voter.birth = written or from_id
     if written and from_id and written != from_id:
         yield "出生日期与身份证号对不上", False

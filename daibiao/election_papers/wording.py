@@ -6,13 +6,13 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from daibiao.documents.paper import Block, Kind, Paper, line
-from daibiao.election_papers.template import Made, Occasion, PaperTemplate
+from daibiao.election_papers.template import BuiltPaper, PaperContext, PaperTemplate
 
 
-def made(template: PaperTemplate, occasion: Occasion) -> Made:
+def build_paper(template: PaperTemplate, occasion: PaperContext) -> BuiltPaper:
     """Build a notice or form from the current records, with its rewordings applied."""
     paper = template.make(occasion)
-    changed = occasion.book.rewritten.get(template.code)
+    changed = occasion.records.rewritten.get(template.code)
     return apply_rewordings(paper, changed) if changed and isinstance(paper, Paper) else paper
 
 
@@ -33,12 +33,12 @@ def _reword_block(block: Block, changed: Mapping[str, str]) -> Iterator[Block]:
             yield replace(block, runs=line(text.strip()), tail=())
 
 
-def paragraphs(paper: Paper) -> list[str]:
+def list_editable_paragraphs(paper: Paper) -> list[str]:
     """Return the texts that can be reworded. Tables cannot: they come from the registers."""
     return list(dict.fromkeys(b.text for b in paper.blocks if b.kind is not Kind.TABLE and b.text))
 
 
-def lapsed(paper: Paper, changed: Mapping[str, str]) -> list[str]:
+def find_stale_rewordings(paper: Paper, changed: Mapping[str, str]) -> list[str]:
     """Return the rewordings whose original paragraph is no longer in the generated `paper`."""
-    current = paragraphs(paper)
+    current = list_editable_paragraphs(paper)
     return [after or before for before, after in changed.items() if before not in current]

@@ -8,7 +8,7 @@ from itertools import zip_longest
 
 from daibiao.documents.form import COLUMNS, SIZE, FormCell, FormRow, text_width
 from daibiao.documents.paper import Block, Kind, Paper, Run, line
-from daibiao.election_papers.template import Occasion
+from daibiao.election_papers.template import PaperContext
 from daibiao.elections.kinds.candidates import ProposedBy
 from daibiao.elections.models import Candidate
 from daibiao.elections.rules.counting import Round
@@ -46,7 +46,7 @@ def days(first: date, last: date) -> str:
     return f"{day(first)}至{f'{last.day}日' if is_same_month else day(last)}"
 
 
-def short_day(value: date) -> str:
+def format_short_day(value: date) -> str:
     return f"{value.month}月{value.day}日"
 
 
@@ -54,18 +54,18 @@ def body(*parts: str | Run) -> Block:
     return Block(Kind.BODY, tuple(Run(part) if isinstance(part, str) else part for part in parts))
 
 
-def heading(words: str) -> Block:
-    return Block(Kind.HEADING_1, line(words))
+def heading(text: str) -> Block:
+    return Block(Kind.HEADING_1, line(text))
 
 
-def still(words: str) -> Run:
+def placeholder(text: str) -> Run:
     """Return a placeholder for a missing value, highlighted so that it is not overlooked."""
-    return Run(words, is_open=True)
+    return Run(text, is_open=True)
 
 
-def given(words: str, missing: str) -> Run:
-    """Return `words` or, if empty, a highlighted placeholder that names what is `missing`."""
-    return Run(words) if words else still(f"（{missing}）")
+def text_or_placeholder(text: str, missing: str) -> Run:
+    """Return `text` or, if empty, a highlighted placeholder that names what is `missing`."""
+    return Run(text) if text else placeholder(f"（{missing}）")
 
 
 def table(
@@ -115,7 +115,9 @@ def _unbreakable_width(text: str) -> float:
     return max(map(text_width, parts)) + (len(parts) > 1) + gap * 0.6
 
 
-def notice(occasion: Occasion, subject: str, blocks: Iterable[Block], issuer: str = "") -> Paper:
+def notice(
+    occasion: PaperContext, subject: str, blocks: Iterable[Block], issuer: str = ""
+) -> Paper:
     number = f"（第{occasion.number}号）" if occasion.number else ""
     return Paper(
         title=line(f"{issuer or occasion.committee}\n{subject}"),
@@ -140,7 +142,7 @@ def facts(candidate: Candidate) -> tuple[str, ...]:
     )
 
 
-def by_whom(candidate: Candidate) -> str:
+def describe_nominators(candidate: Candidate) -> str:
     """Return who nominated the candidate, such as 选民12人联名."""
     if candidate.proposed_by == ProposedBy.VOTERS:
         signers = {signer.key for signer in read_signers(candidate.proposers)}
@@ -148,7 +150,7 @@ def by_whom(candidate: Candidate) -> str:
     return candidate.proposer or candidate.get_proposed_by_display()
 
 
-def pairs(*labelled: tuple[str, str], lines: int = 1) -> FormRow:
+def label_value_row(*labelled: tuple[str, str], lines: int = 1) -> FormRow:
     """Return a full-width form row of (label, value) pairs."""
     width = COLUMNS // len(labelled) - LABEL_WIDTH
     cells = [
@@ -159,12 +161,12 @@ def pairs(*labelled: tuple[str, str], lines: int = 1) -> FormRow:
     return FormRow(tuple(cells), lines)
 
 
-def whole(label: str, words: str, lines: int = 1, size: float = SIZE) -> FormRow:
+def full_width_row(label: str, text: str, lines: int = 1, size: float = SIZE) -> FormRow:
     """Return a full-width form row with one label and its value."""
     return FormRow(
         (
             FormCell(label, LABEL_WIDTH, is_label=True),
-            FormCell(words, COLUMNS - LABEL_WIDTH, size=size),
+            FormCell(text, COLUMNS - LABEL_WIDTH, size=size),
         ),
         lines,
     )

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from daibiao.documents import docx, form_docx, form_pdf, pdf, word_book
-from daibiao.documents.book import PrintedBook as Roll
+from daibiao.documents.book import PrintedRegister as Roll
 from daibiao.documents.paper import Block, Kind, Paper, Run, line, text_of
-from daibiao.election_papers.template import Made
+from daibiao.election_papers.template import BuiltPaper
 from daibiao.lib.sheets import table
 from daibiao.lib.sheets.table import Cell, SheetColumn, SheetRow, SheetTable
 
@@ -17,14 +17,14 @@ EXCEL = "xlsx"
 ENDINGS = (WORD, PDF)
 
 
-def write(made: Made, ending: str) -> bytes:
+def write(made: BuiltPaper, ending: str) -> bytes:
     """Return the file's bytes. Only a `Roll` can be a workbook. Raises NoChineseFont for a PDF."""
     if isinstance(made, Paper):
         return docx.write(made) if ending == WORD else pdf.write(made)
     if isinstance(made, Roll) and ending == EXCEL:
         return table.write(_to_sheet(made))
     if isinstance(made, Roll):
-        return word_book.write(made) if ending == WORD else pdf.write_book(made)
+        return word_book.write(made) if ending == WORD else pdf.write_register(made)
     return form_docx.write(*made) if ending == WORD else form_pdf.write(*made)
 
 
@@ -47,7 +47,7 @@ def _to_cell(text: str, is_number: bool) -> Cell:  # noqa: FBT001 - one cell of 
     return int(text) if is_number and text.isdecimal() else text
 
 
-def kept(paper: Paper) -> list[Any]:
+def serialize_notice(paper: Paper) -> list[Any]:
     """Serialise a notice's title and body, without date and number, as JSON-stable lists."""
     title: list[Any] = [["title", text_of(paper.title)]]
     return title + [_serialize_block(block) for block in paper.blocks]
@@ -60,9 +60,9 @@ def _serialize_block(block: Block) -> list[Any]:
     return [block.kind.value, text_of(block.runs)]
 
 
-def as_it_was(words: list[Any], issuer: str, number: int | None, day: str) -> Paper:
+def rebuild_published_notice(stored: list[Any], issuer: str, number: int | None, day: str) -> Paper:
     """Rebuild a published notice from its stored text, for reprinting."""
-    (_, title), *blocks = words
+    (_, title), *blocks = stored
     return Paper(
         title=line(title),
         subtitles=(line(f"（第{number}号）"),) if number else (),
@@ -81,7 +81,7 @@ def _deserialize_block(stored: list[Any]) -> Block:
     return Block(kind, (Run(stored[1]),))
 
 
-def differences(before: list[Any], now: list[Any]) -> list[str]:
+def find_changed_blocks(before: list[Any], now: list[Any]) -> list[str]:
     """Return the text of each serialised block that is in `now` but not in `before`."""
     old = {str(part) for part in before}
     return [_text_of(part) for part in now if str(part) not in old]

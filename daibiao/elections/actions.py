@@ -11,9 +11,9 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Max, Model
 
-from daibiao.elections.book import ElectionBook
-from daibiao.elections.checks import blocking
-from daibiao.elections.corrections import note_correction
+from daibiao.elections.book import ElectionRecords
+from daibiao.elections.checks import find_blocking_messages
+from daibiao.elections.corrections import log_contest_correction
 from daibiao.elections.kinds.elections import Issuer
 from daibiao.elections.models import Candidate, Done, Election, Wording
 from daibiao.elections.queries import days_of
@@ -24,7 +24,7 @@ from daibiao.registers.linking import relink
 
 
 @transaction.atomic
-def keep_election(*, election: Election, by: Author) -> Election:
+def save_election(*, election: Election, by: Author) -> Election:
     """Create or correct an election. Use `move_election` to change its day."""
     save(row=election, township=election.township_id, by=by)
     return election
@@ -39,7 +39,7 @@ def move_election(*, election: Election, day: date, by: Author) -> Election:
 
 
 @transaction.atomic
-def keep_row(
+def save_election_row(
     *,
     row: Any,
     election: Election,
@@ -65,7 +65,7 @@ def _correct_name(candidate: Candidate, reason: str, by: Author) -> None:
     old = counted.exclude(name=candidate.name).values_list("name", flat=True).first()
     if old is None:
         return
-    note_correction(
+    log_contest_correction(
         candidate.contest,
         "候选人姓名",
         old=old,
@@ -103,15 +103,15 @@ class Published:
 
 
 @transaction.atomic
-def publish(*, book: ElectionBook, notice: Published, by: Author) -> Done:
+def publish(*, book: ElectionRecords, notice: Published, by: Author) -> Done:
     """Number and publish a notice, for the first time or as a reissue.
 
     Raises ValidationError listing what blocks it. If it is too late, the message names the earliest
     lawful election day.
     """
     election, is_reissue = book.election, notice.notice in book.done
-    errors = blocking(book, notice.notice)
-    if not is_reissue and (late := too_late(book, notice.notice, notice.on)):
+    errors = find_blocking_messages(book, notice.notice)
+    if not is_reissue and (late := find_lateness_error(book, notice.notice, notice.on)):
         errors.append(late)
     if notice.blanks:
         blanks = "、".join(dict.fromkeys(notice.blanks))
@@ -130,7 +130,7 @@ def publish(*, book: ElectionBook, notice: Published, by: Author) -> Done:
     return row
 
 
-def too_late(book: ElectionBook, notice: str, on: date) -> str:
+def find_lateness_error(book: ElectionRecords, notice: str, on: date) -> str:
     """Return an error if `on` is past the notice's deadline for first publication, else ""."""
     for due in days_of(book):
         if due.step.code == notice and due.last and on > due.last:
@@ -148,7 +148,7 @@ def _next_number(election: Election, issuer: str) -> int:
 
 
 @transaction.atomic
-def note_done(*, election: Election, what: str, on: date, document: str, by: Author) -> Done:
+def record_step_done(*, election: Election, what: str, on: date, document: str, by: Author) -> Done:
     """Record a step completed without a generated notice. Raises ValidationError."""
     if what not in BY_CODE:
         raise ValidationError("没有这一步。")
@@ -158,7 +158,7 @@ def note_done(*, election: Election, what: str, on: date, document: str, by: Aut
 
 
 @transaction.atomic
-def take_back(*, done: Done, by: Author) -> None:
+def delete_step_done(*, done: Done, by: Author) -> None:
     """Delete a step recorded by mistake; the audit log retains it."""
     delete(rows=[done], township=done.election.township_id, by=by)
 
@@ -179,3 +179,11 @@ def reword(*, election: Election, paper: str, texts: Mapping[str, str], by: Auth
             row.after = after
             save(row=row, township=election.township_id, by=by, verb="reword")
     return len(changed)
+
+
+# Names of earlier releases.
+keep_election = save_election
+keep_row = save_election_row
+note_done = record_step_done
+take_back = delete_step_done
+too_late = find_lateness_error

@@ -42,7 +42,7 @@ PROPOSED = tuple(state for state in CandidateState if state is not CandidateStat
 
 
 @dataclass(frozen=True)
-class ElectionBook:
+class ElectionRecords:
     """Lazy, cached access to an election; the query count does not grow with its districts."""
 
     election: Election
@@ -234,3 +234,7 @@ def _by_contest(rows: Iterable[Row]) -> dict[int, list[Row]]:
     for row in rows:
         by_contest[row.contest_id].append(row)
     return dict(by_contest)
+
+
+# Names of earlier releases.
+ElectionBook = ElectionRecords

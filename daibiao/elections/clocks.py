@@ -7,8 +7,8 @@ from datetime import date, timedelta
 
 from django.db.models import Exists, Subquery
 
-from daibiao.elections.book import ElectionBook
-from daibiao.elections.outstanding import Lack, lacking
+from daibiao.elections.book import ElectionRecords
+from daibiao.elections.outstanding import OutstandingStep, find_outstanding_steps
 from daibiao.elections.queries import ENDING, ContestLine, StepState, elections_of, lines_of
 from daibiao.elections.rules.days import PREPARING, TERM_YEARS, decision_until
 from daibiao.lib.laws import NoSuchArticle, article
@@ -35,7 +35,9 @@ def due(township: Township, today: date) -> list[Due]:
     if is_running:
         rows = running.select_related("township")
         return [
-            due for election in rows for due in _find_election_dues(ElectionBook(election), today)
+            due
+            for election in rows
+            for due in _find_election_dues(ElectionRecords(election), today)
         ]
     return list(_find_term_end_due(number, began_on, today)) if began_on and not ended_on else []
 
@@ -58,54 +60,61 @@ def _find_term_end_due(term: int, began_on: date, today: date) -> Iterator[Due]:
     )
 
 
-def _find_election_dues(book: ElectionBook, today: date) -> Iterator[Due]:
-    for line in lines_of(book, today):
-        if _needs_reminder(line, book, today):
+def _find_election_dues(records: ElectionRecords, today: date) -> Iterator[Due]:
+    for line in lines_of(records, today):
+        if _needs_reminder(line, records, today):
             law, ends = _cite_article(line.step.law, today), line.due.last or line.due.planned
-            yield _build_due(book, f"election.{line.step.code}", line.step.name, law, ends=ends)
-    yield from _find_convening_due(book, today)
-    for lack in lacking(book, today):
-        yield _due_for_lack(book, lack, today)
-    for objection in book.objections:
+            yield _build_due(records, f"election.{line.step.code}", line.step.name, law, ends=ends)
+    yield from _find_convening_due(records, today)
+    for lack in find_outstanding_steps(records, today):
+        yield _due_for_lack(records, lack, today)
+    for objection in records.objections:
         if objection.decided_on is None:
             law = _cite_article(("选举法", "29"), today)
             until = decision_until(objection.received_on)
             title = "处理选民名单申诉"
-            yield _build_due(book, "election.objection", title, law, objection.received_on, until)
+            yield _build_due(
+                records, "election.objection", title, law, objection.received_on, until
+            )
 
 
-def _needs_reminder(line: ContestLine, book: ElectionBook, today: date) -> bool:
+def _needs_reminder(line: ContestLine, records: ElectionRecords, today: date) -> bool:
     """Return whether the step is due soon or, before the vote, is the current undated step."""
     if line.state is StepState.DONE or line.step.code in ENDING | PREPARING:
         return False
     ends = line.due.last or line.due.planned
     if ends is None:
-        return line.state is StepState.NOW and today < book.election.day
+        return line.state is StepState.NOW and today < records.election.day
     # After the vote, `lacking` reports what is missing by district.
     return ends <= today + LOOKAHEAD and (line.step.code != "vote" or ends >= today)
 
 
-def _find_convening_due(book: ElectionBook, today: date) -> Iterator[Due]:
+def _find_convening_due(records: ElectionRecords, today: date) -> Iterator[Due]:
     """Yield the deadline for announcing the first session, if local rules set one."""
-    days, session_day = book.number(NOTICE_DAYS), book.election.session_on
-    if days is None or session_day is None or book.first_done("convening") or session_day < today:
+    days, session_day = records.number(NOTICE_DAYS), records.election.session_on
+    if (
+        days is None
+        or session_day is None
+        or records.first_done("convening")
+        or session_day < today
+    ):
         return
     until = session_day - timedelta(days=days)
     if until <= today + LOOKAHEAD:
         title = "公布召开第一次会议的日期和议程"
         yield _build_due(
-            book, "election.convening", title, book.limits[NOTICE_DAYS].source, ends=until
+            records, "election.convening", title, records.limits[NOTICE_DAYS].source, ends=until
         )
 
 
-def _due_for_lack(book: ElectionBook, lack: Lack, today: date) -> Due:
+def _due_for_lack(records: ElectionRecords, lack: OutstandingStep, today: date) -> Due:
     """The law sets no deadline for steps after the vote: they are due at once."""
     law = _cite_article(lack.law, today)
-    return _build_due(book, f"election.{lack.code}", lack.words, law, lack.since, lack.until)
+    return _build_due(records, f"election.{lack.code}", lack.message, law, lack.since, lack.until)
 
 
 def _build_due(
-    book: ElectionBook,
+    records: ElectionRecords,
     kind: str,
     title: str,
     authority: str,
@@ -116,9 +125,9 @@ def _build_due(
         kind=kind,
         register=REGISTER_SLUG,
         row=None,
-        project=book.election.pk,
+        project=records.election.pk,
         title=title,
-        detail=str(book.election),
+        detail=str(records.election),
         authority=authority,
         verb="办理",
         address_of=ActionPage.ELECTION,

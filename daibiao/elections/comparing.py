@@ -38,7 +38,9 @@ class ListDifference:
     same: int = 0
 
 
-def differences(before: Sequence[ListedVoter], now: Sequence[ListedVoter]) -> ListDifference:
+def compare_voter_lists(
+    before: Sequence[ListedVoter], now: Sequence[ListedVoter]
+) -> ListDifference:
     """Compare two lists, matching by identity number, then name and birth, then name and place."""
     difference = ListDifference()
     keys: tuple[Key, ...] = (

@@ -16,7 +16,7 @@ from daibiao.registers.corrections import log_correction
 from daibiao.registers.linking import relink
 
 
-def note_correction(
+def log_contest_correction(
     contest: Contest, subject: str, *, old: str, new: str, reason: str, by: Author
 ) -> None:
     """Add to the district's list of corrections. Raises MissingReason, NotAllowed."""
@@ -49,7 +49,7 @@ def reopen_sheet(*, result: PollResult, station: Station, reason: str, by: Autho
     for tally in entries:
         tally.is_replaced = True
         save(row=tally, township=result.contest.election.township_id, by=by, why=reason)
-    note_correction(
+    log_contest_correction(
         result.contest,
         f"第{poll.number}次投票{station}计票单",
         old=_describe_tally(entries[-1], result.names),
@@ -75,7 +75,7 @@ def withdraw_declaration(*, poll: Poll, decided_by: str, reason: str, by: Author
         raise ValidationError("请写明选举委员会的决定人。")
     winners = "、".join(map(str, poll.elected.all())) or "没有人"
     old = f"{poll.declared_on}由{poll.declared_by}宣布：{winners}当选。{poll.why}"
-    note_correction(
+    log_contest_correction(
         contest,
         f"第{poll.number}次投票结果",
         old=old,
@@ -105,7 +105,7 @@ def cancel_round(*, result: PollResult, reason: str, by: Author) -> None:
         for box in result.boxes
         if box.entries
     )
-    note_correction(
+    log_contest_correction(
         result.contest,
         f"第{poll.number}次投票",
         old=f"{poll.held_on}，选{poll.seats}名。{sheets}",

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 
-class Weight(StrEnum):
+class Severity(StrEnum):
     BLOCK = "block"
     ASK = "ask"
 
@@ -16,5 +16,5 @@ class ElectionFinding:
     """`notice` is the step whose notice it concerns."""
 
     notice: str
-    weight: Weight
-    words: str
+    weight: Severity
+    message: str

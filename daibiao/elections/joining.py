@@ -11,7 +11,7 @@ from daibiao.registers.actions import save_new
 from daibiao.registers.author import Author
 
 
-def seated(election: Election) -> QuerySet[Mandate]:
+def seated_mandates(election: Election) -> QuerySet[Mandate]:
     """The deputies whose mandates this election began."""
     return Mandate.objects.filter(
         person__township=election.township,
@@ -21,9 +21,11 @@ def seated(election: Election) -> QuerySet[Mandate]:
     )
 
 
-def without_group(election: Election) -> QuerySet[Mandate]:
-    inside = GroupRole.objects.filter(left=False, person__in=seated(election).values("person"))
-    return seated(election).exclude(person__in=inside.values("person"))
+def mandates_without_group(election: Election) -> QuerySet[Mandate]:
+    inside = GroupRole.objects.filter(
+        left=False, person__in=seated_mandates(election).values("person")
+    )
+    return seated_mandates(election).exclude(person__in=inside.values("person"))
 
 
 @transaction.atomic
@@ -38,7 +40,7 @@ def join_groups(*, election: Election, by: Author) -> int:
         for village in group.villages.all():
             groups_by_village.setdefault(village.pk, set()).add(group.pk)
     rows = []
-    unassigned = without_group(election).select_related("person", "district")
+    unassigned = mandates_without_group(election).select_related("person", "district")
     for mandate in unassigned.prefetch_related("district__villages"):
         villages = (
             [village.pk for village in mandate.district.villages.all()] if mandate.district else []

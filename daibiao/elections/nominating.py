@@ -10,7 +10,7 @@ from django.db import transaction
 
 from daibiao.elections.kinds.candidates import CandidateState
 from daibiao.elections.models import Candidate, Contest
-from daibiao.lib.strokes import order_of
+from daibiao.lib.strokes import stroke_sort_key
 from daibiao.places.limits import limits_of
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
@@ -20,7 +20,9 @@ SELECTABLE_STATES = (CandidateState.FIRST, CandidateState.FINAL, CandidateState.
 
 
 @transaction.atomic
-def settle(*, contest: Contest, chosen: Collection[int], by: Author) -> list[Candidate]:
+def select_final_candidates(
+    *, contest: Contest, chosen: Collection[int], by: Author
+) -> list[Candidate]:
     """Make the `chosen` final candidates, mark the others left out, and return the ballot order.
 
     The order is by strokes, or by pre-election votes where the province requires it.
@@ -35,13 +37,13 @@ def settle(*, contest: Contest, chosen: Collection[int], by: Author) -> list[Can
         save(row=candidate, township=town, by=by, verb="settle")
     order = limits_of(contest.election.township, contest.election.day).get("election.order")
     by_votes = order is not None and order.number == BY_VOTES
-    in_order = sorted(finalists, key=lambda candidate: order_of(candidate.name))
+    in_order = sorted(finalists, key=lambda candidate: stroke_sort_key(candidate.name))
     if by_votes and all(candidate.pre_votes is not None for candidate in finalists):
         in_order.sort(key=lambda candidate: -(candidate.pre_votes or 0))
-    return put_in_order(in_order, town, by)
+    return save_candidate_order(in_order, town, by)
 
 
-def put_in_order(ordered: list[Candidate], town: int, by: Author) -> list[Candidate]:
+def save_candidate_order(ordered: list[Candidate], town: int, by: Author) -> list[Candidate]:
     """Store the positions that notice, ballot and count sheet all use."""
     for position, candidate in enumerate(ordered, start=1):
         candidate.position = position
@@ -61,7 +63,7 @@ def move_up(*, candidate: Candidate, by: Author) -> None:
     index = ordered.index(candidate)
     if index:
         ordered[index - 1 : index + 1] = [ordered[index], ordered[index - 1]]
-        put_in_order(ordered, contest.election.township_id, by)
+        save_candidate_order(ordered, contest.election.township_id, by)
 
 
 @transaction.atomic

@@ -7,7 +7,7 @@ from dataclasses import dataclass, fields
 from datetime import date
 from decimal import Decimal
 
-from daibiao.elections.book import ElectionBook
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.candidates import CandidateState, Opinion, ProposedBy
 from daibiao.elections.models import Candidate, Contest
 from daibiao.elections.results import PollResult
@@ -18,7 +18,7 @@ MAX_YOUNG_AGE = 35
 
 
 @dataclass(frozen=True, kw_only=True)
-class Numbers:
+class ElectionStatistics:
     """Counts that add up over districts. Rates are computed from sums, never from other rates."""
 
     districts: int = 0
@@ -74,23 +74,25 @@ def share(part: int, whole: int) -> Decimal | None:
     return (Decimal(part) * 100 / whole).quantize(Decimal("0.1")) if whole else None
 
 
-def numbers_of(book: ElectionBook) -> dict[int, Numbers]:
+def compute_statistics(records: ElectionRecords) -> dict[int, ElectionStatistics]:
     """Return the statistics of each district, by key."""
-    return {contest.pk: _count_district(book, contest) for contest in book.contests}
+    return {contest.pk: _count_district(records, contest) for contest in records.contests}
 
 
-def together(parts: Iterable[Numbers]) -> Numbers:
+def sum_statistics(parts: Iterable[ElectionStatistics]) -> ElectionStatistics:
     """Return the field-by-field sum of `parts`."""
     districts = list(parts)
-    names = [field.name for field in fields(Numbers)]
-    return Numbers(**{name: sum(getattr(part, name) for part in districts) for name in names})
+    names = [field.name for field in fields(ElectionStatistics)]
+    return ElectionStatistics(
+        **{name: sum(getattr(part, name) for part in districts) for name in names}
+    )
 
 
-def _count_district(book: ElectionBook, contest: Contest) -> Numbers:
-    proposed, elected = book.proposed(contest), book.elected(contest)
-    results = book.results.get(contest.pk, [])
+def _count_district(records: ElectionRecords, contest: Contest) -> ElectionStatistics:
+    proposed, elected = records.proposed(contest), records.elected(contest)
+    results = records.results.get(contest.pk, [])
     proposers = [candidate.proposed_by for candidate in proposed]
-    return Numbers(
+    return ElectionStatistics(
         districts=1,
         population=contest.population or 0,
         voters=contest.on_the_day or 0,
@@ -108,7 +110,7 @@ def _count_district(book: ElectionBook, contest: Contest) -> Numbers:
         repeated=sum(result.poll.is_valid is False for result in results),
         seats=contest.seats,
         elected=len(elected),
-        **_count_winners(book, elected),
+        **_count_winners(records, elected),
     )
 
 
@@ -133,11 +135,11 @@ def _count_ballots(results: list[PollResult]) -> dict[str, int]:
     }
 
 
-def _count_winners(book: ElectionBook, elected: list[Candidate]) -> dict[str, int]:
-    credentials = [book.credentials.get(candidate.pk) for candidate in elected]
+def _count_winners(records: ElectionRecords, elected: list[Candidate]) -> dict[str, int]:
+    credentials = [records.credentials.get(candidate.pk) for candidate in elected]
     return {
         "again": sum(
-            candidate.person_id in book.sitting_before
+            candidate.person_id in records.sitting_before
             for candidate in elected
             if candidate.person_id
         ),
@@ -148,7 +150,7 @@ def _count_winners(book: ElectionBook, elected: list[Candidate]) -> dict[str, in
         "minorities": sum(
             bool(candidate.ethnicity) and candidate.ethnicity[:1] != "汉" for candidate in elected
         ),
-        "young": sum(is_young(candidate.birth, book.election.day) for candidate in elected),
+        "young": sum(is_young(candidate.birth, records.election.day) for candidate in elected),
         "invalid": sum(
             credential is not None and credential.opinion == Opinion.INVALID
             for credential in credentials

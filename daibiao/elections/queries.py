@@ -10,10 +10,10 @@ from enum import StrEnum
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from daibiao.elections.book import ElectionBook
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.elections import ElectionKind
 from daibiao.elections.models import Contest, Election
-from daibiao.elections.rules.counting import on_the_ballot
+from daibiao.elections.rules.counting import allowed_candidate_counts
 from daibiao.elections.rules.days import (
     PREPARING,
     Due,
@@ -69,7 +69,7 @@ def elections_of(town: Township) -> QuerySet[Election]:
     return Election.objects.filter(township=town).exclude(standing=Standing.VOID)
 
 
-def own_days(book: ElectionBook) -> Mapping[str, int | None]:
+def own_days(book: ElectionRecords) -> Mapping[str, int | None]:
     """How many days before the vote a step is due, where the province sets that itself."""
     overrides: dict[str, int | None] = {}
     if (late := book.number("election.late_days")) is not None:
@@ -83,7 +83,7 @@ def own_days(book: ElectionBook) -> Mapping[str, int | None]:
     return {**overrides, "first": None} if "final" in overrides else overrides
 
 
-def days_of(book: ElectionBook, day: date | None = None) -> tuple[Due, ...]:
+def days_of(book: ElectionRecords, day: date | None = None) -> tuple[Due, ...]:
     """Return the election's calendar, or what it would be if the vote were on `day`."""
     election = book.election
     overrides = own_days(book)
@@ -96,7 +96,7 @@ def days_of(book: ElectionBook, day: date | None = None) -> tuple[Due, ...]:
     return tuple(due for due in days if due.step.code not in left_out)
 
 
-def lines_of(book: ElectionBook, today: date) -> list[ContestLine]:
+def lines_of(book: ElectionRecords, today: date) -> list[ContestLine]:
     """Every step in its order; the first one that is not done is the one to do now."""
     days = days_of(book)
     lines: list[ContestLine] = []
@@ -123,7 +123,7 @@ def lines_of(book: ElectionBook, today: date) -> list[ContestLine]:
     return lines
 
 
-def done_day(book: ElectionBook, code: str) -> date | None:
+def done_day(book: ElectionRecords, code: str) -> date | None:
     """Return when a step was done, or None: from the election's data, else its `Done` row."""
     if code == "vote":
         held = [poll.held_on for polls in book.polls.values() for poll in polls]
@@ -136,7 +136,7 @@ def done_day(book: ElectionBook, code: str) -> date | None:
     return None if code == "session" and day and day > timezone.localdate() else day
 
 
-def is_prepared(book: ElectionBook, step: ElectionStep) -> bool:
+def is_prepared(book: ElectionRecords, step: ElectionStep) -> bool:
     """Return whether the step's data, or a later step that needs it, shows it to be done."""
     if step.code == "decided":  # the document is known, its day may not be
         return bool(book.election.decision and book.election.seats)
@@ -146,12 +146,17 @@ def is_prepared(book: ElectionBook, step: ElectionStep) -> bool:
         return True
     by_election = book.election.kind == ElectionKind.BY_ELECTION
     return bool(book.contests) and all(
-        _is_ready(book, step.code, contest, on_the_ballot(contest.seats, by_election=by_election))
+        _is_ready(
+            book,
+            step.code,
+            contest,
+            allowed_candidate_counts(contest.seats, by_election=by_election),
+        )
         for contest in book.contests
     )
 
 
-def _is_ready(book: ElectionBook, code: str, contest: Contest, allowed: range) -> bool:
+def _is_ready(book: ElectionRecords, code: str, contest: Contest, allowed: range) -> bool:
     if code == "nominate":
         return len(book.proposed(contest)) >= allowed[0]
     if code == "discuss":
@@ -159,7 +164,7 @@ def _is_ready(book: ElectionBook, code: str, contest: Contest, allowed: range) -
     return bool(book.polls.get(contest.pk))
 
 
-def _objection_note(book: ElectionBook, due: Due, done_on: date) -> str:
+def _objection_note(book: ElectionRecords, due: Due, done_on: date) -> str:
     if due.step.code != "list":
         return ""
     until, undecided = objections_until(done_on), _count_undecided(book)
@@ -167,11 +172,11 @@ def _objection_note(book: ElectionBook, due: Due, done_on: date) -> str:
     return f"{note}，{undecided}件申诉还没有决定" if undecided else note
 
 
-def _count_undecided(book: ElectionBook) -> int:
+def _count_undecided(book: ElectionRecords) -> int:
     return sum(objection.decided_on is None for objection in book.objections)
 
 
-def objection_clocks(book: ElectionBook, today: date) -> list[tuple[date, bool]]:
+def objection_clocks(book: ElectionRecords, today: date) -> list[tuple[date, bool]]:
     """Return (deadline, is overdue) for each undecided objection."""
     undecided = [objection for objection in book.objections if objection.decided_on is None]
     ends = [decision_until(objection.received_on) for objection in undecided]
@@ -189,7 +194,7 @@ class StepMove:
     is_lawful: bool = True
 
 
-def moves(book: ElectionBook, day: date) -> list[StepMove]:
+def moves(book: ElectionRecords, day: date) -> list[StepMove]:
     moves = []
     for old, new in zip(days_of(book), days_of(book, day), strict=True):
         done = done_day(book, old.step.code)

@@ -15,7 +15,7 @@ from daibiao.people.models import MandateChange
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 
-FEWEST = {Level.TOWNSHIP: 30, Level.COUNTY: 50}  # 选举法 50
+MIN_SIGNERS = {Level.TOWNSHIP: 30, Level.COUNTY: 50}  # 选举法 50
 
 
 @dataclass(frozen=True)
@@ -25,12 +25,12 @@ class RecallStage:
     name: str
     law: str
     on: date | None
-    words: str = ""
+    detail: str = ""
 
 
-def stages(recall: Recall) -> list[RecallStage]:
+def list_recall_stages(recall: Recall) -> list[RecallStage]:
     """Return the legal steps of the recall, in order."""
-    fewest = FEWEST[Level(recall.mandate.level)]
+    minimum = MIN_SIGNERS[Level(recall.mandate.level)]
     needed = (
         f"须经{recall.voters // 2 + 1}人赞成" if recall.voters else "须经原选区过半数的选民赞成"
     )
@@ -40,7 +40,7 @@ def stages(recall: Recall) -> list[RecallStage]:
             "选民书面提出罢免要求",
             "选举法第五十条",
             recall.received_on,
-            f"联名{recall.signers}人，至少{fewest}人；写明理由，报县人大常委会",
+            f"联名{recall.signers}人，至少{minimum}人；写明理由，报县人大常委会",
         ),
         RecallStage(
             "印发罢免要求和申辩意见",
@@ -49,7 +49,9 @@ def stages(recall: Recall) -> list[RecallStage]:
             "被提出罢免的代表有权提出申辩；由县人大常委会印发原选区选民",
         ),
         RecallStage("无记名表决", "选举法第五十二条、第五十三条", recall.voted_on, needed),
-        RecallStage("终止代表资格，予以公告", "选举法第五十四条", ended, outcome(recall)),
+        RecallStage(
+            "终止代表资格，予以公告", "选举法第五十四条", ended, describe_recall_outcome(recall)
+        ),
     ]
 
 
@@ -60,7 +62,7 @@ def is_carried(recall: Recall) -> bool:
     return is_recalled(recall.votes_for, recall.voters)
 
 
-def outcome(recall: Recall) -> str:
+def describe_recall_outcome(recall: Recall) -> str:
     if recall.votes_for is None or recall.voters is None or recall.voted_on is None:
         return ""
     votes = f"选民{recall.voters}人，赞成{recall.votes_for}人"
@@ -70,14 +72,14 @@ def outcome(recall: Recall) -> str:
 
 
 @transaction.atomic
-def keep_recall(*, recall: Recall, by: Author) -> Recall:
+def save_recall(*, recall: Recall, by: Author) -> Recall:
     """Save a recall. Raises ValidationError if the demand or the vote is not lawful."""
     level = recall.mandate.level
-    if level not in FEWEST:
+    if level not in MIN_SIGNERS:
         raise ValidationError({"mandate": "选民直接选举的只有镇、县两级代表。"})
-    fewest = FEWEST[Level(level)]
-    if recall.signers < fewest:
-        message = f"联名选民{recall.signers}人，不足{fewest}人（选举法第五十条）。"
+    minimum = MIN_SIGNERS[Level(level)]
+    if recall.signers < minimum:
+        message = f"联名选民{recall.signers}人，不足{minimum}人（选举法第五十条）。"
         raise ValidationError({"signers": message})
     if recall.voted_on and (recall.sent_on is None or recall.sent_on > recall.voted_on):
         message = "表决以前，要先把罢免要求和申辩意见印发原选区选民（选举法第五十条）。"

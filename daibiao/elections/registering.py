@@ -27,7 +27,7 @@ DUPLICATE_ID_MESSAGE = "这个身份证号在名单里不止一次"
 
 
 @dataclass(frozen=True)
-class Pair:
+class PossibleDuplicate:
     """Two lines of the list that may be one person."""
 
     first: Voter
@@ -50,7 +50,7 @@ def add_voters(*, election: Election, voters: Sequence[Voter], by: Author) -> in
         raise ValidationError(f"{DUPLICATE_ID_MESSAGE}，没有写入。")
     _assign_numbers(election, voters)
     save_new(rows=voters, township=election.township_id, by=by)
-    count_again(election=election, by=by)
+    recount_voters(election=election, by=by)
     return len(voters)
 
 
@@ -70,7 +70,7 @@ def _assign_numbers(election: Election, voters: Sequence[Voter]) -> None:
 
 
 @transaction.atomic
-def keep_voter(*, voter: Voter, by: Author) -> Voter:
+def save_voter(*, voter: Voter, by: Author) -> Voter:
     """Save one voter from a form. Raises ValidationError, for example for a listed minor."""
     election = voter.election
     is_listed = voter.state == VoterState.LISTED
@@ -82,11 +82,11 @@ def keep_voter(*, voter: Voter, by: Author) -> Voter:
         voter.reason = ""
     _assign_numbers(election, [voter])
     save(row=voter, township=election.township_id, by=by)
-    count_again(election=election, by=by)
+    recount_voters(election=election, by=by)
     return voter
 
 
-def count_again(*, election: Election, by: Author) -> None:
+def recount_voters(*, election: Election, by: Author) -> None:
     """Recount each district's voters from the list, except after a declared vote.
 
     The count goes to `listed` until the list is published, and to `voters` afterwards.
@@ -117,7 +117,7 @@ def previous_election_day(election: Election) -> date:
     return last or years_before(election.day, TERM_YEARS)
 
 
-def doubles(election: Election) -> list[Pair]:
+def find_possible_duplicates(election: Election) -> list[PossibleDuplicate]:
     """Return possible duplicates: same name, and the same or an unknown birthday.
 
     They are shown for review, never merged. Only the pairs shown are loaded in full.
@@ -136,7 +136,9 @@ def doubles(election: Election) -> list[Pair]:
     shown = list(islice((pair for pair in pairs if pair not in dismissed), MAX_PAIRS_SHOWN))
     keys = {pk for pair in shown for pk in pair}
     rows = Voter.objects.select_related("contest", "village").in_bulk(keys)
-    return [Pair(rows[a], rows[b], _describe_match(rows[a], rows[b])) for a, b in shown]
+    return [
+        PossibleDuplicate(rows[a], rows[b], _describe_match(rows[a], rows[b])) for a, b in shown
+    ]
 
 
 def _pair_by_birthday(namesakes: Sequence[tuple[int, date | None]]) -> Iterator[tuple[int, int]]:
@@ -160,7 +162,7 @@ def _describe_match(first: Voter, second: Voter) -> str:
     return "姓名、出生日期相同，有一人没有填身份证号"
 
 
-def too_young(election: Election) -> list[Voter]:
+def find_underage_voters(election: Election) -> list[Voter]:
     """Return the listed voters who are under eighteen on election day."""
     year = election.day.year
     listed = Voter.objects.filter(election=election, state=VoterState.LISTED)
@@ -169,8 +171,8 @@ def too_young(election: Election) -> list[Voter]:
 
 
 @transaction.atomic
-def tell_apart(*, pair: tuple[Voter, Voter], by: Author) -> None:
-    """Record that the two voters are different people; `ask_again` undoes it."""
+def mark_distinct(*, pair: tuple[Voter, Voter], by: Author) -> None:
+    """Record that the two voters are different people; `clear_distinct_marks` undoes it."""
     first, second = sorted(pair, key=lambda voter: voter.pk)
     if ToldApart.objects.filter(first=first, second=second).exists():
         return
@@ -179,16 +181,16 @@ def tell_apart(*, pair: tuple[Voter, Voter], by: Author) -> None:
 
 
 @transaction.atomic
-def ask_again(*, election: Election, by: Author) -> int:
-    """Delete all of the election's `tell_apart` decisions and return how many."""
+def clear_distinct_marks(*, election: Election, by: Author) -> int:
+    """Delete all of the election's `mark_distinct` decisions and return how many."""
     rows = list(ToldApart.objects.filter(election=election).order_by("pk"))
     delete(rows=rows, township=election.township_id, by=by)
     return len(rows)
 
 
 @transaction.atomic
-def strike(*, voter: Voter, reason: str, by: Author) -> None:
-    """Remove a voter from the list; `relist` undoes it.
+def remove_voter(*, voter: Voter, reason: str, by: Author) -> None:
+    """Remove a voter from the list; `restore_voter` undoes it.
 
     The reason is never published. Raises ValidationError without one.
     """
@@ -196,11 +198,11 @@ def strike(*, voter: Voter, reason: str, by: Author) -> None:
     if reason not in Exclusion.values:
         raise ValidationError("请选择除名原因。")
     save(row=voter, township=voter.election.township_id, by=by, verb="strike")
-    count_again(election=voter.election, by=by)
+    recount_voters(election=voter.election, by=by)
 
 
 @transaction.atomic
-def relist(*, voter: Voter, by: Author) -> None:
+def restore_voter(*, voter: Voter, by: Author) -> None:
     voter.state, voter.reason = VoterState.LISTED, ""
     save(row=voter, township=voter.election.township_id, by=by, verb="relist")
-    count_again(election=voter.election, by=by)
+    recount_voters(election=voter.election, by=by)

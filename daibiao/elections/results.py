@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from daibiao.elections.kinds.contests import Contest
 from daibiao.elections.kinds.polls import Poll, Station, Tally
-from daibiao.elections.rules.ballots import CountSheet, differences, together
+from daibiao.elections.rules.ballots import CountSheet, compare_sheets, sum_sheets
 from daibiao.elections.rules.counting import (
     Count,
     CountOutcome,
@@ -16,7 +16,7 @@ from daibiao.elections.rules.counting import (
     Verdict,
     is_asked,
     outcome,
-    ranked,
+    rank_by_votes,
 )
 
 ENTRIES = 2  # a third one is made where the first two differ
@@ -111,7 +111,7 @@ class PollResult:
                 self.total.against.get(key, 0),
                 self.total.abstained.get(key, 0),
             )
-            for key in ranked(votes)
+            for key in rank_by_votes(votes)
         ]
 
     @property
@@ -143,7 +143,7 @@ def result_of(
     )
     if poll.declared_on:  # a box that was set up later is no part of a declared count
         boxes = tuple(box for box in boxes if box.entries) or boxes
-    total = together(box.sheet for box in boxes if box.sheet is not None)
+    total = sum_sheets(box.sheet for box in boxes if box.sheet is not None)
     names = {str(candidate.pk): str(candidate) for candidate in poll.candidates.all()}
     return PollResult(poll, contest, boxes, total, names)
 
@@ -154,7 +154,7 @@ def box_of(station: Station, entries: Sequence[Tally]) -> Box:
         return Box(station, tuple(entries), sheets[-1])
     if len(sheets) < ENTRIES:
         return Box(station, tuple(entries), None)
-    differing = tuple(differences(*sheets))
+    differing = tuple(compare_sheets(*sheets))
     return Box(station, tuple(entries), None if differing else sheets[0], differing)
 
 
@@ -173,7 +173,7 @@ def sheet_of(tally: Tally) -> CountSheet:
     )
 
 
-def in_words(result: PollResult) -> str:
+def describe_result(result: PollResult) -> str:
     """Describe the legal outcome for the committee, or return "" if the count is incomplete."""
     count_outcome = result.outcome
     if count_outcome is None:

@@ -10,13 +10,13 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from daibiao.elections.book import ElectionBook
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.candidates import Opinion
 from daibiao.elections.kinds.elections import ElectionKind
 from daibiao.elections.models import Candidate, Contest, Credential, Done, ToldApart, Voter
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Mandate, Person
-from daibiao.people.new_term import Elected, NextTerm, Turned, change_term, last_term
+from daibiao.people.new_term import Elected, NextTerm, TermChangeResult, change_term, last_term
 from daibiao.places.models import District
 from daibiao.places.queries import districts_now
 from daibiao.registers.actions import delete, save, save_new
@@ -25,7 +25,7 @@ from daibiao.registers.linking import relink
 
 
 @transaction.atomic
-def examine(*, credential: Credential, by: Author) -> Credential:
+def save_credential(*, credential: Credential, by: Author) -> Credential:
     """Save the credentials committee's finding and the date of the presidium's confirmation."""
     if credential.confirmed_on and not credential.opinion:
         raise ValidationError({"opinion": "先写审查意见，再登记主席团确认日期。"})
@@ -34,17 +34,17 @@ def examine(*, credential: Credential, by: Author) -> Credential:
     return credential
 
 
-def confirmed(book: ElectionBook) -> list[tuple[Contest, Candidate]]:
+def confirmed_winners(records: ElectionRecords) -> list[tuple[Contest, Candidate]]:
     """Whose credentials the presidium has confirmed as valid."""
     return [
         (contest, candidate)
-        for contest, candidate in book.every_elected
-        if _is_confirmed(book, candidate)
+        for contest, candidate in records.every_elected
+        if _is_confirmed(records, candidate)
     ]
 
 
-def _is_confirmed(book: ElectionBook, candidate: Candidate) -> bool:
-    credential = book.credentials.get(candidate.pk)
+def _is_confirmed(records: ElectionRecords, candidate: Candidate) -> bool:
+    credential = records.credentials.get(candidate.pk)
     return (
         credential is not None
         and credential.opinion == Opinion.VALID
@@ -53,7 +53,7 @@ def _is_confirmed(book: ElectionBook, candidate: Candidate) -> bool:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Seats:
+class SeatingRequest:
     """The input for seating. `known` maps candidate keys to persons already in the roster."""
 
     began_on: date
@@ -63,20 +63,22 @@ class Seats:
 
 
 @transaction.atomic
-def take_seats(*, book: ElectionBook, seats: Seats, by: Author) -> Turned:
+def seat_winners(
+    *, records: ElectionRecords, seats: SeatingRequest, by: Author
+) -> TermChangeResult:
     """End the old term on the first session's day, and seat the confirmed winners.
 
     They get new districts; old mandates keep theirs. Raises ValidationError if a winner's
     credentials are unexamined, and NotAllowed.
     """
-    election = book.election
-    _require_ready(book)
-    districts = _create_districts(book, by) if election.level == Level.TOWNSHIP else {}
+    election = records.election
+    _require_ready(records)
+    districts = _create_districts(records, by) if election.level == Level.TOWNSHIP else {}
     elected = tuple(
         Elected(
             person=_link_person(candidate, contest, seats, by), district=districts.get(contest.pk)
         )
-        for contest, candidate in confirmed(book)
+        for contest, candidate in confirmed_winners(records)
     )
     next_term = NextTerm(
         township=election.township,
@@ -93,29 +95,29 @@ def take_seats(*, book: ElectionBook, seats: Seats, by: Author) -> Turned:
     return result
 
 
-def _require_ready(book: ElectionBook) -> None:
-    if book.election.kind == ElectionKind.BY_ELECTION:
+def _require_ready(records: ElectionRecords) -> None:
+    if records.election.kind == ElectionKind.BY_ELECTION:
         raise ValidationError("补选的代表在主席团确认以后逐名登记任职。")
-    if not confirmed(book):
+    if not confirmed_winners(records):
         raise ValidationError("还没有经主席团确认资格的代表。")
     waiting = [
         str(candidate)
-        for _, candidate in book.every_elected
-        if not (credential := book.credentials.get(candidate.pk)) or not credential.opinion
+        for _, candidate in records.every_elected
+        if not (credential := records.credentials.get(candidate.pk)) or not credential.opinion
     ]
     if waiting:
         raise ValidationError(f"还有{len(waiting)}名当选人没有审查意见：{'、'.join(waiting[:5])}。")
 
 
-def _create_districts(book: ElectionBook, by: Author) -> dict[int, District]:
+def _create_districts(records: ElectionRecords, by: Author) -> dict[int, District]:
     """Create the new term's districts, by contest key. Existing ones stay with the old term."""
-    township, term = book.election.township, book.election.term
+    township, term = records.election.township, records.election.term
     previous_term = last_term(township)
     for district in District.objects.filter(township=township, term=None):
         district.term = previous_term.number if previous_term else max(1, term - 1)
         save(row=district, township=township.pk, by=by)
     districts: dict[int, District] = {}
-    for contest in book.contests:
+    for contest in records.contests:
         district = District(
             township=township,
             term=term,
@@ -132,7 +134,9 @@ def _create_districts(book: ElectionBook, by: Author) -> dict[int, District]:
     return districts
 
 
-def _link_person(candidate: Candidate, contest: Contest, seats: Seats, by: Author) -> Person:
+def _link_person(
+    candidate: Candidate, contest: Contest, seats: SeatingRequest, by: Author
+) -> Person:
     """Link the candidate to a known or new person, and return the person.
 
     A known person keeps their details, because past years' figures count them.
@@ -164,22 +168,22 @@ def _link_person(candidate: Candidate, contest: Contest, seats: Seats, by: Autho
 
 
 @transaction.atomic
-def seat_after_by_election(*, book: ElectionBook, seats: Seats, by: Author) -> int:
+def seat_after_by_election(*, records: ElectionRecords, seats: SeatingRequest, by: Author) -> int:
     """Seat the winners from their confirmation to the end of the term; return how many."""
-    township = book.election.township
-    districts = districts_now(township) if book.election.level == Level.TOWNSHIP else ()
+    township = records.election.township
+    districts = districts_now(township) if records.election.level == Level.TOWNSHIP else ()
     by_number = {district.number: district for district in districts}
-    term = last_term(township, Level(book.election.level))
+    term = last_term(township, Level(records.election.level))
     rows = [
         Mandate(
             person=_link_person(candidate, contest, seats, by),
-            level=book.election.level,
+            level=records.election.level,
             term=term,
             district=by_number.get(contest.number),
-            started_on=book.credentials[candidate.pk].confirmed_on,
+            started_on=records.credentials[candidate.pk].confirmed_on,
             by_election=True,
         )
-        for contest, candidate in confirmed(book)
+        for contest, candidate in confirmed_winners(records)
         if candidate.person_id is None
     ]
     save_new(rows=rows, township=township.pk, by=by)
@@ -187,9 +191,9 @@ def seat_after_by_election(*, book: ElectionBook, seats: Seats, by: Author) -> i
 
 
 @transaction.atomic
-def forget_voters(*, book: ElectionBook, by: Author) -> int:
+def delete_voter_list(*, records: ElectionRecords, by: Author) -> int:
     """Delete the voter list after the first session and return its size. The counts stay."""
-    election = book.election
+    election = records.election
     if election.session_on is None or election.session_on > timezone.localdate():
         raise ValidationError("第一次会议召开以后才能清理选民名单。")
     pairs = list(ToldApart.objects.filter(election=election).order_by("pk"))

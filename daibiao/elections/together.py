@@ -33,7 +33,7 @@ UNCOPIED_FIELDS = (
 )
 
 
-def beside(election: Election) -> Election | None:
+def find_concurrent_election(election: Election) -> Election | None:
     """Return the other level's election on the same day, or None."""
     rows = Election.objects.filter(township=election.township_id, day=election.day)
     others = rows.exclude(level=election.level).exclude(standing=Standing.VOID)
@@ -41,14 +41,16 @@ def beside(election: Election) -> Election | None:
 
 
 @transaction.atomic
-def take_over(*, election: Election, by: Author, numbers: Mapping[int, int] | None = None) -> int:
+def copy_concurrent_districts(
+    *, election: Election, by: Author, numbers: Mapping[int, int] | None = None
+) -> int:
     """Make districts from those of the other level, with their polling places; returns how many.
 
     `numbers` maps a district's number there to its number here: equal numbers are joined. County
     districts share the township's voters from then on. Raises ValidationError if there are
     districts already.
     """
-    other = beside(election)
+    other = find_concurrent_election(election)
     if other is None or election.contests.filter(standing=Standing.CONFIRMED).exists():
         raise ValidationError("已经有选区，没有沿用。")
     groups = defaultdict(list)
@@ -83,7 +85,7 @@ def _save_joined_district(row: Contest, parts: Sequence[Contest], by: Author) ->
 
 
 @transaction.atomic
-def draw_again(*, election: Election, by: Author) -> int:
+def copy_current_districts(*, election: Election, by: Author) -> int:
     """Copy the current districts as a starting point and return how many.
 
     Population, voters and seats still need review. Raises ValidationError if the election has

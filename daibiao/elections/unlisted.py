@@ -22,7 +22,7 @@ class KnownPerson:
     id_number: str = ""
 
 
-def unlisted(election: Election, known: Iterable[KnownPerson]) -> list[KnownPerson]:
+def find_unlisted_adults(election: Election, known: Iterable[KnownPerson]) -> list[KnownPerson]:
     """Return the adults who have no voter row in any state, each once; two queries at most.
 
     A namesake of another village or year of birth is a different person.
@@ -38,7 +38,7 @@ def unlisted(election: Election, known: Iterable[KnownPerson]) -> list[KnownPers
     missing = {
         (person.name, person.village): person
         for person in adults
-        if not any(_may_be_same_person(person, *other) for other in listed[person.name])
+        if not any(_matches_voter(person, *other) for other in listed[person.name])
     }
     return sorted(missing.values(), key=lambda person: (person.village, person.name))
 
@@ -48,7 +48,7 @@ def may_be_adult(born: str, election_day: date) -> bool:
     return not born or born <= latest_birth(election_day).isoformat()[: len(born)]
 
 
-def _may_be_same_person(known: KnownPerson, village: str, birth: date | None) -> bool:
+def _matches_voter(known: KnownPerson, village: str, birth: date | None) -> bool:
     same_place = not known.village or not village or known.village == village
     same_birth = not known.born or birth is None or birth.isoformat().startswith(known.born)
     return same_place and same_birth

@@ -9,11 +9,11 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from daibiao.elections.book import ElectionBook
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.candidates import CandidateState
 from daibiao.elections.models import Candidate, Contest, Poll, Proof, Station, Tally
 from daibiao.elections.results import ENTRIES, PollResult, box_of
-from daibiao.elections.rules.ballots import CountSheet, impossible
+from daibiao.elections.rules.ballots import CountSheet, find_sheet_errors
 from daibiao.elections.rules.counting import Round, Slate, TurnoutReading, Verdict, further_slate
 from daibiao.places.limits import limits_of
 from daibiao.registers.actions import save
@@ -111,7 +111,7 @@ def _resolve_candidate(contest: Contest, key: str, by: Author) -> Candidate:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Entered:
+class SheetEntry:
     """`is_from_a_table`: read from a workbook, not typed from the signed sheet."""
 
     sheet: CountSheet
@@ -121,7 +121,7 @@ class Entered:
 
 
 @transaction.atomic
-def enter_sheet(*, poll: Poll, station: Station, entered: Entered, by: Author) -> Tally:
+def enter_sheet(*, poll: Poll, station: Station, entered: SheetEntry, by: Author) -> Tally:
     """Store the next entry of a box's signed sheet. Raises ValidationError if it is impossible."""
     if poll.declared_on:
         raise ValidationError("结果已经宣布，计票单不能再改。确需更正的，请先撤回宣布。")
@@ -131,7 +131,7 @@ def enter_sheet(*, poll: Poll, station: Station, entered: Entered, by: Author) -
     names = {str(candidate.pk): str(candidate) for candidate in poll.candidates.all()}
     if twice := sorted(set(names.values()) & sheet.votes.keys()):
         raise ValidationError(f"{'、'.join(twice)}是候选人，请把票填在候选人一栏。")
-    if errors := impossible(named(sheet, names), poll.seats):
+    if errors := find_sheet_errors(key_votes_by_name(sheet, names), poll.seats):
         raise ValidationError(errors)
     exceeds_stock = station.ballots is not None and sheet.issued > station.ballots
     if exceeds_stock and poll.number == 1 and not entered.remark.strip():
@@ -162,7 +162,7 @@ def enter_sheet(*, poll: Poll, station: Station, entered: Entered, by: Author) -
     return row
 
 
-def named(sheet: CountSheet, names: Mapping[str, str]) -> CountSheet:
+def key_votes_by_name(sheet: CountSheet, names: Mapping[str, str]) -> CountSheet:
     """Return the sheet with its votes keyed by name instead of candidate key."""
 
     def by_name(votes: Mapping[str, int]) -> dict[str, int]:
@@ -183,7 +183,7 @@ def _votes_as_json(sheet: CountSheet) -> dict[str, list[int]]:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Declared:
+class Declaration:
     """The committee's declaration. `elected` holds vote keys.
 
     `why` is required if it differs from the computed outcome. With `is_last`, unfilled seats stay
@@ -208,7 +208,7 @@ def choose_reading(*, poll: Poll, reading: TurnoutReading, why: str, by: Author)
 
 
 @transaction.atomic
-def declare(*, result: PollResult, declared: Declared, by: Author) -> Poll:
+def declare_result(*, result: PollResult, declared: Declaration, by: Author) -> Poll:
     """Store the declaration. Raises ValidationError if numbers or a required reason are missing."""
     _require_next_in_order(result.poll)
     poll, outcome = result.poll, result.outcome
@@ -233,7 +233,7 @@ def declare(*, result: PollResult, declared: Declared, by: Author) -> Poll:
     return _store_declaration(poll, declared, by)
 
 
-def _store_declaration(poll: Poll, declared: Declared, by: Author) -> Poll:
+def _store_declaration(poll: Poll, declared: Declaration, by: Author) -> Poll:
     town = poll.contest.election.township_id
     poll.declared_on, poll.declared_by = declared.on, declared.name
     poll.is_valid, poll.why = declared.is_valid, declared.why.strip()
@@ -250,13 +250,13 @@ def _require_next_in_order(poll: Poll) -> None:
     """Rounds are declared once each, in order, and only if they follow from those before."""
     if Poll.objects.select_for_update().get(pk=poll.pk).declared_on:
         raise ValidationError("结果已经宣布。确需更正的，请先撤回宣布。")
-    if poll.number > 1 and not follows(
-        poll, ElectionBook(poll.contest.election).results[poll.contest_id]
+    if poll.number > 1 and not is_expected_round(
+        poll, ElectionRecords(poll.contest.election).results[poll.contest_id]
     ):
         raise ValidationError("前一次投票的结果已经撤回或者更正，请先处理前一次投票。")
 
 
-def follows(poll: Poll, results: Sequence[PollResult]) -> bool:
+def is_expected_round(poll: Poll, results: Sequence[PollResult]) -> bool:
     """Whether a round is the one that the district's earlier `results` call for."""
     earlier = [result for result in results if result.poll.number < poll.number]
     if not earlier:
@@ -269,7 +269,7 @@ def follows(poll: Poll, results: Sequence[PollResult]) -> bool:
     return set(expected.slate.certain) <= on_ballot <= allowed
 
 
-def _is_final_round(poll: Poll, declared: Declared) -> bool:
+def _is_final_round(poll: Poll, declared: Declaration) -> bool:
     """Return whether unfilled seats stay empty.
 
     After a further election 选举法 45 leaves this open: the province decides, or else the
@@ -291,7 +291,7 @@ def _is_final_round(poll: Poll, declared: Declared) -> bool:
 
 
 @transaction.atomic
-def read_proof(*, poll: Poll, digest: str, on: date, by: Author) -> Proof:
+def confirm_ballot_proof(*, poll: Poll, digest: str, on: date, by: Author) -> Proof:
     """Record one proofreading.
 
     Raises ValidationError if this person has read the ballot already.

@@ -14,50 +14,50 @@ from daibiao.audit.actions import Note
 from daibiao.audit.actions import note as note_in_audit
 from daibiao.audit.queries import history_of
 from daibiao.catalogue import BY_SLUG
-from daibiao.entries.blanks import blanks_of, field_at, links_of
-from daibiao.entries.book_row import BookRow, book_row_of
-from daibiao.entries.cleaning import Typed, Wrong, clean
-from daibiao.entries.filling import fill, write_new_units, write_own, write_parts
-from daibiao.entries.happened import follow_its_day, has_come
+from daibiao.entries.blanks import field_at, get_form_fields, links_of
+from daibiao.entries.book_row import RegisterRow, wrap_row
+from daibiao.entries.cleaning import FieldError, ParsedForm, parse_form
+from daibiao.entries.filling import fill_row, write_new_units, write_own, write_parts
+from daibiao.entries.happened import is_day_reached, update_event_standing
 from daibiao.entries.joined_blanks import write_joined
-from daibiao.entries.known import Known
+from daibiao.entries.known import TownLookups
 from daibiao.entries.meeting_books import update_posts
 from daibiao.entries.models import Ticket
-from daibiao.entries.newcomers import begun, seat_is_taken
-from daibiao.entries.second_book import enter_in_second_book, numbers_of
-from daibiao.entries.showing import texts_of
-from daibiao.entries.versions import differs, plain, same
+from daibiao.entries.newcomers import build_new_row, find_mandate_conflict
+from daibiao.entries.second_book import numbers_of, sync_general_register
+from daibiao.entries.showing import build_form_texts
+from daibiao.entries.versions import find_changed_fields, is_same_text, normalize_text
 from daibiao.matters.history import date_changes
 from daibiao.registers.actions import save_new
 from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
 from daibiao.registers.columns import fill_implied_values
 from daibiao.registers.rule_validation import enforce_rules, validate_list_counts
-from daibiao.registers.rules import Doubtful, Question
+from daibiao.registers.rules import ConfirmationNeeded, Question
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 
 NON_FIELD = ""  # the key of errors that concern the whole row
 
 
-class NotRight(Exception):
+class InvalidForm(Exception):
     """有几处要改一改，改好再登记。"""
 
-    def __init__(self, typed: Typed) -> None:
-        super().__init__(NotRight.__doc__)
+    def __init__(self, typed: ParsedForm) -> None:
+        super().__init__(InvalidForm.__doc__)
         self.typed = typed
 
 
-class ChangedMeanwhile(Exception):
+class EditConflict(Exception):
     """您填写的时候，这条记录已被别人改过。"""
 
     def __init__(self, now: dict[str, str], theirs: frozenset[str]) -> None:
-        super().__init__(ChangedMeanwhile.__doc__)
+        super().__init__(EditConflict.__doc__)
         self.now = now
         self.theirs = theirs
 
 
 @dataclass(frozen=True, kw_only=True)
-class SentForm:
+class SubmittedForm:
     """A submitted form.
 
     `texts` are the inputs by field name. `seen` signs the values shown when the form was opened, to
@@ -74,14 +74,14 @@ class SentForm:
     is_draft: bool = False
 
 
-def register_row(*, form: SentForm, known: Known, by: Author) -> BookRow:
+def register_row(*, form: SubmittedForm, known: TownLookups, by: Author) -> RegisterRow:
     """Create and return a row; a repeated ticket returns the row that it first created.
 
     Raises NotRight or NotAllowed; then nothing is written.
     """
     by.must_write(known.township.pk)
     by = by.confirming(form.confirmed)
-    typed = clean(form.slug, form.texts, known, form.today)
+    typed = parse_form(form.slug, form.texts, known, form.today)
     fill_implied_values(BY_SLUG[form.slug].columns, typed.values)
     _check_required(form.slug, typed)
     if not by.decides(known.township.pk):
@@ -89,7 +89,7 @@ def register_row(*, form: SentForm, known: Known, by: Author) -> BookRow:
             form.slug, typed, {n: t for n, t in form.texts.items() if t.strip()}
         )
     if not typed.is_right:
-        raise NotRight(typed)
+        raise InvalidForm(typed)
     try:
         return _register(form, typed, known, by)
     except IntegrityError:
@@ -100,14 +100,16 @@ def register_row(*, form: SentForm, known: Known, by: Author) -> BookRow:
 
 
 @transaction.atomic
-def _register(form: SentForm, typed: Typed, known: Known, by: Author) -> BookRow:
+def _register(
+    form: SubmittedForm, typed: ParsedForm, known: TownLookups, by: Author
+) -> RegisterRow:
     ticket = Ticket(number=form.ticket, register=form.slug, row=0) if form.ticket else None
     if ticket is not None:
         ticket.save(force_insert=True)
-    entry = begun(form.slug, typed, known)
-    if taken := seat_is_taken(entry, typed):
+    entry = build_new_row(form.slug, typed, known)
+    if taken := find_mandate_conflict(entry, typed):
         typed.wrong["person__name"] = taken
-        raise NotRight(typed)
+        raise InvalidForm(typed)
     if form.is_draft:
         entry.standing_row.standing = Standing.PLANNED
     write(entry, typed, known, by, form.today)
@@ -118,7 +120,12 @@ def _register(form: SentForm, typed: Typed, known: Known, by: Author) -> BookRow
 
 
 def change_row(
-    *, entry: BookRow, form: SentForm, known: Known, by: Author, has_happened: bool = False
+    *,
+    entry: RegisterRow,
+    form: SubmittedForm,
+    known: TownLookups,
+    by: Author,
+    has_happened: bool = False,
 ) -> tuple[str, ...]:
     """Save the fields that differ from the stored row, and return their names.
 
@@ -131,22 +138,22 @@ def change_row(
     by = by.confirming(form.confirmed)
     with transaction.atomic():
         stored = lock(entry)
-        before = texts_of(stored, known)
-        sent = {name: plain(text) for name, text in form.texts.items()}
-        changed_by_others = differs(
+        before = build_form_texts(stored, known)
+        sent = {name: normalize_text(text) for name, text in form.texts.items()}
+        changed_by_others = find_changed_fields(
             form.seen, {name: before[name] for name in sent if name in before}
         )
-        changed = {n: t for n, t in sent.items() if n in before and not same(t, before[n])}
+        changed = {n: t for n, t in sent.items() if n in before and not is_same_text(t, before[n])}
         if changed_by_others & changed.keys():
-            raise ChangedMeanwhile(before, changed_by_others)
-        typed = clean(form.slug, changed, known, form.today, stored)
+            raise EditConflict(before, changed_by_others)
+        typed = parse_form(form.slug, changed, known, form.today, stored)
         typed.texts.update(form.texts)
         _check_not_emptied(form.slug, typed, changed)
         if not by.decides(known.township.pk):
             _check_presidium_fields(form.slug, typed, changed)
         if not typed.is_right:
-            raise NotRight(typed)
-        if changed or has_come(stored, form.today):
+            raise InvalidForm(typed)
+        if changed or is_day_reached(stored, form.today):
             former_values = (
                 date_changes(stored.row, typed.values, form.today) if has_happened else []
             )
@@ -157,18 +164,18 @@ def change_row(
     return tuple(changed)
 
 
-def void_row(*, entry: BookRow, reason: str, by: Author) -> None:
+def void_row(*, entry: RegisterRow, reason: str, by: Author) -> None:
     """Mark the row void: it stays listed but is not counted. Raises NeedsReason or NotAllowed."""
     _change_standing(entry, Standing.VOID, "void", reason, by)
 
 
-def restore_row(*, entry: BookRow, reason: str, by: Author) -> None:
+def restore_row(*, entry: RegisterRow, reason: str, by: Author) -> None:
     """Give a void row its previous standing. Raises NeedsReason or NotAllowed."""
     _change_standing(entry, _previous_standing(entry), "restore", reason, by)
 
 
 @transaction.atomic
-def _change_standing(entry: BookRow, standing: str, verb: str, reason: str, by: Author) -> None:
+def _change_standing(entry: RegisterRow, standing: str, verb: str, reason: str, by: Author) -> None:
     by.must_write(entry.township.pk)
     move = StandingChange(standing, verb, reason)
     row = lock(entry).standing_row
@@ -176,28 +183,28 @@ def _change_standing(entry: BookRow, standing: str, verb: str, reason: str, by: 
     update_posts(row, by)
 
 
-def _previous_standing(book_row: BookRow) -> str:
-    row = book_row.standing_row
+def _previous_standing(loaded_row: RegisterRow) -> str:
+    row = loaded_row.standing_row
     for entry in reversed(history_of([(row._meta.label, row.pk)])):
         if (standing := entry.change.get("standing")) and standing != Standing.VOID:
             return str(standing)
     return Standing.CONFIRMED
 
 
-def open_row(*, entry: BookRow, by: Author) -> None:
+def open_row(*, entry: RegisterRow, by: Author) -> None:
     """Log that the row's masked columns were revealed. Raises NotAllowed."""
     by.must_write(entry.township.pk)
     headings = [c.heading for c in entry.register.columns if c.restricted]
     _log(entry, "show", {"opened": "、".join(headings)}, by)
 
 
-def note_copy(*, entry: BookRow, by: Author) -> None:
+def log_data_copy(*, entry: RegisterRow, by: Author) -> None:
     """Log that a person received a copy of all their data. Raises NotAllowed."""
     by.must_write(entry.township.pk)
     _log(entry, "show", {"opened": "全部资料，交给本人"}, by)
 
 
-def lock(entry: BookRow) -> BookRow:
+def lock(entry: RegisterRow) -> RegisterRow:
     """Lock the row until the transaction ends, and return it freshly loaded.
 
     The shared event row is locked first, as by all other writers, to avoid deadlocks.
@@ -205,18 +212,20 @@ def lock(entry: BookRow) -> BookRow:
     for row in entry.tables:
         type(row)._default_manager.select_for_update().get(pk=row.pk)
     stored = type(entry.row)._default_manager.get(pk=entry.row.pk)
-    return book_row_of(entry.slug, stored, entry.township, entry.year)
+    return wrap_row(entry.slug, stored, entry.township, entry.year)
 
 
-def load(slug: str, pk: int, known: Known) -> BookRow:
+def load(slug: str, pk: int, known: TownLookups) -> RegisterRow:
     """Return the row. Raises the model's DoesNotExist if it is not this township's."""
     register = BY_SLUG[slug]
     rows = register.model._default_manager.select_related(*links_of(slug))
     row = rows.get(**{"pk": pk, register.township: known.township})
-    return book_row_of(slug, row, known.township, known.year)
+    return wrap_row(slug, row, known.township, known.year)
 
 
-def write(entry: BookRow, typed: Typed, known: Known, by: Author, today: date) -> None:
+def write(
+    entry: RegisterRow, typed: ParsedForm, known: TownLookups, by: Author, today: date
+) -> None:
     """Save the parsed values with all related rows; an event's standing follows from `today`.
 
     Raises NotRight if a rule fails or a question needs confirmation.
@@ -225,76 +234,79 @@ def write(entry: BookRow, typed: Typed, known: Known, by: Author, today: date) -
         with transaction.atomic():
             _require_confirmation(typed.questions, by)
             before = numbers_of(entry) if entry.row.pk else None
-            fill(entry, typed.values, known)
-            if follow_its_day(entry, today):
+            fill_row(entry, typed.values, known)
+            if update_event_standing(entry, today):
                 enforce_rules([entry.row], entry.township.pk, by)
             write_new_units(entry, by)
             write_own(entry, by)
-            enter_in_second_book(entry, before, by)
+            sync_general_register(entry, before, by)
             write_parts(entry, typed.values, by)
             write_joined(entry, typed.values, by)
             validate_list_counts(entry.row)
-    except Doubtful as error:
+    except ConfirmationNeeded as error:
         typed.questions = error.questions
-        raise NotRight(typed) from error
+        raise InvalidForm(typed) from error
     except ValidationError as error:
         typed.wrong.update(_errors_by_field(entry, error))
-        raise NotRight(typed) from error
+        raise InvalidForm(typed) from error
 
 
 def _require_confirmation(questions: Iterable[Question], by: Author) -> None:
     if by.confirmed is not None:
         unconfirmed = [question for question in questions if question.mark not in by.confirmed]
         if unconfirmed:
-            raise Doubtful(unconfirmed)
+            raise ConfirmationNeeded(unconfirmed)
 
 
-def _errors_by_field(entry: BookRow, error: ValidationError) -> dict[str, Wrong]:
+def _errors_by_field(entry: RegisterRow, error: ValidationError) -> dict[str, FieldError]:
     problems = error.message_dict if hasattr(error, "error_dict") else {NON_FIELD: error.messages}
-    form_names = {b.name.rpartition("__")[2]: b.name for b in reversed(blanks_of(entry.slug))}
+    form_names = {b.name.rpartition("__")[2]: b.name for b in reversed(get_form_fields(entry.slug))}
     return {
-        form_names.get(name, NON_FIELD): Wrong("；".join(messages))
+        form_names.get(name, NON_FIELD): FieldError("；".join(messages))
         for name, messages in problems.items()
     }
 
 
-def _check_required(slug: str, typed: Typed) -> None:
-    for blank in blanks_of(slug):
-        empty = typed.values.get(blank.name) in (None, "", ())
-        if blank.required and empty and blank.name not in typed.wrong:
-            typed.wrong[blank.name] = Wrong(f"请填“{blank.column.heading}”")
+def _check_required(slug: str, typed: ParsedForm) -> None:
+    for form_field in get_form_fields(slug):
+        empty = typed.values.get(form_field.name) in (None, "", ())
+        if form_field.required and empty and form_field.name not in typed.wrong:
+            typed.wrong[form_field.name] = FieldError(f"请填“{form_field.column.heading}”")
 
 
-def _check_not_emptied(slug: str, typed: Typed, changed: Mapping[str, str]) -> None:
+def _check_not_emptied(slug: str, typed: ParsedForm, changed: Mapping[str, str]) -> None:
     """Add an error for each required field that this edit empties."""
-    for blank in blanks_of(slug):
-        if blank.required and blank.name in changed and not changed[blank.name]:
-            typed.wrong[blank.name] = Wrong(f"“{blank.column.heading}”不能为空")
+    for form_field in get_form_fields(slug):
+        if form_field.required and form_field.name in changed and not changed[form_field.name]:
+            typed.wrong[form_field.name] = FieldError(f"“{form_field.column.heading}”不能为空")
 
 
-def _check_presidium_fields(slug: str, typed: Typed, texts: Mapping[str, str]) -> None:
+def _check_presidium_fields(slug: str, typed: ParsedForm, texts: Mapping[str, str]) -> None:
     """Add an error for each field in `texts` that only the presidium may set."""
-    for blank in blanks_of(slug):
-        if blank.column.decided and blank.name in texts:
-            typed.wrong[blank.name] = Wrong(ONLY_THE_PRESIDIUM)
+    for form_field in get_form_fields(slug):
+        if form_field.column.presidium_only and form_field.name in texts:
+            typed.wrong[form_field.name] = FieldError(ONLY_THE_PRESIDIUM)
 
 
 def _log_related_changes(
-    entry: BookRow, before: Mapping[str, str], known: Known, by: Author
+    entry: RegisterRow, before: Mapping[str, str], known: TownLookups, by: Author
 ) -> None:
     """Log changes to links and lists as text, since they are not columns of the row."""
-    after = texts_of(entry, known)
+    after = build_form_texts(entry, known)
     change: dict[str, Any] = {}
-    for blank in blanks_of(entry.slug):
-        field = None if blank.together else field_at(entry.register.model, blank.name)
+    for form_field in get_form_fields(entry.slug):
+        field = None if form_field.together else field_at(entry.register.model, form_field.name)
         linked = field is None or field.many_to_many or field.one_to_many
-        if linked and before[blank.name] != after[blank.name]:
-            change[blank.name] = {"from": before[blank.name], "to": after[blank.name]}
+        if linked and before[form_field.name] != after[form_field.name]:
+            change[form_field.name] = {
+                "from": before[form_field.name],
+                "to": after[form_field.name],
+            }
     if change:
         _log(entry, "change", change, by)
 
 
-def _log(entry: BookRow, verb: str, change: dict[str, Any], by: Author) -> None:
+def _log(entry: RegisterRow, verb: str, change: dict[str, Any], by: Author) -> None:
     note = Note(
         verb=verb,
         table=entry.row._meta.label,
@@ -303,3 +315,10 @@ def _log(entry: BookRow, verb: str, change: dict[str, Any], by: Author) -> None:
         change=change,
     )
     note_in_audit(actor=by.user, actor_name=by.name, notes=[note])
+
+
+# Names of earlier releases.
+ChangedMeanwhile = EditConflict
+NotRight = InvalidForm
+SentForm = SubmittedForm
+note_copy = log_data_copy

@@ -5,22 +5,22 @@ from __future__ import annotations
 from typing import Any
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.entries.actions import SentForm
-from daibiao.entries.blanks import Blank, How, blanks_of
-from daibiao.entries.cleaning import Typed, clean
-from daibiao.entries.known import Known
+from daibiao.entries.actions import SubmittedForm
+from daibiao.entries.blanks import FormField, InputType, get_form_fields
+from daibiao.entries.cleaning import ParsedForm, parse_form
+from daibiao.entries.known import TownLookups
 from daibiao.matters.similarity import SimilarityQuery
 from daibiao.places.models import Village
 from daibiao.reading.values import first_of
 from daibiao.registers.standing import Standing
 
-PERSON_AND_PLACE_INPUTS = frozenset({How.PERSON, How.VILLAGE, How.HOME})
+PERSON_AND_PLACE_INPUTS = frozenset({InputType.PERSON, InputType.VILLAGE, InputType.HOME})
 TEXT_FIELD_BY_REGISTER = {"opinions": "content", "suggestions": "title"}
 MIN_TEXT_LENGTH = 4  # characters: 路灯不亮 is a matter
 DISPUTES = "disputes"  # titled only by village, where two on one day are common
 
 
-def alike_of(form: SentForm, known: Known) -> Any:
+def find_similar_row(form: SubmittedForm, known: TownLookups) -> Any:
     """The newest row of the same day, title, person and place; None where there is none.
 
     One query, and none at all before the day and the title are typed.
@@ -33,51 +33,53 @@ def alike_of(form: SentForm, known: Known) -> Any:
     return rows.exclude(**{register.standing: Standing.VOID}).order_by("-pk").first()
 
 
-def matter_of_form(form: SentForm, known: Known) -> SimilarityQuery | None:
+def build_similarity_query(form: SubmittedForm, known: TownLookups) -> SimilarityQuery | None:
     """Return a similarity query for the opinion or suggestion being typed, or None."""
     field = TEXT_FIELD_BY_REGISTER.get(form.slug)
     text = form.texts.get(field, "").strip() if field else ""
     if len(text) < MIN_TEXT_LENGTH:
         return None
     texts = {name: form.texts.get(name, "") for name in ("village",)}
-    village = clean(form.slug, texts, known, form.today).values.get("village")
+    village = parse_form(form.slug, texts, known, form.today).values.get("village")
     villages = frozenset({village.pk}) if isinstance(village, Village) else frozenset()
     return SimilarityQuery(township=known.township.pk, text=text, villages=villages)
 
 
-def _build_lookup(form: SentForm, known: Known) -> dict[str, Any]:
+def _build_lookup(form: SubmittedForm, known: TownLookups) -> dict[str, Any]:
     register = BY_SLUG[form.slug]
-    typed = clean(form.slug, form.texts, known, form.today)
+    typed = parse_form(form.slug, form.texts, known, form.today)
     every_value = {
         b.name: _lookup_value(b, typed)
-        for b in blanks_of(form.slug)
+        for b in get_form_fields(form.slug)
         if _is_key_field(b, register.day)
     }
     every_value |= {
         b.name: _lookup_value(b, typed)
-        for b in blanks_of(form.slug)
+        for b in get_form_fields(form.slug)
         if _is_title_field(b, register.title)
     }
     values = {name: value for name, value in every_value.items() if value not in (None, "", ())}
     has_title = any(
-        _is_title_field(b, register.title) and b.name in values for b in blanks_of(form.slug)
+        _is_title_field(b, register.title) and b.name in values for b in get_form_fields(form.slug)
     )
     has_date = not register.day or register.day in values
     return values if has_title and has_date and form.slug != DISPUTES else {}
 
 
-def _is_key_field(blank: Blank, day: str) -> bool:
-    return not blank.together and (blank.name == day or blank.how in PERSON_AND_PLACE_INPUTS)
+def _is_key_field(form_field: FormField, day: str) -> bool:
+    return not form_field.together and (
+        form_field.name == day or form_field.how in PERSON_AND_PLACE_INPUTS
+    )
 
 
-def _is_title_field(blank: Blank, title: str) -> bool:
+def _is_title_field(form_field: FormField, title: str) -> bool:
     """The form field `deputy` also supplies the title `deputy__name`."""
-    return not blank.together and blank.name in {title, title.rpartition("__")[0]}
+    return not form_field.together and form_field.name in {title, title.rpartition("__")[0]}
 
 
-def _lookup_value(blank: Blank, typed: Typed) -> Any:
-    value: Any = typed.values.get(blank.name)
-    if blank.how is How.DAY:
+def _lookup_value(form_field: FormField, typed: ParsedForm) -> Any:
+    value: Any = typed.values.get(form_field.name)
+    if form_field.how is InputType.DAY:
         return first_of(value)
     # An unsaved handling unit cannot be used in a lookup.
     return None if getattr(value, "pk", value) is None else value

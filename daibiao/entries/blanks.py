@@ -15,7 +15,7 @@ from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 
 
-class How(StrEnum):
+class InputType(StrEnum):
     """The input type of a form field."""
 
     LINE = "line"
@@ -36,7 +36,7 @@ class How(StrEnum):
 
 
 @dataclass(frozen=True)
-class Blank:
+class FormField:
     """One form field.
 
     `together`: its value is not stored in a single model field. `settled`: the model field is never
@@ -44,7 +44,7 @@ class Blank:
     """
 
     column: Column
-    how: How
+    how: InputType
     required: bool
     together: bool = False
     settled: bool = False
@@ -54,32 +54,32 @@ class Blank:
         return self.column.field
 
 
-INPUT_BY_KIND: dict[Kind, How] = {
-    Kind.TEXT: How.LINE,
-    Kind.NUMBER: How.NUMBER,
-    Kind.MONEY: How.NUMBER,
-    Kind.DATE: How.DAY,
-    Kind.MONTH: How.DAY,
-    Kind.CHOICE: How.ONE,
-    Kind.CHOICES: How.ONE,
-    Kind.YES_NO: How.YES_NO,
-    Kind.ITEMS: How.ITEMS,
-    Kind.PERSON: How.PERSON,
-    Kind.PERSONS: How.PERSONS,
-    Kind.NAMES: How.LINE,
-    Kind.VILLAGE: How.VILLAGE,
-    Kind.VILLAGES: How.VILLAGES,
-    Kind.HOME: How.HOME,
-    Kind.UNIT: How.UNIT,
-    Kind.PHONE: How.LINE,
-    Kind.ID_NUMBER: How.LINE,
+INPUT_BY_KIND: dict[Kind, InputType] = {
+    Kind.TEXT: InputType.LINE,
+    Kind.NUMBER: InputType.NUMBER,
+    Kind.MONEY: InputType.NUMBER,
+    Kind.DATE: InputType.DAY,
+    Kind.MONTH: InputType.DAY,
+    Kind.CHOICE: InputType.ONE,
+    Kind.CHOICES: InputType.ONE,
+    Kind.YES_NO: InputType.YES_NO,
+    Kind.ITEMS: InputType.ITEMS,
+    Kind.PERSON: InputType.PERSON,
+    Kind.PERSONS: InputType.PERSONS,
+    Kind.NAMES: InputType.LINE,
+    Kind.VILLAGE: InputType.VILLAGE,
+    Kind.VILLAGES: InputType.VILLAGES,
+    Kind.HOME: InputType.HOME,
+    Kind.UNIT: InputType.UNIT,
+    Kind.PHONE: InputType.LINE,
+    Kind.ID_NUMBER: InputType.LINE,
 }
 # A joined text column holds names of groups.
-JOINED_INPUT_BY_KIND = INPUT_BY_KIND | {Kind.TEXT: How.GROUPS}
+JOINED_INPUT_BY_KIND = INPUT_BY_KIND | {Kind.TEXT: InputType.GROUPS}
 EVENT_COLUMN = Column(
     field="event", heading="会议或活动", required=True, help="从已登记的会议、培训、活动里选"
 )
-CAME = Column(
+ATTENDEES_COLUMN = Column(
     field="attendances",
     heading="到场代表",
     kind=Kind.PERSONS,
@@ -88,62 +88,66 @@ CAME = Column(
 
 
 @cache
-def blanks_of(slug: str) -> tuple[Blank, ...]:
+def get_form_fields(slug: str) -> tuple[FormField, ...]:
     """Return the fields of the register's form, in column order."""
     register = BY_SLUG[slug]
-    blanks = [
-        _build_blank(register, column)
+    form_fields = [
+        _build_form_field(register, column)
         for column in register.columns
         if _is_on_form(register, column)
     ]
     if register.is_roll:
-        blanks.insert(0, Blank(EVENT_COLUMN, How.EVENT, required=True))
-    if register.roll:
-        index = next((n for n, b in enumerate(blanks) if b.name.endswith("remark")), len(blanks))
-        blanks.insert(index, Blank(CAME, How.PERSONS, required=False, together=True))
-    return tuple(blanks)
+        form_fields.insert(0, FormField(EVENT_COLUMN, InputType.EVENT, required=True))
+    if register.attendance_fields:
+        index = next(
+            (n for n, b in enumerate(form_fields) if b.name.endswith("remark")), len(form_fields)
+        )
+        form_fields.insert(
+            index, FormField(ATTENDEES_COLUMN, InputType.PERSONS, required=False, together=True)
+        )
+    return tuple(form_fields)
 
 
-def blank_of(slug: str, name: str) -> Blank:
+def get_form_field(slug: str, name: str) -> FormField:
     """Return the form field with this name. Raises KeyError if there is none."""
-    for blank in blanks_of(slug):
-        if blank.name == name:
-            return blank
+    for form_field in get_form_fields(slug):
+        if form_field.name == name:
+            return form_field
     raise KeyError(name)
 
 
 def _is_on_form(register: Register, column: Column) -> bool:
     if _is_joined(register, column):
         return True
-    return not column.said_elsewhere and field_at(register.model, column.field) is not None
+    return not column.hidden_in_form and field_at(register.model, column.field) is not None
 
 
 def _is_joined(register: Register, column: Column) -> bool:
-    return register.joined is not None and column.field in register.joined.blanks
+    return register.joined_fields is not None and column.field in register.joined_fields.field_names
 
 
-def _build_blank(register: Register, column: Column) -> Blank:
+def _build_form_field(register: Register, column: Column) -> FormField:
     if _is_joined(register, column):
-        return Blank(column, JOINED_INPUT_BY_KIND[column.kind], required=False, together=True)
+        return FormField(column, JOINED_INPUT_BY_KIND[column.kind], required=False, together=True)
     field = field_at(register.model, column.field)
     how = _input_type(column, field)
-    return Blank(
-        replace(column, kind=Kind.CHOICE) if column.one_of else column,
+    return FormField(
+        replace(column, kind=Kind.CHOICE) if column.single_choice else column,
         how,
         required=column.required or _is_required_by_model(field),
         settled=not (getattr(field, "blank", True) or getattr(field, "null", True)),
     )
 
 
-def _input_type(column: Column, field: Any) -> How:
+def _input_type(column: Column, field: Any) -> InputType:
     how = INPUT_BY_KIND[column.kind]
     if isinstance(field, CharField | TextField) and not field.choices:
-        return How.DAY if how is How.DAY else _text_input_type(field)
+        return InputType.DAY if how is InputType.DAY else _text_input_type(field)
     return how
 
 
-def _text_input_type(field: Any) -> How:
-    return How.TEXT if isinstance(field, TextField) else How.LINE
+def _text_input_type(field: Any) -> InputType:
+    return InputType.TEXT if isinstance(field, TextField) else InputType.LINE
 
 
 def _is_required_by_model(field: Any) -> bool:
@@ -171,13 +175,18 @@ def links_of(slug: str) -> tuple[str, ...]:
     """Return the `select_related` paths that the register's form needs."""
     model = BY_SLUG[slug].model
     paths: dict[str, None] = {}
-    for blank in blanks_of(slug):
-        link, _, rest = blank.name.partition("__")
-        if rest and not blank.together and isinstance(field_at(model, link), ForeignKey):
+    for form_field in get_form_fields(slug):
+        link, _, rest = form_field.name.partition("__")
+        if rest and not form_field.together and isinstance(field_at(model, link), ForeignKey):
             paths[link] = None
-        field = None if blank.together else field_at(model, blank.name)
+        field = None if form_field.together else field_at(model, form_field.name)
         if isinstance(field, ForeignKey):
-            paths[blank.name] = None
+            paths[form_field.name] = None
             if any(column.name == "village" for column in field.related_model._meta.fields):
-                paths[f"{blank.name}__village"] = None
+                paths[f"{form_field.name}__village"] = None
     return tuple(paths)
+
+
+# Names of earlier releases.
+Blank = FormField
+How = InputType

@@ -19,7 +19,7 @@ SHARED_LINKS = ("event", "person")
 
 
 @dataclass(frozen=True)
-class BookRow:
+class RegisterRow:
     """A row; `shared` is its event or person, None where the row holds all of its columns."""
 
     slug: str
@@ -65,12 +65,12 @@ def link_of(slug: str) -> str:
     return next((link for link in SHARED_LINKS if link in links), "")
 
 
-def book_row_of(slug: str, row: Model, township: Township, year: int) -> BookRow:
+def wrap_row(slug: str, row: Model, township: Township, year: int) -> RegisterRow:
     link = link_of(slug)
-    return BookRow(slug, row, getattr(row, link) if link else None, township, year)
+    return RegisterRow(slug, row, getattr(row, link) if link else None, township, year)
 
 
-def fresh(slug: str, township: Township, year: int) -> BookRow:
+def build_unsaved_row(slug: str, township: Township, year: int) -> RegisterRow:
     """Return an unsaved row with its township, year and shared row set."""
     register = BY_SLUG[slug]
     link = link_of(slug)
@@ -81,11 +81,11 @@ def fresh(slug: str, township: Township, year: int) -> BookRow:
         row.township = township
     if "year" in field_names:
         row.year = year
-    return BookRow(slug, row, shared, township, year)
+    return RegisterRow(slug, row, shared, township, year)
 
 
 def _new_event(slug: str, township: Township) -> Event:
-    return Event(township=township, kind=EventKind(BY_SLUG[slug].happening))
+    return Event(township=township, kind=EventKind(BY_SLUG[slug].event_kind))
 
 
 def _new_person(_: str, township: Township) -> Person:
@@ -96,3 +96,7 @@ SHARED_ROW_FACTORIES: dict[str, Callable[[str, Township], Model]] = {
     "event": _new_event,
     "person": _new_person,
 }
+
+
+# Names of earlier releases.
+BookRow = RegisterRow

@@ -6,31 +6,35 @@ from datetime import date
 from typing import Any
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.entries.blanks import Blank, How, blanks_of
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.known import Known
-from daibiao.entries.showing import texts_of
+from daibiao.entries.blanks import FormField, InputType, get_form_fields
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.known import TownLookups
+from daibiao.entries.showing import build_form_texts
 from daibiao.exports.showing import spelled
 from daibiao.registers.register import Register
 from daibiao.supervision.kinds.livelihood_projects import OPINION_MARK
 
 MAX_TITLE_LENGTH = 40  # longer ones are whole stories
-REFERENCE_INPUTS = frozenset({How.PERSON, How.HOME, How.VILLAGE, How.UNIT})
-SEVERAL = {How.PERSONS: How.PERSON, How.VILLAGES: How.VILLAGE, How.GROUPS: How.GROUPS}
+REFERENCE_INPUTS = frozenset({InputType.PERSON, InputType.HOME, InputType.VILLAGE, InputType.UNIT})
+SEVERAL = {
+    InputType.PERSONS: InputType.PERSON,
+    InputType.VILLAGES: InputType.VILLAGE,
+    InputType.GROUPS: InputType.GROUPS,
+}
 
 
-def carried(entry: BookRow, slug: str, known: Known) -> dict[str, str]:
+def build_prefill(entry: RegisterRow, slug: str, known: TownLookups) -> dict[str, str]:
     """Return the initial texts that a new form of register `slug` takes from the row."""
-    return _build_initial_texts(entry, slug, texts_of(entry, known))
+    return _build_initial_texts(entry, slug, build_form_texts(entry, known))
 
 
-def next_books(slug: str) -> list[Register]:
+def follow_up_registers(slug: str) -> list[Register]:
     """Return the registers in which a row of this one usually has a follow-up."""
     projects = ("livelihood-projects",) if slug == "opinions" else ()
-    return [BY_SLUG[book] for book in (*BY_SLUG[slug].followed_by, *projects)]
+    return [BY_SLUG[next_slug] for next_slug in (*BY_SLUG[slug].followed_by, *projects)]
 
 
-def _build_initial_texts(entry: BookRow, slug: str, texts: dict[str, str]) -> dict[str, str]:
+def _build_initial_texts(entry: RegisterRow, slug: str, texts: dict[str, str]) -> dict[str, str]:
     values = {}
     if (entry.slug, slug) == ("opinions", "suggestions"):
         values["content"] = texts.get("content", "")  # 标题 says it shorter, and is typed
@@ -40,31 +44,39 @@ def _build_initial_texts(entry: BookRow, slug: str, texts: dict[str, str]) -> di
         values["title"] = texts.get("title", "").replace("议案", "建议")
         parts = (texts.get(name, "") for name in ("grounds", "proposal"))
         values["content"] = "\n".join(filter(None, parts))
-    for blank in blanks_of(slug):
-        text = _initial_text(entry, slug, blank, texts)
-        if text and not blank.column.restricted and blank.name not in values:
-            values[blank.name] = text
+    for form_field in get_form_fields(slug):
+        text = _initial_text(entry, slug, form_field, texts)
+        if text and not form_field.column.restricted and form_field.name not in values:
+            values[form_field.name] = text
     return values
 
 
-def _initial_text(entry: BookRow, slug: str, blank: Blank, texts: dict[str, str]) -> str:
-    source_fields = blanks_of(entry.slug)
-    if blank.how is How.EVENT:
+def _initial_text(
+    entry: RegisterRow, slug: str, form_field: FormField, texts: dict[str, str]
+) -> str:
+    source_fields = get_form_fields(entry.slug)
+    if form_field.how is InputType.EVENT:
         event = getattr(entry.row, "event", None)
         return str(event.pk) if event else ""
-    if blank.name == BY_SLUG[slug].day:
+    if form_field.name == BY_SLUG[slug].day:
         return _first_day_text(entry)
-    if blank.how in REFERENCE_INPUTS:
-        values = (texts[b.name] for b in source_fields if SEVERAL.get(b.how, b.how) is blank.how)
+    if form_field.how in REFERENCE_INPUTS:
+        values = (
+            texts[b.name] for b in source_fields if SEVERAL.get(b.how, b.how) is form_field.how
+        )
         return next((text for text in values if text and "、" not in text), "")
     # 户主姓名 of a household is 走访户主 of a visit
     title = entry.register.title
-    is_title = blank.name == title and blank.how is How.LINE and not BY_SLUG[slug].happening
+    is_title = (
+        form_field.name == title
+        and form_field.how is InputType.LINE
+        and not BY_SLUG[slug].event_kind
+    )
     title_text = texts.get(title, "") if is_title else ""
     return title_text if len(title_text) <= MAX_TITLE_LENGTH else ""
 
 
-def _first_day_text(entry: BookRow) -> str:
+def _first_day_text(entry: RegisterRow) -> str:
     """Return the row's first day as text, or "" if it has no date."""
     value: Any = entry.row if entry.register.day else None
     for name in entry.register.day.split("__"):

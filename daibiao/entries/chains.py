@@ -5,18 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from daibiao.entries.known import Known, Unknown
+from daibiao.entries.known import TownLookups, UnknownName
 from daibiao.events.models import Presence
-from daibiao.lib.chain import Link, Says, read_chain
+from daibiao.lib.chain import ChainEntry, ReplyKind, read_chain
 from daibiao.lib.names import Name, read_names
 from daibiao.people.models import Person
 
 PRESENCES = {
-    Says.COMES: Presence.PRESENT,
-    Says.LEAVE: Presence.LEAVE,
-    Says.SICK: Presence.SICK,
-    Says.PRIVATE: Presence.PRIVATE,
-    Says.STAYS_AWAY: Presence.LEAVE,
+    ReplyKind.COMES: Presence.PRESENT,
+    ReplyKind.LEAVE: Presence.LEAVE,
+    ReplyKind.SICK: Presence.SICK,
+    ReplyKind.PRIVATE: Presence.PRIVATE,
+    ReplyKind.STAYS_AWAY: Presence.LEAVE,
 }
 # words that people write around a name and that name nobody
 FILLER_WORDS = (
@@ -37,7 +37,7 @@ FILLER_WORDS = (
 
 
 @dataclass(frozen=True)
-class Meant:
+class ChainMatch:
     """A person matched to a line of the chain, with the attendance that it states."""
 
     person: Person
@@ -51,21 +51,21 @@ class ChainQuestion:
 
     line: str
     why: str
-    may_be: tuple[Meant, ...] = ()
+    may_be: tuple[ChainMatch, ...] = ()
 
 
 @dataclass(frozen=True)
-class Recognised:
+class MatchedChain:
     """A parsed chain. `guests` counts unnamed companions (+2), who are not on the roll."""
 
-    meant: tuple[Meant, ...]
+    meant: tuple[ChainMatch, ...]
     asked: tuple[ChainQuestion, ...]
     guests: int = 0
 
 
-def recognise(text: str, known: Known) -> Recognised:
+def match_chain(text: str, known: TownLookups) -> MatchedChain:
     """Return the deputies that the chain clearly names, and questions about the other lines."""
-    matches: dict[int, Meant] = {}
+    matches: dict[int, ChainMatch] = {}
     questions: list[ChainQuestion] = []
     links = read_chain(text)
     for link in links:
@@ -76,21 +76,23 @@ def recognise(text: str, known: Known) -> Recognised:
             before = matches.setdefault(reading.person.pk, reading)
             if before.presence != reading.presence:
                 questions.append(_ask_about_conflict(link, reading, known))
-    return Recognised(tuple(matches.values()), tuple(questions), sum(link.guests for link in links))
+    return MatchedChain(
+        tuple(matches.values()), tuple(questions), sum(link.guests for link in links)
+    )
 
 
-def _ask_about_conflict(link: Link, match: Meant, known: Known) -> ChainQuestion:
+def _ask_about_conflict(link: ChainEntry, match: ChainMatch, known: TownLookups) -> ChainQuestion:
     return ChainQuestion(
         link.line, f"{known.called(match.person)}写了两次，说法不一样，照哪一次？", (match,)
     )
 
 
-def _read_link(link: Link, known: Known) -> Iterator[Meant | ChainQuestion]:
+def _read_link(link: ChainEntry, known: TownLookups) -> Iterator[ChainMatch | ChainQuestion]:
     persons, unknown = _resolve_names(link, known)
     if _is_substitution(link, persons):
         why = "代表不能由别人代替到会，是哪位本人到了？"
         yield ChainQuestion(link.line, why, _matches(link, _guess_persons(link, unknown, known)))
-    elif link.says is Says.STAYS_AWAY and persons:
+    elif link.kind is ReplyKind.STAYS_AWAY and persons:
         yield ChainQuestion(link.line, f"写着“{link.words}”，是请假吗？", _matches(link, persons))
     elif persons:
         yield from _matches(link, persons)
@@ -99,34 +101,36 @@ def _read_link(link: Link, known: Known) -> Iterator[Meant | ChainQuestion]:
         yield ChainQuestion(link.line, why, _matches(link, _guess_persons(link, unknown, known)))
 
 
-def _is_substitution(link: Link, people: Sequence[Person]) -> bool:
+def _is_substitution(link: ChainEntry, people: Sequence[Person]) -> bool:
     """Return whether one person comes for another: 代 or 替, other than as part of a name."""
     return link.by_proxy and bool(people) and not any(set("代替") & set(p.name) for p in people)
 
 
-def _guess_persons(link: Link, unknown: Sequence[Unknown], known: Known) -> list[Person]:
+def _guess_persons(
+    link: ChainEntry, unknown: Sequence[UnknownName], known: TownLookups
+) -> list[Person]:
     """Return the persons with a similar name, or whose name occurs inside other words."""
     near = {name for error in unknown for name in error.near}
     return [p for p in known.persons if known.called(p) in near or p.name in link.names]
 
 
-def _matches(link: Link, persons: Sequence[Person]) -> tuple[Meant, ...]:
-    return tuple(Meant(person, PRESENCES[link.says], link.reason) for person in persons)
+def _matches(link: ChainEntry, persons: Sequence[Person]) -> tuple[ChainMatch, ...]:
+    return tuple(ChainMatch(person, PRESENCES[link.kind], link.reason) for person in persons)
 
 
-def _resolve_names(link: Link, known: Known) -> tuple[list[Person], list[Unknown]]:
+def _resolve_names(link: ChainEntry, known: TownLookups) -> tuple[list[Person], list[UnknownName]]:
     """Return (persons, unknown names), or only the ambiguous names if there are any."""
     persons, unknown = [], []
     for name in read_names(link.names):
         try:
             persons.append(known.person(_extract_name(name, known)))
-        except Unknown as error:
+        except UnknownName as error:
             unknown.append(error)
     ambiguous = [error for error in unknown if error.name in known.namesakes]
     return ([], ambiguous) if ambiguous else (persons, unknown)
 
 
-def _extract_name(name: Name, known: Known) -> Name:
+def _extract_name(name: Name, known: TownLookups) -> Name:
     """Return the registered name inside 果业组马占林 or 李玉梅到.
 
     平安是福王建国 is returned unchanged, so that it is asked about.
@@ -141,7 +145,7 @@ def _extract_name(name: Name, known: Known) -> Name:
     return name
 
 
-def _strip_places_and_fillers(text: str, known: Known) -> str:
+def _strip_places_and_fillers(text: str, known: TownLookups) -> str:
     places = [group.name for group in known.groups] + [village.name for village in known.villages]
     short = [place.removesuffix("村").removesuffix("组") for place in places]
     for word in sorted((*places, *short, *FILLER_WORDS), key=len, reverse=True):

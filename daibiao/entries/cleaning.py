@@ -10,12 +10,12 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.entries.blanks import Blank, How, blank_of, blanks_of, field_at
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.known import Known, Unknown
+from daibiao.entries.blanks import FormField, InputType, field_at, get_form_field, get_form_fields
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.known import TownLookups, UnknownName
 from daibiao.lib import dates, items
 from daibiao.lib.names import read_name, read_names
-from daibiao.lib.tidy import squeezed, tidy
+from daibiao.lib.tidy import remove_spaces, tidy
 from daibiao.lib.typed_dates import (
     DateContext,
     InvalidDate,
@@ -41,7 +41,7 @@ MONTHS = range(1, 13)
 
 
 @dataclass(frozen=True)
-class Wrong:
+class FieldError:
     """A field's error. `instead` holds (suggestion, the field's text with it applied)."""
 
     message: str
@@ -49,7 +49,7 @@ class Wrong:
 
 
 @dataclass
-class Typed:
+class ParsedForm:
     """A parsed form: its raw texts, values and errors, each by field name.
 
     `questions` must be confirmed before it is saved.
@@ -57,7 +57,7 @@ class Typed:
 
     texts: dict[str, str]
     values: dict[str, Any] = field(default_factory=dict)
-    wrong: dict[str, Wrong] = field(default_factory=dict)
+    wrong: dict[str, FieldError] = field(default_factory=dict)
     questions: tuple[Question, ...] = ()
 
     @property
@@ -70,55 +70,61 @@ class ParseContext:
     """The state of parsing one form. Relative dates such as 昨天 count from `today`."""
 
     slug: str
-    known: Known
+    known: TownLookups
     today: dt.date
-    typed: Typed
-    stored: BookRow | None = None
+    typed: ParsedForm
+    stored: RegisterRow | None = None
 
 
-def clean(
-    slug: str, texts: Mapping[str, str], known: Known, today: dt.date, stored: BookRow | None = None
-) -> Typed:
+def parse_form(
+    slug: str,
+    texts: Mapping[str, str],
+    known: TownLookups,
+    today: dt.date,
+    stored: RegisterRow | None = None,
+) -> ParsedForm:
     """Parse every blank that is among the texts; an empty one becomes None.
 
     `stored` is the record being changed: its dates tell the year of those typed without one.
     """
-    typed = Typed(dict(texts))
+    typed = ParsedForm(dict(texts))
     reading = ParseContext(slug, known, today, typed, stored)
     day = BY_SLUG[slug].day
     # the row's own day is read first: the years of the others follow it
-    for blank in sorted(blanks_of(slug), key=lambda blank: blank.name != day):
-        if blank.name in texts:
-            _parse_field(reading, blank, texts[blank.name])
+    for form_field in sorted(get_form_fields(slug), key=lambda form_field: form_field.name != day):
+        if form_field.name in texts:
+            _parse_field(reading, form_field, texts[form_field.name])
     return typed
 
 
-def _parse_field(reading: ParseContext, blank: Blank, text: str) -> None:
+def _parse_field(reading: ParseContext, form_field: FormField, text: str) -> None:
     typed = reading.typed
-    typed.values[blank.name] = None
+    typed.values[form_field.name] = None
     stripped = text.strip()
     if stripped in EMPTY_TEXTS:
         return
     try:
-        value = PARSERS[blank.how](reading, blank, stripped)
-        _check_length(reading, blank, value)
-        typed.values[blank.name] = value
-        typed.questions += _ask_about_shortened_number(blank, stripped, value)
-    except Unknown as error:
+        value = PARSERS[form_field.how](reading, form_field, stripped)
+        _check_length(reading, form_field, value)
+        typed.values[form_field.name] = value
+        typed.questions += _ask_about_shortened_number(form_field, stripped, value)
+    except UnknownName as error:
         suggestions = (
             (suggestion, _apply_suggestion(stripped, error.name, suggestion))
             for suggestion in error.near
         )
-        typed.wrong[blank.name] = Wrong(error.message, tuple(suggestions))
+        typed.wrong[form_field.name] = FieldError(error.message, tuple(suggestions))
 
 
-def _ask_about_shortened_number(blank: Blank, text: str, value: Any) -> tuple[Question, ...]:
+def _ask_about_shortened_number(
+    form_field: FormField, text: str, value: Any
+) -> tuple[Question, ...]:
     """Ask before 2025-05 is registered as number 5 of this year."""
     is_part = isinstance(value, str) and value.isdecimal() and _DIGITS.findall(text) != [text]
-    if blank.name != "number" or not is_part or len(_DIGITS.findall(text)) == 1:
+    if form_field.name != "number" or not is_part or len(_DIGITS.findall(text)) == 1:
         return ()
     message = f"“{text}”会登记为本年第{value}号"
-    return (Question("number_shortened", message, blank.name),)
+    return (Question("number_shortened", message, form_field.name),)
 
 
 def _apply_suggestion(text: str, wrong_name: str, suggestion: str) -> str:
@@ -128,75 +134,79 @@ def _apply_suggestion(text: str, wrong_name: str, suggestion: str) -> str:
     )
 
 
-def _check_length(reading: ParseContext, blank: Blank, value: Any) -> None:
+def _check_length(reading: ParseContext, form_field: FormField, value: Any) -> None:
     """Raises Unknown for a text that is longer than its column."""
-    if isinstance(value, str) and not blank.together:
-        model_field = field_at(BY_SLUG[reading.slug].model, blank.name)
+    if isinstance(value, str) and not form_field.together:
+        model_field = field_at(BY_SLUG[reading.slug].model, form_field.name)
         max_length = getattr(model_field, "max_length", None)
         if max_length and len(value) > max_length:
-            raise Unknown(f"“{blank.column.heading}”最多{max_length}个字，现在是{len(value)}个字")
+            raise UnknownName(
+                f"“{form_field.column.heading}”最多{max_length}个字，现在是{len(value)}个字"
+            )
 
 
-def _parse_cell(reading: ParseContext, blank: Blank, text: str) -> Any:
+def _parse_cell(reading: ParseContext, form_field: FormField, text: str) -> Any:
     """Parse the text as an imported cell. Raises Unknown with the error message."""
-    column = _schema_field(reading.slug, blank)
-    cell = cells.cell_parser_for(column, blank.column.heading)(text)
+    column = _schema_field(reading.slug, form_field)
+    cell = cells.cell_parser_for(column, form_field.column.heading)(text)
     if cell.flaw and cell.flaw not in ACCEPTED_FLAW_NOTICES:
-        message = MESSAGES[cell.flaw].format(name=blank.column.heading, note=cell.note)
-        raise Unknown(message, _suggest_label(blank, cell.value))
+        message = MESSAGES[cell.flaw].format(name=form_field.column.heading, note=cell.note)
+        raise UnknownName(message, _suggest_label(form_field, cell.value))
     return cell.value
 
 
-def _schema_field(slug: str, blank: Blank) -> Field:
-    field = register_schema(BY_SLUG[slug].code).field(blank.name)
+def _schema_field(slug: str, form_field: FormField) -> Field:
+    field = register_schema(BY_SLUG[slug].code).field(form_field.name)
     if field is not None:
         return field
-    return Field(blank.name, blank.column.heading, blank.column.kind, frozenset())
+    return Field(form_field.name, form_field.column.heading, form_field.column.kind, frozenset())
 
 
-def _suggest_label(blank: Blank, value: Any) -> tuple[str, ...]:
-    return () if value is None else (blank.column.label(value),)
+def _suggest_label(form_field: FormField, value: Any) -> tuple[str, ...]:
+    return () if value is None else (form_field.column.label(value),)
 
 
-def _parse_text(reading: ParseContext, blank: Blank, text: str) -> Any:
+def _parse_text(reading: ParseContext, form_field: FormField, text: str) -> Any:
     """Tidy free text; phone, identity and document numbers go through the cell parser."""
-    if blank.column.kind in {Kind.PHONE, Kind.ID_NUMBER} or blank.name == "number":
-        return as_text(_parse_cell(reading, blank, text))
-    if blank.column.kind is Kind.PERSON:
+    if form_field.column.kind in {Kind.PHONE, Kind.ID_NUMBER} or form_field.name == "number":
+        return as_text(_parse_cell(reading, form_field, text))
+    if form_field.column.kind is Kind.PERSON:
         name = read_name(text)
         return name.text if name else None
     return "\n".join(tidy(part) for part in text.splitlines()).strip()
 
 
-def _parse_choice(reading: ParseContext, blank: Blank, text: str) -> Any:
-    choices = blank.column.choices
+def _parse_choice(reading: ParseContext, form_field: FormField, text: str) -> Any:
+    choices = form_field.column.choices
     if choices is not None and text in choices.values:
         return text
-    return _parse_cell(reading, blank, text)
+    return _parse_cell(reading, form_field, text)
 
 
-def _parse_yes_no(reading: ParseContext, blank: Blank, text: str) -> Any:
+def _parse_yes_no(reading: ParseContext, form_field: FormField, text: str) -> Any:
     return (
         {"yes": True, "no": False}[text]
         if text in {"yes", "no"}
-        else _parse_cell(reading, blank, text)
+        else _parse_cell(reading, form_field, text)
     )
 
 
-def _parse_items(_: ParseContext, __: Blank, text: str) -> Any:
+def _parse_items(_: ParseContext, __: FormField, text: str) -> Any:
     return items.split(text)
 
 
-def _parse_person(reading: ParseContext, blank: Blank, text: str) -> Any:
+def _parse_person(reading: ParseContext, form_field: FormField, text: str) -> Any:
     names = read_names(text)
     if len(names) > 1:
-        others = blank.column.others_in and blank_of(reading.slug, blank.column.others_in)
+        others = form_field.column.import_hints.overflow_field and get_form_field(
+            reading.slug, form_field.column.import_hints.overflow_field
+        )
         hint = f"写在“{others.column.heading}”" if others else "另记"
-        raise Unknown(f"“{blank.column.heading}”只写一位，其余的请{hint}")
+        raise UnknownName(f"“{form_field.column.heading}”只写一位，其余的请{hint}")
     return reading.known.person(names[0] if names else Name(text))
 
 
-def _parse_persons(reading: ParseContext, _: Blank, text: str) -> Any:
+def _parse_persons(reading: ParseContext, _: FormField, text: str) -> Any:
     """Accept any separator, so that a sign-in list can be pasted as it is."""
     persons = {}
     for name in read_names(text):
@@ -205,11 +215,11 @@ def _parse_persons(reading: ParseContext, _: Blank, text: str) -> Any:
     return tuple(persons.values())
 
 
-def _parse_village(reading: ParseContext, _: Blank, text: str) -> Any:
+def _parse_village(reading: ParseContext, _: FormField, text: str) -> Any:
     return reading.known.village(text)
 
 
-def _parse_villages(reading: ParseContext, _: Blank, text: str) -> Any:
+def _parse_villages(reading: ParseContext, _: FormField, text: str) -> Any:
     """Villages by their names; other words (全镇) stay as they are typed."""
     parts = [part for part in re.split(r"[、,，;；/\s]+", text) if part]
     return tuple(dict.fromkeys(_parse_area(reading, part) for part in parts))
@@ -218,70 +228,78 @@ def _parse_villages(reading: ParseContext, _: Blank, text: str) -> Any:
 def _parse_area(reading: ParseContext, text: str) -> Any:
     try:
         return reading.known.village(text)
-    except Unknown as error:
+    except UnknownName as error:
         if error.near:
             raise
         return text
 
 
-def _parse_home(reading: ParseContext, _: Blank, text: str) -> Any:
-    return reading.known.home(squeezed(text))
+def _parse_home(reading: ParseContext, _: FormField, text: str) -> Any:
+    return reading.known.home(remove_spaces(text))
 
 
-def _parse_unit(reading: ParseContext, _: Blank, text: str) -> Any:
-    return reading.known.unit(squeezed(text))
+def _parse_unit(reading: ParseContext, _: FormField, text: str) -> Any:
+    return reading.known.unit(remove_spaces(text))
 
 
-def _parse_groups(reading: ParseContext, _: Blank, text: str) -> Any:
+def _parse_groups(reading: ParseContext, _: FormField, text: str) -> Any:
     parts = [part for part in re.split(r"[、,，;；]+", text) if part.strip()]
     return tuple(dict.fromkeys(reading.known.group(part.strip()) for part in parts))
 
 
-def _parse_event(reading: ParseContext, _: Blank, text: str) -> Any:
+def _parse_event(reading: ParseContext, _: FormField, text: str) -> Any:
     return reading.known.event(text)
 
 
-def _parse_day(reading: ParseContext, blank: Blank, text: str) -> Any:
+def _parse_day(reading: ParseContext, form_field: FormField, text: str) -> Any:
     """Return the day, month or span typed into a date column. Raises Unknown."""
-    context = _date_context(reading, blank)
+    context = _date_context(reading, form_field)
     try:
-        value = _parse_date_cell(reading, blank, text, context)
+        value = _parse_date_cell(reading, form_field, text, context)
         if isinstance(value, dt.date):
             validate_day(value, context)
         elif isinstance(value, Month):
             validate_day(value.first if context.timing is Timing.PAST else value.last, context)
     except InvalidDate as error:
-        raise Unknown(str(error), error.choices) from error
-    return _to_storable_date(reading, blank, value)
+        raise UnknownName(str(error), error.choices) from error
+    return _to_storable_date(reading, form_field, value)
 
 
-def _parse_date_cell(reading: ParseContext, blank: Blank, text: str, context: DateContext) -> Any:
+def _parse_date_cell(
+    reading: ParseContext, form_field: FormField, text: str, context: DateContext
+) -> Any:
     """Read the text as an imported cell is read, but with the year of a typed date."""
     kind = register_schema(BY_SLUG[reading.slug].code)
     expanded = expand_shorthand(text, reading.today)
     written = dates.read_text(expanded)
     year = reading.today.year
-    others = {name: value for name, value in reading.typed.values.items() if name != blank.name}
+    others = {
+        name: value for name, value in reading.typed.values.items() if name != form_field.name
+    }
     if written.days and written.days[0].month and not (written.days[0].year or written.impossible):
         # without the other dates, from which the cell reader would guess a year of its own
         year, others = infer_year(text, written.days[0], context), {}
     line = Line(kind.code, 1, others, {})
     days = DateCellReader(kind.day, YearGuide.of(year, []))
-    flaw = days.read(line, _schema_field(reading.slug, blank), expanded, {})
-    value = line.values.get(blank.name)
+    flaw = days.read(line, _schema_field(reading.slug, form_field), expanded, {})
+    value = line.values.get(form_field.name)
     if flaw is not None and flaw.code == "impossible_date":
-        raise Unknown(_describe_impossible_date(text), _suggest_month_end(expanded, year))
+        raise UnknownName(_describe_impossible_date(text), _suggest_month_end(expanded, year))
     if flaw is not None or value is None:
-        raise Unknown(f"“{text}”看不出是哪一天，可写 1118、11月18日、2025-11-18、昨天")
+        raise UnknownName(f"“{text}”看不出是哪一天，可写 1118、11月18日、2025-11-18、昨天")
     return value
 
 
-def _date_context(reading: ParseContext, blank: Blank) -> DateContext:
-    start, is_typed = max(_start_dates(reading, blank), default=(None, False))
-    stored = reading.stored.value(blank.name) if reading.stored and not blank.together else None
+def _date_context(reading: ParseContext, form_field: FormField) -> DateContext:
+    start, is_typed = max(_start_dates(reading, form_field), default=(None, False))
+    stored = (
+        reading.stored.value(form_field.name)
+        if reading.stored and not form_field.together
+        else None
+    )
     return DateContext(
         today=reading.today,
-        timing=blank.column.timing,
+        timing=form_field.column.timing,
         selected_year=reading.known.year,
         start=start,
         start_is_typed=is_typed,
@@ -289,33 +307,35 @@ def _date_context(reading: ParseContext, blank: Blank) -> DateContext:
     )
 
 
-def _start_dates(reading: ParseContext, blank: Blank) -> Iterator[tuple[dt.date, bool]]:
+def _start_dates(reading: ParseContext, form_field: FormField) -> Iterator[tuple[dt.date, bool]]:
     """Yield the dates that this one follows, each with whether it was typed in the same form."""
     register = BY_SLUG[reading.slug]
     if register.is_roll:  # leave is approved before the event
         return
-    if hasattr(register.model, "year") and blank.column.timing is Timing.EITHER:  # a yearly plan
+    if (
+        hasattr(register.model, "year") and form_field.column.timing is Timing.EITHER
+    ):  # a yearly plan
         yield (
             dt.date(reading.stored.row.year if reading.stored else reading.known.year, 1, 1),
             False,
         )
-    for name in {register.day, blank.column.runs_from} - {"", blank.name}:
+    for name in {register.day, form_field.column.runs_from} - {"", form_field.name}:
         is_typed = name in reading.typed.values
         stored = reading.stored.value(name) if reading.stored else None
         if start := first_of(reading.typed.values.get(name, stored)):
             yield start, is_typed
 
 
-def _to_storable_date(reading: ParseContext, blank: Blank, value: Any) -> Any:
+def _to_storable_date(reading: ParseContext, form_field: FormField, value: Any) -> Any:
     if isinstance(value, tuple):
-        raise Unknown("一条只写一个日期，其余的日期请再记一条")
-    if blank.column.kind is Kind.MONTH:
+        raise UnknownName("一条只写一个日期，其余的日期请再记一条")
+    if form_field.column.kind is Kind.MONTH:
         return cells.as_text(str(value))
-    is_main_date = blank.name == BY_SLUG[reading.slug].day
-    if isinstance(value, Span) and not (is_main_date and blank.name == "event__held_on"):
-        raise Unknown("这里只写一天")
+    is_main_date = form_field.name == BY_SLUG[reading.slug].day
+    if isinstance(value, Span) and not (is_main_date and form_field.name == "event__held_on"):
+        raise UnknownName("这里只写一天")
     if isinstance(value, Month) and not is_main_date:
-        raise Unknown("请写明是哪一天")
+        raise UnknownName("请写明是哪一天")
     return value
 
 
@@ -335,20 +355,25 @@ def _suggest_month_end(text: str, year: int) -> tuple[str, ...]:
     return (f"{year_text}{day.month}月{last}日",)
 
 
-PARSERS: dict[How, Callable[[ParseContext, Blank, str], Any]] = {
-    How.LINE: _parse_text,
-    How.TEXT: _parse_text,
-    How.NUMBER: _parse_cell,
-    How.DAY: _parse_day,
-    How.ONE: _parse_choice,
-    How.YES_NO: _parse_yes_no,
-    How.ITEMS: _parse_items,
-    How.PERSON: _parse_person,
-    How.PERSONS: _parse_persons,
-    How.VILLAGE: _parse_village,
-    How.VILLAGES: _parse_villages,
-    How.HOME: _parse_home,
-    How.UNIT: _parse_unit,
-    How.GROUPS: _parse_groups,
-    How.EVENT: _parse_event,
+PARSERS: dict[InputType, Callable[[ParseContext, FormField, str], Any]] = {
+    InputType.LINE: _parse_text,
+    InputType.TEXT: _parse_text,
+    InputType.NUMBER: _parse_cell,
+    InputType.DAY: _parse_day,
+    InputType.ONE: _parse_choice,
+    InputType.YES_NO: _parse_yes_no,
+    InputType.ITEMS: _parse_items,
+    InputType.PERSON: _parse_person,
+    InputType.PERSONS: _parse_persons,
+    InputType.VILLAGE: _parse_village,
+    InputType.VILLAGES: _parse_villages,
+    InputType.HOME: _parse_home,
+    InputType.UNIT: _parse_unit,
+    InputType.GROUPS: _parse_groups,
+    InputType.EVENT: _parse_event,
 }
+
+
+# Names of earlier releases.
+Typed = ParsedForm
+Wrong = FieldError

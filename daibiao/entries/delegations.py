@@ -5,8 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.congress.dividing import Posts, by_village, divided, divided_before
-from daibiao.entries.known import NO_GROUP, Known, Unknown
+from daibiao.congress.dividing import (
+    Posts,
+    group_by_village,
+    load_delegations,
+    load_previous_delegations,
+)
+from daibiao.entries.known import NO_GROUP, TownLookups, UnknownName
 from daibiao.entries.roll import in_office_at
 from daibiao.events.models import Event, EventKind
 from daibiao.lib.names import Name, read_names
@@ -20,16 +25,16 @@ LEADING_NUMBER = re.compile(r"^\s*(?:\d{1,2}[.、)）]|[一二三四五六七八
 MEMBERS = "主席团成员"
 
 
-class Unclear(Refused):
+class UnclearNames(Refused):
     """Names that cannot be placed; the message says which and why."""
 
 
-def first_division(event: Event, known: Known) -> dict[str, Posts]:
+def propose_delegations(event: Event, known: TownLookups) -> dict[str, Posts]:
     """Propose delegations: the previous meeting's, else by deputy group, else by village."""
     in_office = in_office_at(event)
     before = {
         name: {person: post for person, post in members.items() if person in in_office}
-        for name, members in divided_before(event).items()
+        for name, members in load_previous_delegations(event).items()
     }
     if before or event.kind != EventKind.SESSION:
         return {name: members for name, members in before.items() if members}
@@ -41,11 +46,11 @@ def first_division(event: Event, known: Known) -> dict[str, Posts]:
             )
             for team in teams
         }
-    return by_village([person for person in known.persons if person.pk in in_office])
+    return group_by_village([person for person in known.persons if person.pk in in_office])
 
 
-def as_text(parts: dict[str, Posts], known: Known) -> str:
-    """Format delegations as the text that `read` parses."""
+def format_delegations(parts: dict[str, Posts], known: TownLookups) -> str:
+    """Format delegations as the text that `parse_delegations` parses."""
     names = {person.pk: known.called(person) for person in known.persons}
     return "\n".join(
         f"{part}："
@@ -54,16 +59,16 @@ def as_text(parts: dict[str, Posts], known: Known) -> str:
     )
 
 
-def left_over(event: Event, known: Known) -> list[str]:
+def find_unassigned_names(event: Event, known: TownLookups) -> list[str]:
     """Return the names of a session's deputies who are in no delegation yet."""
     if event.kind != EventKind.SESSION:
         return []  # most deputies are no members of the presidium
-    placed = {person for members in divided(event).values() for person in members}
+    placed = {person for members in load_delegations(event).values() for person in members}
     left = in_office_at(event) - placed
     return [known.called(person) for person in known.persons if person.pk in left]
 
 
-def read(text: str, event: Event, known: Known) -> dict[str, Posts]:
+def parse_delegations(text: str, event: Event, known: TownLookups) -> dict[str, Posts]:
     """Parse the text into delegations. Raises Unclear, listing all errors at once."""
     parts: dict[str, dict[int, str]] = {}
     errors: list[str] = []
@@ -76,7 +81,7 @@ def read(text: str, event: Event, known: Known) -> dict[str, Posts]:
         for member in read_names(names):
             try:
                 person, post = _parse_member(member, known)
-            except Unknown as error:
+            except UnknownName as error:
                 hint = f"，是不是{'或'.join(error.near)}" if error.near else ""
                 errors.append(error.message + hint)
                 continue
@@ -90,7 +95,7 @@ def read(text: str, event: Event, known: Known) -> dict[str, Posts]:
                 delegation_by_person[person.pk] = name
                 parts.setdefault(name, {})[person.pk] = post
     if errors:
-        raise Unclear("；".join(dict.fromkeys(errors)) + "。")
+        raise UnclearNames("；".join(dict.fromkeys(errors)) + "。")
     return dict(parts)
 
 
@@ -103,7 +108,7 @@ def _split_lines(text: str, name: str) -> Iterator[tuple[str, str]]:
         yield name, bare
 
 
-def _parse_member(name: Name, known: Known) -> tuple[Person, str]:
+def _parse_member(name: Name, known: TownLookups) -> tuple[Person, str]:
     """Return (person, post in the delegation). Raises Unknown."""
     post = POST.search(name.note)
     note = POST.sub("", name.note).strip("；，,; ")

@@ -8,9 +8,9 @@ from typing import Any
 from django.db import connection
 from django.db.models import DateField, Field
 
-from daibiao.entries.blanks import Blank, blanks_of
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.known import Known
+from daibiao.entries.blanks import FormField, get_form_fields
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.known import TownLookups
 from daibiao.entries.second_book import event_kind
 from daibiao.events.models import Event, EventKind
 from daibiao.exchange.storing.related_rows import inherit_details
@@ -26,30 +26,30 @@ from daibiao.registers.linking import relink, save_if_changed
 from daibiao.registers.standing import Standing
 
 
-def own_blanks(entry: BookRow, values: dict[str, Any]) -> list[Blank]:
+def own_form_fields(entry: RegisterRow, values: dict[str, Any]) -> list[FormField]:
     """The blanks among the values whose value a single field of the row holds."""
-    return [b for b in blanks_of(entry.slug) if b.name in values and not b.together]
+    return [b for b in get_form_fields(entry.slug) if b.name in values and not b.together]
 
 
-def fill(entry: BookRow, values: dict[str, Any], known: Known) -> None:
+def fill_row(entry: RegisterRow, values: dict[str, Any], known: TownLookups) -> None:
     """Put the values that are fields on the row and on the row it shares; nothing is written."""
-    for blank in own_blanks(entry, values):
-        owner, name = entry.owner(blank.name)
+    for form_field in own_form_fields(entry, values):
+        owner, name = entry.owner(form_field.name)
         field = owner._meta.get_field(name)
         if isinstance(field, Field) and not field.many_to_many:
-            _set_field(entry, owner, field, values[blank.name])
-    for name in entry.register.joined.blanks if entry.register.joined else ():
+            _set_field(entry, owner, field, values[form_field.name])
+    for name in entry.register.joined_fields.field_names if entry.register.joined_fields else ():
         if name in values and name in {field.name for field in entry.row._meta.concrete_fields}:
             setattr(entry.row, name, "、".join(str(value) for value in values[name] or ()))
-    if entry.register.connect:
-        entry.register.connect(entry.row, known)
-    if entry.register.numbered:
+    if entry.register.link_related:
+        entry.register.link_related(entry.row, known)
+    if entry.register.auto_numbered:
         _assign_number(entry)
     if isinstance(entry.shared, Event):
         _fill_event(entry, values, known)
 
 
-def _set_field(entry: BookRow, owner: Any, field: Any, value: Any) -> None:
+def _set_field(entry: RegisterRow, owner: Any, field: Any, value: Any) -> None:
     if field.is_relation:
         setattr(owner, field.name, value)
         return
@@ -64,7 +64,7 @@ def _convert_value(field: Any, value: Any) -> Any:
     return converter(field)(value)
 
 
-def _set_date_extent(entry: BookRow, owner: Any, value: Any) -> None:
+def _set_date_extent(entry: RegisterRow, owner: Any, value: Any) -> None:
     names = {field.name for field in owner._meta.concrete_fields}
     if "month_only" in names:
         owner.month_only = isinstance(value, Month)
@@ -72,21 +72,23 @@ def _set_date_extent(entry: BookRow, owner: Any, value: Any) -> None:
         owner.ended_on = last_of(value)
 
 
-def write_parts(entry: BookRow, values: dict[str, Any], by: Author) -> None:
+def write_parts(entry: RegisterRow, values: dict[str, Any], by: Author) -> None:
     """Save the row's related lists: linked persons, topics, resolutions, measures."""
-    for blank in own_blanks(entry, values):
-        owner, name = entry.owner(blank.name)
+    for form_field in own_form_fields(entry, values):
+        owner, name = entry.owner(form_field.name)
         field = owner._meta.get_field(name)
         if field.many_to_many:
-            relink(owner, name, values[blank.name] or (), entry.township.pk, by)
+            relink(owner, name, values[form_field.name] or (), entry.township.pk, by)
         elif field.one_to_many:
-            _replace_parts(entry, owner, name, values[blank.name] or (), by)
+            _replace_parts(entry, owner, name, values[form_field.name] or (), by)
 
 
-def _replace_parts(entry: BookRow, owner: Any, name: str, texts: Iterable[str], by: Author) -> None:
+def _replace_parts(
+    entry: RegisterRow, owner: Any, name: str, texts: Iterable[str], by: Author
+) -> None:
     """Rewrite the list from its first changed item on, to preserve the order."""
     stored = list(getattr(owner, name).order_by("pk"))
-    make, link = dict(entry.register.parts)[name], owner._meta.get_field(name).field.name
+    make, link = dict(entry.register.child_parsers)[name], owner._meta.get_field(name).field.name
     wanted = [make(as_text(text)) for text in texts]
     for part in wanted:
         setattr(part, link, owner)
@@ -100,7 +102,7 @@ def _replace_parts(entry: BookRow, owner: Any, name: str, texts: Iterable[str], 
     save_new(rows=wanted[unchanged:], township=entry.township.pk, by=by)
 
 
-def write_new_units(entry: BookRow, by: Author) -> None:
+def write_new_units(entry: RegisterRow, by: Author) -> None:
     """Save any handling unit that the row names for the first time."""
     for field in entry.row._meta.concrete_fields:
         if field.related_model is HandlingUnit:
@@ -110,18 +112,18 @@ def write_new_units(entry: BookRow, by: Author) -> None:
                 setattr(entry.row, field.name, unit)
 
 
-def write_own(entry: BookRow, by: Author) -> None:
+def write_own(entry: RegisterRow, by: Author) -> None:
     """Save the shared row and then the row that points to it."""
     if entry.shared is not None:
         save_if_changed(entry.shared, entry.township.pk, by)
     save_if_changed(entry.row, entry.township.pk, by)
 
 
-def _fill_event(entry: BookRow, values: dict[str, Any], known: Known) -> None:
+def _fill_event(entry: RegisterRow, values: dict[str, Any], known: TownLookups) -> None:
     """Derive the event's title, kind and home, as an import does."""
     register, event = entry.register, entry.shared
-    if register.entitled:
-        event.title = register.entitled(lambda path: getattr(*entry.owner(path), None))
+    if register.default_title:
+        event.title = register.default_title(lambda path: getattr(*entry.owner(path), None))
     if entry.row.pk is None:
         event.kind = event_kind(entry)
     if "event__place" in values:
@@ -130,7 +132,7 @@ def _fill_event(entry: BookRow, values: dict[str, Any], known: Known) -> None:
         event.home = at_home or homes.as_place(event.place)
 
 
-def _assign_number(entry: BookRow) -> None:
+def _assign_number(entry: RegisterRow) -> None:
     """Give a new, unnumbered document the next number, unless it is a draft."""
     row = entry.row
     if row.pk is None and not row.number and row.received_on and row.standing != Standing.PLANNED:

@@ -7,7 +7,7 @@ from datetime import date
 from django.db.models import Q
 
 from daibiao.congress.models import Session
-from daibiao.congress.preparing import begin_agenda
+from daibiao.congress.preparing import apply_agenda_template
 from daibiao.elections.models import Election
 from daibiao.events.models import Event, EventKind
 from daibiao.events.queries import CALLED
@@ -52,6 +52,6 @@ def create_first_session(*, election: Election, ended_on: date | None, by: Autho
             standing=Standing.PLANNED,
         )
         record(row=Session(event=event), by=by)
-        begin_agenda(event=event, template="first", by=by)
+        apply_agenda_template(event=event, template="first", by=by)
     election.first_session = event
     save(row=election, township=election.township_id, by=by)

@@ -11,9 +11,9 @@ from django.db.models import Field
 
 from daibiao.audit import queries as audit
 from daibiao.audit.models import Entry
-from daibiao.entries.blanks import Blank, blanks_of
-from daibiao.entries.book_row import BookRow
-from daibiao.exports.showing import in_chinese, spelled
+from daibiao.entries.blanks import FormField, get_form_fields
+from daibiao.entries.book_row import RegisterRow
+from daibiao.exports.showing import format_iso_dates, spelled
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.masking import mask_value
 from daibiao.registers.standing import Standing
@@ -56,7 +56,7 @@ class ColumnChange:
 
 
 @dataclass(frozen=True)
-class PastAct:
+class HistoryEntry:
     """One act: who, when, what."""
 
     at: datetime
@@ -67,13 +67,13 @@ class PastAct:
     entry: int = 0
 
     @property
-    def words(self) -> str:
+    def label(self) -> str:
         return VERBS.get(self.verb, "修改")
 
 
-def history_of(held: BookRow) -> list[PastAct]:
+def history_of(held: RegisterRow) -> list[HistoryEntry]:
     """Return the acts on the row and on its shared row, newest first."""
-    acts: list[PastAct] = []
+    acts: list[HistoryEntry] = []
     last_values: dict[tuple[str, str], Any] = {}
     columns = _logged_columns(held)
     entries = audit.history_of(held.places)
@@ -87,7 +87,7 @@ def history_of(held: BookRow) -> list[PastAct]:
     return _redact_erased(acts)[::-1]
 
 
-def _redact_erased(acts: list[PastAct]) -> list[PastAct]:
+def _redact_erased(acts: list[HistoryEntry]) -> list[HistoryEntry]:
     """Hide the details of all acts up to the last erasure of personal data."""
     last = max((index for index, act in enumerate(acts) if act.verb == "forget"), default=-1)
     return [
@@ -96,13 +96,13 @@ def _redact_erased(acts: list[PastAct]) -> list[PastAct]:
     ]
 
 
-def _merge_acts(before: PastAct, act: PastAct) -> PastAct:
+def _merge_acts(before: HistoryEntry, act: HistoryEntry) -> HistoryEntry:
     """Two acts of one moment as one, for instance when several files are added."""
     why = "、".join(dict.fromkeys(filter(None, (before.why, act.why))))
     return replace(before, changes=before.changes + act.changes, entry=act.entry, why=why)
 
 
-def _is_same_save(before: PastAct, act: PastAct) -> bool:
+def _is_same_save(before: HistoryEntry, act: HistoryEntry) -> bool:
     soon = act.at - before.at <= MERGE_WINDOW
     return soon and before.verb == act.verb and before.who == act.who and act.verb != "show"
 
@@ -111,30 +111,32 @@ Columns = dict[tuple[str, str], tuple[Column, Any]]
 RowNames = dict[tuple[Any, str], str]
 
 
-def _logged_columns(book_row: BookRow) -> Columns:
+def _logged_columns(register_row: RegisterRow) -> Columns:
     """Map each (table, name in the log) to its column and model field.
 
     If the person asked for secrecy, restricted columns are omitted, even for earlier acts.
     """
     columns: Columns = {}
-    is_secret = getattr(book_row.row, "secret", False)
-    for blank in (b for b in blanks_of(book_row.slug) if not (is_secret and b.column.restricted)):
-        table, field = _locate_field(book_row, blank)
-        columns[table, blank.name] = (blank.column, None)
+    is_secret = getattr(register_row.row, "secret", False)
+    for form_field in (
+        b for b in get_form_fields(register_row.slug) if not (is_secret and b.column.restricted)
+    ):
+        table, field = _locate_field(register_row, form_field)
+        columns[table, form_field.name] = (form_field.column, None)
         if field is not None:
-            columns[table, field.attname] = (blank.column, field)
-    row = book_row.standing_row
+            columns[table, field.attname] = (form_field.column, field)
+    row = register_row.standing_row
     columns[row._meta.label, "standing"] = (STANDING_COLUMN, row._meta.get_field("standing"))
     return columns
 
 
-def _locate_field(book_row: BookRow, blank: Blank) -> tuple[str, Any]:
-    if blank.together:
-        return book_row.row._meta.label, None
-    owner, name = book_row.owner(blank.name)
+def _locate_field(register_row: RegisterRow, form_field: FormField) -> tuple[str, Any]:
+    if form_field.together:
+        return register_row.row._meta.label, None
+    owner, name = register_row.owner(form_field.name)
     field = owner._meta.get_field(name)
     if not isinstance(field, Field) or field.many_to_many:
-        return book_row.row._meta.label, None
+        return register_row.row._meta.label, None
     return owner._meta.label, field
 
 
@@ -157,7 +159,7 @@ def _load_row_names(entries: Iterable[Entry], columns: Columns) -> RowNames:
 
 def _build_act(
     entry: Entry, columns: Columns, last_values: dict[tuple[str, str], Any], row_names: RowNames
-) -> PastAct:
+) -> HistoryEntry:
     changes = []
     for (table, name), (column, field) in columns.items():  # in the register's column order
         if table != entry.table or name not in entry.change:
@@ -174,7 +176,7 @@ def _build_act(
         for change in changes
         if change.before != change.after or column_is_masked(change, columns)
     ]
-    return PastAct(entry.at, who, entry.verb, tuple(visible), why, entry.pk)
+    return HistoryEntry(entry.at, who, entry.verb, tuple(visible), why, entry.pk)
 
 
 def column_is_masked(change: ColumnChange, columns: Columns) -> bool:
@@ -191,13 +193,13 @@ def _old_and_new(value: Any, before: Any) -> tuple[Any, Any]:
 def _build_change(
     column: Column, field: Any, values: tuple[Any, Any], row_names: RowNames
 ) -> ColumnChange:
-    texts = [in_words(column, field, value, row_names) for value in values]
+    texts = [format_logged_value(column, field, value, row_names) for value in values]
     if column.restricted:
         texts = [mask_value(text, column) for text in texts]
     return ColumnChange(column.heading, *texts)
 
 
-def in_words(column: Column, field: Any, value: Any, named: RowNames) -> str:
+def format_logged_value(column: Column, field: Any, value: Any, named: RowNames) -> str:
     """Format a logged value for display."""
     if value in (None, ""):
         return ""
@@ -210,7 +212,9 @@ def in_words(column: Column, field: Any, value: Any, named: RowNames) -> str:
     if column.kind is Kind.DATE:
         return _format_day(str(value))
     return (
-        in_chinese(str(value)) if column.kind is Kind.MONTH else _format_number(column, str(value))
+        format_iso_dates(str(value))
+        if column.kind is Kind.MONTH
+        else _format_number(column, str(value))
     )
 
 
@@ -227,6 +231,6 @@ def _format_number(column: Column, text: str) -> str:
     return text
 
 
-def since(acts: Iterable[PastAct], entry: int) -> list[PastAct]:
+def history_since(acts: Iterable[HistoryEntry], entry: int) -> list[HistoryEntry]:
     """What was done after that entry of the log, newest first."""
     return [act for act in acts if act.entry > entry and act.verb != "show"]

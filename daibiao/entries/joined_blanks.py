@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from daibiao.entries.book_row import BookRow
+from daibiao.entries.book_row import RegisterRow
 from daibiao.entries.roll import tally_of
-from daibiao.entries.tallies import follow
+from daibiao.entries.tallies import sync_counts
 from daibiao.events.actions import Mark, call_roll
 from daibiao.events.models import Attendance, Presence
 from daibiao.people.models import Person
@@ -17,23 +17,23 @@ from daibiao.registers.standing import Standing
 ROLL_FIELD = "attendances"
 
 
-def joined_values(entry: BookRow) -> dict[str, Any]:
+def joined_values(entry: RegisterRow) -> dict[str, Any]:
     """Return the stored values of the joined fields, by name."""
-    joined = entry.register.joined
-    values = joined.tell(entry.row, entry.year) if joined else {}
-    return values | ({ROLL_FIELD: attendees_of(entry)} if entry.register.roll else {})
+    joined = entry.register.joined_fields
+    values = joined.read(entry.row, entry.year) if joined else {}
+    return values | ({ROLL_FIELD: attendees_of(entry)} if entry.register.attendance_fields else {})
 
 
-def write_joined(entry: BookRow, values: dict[str, Any], by: Author) -> None:
+def write_joined(entry: RegisterRow, values: dict[str, Any], by: Author) -> None:
     """Save the joined fields that are in `values`. The row itself must be saved already."""
-    joined = entry.register.joined
-    if joined and not values.keys().isdisjoint(joined.blanks):
+    joined = entry.register.joined_fields
+    if joined and not values.keys().isdisjoint(joined.field_names):
         joined.write(entry.row, values, WriteContext(entry.township.pk, entry.year, by))
-    if entry.register.roll and ROLL_FIELD in values:
+    if entry.register.attendance_fields and ROLL_FIELD in values:
         write_roll(entry, values[ROLL_FIELD] or (), by)
 
 
-def attendees_of(entry: BookRow) -> list[Person]:
+def attendees_of(entry: RegisterRow) -> list[Person]:
     if entry.shared.pk is None:
         return []
     rows = Attendance.objects.filter(
@@ -42,7 +42,7 @@ def attendees_of(entry: BookRow) -> list[Person]:
     return [row.person for row in rows.select_related("person__village").order_by("pk")]
 
 
-def write_roll(entry: BookRow, persons: Any, by: Author) -> None:
+def write_roll(entry: RegisterRow, persons: Any, by: Author) -> None:
     """Mark `persons` present and clear other present marks; others' leave and absence stay."""
     event = entry.shared
     before = tally_of(event)
@@ -52,4 +52,4 @@ def write_roll(entry: BookRow, persons: Any, by: Author) -> None:
     )
     marks |= dict.fromkeys(wanted, Mark(presence=Presence.PRESENT))
     call_roll(event=event, marks=marks, by=by)
-    follow(event=event, before=before, after=tally_of(event), by=by)
+    sync_counts(event=event, before=before, after=tally_of(event), by=by)

@@ -31,7 +31,7 @@ MAX_RECALLED_VALUES = 60
 NO_GROUP = "未编组"
 
 
-class Unknown(Exception):
+class UnknownName(Exception):
     """A name that is not registered, or that several share.
 
     `near` are names that may be meant instead of `name`.
@@ -45,14 +45,14 @@ class Unknown(Exception):
 
 
 @dataclass(frozen=True)
-class Team:
+class PersonGroup:
     """A group and who may be ticked in it."""
 
     name: str
     persons: tuple[Person, ...]
 
 
-class Known:
+class TownLookups:
     """Lookups by name in one township. Each list is loaded lazily, once."""
 
     def __init__(self, township: Township, year: int) -> None:
@@ -99,11 +99,11 @@ class Known:
         return tuple(rows.exclude(standing=Standing.VOID).order_by("-held_on", "-pk")[:300])
 
     @cached_property
-    def teams(self) -> tuple[Team, ...]:
+    def teams(self) -> tuple[PersonGroup, ...]:
         """Who is in office, by group; who is in none comes last."""
         return self.teams_of(self.in_office)
 
-    def teams_of(self, persons: frozenset[int]) -> tuple[Team, ...]:
+    def teams_of(self, persons: frozenset[int]) -> tuple[PersonGroup, ...]:
         """These persons by group; who is in none comes last."""
         persons_by_key = {p.pk: p for p in self.persons if p.pk in persons}
         roles = GroupRole.objects.filter(
@@ -115,9 +115,9 @@ class Known:
             if person not in placed:
                 placed.add(person)
                 by_group[group].append(persons_by_key[person])
-        teams = [Team(g.name, tuple(by_group[g.pk])) for g in self.groups if by_group[g.pk]]
+        teams = [PersonGroup(g.name, tuple(by_group[g.pk])) for g in self.groups if by_group[g.pk]]
         rest = tuple(person for pk, person in persons_by_key.items() if pk not in placed)
-        return tuple([*teams, Team(NO_GROUP, rest)] if rest else teams)
+        return tuple([*teams, PersonGroup(NO_GROUP, rest)] if rest else teams)
 
     def written(self, name: str) -> list[str]:
         """Return the values that the town has used in columns with this `recalled` name; one
@@ -127,7 +127,7 @@ class Known:
             (register, column)
             for register in REGISTERS
             for column in register.columns
-            if column.recalled == name
+            if column.suggestion_group == name
         )
         first, *others = (
             register.model._default_manager.filter(**{register.township: self.township})
@@ -152,11 +152,11 @@ class Known:
             matching = [p for p in named if name.note and self._matches_note(p, name.note)]
             if len(matching) != 1:
                 message = f"名册中有{len(named)}位“{name.text}”，请选是哪一位"
-                raise Unknown(message, map(self.called, named), name.text)
+                raise UnknownName(message, map(self.called, named), name.text)
             named = matching
         if not named:
             message = f"名册中没有“{name.text}”，请核对姓名，或先登记名册"
-            raise Unknown(message, self._suggest_persons(name), name.text)
+            raise UnknownName(message, self._suggest_persons(name), name.text)
         return named[0]
 
     def _matches_note(self, person: Person, note: str) -> bool:
@@ -177,7 +177,9 @@ class Known:
         if match.village is not None and not match.repaired:
             return match.village
         near = [match.village] if match.village else match.several
-        raise Unknown(f"没有登记过“{text}”这个村（社区）", (village.name for village in near), text)
+        raise UnknownName(
+            f"没有登记过“{text}”这个村（社区）", (village.name for village in near), text
+        )
 
     def home(self, text: str) -> Home:
         """Return the home by its full name or its distinctive part. Raises Unknown."""
@@ -187,7 +189,7 @@ class Known:
             return match
         near = Homes(self.homes, self.township.name).find(text)
         message = f"没有登记过“{text}”这个代表之家"
-        raise Unknown(message, [near.name] if near else _overlapping_names(text, self.homes))
+        raise UnknownName(message, [near.name] if near else _overlapping_names(text, self.homes))
 
     def unit(self, text: str) -> HandlingUnit:
         """Return the named unit or an unsaved new one. Raises Unknown if a similar name exists."""
@@ -196,7 +198,7 @@ class Known:
                 return unit
         near = SimilarNames(unit.name for unit in self.units).to(text)
         if near:
-            raise Unknown(f"没有登记过“{text}”这个单位，有相近的", near)
+            raise UnknownName(f"没有登记过“{text}”这个单位，有相近的", near)
         return HandlingUnit(township=self.township, name=text)
 
     def household(
@@ -227,12 +229,12 @@ class Known:
                 return group
         near = SimilarNames(group.name for group in self.groups).to(text)
         message = f"没有登记过“{text}”这个小组"
-        raise Unknown(message, [*near, *_overlapping_names(text, self.groups)])
+        raise UnknownName(message, [*near, *_overlapping_names(text, self.groups)])
 
     def event(self, text: str) -> Event:
         events = [event for event in self.events if str(event.pk) == text]
         if not events:
-            raise Unknown("请从列表里选一场会议或活动")
+            raise UnknownName("请从列表里选一场会议或活动")
         return events[0]
 
 
@@ -244,3 +246,7 @@ def _overlapping_names(text: str, rows: Iterable[Any]) -> list[str]:
 
 def named(row: Model | None) -> str:
     return "" if row is None else str(row)
+
+
+# Names of earlier releases.
+Known = TownLookups

@@ -21,10 +21,10 @@ from daibiao.congress.models import (
 )
 from daibiao.congress.results import VoteResult, results_of
 from daibiao.congress.tenures import write_tenures
-from daibiao.entries.book_row import BookRow, book_row_of
+from daibiao.entries.book_row import RegisterRow, wrap_row
 from daibiao.entries.filling import write_parts
 from daibiao.entries.roll_call import is_closed
-from daibiao.entries.tallies import books_of
+from daibiao.entries.tallies import event_register_rows
 from daibiao.events.models import Event, EventKind
 from daibiao.matters.kinds.bills import BillResult
 from daibiao.matters.models import Bill, Suggestion
@@ -46,7 +46,7 @@ NOT_PASSED = "未通过"
 
 
 @transaction.atomic
-def write_books(*, event: Event, by: Author) -> None:
+def write_meeting_results(*, event: Event, by: Author) -> None:
     """Write the meeting's results into the registers; what was typed beside them stays.
 
     Raises NotAllowed.
@@ -54,9 +54,9 @@ def write_books(*, event: Event, by: Author) -> None:
     by.must_write(event.township_id)
     results = results_of(event)
     _number_decisions(event, results, by)
-    for slug, row in books_of(event).items():
+    for slug, row in event_register_rows(event).items():
         if slug in WRITERS:
-            WRITERS[slug](book_row_of(slug, row, event.township, _year(event)), results, by)
+            WRITERS[slug](wrap_row(slug, row, event.township, _year(event)), results, by)
     for result in results:
         _update_decided_rows(result, event.township_id, by)
     if event.kind == EventKind.SESSION:
@@ -66,7 +66,7 @@ def write_books(*, event: Event, by: Author) -> None:
 
 
 @contextmanager
-def updating_books(event: Event, by: Author) -> Iterator[None]:
+def updating_meeting_results(event: Event, by: Author) -> Iterator[None]:
     """Run a change of agenda, names or votes; once the meeting is closed, the registers follow."""
     with transaction.atomic():
         if not is_closed(event):
@@ -81,7 +81,7 @@ def updating_books(event: Event, by: Author) -> Iterator[None]:
         elected = ElectionResult.objects.filter(session__event=event, name__in=names - new_names)
         for rows in (resolutions, elected):
             delete(rows=rows, township=event.township_id, by=by, verb="drop")
-        write_books(event=event, by=by)
+        write_meeting_results(event=event, by=by)
 
 
 def _decision_titles_and_winners(event: Event) -> tuple[set[str], set[str]]:
@@ -133,7 +133,7 @@ def _number_decisions(event: Event, results: Sequence[VoteResult], by: Author) -
             save_if_changed(result.item, event.township_id, by)
 
 
-def _write_session(entry: BookRow, results: Sequence[VoteResult], by: Author) -> None:
+def _write_session(entry: RegisterRow, results: Sequence[VoteResult], by: Author) -> None:
     agenda_decisions = {result.item.decision for result in results}
     manual_resolutions = [
         str(resolution)
@@ -171,7 +171,7 @@ def _merge_officials(session: Any) -> list[str]:
     ]
 
 
-def _write_presidium_meeting(entry: BookRow, results: Sequence[VoteResult], by: Author) -> None:
+def _write_presidium_meeting(entry: RegisterRow, results: Sequence[VoteResult], by: Author) -> None:
     if not results:
         return  # without an agenda, keep what the clerk typed in the register
     write_parts(entry, {"topics": [result.item.title for result in results]}, by)
@@ -189,14 +189,14 @@ def _decision_subject(item: AgendaItem) -> str:
     return item.decision or LEADING_VERBS.sub("", item.title)
 
 
-def _write_agenda(entry: BookRow, name: str, results: Sequence[VoteResult], by: Author) -> None:
+def _write_agenda(entry: RegisterRow, name: str, results: Sequence[VoteResult], by: Author) -> None:
     lines = [f"{number}、{result.item.title}" for number, result in enumerate(results, 1)]
     if lines:
         setattr(entry.row, name, "\n".join(lines))
         save_if_changed(entry.row, entry.township.pk, by)
 
 
-WRITERS: dict[str, Callable[[BookRow, Sequence[VoteResult], Author], None]] = {
+WRITERS: dict[str, Callable[[RegisterRow, Sequence[VoteResult], Author], None]] = {
     "sessions": _write_session,
     "presidium-meetings": _write_presidium_meeting,
 }

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from daibiao.entries.book_row import BookRow, fresh
-from daibiao.entries.cleaning import Typed, Wrong
-from daibiao.entries.known import Known
+from daibiao.entries.book_row import RegisterRow, build_unsaved_row
+from daibiao.entries.cleaning import FieldError, ParsedForm
+from daibiao.entries.known import TownLookups
 from daibiao.people.models import Mandate
 from daibiao.reading.known.people import People
 from daibiao.registers.standing import Standing
@@ -12,13 +12,13 @@ from daibiao.registers.standing import Standing
 PERSON_PREFIX = "person__"
 
 
-def begun(slug: str, typed: Typed, known: Known) -> BookRow:
+def build_new_row(slug: str, typed: ParsedForm, known: TownLookups) -> RegisterRow:
     """Return an unsaved row for the form's values."""
-    entry = fresh(slug, known.township, known.year)
+    entry = build_unsaved_row(slug, known.township, known.year)
     return _reuse_person(entry, typed, known) if slug == "deputies" else entry
 
 
-def _reuse_person(entry: BookRow, typed: Typed, known: Known) -> BookRow:
+def _reuse_person(entry: RegisterRow, typed: ParsedForm, known: TownLookups) -> RegisterRow:
     """Link the row to the matching person, if any: a second seat is only another mandate."""
     details = {
         n.removeprefix(PERSON_PREFIX): v
@@ -37,17 +37,17 @@ def _reuse_person(entry: BookRow, typed: Typed, known: Known) -> BookRow:
         if name.startswith(PERSON_PREFIX) and typed.values[name] is None:
             typed.values.pop(name)  # an empty field keeps the stored value
     entry.row.person = person
-    return BookRow(entry.slug, entry.row, person, entry.township, entry.year)
+    return RegisterRow(entry.slug, entry.row, person, entry.township, entry.year)
 
 
-def seat_is_taken(book_row: BookRow, typed: Typed) -> Wrong | None:
+def find_mandate_conflict(register_row: RegisterRow, typed: ParsedForm) -> FieldError | None:
     """Return an error if the person already holds an open mandate of that level, else None."""
-    if book_row.slug != "deputies" or book_row.shared.pk is None:
+    if register_row.slug != "deputies" or register_row.shared.pk is None:
         return None
     level = typed.values.get("level")
     mandates = Mandate.objects.filter(
-        person=book_row.shared, level=level, ended_on=None, standing=Standing.CONFIRMED
+        person=register_row.shared, level=level, ended_on=None, standing=Standing.CONFIRMED
     )
     if not mandates.exists():
         return None
-    return Wrong(f"名册中已有{book_row.shared}的同级代表资格，不必再登记一次")
+    return FieldError(f"名册中已有{register_row.shared}的同级代表资格，不必再登记一次")

@@ -8,10 +8,10 @@ from datetime import date, timedelta
 
 from django.utils import timezone
 
-from daibiao.congress.dividing import Posts, divided, divided_before
+from daibiao.congress.dividing import Posts, load_delegations, load_previous_delegations
 from daibiao.congress.queries import missed_before
 from daibiao.congress.rules import quorum
-from daibiao.entries.known import Known, Team
+from daibiao.entries.known import PersonGroup, TownLookups
 from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind, Presence
 from daibiao.homes.models import Reception
 from daibiao.people.kinds.mandates import Level
@@ -47,30 +47,30 @@ class Roll:
     """An event's roll. `expected` is None if unknown; `quorum` is 0 if the law sets none."""
 
     event: Event
-    benches: tuple[RollGroup, ...]
+    groups: tuple[RollGroup, ...]
     expected: frozenset[int] | None
     quorum: int
 
     @property
     def seats(self) -> tuple[RollPerson, ...]:
-        return tuple(seat for bench in self.benches for seat in bench.seats)
+        return tuple(seat for group in self.groups for seat in group.seats)
 
 
 @dataclass(frozen=True)
 class RollTally:
-    """The counts of a roll. `silent` counts those expected who have no mark."""
+    """The counts of a roll. `unmarked` counts those expected who have no mark."""
 
     present: int
     leave: int
     absent: int
     expected: int | None
-    silent: int = 0
+    unmarked: int = 0
 
 
-def roll_of(event: Event, known: Known) -> Roll:
+def roll_of(event: Event, known: TownLookups) -> Roll:
     """Return the event's roll, in a fixed number of queries."""
     attendances = {row.person_id: row for row in _attendances_of(event)}
-    came = came_by_link(event)
+    came = reception_deputies(event)
     in_office = in_office_at(event)
     not_in_office = (attendances.keys() | came) - in_office
     expected = expected_of(event, in_office)
@@ -86,28 +86,30 @@ def roll_of(event: Event, known: Known) -> Roll:
     if not_in_office:
         others = (person for person in known.persons if person.pk in not_in_office)
         groups.append(RollGroup(OTHERS_LABEL, tuple(map(seat, others))))
-    ordered = sorted(groups, key=lambda bench: not _includes_any(bench, expected or ()))
+    ordered = sorted(groups, key=lambda group: not _includes_any(group, expected or ()))
     needed = quorum(len(in_office)) if event.kind == EventKind.SESSION else 0
     return Roll(event, tuple(ordered), expected, needed)
 
 
-def _group_persons(event: Event, known: Known, in_office: frozenset[int]) -> tuple[Team, ...]:
+def _group_persons(
+    event: Event, known: TownLookups, in_office: frozenset[int]
+) -> tuple[PersonGroup, ...]:
     """By delegation where the meeting is divided into some, else by group."""
     persons_by_key = {person.pk: person for person in known.persons if person.pk in in_office}
     parts = {
         name: tuple(persons_by_key[person] for person in members if person in persons_by_key)
         for name, members in _delegations_of(event).items()
     }
-    teams = tuple(Team(name, persons) for name, persons in parts.items() if persons)
+    teams = tuple(PersonGroup(name, persons) for name, persons in parts.items() if persons)
     unassigned = in_office - {person.pk for team in teams for person in team.persons}
     if teams and event.kind == EventKind.SESSION:
         rest = tuple(person for pk, person in persons_by_key.items() if pk in unassigned)
-        return (*teams, Team(NO_DELEGATION, rest)) if rest else teams
+        return (*teams, PersonGroup(NO_DELEGATION, rest)) if rest else teams
     return (*teams, *known.teams_of(unassigned))
 
 
 def _delegations_of(event: Event) -> dict[str, Posts]:
-    return divided(event) if event.kind in KINDS_WITH_DELEGATIONS else {}
+    return load_delegations(event) if event.kind in KINDS_WITH_DELEGATIONS else {}
 
 
 def _includes_any(group: RollGroup, persons: Iterable[int]) -> bool:
@@ -118,7 +120,7 @@ def _attendances_of(event: Event) -> list[Attendance]:
     return list(Attendance.objects.filter(event=event, standing=Standing.CONFIRMED))
 
 
-def came_by_link(event: Event) -> frozenset[int]:
+def reception_deputies(event: Event) -> frozenset[int]:
     """Return the deputies who held a reception; it stores them instead of attendance rows."""
     if event.kind != EventKind.RECEPTION:
         return frozenset()
@@ -161,7 +163,7 @@ def expected_of(event: Event, called: frozenset[int] | None = None) -> frozenset
 
 def _presidium_members(event: Event) -> frozenset[int]:
     """Return those listed for this meeting, else for an earlier one, else on the last roll."""
-    listed = divided(event) or divided_before(event)
+    listed = load_delegations(event) or load_previous_delegations(event)
     members = frozenset(person for posts in listed.values() for person in posts)
     return members or _last_presidium_roll(event)
 
@@ -192,7 +194,7 @@ def tally(marks: Mapping[int, str], event: Event, expected: frozenset[int] | Non
         leave=sum(presence in ON_LEAVE for presence in kinds),
         absent=kinds.count(Presence.ABSENT),
         expected=None if expected is None else len(expected | counted.keys()),
-        silent=0 if expected is None else len(expected - counted.keys()),
+        unmarked=0 if expected is None else len(expected - counted.keys()),
     )
 
 
@@ -201,7 +203,7 @@ def tally_of(event: Event) -> RollTally:
     return tally(presences(event), event, expected_of(event))
 
 
-def silent_of(event: Event) -> frozenset[int]:
+def find_unmarked(event: Event) -> frozenset[int]:
     """Return the expected persons who have no attendance mark."""
     return (expected_of(event) or frozenset()) - presences(event).keys()
 
@@ -209,4 +211,4 @@ def silent_of(event: Event) -> frozenset[int]:
 def presences(event: Event) -> dict[int, str]:
     """Return the stored presence of each person, by key."""
     marks = {row.who: row.presence for row in _attendances_of(event)}
-    return marks | dict.fromkeys(came_by_link(event), str(Presence.PRESENT))
+    return marks | dict.fromkeys(reception_deputies(event), str(Presence.PRESENT))

@@ -11,9 +11,9 @@ from django.db import transaction
 from daibiao.congress.models import SessionSitting, Sitting, SittingMark
 from daibiao.congress.sittings import Timetable, write_roll
 from daibiao.entries.meeting_subsidies import updating_subsidies
-from daibiao.entries.roll import RollTally, came_by_link, presences, tally_of
-from daibiao.entries.sitting_rolls import arriving, attending
-from daibiao.entries.tallies import books_of, follow
+from daibiao.entries.roll import RollTally, presences, reception_deputies, tally_of
+from daibiao.entries.sitting_rolls import adding_to_sitting, updating_sitting_roll
+from daibiao.entries.tallies import event_register_rows, sync_counts
 from daibiao.events.actions import Mark, author_by_code, call_roll, check_in, note_correction
 from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind, Presence, Way
 from daibiao.events.queries import CALLED
@@ -25,16 +25,16 @@ from daibiao.registers.linking import relink
 from daibiao.registers.standing import Standing
 
 
-class CalledMeanwhile(Exception):
+class RollConflict(Exception):
     """您点名的时候，有人的到会情况已被别人改过。"""
 
     def __init__(self, now: Mapping[int, str]) -> None:
-        super().__init__(CalledMeanwhile.__doc__)
+        super().__init__(RollConflict.__doc__)
         self.now = now
 
 
 @dataclass(frozen=True, kw_only=True)
-class Call:
+class SubmittedRoll:
     """A submitted roll: the new `marks`, and the presences `seen` when the page was opened.
 
     With `everywhere`, the roll's counts also overwrite those typed into the registers.
@@ -48,7 +48,7 @@ class Call:
 
 
 @transaction.atomic
-def call(*, event: Event, roll: Call, by: Author) -> RollTally:
+def save_roll(*, event: Event, roll: SubmittedRoll, by: Author) -> RollTally:
     """Save a roll and its derived counts without losing concurrent edits; return its tally.
 
     Raises CalledMeanwhile if both changed the same person, or NotAllowed; then nothing is written.
@@ -65,7 +65,7 @@ def call(*, event: Event, roll: Call, by: Author) -> RollTally:
         if stored.get(person, "") not in {roll.seen.get(person, ""), _presence(mark)}
     }
     if conflicts:
-        raise CalledMeanwhile(conflicts)
+        raise RollConflict(conflicts)
     before = tally_of(event)
     if is_closed(event):
         with updating_subsidies(event, by):
@@ -74,7 +74,7 @@ def call(*, event: Event, roll: Call, by: Author) -> RollTally:
     else:
         _save_marks(event, changes, by)
     after = tally_of(event)
-    follow(event=event, before=before, after=after, by=by, everywhere=roll.everywhere)
+    sync_counts(event=event, before=before, after=after, by=by, everywhere=roll.everywhere)
     if event.standing == Standing.PLANNED and after.present:
         event.standing = Standing.CONFIRMED
         save(row=event, township=event.township_id, by=by, verb="confirm")
@@ -98,7 +98,9 @@ def _note_changes(event: Event, before: Mapping[int, str], reason: str, by: Auth
 
 
 @transaction.atomic
-def call_sitting(*, sitting: SessionSitting, present: Set[int], reason: str, by: Author) -> None:
+def save_sitting_roll(
+    *, sitting: SessionSitting, present: Set[int], reason: str, by: Author
+) -> None:
     """Write one sitting's roll; the session's roll and unpaid subsidies follow.
 
     Until the close, later sittings of the day follow too. After it, only this sitting changes and
@@ -109,10 +111,12 @@ def call_sitting(*, sitting: SessionSitting, present: Set[int], reason: str, by:
     old = before.rolls[sitting.pk]
     mark = Mark(presence=Presence.PRESENT, way=Way.CALLED)
     with updating_subsidies(event, by):
-        with attending(sitting, present, by):
+        with updating_sitting_roll(sitting, present, by):
             newcomers = dict.fromkeys(present - before.came, mark)
-            call(
-                event=event, roll=Call(marks=newcomers, seen=presences(event), reason=reason), by=by
+            save_roll(
+                event=event,
+                roll=SubmittedRoll(marks=newcomers, seen=presences(event), reason=reason),
+                by=by,
             )
         if is_closed(event) and old != present:
             for other in before.general:
@@ -127,9 +131,9 @@ def call_sitting(*, sitting: SessionSitting, present: Set[int], reason: str, by:
                 by=by,
             )
     if nowhere := old.difference(*Timetable(event).rolls.values()):
-        call(
+        save_roll(
             event=event,
-            roll=Call(marks=dict.fromkeys(nowhere), seen=presences(event), reason=reason),
+            roll=SubmittedRoll(marks=dict.fromkeys(nowhere), seen=presences(event), reason=reason),
             by=by,
         )
         # Their marks would keep them out if they are ticked on the session's roll again.
@@ -157,8 +161,8 @@ def _save_marks(event: Event, marks: Mapping[int, Mark | None], by: Author) -> N
         call_roll(event=event, marks=marks, by=by)
         return
     came = {person for person, mark in marks.items() if _presence(mark) == Presence.PRESENT}
-    wanted = (came_by_link(event) - marks.keys()) | came
-    reception = books_of(event)["receptions"]
+    wanted = (reception_deputies(event) - marks.keys()) | came
+    reception = event_register_rows(event)["receptions"]
     persons = Person.objects.filter(pk__in=wanted)
     relink(reception, "received_by", persons, event.township_id, by)
     away = {person: None if person in came else mark for person, mark in marks.items()}
@@ -169,20 +173,22 @@ def _save_marks(event: Event, marks: Mapping[int, Mark | None], by: Author) -> N
 def sign_in(*, event: Event, person: Person, at: datetime) -> Attendance:
     """Check a deputy in by QR code, once, and update the counts. Raises CheckInClosed."""
     before = tally_of(event)
-    with arriving(event, person.pk, at, author_by_code(event)):
+    with adding_to_sitting(event, person.pk, at, author_by_code(event)):
         row = check_in(event=event, person=person, at=at)
     after = tally_of(event)
     if after != before:
-        follow(event=event, before=before, after=after, by=author_by_code(event))
+        sync_counts(event=event, before=before, after=after, by=author_by_code(event))
     return row
 
 
-class NoLeaveNow(Refused):
+class LeaveNotPossible(Refused):
     """现在不能在这里请假：活动已经开过、您已经签到，或者假已经批了。请打电话给镇人大干事。"""
 
 
 @transaction.atomic
-def ask_leave(*, event: Event, person: Person, leave: Mark | None, on: date, by: Author) -> None:
+def request_leave(
+    *, event: Event, person: Person, leave: Mark | None, on: date, by: Author
+) -> None:
     """Record a deputy's own request for leave, pending approval, until the event is over.
 
     A `leave` of None withdraws an unapproved request. Raises NoLeaveNow, NotAllowed.
@@ -195,12 +201,12 @@ def ask_leave(*, event: Event, person: Person, leave: Mark | None, on: date, by:
         or last < on
         or not _may_request_leave(event, person)
     ):
-        raise NoLeaveNow(NoLeaveNow.__doc__)
+        raise LeaveNotPossible(LeaveNotPossible.__doc__)
     before = tally_of(event)
     call_roll(event=event, marks={person.pk: leave}, by=by)
     after = tally_of(event)
     if after != before:
-        follow(event=event, before=before, after=after, by=by)
+        sync_counts(event=event, before=before, after=after, by=by)
 
 
 @transaction.atomic

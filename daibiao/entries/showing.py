@@ -8,27 +8,31 @@ from typing import Any
 
 from django.db.models import Model
 
-from daibiao.entries.blanks import Blank, How, blanks_of
-from daibiao.entries.book_row import BookRow
+from daibiao.entries.blanks import FormField, InputType, get_form_fields
+from daibiao.entries.book_row import RegisterRow
 from daibiao.entries.joined_blanks import joined_values
-from daibiao.entries.known import Known
-from daibiao.exports.showing import day, in_chinese, numbered, spelled
+from daibiao.entries.known import TownLookups
+from daibiao.exports.showing import day, format_iso_dates, numbered, spelled
 from daibiao.people.models import Person
 from daibiao.registers.columns import Kind
 
 
-def texts_of(entry: BookRow, known: Known) -> dict[str, str]:
+def build_form_texts(entry: RegisterRow, known: TownLookups) -> dict[str, str]:
     """Return each form field's text; parsing it gives back the stored value."""
     joined = joined_values(entry)
     texts = {}
-    for blank in blanks_of(entry.slug):
-        value = joined[blank.name] if blank.name in joined else _stored_value(entry, blank)
-        texts[blank.name] = as_text(blank, value, known, entry)
+    for form_field in get_form_fields(entry.slug):
+        value = (
+            joined[form_field.name]
+            if form_field.name in joined
+            else _stored_value(entry, form_field)
+        )
+        texts[form_field.name] = as_text(form_field, value, known, entry)
     return texts
 
 
-def _stored_value(entry: BookRow, blank: Blank) -> Any:
-    owner, name = entry.owner(blank.name)
+def _stored_value(entry: RegisterRow, form_field: FormField) -> Any:
+    owner, name = entry.owner(form_field.name)
     value: Any = getattr(owner, name, None) if _is_readable(owner, name) else None
     if not hasattr(value, "all"):
         return value
@@ -45,39 +49,39 @@ def _is_readable(owner: Any, name: str) -> bool:
     )
 
 
-def as_text(blank: Blank, value: Any, known: Known, entry: BookRow) -> str:
+def as_text(form_field: FormField, value: Any, known: TownLookups, entry: RegisterRow) -> str:
     if value is None or value == "":
         return ""
     if isinstance(value, list | tuple):
-        return _format_list(blank, list(value), known)
+        return _format_list(form_field, list(value), known)
     if isinstance(value, Person):
         return known.called(value)
-    if blank.how is How.EVENT:
+    if form_field.how is InputType.EVENT:
         return str(value.pk)
-    return str(value) if isinstance(value, Model) else _format_scalar(blank, value, entry)
+    return str(value) if isinstance(value, Model) else _format_scalar(form_field, value, entry)
 
 
-def _format_list(blank: Blank, values: list[Any], known: Known) -> str:
-    if blank.how is How.ITEMS:
+def _format_list(form_field: FormField, values: list[Any], known: TownLookups) -> str:
+    if form_field.how is InputType.ITEMS:
         return numbered([str(value) for value in values])
     names = (known.called(v) if isinstance(v, Person) else str(v) for v in values)
     return "、".join(names)
 
 
-def _format_scalar(blank: Blank, value: Any, entry: BookRow) -> str:
+def _format_scalar(form_field: FormField, value: Any, entry: RegisterRow) -> str:
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, dt.date):
-        return _format_day(blank, value, entry)
+        return _format_day(form_field, value, entry)
     if isinstance(value, Decimal):
         return f"{value.normalize():f}"
-    return in_chinese(str(value)) if blank.column.kind is Kind.MONTH else str(value)
+    return format_iso_dates(str(value)) if form_field.column.kind is Kind.MONTH else str(value)
 
 
-def _format_day(blank: Blank, value: dt.date, entry: BookRow) -> str:
-    if blank.name != entry.register.day:
+def _format_day(form_field: FormField, value: dt.date, entry: RegisterRow) -> str:
+    if form_field.name != entry.register.day:
         return spelled(value)
-    owner, _ = entry.owner(blank.name)
+    owner, _ = entry.owner(form_field.name)
     month_only = getattr(owner, "month_only", False)
     when = day(value, month_only=month_only, until=getattr(owner, "ended_on", None))
     return spelled(when) if isinstance(when, dt.date) else str(when)

@@ -16,7 +16,7 @@ from daibiao.registers.author import Author
 
 
 @contextmanager
-def attending(sitting: SessionSitting, present: Set[int], by: Author) -> Iterator[None]:
+def updating_sitting_roll(sitting: SessionSitting, present: Set[int], by: Author) -> Iterator[None]:
     """Make `present` the sitting's roll; the body enters newcomers in the session's roll."""
     event = sitting.event
     before = Timetable(event)
@@ -34,7 +34,7 @@ def attending(sitting: SessionSitting, present: Set[int], by: Author) -> Iterato
 
 
 @contextmanager
-def arriving(event: Event, person: int, at: datetime, by: Author) -> Iterator[None]:
+def adding_to_sitting(event: Event, person: int, at: datetime, by: Author) -> Iterator[None]:
     """Add somebody to the sitting that is on; the body signs them in to the session."""
     timetable = Timetable(event)
     is_divided = event.kind == EventKind.SESSION and len(timetable.general) > 1
@@ -43,5 +43,5 @@ def arriving(event: Event, person: int, at: datetime, by: Author) -> Iterator[No
         yield
         return
     Event.objects.select_for_update().get(pk=event.pk)
-    with attending(sitting, timetable.rolls[sitting.pk] | {person}, by):
+    with updating_sitting_roll(sitting, timetable.rolls[sitting.pk] | {person}, by):
         yield

@@ -6,18 +6,18 @@ from dataclasses import replace
 
 from django.db import transaction
 
-from daibiao.entries.actions import NON_FIELD, NotRight, SentForm, change_row, lock
-from daibiao.entries.blanks import blank_of
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.cleaning import Typed, Wrong
-from daibiao.entries.known import Known
+from daibiao.entries.actions import NON_FIELD, InvalidForm, SubmittedForm, change_row, lock
+from daibiao.entries.blanks import get_form_field
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.cleaning import FieldError, ParsedForm
+from daibiao.entries.known import TownLookups
 from daibiao.matters.feedback import reopen_opinion
 from daibiao.matters.kinds.bills import too_few_signers
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Opinion
 from daibiao.matters.notifications import notify_holder, notify_of_result, notify_unit_of_opinion
 from daibiao.matters.steps import WORKFLOWS
-from daibiao.matters.steps.step import Step, StepGone
+from daibiao.matters.steps.step import Step, StepUnavailable
 from daibiao.registers.author import Author
 
 TO_A_UNIT = "to-unit"
@@ -28,28 +28,28 @@ LIST_VERB = "list"
 
 
 @transaction.atomic
-def take(
-    *, entry: BookRow, step: Step, form: SentForm, known: Known, by: Author
+def apply_step(
+    *, entry: RegisterRow, step: Step, form: SubmittedForm, known: TownLookups, by: Author
 ) -> tuple[str, ...]:
     """Apply the step and return the names of the changed fields.
 
     Raises StepGone, NotRight, ChangedMeanwhile, NotAllowed; then nothing is written.
     """
-    step.must_be_taken_by(by, known.township.pk)
+    step.check_permission(by, known.township.pk)
     stored = lock(entry)
-    if WORKFLOWS[entry.slug].state_of(stored.row) not in step.after:
-        raise StepGone(StepGone.__doc__)
+    if WORKFLOWS[entry.slug].state_of(stored.row) not in step.sources:
+        raise StepUnavailable(StepUnavailable.__doc__)
     if (entry.slug, step.verb) == (BILLS, LIST_VERB) and (
         why := too_few_signers(stored.row, form.today)
     ):
-        raise NotRight(Typed(dict(form.texts), wrong={NON_FIELD: Wrong(why)}))
-    empty = [name for name in step.asks if not form.texts.get(name, "").strip()]
+        raise InvalidForm(ParsedForm(dict(form.texts), wrong={NON_FIELD: FieldError(why)}))
+    empty = [name for name in step.required_fields if not form.texts.get(name, "").strip()]
     if empty:
-        headings = {name: blank_of(entry.slug, name).column.heading for name in empty}
-        errors = {name: Wrong(f"请填“{heading}”") for name, heading in headings.items()}
-        raise NotRight(Typed(dict(form.texts), wrong=errors))
-    texts = {name: text for name, text in form.texts.items() if name in step.blanks}
-    form = replace(form, texts=texts | dict(step.says))
+        headings = {name: get_form_field(entry.slug, name).column.heading for name in empty}
+        errors = {name: FieldError(f"请填“{heading}”") for name, heading in headings.items()}
+        raise InvalidForm(ParsedForm(dict(form.texts), wrong=errors))
+    texts = {name: text for name, text in form.texts.items() if name in step.fields}
+    form = replace(form, texts=texts | dict(step.sets))
     changed = change_row(entry=stored, form=form, known=known, by=by, has_happened=True)
     row = type(stored.row).objects.get(pk=entry.row.pk)
     if (entry.slug, step.verb) in RESULT_STEPS:
@@ -59,10 +59,10 @@ def take(
     return changed
 
 
-def _pass_on(opinion: Opinion, step: Step, form: SentForm, by: Author) -> None:
+def _pass_on(opinion: Opinion, step: Step, form: SubmittedForm, by: Author) -> None:
     """Notify the next holder; a rating of 不满意 first reopens the opinion."""
     is_rejected = (
-        "satisfaction" in step.blanks and opinion.satisfaction == Satisfaction.DISSATISFIED
+        "satisfaction" in step.fields and opinion.satisfaction == Satisfaction.DISSATISFIED
     )
     if is_rejected and not opinion.reworks.exists():
         on = opinion.told_on or opinion.resulted_on or form.today

@@ -10,7 +10,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db.models import Q
 
-from daibiao.catalogue import BY_SLUG, HAPPENINGS
+from daibiao.catalogue import BY_SLUG, EVENT_REGISTERS
 from daibiao.entries.roll import RollTally
 from daibiao.events.models import Event, EventKind
 from daibiao.places.models import Township
@@ -33,7 +33,7 @@ def _absent_count(tally: RollTally) -> int | None:
 
 def _is_complete(tally: RollTally) -> bool:
     """Return whether everyone expected has a mark."""
-    return bool(tally.expected) and not tally.silent
+    return bool(tally.expected) and not tally.unmarked
 
 
 def _present_count(tally: RollTally) -> int | None:
@@ -51,34 +51,34 @@ COUNTS: dict[str, Count] = {
 
 
 def _counts_by_column(slug: str) -> dict[str, Count]:
-    return {column: COUNTS[number] for column, number in BY_SLUG[slug].roll}
+    return {column: COUNTS[number] for column, number in BY_SLUG[slug].attendance_fields}
 
 
 @dataclass(frozen=True)
 class TallyDifference:
     """A number that was typed and that the roll does not confirm."""
 
-    book: str
+    register_name: str
     heading: str
     written: int
     called: int
 
 
-def books_of(event: Event) -> dict[str, Any]:
+def event_register_rows(event: Event) -> dict[str, Any]:
     """Return the event's row in each register that has one, by slug; one query."""
-    links = {slug: BY_SLUG[slug].beside_event for slug in HAPPENINGS}
+    links = {slug: BY_SLUG[slug].event_relation for slug in EVENT_REGISTERS}
     loaded = Event.objects.select_related(*links.values()).get(pk=event.pk)
     return {slug: row for slug, link in links.items() if (row := getattr(loaded, link, None))}
 
 
-def follow(
+def sync_counts(
     *, event: Event, before: RollTally, after: RollTally, by: Author, everywhere: bool = False
 ) -> None:
     """Update the counts that are empty or matched the roll `before`; keep other typed ones.
 
     With `everywhere`, typed counts are overwritten too.
     """
-    for slug, row in books_of(event).items():
+    for slug, row in event_register_rows(event).items():
         changes = {}
         for name, count in _counts_by_column(slug).items():
             stored, new = getattr(row, name), count(after)
@@ -115,10 +115,12 @@ def _is_consistent(row: Any) -> bool:
     return True
 
 
-def differences(event: Event, before: RollTally, tally: RollTally) -> list[TallyDifference]:
-    """Return the typed counts that disagree with the roll and that `follow` would keep."""
+def find_count_differences(
+    event: Event, before: RollTally, tally: RollTally
+) -> list[TallyDifference]:
+    """Return the typed counts that disagree with the roll and that `sync_counts` would keep."""
     differing = []
-    for slug, row in books_of(event).items():
+    for slug, row in event_register_rows(event).items():
         for name, count in _counts_by_column(slug).items():
             written, called = getattr(row, name), count(tally)
             if None not in {written, called} and written not in {called, count(before)}:
@@ -127,12 +129,12 @@ def differences(event: Event, before: RollTally, tally: RollTally) -> list[Tally
     return differing
 
 
-def books_near(township: Township, first: date, last: date) -> list[tuple[Event, str, int]]:
+def find_recent_events(township: Township, first: date, last: date) -> list[tuple[Event, str, int]]:
     """Return (event, register slug, row key) for the latest events in the range, newest first.
 
     Receptions are left out, because they follow their rota.
     """
-    links = {slug: BY_SLUG[slug].beside_event for slug in HAPPENINGS}
+    links = {slug: BY_SLUG[slug].event_relation for slug in EVENT_REGISTERS}
     rows = Event.objects.filter(township=township, held_on__range=(first, last))
     rows = rows.exclude(Q(standing__in=NOT_HELD) | Q(kind=EventKind.RECEPTION))
     events = rows.select_related(*links.values())
@@ -140,12 +142,13 @@ def books_near(township: Township, first: date, last: date) -> list[tuple[Event,
         (event, slug, row.pk)
         for event in events.order_by("-held_on", "-pk")[:MAX_RECENT_EVENTS]
         for slug, link in links.items()
-        if slug == own_book(event) and (row := getattr(event, link, None))
+        if slug == main_register_slug(event) and (row := getattr(event, link, None))
     ]
 
 
-def own_book(event: Event) -> str:
+def main_register_slug(event: Event) -> str:
     """Return the slug of the main register for the event's kind, or ""."""
     return next(
-        (slug for slug, register in HAPPENINGS.items() if register.happening == event.kind), ""
+        (slug for slug, register in EVENT_REGISTERS.items() if register.event_kind == event.kind),
+        "",
     )

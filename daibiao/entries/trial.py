@@ -7,21 +7,21 @@ from contextlib import contextmanager
 
 from django.db import transaction
 
-from daibiao.entries.actions import NotRight, SentForm, lock, write
-from daibiao.entries.blanks import Blank, How, blanks_of
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.cleaning import Typed, clean
-from daibiao.entries.known import Known
-from daibiao.entries.newcomers import begun
+from daibiao.entries.actions import InvalidForm, SubmittedForm, lock, write
+from daibiao.entries.blanks import FormField, InputType, get_form_fields
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.cleaning import ParsedForm, parse_form
+from daibiao.entries.known import TownLookups
+from daibiao.entries.newcomers import build_new_row
 from daibiao.registers.author import Author
 
 PLACEHOLDER = "（未写）"
 
 
 @contextmanager
-def tried(
-    *, form: SentForm, known: Known, by: Author, entry: BookRow | None = None
-) -> Iterator[BookRow | None]:
+def trial_save(
+    *, form: SubmittedForm, known: TownLookups, by: Author, entry: RegisterRow | None = None
+) -> Iterator[RegisterRow | None]:
     """Yield the row as saved until the block ends, or None if the form cannot be saved yet.
 
     Invalid fields are left out. Raises NotAllowed.
@@ -34,29 +34,29 @@ def tried(
 
 
 def _save_valid_fields(
-    form: SentForm, known: Known, by: Author, entry: BookRow | None
-) -> BookRow | None:
-    typed = clean(form.slug, form.texts, known, form.today, entry)
+    form: SubmittedForm, known: TownLookups, by: Author, entry: RegisterRow | None
+) -> RegisterRow | None:
+    typed = parse_form(form.slug, form.texts, known, form.today, entry)
     for name in typed.wrong:
         typed.values.pop(name, None)
     typed.wrong.clear()
     stored = lock(entry) if entry is not None else None
     _fill_placeholders(form.slug, typed, stored)
     try:
-        row = stored or begun(form.slug, typed, known)
+        row = stored or build_new_row(form.slug, typed, known)
         write(row, typed, known, by, form.today)
-    except NotRight:
+    except InvalidForm:
         return None
     return row
 
 
-def _fill_placeholders(slug: str, typed: Typed, stored: BookRow | None) -> None:
+def _fill_placeholders(slug: str, typed: ParsedForm, stored: RegisterRow | None) -> None:
     """Fill required text fields that are still empty; no figure depends on them."""
-    for blank in blanks_of(slug):
-        is_submitted = stored is None or blank.name in typed.values
-        if is_submitted and _is_required_text(blank) and not typed.values.get(blank.name):
-            typed.values[blank.name] = PLACEHOLDER
+    for form_field in get_form_fields(slug):
+        is_submitted = stored is None or form_field.name in typed.values
+        if is_submitted and _is_required_text(form_field) and not typed.values.get(form_field.name):
+            typed.values[form_field.name] = PLACEHOLDER
 
 
-def _is_required_text(blank: Blank) -> bool:
-    return blank.required and blank.how in {How.LINE, How.TEXT}
+def _is_required_text(form_field: FormField) -> bool:
+    return form_field.required and form_field.how in {InputType.LINE, InputType.TEXT}

@@ -11,12 +11,12 @@ SALT = "daibiao.entries.seen"
 DIGEST_LENGTH = 12
 
 
-def seal(texts: Mapping[str, str]) -> str:
+def digest_fields(texts: Mapping[str, str]) -> str:
     """Return JSON with a keyed digest of each field's text, which does not reveal the text."""
     return json.dumps({name: _digest(text) for name, text in texts.items()}, separators=(",", ":"))
 
 
-def differs(sealed: str, texts: Mapping[str, str]) -> frozenset[str]:
+def find_changed_fields(sealed: str, texts: Mapping[str, str]) -> frozenset[str]:
     """Return the fields whose text does not match the seal; all of them if it is unreadable."""
     try:
         seen = json.loads(sealed)
@@ -26,18 +26,18 @@ def differs(sealed: str, texts: Mapping[str, str]) -> frozenset[str]:
     return frozenset(name for name, text in texts.items() if digests.get(name) != _digest(text))
 
 
-def plain(text: str) -> str:
+def normalize_text(text: str) -> str:
     """Normalise the line ends and outer whitespace of a submitted text."""
     return text.replace("\r\n", "\n").strip()
 
 
-def same(text: str, other: str) -> bool:
+def is_same_text(text: str, other: str) -> bool:
     """Return whether two texts are equal, ignoring the order of 、-separated names."""
     return _sorted_parts(text) == _sorted_parts(other)
 
 
 def _sorted_parts(text: str) -> list[str]:
-    return sorted(plain(text).split("、"))
+    return sorted(normalize_text(text).split("、"))
 
 
 def _digest(text: str) -> str:

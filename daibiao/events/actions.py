@@ -149,7 +149,9 @@ def _lock_and_find_attendance(event: Event, person: int, by: Author) -> Attendan
 
 
 @transaction.atomic
-def tell_of(*, event: Event, persons: Iterable[int], way: str, at: datetime, by: Author) -> int:
+def record_invitations(
+    *, event: Event, persons: Iterable[int], way: str, at: datetime, by: Author
+) -> int:
     """Record that `persons` were notified, skipping those already so. Return how many are new."""
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)
@@ -164,7 +166,7 @@ def tell_of(*, event: Event, persons: Iterable[int], way: str, at: datetime, by:
 
 
 @transaction.atomic
-def take_back_told(*, event: Event, person: int, by: Author) -> None:
+def delete_invitation(*, event: Event, person: int, by: Author) -> None:
     """Delete the record that a person was notified of the event."""
     rows = list(Invitation.objects.filter(event=event, person=person))
     delete(rows=rows, township=event.township_id, by=by, verb="untell")
@@ -175,7 +177,7 @@ def author_by_code(event: Event) -> Author:
     return Author(name="扫码签到", townships=frozenset({event.township_id}))
 
 
-def note_phones(*, event: Event, by: Author) -> None:
+def log_phones_revealed(*, event: Event, by: Author) -> None:
     """Log that the invitees' phone numbers were revealed. Raises NotAllowed."""
     by.must_write(event.township_id)
     entry = Note(
@@ -194,3 +196,9 @@ def note_correction(
     """Add to the meeting's list of corrections. Raises MissingReason, NotAllowed."""
     row = EventCorrection(event=event, subject=subject, old=old, new=new)
     log_correction(row, reason=reason, township=event.township_id, by=by)
+
+
+# Names of earlier releases.
+note_phones = log_phones_revealed
+take_back_told = delete_invitation
+tell_of = record_invitations

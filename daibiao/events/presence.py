@@ -16,17 +16,17 @@ Half = tuple[date, bool]  # a day, and whether it is its afternoon
 Span = tuple[datetime, datetime]
 
 
-def who_came(event: Event) -> QuerySet[Attendance]:
+def present_attendances(event: Event) -> QuerySet[Attendance]:
     return Attendance.objects.filter(
         event=event, presence=Presence.PRESENT, standing=Standing.CONFIRMED
     )
 
 
-def comings(event: Event) -> list[Attendance]:
+def load_attendance_with_outings(event: Event) -> list[Attendance]:
     """Return the present rows with their outings, for any number of `in_room` calls; two
     queries.
     """
-    return list(who_came(event).prefetch_related("outings"))
+    return list(present_attendances(event).prefetch_related("outings"))
 
 
 def in_room(came: Iterable[Attendance], at: datetime) -> frozenset[int]:
@@ -38,8 +38,8 @@ def in_room(came: Iterable[Attendance], at: datetime) -> frozenset[int]:
     )
 
 
-def here_at(event: Event, at: datetime) -> frozenset[int]:
-    return in_room(comings(event), at)
+def present_at(event: Event, at: datetime) -> frozenset[int]:
+    return in_room(load_attendance_with_outings(event), at)
 
 
 def _is_out(row: Attendance, at: datetime) -> bool:
@@ -68,7 +68,7 @@ def half_days(
     """Count each person's half days at the meeting, less those they `missed`; two queries."""
     whole, missed = set(halves(held)), missed or {}
     counts = {}
-    for row in comings(event):
+    for row in load_attendance_with_outings(event):
         stayed = {half for stay in _stays(row, held) for half in halves(stay)}
         counts[row.who] = len((whole & stayed) - missed.get(row.who, set()))
     return counts

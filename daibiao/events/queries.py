@@ -46,7 +46,7 @@ def may_check_in(event: Event, at: datetime) -> bool:
 
 
 @dataclass(frozen=True)
-class Announced:
+class ReminderSpec:
     """The wording and notice period of the reminders for one register's planned events."""
 
     register: Register
@@ -56,12 +56,14 @@ class Announced:
     notice_source: str = ""
 
 
-def announced(township: Township, today: date, books: Sequence[Announced]) -> list[Due]:
+def find_planned_reminders(
+    township: Township, today: date, books: Sequence[ReminderSpec]
+) -> list[Due]:
     """Return reminders for planned events that are near or past; one query per register."""
-    return [due for book in books for due in _find_planned_events(book, township, today)]
+    return [due for spec in books for due in _find_planned_events(spec, township, today)]
 
 
-def _find_planned_events(spec: Announced, township: Township, today: date) -> Iterator[Due]:
+def _find_planned_events(spec: ReminderSpec, township: Township, today: date) -> Iterator[Due]:
     lookahead = max(SOON, timedelta(days=spec.notice_days) + NOTICE_LEAD)
     rows = spec.register.model._default_manager.filter(
         event__township=township,
@@ -74,7 +76,7 @@ def _find_planned_events(spec: Announced, township: Township, today: date) -> It
         yield _build_due(spec, row.pk, row.event.held_on, row.event.title, today)  # type: ignore[attr-defined]
 
 
-def _build_due(spec: Announced, row: int, held_on: date, title: str, today: date) -> Due:
+def _build_due(spec: ReminderSpec, row: int, held_on: date, title: str, today: date) -> Due:
     is_past = held_on < today
     notice_by = held_on - timedelta(days=spec.notice_days)
     note = (
@@ -93,3 +95,8 @@ def _build_due(spec: Announced, row: int, held_on: date, title: str, today: date
         began=notice_by if spec.notice_days else None,
         ends=held_on,
     )
+
+
+# Names of earlier releases.
+Announced = ReminderSpec
+announced = find_planned_reminders

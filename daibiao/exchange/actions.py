@@ -23,7 +23,7 @@ from daibiao.exchange.importing.interrupted import revert_interrupted
 from daibiao.exchange.importing.undoing import undo
 from daibiao.exchange.importing.unpacking import expand_archives
 from daibiao.exchange.storing.conflicts import ConcurrentWrite, check_no_conflict
-from daibiao.lib.calm import calm_collector
+from daibiao.lib.calm import reduced_gc
 from daibiao.registers.author import Author
 
 __all__ = ["ImportRequest", "Wish", "confirm", "preview", "undo"]
@@ -31,14 +31,14 @@ Wish = ImportRequest  # the released name
 MAX_UNLOCKED_ATTEMPTS = 2  # after that the import is evaluated under the write lock
 
 
-@calm_collector()
+@reduced_gc()
 def preview(*, wish: ImportRequest) -> Verdict:
     """Return what an import would do, without writing. Raises UnreadableFile."""
     with TemporaryDirectory(prefix="daibiao-") as folder:
         return preview_import(replace(wish, files=expand_archives(wish.files, Path(folder))))
 
 
-@calm_collector()
+@reduced_gc()
 def confirm(*, wish: ImportRequest, by: Author, also: OnWritten = lambda _: None) -> Verdict:
     """Write what is new or changed, all or nothing; ``also`` is done in the same transaction.
 

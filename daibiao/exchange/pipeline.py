@@ -49,7 +49,7 @@ class SheetReading:
 
 def read_workbook(
     workbook: Workbook,
-    book: WorkbookContext,
+    workbook_context: WorkbookContext,
     library: PlanLibrary,
     file: str = "",
     digest: str = "",
@@ -68,14 +68,14 @@ def read_workbook(
         for sheet, found in zip(workbook, reused, strict=True)
     ]
     sheets = [apply_edits(sheet, plan.edits) for sheet, plan in zip(workbook, plans, strict=True)]
-    sheets = expand_legends(sheets, plans, book)
-    others = collect_sibling_rows(sheets, book)
+    sheets = expand_legends(sheets, plans, workbook_context)
+    others = collect_sibling_rows(sheets, workbook_context)
     down = {sheet.name: labels for sheet in sheets if (labels := find_stacked_form_labels(sheet))}
-    book = replace(book, papers=find_form_labels(sheets) | down)
+    workbook_context = replace(workbook_context, papers=find_form_labels(sheets) | down)
     for original, sheet, plan, found in zip(workbook, sheets, plans, reused, strict=True):
         if only not in (None, sheet.name):
             continue
-        own = replace(book, others=others.get(sheet.name, {}))
+        own = replace(workbook_context, others=others.get(sheet.name, {}))
         source = prepare_sheet(sheet, plan, own, sheet.name if workbook.named else "")
         reading = SheetReading(original, source, plan)
         if found:
@@ -126,7 +126,7 @@ def _may_replace(saved: TablePlan, detected: TablePlan, source: PreparedSheet, f
         return True
     title = take_fingerprint(detected, source.sheet).title
     return registers_named_by(title) == registers_named_by(saved.fingerprint.title) and bool(
-        title or not registers_named_by(f"{source.book.called} {source.tab}")
+        title or not registers_named_by(f"{source.workbook.called} {source.tab}")
     )
 
 
@@ -168,15 +168,19 @@ def _cells_outside(reading: SheetReading) -> Iterator[int]:
         yield len(rest) - rest.count("") - rest.count(None)
 
 
-def pages(workbook: Workbook, book: WorkbookContext) -> Iterator[Page]:
+def pages(workbook: Workbook, workbook_context: WorkbookContext) -> Iterator[Page]:
     """Yield every page of a workbook as detection alone reads it."""
-    for reading in read_workbook(workbook, book, PlanLibrary()):
+    for reading in read_workbook(workbook, workbook_context, PlanLibrary()):
         for table_pages in reading.pages:
             yield from table_pages
 
 
-def sheet_pages(sheet: Sheet, book: WorkbookContext, *, named: bool = True) -> Iterator[Page]:
+def sheet_pages(
+    sheet: Sheet, workbook_context: WorkbookContext, *, named: bool = True
+) -> Iterator[Page]:
     """Yield the pages of a single sheet, without the legends of a workbook."""
-    source = prepare_sheet(sheet, SheetPlan(sheet.name), book, sheet.name if named else "")
+    source = prepare_sheet(
+        sheet, SheetPlan(sheet.name), workbook_context, sheet.name if named else ""
+    )
     for plan in detect(source):
         yield from execute(source, plan)

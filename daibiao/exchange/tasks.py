@@ -12,7 +12,7 @@ from daibiao.catalogue import REGISTERS
 from daibiao.exchange.actions import ImportRequest, confirm
 from daibiao.exchange.asking.recording import Recorder
 from daibiao.exchange.asking.trial import record_figures
-from daibiao.exchange.examining.piece import Piece
+from daibiao.exchange.examining.piece import PageState
 from daibiao.exchange.examining.verdicts import Verdict
 from daibiao.exchange.importing import jobfiles
 from daibiao.exchange.importing.committing import summarise_batch
@@ -21,7 +21,7 @@ from daibiao.exchange.importing.jobfiles import Interrupted, Reporter, Stopped
 from daibiao.exchange.importing.report_years import find_main_years, sets_year, year_named
 from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow, JobSheet, JobState
 from daibiao.exchange.plan.files import load_plans
-from daibiao.lib.calm import calm_collector
+from daibiao.lib.calm import reduced_gc
 from daibiao.lib.refusal import Refused
 from daibiao.people.models import User
 from daibiao.people.queries import author_of
@@ -90,9 +90,9 @@ def clear(job: ImportJob) -> None:
 
 
 def wish_of(job: ImportJob, reporter: Reporter, recorder: Recorder | None = None) -> ImportRequest:
-    def count(piece: Piece, done: Sequence[object], states: object) -> None:
+    def count(piece: PageState, done: Sequence[object], states: object) -> None:
         reporter.done += len(done)
-        reporter.say(f"核对 {piece.file} {piece.page.sheet}")
+        reporter.report_status(f"核对 {piece.file} {piece.page.sheet}")
 
     place = jobfiles.folder(job.folder)
     return ImportRequest(
@@ -100,7 +100,7 @@ def wish_of(job: ImportJob, reporter: Reporter, recorder: Recorder | None = None
         year=job.year,
         files=[(name, Path(place / stored)) for name, stored, _ in job.files],
         answers={(f, s, int(r), c): answer for f, s, r, c, answer in job.answers},
-        progress=reporter.say,
+        progress=reporter.report_status,
         listener=recorder or count,
         lenient=True,
         left_out={(file, sheet) for file, sheet in job.left_out},
@@ -114,7 +114,7 @@ def _preview(job: ImportJob, *, year_corrected: bool = False) -> None:
     reporter = Reporter(job.folder)
     recorder = Recorder(job, reporter)
     request = wish_of(job, reporter, recorder)
-    with calm_collector():
+    with reduced_gc():
         judged = evaluate_import(request, list(request.files))
     verdict = judged.verdict
     if not year_corrected and (year := _year_of_first_import(job, verdict, recorder.round)):

@@ -10,12 +10,12 @@ from functools import cached_property
 from pathlib import Path
 
 from daibiao.exports.cells import shown_columns
-from daibiao.exports.examples import OF_A_KIND
+from daibiao.exports.examples import EXAMPLE_BY_KIND
 from daibiao.exports.rows import namesakes
 from daibiao.exports.sheet import NUMBERED, must_be_workbook, sheet_column
-from daibiao.exports.showing import Showing
+from daibiao.exports.showing import CellFormatter
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
-from daibiao.lib.whole_file import write_whole
+from daibiao.lib.whole_file import write_atomically
 from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.models import Home, Township, Village
 from daibiao.registers.columns import Column, Kind
@@ -50,7 +50,7 @@ class DropdownChoices:
 
     @cached_property
     def persons(self) -> tuple[str, ...]:
-        showing = Showing(year=0, namesakes=namesakes(self.township))
+        showing = CellFormatter(year=0, namesakes=namesakes(self.township))
         rows = Person.objects.filter(township=self.township).select_related("village")
         return tuple(showing.person(person) for person in rows.order_by("pk"))
 
@@ -73,17 +73,17 @@ class DropdownChoices:
         if column.choices is not None and column.kind is Kind.CHOICE:
             return tuple(str(label) for label in column.choices.labels)
         if column.kind is Kind.YES_NO:
-            return tuple(written for written, _ in column.words[:2]) or ("是", "否")
+            return tuple(written for written, _ in column.value_aliases[:2]) or ("是", "否")
         if column.kind is Kind.PERSON:
             return () if column.field == register.title else self.persons
         named = {Kind.VILLAGE: "villages", Kind.HOME: "homes", Kind.UNIT: "units"}
         return getattr(self, named[column.kind]) if column.kind in named else ()
 
 
-def blank_of(register: Register, township: Township, year: int) -> SheetTable:
+def build_blank_sheet(register: Register, township: Township, year: int) -> SheetTable:
     """The register's sheet without its rows."""
     lists = DropdownChoices(township)
-    columns = [column for column in shown_columns(register) if not column.counted]
+    columns = [column for column in shown_columns(register) if not column.read_only]
     choices = {column.field: lists.of(register, column) for column in columns}
     example = [_example(register, column, choices[column.field], year) for column in columns]
     return SheetTable(
@@ -92,21 +92,21 @@ def blank_of(register: Register, township: Township, year: int) -> SheetTable:
         lines=(f"填报单位：{township.name}    年度：{year}年", INSTRUCTIONS),
         columns=(NUMBERED, *(_column(column, choices[column.field]) for column in columns)),
         rows=(SheetRow(cells=[EXAMPLE_MARK, *example], faint=True),),
-        room=BLANK_ROWS,
+        empty_rows=BLANK_ROWS,
     )
 
 
 def export_blank(register: Register, township: Township, year: int, path: Path) -> None:
     """Write the empty sheet. Raises UnknownEnding."""
     must_be_workbook(path)
-    write_whole(path, write(blank_of(register, township, year)))
+    write_atomically(path, write(build_blank_sheet(register, township, year)))
 
 
 def _column(column: Column, choices: tuple[str, ...]) -> SheetColumn:
-    words = [column.help or INPUT_HINTS.get(column.kind, "")]
-    words += ["从列表里选"] if choices else []
-    words += [f"单位：{column.unit}"] if column.unit else []
-    note = "；".join(word for word in words if word)
+    hints = [column.help or INPUT_HINTS.get(column.kind, "")]
+    hints += ["从列表里选"] if choices else []
+    hints += [f"单位：{column.unit}"] if column.unit else []
+    note = "；".join(word for word in hints if word)
     return sheet_column(column, note=note, picked=choices, must=column.required)
 
 
@@ -115,4 +115,4 @@ def _example(register: Register, column: Column, choices: tuple[str, ...], year:
         return column.example
     if column.restricted or column.field.endswith("remark"):
         return ""
-    return choices[0] if choices else OF_A_KIND.get(column.kind, "").format(year=year)
+    return choices[0] if choices else EXAMPLE_BY_KIND.get(column.kind, "").format(year=year)

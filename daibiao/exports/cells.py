@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from daibiao.exports.showing import Showing, day
+from daibiao.exports.showing import CellFormatter, day
 from daibiao.lib.sheets.table import Cell
 from daibiao.registers.columns import Column
 from daibiao.registers.register import Register
@@ -15,22 +15,22 @@ Reader = Callable[[Any], Cell]
 
 def shown_columns(register: Register) -> list[Column]:
     """Return the columns that an export includes."""
-    return [c for c in register.columns if not c.other_layout]
+    return [c for c in register.columns if not c.import_hints.import_only]
 
 
-def reader(register: Register, column: Column, showing: Showing) -> Reader:
+def make_cell_reader(register: Register, column: Column, showing: CellFormatter) -> Reader:
     """Return a function that takes a row and returns its cell for `column`."""
-    if column.is_reckoned:
-        return lambda row: showing.cell(column, column.reckoned(row, showing.year))
+    if column.is_computed:
+        return lambda row: showing.cell(column, column.computed_value(row, showing.year))
     *path, name = column.field.split("__")
     if column.field == register.day:
-        return lambda row: _day(walk(row, path), name)
-    if (instead := column.instead) is not None:
-        return lambda row: showing.cell(column, walk(row, [*path, name]) or instead(row))
-    return lambda row: showing.cell(column, walk(row, [*path, name]))
+        return lambda row: _day(follow_path(row, path), name)
+    if (instead := column.empty_label) is not None:
+        return lambda row: showing.cell(column, follow_path(row, [*path, name]) or instead(row))
+    return lambda row: showing.cell(column, follow_path(row, [*path, name]))
 
 
-def walk(row: Any, path: Sequence[str]) -> Any:
+def follow_path(row: Any, path: Sequence[str]) -> Any:
     """Follow the attribute names in `path`; return None at the first empty link."""
     for name in path:
         if row is None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from daibiao.registers.columns import Kind
 
-OF_A_KIND: dict[Kind, str] = {
+EXAMPLE_BY_KIND: dict[Kind, str] = {
     Kind.NUMBER: "5",
     Kind.MONEY: "1200",
     Kind.DATE: "{year}年3月12日",

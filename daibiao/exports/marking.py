@@ -30,14 +30,14 @@ ENDINGS: dict[str, tuple[str, tuple[str, ...]]] = {
 ENDED = ("代表资格终止", ("终止", "离任", "免去", "不再担任", "退出", "注销", "撤"))
 
 
-def marks(remark: str, standing: str, row: Any) -> list[str]:
+def status_marks(remark: str, standing: str, row: Any) -> list[str]:
     """Return the row's status marks that `remark` does not mention."""
-    marks = []
+    status_marks = []
     if standing in STANDINGS:
-        marks += _mark_if_missing(remark, *STANDINGS[standing])
+        status_marks += _mark_if_missing(remark, *STANDINGS[standing])
     if isinstance(row, Mandate):
-        marks += _mandate_marks(remark, row)
-    return marks
+        status_marks += _mandate_marks(remark, row)
+    return status_marks
 
 
 def is_struck(standing: str) -> bool:
@@ -49,9 +49,9 @@ def _mark_if_missing(remark: str, mark: str, keywords: tuple[str, ...], day: str
 
 
 def _mandate_marks(remark: str, mandate: Mandate) -> list[str]:
-    marks = _mark_if_missing(remark, "补选", ("补选",)) if mandate.by_election else []
+    status_marks = _mark_if_missing(remark, "补选", ("补选",)) if mandate.by_election else []
     if mandate.ended_on or mandate.end_reason:
         mark, keywords = ENDINGS.get(mandate.end_reason, ENDED)
         day = spelled(mandate.ended_on) if mandate.ended_on else ""
-        marks += _mark_if_missing(remark, mark, keywords, day)
-    return marks
+        status_marks += _mark_if_missing(remark, mark, keywords, day)
+    return status_marks

@@ -8,7 +8,7 @@ from daibiao.registers.author import Author
 from daibiao.registers.register import Register
 
 
-def note_export(
+def log_export(
     register: Register, township: Township, year: int | None, count: int, by: Author
 ) -> None:
     """Write the audit entry. A `year` of None means all years."""

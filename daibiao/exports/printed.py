@@ -8,11 +8,11 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from daibiao.exports.cells import reader, shown_columns, walk
-from daibiao.exports.marking import is_struck, marks
+from daibiao.exports.cells import follow_path, make_cell_reader, shown_columns
+from daibiao.exports.marking import is_struck, status_marks
 from daibiao.exports.rows import namesakes, rows_of, stream
 from daibiao.exports.sheet import SheetPart
-from daibiao.exports.showing import NOBODY, Showing
+from daibiao.exports.showing import NOBODY, CellFormatter
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.sheets.table import Cell
 from daibiao.places.models import Township
@@ -24,33 +24,37 @@ _SINGLE_ITEM_NUMBER = re.compile(r"^1、(?!(?s:.)*\n2、)")  # a single item nee
 
 
 @dataclass(frozen=True)
-class Printed:
+class PrintedRows:
     columns: tuple[Column, ...]
     rows: tuple[tuple[str, ...], ...]
 
 
-def printed(register: Register, township: Township, part: SheetPart, today: int) -> Printed:
+def format_printed_rows(
+    register: Register, township: Township, part: SheetPart, today: int
+) -> PrintedRows:
     """Return the selected valid rows in register order, masked unless `part.unmasked`.
 
     All rows are read, because running totals depend on them.
     """
-    showing = Showing(year=part.year or today, namesakes=namesakes(township))
+    showing = CellFormatter(year=part.year or today, namesakes=namesakes(township))
     columns = tuple(shown_columns(register))
-    readers = [reader(register, column, showing) for column in columns]
+    readers = [make_cell_reader(register, column, showing) for column in columns]
     standing = register.standing.split("__")
     rows = []
     for row in stream(register, rows_of(register, township, part.year)):
-        row_standing = walk(row, standing)
+        row_standing = follow_path(row, standing)
         if row.pk not in part.keys or is_struck(row_standing):
             continue
-        cells = [in_words(read(row), part.year) for read in readers]
+        cells = [format_cell(read(row), part.year) for read in readers]
         if not part.unmasked:
             cells = _masked(columns, cells)
-        rows.append(tuple(_append_marks(columns, cells, marks(cells[-1], row_standing, row))))
-    return Printed(columns, tuple(rows))
+        rows.append(
+            tuple(_append_marks(columns, cells, status_marks(cells[-1], row_standing, row)))
+        )
+    return PrintedRows(columns, tuple(rows))
 
 
-def in_words(value: Cell, year: int | None) -> str:
+def format_cell(value: Cell, year: int | None) -> str:
     """Format a cell briefly. Dates in `year` read 3.12, others 2025.3.12."""
     if value is None or value == NOBODY:
         return ""
@@ -64,8 +68,8 @@ def in_words(value: Cell, year: int | None) -> str:
 
 def _masked(columns: Sequence[Column], cells: Sequence[str]) -> list[str]:
     return [
-        mask_value(words, column) if column.restricted and words else mask_phones(words)
-        for column, words in zip(columns, cells, strict=True)
+        mask_value(text, column) if column.restricted and text else mask_phones(text)
+        for column, text in zip(columns, cells, strict=True)
     ]
 
 

@@ -35,7 +35,7 @@ def rows_of(register: Register, township: Township, year: int | None) -> QuerySe
         rows = rows.filter(year=year)
     joined, fetched = _joins(register)
     rows = rows.select_related(*joined).prefetch_related(*sorted(fetched))
-    rows = rows.annotate(**{c.field: c.running for c in register.columns if c.running})
+    rows = rows.annotate(**{c.field: c.running_total for c in register.columns if c.running_total})
     first = [F(register.day).asc(nulls_first=True)] if register.day else []
     return rows.order_by(*first, "pk")
 
@@ -46,7 +46,7 @@ def _in_year(register: Register, period: Period, year: int) -> Q:
     last = max(period.last, date(year, 12, 31))
     condition = Q(**{f"{register.day}__isnull": True})
     for column in register.columns:
-        if column.kind is Kind.DATE and not column.is_reckoned:
+        if column.kind is Kind.DATE and not column.is_computed:
             condition |= Q(**{f"{column.field}__range": (first, last)})
     return condition
 
@@ -54,9 +54,13 @@ def _in_year(register: Register, period: Period, year: int) -> Q:
 def _joins(register: Register) -> tuple[set[str], set[str]]:
     """Return the paths for `select_related` and `prefetch_related`."""
     joined: set[str] = set()
-    reckoned = [column for column in register.columns if column.is_reckoned]
-    fetched = {_to_village(register.model, path) for c in reckoned for path in c.reads}
-    plain = [c for c in register.columns if not (c.other_layout or c.is_reckoned or c.running)]
+    computed = [column for column in register.columns if column.is_computed]
+    fetched = {_to_village(register.model, path) for c in computed for path in c.prefetch}
+    plain = [
+        c
+        for c in register.columns
+        if not (c.import_hints.import_only or c.is_computed or c.running_total)
+    ]
     for path in (*(column.field for column in plain), register.standing):
         _join(register.model, path, joined, fetched)
     return joined, fetched

@@ -10,14 +10,14 @@ from typing import Any
 from django.db.models import Model
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
-from daibiao.exports.cells import Reader, reader, shown_columns, walk
-from daibiao.exports.marking import is_struck, marks
+from daibiao.exports.cells import Reader, follow_path, make_cell_reader, shown_columns
+from daibiao.exports.marking import is_struck, status_marks
 from daibiao.exports.rows import namesakes, rows_of, stream
-from daibiao.exports.showing import Showing
+from daibiao.exports.showing import CellFormatter
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
-from daibiao.lib.whole_file import write_whole
+from daibiao.lib.whole_file import write_atomically
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
@@ -40,19 +40,19 @@ WIDTHS = {
     Kind.VILLAGES: 28,
 }
 DEFAULT_WIDTH = 13
-NUMBERED = SheetColumn(heading="序号", look=CellFormat.NUMBER, width=6)
+NUMBERED = SheetColumn(heading="序号", cell_format=CellFormat.NUMBER, width=6)
 
 
 class UnknownRegister(Refused):
     """No register is called like that."""
 
 
-class UnknownEnding(Refused):
+class UnknownExtension(Refused):
     """The file's name says no kind that can be written."""
 
 
 @dataclass(frozen=True)
-class Exported:
+class ExportedSheet:
     """The sheet of one register; `count` is how many rows it holds once it is written."""
 
     table: SheetTable
@@ -62,7 +62,9 @@ class Exported:
 def register_named(name: str) -> Register:
     """By slug, code or full name. Raises UnknownRegister with the slugs that there are."""
     register = BY_SLUG.get(name.lower()) or BY_CODE.get(name.upper())
-    register = register or next((book for book in BY_SLUG.values() if book.name == name), None)
+    register = register or next(
+        (candidate for candidate in BY_SLUG.values() if candidate.name == name), None
+    )
     if register is None:
         known = "、".join(BY_SLUG)
         raise UnknownRegister(f"没有台账“{name}”。可以写：{known}。")
@@ -73,21 +75,21 @@ def export(register: Register, township: Township, year: int, path: Path) -> int
     """Write the sheet, or nothing; returns how many rows. Raises UnknownEnding, DoesNotFit."""
     must_be_workbook(path)
     exported = sheet_of(register, township, year)
-    write_whole(path, write(exported.table))
+    write_atomically(path, write(exported.table))
     return exported.count
 
 
 def must_be_workbook(path: Path) -> None:
     """Raises UnknownEnding."""
     if path.suffix.lower() != ".xlsx":
-        raise UnknownEnding(f"台账只能写成 .xlsx：{path.name}。请把文件名改成以 .xlsx 结尾。")
+        raise UnknownExtension(f"台账只能写成 .xlsx：{path.name}。请把文件名改成以 .xlsx 结尾。")
 
 
-def sheet_of(register: Register, township: Township, year: int) -> Exported:
+def sheet_of(register: Register, township: Township, year: int) -> ExportedSheet:
     """Return the register's full sheet for the year."""
     rows = rows_of(register, township, year)
     table = _table(register, township, year, stream(register, rows), shown_columns(register))
-    return Exported(table=table, count=rows.count())
+    return ExportedSheet(table=table, count=rows.count())
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -99,7 +101,7 @@ class SheetPart:
     unmasked: bool
 
 
-def part_of(register: Register, township: Township, part: SheetPart, today: int) -> Exported:
+def part_of(register: Register, township: Township, part: SheetPart, today: int) -> ExportedSheet:
     """Return the selected rows in register order, as a sheet that can be imported again.
 
     All rows are read, because running totals depend on them.
@@ -110,7 +112,7 @@ def part_of(register: Register, township: Township, part: SheetPart, today: int)
     table = _table(register, township, part.year or today, selected, columns)
     if not part.unmasked:
         table = replace(table, rows=map(without_phones, table.rows))
-    return Exported(table=table, count=len(part.keys))
+    return ExportedSheet(table=table, count=len(part.keys))
 
 
 def without_phones(row: SheetRow) -> SheetRow:
@@ -126,8 +128,8 @@ def _table(
     rows: Iterable[Model],
     columns: Sequence[Column],
 ) -> SheetTable:
-    showing = Showing(year=year, namesakes=namesakes(township))
-    readers = [reader(register, column, showing) for column in columns]
+    showing = CellFormatter(year=year, namesakes=namesakes(township))
+    readers = [make_cell_reader(register, column, showing) for column in columns]
     return SheetTable(
         tab=register.name,
         title=f"{township.name}{year}年{register.name}",
@@ -143,10 +145,10 @@ def _sheet_rows(
     remark = next(c.field for c in register.columns if c.field.endswith("remark")).split("__")
     standing = register.standing.split("__")
     for number, row in enumerate(rows, start=1):
-        row_standing = walk(row, standing)
+        row_standing = follow_path(row, standing)
         yield SheetRow(
             cells=[number, *(read(row) for read in readers)],
-            note="；".join(marks(walk(row, remark), row_standing, row)),
+            note="；".join(status_marks(follow_path(row, remark), row_standing, row)),
             struck=is_struck(row_standing),
         )
 
@@ -156,7 +158,7 @@ def sheet_column(column: Column, **more: Any) -> SheetColumn:
     unit = "（元）" if column.kind is Kind.MONEY else ""
     return SheetColumn(
         heading=column.heading + unit,
-        look=CELL_FORMATS.get(column.kind, CellFormat.TEXT),
+        cell_format=CELL_FORMATS.get(column.kind, CellFormat.TEXT),
         width=WIDTHS.get(column.kind, DEFAULT_WIDTH),
         **more,
     )

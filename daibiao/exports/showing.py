@@ -26,7 +26,7 @@ LOOKS_LIKE_LIST = re.compile(r"[；;\n]|^\s*[\d（(①-⑳一二三四五六七�
 
 
 @dataclass(frozen=True)
-class Showing:
+class CellFormatter:
     """Formats the cells of one export; `namesakes` are names shared by several deputies."""
 
     year: int
@@ -72,13 +72,13 @@ def _format_scalar(column: Column, value: Any) -> Cell:
     if column.kind is Kind.YES_NO:
         return yes_or_no(column, answer=value)
     if column.kind is Kind.MONTH:
-        return in_chinese(str(value))
+        return format_iso_dates(str(value))
     return str(value) if isinstance(value, Model) else value
 
 
 def yes_or_no(column: Column, *, answer: bool) -> str:
     """The column's own words for it, else 是 and 否."""
-    for written, meaning in column.words:
+    for written, meaning in column.value_aliases:
         if BOOLEANS.get(meaning) is answer:
             return written
     return "是" if answer else "否"
@@ -107,7 +107,7 @@ def _part_of_month(value: date) -> str:
     return "底" if value.day == last else PARTS_OF_A_MONTH.get(value.day, "")
 
 
-def in_chinese(text: str) -> str:
+def format_iso_dates(text: str) -> str:
     """2025-03 → 2025年3月, 2025-03-01/2025-03-09 → …至…; other words stay as they are."""
     parts = [ISO.fullmatch(part) for part in text.split("/")]
     days = [_format_iso_match(part) for part in parts if part]

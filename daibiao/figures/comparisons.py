@@ -14,7 +14,7 @@ from decimal import ROUND_HALF_UP, Decimal
 
 from django.db.models import QuerySet
 
-from daibiao.figures.conditions import When
+from daibiao.figures.conditions import PeriodCondition
 from daibiao.figures.cut_off import same_days_last_year
 from daibiao.figures.figure import Figure, Formula, Kind
 from daibiao.figures.measure import Number, normalize_number
@@ -84,7 +84,7 @@ def _a_year_earlier(figure: Figure) -> Figure:
         name=f"上年同期{figure.name}",
         counts=f"往前一年的同一段时间，{figure.counts}",
         source=replace(figure.source, rows=_last_years_rows(figure.source.rows)),
-        where=When(lambda period: figure.where(same_days_last_year(period))),
+        where=PeriodCondition(lambda period: figure.where(same_days_last_year(period))),
     )
 
 

@@ -13,7 +13,7 @@ from daibiao.lib.periods import Period
 
 
 @dataclass(frozen=True)
-class When:
+class PeriodCondition:
     """A condition that becomes a `Q` once the period is known."""
 
     build: Callable[[Period], Q]
@@ -21,50 +21,52 @@ class When:
     def __call__(self, period: Period) -> Q:
         return self.build(period)
 
-    def __and__(self, other: When) -> When:
-        return When(lambda period: self(period) & other(period))
+    def __and__(self, other: PeriodCondition) -> PeriodCondition:
+        return PeriodCondition(lambda period: self(period) & other(period))
 
-    def __or__(self, other: When) -> When:
-        return When(lambda period: self(period) | other(period))
+    def __or__(self, other: PeriodCondition) -> PeriodCondition:
+        return PeriodCondition(lambda period: self(period) | other(period))
 
-    def __invert__(self) -> When:
-        return When(lambda period: ~self(period))
-
-
-ALWAYS = When(lambda period: Q())
+    def __invert__(self) -> PeriodCondition:
+        return PeriodCondition(lambda period: ~self(period))
 
 
-def has(**lookups: Any) -> When:
-    return When(lambda period: Q(**lookups))
+ALWAYS = PeriodCondition(lambda period: Q())
 
 
-def exists(rows: Callable[[Period], Exists]) -> When:
-    return When(lambda period: Q(rows(period)))
+def has(**lookups: Any) -> PeriodCondition:
+    return PeriodCondition(lambda period: Q(**lookups))
 
 
-def inside(path: str) -> When:
+def exists(rows: Callable[[Period], Exists]) -> PeriodCondition:
+    return PeriodCondition(lambda period: Q(rows(period)))
+
+
+def inside(path: str) -> PeriodCondition:
     """Both ends belong to the period."""
-    return When(lambda period: Q(**{f"{path}__range": (period.first, counted_until(period))}))
+    return PeriodCondition(
+        lambda period: Q(**{f"{path}__range": (period.first, counted_until(period))})
+    )
 
 
-def before(path: str) -> When:
-    return When(lambda period: Q(**{f"{path}__lt": period.first}))
+def before(path: str) -> PeriodCondition:
+    return PeriodCondition(lambda period: Q(**{f"{path}__lt": period.first}))
 
 
-def by_cut_off(path: str) -> When:
+def by_cut_off(path: str) -> PeriodCondition:
     """Dated, and not after the cut-off day."""
-    return When(lambda period: Q(**{f"{path}__lte": counted_until(period)}))
+    return PeriodCondition(lambda period: Q(**{f"{path}__lte": counted_until(period)}))
 
 
-def after_cut_off(path: str) -> When:
-    return When(lambda period: Q(**{f"{path}__gt": counted_until(period)}))
+def after_cut_off(path: str) -> PeriodCondition:
+    return PeriodCondition(lambda period: Q(**{f"{path}__gt": counted_until(period)}))
 
 
-def begun(path: str) -> When:
+def begun(path: str) -> PeriodCondition:
     """Begun by the cut-off day; what has no date has always been."""
     return ~after_cut_off(path)
 
 
-def not_ended(path: str) -> When:
+def not_ended(path: str) -> PeriodCondition:
     """Not ended by the cut-off day; what ends on it is over."""
     return ~by_cut_off(path)

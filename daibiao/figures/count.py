@@ -14,11 +14,11 @@ from django.db.models.aggregates import Aggregate
 from daibiao.audit.versions import Versions
 from daibiao.figures import count_cache
 from daibiao.figures.catalogue import FIGURES
-from daibiao.figures.conditions import When
+from daibiao.figures.conditions import PeriodCondition
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, Aggregation, Number, normalize_number
-from daibiao.figures.narrowing import the_figure
-from daibiao.figures.prepared import PLACEHOLDERS, CountScope, Prepared, Values, prepare
+from daibiao.figures.narrowing import require_figure
+from daibiao.figures.prepared import PLACEHOLDERS, CompiledQuery, CountScope, Values, prepare
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
@@ -28,7 +28,7 @@ TENTH = Decimal("0.1")
 
 
 @dataclass(frozen=True)
-class Counted:
+class FigureResult:
     """One figure's value and how many rows are behind it; of a rate also its two parts."""
 
     figure: Figure
@@ -49,7 +49,7 @@ class Counted:
         return self.figure.without_rows if self.value is None else ""
 
 
-Counts = dict[str, Counted]
+Counts = dict[str, FigureResult]
 
 
 def count(
@@ -109,7 +109,7 @@ def _by_source(figures: Iterable[Figure]) -> dict[Source, list[Figure]]:
     needed: dict[str, Figure] = {}
     for figure in figures:
         codes = [figure.numerator, figure.denominator]
-        needed |= {f.code: f for f in (the_figure(code) for code in codes if code)}
+        needed |= {f.code: f for f in (require_figure(code) for code in codes if code)}
         if figure.kind in {Kind.STOCK, Kind.FLOW}:
             needed[figure.code] = figure
     sources: dict[Source, list[Figure]] = {}
@@ -136,7 +136,7 @@ def _query_source(
         together: Values = first.union(*others, all=True) if others else first
         return together
 
-    def prepare_range() -> Prepared:
+    def prepare_range() -> CompiledQuery:
         keys = {"pk__gte": PLACEHOLDERS[0], "pk__lt": PLACEHOLDERS[1]}
         return prepare(("count in part", codes), scope, lambda: build_query(**keys))
 
@@ -155,7 +155,7 @@ def _aggregates(figures: Sequence[Figure], period: Period) -> dict[str, Aggregat
     return aggregates
 
 
-def _conditions(figures: Sequence[Figure]) -> dict[When, str]:
+def _conditions(figures: Sequence[Figure]) -> dict[PeriodCondition, str]:
     """Name each distinct condition, so that its rows are counted once."""
     conditions = dict.fromkeys(figure.where for figure in figures)
     return {where: f"rows{n}" for n, where in enumerate(conditions)}
@@ -168,31 +168,35 @@ def _counts_from_row(figures: Sequence[Figure], values: Mapping[str, Any]) -> Co
         rows = values.get(names[figure.where]) or 0
         value = rows if figure.measure is COUNT else normalize_number(values.get(f"value{n}"))
         has_no_value = bool(figure.without_rows) and not rows
-        counts[figure.code] = Counted(figure, None if has_no_value else value, rows)
+        counts[figure.code] = FigureResult(figure, None if has_no_value else value, rows)
     return counts
 
 
-def _name(figure: Figure, townships: QuerySet[Township], period: Period) -> Counted:
+def _name(figure: Figure, townships: QuerySet[Township], period: Period) -> FigureResult:
     rows = list(figure.rows(townships, period))
-    return Counted(figure, figure.read(rows) if figure.read else None, len(rows))
+    return FigureResult(figure, figure.read(rows) if figure.read else None, len(rows))
 
 
 def _with_rates(counts: Counts, figures: Iterable[Figure]) -> Counts:
     return {f.code: _rate(f, counts) if f.kind is Kind.RATE else counts[f.code] for f in figures}
 
 
-def _rate(figure: Figure, counts: Counts) -> Counted:
+def _rate(figure: Figure, counts: Counts) -> FigureResult:
     above, below = counts[figure.numerator], counts[figure.denominator]
     if above.value is None or below.value is None:
-        return Counted(figure, None, above.rows)
+        return FigureResult(figure, None, above.rows)
     numerator, denominator = _number(above), _number(below)
     compute = figure.from_two.compute if figure.from_two else rate
     value = compute(numerator, denominator)
-    return Counted(figure, value, above.rows, numerator, denominator)
+    return FigureResult(figure, value, above.rows, numerator, denominator)
 
 
-def _number(counted: Counted) -> Number:
+def _number(counted: FigureResult) -> Number:
     """Raises TypeError where a rate is made of a name."""
     if isinstance(counted.value, int | Decimal):
         return counted.value
     raise TypeError(f"{counted.figure.code} is no number")
+
+
+# Names of earlier releases.
+Counted = FigureResult

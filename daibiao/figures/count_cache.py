@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable, Iterator
 
 from daibiao.audit.versions import Versions
-from daibiao.figures.prepared import Prepared, Row
-from daibiao.lib.kept import Kept
+from daibiao.figures.prepared import CompiledQuery, Row
+from daibiao.lib.kept import LruCache
 
 MIN_RANGE_ROWS = 1024
 MAX_RANGES = 16  # per table; all but the last are equally long
@@ -17,12 +17,12 @@ NO_END = 2**62
 CACHE_SIZE = 4000  # a town has 35 sources, each in up to 16 ranges
 LAST_KEY = "last_key"  # the column that says how long the table is
 
-_results: Kept[list[Row]] = Kept(CACHE_SIZE)
+_results: LruCache[list[Row]] = LruCache(CACHE_SIZE)
 _last_keys: dict[Hashable, int] = {}
 
 
 def read_cached(
-    whole: Prepared, part: Callable[[], Prepared] | None, versions: Versions | None
+    whole: CompiledQuery, part: Callable[[], CompiledQuery] | None, versions: Versions | None
 ) -> list[Row]:
     """Return the rows of `whole`, querying only what a write may have changed.
 
@@ -37,7 +37,10 @@ def read_cached(
 
 
 def _count(
-    query_key: Hashable, whole: Prepared, part: Callable[[], Prepared] | None, versions: Versions
+    query_key: Hashable,
+    whole: CompiledQuery,
+    part: Callable[[], CompiledQuery] | None,
+    versions: Versions,
 ) -> list[Row]:
     last = _last_keys.get(query_key, 0)
     if part is None or last < 2 * MIN_RANGE_ROWS:
@@ -50,7 +53,7 @@ def _count(
     return rows
 
 
-def _read_ranges(part: Prepared, last: int, versions: Versions) -> Iterator[list[Row]]:
+def _read_ranges(part: CompiledQuery, last: int, versions: Versions) -> Iterator[list[Row]]:
     query_key = (part.database, part.statement, part.params)
     other_versions = versions.of(part.reads - {part.table})
     for keys in key_ranges(last):

@@ -20,7 +20,7 @@ from daibiao.events.columns import CAMPAIGN
 from daibiao.events.models import Attendance
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.comparisons import AGAINST, comparison_figure
-from daibiao.figures.conditions import When, has
+from daibiao.figures.conditions import PeriodCondition, has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.listing import forms_of, list_figure
 from daibiao.figures.series import LINK_KINDS, PERSON_KINDS, columns_of, date_path_of
@@ -79,7 +79,7 @@ class Filter:
         is_except = self.column.choices and self.column != TIME and self.value.startswith(EXCEPT)
         return self.value.removeprefix(EXCEPT).split(".") if is_except else []
 
-    def where(self, figure: Figure) -> When:
+    def where(self, figure: Figure) -> PeriodCondition:
         if self.excluded:
             return ~has(**{f"{self.column.field}__in": ["", *self.excluded]})
         if self.column == TIME:
@@ -87,13 +87,13 @@ class Filter:
         if self.column.kind is Holds.PERSONS:
             return self._with_person(figure, self.column.field)
         is_named = self.column.kind in (*LINK_KINDS, Holds.PERSON)
-        if self.column.others_in in COMPANION_FIELDS:
+        if self.column.import_hints.overflow_field in COMPANION_FIELDS:
             return has(**{f"{self.column.field}__name": self.value}) | self._with_person(
-                figure, self.column.others_in
+                figure, self.column.import_hints.overflow_field
             )
         return has(**{f"{self.column.field}__name" if is_named else self.column.field: self.value})
 
-    def _with_person(self, figure: Figure, links: str) -> When:
+    def _with_person(self, figure: Figure, links: str) -> PeriodCondition:
         """By the rows' keys: to join several persons to a row would count it several times."""
         register = figure.source.register
         if register is None:
@@ -108,7 +108,9 @@ def filter_columns(figure: Figure) -> list[Column]:
     if figure.kind is Kind.RATE:
         above, below = (BY_CODE[code] for code in (figure.numerator, figure.denominator))
         return [
-            c for c in filter_columns(above) if c in filter_columns(below) or _keeps_base(figure, c)
+            c
+            for c in filter_columns(above)
+            if c in filter_columns(below) or _has_fixed_base(figure, c)
         ]
     columns = (column for column in columns_of(figure) if column.kind in FILTERABLE_KINDS)
     own = [c for c in columns if not c.restricted and c.field not in MUTABLE_FIELDS]
@@ -116,7 +118,7 @@ def filter_columns(figure: Figure) -> list[Column]:
     return [*own, TIME] if date_path_of(figure) else own
 
 
-def _keeps_base(rate: Figure, column: Column) -> bool:
+def _has_fixed_base(rate: Figure, column: Column) -> bool:
     return rate.code in FIXED_BASE_RATES and column.name_of == "campaign"
 
 
@@ -134,7 +136,12 @@ def _name_columns(figure: Figure) -> list[Column]:
     )
     theirs = [column for column in people if _is_linked(register.model, column.field)]
     of_event = [CAMPAIGN] if register.model is Attendance else []
-    return [*theirs, *of_event, *register.beside, *(c for c in register.columns if c.name_of)]
+    return [
+        *theirs,
+        *of_event,
+        *register.extra_columns,
+        *(c for c in register.columns if c.name_of),
+    ]
 
 
 def _is_linked(model: type[Model], field: str) -> bool:
@@ -189,7 +196,7 @@ def _sum_figure(code: str, figures: Sequence[Figure | None]) -> Figure | None:
     return replace(known[0], code=code, name=f"{name}合计", counts=counts, where=where)
 
 
-def the_figure(code: str) -> Figure:
+def require_figure(code: str) -> Figure:
     """Raises KeyError for a code that no figure has."""
     figure = figure_of(code)
     if figure is None:
@@ -249,16 +256,16 @@ def _is_valid_value(column: Column, value: str) -> bool:
 
 
 def _filtered_figure(figure: Figure, filters: Sequence[Filter]) -> Figure:
-    words = "、".join(condition.label for condition in filters)
+    label = "、".join(condition.label for condition in filters)
     counted = "、".join(f"{condition.column.heading}为“{condition.label}”" for condition in filters)
-    of_base = [condition for condition in filters if not _keeps_base(figure, condition.column)]
+    of_base = [condition for condition in filters if not _has_fixed_base(figure, condition.column)]
     where = figure.where
     for only in filters if figure.kind is not Kind.RATE else ():
         where &= only.where(figure)
     return replace(
         figure,
         code=code_of(figure.code, filters),
-        name=f"{figure.name}（{words}）",
+        name=f"{figure.name}（{label}）",
         counts=f"{figure.counts}；只数{counted}的",
         where=where,
         numerator=code_of(figure.numerator, filters) if figure.numerator else "",
@@ -266,7 +273,7 @@ def _filtered_figure(figure: Figure, filters: Sequence[Filter]) -> Figure:
     )
 
 
-def _dated_within(figure: Figure, stretch: str) -> When:
+def _dated_within(figure: Figure, stretch: str) -> PeriodCondition:
     """As in `series.py`, a step without a date takes that of its row."""
     path, own = date_path_of(figure), figure.source.day
     if own in ("", path):

@@ -47,7 +47,7 @@ class CountScope:
 
 
 @dataclass(frozen=True)
-class Prepared:
+class CompiledQuery:
     """A compiled query.
 
     `converters` are Django's, by column index. `table` is the label of the queried model, empty if
@@ -101,17 +101,17 @@ def _tables() -> dict[str, Any]:
     return {model._meta.db_table: model for model in models}
 
 
-_prepared: dict[Hashable, Prepared] = {}
+_prepared: dict[Hashable, CompiledQuery] = {}
 
 
-def prepare(name: Hashable, scope: CountScope, build_query: Callable[[], Values]) -> Prepared:
+def prepare(name: Hashable, scope: CountScope, build_query: Callable[[], Values]) -> CompiledQuery:
     """Return the compiled query, calling `build_query` only on a cache miss.
 
     `name` and `scope` must identify it fully. Every column needs an alias, from `values(name=…)` or
     `annotate(name=…)`.
     """
     if scope.key is None:
-        return Prepared()
+        return CompiledQuery()
     key = (name, scope.key)
     cached = _prepared.get(key)
     if cached is None:
@@ -131,13 +131,13 @@ def read_prepared(
     return list(prepare(name, CountScope(townships, tuple(periods)), build_query).read())
 
 
-def _compile(rows: Values) -> Prepared:
+def _compile(rows: Values) -> CompiledQuery:
     compiler = rows.query.get_compiler(rows.db)
     try:
         statement, params = compiler.as_sql()
     except EmptyResultSet:
-        return Prepared()
+        return CompiledQuery()
     columns = [column[0] for column in (compiler.select or ())[: compiler.col_count]]
     converters = compiler.get_converters(columns)
     table = rows.model._meta.label
-    return Prepared(rows.db, statement, tuple(params), table, converters)
+    return CompiledQuery(rows.db, statement, tuple(params), table, converters)

@@ -12,7 +12,7 @@ from django.db.models import F, QuerySet
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, Number
-from daibiao.figures.narrowing import the_figure
+from daibiao.figures.narrowing import require_figure
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
@@ -22,7 +22,7 @@ ALL = slice(None)
 
 
 @dataclass(frozen=True)
-class RowBehind:
+class CountedRow:
     """One row: `gives` is its weight in a sum, or the thing that is counted once.
 
     `noted_as` are the (table, key) pairs under which an import may have noted its line.
@@ -38,12 +38,12 @@ class RowBehind:
 
 def counted_by(figure: Figure) -> Figure:
     """The figure whose rows are shown: of a rate its numerator."""
-    return the_figure(figure.numerator) if figure.kind is Kind.RATE else figure
+    return require_figure(figure.numerator) if figure.kind is Kind.RATE else figure
 
 
-def rows_behind(
+def list_counted_rows(
     figure: Figure, townships: QuerySet[Township], period: Period, stretch: slice = ALL
-) -> Iterator[RowBehind]:
+) -> Iterator[CountedRow]:
     """The rows by their day; `stretch` are those of one page."""
     shown = counted_by(figure)
     source = shown.source
@@ -56,7 +56,7 @@ def rows_behind(
         yield _build_row(source, row)
 
 
-def recount_rows(figure: Figure, rows: Iterable[RowBehind]) -> Number:
+def recount_rows(figure: Figure, rows: Iterable[CountedRow]) -> Number:
     """Recompute the figure, or a rate's numerator, from its rows in Python."""
     return counted_by(figure).measure.of_rows(row.gives for row in rows)
 
@@ -78,13 +78,13 @@ def _columns(figure: Figure) -> dict[str, Any]:
     return columns | noted
 
 
-def _build_row(source: Source, row: dict[str, Any]) -> RowBehind:
+def _build_row(source: Source, row: dict[str, Any]) -> CountedRow:
     noted = tuple(
         (table, row[f"noted{n}"])
         for n, (table, _) in enumerate(source.noted_as)
         if row[f"noted{n}"] is not None
     )
-    return RowBehind(
+    return CountedRow(
         id=row["key"],
         register=source.register.slug if source.register else "",
         date=row.get("on"),
@@ -98,4 +98,4 @@ def _title(source: Source, row: dict[str, Any]) -> str:
     titles = [source.title_words.format(row["said"] or "")]
     if source.register and source.subtitle:
         titles.append(source.register.column(source.subtitle).label(row["also_said"]))
-    return " ".join(words for words in titles if words)
+    return " ".join(text for text in titles if text)

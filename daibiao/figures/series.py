@@ -32,7 +32,7 @@ BLANK_LABEL = "未填"
 
 
 @dataclass(frozen=True)
-class Point:
+class MonthValue:
     """A month by its first day."""
 
     month: date
@@ -40,7 +40,7 @@ class Point:
 
 
 @dataclass(frozen=True)
-class Share:
+class BreakdownPart:
     """`key` is what the column holds; None where it is empty."""
 
     key: object
@@ -59,20 +59,20 @@ def parts_add_up(figure: Figure) -> bool:
 
 def by_month(
     figures: Iterable[Figure], townships: QuerySet[Township], period: Period
-) -> dict[str, list[Point]]:
+) -> dict[str, list[MonthValue]]:
     """Every month of the period, empty ones as 0; one query for each source and date."""
     return by_months(figures, townships, [period])[0]
 
 
 def by_months(
     figures: Iterable[Figure], townships: QuerySet[Township], periods: Sequence[Period]
-) -> list[dict[str, list[Point]]]:
+) -> list[dict[str, list[MonthValue]]]:
     """The months of each period, in as many queries as one period takes."""
     together: dict[tuple[Source, str], list[Figure]] = {}
     for figure in figures:
         if date_path_of(figure):
             together.setdefault((figure.source, date_path_of(figure)), []).append(figure)
-    by_period: list[dict[str, list[Point]]] = [{} for _ in periods]
+    by_period: list[dict[str, list[MonthValue]]] = [{} for _ in periods]
     for (_, path), of_source in together.items():
         rows = _daily(of_source, path, townships, periods)
         for n, period in enumerate(periods):
@@ -124,10 +124,10 @@ def _sum_by_month(rows: Iterable[Mapping[str, Any]]) -> dict[date, dict[str, Num
 
 def _points(
     figures: Sequence[Figure], counts: Mapping[date, Mapping[str, Number]], period: Period
-) -> dict[str, list[Point]]:
+) -> dict[str, list[MonthValue]]:
     return {
         figure.code: [
-            Point(month, normalize_number(counts.get(month, {}).get(f"value{n}")))
+            MonthValue(month, normalize_number(counts.get(month, {}).get(f"value{n}")))
             for month in months(period)
         ]
         for n, figure in enumerate(figures)
@@ -164,7 +164,7 @@ def _is_groupable(model: type[Model], column: Column) -> bool:
 
 def by_part(
     figure: Figure, townships: QuerySet[Township], period: Period, column: Column
-) -> list[Share]:
+) -> list[BreakdownPart]:
     """Return the figure per value of a column: largest first, blanks last."""
     rows = figure.rows(townships, period).order_by()
     # Group by key and fetch the names afterwards, so that an index covers the query. The aliases
@@ -207,9 +207,11 @@ def _names(model: type[Model], column: Column, keys: Sequence[int | None]) -> di
     return dict(named.order_by().values_list("pk", "name"))
 
 
-def _part(column: Column, value: object, number: Number, names: Mapping[object, str]) -> Share:
+def _part(
+    column: Column, value: object, number: Number, names: Mapping[object, str]
+) -> BreakdownPart:
     key = None if value in {None, ""} else value
-    return Share(key, names.get(value) or _label(column, value), number)
+    return BreakdownPart(key, names.get(value) or _label(column, value), number)
 
 
 def _label(column: Column, value: object) -> str:
@@ -218,10 +220,13 @@ def _label(column: Column, value: object) -> str:
     return column.label(value) if value not in {None, ""} else BLANK_LABEL
 
 
-def _merge_blanks(parts: Iterable[Share]) -> list[Share]:
+def _merge_blanks(parts: Iterable[BreakdownPart]) -> list[BreakdownPart]:
     """Merge the groups of "" and NULL into one."""
     blanks = [part for part in parts if part.key is None]
     known = [part for part in parts if part.key is not None]
     if not blanks:
         return known
-    return [*known, Share(None, BLANK_LABEL, normalize_number(sum(part.value for part in blanks)))]
+    return [
+        *known,
+        BreakdownPart(None, BLANK_LABEL, normalize_number(sum(part.value for part in blanks))),
+    ]

@@ -43,26 +43,26 @@ def _default_whole(code: str) -> str:
 
 
 @dataclass(frozen=True)
-class Share:
+class RowContribution:
     """One row's contribution to a figure."""
 
     figure: Figure
     gives: Number
 
 
-def shares_of(
+def contributions_of(
     places: Sequence[tuple[str, int]],
     township: Township,
     period: Period,
     not_in: Collection[str] = (),
-) -> list[Share]:
+) -> list[RowContribution]:
     """Return a row's contributions, in catalogue order.
 
     `places` are its (table, key) pairs, nearest first. Each source that may hold the row takes one
     query; the registers in `not_in` are skipped.
     """
     scope = CountScope(Township.objects.filter(pk=township.pk), (period,))
-    shares: list[Share] = []
+    shares: list[RowContribution] = []
     for source, figures in _by_source().items():
         elsewhere = source.register is not None and source.register.slug in not_in
         path, key = ("", 0) if elsewhere else _row_lookup(source, places)
@@ -93,7 +93,7 @@ def _row_lookup(source: Source, places: Sequence[tuple[str, int]]) -> tuple[str,
 
 def _in_source(
     source: Source, figures: Sequence[Figure], path: str, key: int, scope: CountScope
-) -> list[Share]:
+) -> list[RowContribution]:
     (period,) = scope.periods
 
     def build_query() -> Values:
@@ -109,4 +109,4 @@ def _in_source(
     contributions = [
         (figure, normalize_number(row.get(f"value{n}"))) for n, figure in enumerate(figures)
     ]
-    return [Share(figure, number) for figure, number in contributions if number]
+    return [RowContribution(figure, number) for figure, number in contributions if number]

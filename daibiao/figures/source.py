@@ -59,7 +59,7 @@ def register_source(
         day=register.day or day,
         title=register.title,
         subtitle=register.subtitle,
-        by_name=register.by_name,
+        by_name=register.listable_by_title,
         noted_as=((table(register.model), "pk"), *also),
     )
 

@@ -10,7 +10,7 @@ from datetime import date
 
 from django.db.models import Q, TextChoices
 
-from daibiao.figures.conditions import When
+from daibiao.figures.conditions import PeriodCondition
 from daibiao.lib.periods import Period
 from daibiao.registers.columns import Column, Kind
 
@@ -57,11 +57,11 @@ def days_of(stretch: str, period: Period) -> Period:
     return Period(date(year, int(first), 1), date(year, ends, monthrange(year, ends)[1]))
 
 
-def within(path: str, stretch: str) -> When:
+def within(path: str, stretch: str) -> PeriodCondition:
     """Dated in that part of the year; what the period leaves out stays out."""
 
     def condition(period: Period) -> Q:
         days = days_of(stretch, period)
         return Q(**{f"{path}__range": (days.first, days.last)})
 
-    return When(condition)
+    return PeriodCondition(condition)

@@ -13,9 +13,9 @@ from django.db.models import Count, F, Q, QuerySet
 
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.catalogue.suggestions import PAPERS
-from daibiao.figures.count import Counted
+from daibiao.figures.count import FigureResult
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.narrowing import CACHE_SIZE, filters_of, the_figure
+from daibiao.figures.narrowing import CACHE_SIZE, filters_of, require_figure
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
@@ -35,7 +35,7 @@ _ANY_YEAR = Period.year(2000)
 
 
 def unfilled_warnings(
-    counts: Iterable[Counted], townships: QuerySet[Township], period: Period
+    counts: Iterable[FigureResult], townships: QuerySet[Township], period: Period
 ) -> dict[str, str]:
     """Map the code of each unreliable 0 to a warning; one query per register that has a 0."""
     counts = list(counts)
@@ -56,7 +56,7 @@ def unfilled_warnings(
 
 
 def _unconfirmed_topics(
-    counts: Iterable[Counted], townships: QuerySet[Township], period: Period
+    counts: Iterable[FigureResult], townships: QuerySet[Township], period: Period
 ) -> dict[str, str]:
     """Counts of suggestions by field, zero or not, are unknown while any lacks its field."""
     codes = [
@@ -80,12 +80,12 @@ def counted_by_figures() -> frozenset[tuple[str, str]]:
     )
 
 
-def _is_zero(counted: Counted) -> bool:
+def _is_zero(counted: FigureResult) -> bool:
     return (counted.numerator if counted.figure.kind is Kind.RATE else counted.value) == 0
 
 
 def _numerator_or_self(figure: Figure) -> Figure:
-    return the_figure(figure.numerator) if figure.kind is Kind.RATE else figure
+    return require_figure(figure.numerator) if figure.kind is Kind.RATE else figure
 
 
 @lru_cache(CACHE_SIZE)

@@ -14,51 +14,61 @@ from daibiao.audit.actions import Note
 from daibiao.audit.actions import note as note_in_audit
 from daibiao.files import store
 from daibiao.files.models import Attachment
-from daibiao.files.pictures import SHORT_SIDE, Picture, small
-from daibiao.files.pictures import kept as made_fit
-from daibiao.files.rules import ENDINGS, LARGEST, MOST_IN_A_ROW, FileKind, NotTaken, kind_of, named
+from daibiao.files.pictures import SHORT_SIDE, Picture, make_thumbnail
+from daibiao.files.pictures import normalize_picture as made_fit
+from daibiao.files.rules import (
+    EXTENSIONS,
+    MAX_ATTACHMENT_BYTES,
+    MAX_FILES_PER_ROW,
+    FileKind,
+    FileRejected,
+    clean_file_name,
+    kind_of,
+)
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
 from daibiao.registers.voiding import NeedsReason
 
 _CONTENT_FIELDS = ("brought", "digest", "size", "width", "height")
 EMPTY = "是空的（0 字节），请重新选一份"
-FULL = f"没有加：一条最多 {MOST_IN_A_ROW} 个文件，请先移除不要的"
+FULL = f"没有加：一条最多 {MAX_FILES_PER_ROW} 个文件，请先移除不要的"
 
 
 @dataclass(frozen=True)
-class Brought:
+class IncomingFile:
     """An uploaded file."""
 
     name: str
     content: bytes
 
 
-def attach(*, row: Model, township: int, file: Brought, by: Author) -> Attachment:
+def attach(*, row: Model, township: int, file: IncomingFile, by: Author) -> Attachment:
     """Store the file and attach it to `row`.
 
     Raises NotAllowed, or NotTaken with a message meant to follow the file name.
     """
     by.must_write(township)
-    attachment = kept(file)
-    hang(attachment=attachment, row=row, township=township, by=by)
+    attachment = store_file(file)
+    link_attachment(attachment=attachment, row=row, township=township, by=by)
     return attachment
 
 
-def kept(file: Brought, side: int = SHORT_SIDE) -> Attachment:
+def store_file(file: IncomingFile, side: int = SHORT_SIDE) -> Attachment:
     """Store the bytes and return an unsaved Attachment. Raises NotTaken.
 
     Cleanup spares unattached bytes for one day.
     """
     if not file.content:
-        raise NotTaken(EMPTY)
-    if len(file.content) > LARGEST:
-        raise NotTaken(f"超过 {LARGEST // 1_000_000} MB，请缩小或拆开再加")
+        raise FileRejected(EMPTY)
+    if len(file.content) > MAX_ATTACHMENT_BYTES:
+        raise FileRejected(f"超过 {MAX_ATTACHMENT_BYTES // 1_000_000} MB，请缩小或拆开再加")
     return _store_upload(file, side)
 
 
 @transaction.atomic
-def hang(*, attachment: Attachment, row: Model, township: int | None, by: Author) -> None:
+def link_attachment(
+    *, attachment: Attachment, row: Model, township: int | None, by: Author
+) -> None:
     """Link a stored attachment to `row`. Raises NotTaken, NotAllowed.
 
     For a county row `township` is None and the caller must check permission.
@@ -69,9 +79,9 @@ def hang(*, attachment: Attachment, row: Model, township: int | None, by: Author
     type(row)._default_manager.select_for_update().get(pk=row.pk)
     if (
         Attachment.objects.filter(table=attachment.table, row=attachment.row).count()
-        >= MOST_IN_A_ROW
+        >= MAX_FILES_PER_ROW
     ):
-        raise NotTaken(FULL)
+        raise FileRejected(FULL)
     try:
         if township is None:
             attachment.full_clean()
@@ -79,11 +89,11 @@ def hang(*, attachment: Attachment, row: Model, township: int | None, by: Author
         else:
             save(row=attachment, township=township, by=by)
     except ValidationError as error:
-        raise NotTaken("；".join(error.messages)) from error
+        raise FileRejected("；".join(error.messages)) from error
     _audit(attachment, "attach", {"file": attachment.name}, by)
 
 
-def hang_picture(
+def attach_picture(
     *, row: Model, township: int | None, brought: str, picture: Picture, by: Author
 ) -> Attachment:
     """Attach an already processed picture; `brought` is the digest of its original.
@@ -93,7 +103,7 @@ def hang_picture(
     if township is not None:
         by.must_write(township)
     attachment = Attachment(
-        kind=FileKind.PICTURE, name=f"图{ENDINGS[FileKind.PICTURE]}", brought=brought
+        kind=FileKind.PICTURE, name=f"图{EXTENSIONS[FileKind.PICTURE]}", brought=brought
     )
     attachment.width, attachment.height, attachment.size = (
         picture.width,
@@ -101,23 +111,25 @@ def hang_picture(
         len(picture.content),
     )
     attachment.digest = store.put(picture.content)
-    store.put_small(attachment.digest, small(picture.content))
-    hang(attachment=attachment, row=row, township=township, by=by)
+    store.put_thumbnail(attachment.digest, make_thumbnail(picture.content))
+    link_attachment(attachment=attachment, row=row, township=township, by=by)
     return attachment
 
 
 @transaction.atomic
-def hand_on(*, files: Iterable[Attachment], row: Model, township: int | None, by: Author) -> None:
+def copy_attachments(
+    *, files: Iterable[Attachment], row: Model, township: int | None, by: Author
+) -> None:
     """Attach the same files to `row`, independently of the row they came from."""
     for file in files:
         store.touch(file.digest)
         values = {
             field: getattr(file, field) for field in (*_CONTENT_FIELDS, "kind", "name", "words")
         }
-        hang(attachment=Attachment(**values), row=row, township=township, by=by)
+        link_attachment(attachment=Attachment(**values), row=row, township=township, by=by)
 
 
-def _store_upload(file: Brought, side: int) -> Attachment:
+def _store_upload(file: IncomingFile, side: int) -> Attachment:
     """Store the bytes before any database row refers to them."""
     upload_digest = store.digest_of(file.content)
     existing = Attachment.objects.filter(brought=upload_digest).first()
@@ -125,7 +137,7 @@ def _store_upload(file: Brought, side: int) -> Attachment:
         return _reuse_stored(existing, file)
     kind = kind_of(file.content)
     attachment = Attachment(
-        kind=kind, name=named(file.name, kind, file.content), brought=upload_digest
+        kind=kind, name=clean_file_name(file.name, kind, file.content), brought=upload_digest
     )
     content = file.content
     if kind is FileKind.PICTURE:
@@ -134,15 +146,15 @@ def _store_upload(file: Brought, side: int) -> Attachment:
         attachment.width, attachment.height = picture.width, picture.height
     attachment.digest, attachment.size = store.put(content), len(content)
     if kind is FileKind.PICTURE:
-        store.put_small(attachment.digest, small(content))
+        store.put_thumbnail(attachment.digest, make_thumbnail(content))
     return attachment
 
 
-def _reuse_stored(existing: Attachment, file: Brought) -> Attachment:
+def _reuse_stored(existing: Attachment, file: IncomingFile) -> Attachment:
     """Build an attachment from an identical earlier upload, without processing it again."""
     kind = FileKind(existing.kind)
     values = {field: getattr(existing, field) for field in _CONTENT_FIELDS}
-    return Attachment(kind=kind, name=named(file.name, kind, file.content), **values)
+    return Attachment(kind=kind, name=clean_file_name(file.name, kind, file.content), **values)
 
 
 @transaction.atomic
@@ -153,7 +165,7 @@ def describe(*, attachment: Attachment, words: str, by: Author) -> None:
 
 
 @transaction.atomic
-def take_off(*, attachment: Attachment, reason: str, by: Author) -> None:
+def detach(*, attachment: Attachment, reason: str, by: Author) -> None:
     """Detach the file and log the reason. Raises NeedsReason, NotAllowed."""
     by.must_write(attachment.township_id or 0)
     if not reason.strip():
@@ -180,7 +192,9 @@ def clean(*, by: Author) -> int:
     for label in list(tables):
         _clean_table(label, by)
     used = set(Attachment.objects.values_list("digest", flat=True))
-    unused = [path for path in store.old_ones() if path.name.removesuffix(store.SMALL) not in used]
+    unused = [
+        path for path in store.find_stale_files() if path.name.removesuffix(store.SMALL) not in used
+    ]
     for path in unused:
         path.unlink(missing_ok=True)
     return len({path.name.removesuffix(store.SMALL) for path in unused})
@@ -195,3 +209,12 @@ def _clean_table(label: str, by: Author) -> None:
         orphans.setdefault(attachment.township_id or 0, []).append(attachment)
     for township, rows in orphans.items():
         delete(rows=rows, township=township, by=by, verb="detach")
+
+
+# Names of earlier releases.
+Brought = IncomingFile
+hand_on = copy_attachments
+hang = link_attachment
+hang_picture = attach_picture
+kept = store_file
+take_off = detach

@@ -5,7 +5,7 @@ from __future__ import annotations
 from django.db import models
 from django.utils import timezone
 
-from daibiao.files.rules import LONGEST_NAME, FileKind
+from daibiao.files.rules import MAX_NAME_LENGTH, FileKind
 from daibiao.places.models import Township
 
 
@@ -20,7 +20,7 @@ class Attachment(models.Model):
     table = models.CharField("表", max_length=60)
     row = models.BigIntegerField("行编号")
     kind = models.CharField("种类", max_length=8, choices=FileKind)
-    name = models.CharField("文件名", max_length=LONGEST_NAME)
+    name = models.CharField("文件名", max_length=MAX_NAME_LENGTH)
     words = models.CharField("说明", max_length=100, blank=True)
     digest = models.CharField("内容校验", max_length=64, db_index=True)
     brought = models.CharField("原件校验", max_length=64, db_index=True)

@@ -10,12 +10,12 @@ from threading import Lock
 
 from PIL import Image, ImageOps
 
-from daibiao.files.rules import NotTaken
+from daibiao.files.rules import FileRejected
 
 FORMATS = ("JPEG", "PNG", "WEBP")
-MOST_PIXELS = 60_000_000  # what is unpacked into memory at once
+MAX_PIXELS = 60_000_000  # what is unpacked into memory at once
 # a camera's own JPEG is read at a quarter of its size: the largest telephones make 200 million
-MOST_BY_A_CAMERA = 210_000_000
+MAX_CAMERA_PIXELS = 210_000_000
 LARGE = 24_000_000  # larger ones are unpacked one after another, each takes up to 300 MB
 SHORT_SIDE = 1920  # of an A4 page 230 dots an inch: small print stays readable
 PHONE_SIDE = (
@@ -45,11 +45,11 @@ class Picture:
     height: int
 
 
-def kept(content: bytes, side: int = SHORT_SIDE) -> Picture:
+def normalize_picture(content: bytes, side: int = SHORT_SIDE) -> Picture:
     """Return a JPEG whose short side is at most `side`. Raises NotTaken if damaged or too large."""
     with _open_image(content) as image:
         _check_pixel_count(
-            image.size, MOST_BY_A_CAMERA if _is_baseline_jpeg(image) else MOST_PIXELS
+            image.size, MAX_CAMERA_PIXELS if _is_baseline_jpeg(image) else MAX_PIXELS
         )
         lock = _LARGE_DECODE_LOCK if image.width * image.height > LARGE else nullcontext()
         with lock:
@@ -57,23 +57,23 @@ def kept(content: bytes, side: int = SHORT_SIDE) -> Picture:
 
 
 def _scale_to_jpeg(image: Image.Image, side: int) -> Picture:
-    image.draft(None, fitting(image.size, side))  # unpacked at a part of its size where that does
-    _check_pixel_count(image.size, MOST_PIXELS)
+    image.draft(None, fit_size(image.size, side))  # unpacked at a part of its size where that does
+    _check_pixel_count(image.size, MAX_PIXELS)
     try:
         upright = ImageOps.exif_transpose(image)
-        upright.thumbnail(fitting(upright.size, side), Image.Resampling.LANCZOS)
+        upright.thumbnail(fit_size(upright.size, side), Image.Resampling.LANCZOS)
         return _as_jpeg(_on_white(upright), QUALITY)
     except DECODER_ERRORS as error:
-        raise NotTaken(DAMAGED) from error
+        raise FileRejected(DAMAGED) from error
 
 
-def of_a_paper(content: bytes, cut: tuple[float, float, float, float]) -> Picture:
+def convert_document_picture(content: bytes, cut: tuple[float, float, float, float]) -> Picture:
     """Convert a document's picture, cropped by the fractions `cut` (left, top, right, bottom).
 
     Raises NotTaken, also for drawings that only Word can render.
     """
     with _open_image(content, (*FORMATS, "GIF", "BMP", "TIFF")) as image:
-        _check_pixel_count(image.size, MOST_PIXELS)
+        _check_pixel_count(image.size, MAX_PIXELS)
         if not any(cut):
             return _scale_to_jpeg(image, PHONE_SIDE)
         left, top, right, bottom = cut
@@ -82,14 +82,14 @@ def of_a_paper(content: bytes, cut: tuple[float, float, float, float]) -> Pictur
         try:
             cropped = image.crop((*box, round((1 - bottom) * height)))
         except DECODER_ERRORS as error:
-            raise NotTaken(DAMAGED) from error
+            raise FileRejected(DAMAGED) from error
         return _scale_to_jpeg(cropped, PHONE_SIDE)
 
 
 def _check_pixel_count(size: tuple[int, int], limit: int) -> None:
     """Check the size in the file header, before decoding."""
     if size[0] * size[1] > limit:
-        raise NotTaken(f"有 {size[0]}×{size[1]} 点，太大了，请先缩小再加")
+        raise FileRejected(f"有 {size[0]}×{size[1]} 点，太大了，请先缩小再加")
 
 
 def _is_baseline_jpeg(image: Image.Image) -> bool:
@@ -97,8 +97,8 @@ def _is_baseline_jpeg(image: Image.Image) -> bool:
     return image.format == "JPEG" and not image.info.get("progressive")
 
 
-def small(content: bytes) -> bytes:
-    """A thumbnail of a picture that `kept` has made."""
+def make_thumbnail(content: bytes) -> bytes:
+    """A thumbnail of a picture that `normalize_picture` has made."""
     with _open_image(content) as image:
         image.draft(None, (THUMBNAIL_SIDE, THUMBNAIL_SIDE))
         image.thumbnail((THUMBNAIL_SIDE, THUMBNAIL_SIDE), Image.Resampling.LANCZOS)
@@ -108,18 +108,20 @@ def small(content: bytes) -> bytes:
 DAMAGED = "已损坏，打不开，请重新拍一张或重新存一份"
 
 
-def fitting(size: tuple[int, int], side: int = SHORT_SIDE) -> tuple[int, int]:
+def fit_size(size: tuple[int, int], side: int = SHORT_SIDE) -> tuple[int, int]:
     """Scale `size` down by its short side, so that a long screenshot stays readable."""
     factor = min(1, side / max(1, min(size)))
     return round(size[0] * factor), round(size[1] * factor)
 
 
 def _open_image(content: bytes, formats: tuple[str, ...] = FORMATS) -> Image.Image:
-    Image.MAX_IMAGE_PIXELS = None  # only the head is read here; `kept` sets a limit of its own
+    Image.MAX_IMAGE_PIXELS = (
+        None  # only the head is read here; `normalize_picture` sets a limit of its own
+    )
     try:
         return Image.open(BytesIO(content), formats=formats)
     except DECODER_ERRORS as error:
-        raise NotTaken(DAMAGED) from error
+        raise FileRejected(DAMAGED) from error
 
 
 def _on_white(image: Image.Image) -> Image.Image:

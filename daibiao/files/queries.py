@@ -6,8 +6,8 @@ from django.db.models import Count, Model, OuterRef, Subquery
 from django.db.models.functions import Coalesce
 
 from daibiao.files.models import Attachment
-from daibiao.files.pictures import small
-from daibiao.files.store import path_of, put_small
+from daibiao.files.pictures import make_thumbnail
+from daibiao.files.store import path_of, put_thumbnail
 
 
 def files_of(row: Model) -> list[Attachment]:
@@ -16,7 +16,7 @@ def files_of(row: Model) -> list[Attachment]:
     return sorted(rows, key=lambda file: not file.is_picture)
 
 
-def how_many(table: type[Model], key: str = "pk") -> Coalesce:
+def file_count_annotation(table: type[Model], key: str = "pk") -> Coalesce:
     """Return an annotation that counts the files of the `table` row identified by `key`."""
     attachments = Attachment.objects.filter(table=table._meta.label, row=OuterRef(key)).order_by()
     counted = attachments.values("row").annotate(files=Count("pk")).values("files")
@@ -28,9 +28,14 @@ def content_of(attachment: Attachment) -> bytes:
     return path_of(attachment.digest).read_bytes()
 
 
-def small_of(attachment: Attachment) -> bytes:
+def thumbnail_of(attachment: Attachment) -> bytes:
     """Return the thumbnail, regenerating it if missing."""
     path = path_of(attachment.digest, small=True)
     if not path.is_file():
-        put_small(attachment.digest, small(content_of(attachment)))
+        put_thumbnail(attachment.digest, make_thumbnail(content_of(attachment)))
     return path.read_bytes()
+
+
+# Names of earlier releases.
+how_many = file_count_annotation
+small_of = thumbnail_of

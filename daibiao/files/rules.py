@@ -10,13 +10,13 @@ from zipfile import BadZipFile, ZipFile
 from django.db.models import TextChoices
 
 from daibiao.files.sounds import MEDIA as OF_SOUNDS
-from daibiao.files.sounds import sound_of
+from daibiao.files.sounds import detect_audio_format
 from daibiao.lib.refusal import Refused
 
-LARGEST = 30_000_000  # bytes of one file
-MOST_IN_A_ROW = 40
+MAX_ATTACHMENT_BYTES = 30_000_000  # bytes of one file
+MAX_FILES_PER_ROW = 40
 MACROS = "vbaProject.bin"
-LONGEST_NAME = 120
+MAX_NAME_LENGTH = 120
 
 
 class FileKind(TextChoices):
@@ -29,7 +29,7 @@ class FileKind(TextChoices):
     VOICE = "voice", "录音"
 
 
-ENDINGS = {
+EXTENSIONS = {
     FileKind.PICTURE: ".jpg",
     FileKind.PDF: ".pdf",
     FileKind.WORD: ".docx",
@@ -44,7 +44,7 @@ MEDIA = {
 PARTS = {"word/document.xml": FileKind.WORD, "xl/workbook.xml": FileKind.SHEET}
 
 
-class NotTaken(Refused):
+class FileRejected(Refused):
     """This file cannot be attached."""
 
 
@@ -76,9 +76,9 @@ def kind_of(content: bytes) -> FileKind:
         return FileKind.PDF
     if content[:4] == b"PK\x03\x04":
         return _detect_office_kind(content)
-    if sound_of(content):
+    if detect_audio_format(content):
         return FileKind.VOICE
-    raise NotTaken(
+    raise FileRejected(
         next(
             (message for matches, message in UNSUPPORTED_FORMATS if matches(content)),
             UNKNOWN_FORMAT_MESSAGE,
@@ -91,26 +91,26 @@ def _detect_office_kind(content: bytes) -> FileKind:
         with ZipFile(BytesIO(content)) as parts:
             names = parts.namelist()
     except BadZipFile as error:
-        raise NotTaken("已损坏，打不开，请重新存一份") from error
+        raise FileRejected("已损坏，打不开，请重新存一份") from error
     if any(name.endswith(MACROS) for name in names):
-        raise NotTaken("带有宏（小程序），请另存为不带宏的 docx 或 xlsx")
+        raise FileRejected("带有宏（小程序），请另存为不带宏的 docx 或 xlsx")
     file_kind = next((kind for part, kind in PARTS.items() if part in names), None)
     if file_kind is None:
-        raise NotTaken("是压缩包，请解开后把里面的照片一起选上")
+        raise FileRejected("是压缩包，请解开后把里面的照片一起选上")
     return file_kind
 
 
-def named(name: str, kind: FileKind, content: bytes) -> str:
+def clean_file_name(name: str, kind: FileKind, content: bytes) -> str:
     """Return the name without folders or control characters, and with its true extension."""
     bare = re.split(r"[/\\]", name)[-1]
     bare = re.sub(r"[\x00-\x1f\x7f\u202a-\u202e\u2066-\u2069]", "", bare).strip(" .")
-    sound = sound_of(content) if kind is FileKind.VOICE else None
-    ending = sound.ending if sound else ENDINGS[kind]
+    sound = detect_audio_format(content) if kind is FileKind.VOICE else None
+    ending = sound.ending if sound else EXTENSIONS[kind]
     stem = bare.rpartition(".")[0] or bare or kind.label
-    return stem[: LONGEST_NAME - len(ending)] + ending
+    return stem[: MAX_NAME_LENGTH - len(ending)] + ending
 
 
-def media_of(kind: str, name: str) -> str:
+def mime_type_of(kind: str, name: str) -> str:
     """Return the MIME type."""
     if kind == FileKind.VOICE:
         return OF_SOUNDS[name[name.rindex(".") :]]

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from django.conf import settings
 
-from daibiao.lib.whole_file import in_the_making
+from daibiao.lib.whole_file import atomic_file
 
 FOLDER = "attached"
 SMALL = ".small"
@@ -45,17 +45,17 @@ def touch(digest: str) -> bool:
     return False
 
 
-def put_small(digest: str, content: bytes) -> None:
+def put_thumbnail(digest: str, content: bytes) -> None:
     _write(path_of(digest, small=True), content)
 
 
 def _write(path: Path, content: bytes) -> None:
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-    with in_the_making(path) as made:
+    with atomic_file(path) as made:
         made.write_bytes(content)
 
 
-def is_whole(digest: str) -> bool:
+def is_intact(digest: str) -> bool:
     """Whether the file exists and matches its digest."""
     path = path_of(digest)
     if not path.is_file():
@@ -64,7 +64,7 @@ def is_whole(digest: str) -> bool:
         return hashlib.file_digest(stream, "sha256").hexdigest() == digest
 
 
-def old_ones() -> Iterator[Path]:
+def find_stale_files() -> Iterator[Path]:
     """Yield the stored files that have not been touched for a day."""
     for path in folder().glob("*/*"):
         if path.is_file() and time.time() - path.stat().st_mtime > GRACE_PERIOD:

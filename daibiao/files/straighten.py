@@ -12,7 +12,7 @@ SEARCH_REDUCTION = 3
 MAX_TILT_TENTHS = 50  # of a degree
 
 
-def straightened(data: bytes) -> bytes:
+def deskew_picture(data: bytes) -> bytes:
     """The picture as a PNG; the data unchanged if it is no picture."""
     try:
         with Image.open(BytesIO(data), formats=("PNG", "JPEG")) as opened:

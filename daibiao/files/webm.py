@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 # values of TrackType (RFC 9559, 5.1.4.1.3)
-PICTURES = 1
-SPEECH = 2
+VIDEO_TRACK = 1
+AUDIO_TRACK = 2
 SEGMENT = 0x18538067
 TRACKS = 0x1654AE6B
 TRACK = 0xAE
@@ -21,7 +21,7 @@ MAX_VINT_BYTES = 8
 MAX_ELEMENTS = 10_000  # elements that are looked at
 
 
-def tracks_of(content: bytes) -> set[int]:
+def read_track_types(content: bytes) -> set[int]:
     """Return the TrackType values; empty if there are none or the file is not WebM."""
     return {int.from_bytes(value, "big") for value in _iter_track_types(content)}
 

@@ -54,7 +54,7 @@ def _write_scope(standard: HomeStandard, by: Author) -> tuple[int, Author]:
 
 
 @transaction.atomic
-def keep_standard(
+def save_standard(
     *, standard: HomeStandard, wanted: Mapping[str, Evidence], by: Author
 ) -> HomeStandard:
     """New items are added; one that left the list is no longer required and keeps its checks."""
@@ -115,8 +115,8 @@ def _sync_equipment(check: HomeCheck, township: int, by: Author) -> None:
     )
     good = [thing for thing in things if thing.condition in USABLE and thing.quantity != 0]
     condition = CONDITIONS[Result(check.result)]
-    mended = [] if good else things[-1:]
-    for thing in mended if check.result == Result.HAS else good:
+    repaired = [] if good else things[-1:]
+    for thing in repaired if check.result == Result.HAS else good:
         thing.condition, thing.quantity = condition, thing.quantity or None
         save(row=thing, township=township, by=by)
     if not things and condition != Condition.MISSING:
@@ -162,3 +162,7 @@ def retire_home(*, home: Home, on: date, into: Home | None, by: Author) -> Home:
             group.home = into
             save(row=group, township=home.township_id, by=by)
     return home
+
+
+# Names of earlier releases.
+keep_standard = save_standard

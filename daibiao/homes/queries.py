@@ -9,7 +9,7 @@ from datetime import date
 
 from django.db.models import F, Q, QuerySet
 
-from daibiao.events.queries import Announced, announced
+from daibiao.events.queries import ReminderSpec, find_planned_reminders
 from daibiao.homes.kinds.receptions import REGISTER
 from daibiao.homes.kinds.standards import Evidence, Result
 from daibiao.homes.models import HomeCheck, HomeStandard, HouseRule, Reception, StandardItem
@@ -27,8 +27,8 @@ STANDARD = standard((NOTICE_DAYS,))
 def due(township: Township, today: date, limits: Limits = STANDARD) -> list[Due]:
     """Return the work list items for planned reception days, in one query."""
     notice = limits.get(NOTICE_DAYS, Limit(0, ""))
-    book = Announced(REGISTER, "接待日", "登记接待", notice.number, notice.source)
-    return announced(township, today, [book])
+    spec = ReminderSpec(REGISTER, "接待日", "登记接待", notice.number, notice.source)
+    return find_planned_reminders(township, today, [spec])
 
 
 def rules_on(township: Township, on: date) -> list[HouseRule]:
@@ -50,7 +50,7 @@ def standards_for(township: Township) -> QuerySet[HomeStandard]:
     return standards.order_by(F("county").asc(nulls_last=True), "pk")
 
 
-def furniture_of(township: Township) -> tuple[str, ...]:
+def required_equipment(township: Township) -> tuple[str, ...]:
     """Return the equipment that the standards in force require."""
     items = StandardItem.objects.filter(
         standard__in=standards_for(township), evidence=Evidence.EQUIPMENT, required=True
@@ -121,3 +121,7 @@ def duties_of_year(home: Home, today: date) -> Counter[Person]:
         event__held_on__gt=months_after(today, -12),
     )
     return Counter(who for row in rows.prefetch_related("on_duty") for who in row.on_duty.all())
+
+
+# Names of earlier releases.
+furniture_of = required_equipment

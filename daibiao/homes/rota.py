@@ -8,7 +8,7 @@ from collections.abc import Hashable, Iterable, Mapping, Sequence
 from datetime import date
 from typing import TypeVar
 
-from daibiao.lib.days import days_named
+from daibiao.lib.days import format_days
 from daibiao.lib.periods import Period
 
 T = TypeVar("T", bound=Hashable)
@@ -41,7 +41,7 @@ def _months(period: Period) -> Iterable[tuple[int, int]]:
     return [(month // 12, month % 12 + 1) for month in range(first, last + 1)]
 
 
-def share_out(
+def assign_duties(
     days: Sequence[date], deputies: Sequence[T], served: Mapping[T, int], each: int
 ) -> list[tuple[date, list[T]]]:
     """Assign `each` deputies to every day, preferring those with the fewest duties so far."""
@@ -58,7 +58,7 @@ def share_out(
     return rota
 
 
-def rule_of(days: Iterable[date]) -> str:
+def describe_pattern(days: Iterable[date]) -> str:
     """Return the pattern of most days (每月15日, 每月第三个星期五, 每个星期五), or "" if none."""
     dates = sorted(set(days))
     if len(dates) < MIN_PATTERN_DAYS:
@@ -86,9 +86,9 @@ def _week_and_weekday(day: date) -> tuple[int, int]:
     return (day.day - 1) // DAYS_OF_A_WEEK, day.weekday()
 
 
-def in_words(days: Iterable[date]) -> str:
+def describe_days(days: Iterable[date]) -> str:
     """List the days (3月15日、7月20日), or summarise them if there are many."""
     dates = sorted(set(days))
     if len(dates) > MAX_LISTED_DAYS:
-        return rule_of(dates) or f"{days_named(dates[:MAX_LISTED_DAYS])}等{len(dates)}天"
-    return days_named(dates)
+        return describe_pattern(dates) or f"{format_days(dates[:MAX_LISTED_DAYS])}等{len(dates)}天"
+    return format_days(dates)

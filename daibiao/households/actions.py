@@ -7,7 +7,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from daibiao.households.kinds.pairings import in_charge
+from daibiao.households.kinds.pairings import active_pairings
 from daibiao.households.models import (
     AssistancePlan,
     Household,
@@ -31,7 +31,7 @@ def unlink_household(*, pairing: Pairing, on: date, by: Author) -> Pairing:
 
 
 @transaction.atomic
-def pass_on(
+def reassign_household(
     *, household: Household, deputy: Person, on: date, by: Author, instead_of: Person | None = None
 ) -> Pairing:
     """Put the household in the charge of another deputy; the pairing before ends that day.
@@ -40,7 +40,7 @@ def pass_on(
     where that deputy has it already or had begun later.
     """
     rows = Pairing.objects.select_for_update().filter(household=household, until=None)
-    active = in_charge(rows.order_by("pk"))
+    active = active_pairings(rows.order_by("pk"))
     previous = next((one for one in active if instead_of in {None, one.deputy}), None)
     if previous is not None:
         if previous.deputy_id == deputy.pk:
@@ -93,3 +93,7 @@ def carry_out(*, measure: PlanMeasure, on: date, by: Author) -> PlanMeasure:
         plan.measures_done = dated
         save(row=plan, township=plan.township_id, by=by)
     return measure
+
+
+# Names of earlier releases.
+pass_on = reassign_household

@@ -6,7 +6,7 @@ from itertools import chain
 
 from django.db import transaction
 
-from daibiao.files.actions import take_off
+from daibiao.files.actions import detach
 from daibiao.files.queries import files_of
 from daibiao.households.models import AssistancePlan, Household, Visit
 from daibiao.registers.actions import save
@@ -25,7 +25,7 @@ PERSONAL_FIELDS: dict[type[PersonalRow], tuple[str, ...]] = {
 
 
 @transaction.atomic
-def forget(*, household: Household, reason: str, by: Author) -> int:
+def anonymize_household(*, household: Household, reason: str, by: Author) -> int:
     """Takes name, words and photographs out of everything about the household.
 
     Returns how many rows no longer name it. Raises NeedsReason, NotAllowed.
@@ -39,7 +39,7 @@ def forget(*, household: Household, reason: str, by: Author) -> int:
     rows: list[PersonalRow] = [*visits, *plans, household]
     for row in rows:
         for file in files_of(row):
-            take_off(attachment=file, reason=reason, by=by)
+            detach(attachment=file, reason=reason, by=by)
         row.head = pseudonym
         for name in PERSONAL_FIELDS[type(row)]:
             setattr(row, name, "")

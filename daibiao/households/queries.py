@@ -11,7 +11,7 @@ from typing import Any
 from django.db.models import Count, Min
 
 from daibiao.households.kinds.households import REGISTER
-from daibiao.households.kinds.pairings import in_charge, named
+from daibiao.households.kinds.pairings import active_pairings, named
 from daibiao.households.models import AssistancePlan, Household, IncomeSurvey, Pairing, Visit
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Township
@@ -35,7 +35,7 @@ class HouseholdHistory:
     @property
     def now(self) -> list[Pairing]:
         """The pairings that have not ended, the leading one first."""
-        return in_charge(reversed(self.pairings))
+        return active_pairings(reversed(self.pairings))
 
     @property
     def in_order(self) -> list[Pairing]:
@@ -73,7 +73,7 @@ def total_of(survey: IncomeSurvey) -> Decimal | None:
     return None if None in kinds else sum(map(Decimal, kinds), Decimal())
 
 
-def kept_of(household: Household, today: date, most: int = SHOWN_VISITS) -> HouseholdHistory:
+def load_history(household: Household, today: date, most: int = SHOWN_VISITS) -> HouseholdHistory:
     """Return the history with up to `most` visits, in seven queries."""
     filters = {"household": household, "standing": Standing.CONFIRMED}
     visits = Visit.objects.filter(**filters).select_related("deputy").prefetch_related("companions")
@@ -120,3 +120,7 @@ def _reassignment_due(row: Mapping[str, Any]) -> Due:
         address_of=ActionPage.ROW,
         words="待改派",
     )
+
+
+# Names of earlier releases.
+kept_of = load_history

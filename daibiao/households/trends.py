@@ -29,7 +29,7 @@ _GENERIC_WORDS = re.compile(r"技术|技能|培训|知识|种植|养殖|管理")
 
 
 @dataclass(frozen=True)
-class Earned:
+class MeanIncome:
     """`mean` is in yuan for a household; None where so few households would be recognised."""
 
     households: int
@@ -39,11 +39,11 @@ class Earned:
 @dataclass(frozen=True)
 class Trade:
     name: str
-    years: tuple[Earned | None, ...]
+    years: tuple[MeanIncome | None, ...]
 
 
 @dataclass(frozen=True)
-class WishedTraining:
+class RequestedTraining:
     """`held` and `planned` are the trainings of the year that fit it."""
 
     skill: str
@@ -58,7 +58,7 @@ class WishedTraining:
         return self.households - self.registered
 
 
-def earned(town: Township) -> tuple[tuple[int, ...], list[Trade]]:
+def compute_income_trends(town: Township) -> tuple[tuple[int, ...], list[Trade]]:
     """Return the latest survey years, oldest first, and income by trade, the commonest first."""
     is_complete = Q(**{f"{kind}__isnull": False for kind in INCOMES})
     surveys = IncomeSurvey.objects.filter(
@@ -83,18 +83,18 @@ def earned(town: Township) -> tuple[tuple[int, ...], list[Trade]]:
     return years, [Trade(ALL, tuple(_overall_mean(surveyed[year]) for year in years)), *trades]
 
 
-def _overall_mean(trades: Mapping[str, tuple[int, Decimal]]) -> Earned:
+def _overall_mean(trades: Mapping[str, tuple[int, Decimal]]) -> MeanIncome:
     number = sum(number for number, _ in trades.values())
     return _mean(number, sum((total for _, total in trades.values()), Decimal()))
 
 
-def _mean(number: int, total: Decimal) -> Earned:
-    return Earned(
+def _mean(number: int, total: Decimal) -> MeanIncome:
+    return MeanIncome(
         number, (total / number).quantize(Decimal(1)) if number >= MIN_HOUSEHOLDS else None
     )
 
 
-def _means_by_trade(trades: Mapping[str, tuple[int, Decimal]]) -> dict[str, Earned]:
+def _means_by_trade(trades: Mapping[str, tuple[int, Decimal]]) -> dict[str, MeanIncome]:
     """Return the mean income by trade, suppressing small groups.
 
     At least three households are suppressed together, so the total does not reveal their income.
@@ -103,11 +103,11 @@ def _means_by_trade(trades: Mapping[str, tuple[int, Decimal]]) -> dict[str, Earn
     for name, (number, total) in sorted(trades.items(), key=lambda trade: trade[1][0]):
         is_suppressed = number < MIN_HOUSEHOLDS or 0 < suppressed < MIN_HOUSEHOLDS
         suppressed += number if is_suppressed else 0
-        means[name] = Earned(number, None) if is_suppressed else _mean(number, total)
+        means[name] = MeanIncome(number, None) if is_suppressed else _mean(number, total)
     return means
 
 
-def wishes(town: Township, period: Period) -> list[WishedTraining]:
+def find_requested_trainings(town: Township, period: Period) -> list[RequestedTraining]:
     """Return the wanted skills, most wanted first, including 想学… in the period's visit notes."""
     by_skill: dict[str, dict[int, str]] = defaultdict(dict)
     for skill, household, village in _wanted_skills(town, period):
@@ -143,9 +143,9 @@ def _wanted_skills(town: Township, period: Period) -> Iterator[tuple[str, int, s
 
 def _match_trainings(
     skill: str, households: Mapping[int, str], courses: Iterable[Event]
-) -> WishedTraining:
-    fitting = [event for event in courses if fits(skill, f"{event.title}{event.industry}")]
-    return WishedTraining(
+) -> RequestedTraining:
+    fitting = [event for event in courses if teaches_skill(skill, f"{event.title}{event.industry}")]
+    return RequestedTraining(
         skill=skill,
         households=len(households),
         villages=tuple(dict.fromkeys(filter(None, households.values()))),
@@ -154,7 +154,7 @@ def _match_trainings(
     )
 
 
-def fits(skill: str, course: str) -> bool:
+def teaches_skill(skill: str, course: str) -> bool:
     """Whether the course teaches the skill, as 肉牛养殖 does 养牛."""
     chars = set(_GENERIC_WORDS.sub("", skill) or skill)
     return len(chars & set(course)) >= MIN_OVERLAP * len(chars)

@@ -16,7 +16,7 @@ else:
 POLL_INTERVAL = 0.2  # seconds between two tries
 
 
-def hold(handle: int) -> bool:
+def try_lock(handle: int) -> bool:
     """Try to lock the file without waiting; return whether it worked."""
     try:
         if sys.platform == "win32":
@@ -29,10 +29,10 @@ def hold(handle: int) -> bool:
 
 
 @contextmanager
-def alone(file: Path, patience: float) -> Iterator[bool]:
-    """Wait up to `patience` seconds for the lock and yield whether it was acquired."""
-    deadline = time.monotonic() + patience
+def exclusive_lock(file: Path, timeout: float) -> Iterator[bool]:
+    """Wait up to `timeout` seconds for the lock and yield whether it was acquired."""
+    deadline = time.monotonic() + timeout
     with file.open("ab") as stream:
-        while not (held := hold(stream.fileno())) and time.monotonic() < deadline:
+        while not (held := try_lock(stream.fileno())) and time.monotonic() < deadline:
             time.sleep(POLL_INTERVAL)
         yield held

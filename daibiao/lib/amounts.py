@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import Any
 
 from daibiao.lib.numerals import to_chinese
-from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.lib.tidy import is_nothing, remove_spaces
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,7 +84,7 @@ def read(value: Any) -> Amount:
 @lru_cache(maxsize=65536)
 def read_text(text: str) -> Amount:
     """Parse a number and its unit; 约, 余 and 多 set `about`."""
-    bare = _COMMAS.sub("", squeezed(text)).replace("．", ".")
+    bare = _COMMAS.sub("", remove_spaces(text)).replace("．", ".")
     if "万" in bare:
         bare = _AND_THOUSANDS.sub(lambda match: f"{match[1]}.{match[2]}{match[3] or ''}万", bare)
         bare = _MYRIAD_AND_DIGIT.sub(r"\1.\2万", bare)  # 8万5 is 8.5万
@@ -169,7 +169,7 @@ def plain(number: int | Decimal) -> int | Decimal:
 
 def labelled(text: str) -> list[tuple[str, int]]:
     """The numbers of a text with their words: 代表18人、群众65人 → [("代表", 18), ("群众", 65)]."""
-    pairs, bare = [], squeezed(text)
+    pairs, bare = [], remove_spaces(text)
     if _NUMBER_FIRST.fullmatch(bare):  # 15名代表和26名群众
         found = [(label, digits) for digits, label in _NUMBER_THEN_LABEL.findall(bare)]
     else:

@@ -1,7 +1,7 @@
 """Bigram tokens for searching Chinese text for words of any length.
 
-A text that contains a word has all tokens that `asked` returns. The converse can fail for words of
-over two characters, so callers must recheck the matches.
+A text that contains a word has all tokens that `query_tokens` returns. The converse can fail for
+words of over two characters, so callers must recheck the matches.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ def tokens(texts: Iterable[str]) -> dict[str, None]:
     return dict.fromkeys(grams)
 
 
-def asked(word: str) -> tuple[tuple[str, ...], tuple[str, ...]]:
+def query_tokens(word: str) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Return the exact tokens and token prefixes that any text containing `word` has."""
     exact: dict[str, None] = {}
     prefixes: dict[str, None] = {}

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 
 @contextmanager
-def calm_collector() -> Iterator[None]:
+def reduced_gc() -> Iterator[None]:
     """Raise the GC thresholds; collection otherwise takes a tenth of a large import's time."""
     thresholds = gc.get_threshold()
     gc.set_threshold(1_000_000, 20, 100)

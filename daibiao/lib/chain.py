@@ -11,7 +11,7 @@ from enum import StrEnum
 from daibiao.lib.tidy import half_width
 
 
-class Says(StrEnum):
+class ReplyKind(StrEnum):
     """What a link says of whoever stands in it."""
 
     COMES = "comes"
@@ -22,7 +22,7 @@ class Says(StrEnum):
 
 
 @dataclass(frozen=True)
-class Link:
+class ChainEntry:
     """One entry: the original `line`, and the `names` left after removing symbols and keywords.
 
     `by_proxy` means that it has 代 or 替, which may also be a surname. `guests` counts companions
@@ -31,7 +31,7 @@ class Link:
 
     line: str
     names: str
-    says: Says = Says.COMES
+    kind: ReplyKind = ReplyKind.COMES
     words: str = ""
     reason: str = ""
     by_proxy: bool = False
@@ -46,7 +46,12 @@ _ME_TOO = re.compile(r"[+加]\s*[1一](?!\d|\s*[人位个])")
 _GUESTS = re.compile(r"[+加带]\s*(\d{1,2}|[一二两三])(?:\s*[人位个])?")
 _SMILEY = re.compile(r"\[(?:[A-Za-z]{1,8}|强|玫瑰|抱拳|握手|微笑|鲜花|庆祝|合十|爱心|赞|鼓掌)\]")
 _PROXY = re.compile(r"代(?!表)|替")
-_LEAVE = ((Says.SICK, "病假"), (Says.PRIVATE, "事假"), (Says.LEAVE, "请假"), (Says.LEAVE, "告假"))
+_LEAVE = (
+    (ReplyKind.SICK, "病假"),
+    (ReplyKind.PRIVATE, "事假"),
+    (ReplyKind.LEAVE, "请假"),
+    (ReplyKind.LEAVE, "告假"),
+)
 _AWAY = re.compile(
     r"(?:来|去|到|参加|赶)不了|不(?:能|去|来)?(?:参加|到|来|去)|无法(?:参加|到会|出席)|缺席"
 )
@@ -58,7 +63,7 @@ _EDGES = " ,，。.、;；:：!！~-—_()（）"
 COUNTS = {"一": 1, "两": 2, "二": 2, "三": 3}
 
 
-def read_chain(text: str) -> tuple[Link, ...]:
+def read_chain(text: str) -> tuple[ChainEntry, ...]:
     """The links of a chain; a list without numbers gives one link a line."""
     lines = _split_entries(text)
     return tuple(link for line in lines if (link := _parse_entry(line)) is not None)
@@ -94,7 +99,7 @@ def _with_speakers(lines: list[str]) -> Iterator[str]:
     yield who
 
 
-def _parse_entry(line: str) -> Link | None:
+def _parse_entry(line: str) -> ChainEntry | None:
     text = _strip_emoji(line)
     if not text.strip(_EDGES):
         return None
@@ -109,10 +114,10 @@ def _parse_entry(line: str) -> Link | None:
         bare, reason = (before, after.strip(_EDGES)) if before.strip(_EDGES) else (after, "")
     else:
         bare = _COMES.sub(" ", bare)
-    return Link(
+    return ChainEntry(
         line=line,
         names=bare.strip(_EDGES),
-        says=presence,
+        kind=presence,
         words=keyword,
         reason=reason,
         by_proxy=bool(_PROXY.search(bare)),
@@ -120,12 +125,12 @@ def _parse_entry(line: str) -> Link | None:
     )
 
 
-def _presence_in(line: str) -> tuple[Says, str]:
+def _presence_in(line: str) -> tuple[ReplyKind, str]:
     for presence, keyword in _LEAVE:
         if keyword in line:
             return presence, keyword
     away = _AWAY.search(line)
-    return (Says.STAYS_AWAY, away[0]) if away else (Says.COMES, "")
+    return (ReplyKind.STAYS_AWAY, away[0]) if away else (ReplyKind.COMES, "")
 
 
 def _number(text: str) -> int:

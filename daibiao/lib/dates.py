@@ -1,7 +1,7 @@
 """Parse dates as people write them.
 
-`read(value)` returns a `Written` with the days and months in a cell. A missing year stays None for
-the caller to resolve.
+`read(value)` returns a `ParsedDates` with the days and months in a cell. A missing year stays None
+for the caller to resolve.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ OLDEST_SERIAL = 7300
 LATEST_SERIAL = 73050
 
 
-class Day(NamedTuple):
+class PartialDate(NamedTuple):
     """A day, month or year as written; None where it is left out."""
 
     year: int | None
@@ -31,13 +31,13 @@ class Day(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Written:
+class ParsedDates:
     """The parsed `days`, in order; `span` means that they are the two ends of a range.
 
     `turned` marks an ambiguous date such as 1/8/2021, read with the month first.
     """
 
-    days: tuple[Day, ...] = ()
+    days: tuple[PartialDate, ...] = ()
     span: bool = False
     serial: bool = False
     unclear: bool = False
@@ -45,11 +45,11 @@ class Written:
     rest: str = ""
 
     @property
-    def impossible(self) -> Day | None:
+    def impossible(self) -> PartialDate | None:
         return next((day for day in self.days if not _exists(day)), None)
 
 
-NOTHING = Written()
+NOTHING = ParsedDates()
 _CHINESE = re.compile(
     r"[〇○零一二三四五六七八九十廿]+(?=\s*[年月日号])|(?<=月)[一二三四五六七八九十廿]+"
 )
@@ -109,10 +109,10 @@ _COMMON_FORMAT = re.compile(
 )
 
 
-def read(value: Any) -> Written:
+def read(value: Any) -> ParsedDates:
     """Parse a cell value: a date, a serial number or text."""
     if isinstance(value, dt.date):
-        return Written((Day(value.year, value.month, value.day),))
+        return ParsedDates((PartialDate(value.year, value.month, value.day),))
     if isinstance(value, bool) or value is None or value == "":
         return NOTHING
     if isinstance(value, int | float):
@@ -121,15 +121,15 @@ def read(value: Any) -> Written:
 
 
 @lru_cache(maxsize=16384)
-def read_text(text: str) -> Written:
+def read_text(text: str) -> ParsedDates:
     """Parse text holding one or more dates, a range, a month or a serial number."""
     if usual := _COMMON_FORMAT.fullmatch(text):
         year, month, day = (int(part) if part else None for part in usual.groups())
-        return Written((Day(year, month, day),))
+        return ParsedDates((PartialDate(year, month, day),))
     return _read_any(text)
 
 
-def _read_any(text: str) -> Written:
+def _read_any(text: str) -> ParsedDates:
     plain = _normalize(text)
     if not plain or is_nothing(plain):
         return NOTHING
@@ -138,10 +138,10 @@ def _read_any(text: str) -> Written:
     days, span, at = _scan(plain)
     if not days:
         when = _DONE_ON.fullmatch(text.strip())
-        return replace(read_text(when[2]), rest=when[1]) if when else Written(rest=plain)
+        return replace(read_text(when[2]), rest=when[1]) if when else ParsedDates(rest=plain)
     turned = any(_is_order_ambiguous(match) for match in _YEAR_LAST.finditer(plain))
     rest = plain[at:].strip(" 。，,;；、前起止的")
-    return Written(tuple(days), span=span, turned=turned, rest=rest)
+    return ParsedDates(tuple(days), span=span, turned=turned, rest=rest)
 
 
 def month_first(text: str) -> bool | None:
@@ -152,7 +152,7 @@ def month_first(text: str) -> bool | None:
     return int(match[1]) <= MONTHS
 
 
-def day_first(written: Written) -> Written:
+def day_first(written: ParsedDates) -> ParsedDates:
     """Return `written` with day and month swapped."""
     days = tuple(day._replace(month=day.day, day=day.month) for day in written.days)
     return replace(written, days=days, turned=False)
@@ -198,7 +198,7 @@ def _expand_twenty(numeral: str) -> str:
 
 
 @lru_cache(maxsize=4096)
-def _parse_number(number: float) -> Written:
+def _parse_number(number: float) -> ParsedDates:
     whole = int(number)
     if number != whole:
         return _parse_fraction(number)
@@ -207,24 +207,24 @@ def _parse_number(number: float) -> Written:
         return read_text(text)
     if OLDEST_SERIAL < whole < LATEST_SERIAL:
         day = EPOCH + dt.timedelta(days=whole)
-        return Written((Day(day.year, day.month, day.day),), serial=True)
+        return ParsedDates((PartialDate(day.year, day.month, day.day),), serial=True)
     if 1900 < whole < 2100:
-        return Written((Day(whole),))
-    return Written(rest=text)
+        return ParsedDates((PartialDate(whole),))
+    return ParsedDates(rest=text)
 
 
-def _parse_fraction(number: float) -> Written:
+def _parse_fraction(number: float) -> ParsedDates:
     """The day that was typed as a number: 7.3 is 3 July, or 30 July that lost its zero."""
     if OLDEST_SERIAL < number < LATEST_SERIAL:
         return _parse_number(float(int(number)))
     text = f"{number:.2f}".rstrip("0")
     written = read_text(text)
     last = text.partition(".")[2]
-    return Written(written.days, unclear=len(last) == 1 and last in "123", rest=written.rest)
+    return ParsedDates(written.days, unclear=len(last) == 1 and last in "123", rest=written.rest)
 
 
-def _scan(text: str) -> tuple[list[Day], bool, int]:
-    days: list[Day] = []
+def _scan(text: str) -> tuple[list[PartialDate], bool, int]:
+    days: list[PartialDate] = []
     at, span = _skip_preposition(text)
     while at < len(text):
         next_day = _next_day(text, at, days)
@@ -247,38 +247,38 @@ def _skip_preposition(text: str) -> tuple[int, bool]:
     return (match.end() if match else 0), False
 
 
-def _next_day(text: str, at: int, before: list[Day]) -> tuple[Day, int] | None:
+def _next_day(text: str, at: int, before: list[PartialDate]) -> tuple[PartialDate, int] | None:
     if match := _YEAR_LAST.match(text, at):
         month, day = int(match[1]), int(match[3])
         if month > MONTHS:
             month, day = day, month
-        return Day(int(match[4]), month, day), match.end()
+        return PartialDate(int(match[4]), month, day), match.end()
     if match := _FULL.match(text, at) or _COMPACT_DATE.match(text, at):
-        return Day(int(match[1]), int(match[2]), int(match[3])), match.end()
+        return PartialDate(int(match[1]), int(match[2]), int(match[3])), match.end()
     if match := _SHORT_YEAR.match(text, at):
-        return Day(2000 + int(match[1]), int(match[3]), int(match[4])), match.end()
+        return PartialDate(2000 + int(match[1]), int(match[3]), int(match[4])), match.end()
     if match := _SHORT_YEAR_MONTH.match(text, at):
-        return Day(2000 + int(match[1]), int(match[2]), None, match[3] or ""), match.end()
+        return PartialDate(2000 + int(match[1]), int(match[2]), None, match[3] or ""), match.end()
     if match := _YEAR_MONTH.match(text, at) or _COMPACT_MONTH.match(text, at):
         part = match[3] if match.re is _YEAR_MONTH else ""
-        return Day(int(match[1]), int(match[2]), None, part or ""), match.end()
+        return PartialDate(int(match[1]), int(match[2]), None, part or ""), match.end()
     return _without_year(text, at, before[-1] if before else None)
 
 
-def _without_year(text: str, at: int, last: Day | None) -> tuple[Day, int] | None:
+def _without_year(text: str, at: int, last: PartialDate | None) -> tuple[PartialDate, int] | None:
     year = last.year if last else None
     if match := _MONTH_DAY.match(text, at):
-        return Day(year, int(match[1]), int(match[2])), match.end()
+        return PartialDate(year, int(match[1]), int(match[2])), match.end()
     if match := _MONTH.match(text, at):
-        return Day(year, int(match[1]), None, match[2] or ""), match.end()
+        return PartialDate(year, int(match[1]), None, match[2] or ""), match.end()
     if last and last.day and (match := _DAY.match(text, at)):
-        return Day(year, last.month, int(match[1])), match.end()
+        return PartialDate(year, last.month, int(match[1])), match.end()
     if not last and (match := _YEAR.match(text, at)):
-        return Day(int(match[1])), match.end()
+        return PartialDate(int(match[1])), match.end()
     return None
 
 
-def _exists(day: Day) -> bool:
+def _exists(day: PartialDate) -> bool:
     if day.month is None:
         return True
     try:

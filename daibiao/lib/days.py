@@ -7,7 +7,7 @@ from datetime import date
 from itertools import groupby
 
 
-def days_named(days: Iterable[date]) -> str:
+def format_days(days: Iterable[date]) -> str:
     """The days in words: 3月15日、7月20日; of one month 3月15日、20日."""
     months = groupby(sorted(set(days)), key=lambda day: (day.year, day.month))
     return "、".join(_of_month(month, list(dates)) for (_, month), dates in months)

@@ -101,8 +101,8 @@ def _date(notice: Notice, name: str, year: int, month: int, day: int) -> date | 
         return None
 
 
-def _check_weekday(notice: Notice, name: str, day: date, aside: str | None) -> None:
-    real, match = WEEKDAYS[day.weekday()], WEEKDAY.search(aside or "")
+def _check_weekday(notice: Notice, name: str, day: date, remark: str | None) -> None:
+    real, match = WEEKDAYS[day.weekday()], WEEKDAY.search(remark or "")
     if match and match[1].translate(WEEKEND_AS) != real:
         words = f"{day.year}年{day.month}月{day.day}日"
         notice.doubts.append(f"{name}：{words}是周{real}，通知写的是周{match[1]}，年份可能不对。")

@@ -10,11 +10,11 @@ from typing import Generic, TypeVar
 Value = TypeVar("Value")
 
 
-class Kept(Generic[Value]):
+class LruCache(Generic[Value]):
     """A thread-safe, per-process LRU cache of up to `most` entries."""
 
-    def __init__(self, most: int) -> None:
-        self._most = most
+    def __init__(self, max_size: int) -> None:
+        self._most = max_size
         self._made: OrderedDict[Hashable, Value] = OrderedDict()
         self._lock = Lock()
 

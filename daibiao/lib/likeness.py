@@ -19,7 +19,7 @@ from importlib.resources import files
 SUBJECT_WEIGHT = 0.5
 PROBLEM_WEIGHT = 0.2
 CHARACTER_WEIGHT = 0.8
-ALIKE = 0.3  # minimum score of similar texts; the benchmark measures its effect
+SIMILARITY_THRESHOLD = 0.3  # minimum score of similar texts; the benchmark measures its effect
 NON_LETTER = re.compile(r"[\W\d_]")
 COMMON = frozenset(
     "的了不没上下一个来去有在到着里外就都还也是我你他们咱那这几两把被给让要能得想请月年天"
@@ -32,9 +32,9 @@ CACHE_SIZE = 20_000
 class TextTraits:
     """What a text speaks of, what is wrong with it, and the characters it is written with."""
 
-    things: frozenset[str]
-    troubles: frozenset[str]
-    signs: frozenset[str]
+    subjects: frozenset[str]
+    problems: frozenset[str]
+    characters: frozenset[str]
 
 
 def _load_synonyms() -> dict[str, list[tuple[str, str, str]]]:
@@ -61,13 +61,13 @@ def read(text: str) -> TextTraits:
     return TextTraits(frozenset(names["thing"]), frozenset(names["trouble"]), chars)
 
 
-def words_for(text: str) -> list[str]:
+def find_synonyms(text: str) -> list[str]:
     """Return all synonyms of the subjects in `text`, for finding candidate rows."""
-    things = read(text).things
+    things = read(text).subjects
     return [word for words in WORDS.values() for word, _, name in words if name in things]
 
 
-def scores(text: str, others: Sequence[str]) -> list[float]:
+def score_similarity(text: str, others: Sequence[str]) -> list[float]:
     """Return each other text's similarity from 0 to 1. Frequent terms weigh less."""
     traits, readings = read(text), [read(other) for other in others]
     subject_weights, problem_weights, char_weights = (
@@ -76,9 +76,9 @@ def scores(text: str, others: Sequence[str]) -> list[float]:
     )
     return [
         (
-            SUBJECT_WEIGHT * _cosine(traits.things, reading.things, subject_weights)
-            + PROBLEM_WEIGHT * _cosine(traits.troubles, reading.troubles, problem_weights)
-            + CHARACTER_WEIGHT * _cosine(traits.signs, reading.signs, char_weights)
+            SUBJECT_WEIGHT * _cosine(traits.subjects, reading.subjects, subject_weights)
+            + PROBLEM_WEIGHT * _cosine(traits.problems, reading.problems, problem_weights)
+            + CHARACTER_WEIGHT * _cosine(traits.characters, reading.characters, char_weights)
         )
         / (SUBJECT_WEIGHT + PROBLEM_WEIGHT + CHARACTER_WEIGHT)
         for reading in readings

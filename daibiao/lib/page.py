@@ -21,7 +21,7 @@ Size = Callable[[str], tuple[int, int]]
 InlineRenderer = Callable[[str], str]
 
 
-def as_html(text: str, address: Address, size: Size) -> str:
+def render_html(text: str, address: Address, size: Size) -> str:
     """Render the page. `address` maps a link target to its URL, `size` an image to its size."""
     inline = partial(_render_inline, address=address, size=size)
     blocks = re.split(r"\n[ \t]*\n", text.strip("\n"))

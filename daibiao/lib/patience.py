@@ -7,14 +7,14 @@ import time
 from collections.abc import Callable
 from typing import TypeVar
 
-SOON = 3.0 if sys.platform == "win32" else 0.0  # seconds; elsewhere the error is permanent
+RETRY_TIMEOUT = 3.0 if sys.platform == "win32" else 0.0  # seconds; elsewhere the error is permanent
 POLL_INTERVAL = 0.05
 Result = TypeVar("Result")
 
 
-def patiently(step: Callable[[], Result]) -> Result:
+def retry_if_locked(step: Callable[[], Result]) -> Result:
     """Read, remove or replace a file; raises PermissionError if it stays locked."""
-    deadline = time.monotonic() + SOON
+    deadline = time.monotonic() + RETRY_TIMEOUT
     while True:
         try:
             return step()

@@ -18,11 +18,11 @@ PAIR = 2  # bytes in a group
 _SEPARATORS = re.compile(r"[\s\-—–_.,，、。·]+")
 
 
-class Mistyped(Refused):
+class InvalidRecoveryCode(Refused):
     """What was typed is no recovery code; it says where."""
 
 
-def written(secret: bytes) -> str:
+def format_code(secret: bytes) -> str:
     """The secret in groups of digits: 123456 234567 …"""
     pairs = (secret[at : at + PAIR] for at in range(0, len(secret), PAIR))
     return " ".join(f"{int.from_bytes(pair) * CHECK:0{DIGITS}}" for pair in pairs)
@@ -32,9 +32,9 @@ def read(typed: str) -> bytes:
     """Decode a typed code, accepting separators and full-width digits. Raises Mistyped."""
     digits = _SEPARATORS.sub("", unicodedata.normalize("NFKC", typed))
     if not digits.isascii() or not digits.isdecimal():
-        raise Mistyped("恢复码只有数字，共8组，每组6位。请对照恢复码单再录一次。")
+        raise InvalidRecoveryCode("恢复码只有数字，共8组，每组6位。请对照恢复码单再录一次。")
     if len(digits) != GROUPS * DIGITS:
-        raise Mistyped(
+        raise InvalidRecoveryCode(
             f"恢复码共{GROUPS * DIGITS}位数字，现在是{len(digits)}位。请对照恢复码单再录一次。"
         )
     groups = [int(digits[at : at + DIGITS]) for at in range(0, len(digits), DIGITS)]
@@ -44,5 +44,7 @@ def read(typed: str) -> bytes:
         if group % CHECK or group // CHECK >= 1 << 8 * PAIR
     ]
     if wrong:
-        raise Mistyped(f"第{'、'.join(wrong)}组录错了，其余各组没有错。请对照恢复码单改正。")
+        raise InvalidRecoveryCode(
+            f"第{'、'.join(wrong)}组录错了，其余各组没有错。请对照恢复码单改正。"
+        )
     return b"".join((group // CHECK).to_bytes(PAIR) for group in groups)

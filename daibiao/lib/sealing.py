@@ -18,7 +18,7 @@ from cryptography.hazmat.primitives.kdf.hkdf import HKDF
 SECRET = 16  # 128 random bits
 
 
-class CannotOpen(ValueError):
+class DecryptionFailed(ValueError):
     """It was sealed under another key, or changed since."""
 
 
@@ -52,4 +52,4 @@ class Key:
         try:
             return self._cipher.decrypt(sealed, [context] if context else None)
         except (InvalidTag, ValueError) as error:
-            raise CannotOpen from error
+            raise DecryptionFailed from error

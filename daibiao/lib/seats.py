@@ -4,7 +4,7 @@ from __future__ import annotations
 
 BASE = 45
 PEOPLE_PER_SEAT = 1_500
-MOST = 160
+MAX_SEATS = 160
 FEW_PEOPLE = 2_000
 
 
@@ -16,4 +16,4 @@ def seats_of(population: int) -> int:
     """
     if population < 0:
         raise ValueError("a population below 0")
-    return min(MOST, BASE + population // PEOPLE_PER_SEAT)
+    return min(MAX_SEATS, BASE + population // PEOPLE_PER_SEAT)

@@ -2,7 +2,7 @@
 
 `strokes.tsv` has the mainland stroke counts of 27,584 characters (Unicode's Unihan 14,
 kTotalStrokes). Ties go by stroke shape, which `stroke_shapes.txt` has for common characters.
-`equal_ones` returns the ties that a person must resolve.
+`find_tied_names` returns the ties that a person must resolve.
 """
 
 from __future__ import annotations
@@ -39,19 +39,19 @@ def _shape_ranks() -> dict[str, int]:
     return ranks
 
 
-def order_of(name: str) -> tuple[tuple[int, int, str], ...]:
+def stroke_sort_key(name: str) -> tuple[tuple[int, int, str], ...]:
     """Return a sort key that compares character by character, so 王强 and 王建国 by the second."""
     ranks = _shape_ranks()
     return tuple((strokes(char), ranks.get(char, len(ranks)), char) for char in name)
 
 
-def by_strokes(names: Iterable[str]) -> list[str]:
-    return sorted(names, key=order_of)
+def sort_by_strokes(names: Iterable[str]) -> list[str]:
+    return sorted(names, key=stroke_sort_key)
 
 
-def equal_ones(names: Iterable[str]) -> list[tuple[str, str]]:
+def find_tied_names(names: Iterable[str]) -> list[tuple[str, str]]:
     """Neighbours whose surnames have equal numbers of strokes and a shape that is not known."""
-    pairs = pairwise(by_strokes(names))
+    pairs = pairwise(sort_by_strokes(names))
     return [
         (a, b)
         for a, b in pairs

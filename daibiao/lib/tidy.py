@@ -74,7 +74,7 @@ def tidy(text: str) -> str:
     return _SPACE.sub(" ", half_width(text)).strip()
 
 
-def squeezed(text: str) -> str:
+def remove_spaces(text: str) -> str:
     """The text without any space."""
     return _SPACE.sub("", half_width(text)) if _UNTIDY.search(text) else text
 
@@ -86,9 +86,9 @@ def may_be_ditto(text: str) -> bool:
 
 def is_ditto(text: str) -> bool:
     """Whether the cell means "same as above": 〃, 同上."""
-    return may_be_ditto(text) and _DITTO.fullmatch(squeezed(text)) is not None
+    return may_be_ditto(text) and _DITTO.fullmatch(remove_spaces(text)) is not None
 
 
 def is_nothing(text: str) -> bool:
     """Whether the text means "none": a dash, a slash, 无."""
-    return text in NOTHING or (len(text) < _LONGEST_DITTO and squeezed(text) in NOTHING)
+    return text in NOTHING or (len(text) < _LONGEST_DITTO and remove_spaces(text) in NOTHING)

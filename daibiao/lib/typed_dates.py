@@ -14,9 +14,9 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import Enum, auto
 
-from daibiao.lib.dates import Day, read_text
+from daibiao.lib.dates import PartialDate, read_text
 from daibiao.lib.refusal import Refused
-from daibiao.lib.tidy import half_width, squeezed
+from daibiao.lib.tidy import half_width, remove_spaces
 
 RELATIVE_DAYS = {"今天": 0, "昨天": -1, "前天": -2, "明天": 1, "后天": 2}
 RELATIVE_YEARS = {"前年": -2, "去年": -1, "今年": 0, "明年": 1, "后年": 2}
@@ -81,7 +81,7 @@ def parse_day(text: str, context: DateContext) -> date:
 
 def expand_shorthand(text: str, today: date) -> str:
     """Rewrite 昨天, 1118 and 去年3月5日 as ordinary dates; return any other text unchanged."""
-    bare = squeezed(half_width(text))
+    bare = remove_spaces(half_width(text))
     if bare in RELATIVE_DAYS:
         return (today + timedelta(days=RELATIVE_DAYS[bare])).isoformat()
     year = ""
@@ -102,7 +102,7 @@ def validate_day(day: date, context: DateContext) -> None:
         raise InvalidDate(f"期限{_format(day)}早于起算日期{_format(context.start)}，请核对。")
 
 
-def infer_year(text: str, day: Day, context: DateContext) -> int:
+def infer_year(text: str, day: PartialDate, context: DateContext) -> int:
     """Return the year of `day`, a day or a month that was typed as `text` without one.
 
     Raises InvalidDate, with the choices where more than one year is plausible.
@@ -134,7 +134,7 @@ def collect_completed_dates() -> Iterator[dict[str, str]]:
         _completed.reset(token)
 
 
-def _candidate_years(day: Day, context: DateContext) -> set[int]:
+def _candidate_years(day: PartialDate, context: DateContext) -> set[int]:
     years = _plausible_years(day, context)
     if slip := _slip_year(day, context):
         years.add(slip)
@@ -144,7 +144,7 @@ def _candidate_years(day: Day, context: DateContext) -> set[int]:
     return years
 
 
-def _slip_year(day: Day, context: DateContext) -> int | None:
+def _slip_year(day: PartialDate, context: DateContext) -> int | None:
     """Return the year in which the day lies just on the wrong side of today, if there is one."""
     today = context.today
     is_backfill = (context.selected_year or today.year) < today.year
@@ -157,13 +157,13 @@ def _slip_year(day: Day, context: DateContext) -> int | None:
     return near.year if day.day and abs(near - today) <= MAX_SLIP else None
 
 
-def _is_allowed(day: Day, year: int, context: DateContext) -> bool:
+def _is_allowed(day: PartialDate, year: int, context: DateContext) -> bool:
     if context.timing is Timing.PAST:
         return _in_year(day, year, context.today) <= context.today
     return not context.start or _in_year(day, year, context.start) >= context.start
 
 
-def _plausible_years(day: Day, context: DateContext) -> set[int]:
+def _plausible_years(day: PartialDate, context: DateContext) -> set[int]:
     if context.fixed_year:
         return {context.fixed_year}
     today, timing = context.today, context.timing
@@ -178,7 +178,7 @@ def _plausible_years(day: Day, context: DateContext) -> set[int]:
     return {latest.year, min(selected, latest.year)}
 
 
-def _years_after_start(day: Day, start: date, context: DateContext) -> set[int]:
+def _years_after_start(day: PartialDate, start: date, context: DateContext) -> set[int]:
     """An old matter may be written up late or dealt with now, so both dates can be meant."""
     following = _on_or_after(day, start)
     if context.timing is Timing.PAST:
@@ -199,23 +199,23 @@ def _years_of_event(latest: date, coming: date, today: date, selected: int) -> s
     return years if is_recent and selected == today.year else years | {selected}
 
 
-def _on_or_before(day: Day, limit: date) -> date:
+def _on_or_before(day: PartialDate, limit: date) -> date:
     dates = (_in_year(day, year, limit) for year in (limit.year, limit.year - 1))
     return next(candidate for candidate in dates if candidate <= limit)
 
 
-def _on_or_after(day: Day, limit: date) -> date:
+def _on_or_after(day: PartialDate, limit: date) -> date:
     dates = (_in_year(day, year, limit) for year in (limit.year, limit.year + 1))
     return next(candidate for candidate in dates if candidate >= limit)
 
 
-def _in_year(day: Day, year: int, limit: date) -> date:
+def _in_year(day: PartialDate, year: int, limit: date) -> date:
     """A bare month borrows the day of `limit`, so that the running month is on both sides of it."""
     month = day.month or 1
     return date(year, month, min(day.day or limit.day, monthrange(year, month)[1]))
 
 
-def _exists(day: Day, year: int) -> bool:
+def _exists(day: PartialDate, year: int) -> bool:
     return (day.day or 1) <= monthrange(year, day.month or 1)[1]
 
 

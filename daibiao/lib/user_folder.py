@@ -9,7 +9,7 @@ from pathlib import Path
 MARKER_FILES = ("daibiao.sqlite3", "secret_key")
 
 
-def folder_of_user(environ: Mapping[str, str], home: Path, system: str = sys.platform) -> Path:
+def user_data_folder(environ: Mapping[str, str], home: Path, system: str = sys.platform) -> Path:
     """Where programs of this system keep the data of one user."""
     if system == "win32":
         return Path(environ.get("LOCALAPPDATA") or home / "AppData/Local") / "daibiao"
@@ -19,11 +19,11 @@ def folder_of_user(environ: Mapping[str, str], home: Path, system: str = sys.pla
     return (folder if folder.is_absolute() else home / ".local/share") / "daibiao"
 
 
-def data_of_installed(environ: Mapping[str, str], here: Path, home: Path) -> Path:
+def find_data_folder(environ: Mapping[str, str], here: Path, home: Path) -> Path:
     """Return the per-user data folder, or the legacy `here/var` if that holds our files.
 
     The check matters because many folders, such as the filesystem root, have an unrelated `var/`.
     """
     legacy = here / "var"
     is_ours = any((legacy / name).is_file() for name in MARKER_FILES)
-    return legacy if is_ours else folder_of_user(environ, home)
+    return legacy if is_ours else user_data_folder(environ, home)

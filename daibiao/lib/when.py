@@ -53,14 +53,14 @@ class Span:
 
 
 _THIRDS = {"上旬": (1, 10), "中旬": (11, 20), "下旬": (21, 0)}
-When = dt.date | Month | Span
+DateValue = dt.date | Month | Span
 
 
-def first_day(when: When) -> dt.date:
+def first_day(when: DateValue) -> dt.date:
     return when if isinstance(when, dt.date) else when.first
 
 
-def in_a_row(days: Any) -> TypeGuard[tuple[dt.date, ...]]:
+def is_consecutive(days: Any) -> TypeGuard[tuple[dt.date, ...]]:
     """Whether the value is several days, each the day after the one before."""
     if not isinstance(days, tuple) or not all(isinstance(day, dt.date) for day in days):
         return False

@@ -11,44 +11,44 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import IO
 
-from daibiao.lib.alone import hold
-from daibiao.lib.patience import patiently
+from daibiao.lib.alone import try_lock
+from daibiao.lib.patience import retry_if_locked
 
 # Windows removes no file that is open; there a lock would keep its own writer out
 NEEDS_LOCK = sys.platform != "win32"
 READABLE = 0o644  # the temporary file is private until it is whole
-ENDING = ".partial"
+TEMP_SUFFIX = ".partial"
 LEGACY_PARTIAL_GLOB = ".*.backup.????????"  # unfinished backups of the first release
 
 
-def write_whole(path: Path, content: bytes) -> None:
+def write_atomically(path: Path, content: bytes) -> None:
     """Write atomically. On OSError the previous content is intact."""
-    with in_the_making(path) as temporary:
+    with atomic_file(path) as temporary:
         temporary.write_bytes(content)
         temporary.chmod(READABLE)
 
 
-def copy_whole(source: IO[bytes], path: Path) -> None:
+def copy_atomically(source: IO[bytes], path: Path) -> None:
     """Atomically copy the rest of a stream to a file that only its owner can read."""
-    with in_the_making(path) as temporary, temporary.open("wb") as copy:
+    with atomic_file(path) as temporary, temporary.open("wb") as copy:
         shutil.copyfileobj(source, copy)
 
 
 @contextmanager
-def in_the_making(path: Path) -> Iterator[Path]:
+def atomic_file(path: Path) -> Iterator[Path]:
     """Yield a private temporary file that replaces `path` on success and is deleted on error."""
-    handle, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.", suffix=ENDING)
+    handle, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.", suffix=TEMP_SUFFIX)
     temporary = Path(name)
     try:
         try:
             if NEEDS_LOCK:
-                hold(handle)  # for as long as this process lives
+                try_lock(handle)  # for as long as this process lives
             yield temporary
             os.fsync(handle)
         finally:
             os.close(handle)
-        patiently(lambda: temporary.replace(path))
-        settle_names(path.parent)
+        retry_if_locked(lambda: temporary.replace(path))
+        fsync_folder(path.parent)
     except BaseException as error:
         temporary.unlink(missing_ok=True)
         if isinstance(error, OSError) and error.filename is None:
@@ -56,10 +56,10 @@ def in_the_making(path: Path) -> Iterator[Path]:
         raise
 
 
-def clear_unfinished(folder: Path) -> int:
+def delete_temporary_files(folder: Path) -> int:
     """Delete the temporary files of killed processes and return their number."""
     removed = 0
-    for path in (*folder.glob(f".*{ENDING}"), *folder.glob(LEGACY_PARTIAL_GLOB)):
+    for path in (*folder.glob(f".*{TEMP_SUFFIX}"), *folder.glob(LEGACY_PARTIAL_GLOB)):
         with suppress(OSError):
             if not _is_being_written(path):
                 path.unlink()
@@ -71,10 +71,10 @@ def _is_being_written(path: Path) -> bool:
     if not NEEDS_LOCK:
         return False  # on Windows, deleting an open file fails anyway
     with path.open("rb") as stream:
-        return not hold(stream.fileno())
+        return not try_lock(stream.fileno())
 
 
-def settle_names(folder: Path) -> None:
+def fsync_folder(folder: Path) -> None:
     """Fsync the folder, where supported, so that a rename survives a power cut."""
     with suppress(OSError):
         handle = os.open(folder, os.O_RDONLY)

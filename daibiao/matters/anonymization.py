@@ -7,8 +7,8 @@ import re
 from django.db import transaction
 from django.utils import timezone
 
-from daibiao.consents.actions import take_back
-from daibiao.files.actions import take_off
+from daibiao.consents.actions import withdraw_consent
+from daibiao.files.actions import detach
 from daibiao.files.queries import files_of
 from daibiao.lib.masks import mask_number
 from daibiao.matters.kinds.opinions import Opinion
@@ -29,7 +29,7 @@ def anonymize_text(opinion: Opinion, text: str) -> str:
 
 
 @transaction.atomic
-def forget_speaker(*, opinion: Opinion, reason: str, by: Author) -> None:
+def anonymize_speaker(*, opinion: Opinion, reason: str, by: Author) -> None:
     """Remove the name, telephone number, attachments and consent to publication.
 
     Raises NeedsReason or NotAllowed.
@@ -37,9 +37,9 @@ def forget_speaker(*, opinion: Opinion, reason: str, by: Author) -> None:
     by.must_write(opinion.township_id)
     if not reason.strip():
         raise NeedsReason(NeedsReason.__doc__)
-    take_back(row=opinion, on=timezone.localdate(), by=by)
+    withdraw_consent(row=opinion, on=timezone.localdate(), by=by)
     for file in files_of(opinion):
-        take_off(attachment=file, reason=reason, by=by)
+        detach(attachment=file, reason=reason, by=by)
     opinion.content = anonymize_text(opinion, opinion.content)
     opinion.remark = anonymize_text(opinion, opinion.remark)
     opinion.secret = False

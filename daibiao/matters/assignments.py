@@ -141,7 +141,7 @@ def submit_unit_request(
     *, paper: Suggestion, unit: HandlingUnit | None = None, asked: RequestDetails, by: Author
 ) -> UnitRequest:
     """Store and return a unit's request; an extension must be requested before the deadline."""
-    wish = Wish.LONGER if asked.until else Wish.RETURN
+    request_kind = Wish.LONGER if asked.until else Wish.RETURN
     paper = lock_for_step(paper, "ask-longer" if asked.until else "ask-return", by)
     if asked.until:
         _check_extension(paper, asked.until)
@@ -149,12 +149,12 @@ def submit_unit_request(
             raise ValidationError({"until": "已经过了答复期限，不能再申请延期，请尽快答复。"})
     request = UnitRequest(
         handling=find_handling(paper, unit, by),
-        wish=wish,
+        wish=request_kind,
         reason=asked.reason,
         asked_on=asked.on,
         until=asked.until,
     )
-    save(row=request, township=paper.township_id, by=by, verb=f"ask-{wish}")
+    save(row=request, township=paper.township_id, by=by, verb=f"ask-{request_kind}")
     notify_holder(paper, by)
     return request
 
@@ -185,11 +185,11 @@ def extend(*, paper: Suggestion, until: date, on: date, by: Author) -> Suggestio
 
 
 @transaction.atomic
-def refuse(*, paper: Suggestion, words: str, on: date, by: Author) -> None:
-    """Refuse all open requests, with `words` as the reason."""
+def refuse(*, paper: Suggestion, explanation: str, on: date, by: Author) -> None:
+    """Refuse all open requests, with `explanation` as the reason."""
     paper = lock_for_step(paper, "refuse", by)
     _check_after_hand_over(paper, on)
-    _answer_requests(paper, None, PresidiumAnswer(on, words), by)
+    _answer_requests(paper, None, PresidiumAnswer(on, explanation), by)
 
 
 def _check_after_hand_over(paper: Suggestion, on: date) -> None:
@@ -202,7 +202,7 @@ class PresidiumAnswer:
     """The date and explanation of the presidium's decision."""
 
     on: date
-    words: str = ""
+    explanation: str = ""
 
 
 def _answer_requests(
@@ -211,6 +211,6 @@ def _answer_requests(
     """Grant the open requests of the kind `granted`, and refuse the others."""
     for request in open_requests(paper):
         request.answer = Answer.GRANTED if request.wish == granted else Answer.REFUSED
-        request.answered_on, request.words = decision.on, decision.words
+        request.answered_on, request.words = decision.on, decision.explanation
         save(row=request, township=paper.township_id, by=by, verb="answer")
         notify_unit_of_decision(paper, request.handling.unit, request)

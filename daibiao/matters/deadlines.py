@@ -14,12 +14,12 @@ REHANDLE_MONTHS = "suggestion.rehandle_months"
 HAND_OVER_DAYS = "opinion.hand_over_days"
 VILLAGE_DAYS = "opinion.village_days"
 TOWNSHIP_DAYS = "opinion.township_days"
-TOLD_BACK_DAYS = "opinion.told_back_days"
+FEEDBACK_DAYS_CODE = "opinion.told_back_days"
 REWORK_DAYS = "opinion.rework_days"
 FINISH_MONTHS = "dispute.finish_months"
 
 # By route: the local limit's code, and the default days if it is not set.
-USUAL_DAYS = {"village": (VILLAGE_DAYS, 15), "township": (TOWNSHIP_DAYS, 30)}
+DEFAULT_DAYS = {"village": (VILLAGE_DAYS, 15), "township": (TOWNSHIP_DAYS, 30)}
 HAND_OVER_LAW = "代表法第五十一条第一款"
 STANDARD = standard(
     (
@@ -29,7 +29,7 @@ STANDARD = standard(
         HAND_OVER_DAYS,
         VILLAGE_DAYS,
         TOWNSHIP_DAYS,
-        TOLD_BACK_DAYS,
+        FEEDBACK_DAYS_CODE,
         REWORK_DAYS,
         FINISH_MONTHS,
     )
@@ -49,9 +49,9 @@ def reply_due(handed_over: date, entered: date | None, limits: Limits) -> tuple[
 
 def propose_deadline(route: str, handed_over: date, limits: Limits) -> date | None:
     """Return the deadline to propose at hand-over, or None for a route outside the town."""
-    if route not in USUAL_DAYS:
+    if route not in DEFAULT_DAYS:
         return None
-    code, usual = USUAL_DAYS[route]
+    code, usual = DEFAULT_DAYS[route]
     return handed_over + timedelta(days=limits[code].number if code in limits else usual)
 
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from daibiao.files.actions import hang
+from daibiao.files.actions import link_attachment
 from daibiao.files.models import Attachment
-from daibiao.files.rules import NotTaken
+from daibiao.files.rules import FileRejected
 from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Suggestion
@@ -28,6 +28,6 @@ def raise_to_suggestion(*, opinion: Opinion, suggestion: Suggestion, by: Author)
             **{field: getattr(attachment, field) for field in COPIED_ATTACHMENT_FIELDS}
         )
         try:
-            hang(attachment=copy, row=suggestion, township=town, by=by)
-        except NotTaken:
+            link_attachment(attachment=copy, row=suggestion, township=town, by=by)
+        except FileRejected:
             return  # the attachment limit is reached

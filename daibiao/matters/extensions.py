@@ -10,7 +10,7 @@ from daibiao.matters import assignments, opinion_requests
 from daibiao.matters.kinds.handlings import Wish
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.selectors import open_opinion_requests, open_requests
-from daibiao.matters.steps.step import StepGone
+from daibiao.matters.steps.step import StepUnavailable
 from daibiao.registers.author import Author
 
 
@@ -25,7 +25,7 @@ def grant_extension(*, matter: Suggestion | Opinion, on: date, by: Author) -> da
     )
     request = requests.filter(wish=Wish.LONGER).last()
     if request is None or request.until is None:
-        raise StepGone(StepGone.__doc__)
+        raise StepUnavailable(StepUnavailable.__doc__)
     if isinstance(matter, Opinion):
         opinion_requests.extend(opinion=matter, until=request.until, on=on, by=by)
     else:

@@ -11,7 +11,7 @@ from daibiao.matters.history import date_changes
 from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.models import Opinion
 from daibiao.matters.notifications import notify_holder
-from daibiao.matters.status import Terms, status_of
+from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.registers.actions import save, save_new
 from daibiao.registers.author import Author
 from daibiao.registers.status import Party
@@ -42,6 +42,8 @@ def pass_letter_on(*, opinion: Opinion, on: date, by: Author) -> None:
 
 def _held_by_deputy(opinion: Opinion, on: date) -> Opinion:
     row = Opinion.objects.select_for_update().get(pk=opinion.pk)
-    if not status_of(row, Terms.load(row.township, on)).is_with(Party.DEPUTY, row.deputy_id):
+    if not status_of(row, DeadlineContext.load(row.township, on)).is_with(
+        Party.DEPUTY, row.deputy_id
+    ):
         raise StepRefused("这条留言已经答复或转交。")
     return row

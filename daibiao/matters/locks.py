@@ -6,7 +6,7 @@ from typing import TypeVar
 
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.steps import WORKFLOWS, step_of
-from daibiao.matters.steps.step import StepGone
+from daibiao.matters.steps.step import StepUnavailable
 from daibiao.registers.author import Author
 
 Matter = TypeVar("Matter", Suggestion, Opinion)
@@ -21,7 +21,7 @@ def lock_for_step(matter: Matter, verb: str, by: Author) -> Matter:
     stored = type(matter).objects.select_for_update().get(pk=matter.pk)
     slug = SLUG_BY_MODEL[type(matter)]
     step = step_of(slug, verb)
-    if step is None or WORKFLOWS[slug].state_of(stored) not in step.after:
-        raise StepGone(StepGone.__doc__)
-    step.must_be_taken_by(by, stored.township_id)
+    if step is None or WORKFLOWS[slug].state_of(stored) not in step.sources:
+        raise StepUnavailable(StepUnavailable.__doc__)
+    step.check_permission(by, stored.township_id)
     return stored

@@ -11,8 +11,8 @@ from django.utils import timezone
 from daibiao.matters.anonymization import anonymize_text
 from daibiao.matters.kinds.handlings import Answer, Request, Wish
 from daibiao.matters.models import Dispute, Opinion, Round, Suggestion
-from daibiao.matters.status import OFFICE, Terms, status_of
-from daibiao.messages.actions import tell
+from daibiao.matters.status import OFFICE, DeadlineContext, status_of
+from daibiao.messages.actions import notify_users
 from daibiao.messages.models import Notice
 from daibiao.messages.recipients import accounts_of
 from daibiao.people.models import HandlingUnit, Person, Role, User
@@ -47,7 +47,7 @@ def notify_holder(matter: Opinion | Suggestion, by: Author, *, also: Holder | No
     """Message the present holder, or the office if the holder has no account; never the author."""
     matter = type(matter).objects.select_related("township").get(pk=matter.pk)
     town = matter.township
-    status = status_of(matter, Terms.load(town, timezone.localdate()))
+    status = status_of(matter, DeadlineContext.load(town, timezone.localdate()))
     if status.holder is None or status.due is None:
         return
     due = status.due
@@ -61,7 +61,7 @@ def notify_holder(matter: Opinion | Suggestion, by: Author, *, also: Holder | No
         users = [user for user in accounts_of(holder, town) if user.pk not in notified]
         notified.update(user.pk for user in users)
         link = link_for(holder.party, due.register, due.row)
-        tell(users=users, notice=Notice(township=town, words=message, link=link))
+        notify_users(users=users, notice=Notice(township=town, words=message, link=link))
 
 
 @contextmanager
@@ -70,7 +70,7 @@ def notifying_new_holder(row: object, by: Author) -> Iterator[None]:
     if not isinstance(row, Opinion | Suggestion):
         yield
         return
-    terms = Terms.load(row.township, timezone.localdate())
+    terms = DeadlineContext.load(row.township, timezone.localdate())
     before = status_of(row, terms).holder
     yield
     if status_of(type(row).objects.get(pk=row.pk), terms).holder != before:
@@ -102,7 +102,7 @@ def _notify_deputies(
         is_active=True,
     )
     notice = Notice(township=town, words=message, link=link)
-    tell(users=accounts.distinct().order_by("pk"), notice=notice)
+    notify_users(users=accounts.distinct().order_by("pk"), notice=notice)
 
 
 def notify_units_of_suggestion(
@@ -154,7 +154,7 @@ def _notify_units(town: Township, units: Iterable[HandlingUnit], message: str, l
         identities__role=Role.UNIT, identities__unit__in=list(units), is_active=True
     )
     notice = Notice(township=town, words=f"{town.name}人大{message}", link=link)
-    tell(users=accounts.distinct().order_by("pk"), notice=notice)
+    notify_users(users=accounts.distinct().order_by("pk"), notice=notice)
 
 
 def _format_date(day: date) -> str:

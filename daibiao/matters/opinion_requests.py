@@ -34,19 +34,19 @@ def submit_request(
 
     Raises StepGone, ValidationError or NotAllowed.
     """
-    wish = Wish.LONGER if asked.until else Wish.RETURN
-    stored = lock_for_step(opinion, f"ask-{wish}", by)
+    request_kind = Wish.LONGER if asked.until else Wish.RETURN
+    stored = lock_for_step(opinion, f"ask-{request_kind}", by)
     if asked.until:
         _check_extension(stored, asked.until, asked.on)
     request = OpinionRequest(
         opinion=stored,
         unit=unit,
-        wish=wish,
+        wish=request_kind,
         reason=asked.reason,
         asked_on=asked.on,
         until=asked.until,
     )
-    save(row=request, township=stored.township_id, by=by, verb=f"ask-{wish}")
+    save(row=request, township=stored.township_id, by=by, verb=f"ask-{request_kind}")
     notify_holder(stored, by)
     return request
 
@@ -86,9 +86,11 @@ def reassign(*, opinion: Opinion, unit: HandlingUnit, on: date, by: Author) -> O
 
 
 @transaction.atomic
-def refuse(*, opinion: Opinion, words: str, on: date, by: Author) -> None:
-    """Refuse all open requests, with `words` as the reason."""
-    _answer_requests(lock_for_step(opinion, "refuse", by), None, PresidiumAnswer(on, words), by)
+def refuse(*, opinion: Opinion, explanation: str, on: date, by: Author) -> None:
+    """Refuse all open requests, with `explanation` as the reason."""
+    _answer_requests(
+        lock_for_step(opinion, "refuse", by), None, PresidiumAnswer(on, explanation), by
+    )
 
 
 def _answer_requests(
@@ -97,6 +99,6 @@ def _answer_requests(
     """Grant the open requests of the kind `granted`, and refuse the others."""
     for request in open_opinion_requests(opinion):
         request.answer = Answer.GRANTED if request.wish == granted else Answer.REFUSED
-        request.answered_on, request.words = decision.on, decision.words
+        request.answered_on, request.words = decision.on, decision.explanation
         save(row=request, township=opinion.township_id, by=by, verb="answer")
         notify_unit_of_decision(opinion, request.unit, request)

@@ -153,7 +153,7 @@ def find_feedback_due(township: Township, today: date, limits: Limits) -> Iterat
 
 
 def _feedback_due(opinion: Opinion, since: date, limits: Limits) -> Due:
-    limit = limits.get(deadlines.TOLD_BACK_DAYS)
+    limit = limits.get(deadlines.FEEDBACK_DAYS_CODE)
     return _build_due(
         opinion,
         kind="opinion.tell_back",
@@ -165,6 +165,6 @@ def _feedback_due(opinion: Opinion, since: date, limits: Limits) -> Due:
         blank="told_on",
         step="tell",
         began=since if limit else None,
-        ends=deadlines.days_after(since, deadlines.TOLD_BACK_DAYS, limits),
+        ends=deadlines.days_after(since, deadlines.FEEDBACK_DAYS_CODE, limits),
         words="待反馈",
     )

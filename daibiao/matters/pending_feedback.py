@@ -33,12 +33,12 @@ def find_awaiting_feedback(town: Township) -> list[Opinion]:
 
 
 @transaction.atomic
-def mark_informed(*, opinions: Iterable[Opinion], told_by: str, on: date, by: Author) -> None:
+def mark_informed(*, opinions: Iterable[Opinion], method: str, on: date, by: Author) -> None:
     """Record the date and means of feedback on all the opinions. Raises NotAllowed."""
     for row in Opinion.objects.select_for_update().filter(
         pk__in=[opinion.pk for opinion in opinions], told_on=None
     ):
-        row.told_on, row.told_by = on, told_by
+        row.told_on, row.told_by = on, method
         save(row=row, township=row.township_id, by=by, verb="tell")
 
 

@@ -68,7 +68,7 @@ class Reply:
     on: date
     met_on: date | None
     result_class: str
-    words: str = ""
+    text: str = ""
     signer: str = ""
     contact: str = ""
     number: str = ""
@@ -97,7 +97,7 @@ def record_reply(
     save(row=paper, township=paper.township_id, by=by, verb="reply")
     number = last.number if last else FIRST_ROUND
     letter = paper.letters.filter(round=number).first() or Letter(suggestion=paper, round=number)
-    letter.words, letter.signer, letter.contact = reply.words, reply.signer, reply.contact
+    letter.words, letter.signer, letter.contact = reply.text, reply.signer, reply.contact
     letter.number, letter.obstacle = reply.number, reply.obstacle
     save(row=letter, township=paper.township_id, by=by)
     if reply.promise:
@@ -114,7 +114,7 @@ def add_commitment(*, paper: Suggestion, promised: Promise, by: Author) -> Commi
 
 
 @transaction.atomic
-def keep_promise(*, commitment: Commitment, on: date, result: str, by: Author) -> None:
+def fulfil_commitment(*, commitment: Commitment, on: date, result: str, by: Author) -> None:
     """Record when and how a commitment was fulfilled."""
     commitment.done_on, commitment.result = on, result
     save(row=commitment, township=commitment.suggestion.township_id, by=by)
@@ -171,7 +171,7 @@ def rate_reply(*, paper: Suggestion, marks: ReplyRating, on: date, by: Author) -
 
 
 @transaction.atomic
-def handle_again(*, paper: Suggestion, on: date, due: date | None = None, by: Author) -> Round:
+def open_next_round(*, paper: Suggestion, on: date, due: date | None = None, by: Author) -> Round:
     """Open and return a new round, with its own deadline and the deputy's reason."""
     paper = lock_for_step(paper, "again", by)
     rating = paper.ratings.last()

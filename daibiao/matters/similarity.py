@@ -14,7 +14,7 @@ from typing import Any
 from django.db.models import Q, QuerySet
 
 from daibiao.lib.bigrams import tokens
-from daibiao.lib.likeness import ALIKE, scores, words_for
+from daibiao.lib.likeness import SIMILARITY_THRESHOLD, find_synonyms, score_similarity
 from daibiao.matters.kinds import opinions, suggestions
 from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.opinions import Opinion
@@ -73,16 +73,20 @@ def find_similar(matter: SimilarityQuery) -> list[SimilarMatter]:
     if not text:
         return []
     villages = matter.villages or named
-    words = [*words_for(text), *tokens([text])]
+    terms = [*find_synonyms(text), *tokens([text])]
     candidates = [
         (candidate, plain)
-        for candidate, village in _candidates(matter, words)
+        for candidate, village in _candidates(matter, terms)
         for plain, mentioned in [_extract_villages(candidate.text, village_keys)]
         if _may_share_village(villages, _village_set(village) or mentioned)
     ]
-    similarities = scores(text, [plain for _, plain in candidates])
+    similarities = score_similarity(text, [plain for _, plain in candidates])
     scored = zip((candidate for candidate, _ in candidates), similarities, strict=True)
-    matters = [_with_score(candidate, score) for candidate, score in scored if score >= ALIKE]
+    matters = [
+        _with_score(candidate, score)
+        for candidate, score in scored
+        if score >= SIMILARITY_THRESHOLD
+    ]
     return sorted(matters, key=lambda like: -like.score)[:MAX_RESULTS]
 
 
@@ -113,7 +117,7 @@ def _pair_with_older(
     """Yield each of `matters`, given newest first, with its best older match if that is close."""
     for index, (newer, text) in enumerate(matters):
         older = matters[index + 1 :]
-        similarities = scores(text, [other for _, other in older])
+        similarities = score_similarity(text, [other for _, other in older])
         if similarities and (best := max(similarities)) >= MIN_DUPLICATE_SCORE:
             yield newer, _with_score(older[similarities.index(best)][0], best)
 
@@ -139,24 +143,24 @@ def _with_score(matter: SimilarMatter, score: float) -> SimilarMatter:
 
 
 def _candidates(
-    matter: SimilarityQuery, words: Sequence[str]
+    matter: SimilarityQuery, terms: Sequence[str]
 ) -> Iterator[tuple[SimilarMatter, int | None]]:
     """Yield each candidate with the key of its village, if it has one."""
-    yield from _opinions(matter, words)
-    yield from _suggestions(matter, words)
+    yield from _opinions(matter, terms)
+    yield from _suggestions(matter, terms)
 
 
-def _search_other_rows(matter: SimilarityQuery, slug: str, table: Any, words: Iterable[str]) -> Any:
-    keys = find_candidates_for_any(table, matter.township, words, MAX_CANDIDATES)
+def _search_other_rows(matter: SimilarityQuery, slug: str, table: Any, terms: Iterable[str]) -> Any:
+    keys = find_candidates_for_any(table, matter.township, terms, MAX_CANDIDATES)
     own = Q(pk=matter.row) if matter.register == slug else Q(pk__in=())
     rows = table.objects.filter(pk__in=keys, standing=Standing.CONFIRMED).exclude(own)
     return rows.order_by("-pk")
 
 
 def _opinions(
-    matter: SimilarityQuery, words: Sequence[str]
+    matter: SimilarityQuery, terms: Sequence[str]
 ) -> Iterator[tuple[SimilarMatter, int | None]]:
-    rows = _search_other_rows(matter, opinions.REGISTER.slug, Opinion, words).filter(
+    rows = _search_other_rows(matter, opinions.REGISTER.slug, Opinion, terms).filter(
         merged_into=None
     )
     if matter.villages:
@@ -166,9 +170,9 @@ def _opinions(
 
 
 def _suggestions(
-    matter: SimilarityQuery, words: Sequence[str]
+    matter: SimilarityQuery, terms: Sequence[str]
 ) -> Iterator[tuple[SimilarMatter, int | None]]:
-    for row in _search_other_rows(matter, suggestions.REGISTER.slug, Suggestion, words):
+    for row in _search_other_rows(matter, suggestions.REGISTER.slug, Suggestion, terms):
         yield _to_candidate(row), None
 
 

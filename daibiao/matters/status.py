@@ -9,7 +9,7 @@ from django.db.models import Q, QuerySet
 
 from daibiao.lib.workdays import Calendar
 from daibiao.matters import selectors
-from daibiao.matters.deadlines import USUAL_DAYS
+from daibiao.matters.deadlines import DEFAULT_DAYS
 from daibiao.matters.disputes_due import next_dispute_deadline
 from daibiao.matters.kinds.disputes import SETTLED, Outcome
 from daibiao.matters.kinds.opinion_choices import Result, Route
@@ -60,7 +60,7 @@ SUGGESTION_STEPS = {
 
 
 @dataclass(frozen=True)
-class Terms:
+class DeadlineContext:
     """What deadlines are computed from; load it once for many matters of a town."""
 
     today: date
@@ -68,11 +68,11 @@ class Terms:
     days: Calendar
 
     @classmethod
-    def load(cls, town: Township, today: date) -> Terms:
+    def load(cls, town: Township, today: date) -> DeadlineContext:
         return cls(today, limits_of(town, today), calendar())
 
 
-def status_of(row: Matter, terms: Terms) -> Status:
+def status_of(row: Matter, terms: DeadlineContext) -> Status:
     """Return the present state of a matter and, while it is open, its holder and next step."""
     if isinstance(row, Commitment):
         return _promise_status(row, terms)
@@ -150,7 +150,7 @@ def _handler(row: Opinion) -> Holder:
     return _unit_holder(row.unit)
 
 
-def _opinion_status(row: Opinion, terms: Terms) -> Status:
+def _opinion_status(row: Opinion, terms: DeadlineContext) -> Status:
     today, state = terms.today, state_of_opinion(row)
     if (latest := row.latest_round()) is not row:
         return _rework_status(row, latest, today)
@@ -187,7 +187,11 @@ def _opinion_status(row: Opinion, terms: Terms) -> Status:
 def _opinion_turn(row: Opinion, state: OpinionState) -> tuple[Holder, date | None, int]:
     """Return the holder, since when they hold it, and their default term in days."""
     if state is OpinionState.HANDLED:
-        return _handler(row), row.handed_over_on, USUAL_DAYS.get(row.route, ("", HANDLING_DAYS))[1]
+        return (
+            _handler(row),
+            row.handed_over_on,
+            DEFAULT_DAYS.get(row.route, ("", HANDLING_DAYS))[1],
+        )
     if state is OpinionState.RESULTED:
         return OFFICE, row.resulted_on, DECIDING_DAYS
     if state is OpinionState.RECEIVED and row.is_letter and not row.passed_on:
@@ -205,9 +209,9 @@ def _rework_status(row: Opinion, latest: Rework, today: date) -> Status:
     return Status(REOPENED, today, _handler(row), due)
 
 
-def _suggestion_status(row: Suggestion, terms: Terms) -> Status:
+def _suggestion_status(row: Suggestion, terms: DeadlineContext) -> Status:
     today, state = terms.today, state_of_suggestion(row)
-    if state in WORKFLOWS["suggestions"].ends:
+    if state in WORKFLOWS["suggestions"].final_states:
         return Status(state, today)
     if state is SuggestionState.ASKED:
         request = row.open_request()
@@ -239,9 +243,9 @@ def _suggestion_status(row: Suggestion, terms: Terms) -> Status:
     return Status(state, today, holder, with_deadline(due, start, FEEDBACK_DAYS, today))
 
 
-def _dispute_status(row: Dispute, terms: Terms) -> Status:
+def _dispute_status(row: Dispute, terms: DeadlineContext) -> Status:
     today, state = terms.today, state_of_dispute(row)
-    if state in WORKFLOWS["disputes"].ends:
+    if state in WORKFLOWS["disputes"].final_states:
         return Status(state, today)
     hear_back = ("dispute.hear_back", "登记移交结果", "hear-back")
     due = (
@@ -256,7 +260,7 @@ def _dispute_status(row: Dispute, terms: Terms) -> Status:
     )
 
 
-def _promise_status(row: Commitment, terms: Terms) -> Status:
+def _promise_status(row: Commitment, terms: DeadlineContext) -> Status:
     if row.done_on:
         return Status("承诺已兑现", terms.today)
     due = with_deadline(selectors.promise_due(row), None, HANDLING_DAYS, terms.today)

@@ -50,5 +50,7 @@ def confirm_topics(*, township: Township, topics: Mapping[int, str], by: Author)
 def _keywords() -> dict[str, SuggestionTopic]:
     lines = Path(__file__).with_name("topic_words.tsv").read_text("utf-8").splitlines()
     return {
-        word: SuggestionTopic(topic) for topic, *words in map(str.split, lines) for word in words
+        word: SuggestionTopic(topic)
+        for topic, *keywords in map(str.split, lines)
+        for word in keywords
     }

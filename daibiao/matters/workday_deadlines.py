@@ -42,8 +42,8 @@ def _term(start: date | None, code: str, limits: Limits, days: Calendar) -> dict
     return {"began": start, "workdays": count, "ends": ends, "unknown_year": unknown_year}
 
 
-def _rule(words: str, code: str, limits: Limits) -> str:
-    return f"{limits[code].number}个工作日内{words}（{limits[code].source}）"
+def _rule(label: str, code: str, limits: Limits) -> str:
+    return f"{limits[code].number}个工作日内{label}（{limits[code].source}）"
 
 
 def _build_due(suggestion: Suggestion, **fields: Any) -> Due:

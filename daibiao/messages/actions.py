@@ -22,7 +22,7 @@ UNLOGGED_FIELDS = frozenset({"address", "secret"})
 
 
 @transaction.atomic
-def keep_channel(*, channel: Channel, by: Author, resolver: Resolver | None = None) -> Channel:
+def save_channel(*, channel: Channel, by: Author, resolver: Resolver | None = None) -> Channel:
     """Save and return the channel, logging all but its address and secret.
 
     Only the operator may set an internal address. Raises ValidationError.
@@ -50,7 +50,7 @@ def keep_channel(*, channel: Channel, by: Author, resolver: Resolver | None = No
 
 
 @transaction.atomic
-def tell(*, users: Iterable[User], notice: Notice) -> list[Notice]:
+def notify_users(*, users: Iterable[User], notice: Notice) -> list[Notice]:
     """Copy the notice into each user's inbox; one with a `key` is delivered only once."""
     notices = [
         Notice(
@@ -77,7 +77,7 @@ def send_out(
     `phones` replace the fixed numbers of an SMS channel.
     """
     with transaction.atomic():
-        chosen = on(notice.township) if channels is None else list(channels)
+        chosen = enabled_channels(notice.township) if channels is None else list(channels)
         known = notice.key and Notice.objects.filter(
             township=notice.township, user=None, key=notice.key
         )
@@ -108,17 +108,17 @@ def _build_deliveries(
     ]
 
 
-def on(township: Township) -> list[Channel]:
+def enabled_channels(township: Township) -> list[Channel]:
     """Return the township's enabled channels."""
     return list(Channel.objects.filter(township=township, is_on=True))
 
 
-def try_out(*, channel: Channel, by: Author) -> list[Delivery]:
+def send_test_message(*, channel: Channel, by: Author) -> list[Delivery]:
     """Queue a test message without retries, even if the channel is off or in quiet hours."""
     by.must_write(channel.township_id)
-    words = f"{channel.township}人大：这是一条试发的消息，收到说明这个渠道可以用。"
+    text = f"{channel.township}人大：这是一条试发的消息，收到说明这个渠道可以用。"
     with transaction.atomic():
-        notice = Notice.objects.create(township=channel.township, words=words)
+        notice = Notice.objects.create(township=channel.township, words=text)
         rows = _build_deliveries(notice, channel)
         for row in rows:
             row.tries = MAX_ATTEMPTS - 1
@@ -138,3 +138,10 @@ def send_again(*, delivery: Delivery, by: Author) -> None:
 
 def mark_read(*, user: User) -> int:
     return Notice.objects.filter(user=user, read_at=None).update(read_at=timezone.now())
+
+
+# Names of earlier releases.
+keep_channel = save_channel
+on = enabled_channels
+tell = notify_users
+try_out = send_test_message

@@ -5,8 +5,8 @@ Raw responses are never shown, or whoever sets up a channel could read any serve
 
 from __future__ import annotations
 
-UNKNOWN = "对方没有收下（代码 {code}），请按代码查服务商的说明"
-ROBOTS = {
+UNKNOWN_CODE_MESSAGE = "对方没有收下（代码 {code}），请按代码查服务商的说明"
+ROBOT_ERRORS = {
     93000: "机器人的网址不对，或者机器人已被移出群，请重新复制网址",
     45009: "发得太频繁，对方暂时不收",
     40008: "对方不认识这种消息",
@@ -22,7 +22,7 @@ ROBOTS = {
     19024: "内容里没有机器人要求的关键词",
     11232: "发得太频繁，对方暂时不收",
 }
-MAIL = {
+MAIL_ERRORS = {
     421: "邮件服务器正忙",
     450: "收件邮箱暂时不能收信",
     451: "邮件服务器暂时不能处理",
@@ -38,4 +38,4 @@ MAIL = {
 
 def describe_code(codes: dict[int, str], code: object) -> str:
     known = codes.get(code) if isinstance(code, int) else None
-    return known or UNKNOWN.format(code=code if isinstance(code, int) else "不明")
+    return known or UNKNOWN_CODE_MESSAGE.format(code=code if isinstance(code, int) else "不明")

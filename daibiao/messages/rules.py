@@ -27,7 +27,7 @@ def allowed_from(now: datetime, quiet_from: int, quiet_until: int) -> datetime:
     return end if end > now else end + timedelta(days=1)
 
 
-def count_sms_segments(words: str) -> int:
+def count_sms_segments(text: str) -> int:
     """Return the number of text messages that are billed for this text."""
-    length = len(words.encode("utf-16-le")) // 2
+    length = len(text.encode("utf-16-le")) // 2
     return 1 if length <= SMS_LENGTH else -(-length // SMS_SEGMENT_LENGTH)

@@ -32,7 +32,7 @@ SMTP_PORT = 25
 MAX_LOGGED_REPLY_LENGTH = 200
 # After these the service may still have accepted the message.
 UNCERTAIN_STATUSES = frozenset({500, 502, 504})
-PERHAPS = "对方没有回答，可能已经收到；问一下接收人，没有收到再按“再发一次”"
+UNCERTAIN_MESSAGE = "对方没有回答，可能已经收到；问一下接收人，没有收到再按“再发一次”"
 log = logging.getLogger(__name__)
 
 
@@ -40,19 +40,19 @@ class NotSent(Refused):
     """The other side did not take the message."""
 
 
-class PerhapsSent(NotSent):
+class DeliveryUncertain(NotSent):
     """The outcome is unknown, so the message is not retried automatically."""
 
 
-def send(channel: Channel, words: str, receiver: str = "") -> None:
+def send(channel: Channel, text: str, receiver: str = "") -> None:
     """Send the text, or raise NotSent. `receiver` limits an SMS to one number."""
     if channel.must_be_outside and is_internal_address(channel.address):
         raise NotSent(INSIDE)
     if Means(channel.means) is Means.SMS:
         for phone in [receiver] if receiver else channel.everybody:
-            _sms(channel, words, phone)
+            _sms(channel, text, phone)
         return
-    SENDERS[Means(channel.means)](channel, words)
+    SENDERS[Means(channel.means)](channel, text)
 
 
 def _post(address: str, **sent: Any) -> requests.Response:
@@ -61,13 +61,13 @@ def _post(address: str, **sent: Any) -> requests.Response:
     except requests.ConnectTimeout as error:
         raise NotSent("连不上对方的地址，请检查地址和网络") from error
     except requests.Timeout as error:
-        raise PerhapsSent(PERHAPS) from error
+        raise DeliveryUncertain(UNCERTAIN_MESSAGE) from error
     except (requests.RequestException, ValueError) as error:
         if _was_connected(error):
-            raise PerhapsSent(PERHAPS) from error
+            raise DeliveryUncertain(UNCERTAIN_MESSAGE) from error
         raise NotSent("连不上对方的地址，请检查地址和网络") from error
     if response.status_code in UNCERTAIN_STATUSES:
-        raise PerhapsSent(f"对方回答 {response.status_code}：{PERHAPS}")
+        raise DeliveryUncertain(f"对方回答 {response.status_code}：{UNCERTAIN_MESSAGE}")
     if response.status_code != requests.codes.ok:
         raise NotSent(f"对方回答 {response.status_code}，没有收下")
     return response
@@ -94,31 +94,33 @@ def _post_to_robot(channel: Channel, address: str, values: dict[str, Any], *code
     )
     if code != 0:
         _log_refusal(channel, reply)
-        raise NotSent(f"机器人没有收下：{error_codes.describe_code(error_codes.ROBOTS, code)}")
+        raise NotSent(
+            f"机器人没有收下：{error_codes.describe_code(error_codes.ROBOT_ERRORS, code)}"
+        )
 
 
 def _is_object(reply: object) -> bool:
     return isinstance(reply, dict)
 
 
-def _wecom(channel: Channel, words: str) -> None:
-    message = {"msgtype": "text", "text": {"content": words}}
+def _wecom(channel: Channel, text: str) -> None:
+    message = {"msgtype": "text", "text": {"content": text}}
     _post_to_robot(channel, channel.address, message, "errcode")
 
 
-def _dingtalk(channel: Channel, words: str) -> None:
+def _dingtalk(channel: Channel, text: str) -> None:
     address = channel.address
     if channel.secret:
         now = str(round(time.time() * 1000))
         digest = _sign(channel.secret, f"{now}\n{channel.secret}")
         signed = urlencode({"timestamp": now, "sign": digest})
         address = f"{address}{'&' if '?' in address else '?'}{signed}"
-    message = {"msgtype": "text", "text": {"content": words}}
+    message = {"msgtype": "text", "text": {"content": text}}
     _post_to_robot(channel, address, message, "errcode")
 
 
-def _feishu(channel: Channel, words: str) -> None:
-    message: dict[str, Any] = {"msg_type": "text", "content": {"text": words}}
+def _feishu(channel: Channel, text: str) -> None:
+    message: dict[str, Any] = {"msg_type": "text", "content": {"text": text}}
     if channel.secret:
         now = str(round(time.time()))
         # the key is what is signed at the other robots; the text is empty
@@ -131,21 +133,21 @@ def _sign(key: str, text: str) -> str:
     return base64.b64encode(hmac.digest(key.encode(), text.encode(), hashlib.sha256)).decode()
 
 
-def _sms(channel: Channel, words: str, phone: str) -> None:
+def _sms(channel: Channel, text: str, phone: str) -> None:
     """The gateway's address as its provider gives it, with {phone} and {text} in it."""
     parts = urlsplit(channel.address)
     bare = urlunsplit((parts.scheme, parts.netloc, parts.path, "", ""))
     fields = parse_qsl(parts.query, keep_blank_values=True)
-    form = {k: v.replace("{phone}", phone).replace("{text}", words) for k, v in fields}
+    form = {k: v.replace("{phone}", phone).replace("{text}", text) for k, v in fields}
     response = _post(bare, data=form).text
     if not channel.good_answer:  # a channel saved before the mark was required
-        raise PerhapsSent("已交给短信网关，不知道是否收下：请给这个渠道填上“发送成功标识”")
+        raise DeliveryUncertain("已交给短信网关，不知道是否收下：请给这个渠道填上“发送成功标识”")
     if not is_accepted(response, channel.good_answer):
         _log_refusal(channel, response.strip())
         raise NotSent(f"短信网关没有收下：回答里没有“{channel.good_answer}”，请向服务商查原因")
 
 
-def _mail(channel: Channel, words: str) -> None:
+def _mail(channel: Channel, text: str) -> None:
     host, _, port = channel.address.partition(":")
     number = int(port) if port.isdecimal() else SMTP_PORT
     connection = get_connection(
@@ -158,8 +160,8 @@ def _mail(channel: Channel, words: str) -> None:
         use_tls=number == STARTTLS_PORT,
         timeout=TIMEOUT_SECONDS,
     )
-    subject = words.partition("\n")[0]
-    letter = EmailMessage(subject, words, channel.sender, channel.everybody, connection=connection)
+    subject = text.partition("\n")[0]
+    letter = EmailMessage(subject, text, channel.sender, channel.everybody, connection=connection)
     try:
         letter.send()
     except (SMTPException, OSError) as error:
@@ -171,17 +173,16 @@ def _mail(channel: Channel, words: str) -> None:
 
 def _mail_refusal(error: Exception) -> NotSent:
     if isinstance(error, TimeoutError):
-        return PerhapsSent(PERHAPS)
+        return DeliveryUncertain(UNCERTAIN_MESSAGE)
     if isinstance(error, SMTPRecipientsRefused):
         refusals = [
-            f"{who}（{error_codes.describe_code(error_codes.MAIL, why[0])}）"
+            f"{who}（{error_codes.describe_code(error_codes.MAIL_ERRORS, why[0])}）"
             for who, why in error.recipients.items()
         ]
         return NotSent(f"邮件服务器没有收下：{'；'.join(refusals)}")
     if isinstance(error, SMTPResponseException):
-        return NotSent(
-            f"邮件服务器没有收下：{error_codes.describe_code(error_codes.MAIL, error.smtp_code)}"
-        )
+        reason = error_codes.describe_code(error_codes.MAIL_ERRORS, error.smtp_code)
+        return NotSent(f"邮件服务器没有收下：{reason}")
     return NotSent("连不上邮件服务器，请检查地址、端口和网络")
 
 

@@ -23,7 +23,7 @@ CUT = "发送时程序停了，不知道对方收到没有；没有收到的话�
 def deliver(delivery: int) -> None:
     """Send one message. It is marked first, so that two workers never send it twice."""
     # Imported late: it is slow to load, and most processes send nothing.
-    from daibiao.messages.sending import NotSent, PerhapsSent, send  # noqa: PLC0415
+    from daibiao.messages.sending import DeliveryUncertain, NotSent, send  # noqa: PLC0415
 
     now = timezone.now()
     mine = Delivery.objects.filter(pk=delivery, state=State.WAITING)
@@ -35,7 +35,7 @@ def deliver(delivery: int) -> None:
         return
     try:
         send(row.channel, row.notice.words, row.receiver)
-    except PerhapsSent as error:
+    except DeliveryUncertain as error:
         _set_state(row, State.FAILED, str(error))
     except NotSent as error:
         _retry_or_fail(row, str(error), now)

@@ -31,7 +31,7 @@ class NothingToPay(Refused):
 
 
 @transaction.atomic
-def draw_up(
+def create_payment_list(
     *,
     event: Event,
     days: Mapping[int, Decimal],
@@ -129,7 +129,7 @@ def take_off_list(*, row: Subsidy, by: Author) -> None:
 
 
 @transaction.atomic
-def come_back(*, row: Subsidy, why: str, by: Author) -> Subsidy:
+def replace_returned_payment(*, row: Subsidy, why: str, by: Author) -> Subsidy:
     """Cancel a payment that the bank returned, and return its planned replacement.
 
     Raises NeedsReason, NotAllowed.
@@ -157,7 +157,7 @@ def come_back(*, row: Subsidy, why: str, by: Author) -> Subsidy:
 
 
 @transaction.atomic
-def keep_card(*, person: Person, number: str, by: Author) -> BankCard:
+def save_card(*, person: Person, number: str, by: Author) -> BankCard:
     """Save a card number, logging only its last digits. Raises ValidationError, NotAllowed."""
     by.must_write(person.township_id)
     card = BankCard.objects.filter(person=person).first() or BankCard(person=person)
@@ -172,14 +172,14 @@ def keep_card(*, person: Person, number: str, by: Author) -> BankCard:
 
 
 @transaction.atomic
-def forget_card(*, card: BankCard, reason: str, by: Author) -> None:
+def delete_card(*, card: BankCard, reason: str, by: Author) -> None:
     """Delete a card; payments keep its last digits. Raises NotAllowed."""
     by.must_write(card.person.township_id)
     _audit_card(card, "forget", card.person.township_id, by, why=reason)
     card.delete()
 
 
-def note_shown(*, event: Event, by: Author) -> None:
+def log_cards_revealed(*, event: Event, by: Author) -> None:
     """Audit the export of full card numbers for the bank. Raises NotAllowed."""
     by.must_write(event.township_id)
     entry = Note(
@@ -196,3 +196,11 @@ def _audit_card(card: BankCard, verb: str, township: int, by: Author, **more: st
     change = {**more, "person_id": card.person_id, "number": f"尾号{card.number[-VISIBLE_DIGITS:]}"}
     entry = Note(verb=verb, table=card._meta.label, row=card.pk, township=township, change=change)
     note(actor=by.user, actor_name=by.name, notes=[entry])
+
+
+# Names of earlier releases.
+come_back = replace_returned_payment
+draw_up = create_payment_list
+forget_card = delete_card
+keep_card = save_card
+note_shown = log_cards_revealed

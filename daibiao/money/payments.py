@@ -140,7 +140,7 @@ class ProposedPayment:
         return amount_due(self.payee.days, self.rate, self.deducted)
 
 
-def list_of(event: Event) -> list[Subsidy]:
+def list_payments(event: Event) -> list[Subsidy]:
     """Return the meeting's payments, including returned ones."""
     rows = Subsidy.objects.filter(event=event).exclude(standing=Standing.VOID)
     return list(
@@ -159,14 +159,14 @@ def shared_cards(rows: list[Subsidy]) -> list[str]:
     return ["、".join(names) for names in holders.values() if len(names) > 1]
 
 
-def spent(township: Township, year: int) -> Decimal:
+def total_spent(township: Township, year: int) -> Decimal:
     """Paid and still to be paid in a year, against the line of the budget."""
     of_year = Q(paid_on__year=year) | Q(paid_on=None, event__held_on__year=year)
     rows = Subsidy.objects.filter(of_year, township=township, standing__in=STANDS)
     return rows.aggregate(all=Sum("amount"))["all"] or Decimal()
 
 
-def budgeted(township: Township, year: int) -> Decimal | None:
+def subsidy_budget(township: Township, year: int) -> Decimal | None:
     """Return the year's subsidy budget, or None if there is no such line."""
     lines = BudgetLine.objects.filter(
         township=township,
@@ -182,7 +182,9 @@ def total(rows: list[Subsidy]) -> Decimal:
     return sum((row.amount or Decimal() for row in rows if row.standing in STANDS), Decimal())
 
 
-def cards_in(text: str, persons: Mapping[str, Person]) -> Iterator[tuple[str, Person | None, str]]:
+def parse_card_list(
+    text: str, persons: Mapping[str, Person]
+) -> Iterator[tuple[str, Person | None, str]]:
     """Yield (line, matching person or None, digits) for each line of a pasted list."""
     for line in filter(None, (line.strip() for line in text.splitlines())):
         digits = "".join(char for char in line if char.isdecimal())

@@ -17,12 +17,12 @@ from django.db.models import Max, Min
 
 from daibiao.catalogue import REGISTERS
 from daibiao.documents.docx import write as as_word
-from daibiao.exports.noted import note_export
+from daibiao.exports.noted import log_export
 from daibiao.exports.sheet import sheet_of
 from daibiao.files.models import Attachment
 from daibiao.files.queries import content_of
 from daibiao.lib.sheets.table import write
-from daibiao.ops.archive_index import ArchivedFile, page, text
+from daibiao.ops.archive_index import ArchivedFile, build_html_index, build_text_index
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.registers.register import Register
@@ -30,7 +30,7 @@ from daibiao.reports.models import Report, Template
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.pictures import pictures_of
 from daibiao.reports.queries import draft_of_report, dress_of
-from daibiao.session_papers.facts import facts_of
+from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.session_papers.folder import meetings_held, papers_of
 
 PERMANENT_FOLDER = "长期台账"
@@ -40,7 +40,7 @@ Progress = Callable[[str], None]
 
 
 @dataclass(frozen=True)
-class Paper:
+class ArchiveDocument:
     """One file of the archive; `rows` None for a report."""
 
     name: str
@@ -58,7 +58,7 @@ def write_archive(
     years: Sequence[int],
     to: Path | IO[bytes],
     by: Author,
-    say: Progress,
+    report_progress: Progress,
     with_files: bool = False,
 ) -> int:
     """Write all registers and reports of `years`, unmasked, and return the number of files.
@@ -69,17 +69,17 @@ def write_archive(
     listed: list[ArchivedFile] = []
     with ZipFile(to, "w", ZIP_DEFLATED) as archive:
         attached = _attachments(township) if with_files else ()
-        for paper in chain(papers(township, years, by), attached):
+        for paper in chain(iter_documents(township, years, by), attached):
             is_packed = paper.name.startswith(ATTACHMENT_FOLDER)  # a photograph grows no smaller
             archive.writestr(paper.name, paper.content, ZIP_STORED if is_packed else ZIP_DEFLATED)
             listed.append(paper.listed)
-            say(paper.name)
-        archive.writestr("目录.txt", text(township, years, listed))
-        archive.writestr("目录.html", page(township, years, listed))
+            report_progress(paper.name)
+        archive.writestr("目录.txt", build_text_index(township, years, listed))
+        archive.writestr("目录.html", build_html_index(township, years, listed))
     return len(listed)
 
 
-def archive_to_send(
+def build_archive_file(
     township: Township, years: Sequence[int], by: Author, *, with_files: bool
 ) -> IO[bytes]:
     """Return the archive as a temporary file, which the caller must close.
@@ -92,14 +92,14 @@ def archive_to_send(
         years=years,
         to=file,
         by=by,
-        say=lambda _: None,
+        report_progress=lambda _: None,
         with_files=with_files,
     )
     file.seek(0)
     return file
 
 
-def years_of(township: Township) -> list[int]:
+def years_with_rows(township: Township) -> list[int]:
     """The years in which the office has rows, the first to the last."""
     years: set[int] = set()
     for register in REGISTERS:
@@ -110,33 +110,37 @@ def years_of(township: Township) -> list[int]:
     return list(range(min(years), max(years) + 1)) if years else []
 
 
-def papers(township: Township, years: Sequence[int], by: Author) -> Iterator[Paper]:
+def iter_documents(
+    township: Township, years: Sequence[int], by: Author
+) -> Iterator[ArchiveDocument]:
     """Yield the non-empty registers, the reports and the meeting papers."""
     for register in REGISTERS:
         for year in years if _is_yearly(register) else years[-1:]:
             sheet = sheet_of(register, township, year)
             if sheet.count:
                 folder = f"{year}年" if _is_yearly(register) else PERMANENT_FOLDER
-                yield Paper(f"{folder}/{register.name}.xlsx", write(sheet.table), sheet.count)
-                note_export(register, township, year, sheet.count, by)
+                yield ArchiveDocument(
+                    f"{folder}/{register.name}.xlsx", write(sheet.table), sheet.count
+                )
+                log_export(register, township, year, sheet.count, by)
     for report in Report.objects.filter(township=township, year__in=years).order_by("year", "pk"):
         name = _UNSAFE_FILENAME_CHARS.sub("", report.name).strip(". ") or "报告"
         draft = draft_of_report(report)
         paper = paper_of(draft, (), dress_of(report), pictures_of(report, draft))
-        yield Paper(f"{report.year}年/报告/{report.pk}-{name}.docx", as_word(paper), None)
+        yield ArchiveDocument(f"{report.year}年/报告/{report.pk}-{name}.docx", as_word(paper), None)
     for year in years:
-        yield from _meeting_papers(township, year)
+        yield from _meeting_documents(township, year)
 
 
-def _meeting_papers(township: Township, year: int) -> Iterator[Paper]:
+def _meeting_documents(township: Township, year: int) -> Iterator[ArchiveDocument]:
     """A folder for each meeting that was held on its page."""
     for event in meetings_held(township, year):
         folder = _UNSAFE_FILENAME_CHARS.sub("", event.title).strip(". ")
-        for name, content in papers_of(facts_of(event)):
-            yield Paper(f"{year}年/会议文件/{event.pk}-{folder}/{name}", content, None)
+        for name, content in papers_of(load_meeting_facts(event)):
+            yield ArchiveDocument(f"{year}年/会议文件/{event.pk}-{folder}/{name}", content, None)
 
 
-def _attachments(township: Township) -> Iterator[Paper]:
+def _attachments(township: Township) -> Iterator[ArchiveDocument]:
     """Yield attachments in a folder per register. All years are included: rows may be undated."""
     folders = {register.model._meta.label: register.name for register in REGISTERS}
     folders |= {Report._meta.label: "报告", Template._meta.label: "往年报告"}
@@ -144,7 +148,7 @@ def _attachments(township: Township) -> Iterator[Paper]:
         folder = _UNSAFE_FILENAME_CHARS.sub("", folders.get(attachment.table, "其他"))
         with suppress(FileNotFoundError):  # doctor names the lost ones
             name = _UNSAFE_FILENAME_CHARS.sub("", attachment.name)
-            yield Paper(
+            yield ArchiveDocument(
                 f"{ATTACHMENT_FOLDER}/{folder}/{attachment.row}-{attachment.pk}-{name}",
                 content_of(attachment),
                 None,

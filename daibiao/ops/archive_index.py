@@ -40,24 +40,28 @@ class ArchivedFile:
         return "" if self.rows is None else f"{self.rows}行"
 
 
-def span_of(years: Sequence[int]) -> str:
+def format_year_span(years: Sequence[int]) -> str:
     return f"{years[0]}年" if len(years) == 1 else f"{years[0]}—{years[-1]}年"
 
 
-def page(township: Township, years: Sequence[int], files: Sequence[ArchivedFile]) -> str:
+def build_html_index(
+    township: Township, years: Sequence[int], files: Sequence[ArchivedFile]
+) -> str:
     """Return the HTML index, with a relative link to each file."""
-    title = f"{township.name}人大台账存档（{span_of(years)}）"
+    title = f"{township.name}人大台账存档（{format_year_span(years)}）"
     folders: dict[str, list[ArchivedFile]] = defaultdict(list)
     for file in files:
         folders[file.name.rpartition("/")[0]].append(file)
     villages = "、".join(str(village) for village in Village.objects.filter(township=township))
-    words = (*INSTRUCTIONS, f"登记村名时可以照抄：{villages}。") if villages else INSTRUCTIONS
+    instructions = (
+        (*INSTRUCTIONS, f"登记村名时可以照抄：{villages}。") if villages else INSTRUCTIONS
+    )
     return "\n".join(
         (
             '<!doctype html><html lang="zh-CN"><meta charset="utf-8">',
             f"<title>{escape(title)}</title><style>{STYLESHEET}</style><h1>{escape(title)}</h1>",
             f"<p>{_creation_line()}，共{len(files)}个文件。</p>",
-            *(f"<p>{escape(sentence)}</p>" for sentence in words),
+            *(f"<p>{escape(sentence)}</p>" for sentence in instructions),
             *(_folder(name, contents) for name, contents in folders.items()),
             "</html>",
         )
@@ -73,10 +77,12 @@ def _folder(name: str, files: Sequence[ArchivedFile]) -> str:
     return f"<h2>{escape(name)}</h2><table>{lines}</table>"
 
 
-def text(township: Township, years: Sequence[int], files: Sequence[ArchivedFile]) -> str:
+def build_text_index(
+    township: Township, years: Sequence[int], files: Sequence[ArchivedFile]
+) -> str:
     return "\n".join(
         (
-            f"{township.name}人大台账存档（{span_of(years)}）",
+            f"{township.name}人大台账存档（{format_year_span(years)}）",
             f"{_creation_line()}，共{len(files)}个文件。双击“目录.html”可以逐个打开。",
             "里面有电话、身份证号等个人信息，请像保管档案一样保管。",
             "Excel 台账可以原样再导入；每行后面是文件的 SHA-256，用来核对有没有被改过。",

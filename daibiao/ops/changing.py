@@ -9,7 +9,7 @@ from django.db.migrations.state import ProjectState
 from django.db.migrations.utils import field_is_referenced
 
 
-class State(ProjectState):
+class FastProjectState(ProjectState):
     """Re-render only the changed model after each operation.
 
     Django re-renders all transitively related models. Here that is every model, and took five
@@ -41,7 +41,7 @@ class State(ProjectState):
         vars(self).pop("apps", None)
 
 
-def reached(loader: MigrationLoader) -> State:
+def applied_state(loader: MigrationLoader) -> FastProjectState:
     """Return the state after the applied migrations."""
     state = loader.project_state([s for s in loader.applied_migrations if s in loader.graph.nodes])
-    return State(state.models, state.real_apps)
+    return FastProjectState(state.models, state.real_apps)

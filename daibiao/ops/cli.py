@@ -14,16 +14,16 @@ import django
 
 from daibiao import __version__
 from daibiao.ops.commands import COMMANDS, Command, Needs
-from daibiao.ops.database import demand_database
-from daibiao.ops.output import progress, say, use_utf8
-from daibiao.ops.parser import Parser, Usage
-from daibiao.ops.sentences import TRACE, sentence
+from daibiao.ops.database import require_database
+from daibiao.ops.output import print_line, progress, use_utf8
+from daibiao.ops.parser import Parser, UsageError
+from daibiao.ops.sentences import TRACE, describe_error
 
 EXIT_ERROR = 2
 EXIT_INTERRUPTED = 130
 
 
-class Module(Protocol):
+class CommandModule(Protocol):
     """What a file in `daibiao/ops/commands/` offers."""
 
     def add_arguments(self, parser: argparse.ArgumentParser) -> None: ...
@@ -43,34 +43,34 @@ def main(argv: Sequence[str]) -> int:
     except Exception as error:  # noqa: BLE001 - the promise: a sentence, never a traceback
         if os.environ.get(TRACE):
             traceback.print_exc()
-        progress(sentence(error))
+        progress(describe_error(error))
         return EXIT_ERROR
 
 
 def dispatch(argv: list[str]) -> int:
     if not argv or argv[0] in {"-h", "--help", "help"}:
-        say(overview())
+        print_line(format_overview())
         return 0 if argv else EXIT_ERROR
     if argv[0] == "--version":
-        say(f"daibiao {__version__}")
+        print_line(f"daibiao {__version__}")
         return 0
-    command = find(argv[0], argv[1:])
+    command = find_command(argv[0], argv[1:])
     set_up(command.needs)
-    module = cast(Module, importlib.import_module(command.path))
+    module = cast(CommandModule, importlib.import_module(command.path))
     parser = Parser(command.name, command.help)
     module.add_arguments(parser)
     args = parser.parse_args(argv[1:])
     if command.needs is Needs.DATABASE:
-        demand_database()
+        require_database()
     return module.run(args)
 
 
-def find(name: str, options: Sequence[str]) -> Command:
+def find_command(name: str, options: Sequence[str]) -> Command:
     used = {option.partition("=")[0] for option in options}
     for command in COMMANDS:
         if command.name == name and (not command.only_with or command.only_with in used):
             return command
-    raise Usage(f"没有“{name}”这个命令。全部命令见 daibiao --help。")
+    raise UsageError(f"没有“{name}”这个命令。全部命令见 daibiao --help。")
 
 
 def set_up(needs: Needs) -> None:
@@ -79,7 +79,7 @@ def set_up(needs: Needs) -> None:
         django.setup()
 
 
-def overview() -> str:
+def format_overview() -> str:
     shown = [command for command in COMMANDS if not command.only_with]
     width = max(len(command.name) for command in shown)
     lines = [f"  {command.name.ljust(width)}  {command.help}" for command in shown]

@@ -20,7 +20,7 @@ from daibiao.people.models import User
 RESET_CODE_SECONDS = 60 * 60
 
 
-class Entrance(Enum):
+class OneTimePage(Enum):
     """The page that a code unlocks. The value is its URL prefix, view name and file name."""
 
     BEGIN = "begin"  # the first page of an empty installation, until somebody has an account
@@ -32,9 +32,9 @@ def is_empty() -> bool:
     return not User.objects.exists()
 
 
-def open_entrance(entrance: Entrance) -> str:
+def issue_url(entrance: OneTimePage) -> str:
     """Return the page's path with a new code; the setup page reuses an existing one."""
-    code = _read_code(entrance) if entrance is Entrance.BEGIN else ""
+    code = _read_code(entrance) if entrance is OneTimePage.BEGIN else ""
     if not code:
         code = secrets.token_urlsafe(16)
         file = _file(entrance)
@@ -45,21 +45,21 @@ def open_entrance(entrance: Entrance) -> str:
     return f"/{entrance.value}/{code}/"  # `reverse` would spend seconds importing views
 
 
-def opens(entrance: Entrance, code: str) -> bool:
+def is_valid_code(entrance: OneTimePage, code: str) -> bool:
     stored = _read_code(entrance)
     return bool(stored) and compare_digest(stored.encode(), code.encode())
 
 
-def close_entrance(entrance: Entrance) -> None:
+def revoke_code(entrance: OneTimePage) -> None:
     """Invalidate the code."""
     _file(entrance).unlink(missing_ok=True)
 
 
-def _read_code(entrance: Entrance) -> str:
+def _read_code(entrance: OneTimePage) -> str:
     file = _file(entrance)
     try:
         if (
-            entrance is Entrance.FORGOTTEN
+            entrance is OneTimePage.FORGOTTEN
             and time.time() - file.stat().st_mtime > RESET_CODE_SECONDS
         ):
             return ""
@@ -68,6 +68,6 @@ def _read_code(entrance: Entrance) -> str:
         return ""
 
 
-def _file(entrance: Entrance) -> Path:
+def _file(entrance: OneTimePage) -> Path:
     folder: Path = settings.CONFIGURATION.data
     return folder / f"{entrance.value}.code"

@@ -12,10 +12,10 @@ from django.conf import settings
 from django_tasks import task
 
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import write_whole
+from daibiao.lib.whole_file import write_atomically
 from daibiao.ops.idle import activity
-from daibiao.ops.language_model import COMING, fetch
-from daibiao.ops.sentences import sentence
+from daibiao.ops.language_model import DOWNLOAD_FOLDER, fetch
+from daibiao.ops.sentences import describe_error
 from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 
 FAILURE_FILE = "proofreading.failed"  # in the data folder: the last attempt's error
@@ -24,32 +24,32 @@ log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True)
-class State:
+class DownloadState:
     is_ready: bool
     is_coming: bool
     failed: str
     size: int
 
 
-def state() -> State:
+def download_state() -> DownloadState:
     data, failed = Path(settings.CONFIGURATION.data), ""
     if (data / FAILURE_FILE).is_file():
         failed = (data / FAILURE_FILE).read_text(encoding="utf-8")
     file = data / MODEL_FILE
-    return State(
+    return DownloadState(
         is_ready=ModelProofreader(data).is_ready,
-        is_coming=not failed and _is_growing(data / COMING),
+        is_coming=not failed and _is_growing(data / DOWNLOAD_FOLDER),
         failed=failed,
         size=file.stat().st_size if file.is_file() else 0,
     )
 
 
-def begin() -> None:
+def start_download() -> None:
     data = Path(settings.CONFIGURATION.data)
-    if not state().is_coming:
+    if not download_state().is_coming:
         (data / FAILURE_FILE).unlink(missing_ok=True)
-        (data / COMING).mkdir(exist_ok=True)
-        (data / COMING).touch()
+        (data / DOWNLOAD_FOLDER).mkdir(exist_ok=True)
+        (data / DOWNLOAD_FOLDER).touch()
         # Not in the queue: imports would wait behind a download that can take hours.
         threading.Thread(target=fetch_model.call, name="model-download", daemon=True).start()
 
@@ -62,7 +62,7 @@ def fetch_model() -> None:
         with activity.busy():
             fetch(data, log.info)
     except (Refused, OSError) as error:
-        write_whole(data / FAILURE_FILE, sentence(error).encode())
+        write_atomically(data / FAILURE_FILE, describe_error(error).encode())
 
 
 def _is_growing(folder: Path) -> bool:

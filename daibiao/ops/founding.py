@@ -15,7 +15,7 @@ from daibiao.places.actions import TownshipPlan, create_township
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 
-ENDINGS = ("民族乡", "街道", "镇", "乡")
+PLACE_SUFFIXES = ("民族乡", "街道", "镇", "乡")
 CODE_LENGTH = 36
 
 
@@ -35,7 +35,7 @@ class NewOffice:
 
 
 @transaction.atomic
-def found_office(office: NewOffice) -> User:
+def create_first_office(office: NewOffice) -> User:
     """Create the office and return the clerk's account, whose login is simply her name.
 
     Raises NotEmpty, TownshipExists or ValidationError, and then creates nothing.
@@ -52,15 +52,15 @@ def found_office(office: NewOffice) -> User:
 def _create_town(office: NewOffice, by: Author) -> Township:
     if office.plan is None:
         raise ValidationError("没有写乡镇。")
-    town = create_township(code=code_for(office.plan.name), plan=office.plan, by=by)
+    town = create_township(code=generate_code(office.plan.name), plan=office.plan, by=by)
     if office.term:
         begin_term(term=Term(township=town, number=office.term), by=by)
     return town
 
 
-def code_for(name: str) -> str:
+def generate_code(name: str) -> str:
     """A free code, spelled like the name: 青山镇 is qingshan."""
-    short = next((name.removesuffix(end) for end in ENDINGS if name.endswith(end)), name)
+    short = next((name.removesuffix(end) for end in PLACE_SUFFIXES if name.endswith(end)), name)
     spelled = "".join(ways[0] for ways in readings(short or name))
     code = "".join(char for char in spelled if char.isascii() and char.isalnum())[:CODE_LENGTH]
     wanted = code or "town"

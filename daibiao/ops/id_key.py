@@ -22,10 +22,10 @@ from daibiao.audit.models import Entry
 from daibiao.lib import recovery_code
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sealing import Key
-from daibiao.lib.whole_file import copy_whole
+from daibiao.lib.whole_file import copy_atomically
 from daibiao.registers.author import Author
 from daibiao.registers.id_keys import (
-    NoKey,
+    MissingKey,
     ensure_key,
     get_key_ring,
     mark_of,
@@ -43,7 +43,7 @@ PRINTED = "print"
 IMPORTS = "imports"  # in the folder of uploads: workbooks that wait to be read
 
 
-class OtherKey(Refused):
+class WrongKey(Refused):
     """The code is valid but belongs to another installation."""
 
 
@@ -57,7 +57,7 @@ class KeyState:
     printed_at: datetime | None
 
 
-def settle() -> None:
+def select_key() -> None:
     """Point the key file at the key that the database uses, creating one if it has none."""
     wanted = _database_key_mark()
     if not wanted:
@@ -87,7 +87,7 @@ def _audit(verb: str, mark: str, by: Author, **more: int) -> None:
     note_in_audit(actor=by.user, actor_name=by.name, notes=[note])
 
 
-def state() -> KeyState:
+def key_state() -> KeyState:
     marks = _count_by_key()
     ring = get_key_ring()
     return KeyState(
@@ -122,14 +122,14 @@ def _count_by_key() -> Counter[str]:
     return counts
 
 
-def take(*, code: str, by: Author) -> KeyState:
+def add_recovery_code(*, code: str, by: Author) -> KeyState:
     """Add the key from a typed recovery code and return the new state.
 
     Raises Mistyped or OtherKey, and then changes nothing.
     """
     key, wanted = Key(recovery_code.read(code)), _database_key_mark()
     if key.mark != wanted and key.mark not in _count_by_key():
-        raise OtherKey(
+        raise WrongKey(
             "这个恢复码没有录错，但它是另一套系统的，打不开这里的身份证号。请找这份数据自己的恢复码单。"
         )
     save_key_ring(replace(get_key_ring().with_key(key), named=wanted))
@@ -137,19 +137,19 @@ def take(*, code: str, by: Author) -> KeyState:
         _audit("give", key.mark, by)
         if get_key_ring().current is not None:
             _reseal()
-    open_uploads()
-    return state()
+    decrypt_uploads()
+    return key_state()
 
 
 def try_code(code: str, by: Author) -> tuple[int, str]:
     """Enter `code` if there is one; return how many numbers stay closed, and why it failed."""
     try:
-        return (take(code=code, by=by) if code else state()).closed, ""
+        return (add_recovery_code(code=code, by=by) if code else key_state()).closed, ""
     except Refused as error:
-        return state().closed, str(error)
+        return key_state().closed, str(error)
 
 
-def begin_anew(*, by: Author) -> int:
+def reset_key(*, by: Author) -> int:
     """After the code is lost, erase unreadable numbers and start a new key. Return their count."""
     with transaction.atomic():
         erased = 0
@@ -169,17 +169,17 @@ def begin_anew(*, by: Author) -> int:
     return erased
 
 
-def current(*, by: Author) -> Key:
+def key_for_printing(*, by: Author) -> Key:
     """Return the key for the recovery sheet and record it as printed. Raises NoKey."""
     key = get_key_ring().current
     if key is None:
-        raise NoKey(NoKey.__doc__)
+        raise MissingKey(MissingKey.__doc__)
     _audit(PRINTED, key.mark, by)
     save_key_ring(replace(get_key_ring(), is_printed=True))
     return key
 
 
-def sealed_upload(path: Path) -> bytes | None:
+def encrypt_upload(path: Path) -> bytes | None:
     """Return a pending workbook encrypted for a backup; None for other files or without a key."""
     if path.parent.parent.name != IMPORTS or get_key_ring().current is None:
         return None
@@ -187,10 +187,10 @@ def sealed_upload(path: Path) -> bytes | None:
     return seal_bytes(content) if content else None
 
 
-def open_uploads() -> None:
+def decrypt_uploads() -> None:
     """Decrypt restored pending workbooks whose key is available."""
     for path in (settings.CONFIGURATION.uploads / IMPORTS).glob("*/*"):
         with path.open("rb") as file:
             is_closed = bool(mark_of(file.read(16)))
         if is_closed and (opened := unseal_bytes(path.read_bytes())) is not None:
-            copy_whole(BytesIO(opened), path)
+            copy_atomically(BytesIO(opened), path)

@@ -8,27 +8,27 @@ from daibiao.lib.faults import Fault, fault_of
 from daibiao.lib.refusal import Refused
 from daibiao.ops.sentences import DAMAGED
 
-SOUND = "ok"
+INTEGRITY_OK = "ok"
 
 
-class Damaged(Refused):
+class DatabaseDamaged(Refused):
     """The database's file is not as it was written."""
 
 
-def demand_sound() -> None:
+def require_intact() -> None:
     """Serving a damaged database would damage more. Raises Damaged."""
-    if not is_sound():
-        raise Damaged(DAMAGED)
+    if not is_intact():
+        raise DatabaseDamaged(DAMAGED)
 
 
-def is_sound() -> bool:
+def is_intact() -> bool:
     """Whether SQLite's quick check passes. Only `doctor` also checks the indexes."""
     if connection.vendor != "sqlite":
         return True  # PostgreSQL checks its pages as it reads them
     try:
         with connection.cursor() as cursor:
             cursor.execute("PRAGMA quick_check(1)")
-            return bool(cursor.fetchone()[0] == SOUND)
+            return bool(cursor.fetchone()[0] == INTEGRITY_OK)
     except DatabaseError as error:
         if fault_of(error) is Fault.DAMAGED:
             return False

@@ -25,15 +25,15 @@ POLL_SECONDS = 0.5
 EXIT_SECONDS = 30  # a worker may miss what is asked for this long before it has gone
 
 
-def begin(ending: Event) -> None:
+def run_worker_process(ending: Event) -> None:
     """Run the worker process. Models can be imported only after Django is set up."""
-    threading.Thread(target=_end_when_told, args=[ending], daemon=True).start()
+    threading.Thread(target=_exit_on_request, args=[ending], daemon=True).start()
     use_utf8()
     django.setup()
     importlib.import_module("daibiao.ops.working").work()
 
 
-def _end_when_told(ending: Event) -> None:
+def _exit_on_request(ending: Event) -> None:
     """Simulate SIGTERM; Windows has none and would kill an import in mid-write."""
     ending.wait()
     if signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
@@ -41,7 +41,7 @@ def _end_when_told(ending: Event) -> None:
     _thread.interrupt_main(signal.SIGTERM)
 
 
-class Keeper:
+class WorkerSupervisor:
     """`is_needed` gets the time up to which the last worker did everything."""
 
     def __init__(self, is_needed: Callable[[float], bool]) -> None:
@@ -67,7 +67,7 @@ class Keeper:
                 continue
             stop = self._context.Event()
             worker = self._context.Process(
-                target=begin, args=[stop], name="daibiao-worker", daemon=True
+                target=run_worker_process, args=[stop], name="daibiao-worker", daemon=True
             )
             worker.start()
             since = time.time()

@@ -7,14 +7,14 @@ from collections.abc import Callable
 from pathlib import Path
 
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import copy_whole
+from daibiao.lib.whole_file import copy_atomically
 from daibiao.proofreading.language_model.conversion import SOURCE_FILES, convert_model
 from daibiao.proofreading.language_model.model import load_model
 from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 
 NAME = "FacebookAI/xlm-roberta-base"
 REVISION = "e73636d4f797dec63c3081bb6ed5c7b0bb3f2089"
-COMING = "proofreading.coming"  # holds the download until it is converted
+DOWNLOAD_FOLDER = "proofreading.coming"  # holds the download until it is converted
 SIZE = "105 MB"
 DOWNLOAD = "1.1 GB"
 INSTALL_COMMAND = "pip install huggingface-hub"
@@ -26,7 +26,7 @@ NOT_FETCHED = (
 ProgressCallback = Callable[[str], None]
 
 
-def take(path: Path, data: Path) -> None:
+def install_from_path(path: Path, data: Path) -> None:
     """Install from a folder of published files or an already converted file. Raises Refused."""
     if path.is_dir() and (path / MODEL_FILE).is_file():
         path /= MODEL_FILE
@@ -38,7 +38,7 @@ def take(path: Path, data: Path) -> None:
     else:
         load_model(path)  # validate before replacing a working model
         with path.open("rb") as stream:
-            copy_whole(stream, data / MODEL_FILE)
+            copy_atomically(stream, data / MODEL_FILE)
     ModelProofreader(data).memory.forget()
 
 
@@ -48,7 +48,7 @@ def fetch(data: Path, on_progress: ProgressCallback) -> None:
         from huggingface_hub import hf_hub_download  # noqa: PLC0415 - few offices have it
     except ImportError as error:
         raise Refused(NO_HUB) from error
-    downloads = data / COMING
+    downloads = data / DOWNLOAD_FOLDER
     downloads.mkdir(parents=True, exist_ok=True)
     on_progress(f"正在下载 {NAME}（约 {DOWNLOAD}），请稍等……")
     try:
@@ -57,11 +57,11 @@ def fetch(data: Path, on_progress: ProgressCallback) -> None:
     except Exception as error:  # each way of not reaching a hub has an error of its own
         raise Refused(NOT_FETCHED) from error
     on_progress("正在转换……")
-    take(downloads, data)
+    install_from_path(downloads, data)
     shutil.rmtree(downloads)
 
 
 def remove(data: Path) -> None:
     (data / MODEL_FILE).unlink(missing_ok=True)
     ModelProofreader(data).memory.path.unlink(missing_ok=True)
-    shutil.rmtree(data / COMING, ignore_errors=True)
+    shutil.rmtree(data / DOWNLOAD_FOLDER, ignore_errors=True)

@@ -14,7 +14,7 @@ from contextlib import closing, contextmanager
 from django.conf import settings
 from django.db import connection
 
-from daibiao.lib.alone import alone
+from daibiao.lib.alone import exclusive_lock
 
 RETRY_SECONDS = 0.5
 # A holder that is cut off notices within 10 s; the database frees its lock only after 30 s.
@@ -29,7 +29,7 @@ SERVER_TIMEOUTS = (
 def exclusive(name: str) -> Iterator[Callable[[], bool]]:
     """Wait for the named lock, and yield a function that tells whether it is still held."""
     if connection.vendor == "sqlite":
-        with alone(settings.CONFIGURATION.data / f"{name}.lock", math.inf):
+        with exclusive_lock(settings.CONFIGURATION.data / f"{name}.lock", math.inf):
             yield lambda: True
         return
     # a connection of its own: Django closes its usual one, or returns it to the pool, at any time

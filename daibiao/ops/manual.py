@@ -9,7 +9,7 @@ from typing import cast
 
 from daibiao.environment import SETTINGS, Setting
 from daibiao.lib.markdown import code, table
-from daibiao.ops.cli import Module
+from daibiao.ops.cli import CommandModule
 from daibiao.ops.commands import COMMANDS, Command, Needs
 from daibiao.ops.parser import Parser
 
@@ -20,7 +20,7 @@ NEEDS = {
 }
 
 
-def page() -> str:
+def build_reference_page() -> str:
     return "\n".join(_lines())
 
 
@@ -34,7 +34,7 @@ def _lines() -> Iterator[str]:
 
 def _setting(setting: Setting) -> tuple[str, ...]:
     example = code(setting.example) if setting.example else ""
-    return (code(setting.name), setting.what, setting.otherwise, example)
+    return (code(setting.name), setting.description, setting.default, example)
 
 
 def _command(command: Command) -> Iterator[str]:
@@ -55,7 +55,7 @@ def _general_entry(command: Command) -> Command:
 
 def _parser(command: Command) -> Parser:
     parser = Parser(command.name, command.help)
-    cast(Module, importlib.import_module(command.path)).add_arguments(parser)
+    cast(CommandModule, importlib.import_module(command.path)).add_arguments(parser)
     return parser
 
 

@@ -64,12 +64,12 @@ class NetworkSetting:
         return self.reach == Reach.OFFICE and not is_own_ip(self.hostname)
 
 
-def load() -> NetworkSetting:
+def load_setting() -> NetworkSetting:
     """Return the saved choice. It is ignored where the operator has set DAIBIAO_ADDRESS."""
     return NetworkSetting() if settings.ADDRESS else read_state(SETTING_FILE, NetworkSetting)
 
 
-def store(setting: NetworkSetting) -> None:
+def save_setting(setting: NetworkSetting) -> None:
     write_state(SETTING_FILE, setting)
 
 
@@ -78,7 +78,7 @@ def site_address(opened_at: str = "") -> str:
 
     `opened_at` is the origin of the current request; it counts only while nothing is configured.
     """
-    setting = load()
+    setting = load_setting()
     address = setting.address if setting.reach else settings.ADDRESS or opened_at
     return "" if setting.has_moved or reach_of(address) is Reach.COMPUTER else address
 
@@ -108,7 +108,7 @@ def current_listener() -> Listener:
 
 def needs_restart() -> bool:
     """Whether the server listens elsewhere than the saved choice asks."""
-    setting = load()
+    setting = load_setting()
     return bool(setting.reach) and setting.listener != current_listener()
 
 

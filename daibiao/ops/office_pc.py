@@ -14,13 +14,13 @@ from functools import cache
 from django.core.signals import request_finished, request_started
 
 from daibiao.ops.idle import activity
-from daibiao.ops.warming import warm_proofreading
+from daibiao.ops.warming import preload_proofreader
 
 IDLE_SECONDS = 15 * 60
 HEALTH_PATH = "/healthz"
 REPORT_PATH = "/report/"
 
-_warm_once = cache(warm_proofreading)
+_warm_once = cache(preload_proofreader)
 
 
 def watch_requests() -> None:

@@ -6,14 +6,14 @@ from collections import defaultdict
 from collections.abc import Iterable
 
 from daibiao.exchange.models import ImportedRow
-from daibiao.figures.rows import RowBehind
+from daibiao.figures.rows import CountedRow
 
 CHUNK = 500  # keys per query; databases limit the number of parameters
 RowKey = tuple[str, int]
 Origin = dict[str, str | int]
 
 
-def origins(rows: Iterable[RowBehind]) -> dict[int, Origin]:
+def find_origins(rows: Iterable[CountedRow]) -> dict[int, Origin]:
     """File, sheet and line by the row's id; rows that no import wrote are left out."""
     row_list = list(rows)
     lines = _first_import_lines({key for row in row_list for key in row.noted_as})

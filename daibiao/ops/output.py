@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, TextIO
 
-from daibiao.lib.user_folder import folder_of_user
+from daibiao.lib.user_folder import user_data_folder
 
 LOG_FILE = "daibiao.log"
 MAX_LOG_BYTES = 2_000_000
@@ -29,7 +29,7 @@ def use_utf8() -> None:
 
 def _open_log() -> TextIO:
     # not from the settings: a wrong setting is one of the things that must be logged
-    folder = Path(os.environ.get("DAIBIAO_DATA") or folder_of_user(os.environ, Path.home()))
+    folder = Path(os.environ.get("DAIBIAO_DATA") or user_data_folder(os.environ, Path.home()))
     log = folder.expanduser() / LOG_FILE
     with suppress(OSError):  # there is none yet, or another process has it open
         if log.stat().st_size > MAX_LOG_BYTES:
@@ -41,7 +41,7 @@ def _open_log() -> TextIO:
         return Path(os.devnull).open("w", encoding="utf-8")
 
 
-def say(line: str) -> None:
+def print_line(line: str) -> None:
     sys.stdout.write(f"{line}\n")
     sys.stdout.flush()
 
@@ -51,6 +51,11 @@ def progress(line: str) -> None:
     sys.stderr.flush()
 
 
-def answer(document: dict[str, Any]) -> None:
+def print_json(document: dict[str, Any]) -> None:
     """The one JSON document of `--json`."""
-    say(json.dumps(document, ensure_ascii=False, indent=2))
+    print_line(json.dumps(document, ensure_ascii=False, indent=2))
+
+
+# Names of earlier releases.
+answer = print_json
+say = print_line

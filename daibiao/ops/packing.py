@@ -20,7 +20,7 @@ from daibiao.catalogue import REGISTERS
 from daibiao.exchange.importing import jobfiles
 from daibiao.exchange.importing.jobfiles import Interrupted, Progress, Reporter, Stopped
 from daibiao.files.models import Attachment
-from daibiao.lib.whole_file import in_the_making, write_whole
+from daibiao.lib.whole_file import atomic_file, write_atomically
 from daibiao.ops.archive import write_archive
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -35,7 +35,7 @@ FAILURE_MESSAGE = "没有装成，请看看磁盘还有没有空间，再装一�
 
 
 @dataclass(frozen=True)
-class Packing:
+class ArchiveStatus:
     """An archive's state; `made_at` is None until it is ready."""
 
     progress: Progress
@@ -49,52 +49,54 @@ def folder(township: Township) -> Path:
     return Path(settings.CONFIGURATION.data) / "archives" / str(township.pk)
 
 
-def packing_of(township: Township) -> Packing | None:
+def archive_status(township: Township) -> ArchiveStatus | None:
     workdir = folder(township)
     if not (workdir / BEGUN).is_file():
         return None
     if (failed := workdir / FAILED).is_file():
-        return Packing(Progress(), failed=failed.read_text(encoding="utf-8"))
+        return ArchiveStatus(Progress(), failed=failed.read_text(encoding="utf-8"))
     if (file := workdir / FILE).is_file():
         status = file.stat()
         made = timezone.localtime(datetime.fromtimestamp(status.st_mtime, UTC))
-        return Packing(Progress(), made, status.st_size)
+        return ArchiveStatus(Progress(), made, status.st_size)
     silent = min(jobfiles.silent_for(str(workdir)), time.time() - (workdir / BEGUN).stat().st_mtime)
-    return Packing(jobfiles.progress_of(str(workdir)), is_silent=silent > STALL_SECONDS)
+    return ArchiveStatus(jobfiles.progress_of(str(workdir)), is_silent=silent > STALL_SECONDS)
 
 
-def begin(*, township: Township, years: Sequence[int], with_files: bool, by: Author) -> None:
+def start_archive(
+    *, township: Township, years: Sequence[int], with_files: bool, by: Author
+) -> None:
     """Queue an archive, replacing the previous one, unless one is in progress.
 
     Raises NotAllowed.
     """
     by.must_write(township.pk)
-    current = packing_of(township)
+    current = archive_status(township)
     if current and not (current.made_at or current.failed or current.is_silent):
         return
-    take_away(township=township, by=by)
+    delete_archive(township=township, by=by)
     workdir = folder(township)
     workdir.mkdir(parents=True, mode=0o700)
-    write_whole(workdir / BEGUN, b"")
+    write_atomically(workdir / BEGUN, b"")
     pack.enqueue(township.pk, list(years), with_files, by.user, by.name)
 
 
-def stop(*, township: Township, by: Author) -> None:
+def cancel_archive(*, township: Township, by: Author) -> None:
     """Cancel a running archive or delete a finished one. Raises NotAllowed."""
     by.must_write(township.pk)
-    current = packing_of(township)
+    current = archive_status(township)
     if current and not (current.made_at or current.failed or current.is_silent):
         jobfiles.ask_to_stop(str(folder(township)))
     else:
-        take_away(township=township, by=by)
+        delete_archive(township=township, by=by)
 
 
-def take_away(*, township: Township, by: Author) -> None:
+def delete_archive(*, township: Township, by: Author) -> None:
     by.must_write(township.pk)
     jobfiles.remove(str(folder(township)))
 
 
-def forget_old() -> int:
+def delete_old_archives() -> int:
     """Delete archives older than a day and return their number."""
     old = [
         begun.parent
@@ -121,7 +123,7 @@ def pack(town: int, years: list[int], with_files: bool, user: int | None, name: 
         raise
     except Exception:
         log.exception("archive of %s", town)
-        write_whole(workdir / FAILED, FAILURE_MESSAGE.encode())
+        write_atomically(workdir / FAILED, FAILURE_MESSAGE.encode())
 
 
 def _pack(township: Township, years: list[int], by: Author, *, with_files: bool) -> None:
@@ -130,13 +132,18 @@ def _pack(township: Township, years: list[int], by: Author, *, with_files: bool)
     reporter = Reporter(str(workdir))
     reporter.total = _estimate_file_count(township, years, with_files=with_files)
 
-    def say(file: str) -> None:
+    def report_progress(file: str) -> None:
         reporter.done += 1
-        reporter.say(file)
+        reporter.report_status(file)
 
-    with in_the_making(workdir / FILE) as made:
+    with atomic_file(workdir / FILE) as made:
         write_archive(
-            township=township, years=years, to=made, by=by, say=say, with_files=with_files
+            township=township,
+            years=years,
+            to=made,
+            by=by,
+            report_progress=report_progress,
+            with_files=with_files,
         )
 
 

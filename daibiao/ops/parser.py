@@ -25,11 +25,11 @@ ERROR_TRANSLATIONS = (
 )
 
 
-class Usage(Refused):
+class UsageError(Refused):
     """The command line is not one that this program knows."""
 
 
-class Help(argparse.HelpFormatter):
+class ChineseHelpFormatter(argparse.HelpFormatter):
     def add_usage(
         self,
         usage: str | None,
@@ -50,17 +50,17 @@ class Parser(argparse.ArgumentParser):
         super().__init__(
             prog=f"daibiao {command}",
             description=description,
-            formatter_class=Help,
+            formatter_class=ChineseHelpFormatter,
             allow_abbrev=False,
             add_help=False,
         )
         self.add_argument("-h", "--help", action="help", help="显示这段说明")
 
     def error(self, message: str) -> NoReturn:
-        raise Usage(f"{in_chinese(message)}。写法见 {self.prog} --help。")
+        raise UsageError(f"{translate_error(message)}。写法见 {self.prog} --help。")
 
 
-def in_chinese(message: str) -> str:
+def translate_error(message: str) -> str:
     """Translate an argparse error; quote an unknown one unchanged."""
     for pattern, chinese in ERROR_TRANSLATIONS:
         if pattern.fullmatch(message):

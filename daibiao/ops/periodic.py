@@ -14,8 +14,8 @@ from django.utils import timezone
 from daibiao.exchange.background.recovering import sweep
 from daibiao.ops.backup import second_copy
 from daibiao.ops.idle import activity
-from daibiao.ops.nights import do_if_due
-from daibiao.ops.posting import post
+from daibiao.ops.nights import run_nightly_if_due
+from daibiao.ops.posting import send_due_messages
 
 MINUTE = 60
 log = logging.getLogger(__name__)
@@ -26,13 +26,13 @@ def start() -> None:
 
     def send_messages() -> None:
         nonlocal reminded_on
-        reminded_on = post(reminded_on)
+        reminded_on = send_due_messages(reminded_on)
 
     _repeat(sweep, first=5, every=60 * MINUTE)
     _repeat(send_messages, first=MINUTE, every=MINUTE)
     _repeat(second_copy.synchronize, first=MINUTE, every=5 * MINUTE)
     # a computer that is off at night catches up soon after it is switched on
-    _repeat(lambda: do_if_due(timezone.localtime()), first=10 * MINUTE, every=10 * MINUTE)
+    _repeat(lambda: run_nightly_if_due(timezone.localtime()), first=10 * MINUTE, every=10 * MINUTE)
 
 
 def _repeat(work: Callable[[], object], *, first: float, every: float) -> None:

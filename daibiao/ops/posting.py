@@ -16,7 +16,7 @@ FIRST_HOUR = 7  # digests go out when the office opens
 log = logging.getLogger(__name__)
 
 
-def post(last_day: date) -> date:
+def send_due_messages(last_day: date) -> date:
     """Send what is due and return the date of the latest digest. Failures are retried next time."""
     now = timezone.localtime()
     if (

@@ -5,8 +5,8 @@ from __future__ import annotations
 from django.utils import timezone
 
 from daibiao.documents.paper import Block, Kind, Paper, line
-from daibiao.lib.recovery_code import written
-from daibiao.ops.id_key import current
+from daibiao.lib.recovery_code import format_code
+from daibiao.ops.id_key import key_for_printing
 from daibiao.registers.author import Author
 
 GROUPS_PER_LINE = 4
@@ -21,21 +21,27 @@ INSTRUCTIONS = (
 
 def recovery_sheet(office: str, by: Author) -> Paper:
     """Raises NoKey."""
-    today, key = timezone.localdate(), current(by=by)
+    today, key = timezone.localdate(), key_for_printing(by=by)
     return Paper(
         title=line("代表之家恢复码单"),
         subtitles=(line(f"（{office}，编号 {key.mark}）"),),
         blocks=(
-            *(Block(Kind.HEADING_1, line(words)) for words in lines_of(key.secret)),
-            *(Block(Kind.BODY, line(words)) for words in (*INSTRUCTIONS, "保管人：", "存放处：")),
+            *(
+                Block(Kind.HEADING_1, line(code_line))
+                for code_line in format_code_lines(key.secret)
+            ),
+            *(
+                Block(Kind.BODY, line(code_line))
+                for code_line in (*INSTRUCTIONS, "保管人：", "存放处：")
+            ),
         ),
         issued_on=line(f"{today.year}年{today.month}月{today.day}日印"),
     )
 
 
-def lines_of(secret: bytes) -> list[str]:
+def format_code_lines(secret: bytes) -> list[str]:
     """第1—4组　123456　234567 …"""
-    groups = written(secret).split(" ")
+    groups = format_code(secret).split(" ")
     return [
         "　".join([f"第{at + 1}—{at + GROUPS_PER_LINE}组", *groups[at : at + GROUPS_PER_LINE]])
         for at in range(0, len(groups), GROUPS_PER_LINE)

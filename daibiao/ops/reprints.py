@@ -28,7 +28,7 @@ def change_network(setting: network.NetworkSetting, by: Author) -> None:
     is_new = bool(setting.address) and addresses[-1:] != [setting.address]
     papers = _papers_in_use() if is_new else pending_papers()
     _log(CHANGED, {**asdict(setting), "papers": papers}, by)
-    network.store(setting)
+    network.save_setting(setting)
 
 
 def pending_papers() -> list[str]:

@@ -16,7 +16,7 @@ from django.template import Context, Engine
 
 from daibiao.ops.backup import recovery
 from daibiao.ops.network import LOOPBACK_HOST
-from daibiao.ops.sentences import sentence
+from daibiao.ops.sentences import describe_error
 
 WAIT_SECONDS = 3600
 TEMPLATE = Path(__file__).with_name("rescue.html")
@@ -30,7 +30,7 @@ class RescueServer(ThreadingHTTPServer):
         super().__init__((LOOPBACK_HOST, 0), RescueHandler)
         self.repair = repair
         self.secret_path = f"/{secrets.token_urlsafe(16)}/"
-        self.candidate: recovery.Candidate | None = None
+        self.candidate: recovery.BackupCandidate | None = None
         self.result: dict[str, object] = {}
         self.lock = threading.Lock()
         self.finished = threading.Event()
@@ -44,12 +44,14 @@ class RescueServer(ThreadingHTTPServer):
         with self.lock:
             try:
                 if confirmed and not self.result:
-                    aside, address = self.repair(partial(recovery.replace_damaged, self.candidate))
-                    self.result = {"aside": aside, "address": address}
+                    damaged_folder, address = self.repair(
+                        partial(recovery.replace_damaged, self.candidate)
+                    )
+                    self.result = {"aside": damaged_folder, "address": address}
                 elif not self.result:
-                    self.candidate = recovery.newest_sound()
+                    self.candidate = recovery.newest_valid_backup()
             except Exception as error:  # noqa: BLE001 - this page is the only place to say it
-                problem = sentence(error)
+                problem = describe_error(error)
             finally:
                 connections.close_all()
         context = Context({"backup": self.candidate, "problem": problem, **self.result})

@@ -16,12 +16,12 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from daibiao.elections.models import Election, Voter
-from daibiao.households.forgetting import forget
+from daibiao.households.forgetting import anonymize_household
 from daibiao.households.models import Household, Pairing
 from daibiao.lib.refusal import Refused
-from daibiao.matters.anonymization import forget_speaker
+from daibiao.matters.anonymization import anonymize_speaker
 from daibiao.matters.kinds.opinions import Opinion
-from daibiao.money.actions import forget_card
+from daibiao.money.actions import delete_card
 from daibiao.money.models import BankCard
 from daibiao.places.models import Township
 from daibiao.places.queries import parameters
@@ -95,21 +95,21 @@ CATEGORIES = (
         name="已办结意见的反映人",
         effect="删除姓名、电话、照片和录音；意见和办理结果保留。",
         ended_before=_speakers,
-        erase=lambda row, reason, by: forget_speaker(opinion=row, reason=reason, by=by),
+        erase=lambda row, reason, by: anonymize_speaker(opinion=row, reason=reason, by=by),
     ),
     Category(
         code="households",
         name="已结束联系的联系户",
         effect="删除户主姓名、走访内容和照片；户数、户次和收入合计不变。",
         ended_before=_households,
-        erase=lambda row, reason, by: forget(household=row, reason=reason, by=by),
+        erase=lambda row, reason, by: anonymize_household(household=row, reason=reason, by=by),
     ),
     Category(
         code="cards",
         name="卸任代表的银行卡号",
         effect="删除完整卡号；补贴记录和卡号尾号保留。",
         ended_before=_cards,
-        erase=lambda row, reason, by: forget_card(card=row, reason=reason, by=by),
+        erase=lambda row, reason, by: delete_card(card=row, reason=reason, by=by),
     ),
     Category(
         code="voters",
@@ -120,13 +120,13 @@ CATEGORIES = (
 )
 
 
-def periods(town: Township) -> dict[Category, int | None]:
+def retention_periods(town: Township) -> dict[Category, int | None]:
     """Return each category's period in years, None where none is set."""
     values = parameters(town, timezone.localdate())
     return {category: values[category.parameter].value for category in CATEGORIES}
 
 
-def due(town: Township, category: Category, years: int) -> QuerySet[Any]:
+def expired_rows(town: Township, category: Category, years: int) -> QuerySet[Any]:
     """Return the rows whose period is over; it runs from the January after they ended."""
     day = date(timezone.localdate().year - years, 1, 1)
     return category.ended_before(town, day).order_by("ended", "pk")
@@ -137,9 +137,9 @@ def erase(town: Township, code: str, keys: Collection[int], reason: str, by: Aut
     """Erase the selected rows that are still due and return their number. Raises Refused."""
     if not keys or not reason.strip():
         raise Refused("没有删除：请勾选记录，并写明是谁、哪天决定的。")
-    for category, years in periods(town).items():
+    for category, years in retention_periods(town).items():
         if category.code == code and category.erase and years:
-            rows = list(due(town, category, years).filter(pk__in=keys))
+            rows = list(expired_rows(town, category, years).filter(pk__in=keys))
             for row in rows:
                 category.erase(row, f"保存期满：{reason.strip()}", by)
             return len(rows)

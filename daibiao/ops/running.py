@@ -17,17 +17,17 @@ from django.conf import settings
 from django.db import connections
 
 from daibiao import __version__
-from daibiao.lib.patience import patiently
-from daibiao.lib.whole_file import write_whole
+from daibiao.lib.patience import retry_if_locked
+from daibiao.lib.whole_file import write_atomically
 
-NOTE = "running.json"
-STOP = "stop"
+SERVER_FILE = "running.json"
+STOP_FILE = "stop"
 POLL_INTERVAL = 0.2  # seconds
 NO_PROXY_OPENER = build_opener(ProxyHandler({}))  # an office's proxy knows nothing of this machine
 
 
 @dataclass(frozen=True)
-class Running:
+class RunningServer:
     address: str
     process: int
     version: str
@@ -49,7 +49,7 @@ def answers(address: str) -> bool:
         return False
 
 
-def when_it_answers(address: str, then: Callable[[], object]) -> None:
+def call_when_ready(address: str, then: Callable[[], object]) -> None:
     """Call `then` in the background, as soon as the first page can be opened."""
 
     def wait() -> None:
@@ -65,50 +65,50 @@ def when_it_answers(address: str, then: Callable[[], object]) -> None:
 
 def ask_to_stop() -> None:
     """Request a graceful stop through a file, because Windows has no suitable signal."""
-    _file(STOP).touch(mode=0o600)
+    _file(STOP_FILE).touch(mode=0o600)
 
 
-def when_asked_to_stop(then: Callable[[], object]) -> None:
-    _remove(STOP)
+def watch_stop_request(then: Callable[[], object]) -> None:
+    _remove(STOP_FILE)
 
     def wait() -> None:
-        while not _file(STOP).exists():
+        while not _file(STOP_FILE).exists():
             time.sleep(POLL_INTERVAL)
-        _remove(STOP)
+        _remove(STOP_FILE)
         then()
 
     threading.Thread(target=wait, name="stopping", daemon=True).start()
 
 
-def note_running(address: str) -> None:
-    running = Running(address, os.getpid(), __version__)
-    write_whole(_file(), json.dumps(asdict(running)).encode())
+def record_server(address: str) -> None:
+    running = RunningServer(address, os.getpid(), __version__)
+    write_atomically(_file(), json.dumps(asdict(running)).encode())
 
 
-def forget_running() -> None:
+def clear_own_record() -> None:
     """Remove the note of the running server if it is this process's own."""
-    if (known := noted()) and known.process == os.getpid():
-        _remove(NOTE)
+    if (known := recorded_server()) and known.process == os.getpid():
+        _remove(SERVER_FILE)
 
 
-def forget_dead() -> None:
+def clear_stale_record() -> None:
     """Remove the note of a server that does not answer any more, because it was killed."""
-    if (known := noted()) and not known.answers:
-        _remove(NOTE)
+    if (known := recorded_server()) and not known.answers:
+        _remove(SERVER_FILE)
 
 
-def noted() -> Running | None:
+def recorded_server() -> RunningServer | None:
     """Return the recorded server, which may have died, or None."""
     try:
-        return Running(**json.loads(_file().read_text(encoding="utf-8")))
+        return RunningServer(**json.loads(_file().read_text(encoding="utf-8")))
     except (OSError, ValueError, TypeError):
         return None
 
 
 def _remove(name: str) -> None:
-    patiently(lambda: _file(name).unlink(missing_ok=True))
+    retry_if_locked(lambda: _file(name).unlink(missing_ok=True))
 
 
-def _file(name: str = NOTE) -> Path:
+def _file(name: str = SERVER_FILE) -> Path:
     folder: Path = settings.CONFIGURATION.data
     return folder / name

@@ -17,7 +17,7 @@ _BATCH_SIZE = 8
 log = logging.getLogger(__name__)
 
 
-def look_now_and_then() -> None:
+def poll_queue() -> None:
     """Process the queue forever, unloading the model when idle."""
     data, model, mtime, last_used = Path(settings.CONFIGURATION.data), None, 0.0, 0.0
     while True:
@@ -27,7 +27,7 @@ def look_now_and_then() -> None:
                 data
             ):  # another model was installed meanwhile
                 model, mtime = ModelProofreader(data), _model_mtime(data)
-            while read_some(model):
+            while process_batch(model):
                 last_used = time.monotonic()
         except Exception:  # a mistake here must not end the worker's other duties
             log.exception("second look")
@@ -36,7 +36,7 @@ def look_now_and_then() -> None:
             model = None
 
 
-def read_some(second: ModelProofreader) -> bool:
+def process_batch(second: ModelProofreader) -> bool:
     """Proofread one batch and return whether there was one."""
     waiting = second.memory.waiting(_BATCH_SIZE) if second.is_ready else []
     if waiting:

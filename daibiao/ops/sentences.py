@@ -27,7 +27,7 @@ FAULTS = {
 }
 
 
-def sentence(error: Exception) -> str:
+def describe_error(error: Exception) -> str:
     if isinstance(error, Refused):
         return str(error)
     if isinstance(error, ValidationError):
@@ -38,7 +38,7 @@ def sentence(error: Exception) -> str:
     if isinstance(error, DatabaseError | ImproperlyConfigured):
         return f"数据库用不了：{one_line(error)}。请检查 DATABASE_URL 和 DAIBIAO_DATA。"
     if isinstance(error, OSError) and error.filename:
-        return f"打不开 {error.filename}：{reason(error)}。请检查路径和权限。"
+        return f"打不开 {error.filename}：{describe_cause(error)}。请检查路径和权限。"
     name = type(error).__name__
     return f"程序出错，没有做完：{name}（{one_line(error)}）。设 {TRACE}=1 再运行可以看到出处。"
 
@@ -56,7 +56,7 @@ def free_megabytes(place: Path) -> int:
     return shutil.disk_usage(existing).free // 1_000_000 if existing else 0
 
 
-def reason(error: OSError) -> str:
+def describe_cause(error: OSError) -> str:
     if isinstance(error, FileNotFoundError):
         return "没有这个文件"
     if isinstance(error, PermissionError):

@@ -11,8 +11,8 @@ from typing import Any, TypeVar
 
 from django.conf import settings
 
-from daibiao.lib.patience import patiently
-from daibiao.lib.whole_file import write_whole
+from daibiao.lib.patience import retry_if_locked
+from daibiao.lib.whole_file import write_atomically
 
 State = TypeVar("State")
 
@@ -20,11 +20,11 @@ State = TypeVar("State")
 def read_state(name: str, kind: type[State]) -> State:
     """Return the dataclass stored under `name`, or its defaults if it is missing or malformed."""
     try:
-        return kind(**json.loads(patiently((settings.CONFIGURATION.data / name).read_bytes)))
+        return kind(**json.loads(retry_if_locked((settings.CONFIGURATION.data / name).read_bytes)))
     except (OSError, ValueError, TypeError):
         return kind()
 
 
 def write_state(name: str, state: Any) -> None:
     """Store a dataclass under `name`, atomically."""
-    write_whole(settings.CONFIGURATION.data / name, json.dumps(asdict(state)).encode())
+    write_atomically(settings.CONFIGURATION.data / name, json.dumps(asdict(state)).encode())

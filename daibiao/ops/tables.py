@@ -13,7 +13,7 @@ from django.db import connection, transaction
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.recorder import MigrationRecorder
 
-from daibiao.ops.changing import reached
+from daibiao.ops.changing import applied_state
 from daibiao.registers.wordtable import drop, make
 
 SEARCH_TABLE = "registers_words"
@@ -72,7 +72,7 @@ def migrate(targets: Iterable[tuple[str, str]]) -> Apps:
     make_schema()
     MigrationRecorder(connection).ensure_schema()
     executor = MigrationExecutor(connection, _flush_deferred_constraints)
-    state = executor.migrate(list(targets), state=reached(executor.loader))
+    state = executor.migrate(list(targets), state=applied_state(executor.loader))
     state.clear_delayed_apps_cache()
     return state.apps
 
@@ -84,7 +84,7 @@ def _flush_deferred_constraints(action: str, *_: object) -> None:
 
 
 @contextmanager
-def all_or_nothing() -> Iterator[None]:
+def atomic_schema_change() -> Iterator[None]:
     """Change schema and rows in one transaction, on either database.
 
     SQLite cannot rebuild a table with foreign keys on, nor turn them off inside a transaction.

@@ -21,11 +21,11 @@ class UnknownTown(Refused):
 
 def add_town_year(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--town", required=True, metavar="CODE", help="乡镇代码")
-    parser.add_argument("--year", required=True, type=year, metavar="YYYY", help="年度")
-    parser.add_argument("--as-of", type=day, metavar="DATE", help="截至哪一天，如 2025-11-20")
+    parser.add_argument("--year", required=True, type=parse_year, metavar="YYYY", help="年度")
+    parser.add_argument("--as-of", type=parse_day, metavar="DATE", help="截至哪一天，如 2025-11-20")
 
 
-def town_of(code: str) -> Township:
+def find_town(code: str) -> Township:
     """Return the town, or raise UnknownTown listing the existing codes."""
     town = Township.objects.filter(code=code).first()
     if town is None:
@@ -35,7 +35,7 @@ def town_of(code: str) -> Township:
     return town
 
 
-def period(town: Township, args: argparse.Namespace) -> Period:
+def period_from_args(town: Township, args: argparse.Namespace) -> Period:
     """The days that the options ask for. Raises Refused for a cut-off day before the period."""
     try:
         return period_of(town, args.year, as_of=args.as_of)
@@ -44,13 +44,13 @@ def period(town: Township, args: argparse.Namespace) -> Period:
         raise Refused(f"截至日 {args.as_of} 早于统计期的第一天 {first}，请改 --as-of。") from error
 
 
-def year(text: str) -> int:
+def parse_year(text: str) -> int:
     if not (text.isascii() and text.isdigit() and FIRST_YEAR <= int(text) <= LAST_YEAR):
         raise argparse.ArgumentTypeError(f"年度“{text}”不对，请写四位数字，如 2025")
     return int(text)
 
 
-def day(text: str) -> date:
+def parse_day(text: str) -> date:
     try:
         return date.fromisoformat(text)
     except ValueError as error:

@@ -13,10 +13,10 @@ from django.utils import timezone
 
 from daibiao.configuration import Configuration
 from daibiao.lib.refusal import Refused
-from daibiao.ops.backup.make import make
-from daibiao.ops.edition import Edition, demand_readable
-from daibiao.ops.sentences import sentence
-from daibiao.ops.tables import all_or_nothing, migrate
+from daibiao.ops.backup.make import create_backup
+from daibiao.ops.edition import SchemaVersion, require_compatible
+from daibiao.ops.sentences import describe_error
+from daibiao.ops.tables import atomic_schema_change, migrate
 from daibiao.registers import search
 
 BACKUP_NAME = "before-upgrade-{day:%Y-%m-%d}.backup"
@@ -38,17 +38,17 @@ def upgrade(progress: Progress = lambda _: None) -> int:
     """
     loader = MigrationLoader(connection)
     applied = loader.applied_migrations
-    if demand_readable("这些数据", applied, loader) is Edition.NOW:
+    if require_compatible("这些数据", applied, loader) is SchemaVersion.NOW:
         return 0
     backup = _back_up(loader, progress) if applied else None
     try:
-        with all_or_nothing():
+        with atomic_schema_change():
             tables = migrate(loader.graph.leaf_nodes())
             emit_post_migrate_signal(0, interactive=False, db=connection.alias, apps=tables)
             # Data migrations leave the search index stale.
             return search.build()
     except Exception as error:
-        raise NotUpgraded(FAILED.format(why=sentence(error), backup=backup)) from error
+        raise NotUpgraded(FAILED.format(why=describe_error(error), backup=backup)) from error
 
 
 def _back_up(loader: MigrationLoader, progress: Progress) -> Path:
@@ -58,5 +58,5 @@ def _back_up(loader: MigrationLoader, progress: Progress) -> Path:
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
     path = folder / BACKUP_NAME.format(day=timezone.localdate())
     progress(f"数据是旧版的，升级以前先备份到 {path}")
-    make(path, state=loader.project_state(list(loader.applied_migrations)).apps)
+    create_backup(path, state=loader.project_state(list(loader.applied_migrations)).apps)
     return path

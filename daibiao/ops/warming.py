@@ -15,20 +15,20 @@ FONT_DELAY = 10
 PROOFREADING_DELAY = 30
 
 
-def warm() -> None:
+def preload_fonts() -> None:
     """Typeset a small document in the background, to load the template and fonts."""
-    Thread(target=_set_one_paper, name="warm", daemon=True).start()
+    Thread(target=_typeset_sample, name="warm", daemon=True).start()
 
 
-def warm_later() -> None:
+def schedule_preload() -> None:
     """Schedule the loading of fonts, then of the proofreader's word lists and patterns."""
-    _after(FONT_DELAY, _set_one_paper)
-    _after(PROOFREADING_DELAY, _get_proofreading_ready)
+    _after(FONT_DELAY, _typeset_sample)
+    _after(PROOFREADING_DELAY, _load_proofreader)
 
 
-def warm_proofreading() -> None:
+def preload_proofreader() -> None:
     """Read the proofreader's word lists in the background, once the current page has been sent."""
-    _after(1, _get_proofreading_ready)
+    _after(1, _load_proofreader)
 
 
 def _after(seconds: float, work: Callable[[], None]) -> None:
@@ -37,20 +37,20 @@ def _after(seconds: float, work: Callable[[], None]) -> None:
     timer.start()
 
 
-def _set_one_paper() -> None:
-    words = Block(Kind.BODY, line("预热，不保存。第1次。"))
+def _typeset_sample() -> None:
+    sample_block = Block(Kind.BODY, line("预热，不保存。第1次。"))
     headings = (Block(Kind.HEADING_1, line("一、预热")), Block(Kind.HEADING_2, line("（一）预热")))
     with suppress(Refused):
-        write(Paper(title=line("预热"), blocks=(*headings, words), issuer=line("本机")))
+        write(Paper(title=line("预热"), blocks=(*headings, sample_block), issuer=line("本机")))
 
 
-def _get_proofreading_ready() -> None:
+def _load_proofreader() -> None:
     from daibiao.proofreading.run import warm_up  # noqa: PLC0415 - it takes a third of a second
 
     warm_up()
 
 
-def open_words() -> None:
+def build_vocabulary_caches() -> None:
     """Build the vocabulary caches ahead of time, for users who cannot write to their folder."""
     # the registers can be read only after Django is set up, and a server loads this file before
     from daibiao.reading.schemas import choice_words, register_schemas  # noqa: PLC0415

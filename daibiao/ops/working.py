@@ -25,7 +25,7 @@ from daibiao.exchange.importing.jobfiles import Ending
 from daibiao.ops.idle import activity
 from daibiao.ops.locks import exclusive
 from daibiao.ops.orphans import end_with_parent
-from daibiao.ops.second_looks import look_now_and_then
+from daibiao.ops.second_looks import poll_queue
 
 INTERVAL = 0.5  # seconds between two looks for work
 IDLE_SECONDS = 5 * 60  # then the worker of an office PC ends
@@ -51,7 +51,7 @@ class QuietWorker(Worker):
         self.running = False
 
 
-def work() -> None:
+def run_worker() -> None:
     """The whole life of a worker process."""
     worker = QuietWorker(
         queue_names=["default"],
@@ -77,7 +77,7 @@ def work() -> None:
 
 
 def _start_side_work(worker: QuietWorker) -> None:
-    threading.Thread(target=look_now_and_then, daemon=True).start()
+    threading.Thread(target=poll_queue, daemon=True).start()
     if settings.CONFIGURATION.is_office_pc:
         activity.touch()
         activity.when_idle(IDLE_SECONDS, worker.retire)

@@ -10,17 +10,17 @@ from django.utils import timezone
 from daibiao.audit.actions import Note
 from daibiao.audit.actions import note as note_in_audit
 from daibiao.people import factors, lockout
-from daibiao.people.keeping import Keeper, keeper_of
+from daibiao.people.keeping import AccountManager, get_account_manager
 from daibiao.people.kinds.logins import OldPassword
 from daibiao.people.kinds.users import Identity, Role, User
 from daibiao.people.logins import end_devices, end_logins
-from daibiao.people.passwords import first_password
-from daibiao.people.rules import GIVES
+from daibiao.people.passwords import generate_password
+from daibiao.people.rules import GRANTABLE_ROLES
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.references import fill_foreign_keys
 
-NO_KEEPER = "您现在的身份不能管理账号。"
+NOT_A_MANAGER = "您现在的身份不能管理账号。"
 NOT_YOURS = "这个账号或身份不归您管，请找系统管理员。"
 YOURSELF = "不能停用自己的账号，也不能收回自己最后一个管账号的身份。请找另一位管理员。"
 
@@ -30,9 +30,9 @@ def open_account(
     *, login: str, password: str, name: str, by: Author, township: Township | None = None
 ) -> User:
     """A new account without any identity yet. Raises ValidationError for a weak password."""
-    keeper = _require_manager(by)
+    manager = _require_manager(by)
     user = User(username=login, name=name, township=township, password_at=timezone.now())
-    if not keeper.keeps(user):
+    if not manager.manages(user):
         raise NotAllowed(NOT_YOURS)
     validate_password(password, user)
     user.set_password(password)
@@ -43,7 +43,7 @@ def open_account(
 
 
 @transaction.atomic
-def demand_new_password(*, user: User, by: Author) -> User:
+def require_password_change(*, user: User, by: Author) -> User:
     """Make the holder choose a password at the next login, since another person set this one."""
     _require_account_access(user, by)
     _update_user(user, must_change=True)
@@ -77,9 +77,9 @@ def reopen_account(*, user: User, by: Author) -> User:
 @transaction.atomic
 def grant(*, identity: Identity, by: Author) -> Identity:
     """Save a new identity under which the account's holder may act."""
-    keeper = _require_manager(by)
+    manager = _require_manager(by)
     fill_foreign_keys([identity])
-    _require_identity_access(keeper, identity.user, identity)
+    _require_identity_access(manager, identity.user, identity)
     identity.full_clean()
     for linked in (identity.person, identity.unit):
         if linked is not None and linked.township_id != identity.township_id:
@@ -98,8 +98,8 @@ def revoke(*, identity: Identity, by: Author) -> None:
     Raises ValidationError for the author's own last identity that manages accounts.
     """
     _require_identity_access(_require_manager(by), identity.user, identity)
-    own = Identity.objects.filter(user=by.user, role__in=GIVES).exclude(pk=identity.pk)
-    if identity.user_id == by.user and identity.role in GIVES and not own.exists():
+    own = Identity.objects.filter(user=by.user, role__in=GRANTABLE_ROLES).exclude(pk=identity.pk)
+    if identity.user_id == by.user and identity.role in GRANTABLE_ROLES and not own.exists():
         raise ValidationError(YOURSELF)
     _log(identity.user, "revoke", {"role": identity.role, "place": str(identity)}, by)
     identity.delete()
@@ -109,7 +109,7 @@ def revoke(*, identity: Identity, by: Author) -> None:
 def give_first_password(*, user: User, by: Author) -> str:
     """Set and return a temporary password, shown once, that must be changed at login."""
     _require_account_access(user, by)
-    password = first_password()
+    password = generate_password()
     _replace_password(user, password, must_change=True)
     lockout.unlock(user.username)
     end_logins(user=user)
@@ -118,7 +118,7 @@ def give_first_password(*, user: User, by: Author) -> str:
 
 
 @transaction.atomic
-def replace_forgotten(*, user: User, password: str, by: Author) -> User:
+def reset_forgotten_password(*, user: User, password: str, by: Author) -> User:
     """Set the password that the holder typed at the server. Raises ValidationError if weak."""
     _require_account_access(user, by)
     validate_password(password, user)
@@ -166,7 +166,7 @@ def confirm_second_factor(*, user: User, code: str) -> list[str]:
 @transaction.atomic
 def new_recovery_codes(*, user: User) -> list[str]:
     """Replace the recovery codes and return the ten new ones, which are shown once."""
-    if not factors.is_on(user):
+    if not factors.is_enabled(user):
         raise ValidationError("这个账号没有开动态口令。")
     _log(user, "factor", {"codes": "new"}, Author(user=user.pk, name=str(user)))
     return factors.new_codes(user)
@@ -179,7 +179,7 @@ def stop_second_factor(*, user: User) -> None:
 
 
 def _drop_second_factor(user: User, by: Author) -> None:
-    if not factors.drop(user):
+    if not factors.remove_second_factor(user):
         raise ValidationError("这个账号没有开动态口令。")
     _log(user, "factor", {"on": "false"}, by)
 
@@ -197,20 +197,20 @@ def _update_user(user: User, **values: object) -> None:
     user.save(update_fields=list(values))
 
 
-def _require_manager(by: Author) -> Keeper:
-    keeper = keeper_of(by)
-    if keeper is None:
-        raise NotAllowed(NO_KEEPER)
-    return keeper
+def _require_manager(by: Author) -> AccountManager:
+    manager = get_account_manager(by)
+    if manager is None:
+        raise NotAllowed(NOT_A_MANAGER)
+    return manager
 
 
 def _require_account_access(user: User, by: Author) -> None:
-    if not _require_manager(by).keeps(user):
+    if not _require_manager(by).manages(user):
         raise NotAllowed(NOT_YOURS)
 
 
-def _require_identity_access(keeper: Keeper, user: User, identity: Identity) -> None:
-    if not (keeper.may_give(identity) and keeper.keeps(user)):
+def _require_identity_access(manager: AccountManager, user: User, identity: Identity) -> None:
+    if not (manager.may_grant(identity) and manager.manages(user)):
         raise NotAllowed(NOT_YOURS)
 
 

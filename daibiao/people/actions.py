@@ -11,13 +11,13 @@ from daibiao.people.accounts import (
     change_password,
     close_account,
     confirm_second_factor,
-    demand_new_password,
     give_first_password,
     grant,
     new_recovery_codes,
     open_account,
     reopen_account,
-    replace_forgotten,
+    require_password_change,
+    reset_forgotten_password,
     reset_second_factor,
     revoke,
     stop_second_factor,
@@ -25,8 +25,8 @@ from daibiao.people.accounts import (
 )
 from daibiao.people.entry_codes import (
     end_device,
-    hand_out_code,
-    hand_out_codes,
+    issue_code,
+    issue_codes,
     use_code,
 )
 from daibiao.people.models import DeputyDoor, HandlingUnit, Person, Term
@@ -38,20 +38,20 @@ __all__ = [
     "change_password",
     "close_account",
     "confirm_second_factor",
-    "demand_new_password",
+    "create_deputy_codes",
     "end_device",
     "give_first_password",
     "grant",
-    "hand_out_code",
-    "hand_out_codes",
-    "keep_unit",
+    "issue_code",
+    "issue_codes",
     "new_recovery_codes",
     "open_account",
-    "open_doors",
     "reopen_account",
-    "replace_forgotten",
+    "require_password_change",
+    "reset_forgotten_password",
     "reset_second_factor",
     "revoke",
+    "save_unit",
     "stop_second_factor",
     "unlock_account",
     "use_code",
@@ -66,14 +66,16 @@ def begin_term(*, term: Term, by: Author) -> Term:
 
 
 @transaction.atomic
-def keep_unit(*, unit: HandlingUnit, by: Author) -> HandlingUnit:
+def save_unit(*, unit: HandlingUnit, by: Author) -> HandlingUnit:
     """Add or rename a handling unit."""
     save(row=unit, township=unit.township_id, by=by)
     return unit
 
 
 @transaction.atomic
-def open_doors(*, persons: Sequence[Person], township: int, by: Author) -> list[DeputyDoor]:
+def create_deputy_codes(
+    *, persons: Sequence[Person], township: int, by: Author
+) -> list[DeputyDoor]:
     """Return each deputy's active QR code, creating missing ones. Raises NotAllowed."""
     by.must_write(township)
     doors = DeputyDoor.objects.filter(person__in=persons, closed_on=None)
@@ -82,3 +84,12 @@ def open_doors(*, persons: Sequence[Person], township: int, by: Author) -> list[
     new = [DeputyDoor(person=person, token=secrets.token_hex(8)) for person in lacking]
     save_new(rows=new, township=township, by=by)
     return list(doors.select_related("person__township").order_by("person", "pk"))
+
+
+# Names of earlier releases.
+demand_new_password = require_password_change
+hand_out_code = issue_code
+hand_out_codes = issue_codes
+keep_unit = save_unit
+open_doors = create_deputy_codes
+replace_forgotten = reset_forgotten_password

@@ -14,11 +14,11 @@ from django.utils.crypto import salted_hmac
 from daibiao.audit.actions import Note, note
 from daibiao.people import factors
 from daibiao.people.accounts import NOT_YOURS, grant
-from daibiao.people.keeping import keeper_of
+from daibiao.people.keeping import get_account_manager
 from daibiao.people.kinds.logins import EntryCode, Login
 from daibiao.people.kinds.mandates import Person
 from daibiao.people.kinds.users import Identity, Role, User
-from daibiao.people.logins import end_one
+from daibiao.people.logins import end_single_login
 from daibiao.people.rules import CODE_DAYS, CODE_DIGITS
 from daibiao.registers.author import Author, NotAllowed
 
@@ -27,7 +27,7 @@ WITH_FACTOR = "这个账号开了动态口令，请用密码登录。"
 
 
 @transaction.atomic
-def hand_out_code(*, user: User, by: Author) -> str:
+def issue_code(*, user: User, by: Author) -> str:
     """Return a new code, shown once, and invalidate earlier ones.
 
     Raises NotAllowed, or ValidationError for the reasons in `why_no_code`.
@@ -50,7 +50,7 @@ def hand_out_code(*, user: User, by: Author) -> str:
 
 
 @transaction.atomic
-def hand_out_codes(*, persons: Iterable[Person], by: Author) -> list[tuple[Person, str]]:
+def issue_codes(*, persons: Iterable[Person], by: Author) -> list[tuple[Person, str]]:
     """Return (deputy, code) pairs, creating passwordless accounts where needed.
 
     Deputies whom `why_no_code` rules out are skipped.
@@ -60,7 +60,7 @@ def hand_out_codes(*, persons: Iterable[Person], by: Author) -> list[tuple[Perso
         closed = User.objects.filter(username=_username(person), is_active=False)
         user = account_of(person) or closed.first() or _create_passwordless_account(person, by)
         if not why_no_code(user):
-            codes.append((person, hand_out_code(user=user, by=by)))
+            codes.append((person, issue_code(user=user, by=by)))
     return codes
 
 
@@ -78,7 +78,7 @@ def why_no_code(user: User) -> str:
         return "这个账号已经停用。"
     if set(user.identities.values_list("role", flat=True)) != {Role.DEPUTY}:
         return DEPUTIES_ONLY
-    return WITH_FACTOR if factors.is_on(user) else ""
+    return WITH_FACTOR if factors.is_enabled(user) else ""
 
 
 @transaction.atomic
@@ -98,7 +98,7 @@ def use_code(*, code: str, at: datetime) -> User | None:
 def end_device(*, login: Login, by: Author) -> None:
     """Log out one phone, for example a lost one. Raises NotAllowed."""
     _require_account_access(login.user, by)
-    if end_one(login.user, str(login.pk)):
+    if end_single_login(login.user, str(login.pk)):
         _log(login.user, "end_device", by)
 
 
@@ -118,8 +118,8 @@ def _create_passwordless_account(person: Person, by: Author) -> User:
 
 
 def _require_account_access(user: User, by: Author) -> None:
-    keeper = keeper_of(by)
-    if keeper is None or not keeper.keeps(user):
+    manager = get_account_manager(by)
+    if manager is None or not manager.manages(user):
         raise NotAllowed(NOT_YOURS)
 
 

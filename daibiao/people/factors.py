@@ -32,7 +32,7 @@ class Key:
     typed: str
 
 
-def is_on(user: User) -> bool:
+def is_enabled(user: User) -> bool:
     return bool(TOTPDevice.objects.filter(user=user, confirmed=True).exists())
 
 
@@ -76,7 +76,7 @@ def new_codes(user: User) -> list[str]:
 
 
 @transaction.atomic
-def is_right(user: User, code: str) -> bool:
+def verify_code(user: User, code: str) -> bool:
     """Verify and consume a code. Wrong codes delay the next attempt."""
     plain = _normalize_code(code)
     if plain.isdecimal() and len(plain) == DIGITS:
@@ -84,7 +84,7 @@ def is_right(user: User, code: str) -> bool:
     return _verify_token(StaticDevice, user, _digest(plain))
 
 
-def wait(user: User) -> int:
+def seconds_until_retry(user: User) -> int:
     """Return the seconds until another code may be tried."""
     waits = [0]
     for table in (TOTPDevice, StaticDevice):
@@ -96,7 +96,7 @@ def wait(user: User) -> int:
 
 
 @transaction.atomic
-def drop(user: User) -> bool:
+def remove_second_factor(user: User) -> bool:
     """Remove the second factor and its recovery codes; whether there was one."""
     StaticDevice.objects.filter(user=user).delete()
     return bool(TOTPDevice.objects.filter(user=user).delete()[0])
@@ -116,7 +116,7 @@ def _digest(code: str) -> str:
     return salted_hmac("daibiao.people.factors", code).hexdigest()[:16]
 
 
-def on_among(users: Collection[int]) -> frozenset[int]:
+def users_with_second_factor(users: Collection[int]) -> frozenset[int]:
     """Return those of `users` who have a second factor; one query."""
     devices = TOTPDevice.objects.filter(user__in=users, confirmed=True)
     return frozenset(devices.values_list("user", flat=True))

@@ -14,7 +14,7 @@ from daibiao.people.models import Group, GroupRole
 from daibiao.registers.author import Author
 from daibiao.registers.linking import save_if_changed
 
-Days = tuple[date | None, date | None]
+MembershipDates = tuple[date | None, date | None]
 ALREADY_MEMBER = "{person}现在就在组内，这一段的离组时间不能空着。"
 
 
@@ -25,7 +25,7 @@ def members_of(group: Group) -> QuerySet[GroupRole]:
 
 
 @transaction.atomic
-def keep_days(*, group: Group, days: Mapping[int, Days], by: Author) -> None:
+def save_membership_dates(*, group: Group, days: Mapping[int, MembershipDates], by: Author) -> None:
     """Save (since, until) by `GroupRole` key. Clearing `until` restores the membership.
 
     Raises NotAllowed, or ValidationError keyed by the faulty role.

@@ -18,10 +18,10 @@ from django.utils import timezone
 from daibiao.people.kinds.logins import Login
 from daibiao.people.rules import (
     BETWEEN_GUESSES,
-    FAILURES,
     GUESSED_WITHIN,
     GUESSES,
-    LOCKED,
+    LOCKOUT_DURATION,
+    MAX_FAILURES,
     WRONG_CODES,
 )
 
@@ -35,7 +35,7 @@ def locked_until(request: HttpRequest, login: str) -> datetime | None:
     address = get_client_ip_address(request)
     attempts = AccessAttempt.objects.filter(username=login, ip_address=address)
     last = attempts.aggregate(last=Max("attempt_time"))["last"] or timezone.now()
-    return last + LOCKED
+    return last + LOCKOUT_DURATION
 
 
 def is_slowed(request: HttpRequest, login: str) -> bool:
@@ -58,15 +58,15 @@ def is_slowed(request: HttpRequest, login: str) -> bool:
 
 def tries_left(request: HttpRequest, login: str) -> int:
     failures: int = AxesProxyHandler.get_failures(request, get_credentials(login))
-    return max(0, FAILURES - failures)
+    return max(0, MAX_FAILURES - failures)
 
 
 def locked_among(logins: Collection[str]) -> frozenset[str]:
     """Which of these accounts are locked at any address now; one query."""
-    since = timezone.now() - LOCKED
+    since = timezone.now() - LOCKOUT_DURATION
     attempts = AccessAttempt.objects.filter(username__in=logins, attempt_time__gte=since)
     sums = attempts.values("username", "ip_address").annotate(n=Sum("failures_since_start"))
-    return frozenset(row["username"] for row in sums if row["n"] >= FAILURES)
+    return frozenset(row["username"] for row in sums if row["n"] >= MAX_FAILURES)
 
 
 def unlock(login: str) -> bool:
@@ -76,7 +76,7 @@ def unlock(login: str) -> bool:
 
 def may_try_codes(request: HttpRequest) -> bool:
     """Whether this address has not guessed too often within the last quarter of an hour."""
-    since = timezone.now() - LOCKED
+    since = timezone.now() - LOCKOUT_DURATION
     attempts = AccessAttempt.objects.filter(
         username=ENTRY_CODE_USERNAME,
         ip_address=get_client_ip_address(request),
@@ -85,11 +85,11 @@ def may_try_codes(request: HttpRequest) -> bool:
     return (attempts.aggregate(n=Sum("failures_since_start"))["n"] or 0) < WRONG_CODES
 
 
-def note_wrong_code(request: HttpRequest) -> None:
+def record_wrong_code(request: HttpRequest) -> None:
     """Count a wrong entry code of this address; tries older than the lock are deleted."""
     now, address = timezone.now(), get_client_ip_address(request)
     attempts = AccessAttempt.objects.filter(username=ENTRY_CODE_USERNAME, ip_address=address)
-    attempts.filter(attempt_time__lt=now - LOCKED).delete()
+    attempts.filter(attempt_time__lt=now - LOCKOUT_DURATION).delete()
     AccessAttempt.objects.get_or_create(
         username=ENTRY_CODE_USERNAME,
         ip_address=address,

@@ -16,7 +16,7 @@ RETENTION = timedelta(days=184)  # 网络安全法 21(3): logs are kept for at l
 
 
 @transaction.atomic
-def note_login(
+def record_login(
     *, user: User, session: str, address: str, agent: str, by_code: bool = False
 ) -> Login:
     """Record a login with the number of failures since the last one, and reset that number."""
@@ -37,7 +37,7 @@ def note_login(
 
 
 @transaction.atomic
-def note_failure(*, login: str, address: str, agent: str) -> None:
+def record_failure(*, login: str, address: str, agent: str) -> None:
     """Record a wrong password or code, whether or not the account exists."""
     now = timezone.now()
     user = User.objects.filter(username=login).first()
@@ -46,15 +46,15 @@ def note_failure(*, login: str, address: str, agent: str) -> None:
     User.objects.filter(username=login).update(failures=F("failures") + 1)
 
 
-def note_seen(*, session: str, at: datetime) -> None:
+def record_activity(*, session: str, at: datetime) -> None:
     Login.objects.filter(session=session, ended_at__isnull=True).update(seen_at=at)
 
 
-def note_ended(*, session: str) -> None:
+def record_logout(*, session: str) -> None:
     Login.objects.filter(session=session, ended_at__isnull=True).update(ended_at=timezone.now())
 
 
-def note_new_key(*, before: str, now: str) -> None:
+def update_session_key(*, before: str, now: str) -> None:
     """Keep the login of a session whose key has changed."""
     Login.objects.filter(session=before, ended_at__isnull=True).update(session=now)
 
@@ -83,11 +83,11 @@ def login_before(login: Login) -> Login | None:
     return login.user.logins.exclude(pk=login.pk).first()
 
 
-def end_one(user: User, key: str) -> int:
+def end_single_login(user: User, key: str) -> int:
     """End one of the user's logins. Return 1, or 0 if it is not theirs or has ended."""
     login = open_logins(user).filter(pk=key).first() if key.isdecimal() else None
     if login is None:
         return 0
     Session.objects.filter(session_key=login.session).delete()
-    note_ended(session=login.session)
+    record_logout(session=login.session)
     return 1

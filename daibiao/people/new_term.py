@@ -43,7 +43,7 @@ class NextTerm:
 
 
 @dataclass(frozen=True)
-class Turned:
+class TermChangeResult:
     """The result of a change of term: how many mandates ended, and how many holders continue."""
 
     term: Term
@@ -83,7 +83,7 @@ def mandates_before(township: Township, level: Level, day: date) -> list[Mandate
 
 
 @transaction.atomic
-def change_term(*, wanted: NextTerm, by: Author) -> Turned:
+def change_term(*, wanted: NextTerm, by: Author) -> TermChangeResult:
     """The old mandates end on the day of the new congress's first session (地方组织法 38).
 
     Whoever was elected gets a new mandate; who was not leaves the groups.
@@ -111,7 +111,7 @@ def change_term(*, wanted: NextTerm, by: Author) -> Turned:
     _leave_groups(ended, term, by)
     before = {mandate.person_id for mandate in ended}
     stayed = sum(seat.person.pk in before for seat in seated)
-    return Turned(term=term, ended=len(ended), again=stayed)
+    return TermChangeResult(term=term, ended=len(ended), again=stayed)
 
 
 def _require_later_term(old: Term | None, new: NextTerm) -> None:

@@ -10,10 +10,15 @@ from django.contrib.auth.password_validation import MinimumLengthValidator
 from django.core.exceptions import ValidationError
 
 from daibiao.people.kinds.users import User
-from daibiao.people.rules import CLASSES, NOT_AGAIN, READABLE, classes
+from daibiao.people.rules import (
+    MIN_CHARACTER_CLASSES,
+    PASSWORD_HISTORY_SIZE,
+    READABLE,
+    count_character_classes,
+)
 
-FEW_KINDS = f"密码要有大写字母、小写字母、数字、符号中的至少{CLASSES}种。"
-USED_BEFORE = f"这个密码用过。换一个和最近{NOT_AGAIN}次都不同的。"
+FEW_KINDS = f"密码要有大写字母、小写字母、数字、符号中的至少{MIN_CHARACTER_CLASSES}种。"
+USED_BEFORE = f"这个密码用过。换一个和最近{PASSWORD_HISTORY_SIZE}次都不同的。"
 
 
 class Argon2(Argon2PasswordHasher):
@@ -27,7 +32,7 @@ class Argon2(Argon2PasswordHasher):
     parallelism = 1
 
 
-class LongEnough(MinimumLengthValidator):
+class PasswordLengthValidator(MinimumLengthValidator):
     """Django's own check, whose words are English in some of its versions."""
 
     def get_error_message(self) -> str:
@@ -37,25 +42,25 @@ class LongEnough(MinimumLengthValidator):
         return self.get_error_message()
 
 
-class KindsOfSigns:
+class CharacterClassValidator:
     """Require three of the four character classes (GB/T 22239-2019 7.1.4.1 a)."""
 
     def validate(self, password: str, user: AbstractBaseUser | None = None) -> None:
         del user
-        if classes(password) < CLASSES:
+        if count_character_classes(password) < MIN_CHARACTER_CLASSES:
             raise ValidationError(FEW_KINDS, code="few_kinds")
 
     def get_help_text(self) -> str:
         return FEW_KINDS
 
 
-class NotAgain:
+class PasswordHistoryValidator:
     """Refuse the current password and the last few."""
 
     def validate(self, password: str, user: AbstractBaseUser | None = None) -> None:
         if not isinstance(user, User) or user.pk is None:
             return
-        before = user.old_passwords.values_list("digest", flat=True)[:NOT_AGAIN]
+        before = user.old_passwords.values_list("digest", flat=True)[:PASSWORD_HISTORY_SIZE]
         if any(check_password(password, digest) for digest in (user.password, *before) if digest):
             raise ValidationError(USED_BEFORE, code="used_before")
 
@@ -63,7 +68,7 @@ class NotAgain:
         return USED_BEFORE
 
 
-def first_password() -> str:
+def generate_password() -> str:
     """Return a random password that is easy to copy from paper: Km7-qRt4-x2Wp; 62 bits."""
     lower, upper, digits = READABLE
     alphabet = lower + upper + digits

@@ -17,7 +17,7 @@ from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
 
 WRITERS = (Role.CLERK, Role.PRESIDIUM)
-WITH_BOOKS = (*WRITERS, Role.COUNTY, Role.SYSTEM)
+REGISTER_READERS = (*WRITERS, Role.COUNTY, Role.SYSTEM)
 
 
 def in_office(day: date, prefix: str = "") -> Q:
@@ -98,7 +98,7 @@ def identities_of(user: User) -> tuple[Identity, ...]:
 
 def _active_identity(identities: tuple[Identity, ...], chosen: int | None) -> Identity | None:
     by_key = {identity.pk: identity for identity in identities}
-    with_registers = (identity for identity in identities if identity.role in WITH_BOOKS)
+    with_registers = (identity for identity in identities if identity.role in REGISTER_READERS)
     first = next(with_registers, identities[0] if identities else None)
     return first if chosen is None else by_key.get(chosen, first)
 

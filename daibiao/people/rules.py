@@ -16,7 +16,7 @@ UNIT = "unit"
 TOWN_ROLES = frozenset({CLERK, PRESIDIUM, DEPUTY, UNIT})
 
 # The roles that each manager may grant and revoke, within their own town or county.
-GIVES: Mapping[str, frozenset[str]] = {
+GRANTABLE_ROLES: Mapping[str, frozenset[str]] = {
     # the system administrator: every role, everywhere
     SYSTEM: frozenset({SYSTEM, COUNTY}) | TOWN_ROLES,
     # the county guides its towns' congresses (选举法 9(2)) and admits their staff
@@ -27,15 +27,15 @@ GIVES: Mapping[str, frozenset[str]] = {
 
 # The roles that an account may hold and still be unlocked, reset or closed by each manager. The
 # county can help a clerk who is also a deputy, whoever granted that role.
-TOUCHES: Mapping[str, frozenset[str]] = {**GIVES, COUNTY: TOWN_ROLES}
+MANAGEABLE_ROLES: Mapping[str, frozenset[str]] = {**GRANTABLE_ROLES, COUNTY: TOWN_ROLES}
 
 # GB/T 22239-2019 7.1.4.1 a): complex, changed regularly; b) repeated failures are handled, a login
 # that is not used ends
-SHORTEST = 10
-CLASSES = 3
-NOT_AGAIN = 5
-FAILURES = 5
-LOCKED = timedelta(minutes=15)
+MIN_PASSWORD_LENGTH = 10
+MIN_CHARACTER_CLASSES = 3
+PASSWORD_HISTORY_SIZE = 5
+MAX_FAILURES = 5
+LOCKOUT_DURATION = timedelta(minutes=15)
 # one account, guessed from ever new addresses: after so many a day only one try a minute
 GUESSES = 30
 GUESSED_WITHIN = timedelta(days=1)
@@ -60,30 +60,30 @@ class PlainIdentity:
     township: int | None = None
 
 
-def reaches(
-    keeper: PlainIdentity,
+def may_manage(
+    manager: PlainIdentity,
     other: PlainIdentity,
     counties: Mapping[int, int | None],
-    table: Mapping[str, frozenset[str]] = GIVES,
+    table: Mapping[str, frozenset[str]] = GRANTABLE_ROLES,
 ) -> bool:
     """Return whether `table` lets the keeper manage `other`, within their own town or county.
 
     `counties` maps each town to its county.
     """
-    if other.role not in table.get(keeper.role, frozenset()):
+    if other.role not in table.get(manager.role, frozenset()):
         return False
-    if keeper.role == SYSTEM:
+    if manager.role == SYSTEM:
         return True
-    if keeper.role == COUNTY:
+    if manager.role == COUNTY:
         return (
-            keeper.county is not None
+            manager.county is not None
             and other.township is not None
-            and counties.get(other.township) == keeper.county
+            and counties.get(other.township) == manager.county
         )
-    return keeper.township is not None and other.township == keeper.township
+    return manager.township is not None and other.township == manager.township
 
 
-def classes(password: str) -> int:
+def count_character_classes(password: str) -> int:
     """Count the character classes used: lower case, upper case, digits, others."""
     count = sum(any(char in kind for char in password) for kind in CHARACTER_CLASSES)
     known = "".join(CHARACTER_CLASSES)

@@ -81,7 +81,7 @@ def close_home(*, home: Home, on: date | None = None, into: Home | None = None, 
 
 
 @transaction.atomic
-def hang_code(*, home: Home, token: str, by: Author) -> Door:
+def create_wall_code(*, home: Home, token: str, by: Author) -> Door:
     """Create a QR code for a home's wall, leading to its public page."""
     door = Door(home=home, token=token)
     save(row=door, township=home.township_id, by=by)
@@ -130,3 +130,7 @@ def _infer_kind(plan: TownshipPlan) -> TownshipKind:
     if text.endswith("民族乡"):
         return TownshipKind.ETHNIC_TOWNSHIP
     return TownshipKind.TOWNSHIP if text.endswith("乡") else TownshipKind.TOWN
+
+
+# Names of earlier releases.
+hang_code = create_wall_code

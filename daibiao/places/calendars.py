@@ -29,14 +29,14 @@ def set_holiday(*, holiday: Holiday, by: Author) -> Holiday:
 
 
 @transaction.atomic
-def forget_holiday(*, holiday: Holiday, by: Author) -> None:
+def delete_holiday(*, holiday: Holiday, by: Author) -> None:
     """Delete the entry, so that the day follows the ordinary week again."""
     _require_holiday_editor(by)
     delete(rows=[holiday], township=0, by=as_shared(by))
 
 
 @transaction.atomic
-def take_notice(*, days: Iterable[tuple[date, str, bool]], source: str, by: Author) -> int:
+def apply_holiday_notice(*, days: Iterable[tuple[date, str, bool]], source: str, by: Author) -> int:
     """Add or correct the (day, name, is off) entries of a holiday notice; return how many."""
     _require_holiday_editor(by)
     if not source.strip():
@@ -73,11 +73,11 @@ def fill_known_holidays(*, by: Author) -> int:
     return len(rows)
 
 
-def may_keep(by: Author) -> bool:
+def may_edit_holidays(by: Author) -> bool:
     """Return whether the author may edit holidays. They are national, so any writer may."""
     return bool(by.townships is None or by.townships or by.counties)
 
 
 def _require_holiday_editor(by: Author) -> None:
-    if not may_keep(by):
+    if not may_edit_holidays(by):
         raise NotAllowed("您的账号不能改节假日，请由干事或县人大的账号来改。")

@@ -27,7 +27,7 @@ def has_county_alone(township: Township) -> bool:
 
 
 @transaction.atomic
-def name_county(*, township: Township, name: str, by: Author) -> None:
+def rename_county(*, township: Township, name: str, by: Author) -> None:
     """Correct the county of an office that stands alone. Raises ValidationError, NotAllowed."""
     if not name or name == (township.county.name if township.county else ""):
         return
@@ -63,27 +63,27 @@ def order_townships(*, county: County, towns: Sequence[Township], by: Author) ->
 
 
 @transaction.atomic
-def keep_village(*, village: Village, by: Author) -> Village:
+def save_village(*, village: Village, by: Author) -> Village:
     """Add, rename or retire a village. Rows that refer to a retired one keep it."""
     save(row=village, township=village.township_id, by=by)
     return village
 
 
 @transaction.atomic
-def keep_villages(*, villages: Iterable[Village], by: Author) -> None:
+def save_villages(*, villages: Iterable[Village], by: Author) -> None:
     """Save all the villages, or none."""
     for village in villages:
-        keep_village(village=village, by=by)
+        save_village(village=village, by=by)
 
 
 @transaction.atomic
-def keep_village_group(*, group: VillageGroup, by: Author) -> VillageGroup:
+def save_village_group(*, group: VillageGroup, by: Author) -> VillageGroup:
     save(row=group, township=group.village.township_id, by=by)
     return group
 
 
 @transaction.atomic
-def keep_report_year(*, report_year: ReportYear, by: Author) -> ReportYear:
+def save_report_year(*, report_year: ReportYear, by: Author) -> ReportYear:
     """Save a year's period. Raises ValidationError unless it ends in that year or the next."""
     if report_year.cut_off.year not in {report_year.year, report_year.year + 1}:
         raise ValidationError({"cut_off": "截至日要在这一年，或者次年开会之前。"})
@@ -92,7 +92,7 @@ def keep_report_year(*, report_year: ReportYear, by: Author) -> ReportYear:
 
 
 @transaction.atomic
-def keep_district(*, district: District, villages: Iterable[Village], by: Author) -> District:
+def save_district(*, district: District, villages: Iterable[Village], by: Author) -> District:
     """Add a district, or correct its villages, voters and seats."""
     save(row=district, township=district.township_id, by=by)
     chosen = list(villages)

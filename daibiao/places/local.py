@@ -20,7 +20,7 @@ NO_SOURCE = "请写明依据哪份文件，例如：云川县人大常委会云�
 
 
 @dataclass(frozen=True, kw_only=True)
-class Wanted:
+class ParameterInput:
     """A parameter value to set. With `is_fixed`, no township may override it."""
 
     code: str
@@ -31,7 +31,7 @@ class Wanted:
 
 
 @transaction.atomic
-def set_parameter(*, place: Township | County, wanted: Wanted, by: Author) -> LocalValue:
+def set_parameter(*, place: Township | County, wanted: ParameterInput, by: Author) -> LocalValue:
     """Set a value from `wanted.since` on, replacing one set for the same day.
 
     Raises ValidationError for an unknown code, a value out of range, a missing source, or a
@@ -57,7 +57,7 @@ def withdraw_parameter(*, row: LocalValue, by: Author) -> LocalValue:
     return _save(row, place, by, "withdraw")
 
 
-def _validate_value(wanted: Wanted) -> None:
+def _validate_value(wanted: ParameterInput) -> None:
     declared = BY_CODE.get(wanted.code)
     if declared is None:
         raise ValidationError(f"没有“{wanted.code}”这个参数。")
@@ -69,7 +69,7 @@ def _validate_value(wanted: Wanted) -> None:
         )
 
 
-def _require_not_fixed(township: Township, wanted: Wanted) -> None:
+def _require_not_fixed(township: Township, wanted: ParameterInput) -> None:
     current = parameter(wanted.code, township, wanted.since)
     if current.is_fixed:
         raise ValidationError(

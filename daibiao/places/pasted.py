@@ -14,7 +14,7 @@ VILLAGE_SUFFIX = re.compile(r"村|社区")
 MAX_SUFFIXES = 2  # 村头村
 
 
-def villages_in(pasted: str) -> list[str]:
+def parse_village_names(pasted: str) -> list[str]:
     """Return the names in order. Raises ValidationError if there are none or they run together."""
     names = names_in(pasted)
     if not names:

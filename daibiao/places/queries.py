@@ -19,7 +19,7 @@ from daibiao.places.parameters import BY_CODE, PARAMETERS, Parameter
 
 MONTHS = 12
 DECEMBER = 12
-STORY_COUNTY = "云川县（拟）"  # the demo's
+DEMO_COUNTY = "云川县（拟）"  # the demo's
 
 
 def period_of(township: Township, year: int, *, as_of: date | None = None) -> Period:

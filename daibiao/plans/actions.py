@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from daibiao.events.models import Event
-from daibiao.plans.fitting import Deed
+from daibiao.plans.fitting import CandidateRow
 from daibiao.plans.kinds.plan_items import PlanState
 from daibiao.plans.models import PlanItem
 from daibiao.registers.actions import save, save_new
@@ -32,7 +32,7 @@ def complete(*, item: PlanItem, on: date, event: Event | None = None, by: Author
 
 
 @transaction.atomic
-def fulfil(*, item: PlanItem, deed: Deed, by: Author) -> PlanItem:
+def fulfil(*, item: PlanItem, deed: CandidateRow, by: Author) -> PlanItem:
     """Complete the item with a register row, on that row's date."""
     item.register, item.row = deed.register, deed.row
     event = Event.objects.get(pk=deed.event) if deed.event else None
@@ -49,7 +49,11 @@ def reopen(*, item: PlanItem, by: Author) -> PlanItem:
 
 
 @transaction.atomic
-def keep_item(*, item: PlanItem, by: Author) -> PlanItem:
+def save_item(*, item: PlanItem, by: Author) -> PlanItem:
     """Create or update an item."""
     save(row=item, township=item.township_id, by=by)
     return item
+
+
+# Names of earlier releases.
+keep_item = save_item

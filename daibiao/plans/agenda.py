@@ -22,7 +22,7 @@ PUBLIC_TITLE_KINDS = (
 
 
 @dataclass(frozen=True)
-class Dated:
+class DatedEvent:
     """An event with its dates; `public` is a title that is safe to publish."""
 
     event: Event
@@ -42,17 +42,17 @@ class Dated:
         return f"{kind.label} · {where}" if where else kind.label
 
 
-def happenings(township: Township, period: Period, *beside: str) -> list[Dated]:
-    """Return the period's held and planned events in one query, joining the relations `beside`."""
+def list_events(township: Township, period: Period, *related: str) -> list[DatedEvent]:
+    """Return the period's held and planned events in one query, joining the relations `related`."""
     rows = Event.objects.filter(
         township=township,
         standing__in=SHOWN,
         held_on__lte=period.last,
         held_on__gte=period.first,
         month_only=False,
-    ).select_related("home", "group", *beside)
+    ).select_related("home", "group", *related)
     return [
-        Dated(event, event.held_on, event.ended_on or event.held_on)
+        DatedEvent(event, event.held_on, event.ended_on or event.held_on)
         for event in rows
         if event.held_on
     ]

@@ -79,7 +79,7 @@ DUTIES = (
 
 
 @dataclass(frozen=True)
-class PlannedFor:
+class PlanContext:
     """The township to plan for, with its active groups and homes."""
 
     township: Township
@@ -88,12 +88,12 @@ class PlannedFor:
     homes: Sequence[Home] = ()
 
 
-def statutory(place: PlannedFor, year: int) -> list[PlanItem]:
+def build_statutory_items(place: PlanContext, year: int) -> list[PlanItem]:
     """The items of one year, not yet written."""
     return [item for duty in DUTIES for item in _build_items(duty, place, year)]
 
 
-def _build_items(duty: LegalDuty, place: PlannedFor, year: int) -> Iterator[PlanItem]:
+def _build_items(duty: LegalDuty, place: PlanContext, year: int) -> Iterator[PlanItem]:
     limit = place.limits.get(duty.times)
     if (limit is None and duty.only_local) or (limit and limit.number < duty.least):
         return
@@ -102,7 +102,7 @@ def _build_items(duty: LegalDuty, place: PlannedFor, year: int) -> Iterator[Plan
     local = f"一年{limit.number}次：{limit.source}" if limit and limit.source != cited else ""
     basis = "；".join(filter(None, (cited, local)))[:160]
     for owner_fields in _owners(duty.owner, place):
-        for due in [duty.due] if duty.due else spread(frequency):
+        for due in [duty.due] if duty.due else divide_year(frequency):
             yield PlanItem(
                 township=place.township,
                 year=year,
@@ -113,7 +113,7 @@ def _build_items(duty: LegalDuty, place: PlannedFor, year: int) -> Iterator[Plan
             )
 
 
-def _owners(owner: Owner, place: PlannedFor) -> list[dict[str, Any]]:
+def _owners(owner: Owner, place: PlanContext) -> list[dict[str, Any]]:
     """The columns that say whose plan it is, one set for each group or home; none for the
     presidium."""
     if owner is Owner.GROUP:
@@ -133,7 +133,7 @@ def _citation(duty: LegalDuty, year: int) -> str:
         return duty.law[0]
 
 
-def spread(often: int) -> list[str]:
+def divide_year(often: int) -> list[str]:
     """Divide the year into `often` periods: 全年; 1月—6月, 7月—12月; 1月, 2月 …"""
     if often == 1:
         return ["全年"]

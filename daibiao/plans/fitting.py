@@ -12,7 +12,7 @@ from django.db.models import Q
 from daibiao.lib.bigrams import tokens
 from daibiao.lib.periods import Period
 from daibiao.plans.kinds.plan_items import PlanItem, PlanState
-from daibiao.plans.windows import window
+from daibiao.plans.windows import parse_time_window
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
 
@@ -21,7 +21,7 @@ MAX_CANDIDATES = 8
 
 
 @dataclass(frozen=True)
-class Deed:
+class CandidateRow:
     """A row that may fulfil a plan item, with its event's key if it has one."""
 
     register: str
@@ -33,16 +33,16 @@ class Deed:
     home: int | None = None
 
 
-def deeds(item: PlanItem, registers: Iterable[Register]) -> list[Deed]:
+def candidate_rows(item: PlanItem, registers: Iterable[Register]) -> list[CandidateRow]:
     """Return the candidate rows for an item, the likeliest first. One query per register."""
-    deeds = [deed for register in registers for deed in _find_candidates(item, register)]
-    return sorted(deeds, key=lambda deed: (-likeness(item, deed), deed.day, deed.row))[
+    candidate_rows = [deed for register in registers for deed in _find_candidates(item, register)]
+    return sorted(candidate_rows, key=lambda deed: (-score_match(item, deed), deed.day, deed.row))[
         :MAX_CANDIDATES
     ]
 
 
-def _find_candidates(item: PlanItem, register: Register) -> list[Deed]:
-    when = window(item.due, item.year) or Period.year(item.year)
+def _find_candidates(item: PlanItem, register: Register) -> list[CandidateRow]:
+    when = parse_time_window(item.due, item.year) or Period.year(item.year)
     rows = register.model._default_manager.filter(
         **{
             register.township: item.township_id,
@@ -54,16 +54,16 @@ def _find_candidates(item: PlanItem, register: Register) -> list[Deed]:
     taken = PlanItem.objects.filter(township=item.township_id, register=register.slug)
     rows = rows.exclude(pk__in=taken.exclude(row=None).values("row"))
     rows = rows.select_related(*_with_event(register)) if _with_event(register) else rows
-    return [deed_of(row, register) for row in rows]
+    return [as_candidate_row(row, register) for row in rows]
 
 
 def _with_event(register: Register) -> tuple[str, ...]:
     return ("event",) if register.day.startswith("event__") else ()
 
 
-def deed_of(row: Any, register: Register) -> Deed:
+def as_candidate_row(row: Any, register: Register) -> CandidateRow:
     event = getattr(row, "event", None) if _with_event(register) else None
-    return Deed(
+    return CandidateRow(
         register=register.slug,
         row=row.pk,
         day=_follow_path(row, register.day),
@@ -81,17 +81,19 @@ def _follow_path(row: Any, path: str) -> Any:
 
 
 @dataclass(frozen=True)
-class Beside:
+class RelatedPlanItems:
     """The plan items that a row has fulfilled, and open ones that it may fulfil."""
 
     fulfilled: tuple[PlanItem, ...] = ()
     may_fulfil: tuple[PlanItem, ...] = ()
 
 
-def beside(deed: Deed, township: int, book_of: Callable[[str], str]) -> Beside:
+def find_related_items(
+    deed: CandidateRow, township: int, slug_of: Callable[[str], str]
+) -> RelatedPlanItems:
     """Return the row's plan items in one query.
 
-    `book_of` maps an item's text to a register slug.
+    `slug_of` maps an item's text to a register slug.
     """
     own = Q(register=deed.register, row=deed.row)
     same_owner = (Q(group=None) | Q(group=deed.group)) & (Q(home=None) | Q(home=deed.home))
@@ -101,21 +103,21 @@ def beside(deed: Deed, township: int, book_of: Callable[[str], str]) -> Beside:
     ).select_related("group", "home")
     done = tuple(item for item in rows if item.row is not None)
     fitting = [item for item in rows if item.row is None and _in_time(item, deed)]
-    fitting = [item for item in fitting if book_of(item.content) == deed.register]
-    fitting.sort(key=lambda item: (-likeness(item, deed), item.pk))
-    return Beside(done, () if done else tuple(fitting[:3]))
+    fitting = [item for item in fitting if slug_of(item.content) == deed.register]
+    fitting.sort(key=lambda item: (-score_match(item, deed), item.pk))
+    return RelatedPlanItems(done, () if done else tuple(fitting[:3]))
 
 
-def _in_time(item: PlanItem, deed: Deed) -> bool:
-    when = window(item.due, item.year)
+def _in_time(item: PlanItem, deed: CandidateRow) -> bool:
+    when = parse_time_window(item.due, item.year)
     return when is None or when.first - GRACE <= deed.day <= when.last + GRACE
 
 
-def likeness(item: PlanItem, deed: Deed) -> float:
+def score_match(item: PlanItem, deed: CandidateRow) -> float:
     """Score a match: the same group or home weighs most, then the date, then shared words."""
     owned = bool(item.group_id or item.home_id)
     own = owned and (item.group_id, item.home_id) in {(deed.group, None), (None, deed.home)}
-    when = window(item.due, item.year)
+    when = parse_time_window(item.due, item.year)
     return 4 * own + 2 * bool(when and deed.day in when) + _bigram_overlap(item.content, deed.title)
 
 
@@ -123,3 +125,7 @@ def _bigram_overlap(text: str, other: str) -> float:
     """The share of the shorter text's pairs of characters that the other has too."""
     mine, theirs = set(tokens([text])), set(tokens([other]))
     return len(mine & theirs) / (min(len(mine), len(theirs)) or 1)
+
+
+# Names of earlier releases.
+Deed = CandidateRow

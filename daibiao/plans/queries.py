@@ -12,7 +12,7 @@ from daibiao.lib.periods import Period
 from daibiao.people.models import Group
 from daibiao.places.models import Home, HomeState, Township
 from daibiao.plans.kinds.plan_items import REGISTER, PlanItem, PlanState
-from daibiao.plans.windows import window
+from daibiao.plans.windows import parse_time_window
 from daibiao.registers.due import Due, filter_due_by, format_month_day, shorten
 from daibiao.registers.standing import Standing
 
@@ -51,7 +51,7 @@ def owners_of(township: Township) -> tuple[list[Group], list[Home]]:
     return list(groups), list(homes.exclude(state__in=closed))
 
 
-def again(township: Township, year: int) -> list[PlanItem]:
+def copy_previous_items(township: Township, year: int) -> list[PlanItem]:
     """Return unsaved, open copies of the previous year's items."""
     return [
         PlanItem(
@@ -70,7 +70,7 @@ def again(township: Township, year: int) -> list[PlanItem]:
     ]
 
 
-def not_yet(items: Iterable[PlanItem], planned: Iterable[Planned]) -> list[PlanItem]:
+def find_missing_items(items: Iterable[PlanItem], planned: Iterable[Planned]) -> list[PlanItem]:
     """Return the items missing from the plan, compared by text, time and owner."""
     known = {_text_and_owner(entry.item) for entry in planned}
     return [item for item in items if _text_and_owner(item) not in known]
@@ -97,7 +97,7 @@ def due(township: Township, today: date) -> list[Due]:
 
 
 def _planned(item: PlanItem, today: date) -> Planned:
-    when = window(item.due, item.year)
+    when = parse_time_window(item.due, item.year)
     return Planned(item, when, _progress(item, when, today))
 
 
@@ -138,3 +138,8 @@ def _open_dues(plan: Iterable[Planned]) -> Iterator[Due]:
             began=when.first,
             ends=when.last,
         )
+
+
+# Names of earlier releases.
+again = copy_previous_items
+not_yet = find_missing_items

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from datetime import date
 
-from daibiao.lib.dates import Day, read_text
+from daibiao.lib.dates import PartialDate, read_text
 from daibiao.lib.periods import Period
 from daibiao.lib.when import Month
 
@@ -14,20 +14,20 @@ _QUARTER = re.compile(r"第?([一二三四1-4])\s*季度")
 SPANS = {"上半年": (1, 6), "下半年": (7, 12), "全年": (1, 12), "年底": (12, 12), "年内": (1, 12)}
 
 
-def window(words: str, year: int) -> Period | None:
+def parse_time_window(text: str, year: int) -> Period | None:
     """Return the period that the text describes, or None if it names no time in `year`."""
-    quarter = _QUARTER.search(words)
+    quarter = _QUARTER.search(text)
     if quarter:
         last = QUARTERS[quarter[1]] * 3
         return _months(year, last - 2, last)
     for name, (first, last) in SPANS.items():
-        if name in words:
+        if name in text:
             return _months(year, first, last)
-    return _parse_dates(words, year)
+    return _parse_dates(text, year)
 
 
-def _parse_dates(words: str, year: int) -> Period | None:
-    written = read_text(words)
+def _parse_dates(text: str, year: int) -> Period | None:
+    written = read_text(text)
     if not written.days or written.impossible:
         return None
     periods = [_to_period(day, year) for day in written.days]
@@ -35,7 +35,7 @@ def _parse_dates(words: str, year: int) -> Period | None:
     return Period(first, last) if first.year == last.year == year else None
 
 
-def _to_period(day: Day, year: int) -> Period:
+def _to_period(day: PartialDate, year: int) -> Period:
     actual_year = day.year or year
     if day.month is None:
         return Period.year(actual_year)

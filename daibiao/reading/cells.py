@@ -9,7 +9,7 @@ from typing import Any
 from daibiao.lib import amounts, items
 from daibiao.lib.names import read_name, read_names
 from daibiao.lib.surnames import may_be_names
-from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.lib.tidy import is_nothing, remove_spaces
 from daibiao.reading.choice_cells import parse_choice_cell, question_parser
 from daibiao.reading.choice_matching import parse_congress_levels, parse_yes_no
 from daibiao.reading.document_numbers import parse_document_number
@@ -117,7 +117,7 @@ def _parse_text(raw: Any) -> ParsedCell:
 
 def _parse_count(raw: Any) -> ParsedCell:
     """Parse a count; 一批 is acceptable for goods (书籍一批) but not here, for visitors."""
-    if isinstance(raw, str) and _CROWD.fullmatch(squeezed(raw)):
+    if isinstance(raw, str) and _CROWD.fullmatch(remove_spaces(raw)):
         return ParsedCell(None, "not_a_number", as_text(raw))
     return _parse_number(raw)
 
@@ -127,16 +127,16 @@ def _parse_number(raw: Any) -> ParsedCell:
         raw = _TERM.sub("", raw)  # 第十八届主席团第七次会议 is the seventh
     if isinstance(raw, str) and "第" in raw:
         raw = _YEAR_BEFORE.sub("", raw)  # 2024年第3次主席团会议
-    if isinstance(raw, str) and (match := _YEAR_AND_SERIAL.fullmatch(squeezed(raw))):
+    if isinstance(raw, str) and (match := _YEAR_AND_SERIAL.fullmatch(remove_spaces(raw))):
         raw = match[1]  # 2025-3 is the third of that year
     amount = amounts.read(raw)
-    if amount.value is None and isinstance(raw, str) and (match := _NTH.search(squeezed(raw))):
+    if amount.value is None and isinstance(raw, str) and (match := _NTH.search(remove_spaces(raw))):
         amount = amounts.read_text(match[1])
     return _amount_to_cell(amount, amount.value, raw)
 
 
 def _amount_to_cell(amount: amounts.Amount, value: Any, raw: Any) -> ParsedCell:
-    if value is None and isinstance(raw, str) and _NONE.fullmatch(squeezed(raw)):
+    if value is None and isinstance(raw, str) and _NONE.fullmatch(remove_spaces(raw)):
         return ParsedCell(0)
     if value is None:
         return ParsedCell(None, "not_a_number", as_text(raw)) if amount.rest else NOTHING
@@ -146,7 +146,7 @@ def _amount_to_cell(amount: amounts.Amount, value: Any, raw: Any) -> ParsedCell:
         return ParsedCell(value, "several_numbers", as_text(raw))
     return (
         ParsedCell(None)
-        if isinstance(raw, str) and squeezed(raw) in EMPTY_MARKS
+        if isinstance(raw, str) and remove_spaces(raw) in EMPTY_MARKS
         else ParsedCell(value)
     )
 
@@ -267,12 +267,12 @@ def _parse_elected(raw: Any) -> ParsedCell:
 
 def _parse_unit(raw: Any) -> ParsedCell:
     """Parse a unit, dropping a route before it: 报县上（县农业农村局）."""
-    match = _ROUTE_AND_UNIT.fullmatch(squeezed(as_text(raw)))
+    match = _ROUTE_AND_UNIT.fullmatch(remove_spaces(as_text(raw)))
     return _parse_text(match[1] if match else raw)
 
 
 def _parse_place(raw: Any) -> ParsedCell:
-    text = squeezed(as_text(raw))
+    text = remove_spaces(as_text(raw))
     return NOTHING if not text or is_nothing(text) else ParsedCell(text)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.embedded_choices import find_embedded_choice, negated_codes
 from daibiao.reading.schemas import choice_words, unsure_words
 from daibiao.reading.spelling import strip_decoration
@@ -160,7 +160,7 @@ def _match_codes(name: str, text: str) -> tuple[str, ...]:
     parts = [plain_cell(part) for part in _SEPARATOR.split(text.strip()) if part.strip()]
     if len(parts) > 1 and all(part in words for part in parts):
         return tuple(dict.fromkeys(words[part] for part in parts))
-    whole = _BRACKETS.sub("", squeezed(text))
+    whole = _BRACKETS.sub("", remove_spaces(text))
     if whole in words:
         return (words[whole],)
     code = (
@@ -310,7 +310,7 @@ def preferred_label(name: str, code: str) -> str:
 def parse_congress_levels(text: str) -> tuple[str, ...]:
     """Return the levels that the text names, lowest first: 镇、县, 镇县两级, 县级."""
     bare = (
-        _NEGATED_LEVEL.sub("", squeezed(text))
+        _NEGATED_LEVEL.sub("", remove_spaces(text))
         .replace("乡镇", "镇")
         .replace("县区", "县")
         .replace("县（区）", "县")

@@ -46,7 +46,7 @@ class Codes:
                 c: n for c, n in new.items() if c not in known or _QUALIFIED_NAME.fullmatch(n)
             }
 
-    def tell_apart(self) -> None:
+    def qualify_namesakes(self) -> None:
         """Expand the village codes that qualify namesakes: 陈国华（02） becomes
         陈国华（上坂村）.
         """

@@ -13,7 +13,7 @@ from itertools import islice
 from typing import Any, NamedTuple
 
 from daibiao.catalogue import REGISTERS
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.choice_matching import (
     excluded_codes,
     match_choice_codes,
@@ -37,17 +37,23 @@ MIN_SCORE_SHARE = 0.85
 MIN_RELATIVE_FIT = 0.8  # a choice fits the other columns as well as the best
 BASE_SCORE = 0.02  # a choice to which nothing in the word points
 
-_PROOFS = {(r.code, column.field): column.proof for r in REGISTERS for column in r.columns}
+_PROOFS = {
+    (r.code, column.field): column.import_hints.inference for r in REGISTERS for column in r.columns
+}
 # column → (its evidence columns, the choices for which the first of them is empty)
 EVIDENCE_COLUMNS = {
-    at: (p.witnesses, frozenset(p.undated)) for at, p in _PROOFS.items() if p.witnesses
+    at: (p.indicating_fields, frozenset(p.undated_values))
+    for at, p in _PROOFS.items()
+    if p.indicating_fields
 }
 # column → another that decides it: a matter sent elsewhere is referred, whatever the word
 DECIDING_COLUMNS = {
-    at: (p.settled_by, dict(p.settles)) for at, p in _PROOFS.items() if p.settled_by
+    at: (p.deciding_field, dict(p.decided_values)) for at, p in _PROOFS.items() if p.deciding_field
 }
 # category column → the text column that it classifies
-CONTENT_COLUMNS = {at: proof.sorts for at, proof in _PROOFS.items() if proof.sorts}
+CONTENT_COLUMNS = {
+    at: proof.classified_field for at, proof in _PROOFS.items() if proof.classified_field
+}
 MAX_NAMED_WORDS = 2
 MAX_WORDS = 40
 MIN_VOTE_SHARE = 0.7
@@ -104,9 +110,9 @@ class ContextGuesser:
     def _by_degree(self, name: str, choices: str, word: str) -> Guess | None:
         """Guess from the column's scale: 很赞同 beside 基本赞同."""
         others = {str(raw).strip() for _, raw in self.cells(name) if raw}
-        code, beside = match_by_degree(choices, word, others) or ("", "")
+        code, neighbour = match_by_degree(choices, word, others) or ("", "")
         why = (
-            f"和同一栏的“{beside}”相比，“{word}”相当于{preferred_label(choices, code)}"
+            f"和同一栏的“{neighbour}”相比，“{word}”相当于{preferred_label(choices, code)}"
             if code
             else ""
         )
@@ -257,7 +263,10 @@ class ContextGuesser:
 
     def _feature(self, name: str, raw: Any) -> str:
         """Reduce a cell to its choice, its unit's level, or just filled or empty."""
-        text, field = squeezed(str(raw)) if raw not in ("", None) else "", self.kind.field(name)
+        text, field = (
+            remove_spaces(str(raw)) if raw not in ("", None) else "",
+            self.kind.field(name),
+        )
         if not text or field is None:
             return "-"
         if field.choices:

@@ -15,10 +15,14 @@ from daibiao.registers.register import Register
 def check_contradictions(register: Register, line: Line, names: dict[str, str]) -> None:
     """Add a question for each contradiction, suggesting the value that the other cells imply."""
     doubted = {problem.field for problem in line.problems}
-    if register.product and doubted.isdisjoint(register.product):
-        _check_product(line, names, *register.product)
-    if register.in_order and doubted.isdisjoint(register.in_order):
-        _check_date_order(line, names, *register.in_order)
+    if register.import_hints.product_fields and doubted.isdisjoint(
+        register.import_hints.product_fields
+    ):
+        _check_product(line, names, *register.import_hints.product_fields)
+    if register.import_hints.ordered_dates and doubted.isdisjoint(
+        register.import_hints.ordered_dates
+    ):
+        _check_date_order(line, names, *register.import_hints.ordered_dates)
 
 
 def _check_product(line: Line, names: dict[str, str], total: str, quantity: str, each: str) -> None:

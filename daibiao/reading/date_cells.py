@@ -10,7 +10,7 @@ from functools import cache
 from typing import Any
 
 from daibiao.lib import dates
-from daibiao.lib.dates import Day, Written
+from daibiao.lib.dates import ParsedDates, PartialDate
 from daibiao.lib.tidy import is_nothing
 from daibiao.lib.when import Month, Span
 from daibiao.reading import cells
@@ -72,7 +72,7 @@ class DateCellReader:
     column: Callable[[str], Iterator[Any]] = lambda _: iter(())
     likely: dict[int, dt.date] = field(default_factory=dict)
     whole: dict[Any, dt.date] = field(default_factory=dict)  # cache of cells with a year
-    bare: dict[Any, Day] = field(default_factory=dict)  # cache of cells without one
+    bare: dict[Any, PartialDate] = field(default_factory=dict)  # cache of cells without one
     orders: dict[str, bool | None] = field(default_factory=dict)  # is 1/8/2021 in January here?
 
     def read(self, line: Line, column: Field, raw: Any, section: dict[str, Any]) -> Flaw | None:
@@ -143,7 +143,7 @@ class DateCellReader:
         return day is not None
 
     def _impossible_date_flaw(
-        self, line: Line, column: Field, raw: Any, written: Written, section: dict[str, Any]
+        self, line: Line, column: Field, raw: Any, written: ParsedDates, section: dict[str, Any]
     ) -> Flaw:
         """Return the flaw, suggesting the month's end for 9月31日 and the neighbours' month for
         13月6日.
@@ -156,24 +156,26 @@ class DateCellReader:
             return Flaw(
                 column.name, "impossible_date", note, last, f"{month}月最后一天是{last.day}日"
             )
-        return self.beside(line, Flaw(column.name, "impossible_date", note))
+        return self.add_line_context(line, Flaw(column.name, "impossible_date", note))
 
-    def beside(self, line: Line, flaw: Flaw) -> Flaw:
+    def add_line_context(self, line: Line, flaw: Flaw) -> Flaw:
         """For the line's main date, add the month of the adjacent rows as the flaw's suggestion."""
         near = self.guide.near(line.row - 1) if flaw.field == self.day else None
         if near is not None:
             flaw.likely, flaw.why = near
         return flaw
 
-    def _parse_cell(self, name: str, raw: Any, section: dict[str, Any]) -> Written:
+    def _parse_cell(self, name: str, raw: Any, section: dict[str, Any]) -> ParsedDates:
         if (month := section.get("_month")) and (alone := _DAY_ALONE.match(cells.as_text(raw))):
-            return Written((Day(month.year, month.month, int(alone[1])),))
+            return ParsedDates((PartialDate(month.year, month.month, int(alone[1])),))
         if month and month.month and isinstance(raw, str) and _DAYS_ALONE.match(raw.strip()):
             year = f"{month.year}年" if month.year else ""
             raw = f"{year}{month.month}月{raw.strip()}"  # 15日—16日 below 4月份
         if is_historic_field(name) and (born := _YEAR_AND_MONTH.fullmatch(str(raw).strip())):
             century = 19 if int(born[1]) > self.guide.year % 100 else 20
-            return Written((Day(int(f"{century}{born[1]}"), int(born[2])),))  # 71.9 of a birth
+            return ParsedDates(
+                (PartialDate(int(f"{century}{born[1]}"), int(born[2])),)
+            )  # 71.9 of a birth
         written = dates.read(raw)
         if (
             not written.days
@@ -183,7 +185,7 @@ class DateCellReader:
             written = replace(dates.read_text(match[2]), rest=match[1])
         return self._resolve_day_month_order(name, written) if written.turned else written
 
-    def _resolve_day_month_order(self, name: str, written: Written) -> Written:
+    def _resolve_day_month_order(self, name: str, written: ParsedDates) -> ParsedDates:
         """Decide the order of day and month in 1/8/2021 from the column's other cells."""
         if name not in self.orders:
             orders = {
@@ -197,7 +199,7 @@ class DateCellReader:
         return replace(written, turned=False) if order else dates.day_first(written)
 
     def _find_flaw(
-        self, line: Line, name: str, raw: Any, written: Written, section: dict[str, Any]
+        self, line: Line, name: str, raw: Any, written: ParsedDates, section: dict[str, Any]
     ) -> Flaw | None:
         value, year = line.values[name], written.days[0].year
         own = name == self.day and isinstance(value, dt.date) and year
@@ -231,7 +233,7 @@ class DateCellReader:
         return Flaw(self.day, "year_typo", note, likely, f"上下各行都是{likely.year}年")
 
     def _handle_non_date(
-        self, line: Line, column: Field, raw: Any, written: Written
+        self, line: Line, column: Field, raw: Any, written: ParsedDates
     ) -> Flaw | None:
         if not (written.rest or written.days) or is_nothing(str(raw)) or _NOT_YET.match(str(raw)):
             return None
@@ -247,7 +249,9 @@ class DateCellReader:
         elif len(written.rest) > 1:
             if _OPEN_ENDED.search(str(raw)) or _begins_long_ago(column, str(raw)):
                 return Flaw(column.name, "no_fixed_day", cells.as_text(raw))
-            return self.beside(line, Flaw(column.name, "unreadable_date", cells.as_text(raw)))
+            return self.add_line_context(
+                line, Flaw(column.name, "unreadable_date", cells.as_text(raw))
+            )
         return None
 
     def _month(self, column: Field, text: str) -> str:
@@ -255,7 +259,7 @@ class DateCellReader:
         is_month = _MONTH.fullmatch(text) and not is_historic_field(column.name)
         return f"{self.guide.year}-{int(text):02}" if is_month else text
 
-    def _year(self, line: Line, name: str, day: Day, section: dict[str, Any]) -> int:
+    def _year(self, line: Line, name: str, day: PartialDate, section: dict[str, Any]) -> int:
         if day.year:
             return day.year
         if name == self.day:
@@ -304,7 +308,7 @@ def is_historic_field(name: str) -> bool:
     return name.rsplit("__", 1)[-1] in _HISTORIC_FIELDS
 
 
-def as_value(written: Written, year: int) -> Any:
+def as_value(written: ParsedDates, year: int) -> Any:
     """Return a date, a month, a span, a tuple of dates, or None if the date does not exist."""
     if len(written.days) == 1:
         return to_date_or_month(written.days[0], year)
@@ -314,7 +318,7 @@ def as_value(written: Written, year: int) -> Any:
         return first
     if written.span and isinstance(first, dt.date) and isinstance(last, dt.date):
         if last < first:
-            last = to_calendar_date(Day(None, last.month, last.day), last.year + 1) or last
+            last = to_calendar_date(PartialDate(None, last.month, last.day), last.year + 1) or last
         return Span(first, last)
     days = tuple(day for day in whens if isinstance(day, dt.date))
     return days if len(days) == len(whens) else first

@@ -1,4 +1,4 @@
-"""Fill empty fields with a register's defaults (`Register.usual`), with one notice per table."""
+"""Fill empty fields with a register's defaults, with one notice per table."""
 
 from __future__ import annotations
 
@@ -28,15 +28,15 @@ class LineView:
     """A line as read by default rules; implements the protocol in `registers.import_defaults`."""
 
     line: Line
-    book: WorkbookContext
+    workbook: WorkbookContext
 
     @property
     def until(self) -> dt.date:
-        return self.book.cutoff or dt.date(self.book.year, 12, 31)
+        return self.workbook.cutoff or dt.date(self.workbook.year, 12, 31)
 
     @property
-    def beside(self) -> tuple[str, ...]:
-        return self.line.beside
+    def unmapped_cells(self) -> tuple[str, ...]:
+        return self.line.unmapped_cells
 
     def has(self, field: str) -> bool:
         return field in self.line.columns
@@ -48,18 +48,18 @@ class LineView:
         suggested = (p.suggestion for p in self.line.problems if p.field == field)
         return self.line.values.get(field) or next(suggested, None)
 
-    def words(self, field: str) -> str:
+    def text(self, field: str) -> str:
         return as_text(self.line.values.get(field))
 
     def last_day(self, field: str) -> dt.date | None:
         return last_day(self.line.values.get(field))
 
-    def names(self, choices: type[TextChoices], field: str) -> str | None:
-        codes = match_choice_codes(choices.__name__, self.words(field))
+    def exact_choice(self, choices: type[TextChoices], field: str) -> str | None:
+        codes = match_choice_codes(choices.__name__, self.text(field))
         return codes[0] if len(codes) == 1 else None
 
-    def speaks_of(self, choices: type[TextChoices], field: str) -> str | None:
-        text, known = self.words(field), choice_words(choices.__name__)
+    def mentioned_choice(self, choices: type[TextChoices], field: str) -> str | None:
+        text, known = self.text(field), choice_words(choices.__name__)
         mentioned = [word for word in known if len(word) > 1 and word in text]
         mentioned = [word for word in mentioned if not _NEGATION.search(text.partition(word)[0])]
         codes = {
@@ -67,18 +67,18 @@ class LineView:
         }
         return codes.pop() if len(codes) == 1 else None
 
-    def is_about(self, choices: Sequence[TextChoices], field: str) -> str | None:
+    def first_mentioned(self, choices: Sequence[TextChoices], field: str) -> str | None:
         # The venue is no evidence of the topic.
-        of, place = type(choices[0]).__name__, self.words("event__place")
-        title = plain_cell(self.words(field).replace(place, "") if place else self.words(field))
+        of, place = type(choices[0]).__name__, self.text("event__place")
+        title = plain_cell(self.text(field).replace(place, "") if place else self.text(field))
         codes = {word.meaning for word in table(f"titles/{of}") if word.text in title}
         return next((code for code in choices if code in codes), None) or guess_choice(of, title)
 
     def is_in_a_village(self, field: str) -> bool:
-        return any(village in self.words(field) for village in self.book.villages)
+        return any(village in self.text(field) for village in self.workbook.villages)
 
     def level(self, field: str) -> str:
-        return level_of(self.words(field))
+        return level_of(self.text(field))
 
 
 @dataclass
@@ -89,11 +89,14 @@ class DefaultFiller:
     """
 
     code: str
-    book: WorkbookContext
+    workbook: WorkbookContext
     notice_rows: dict[str, int] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        self.usual = [(usual.field, usual.instead, usual) for usual in BY_CODE[self.code].usual]
+        self.usual = [
+            (usual.field, usual.replaces, usual)
+            for usual in BY_CODE[self.code].import_hints.defaults
+        ]
 
     def fill(self, line: Line) -> None:
         """Fill a confirmed line's defaults, except for fields with an open question."""
@@ -109,11 +112,11 @@ class DefaultFiller:
                 problem.field == usual.field and problem.code not in _NOTICE_CODES
                 for problem in line.problems
             )
-            value = None if is_questioned else usual.value(LineView(line, self.book))
+            value = None if is_questioned else usual.value(LineView(line, self.workbook))
             if value is not None:
                 line.values[usual.field] = str(value) if isinstance(value, TextChoices) else value
                 if self.notice_rows.setdefault(usual.field, line.row) == line.row:
-                    line.repair("usual", f"{usual.words}。", field=usual.field)
+                    line.repair("usual", f"{usual.explanation}。", field=usual.field)
 
     def _fill_state_from_remark(self, line: Line, raw: Any) -> None:
         """Take 已完成 under 备注 as the state if the table has no state column."""

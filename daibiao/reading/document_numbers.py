@@ -6,7 +6,7 @@ import re
 from typing import Any
 
 from daibiao.lib import amounts
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.identifiers import NOTHING, ParsedCell, as_text
 
 _OWN_FORMAT = re.compile(r"(?<![\d-])\d{1,2}-\d{1,2}-\d{2,3}(?![\d-])")
@@ -25,9 +25,9 @@ def parse_document_number(raw: Any) -> ParsedCell:
     Prefixes that distinguish numbers are kept: 2024-会1 (submitted in session), 会01 and 闭01, 五-1
     and 六-1, and this program's own 18-4-12 (18th term, fourth session).
     """
-    if match := _SESSION_PHASE_PREFIX.fullmatch(squeezed(as_text(raw))):
+    if match := _SESSION_PHASE_PREFIX.fullmatch(remove_spaces(as_text(raw))):
         return ParsedCell(f"{match[1]}{match[2]}")
-    if match := _SESSION_NUMBER_PREFIX.fullmatch(squeezed(as_text(raw))):
+    if match := _SESSION_NUMBER_PREFIX.fullmatch(remove_spaces(as_text(raw))):
         return ParsedCell(f"{match[1]}-{match[2]}")
     if own_format := _OWN_FORMAT.search(as_text(raw)):
         return ParsedCell(own_format[0])

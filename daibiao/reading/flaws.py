@@ -91,6 +91,6 @@ def non_blocking_notice(register: str, field: str, code: str) -> str:
     if code in ACCEPTED_FLAW_NOTICES:
         return ACCEPTED_FLAW_NOTICES[code]
     harmless = code in EMPTIED_FLAWS and (
-        code != "unknown_word" or BY_CODE[register].column(field).describes
+        code != "unknown_word" or BY_CODE[register].column(field).import_hints.ignore_if_unreadable
     )
     return "，这一栏先空着，其余照常登记。" if harmless else ""

@@ -13,7 +13,7 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass
 from functools import lru_cache
 
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.schemas import choice_words
 
 MIN_SCORE = 0.2
@@ -54,7 +54,7 @@ def rank_choices(name: str, text: str, without: str = "") -> Ranks:
     The score combines the nearest word's similarity with how specific the n-grams are to the
     choice. `without` excludes one listed word and those that contain it or are contained in it.
     """
-    bare = squeezed(text)
+    bare = remove_spaces(text)
     if not bare or len(bare) > MAX_WORD_LENGTH:
         return {}
     index = _build_index(name)

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from daibiao.lib.tidy import is_nothing, squeezed, tidy
+from daibiao.lib.tidy import is_nothing, remove_spaces, tidy
 from daibiao.registers.sealed import ENCRYPTED_LABEL
 
 
@@ -60,7 +60,7 @@ def parse_phone_cell(raw: Any) -> ParsedCell:
 
 def parse_id_cell(raw: Any) -> ParsedCell:
     """Parse an identity number; a rounded or truncated one identifies nobody and is dropped."""
-    text = squeezed(_restore_digits(raw)).upper()
+    text = remove_spaces(_restore_digits(raw)).upper()
     if not text or is_nothing(text) or text == ENCRYPTED_LABEL:
         return NOTHING
     if (isinstance(raw, int | float) and len(text) > MAX_NUMBER_LENGTH) or _ROUNDED.search(text):

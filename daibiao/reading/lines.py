@@ -152,7 +152,7 @@ ITEM_INDEX_FACT = "nth"  # which of its cell's items the line is
 
 @dataclass(slots=True)
 class Line:
-    """One record as written; `beside` holds the cells under headings that match no field."""
+    """One record as written; `unmapped_cells` stand under headings that match no field."""
 
     register: str
     row: int
@@ -165,7 +165,7 @@ class Line:
     cells: dict[str, str] | None = None
     hidden: bool = False
     struck: bool = False
-    beside: tuple[str, ...] = ()
+    unmapped_cells: tuple[str, ...] = ()
 
     def cell(self, name: str) -> str:
         """Return a value's cell name, or the row's first cell if the value comes from a title."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.lib.when import in_a_row
+from daibiao.lib.when import is_consecutive
 from daibiao.reading.lines import Line
 from daibiao.registers.register import Register
 
@@ -16,7 +16,7 @@ def check_multiple_entries(line: Line, day: str, register: Register, remark: str
     days, content = line.values.get(day), line.values.get("content")
     if type(days) is dt.date and (type(content) is not tuple or len(content) == 1):
         return  # fast path
-    if register.happening == "session" and in_a_row(days):
+    if register.event_kind == "session" and is_consecutive(days):
         line.values[day] = days = days[0]  # one session of two days
     if isinstance(days, tuple) and len(days) > 1:
         _report_several_days(line, day, len(days), register, remark)
@@ -32,7 +32,7 @@ def check_multiple_entries(line: Line, day: str, register: Register, remark: str
 
 def _report_several_days(line: Line, day: str, times: int, register: Register, remark: str) -> None:
     without_numbers = day == "event__held_on" and int not in map(type, line.values.values())
-    if without_numbers or register.each_day:
+    if without_numbers or register.import_hints.row_per_date:
         line.repair("several_days", f"一行写了{times}个日期，按{times}次分别登记", field=day)
         return
     line.doubt(

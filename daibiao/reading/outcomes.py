@@ -11,22 +11,22 @@ from daibiao.reading.guessing import rank_choices
 from daibiao.reading.lines import Line
 from daibiao.reading.schemas import UNSURE, unsure_words
 from daibiao.reading.values import as_text
-from daibiao.registers.columns import ChoiceEvidence
+from daibiao.registers.import_hints import ChoiceEvidence
 
 _NUMBERED = re.compile(r"\d+\s*号$|字[〔\[（(第]")
 OUTCOME_PROOFS: dict[tuple[str, str], ChoiceEvidence] = {
     (register.code, column.field): proof
     for register in REGISTERS
     for column in register.columns
-    if (proof := column.proof).over and column.choices
+    if (proof := column.import_hints.inference).final_values and column.choices
 }
 
 
 def infer_from_line(code: str, name: str, word: str, line: Line, choices: str) -> tuple[Any, str]:
     """Return (value, reason) for an unknown word, or (None, "") if the line has no evidence."""
     proof = OUTCOME_PROOFS.get((code, name), ChoiceEvidence())
-    final_codes = [str(choice) for choice in proof.over]
-    column, with_it, without = proof.paper or ("", "", "")
+    final_codes = [str(choice) for choice in proof.final_values]
+    column, with_it, without = proof.signed_document or ("", "", "")
     agreement = as_text(line.values.get(column))
     if agreement and final_codes:
         kind, answer = match_choice_codes(choices, agreement), parse_yes_no(agreement)
@@ -38,7 +38,7 @@ def infer_from_line(code: str, name: str, word: str, line: Line, choices: str) -
         if len(agreement) == 1 and answer is not None and settled:
             return (with_it if answer else without), f"协议一栏写的是“{agreement}”"
     is_numbered = _NUMBERED.search(agreement)  # a document number implies a written agreement
-    ended = line.values.get(proof.ended_on) is not None or is_numbered
+    ended = line.values.get(proof.end_date_field) is not None or is_numbered
     if not final_codes or not ended or unsure_words(choices).get(word) == UNSURE:
         return None, ""
     if agreement:
@@ -53,4 +53,4 @@ def infer_from_line(code: str, name: str, word: str, line: Line, choices: str) -
     ):
         return None, ""  # the word itself says something else
     nearest = max(final_codes, key=lambda choice: ranks.get(choice, 0.0))
-    return (nearest if ranks.get(nearest) else proof.usually), "这一行写了办结的日子"
+    return (nearest if ranks.get(nearest) else proof.likeliest_final), "这一行写了办结的日子"

@@ -9,8 +9,8 @@ from functools import lru_cache
 from typing import Any
 
 from daibiao.lib import amounts, dates
-from daibiao.lib.dates import Day
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.dates import PartialDate
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.departed import DIED
 from daibiao.reading.lines import Standing
 
@@ -142,7 +142,7 @@ class Remark:
     standing: Standing | None = None
     held_after_all: bool = False
     year: int | None = None
-    day: Day | None = None
+    day: PartialDate | None = None
     heads: int | None = None
     amount: tuple[Any, str, str] | None = None
     category: str = ""
@@ -166,7 +166,7 @@ EMPTY_REMARK = Remark()
 @lru_cache(maxsize=16384)
 def parse_remark(text: str) -> Remark:
     """Parse one remark or comment; a blank or very long one gives `EMPTY_REMARK`."""
-    bare = squeezed(text)
+    bare = remove_spaces(text)
     if not bare or len(bare) > 300:
         return EMPTY_REMARK
     moved = bool(_RESCHEDULED.search(bare))
@@ -204,7 +204,7 @@ def _standing(bare: str, *, moved: bool) -> Standing | None:
     return None
 
 
-def _day(bare: str) -> Day | None:
+def _day(bare: str) -> PartialDate | None:
     for pattern in (_DATE, _DONE_ON, _DATE_IS):
         if match := pattern.search(bare):
             days = dates.read_text(match[1]).days
@@ -251,7 +251,7 @@ def _facts(bare: str) -> dict[str, Any]:
     return facts
 
 
-def _end_date(bare: str) -> Day | None:
+def _end_date(bare: str) -> PartialDate | None:
     """Return the day on which something ended: 户口迁出本镇，2023.12.21代表资格终止."""
     offset = 0
     for match in _ENDED.finditer(bare):
@@ -264,7 +264,7 @@ def _end_date(bare: str) -> Day | None:
     return days[0] if len(days) == 1 else None
 
 
-def _first_day(text: str | None) -> Day | None:
+def _first_day(text: str | None) -> PartialDate | None:
     days = dates.read_text(text).days if text else ()
     if not days and text and (named := _ON_A_DAY.search(text)):
         days = dates.read_text(named[1]).days

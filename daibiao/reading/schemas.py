@@ -93,7 +93,7 @@ def register_schema(code: str) -> RegisterSchema:
 
 def _build_schema(register: Register, heading_words: HeadingWords) -> RegisterSchema:
     fields = tuple(_build_field(column, heading_words[column.field]) for column in register.columns)
-    titles = frozenset(plain(title) for title in (register.name, *register.also))
+    titles = frozenset(plain(title) for title in (register.name, *register.import_hints.aliases))
     code, slug = register.code, register.slug
     return RegisterSchema(
         code, slug, register.name, register.day, titles, fields, heading_words[NOTED]
@@ -144,12 +144,12 @@ def _build_field(column: Column, words: frozenset[str]) -> Field:
         column.required,
         counts_people,
         _declared_names(column),
-        column.needs_heading,
+        column.import_hints.needs_heading,
     )
 
 
 def _declared_names(column: Column) -> frozenset[str]:
-    return frozenset(map(plain, (column.heading, *column.also)))
+    return frozenset(map(plain, (column.heading, *column.aliases)))
 
 
 @cache
@@ -171,7 +171,7 @@ def _build_headings() -> tuple[dict[str, HeadingWords], dict[str, int]]:
 def declarations_key() -> str:
     """Return a cache key made of the headings that the registers declare."""
     columns = ((register.slug, column) for register in REGISTERS for column in register.columns)
-    return repr([(slug, column.field, column.heading, column.also) for slug, column in columns])
+    return repr([(slug, column.field, column.heading, column.aliases) for slug, column in columns])
 
 
 def _heading_words(register: Register) -> HeadingWords:

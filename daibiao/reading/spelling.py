@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from functools import lru_cache
 from itertools import chain, product
 
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 
 _BRACE_GROUP = re.compile(r"\{([^{}]*)\}")
 _UNIT = re.compile(r"[（(\[【]([^）)\]】]*)[）)\]】]")
@@ -39,7 +39,7 @@ def _expand(word: str) -> Iterable[str]:
 @lru_cache(maxsize=65536)
 def plain(word: str) -> str:
     """Normalise a heading: drop spaces, bracketed units, numbering and colons."""
-    bare = squeezed(word)
+    bare = remove_spaces(word)
     if bare.isalnum():
         return bare  # fast path
     bare = _SLASH_UNIT.sub("", bare)
@@ -59,5 +59,5 @@ def strip_decoration(text: str) -> str:
 @lru_cache(maxsize=4096)
 def unit_of(heading: str) -> str:
     """Return a heading's bracketed unit (万元 in 计划投资（万元）), or ""."""
-    match = _UNIT.search(squeezed(heading)) or _SLASH_UNIT.search(squeezed(heading))
+    match = _UNIT.search(remove_spaces(heading)) or _SLASH_UNIT.search(remove_spaces(heading))
     return match[1].removeprefix("单位").lstrip("：:") if match else ""

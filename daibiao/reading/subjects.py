@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterable
 from functools import cache, lru_cache
 
-from daibiao.catalogue import HAPPENINGS
+from daibiao.catalogue import EVENT_REGISTERS
 from daibiao.reading.spelling import plain
 from daibiao.reading.synonyms import with_standard_synonyms
 from daibiao.reading.words import table
@@ -34,7 +34,7 @@ def registers_named_by(title: str) -> frozenset[str]:
     if bare.startswith(_GENERIC_EVENT, last - len(_GENERIC_EVENT)):
         # 小组活动 is what groups did, and no list of them
         before = frozenset(
-            s for end, s in ends if end == last - len(_GENERIC_EVENT) and s in HAPPENINGS
+            s for end, s in ends if end == last - len(_GENERIC_EVENT) and s in EVENT_REGISTERS
         )
         if before:
             return before

@@ -7,7 +7,7 @@ from typing import Any
 
 from daibiao.reading.evidence import Evidence
 from daibiao.reading.lines import Line
-from daibiao.registers.rules import Proposed, Sum
+from daibiao.registers.rules import ProposedValues, Sum
 
 ONLY_FIX_REASON = "只有改这个数，各项才都对得上"
 
@@ -38,19 +38,19 @@ def _implied_value(rule: Sum, values: dict[str, Any], name: str) -> int:
 def _is_satisfied(rule: Sum, values: dict[str, Any]) -> bool:
     most, total = values.get(rule.at_most), values.get(rule.total)
     is_within = most is None or total is None or total <= most
-    return is_within and rule.holds(Proposed(values))
+    return is_within and rule.holds(ProposedValues(values))
 
 
 def check_sums(line: Line, sums: list[Sum], evidence: Evidence) -> None:
     """Ask about each sum that does not hold, unless one of its numbers is asked about already."""
     doubted = {problem.field for problem in line.problems}
-    row = Proposed(line.values)
+    row = ProposedValues(line.values)
     for rule in sums:
         if doubted.isdisjoint(rule.fields) and not rule.holds(row):
             answer, source = _find_correction(line, rule, sums, evidence)
             line.doubt(
                 rule.code,
-                rule.words(row),
+                rule.describe(row),
                 field=rule.fields[0],
                 suggestion=answer,
                 evidence=source or None,

@@ -35,7 +35,11 @@ def check_unclear_remark(line: Line, remark: Remark, register: Register) -> None
     text = remark.text
     if _may_end(remark, register):
         ask_whether_it_counts(line, text, Standing.ENDED)
-    if not register.day or register.keeps_state or not 0 < len(text) <= MAX_REMARK_LENGTH:
+    if (
+        not register.day
+        or register.import_hints.ignore_other_remarks
+        or not 0 < len(text) <= MAX_REMARK_LENGTH
+    ):
         return
     if remark.day or remark.year or remark.number or any(map(remark.facts.get, _OUTCOME_FACTS)):
         return  # it corrects a cell or gives the matter's outcome
@@ -46,7 +50,11 @@ def check_unclear_remark(line: Line, remark: Remark, register: Register) -> None
 def _may_end(remark: Remark, register: Register) -> bool:
     """Return whether the remark hints that someone has left: 人已外出定居，停联."""
     has_cue = len(remark.text) <= MAX_REMARK_LENGTH and _NO_LONGER.search(remark.text)
-    return bool(has_cue) and "ended" in register.over and not (remark.facts or remark.standing)
+    return (
+        bool(has_cue)
+        and "ended" in register.import_hints.excluding_facts
+        and not (remark.facts or remark.standing)
+    )
 
 
 def may_retract_line(text: str) -> bool:

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.lib.dates import Day
+from daibiao.lib.dates import PartialDate
 from daibiao.lib.when import Month, Span
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.context_guessing import ContextGuesser
@@ -57,7 +57,7 @@ def check_year_correction(
         "year_typo",
         f"“{heading_of(name)}”写的是{day.year}年，备注更正为{year}年",
         field=name,
-        suggestion=to_calendar_date(Day(year, day.month, day.day), year),
+        suggestion=to_calendar_date(PartialDate(year, day.month, day.day), year),
         evidence=f"备注：{remark.text}",
     )
 
@@ -90,13 +90,13 @@ class LineValidator:
     """Validates the lines of one table."""
 
     kind: RegisterSchema
-    book: WorkbookContext
+    workbook: WorkbookContext
     names: dict[str, str]
     neighbours: ContextGuesser
 
     def __post_init__(self) -> None:
         self.register = BY_CODE[self.kind.code]
-        self.defaults = DefaultFiller(self.kind.code, self.book)
+        self.defaults = DefaultFiller(self.kind.code, self.workbook)
         self.sums = [rule for rule in self.register.rules if isinstance(rule, Sum)]
         self.lists = [field.name for field in self.kind.fields if field.kind in NAME_COLUMN_KINDS]
 
@@ -112,7 +112,10 @@ class LineValidator:
             if self.sums:
                 check_sums(line, self.sums, evidence)
             check_multiple_entries(line, self.kind.day, self.register, evidence.remark.text)
-            if self.register.product or self.register.in_order:
+            if (
+                self.register.import_hints.product_fields
+                or self.register.import_hints.ordered_dates
+            ):
                 check_contradictions(self.register, line, self.names)
         self.defaults.fill(line)
         if line.hidden:
@@ -138,7 +141,9 @@ class LineValidator:
         for comment in (*evidence.comments.values(), *evidence.loose):
             for key, value in comment.facts.items():
                 line.facts.setdefault(key, value)
-        line.standing = self._standing(line, evidence.standing(of_a_plan=self.register.drafted))
+        line.standing = self._standing(
+            line, evidence.standing(of_a_plan=self.register.import_hints.exclude_drafts)
+        )
         moved = next((words for words in (remark, *evidence.loose) if words.held_after_all), None)
         if line.standing is Standing.POSTPONED and remark.day and _has_attendance(line):
             line.standing, moved = Standing.CONFIRMED, remark  # 改到3月26日, and three came
@@ -149,13 +154,17 @@ class LineValidator:
 
     def _standing(self, line: Line, standing: Standing | None) -> Standing:
         """Return the line's final standing; `standing` is the one that its remarks imply."""
-        if line.facts and (ended := _ended_standing(self.register.over, line.facts)):
+        if line.facts and (
+            ended := _ended_standing(self.register.import_hints.excluding_facts, line.facts)
+        ):
             return ended
         if standing is Standing.VOID:
             return standing
         if standing:
-            keeps = self.register.keeps_state or line.facts.get("fate")
-            draft_elsewhere = standing is Standing.DRAFT and not self.register.drafted
+            keeps = self.register.import_hints.ignore_other_remarks or line.facts.get("fate")
+            draft_elsewhere = (
+                standing is Standing.DRAFT and not self.register.import_hints.exclude_drafts
+            )
             if not keeps and not draft_elsewhere:
                 return standing
         # 未入户 cancels a dated activity, but not a matter with its own state.
@@ -278,7 +287,7 @@ class LineValidator:
     def _date_from(self, remark: Remark, after: dt.date | None) -> dt.date | Month | None:
         if remark.day is None:
             return None
-        year = remark.day.year or infer_following_year(remark.day, after, self.book.year)
+        year = remark.day.year or infer_following_year(remark.day, after, self.workbook.year)
         return to_date_or_month(remark.day, year)
 
     def _check_dates(self, line: Line, evidence: Evidence) -> None:
@@ -290,7 +299,7 @@ class LineValidator:
                 self._report_month_only(line, name, value, evidence)
 
     def _report_month_only(self, line: Line, name: str, month: Month, evidence: Evidence) -> None:
-        cutoff = self.book.cutoff
+        cutoff = self.workbook.cutoff
         whole = month if cutoff == month.last else None  # all of it counts
         days = (self._date_from(w, None) for w, _ in evidence.on(name) if w.day and w.day.day)
         exact = next((day for day in days if isinstance(day, dt.date)), None)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 
 _VILLAGE_END = re.compile(r"(村民委员会|村委会|村委|行政村|村两委|居委会|居民委员会)$")
 _GROUP_END = re.compile(r"(第?[\d一二三四五六七八九十]+(组|社|队|村民小组))$")
@@ -14,7 +14,7 @@ _IN_BRACKETS = re.compile(r"[（(]([^）)]*(?:村|社区|居委会))[）)]")
 
 def normalize_village_name(text: str) -> str:
     """Drop the committee, group or district: 第2选区（柏岭村） → 柏岭村."""
-    bare = squeezed(text)
+    bare = remove_spaces(text)
     if inside := _IN_BRACKETS.search(bare):
         bare = inside[1]
     bare = _GROUP_END.sub("", _DISTRICT.sub("", bare))

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from operator import itemgetter
 
-from daibiao.lib.dates import Day
+from daibiao.lib.dates import PartialDate
 from daibiao.lib.when import Month
 
 MAX_DAYS_LATER = 330
@@ -80,7 +80,7 @@ class YearGuide:
         below = self.every[at][1] if at < len(self.every) else None
         if (above is None and below is None) or not text[-1:].isdigit():
             return None
-        ten = to_calendar_date(Day(day.year, day.month, day.day * 10), day.year)
+        ten = to_calendar_date(PartialDate(day.year, day.month, day.day * 10), day.year)
         fitting = [
             date
             for date in (day, ten)
@@ -92,7 +92,7 @@ class YearGuide:
         """Return whether no date is written above the row."""
         return not self.rows or row <= self.rows[0]
 
-    def first(self, day: Day, row: int) -> int:
+    def first(self, day: PartialDate, row: int) -> int:
         """Return the year of the row's main date: the workbook's, unless its neighbours imply
         another.
         """
@@ -121,7 +121,7 @@ class YearGuide:
             )
         if above.year != below.year or above.year == date.year or above <= date <= below:
             return None
-        likely = to_calendar_date(Day(above.year, date.month, date.day), above.year)
+        likely = to_calendar_date(PartialDate(above.year, date.month, date.day), above.year)
         fits = likely and above - _ORDER_TOLERANCE <= likely <= below + _ORDER_TOLERANCE
         return likely if fits else None
 
@@ -144,7 +144,7 @@ class YearGuide:
         next_to = above or below
         if next_to is None or next_to.year != self.year or abs(next_to - date) < _NEARLY_A_YEAR:
             return None
-        likely = to_calendar_date(Day(self.year, date.month, date.day), self.year)
+        likely = to_calendar_date(PartialDate(self.year, date.month, date.day), self.year)
         if likely is None or abs(next_to - likely) > _ORDER_TOLERANCE:
             return None
         better = _in_order(above, likely, below) or not _in_order(above, date, below)
@@ -175,7 +175,8 @@ def with_turn_of_year(days: list[tuple[int, dt.date]], year: int) -> list[tuple[
 
 def _in_year(days: list[tuple[int, dt.date]], year: int) -> list[tuple[int, dt.date]]:
     return [
-        (row, to_calendar_date(Day(year, day.month, day.day), year) or day) for row, day in days
+        (row, to_calendar_date(PartialDate(year, day.month, day.day), year) or day)
+        for row, day in days
     ]
 
 
@@ -188,7 +189,7 @@ def _in_order(above: dt.date | None, date: dt.date, below: dt.date | None) -> bo
 
 
 def infer_following_year(
-    day: Day, after: dt.date | None, year: int, *, carried: bool = False
+    day: PartialDate, after: dt.date | None, year: int, *, carried: bool = False
 ) -> int:
     """Return the year of a date that follows `after`, preferring the workbook's if it fits."""
     if after is None:
@@ -210,7 +211,7 @@ def _distance(date: dt.date | None, after: dt.date) -> int:
     return delta if delta >= 0 else -3 * delta
 
 
-def to_calendar_date(day: Day, year: int) -> dt.date | None:
+def to_calendar_date(day: PartialDate, year: int) -> dt.date | None:
     """Return the calendar day, or None when it does not exist."""
     try:
         return dt.date(day.year or year, day.month or 1, day.day or 1)
@@ -218,7 +219,7 @@ def to_calendar_date(day: Day, year: int) -> dt.date | None:
         return None
 
 
-def to_date_or_month(day: Day, year: int) -> dt.date | Month | None:
+def to_date_or_month(day: PartialDate, year: int) -> dt.date | Month | None:
     """Return the day, or the month where no day is written; None for what does not exist."""
     if day.month is None:
         return None

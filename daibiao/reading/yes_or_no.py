@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection
 from typing import Any
 
-from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.lib.tidy import is_nothing, remove_spaces
 from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.identifiers import NOTHING, CellParser, ParsedCell, as_text
 
@@ -30,9 +30,9 @@ _NEGATIVE_HEADING = re.compile(r"(?<![有/／])(?:无|没有|非)(?:固定|稳�
 
 def yes_no_parser(heading: str, name: str = "") -> CellParser:
     """Return the parser for a yes/no column; `name` is its field."""
-    if _NEGATIVE_HEADING.search(squeezed(heading).replace("有没有", "有无")):
+    if _NEGATIVE_HEADING.search(remove_spaces(heading).replace("有没有", "有无")):
         return _parse_inverted
-    if _PAID_BY.search(squeezed(heading)):
+    if _PAID_BY.search(remove_spaces(heading)):
         return _payer_parser(_parse_answer)
     parser = _repeated_verb_parser(heading) or _echo_parser(heading)
     return (
@@ -83,7 +83,7 @@ def _parse_answer(raw: Any) -> ParsedCell:
 
 def _repeated_verb_parser(heading: str) -> CellParser | None:
     """Return a parser that takes the verb of 拿不拿工资 as yes, or None for other headings."""
-    match = _VERB_TWICE.search(squeezed(heading))
+    match = _VERB_TWICE.search(remove_spaces(heading))
     if not match:
         return None
 
@@ -96,7 +96,7 @@ def _repeated_verb_parser(heading: str) -> CellParser | None:
 
 def _echo_parser(heading: str) -> CellParser:
     """Return a parser that takes a word of the heading as yes: 领 under 按月领工资."""
-    question = squeezed(heading)
+    question = remove_spaces(heading)
 
     def read(raw: Any) -> ParsedCell:
         answer = _parse_answer(raw)

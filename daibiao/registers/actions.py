@@ -9,7 +9,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, models, transaction
 
-from daibiao.audit.actions import Alike, Note, note_alike
+from daibiao.audit.actions import BulkNote, Note, log_bulk_write
 from daibiao.audit.actions import note as note_in_audit
 from daibiao.lib.refusal import Refused
 from daibiao.registers import indexing
@@ -33,14 +33,14 @@ class StillUsed(Refused):
     """后来的记录还用着这些内容，不能删除。"""
 
 
-def closed_columns(table: type[models.Model]) -> frozenset[str]:
+def unlogged_columns(table: type[models.Model]) -> frozenset[str]:
     """Return the columns whose values must stay out of the audit log."""
     return getattr(table, "NOT_LOGGED", frozenset[str]())
 
 
-def noted(row: models.Model, change: dict[str, Any]) -> dict[str, Any]:
+def redact_change(row: models.Model, change: dict[str, Any]) -> dict[str, Any]:
     """Return `change` with the values of unlogged columns redacted."""
-    unlogged = closed_columns(type(row))
+    unlogged = unlogged_columns(type(row))
     return {
         name: REDACTED if name in unlogged and value else value for name, value in change.items()
     }
@@ -83,7 +83,7 @@ def save(*, row: models.Model, township: int, by: Author, verb: str = "", why: s
         table=row._meta.label,
         row=row.pk,
         township=township,
-        change=noted(row, change),
+        change=redact_change(row, change),
     )
     note_in_audit(actor=by.user, actor_name=by.name, notes=[note])
     if isinstance(row, HasDependents):
@@ -207,13 +207,18 @@ def _log_rows(rows: Sequence[models.Model], verb: str, township: int, by: Author
 def _log_columns(
     new: NewRows, keys: Sequence[int], township: int, by: Author, verb: str = "add"
 ) -> None:
-    unlogged = closed_columns(new.table)
+    unlogged = unlogged_columns(new.table)
     logged = {name: column for name, column in new.columns.items() if name not in unlogged}
-    entry = Alike(
+    entry = BulkNote(
         verb=verb,
         table=new.table._meta.label,
         township=township,
         keys=keys,
         columns=logged,
     )
-    note_alike(actor=by.user, actor_name=by.name, notes=entry)
+    log_bulk_write(actor=by.user, actor_name=by.name, notes=entry)
+
+
+# Names of earlier releases.
+closed_columns = unlogged_columns
+noted = redact_change

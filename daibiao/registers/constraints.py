@@ -26,7 +26,7 @@ class Constraint:
 
     def __call__(self, row: Model) -> None:
         """Raises ValidationError."""
-        if not holds(self.definition.condition, row):
+        if not satisfies_condition(self.definition.condition, row):
             raise ValidationError(self.definition.get_violation_error_message())
 
 
@@ -41,7 +41,7 @@ def _name_of(column: F) -> str:
     return str(column.deconstruct()[1][0])
 
 
-def holds(condition: Any, row: Model) -> bool:
+def satisfies_condition(condition: Any, row: Model) -> bool:
     """Return whether the row satisfies a Q over its own columns; NULL passes, as in SQL."""
     answer = _evaluate(condition, row)
     return answer is None or answer

@@ -21,7 +21,7 @@ class CountedFields:
 
     register: Register
     fields: tuple[str, ...]
-    words: str  # what is missing, after the number of rows: 场培训没有参训人数
+    message: str  # what is missing, after the number of rows: 场培训没有参训人数
     figures: str  # which figures lack it
     among: Q | None = None  # the rows that need it, if not all
 
@@ -41,7 +41,11 @@ def is_empty(model: type[Model], path: str) -> Q:
 
 def find_missing_headings(register: Register, row: Any) -> tuple[str, ...]:
     """Return the headings of empty columns that keep a confirmed row out of all figures."""
-    needed = (register.day, *register.needs) if register.day else register.needs
+    needed = (
+        (register.day, *register.required_for_figures)
+        if register.day
+        else register.required_for_figures
+    )
     own = vars(row)
     for name in needed:
         if own.get(name) in (None, ""):
@@ -95,7 +99,7 @@ def _due(requirement: CountedFields, number: int, first: int) -> Due:
         kind=f"gap.{requirement.register.slug}",
         register=requirement.register.slug,
         row=first,
-        title=f"{number} {requirement.words}",
+        title=f"{number} {requirement.message}",
         detail=f"{requirement.register.name} · {headings}空着，{requirement.figures}里就少了它们",
         authority="年度报告只数登记了的",
         verb="补登",

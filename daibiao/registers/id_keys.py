@@ -18,8 +18,8 @@ from django.conf import settings
 
 from daibiao.lib import recovery_code
 from daibiao.lib.refusal import Refused
-from daibiao.lib.sealing import CannotOpen, Key
-from daibiao.lib.whole_file import in_the_making
+from daibiao.lib.sealing import DecryptionFailed, Key
+from daibiao.lib.whole_file import atomic_file
 
 MAX_HEADER_BYTES = 16
 CACHE_SECONDS = 0.1
@@ -27,7 +27,7 @@ PRINTED = "printed"  # follows the key's name once its recovery code is printed
 SEALED_PREFIX = "#1."  # no number, JSON value or workbook starts with this
 
 
-class NoKey(Refused):
+class MissingKey(Refused):
     """银行卡号、身份证号现在写不进去：这里还没有密钥。请先录入恢复码（设置—恢复码）。"""
 
 
@@ -83,7 +83,7 @@ def _read(path: Path, *_: int) -> KeyRing:
     try:
         first, *codes = path.read_text(encoding="ascii").split("\n")
         keys = [Key(recovery_code.read(code)) for code in codes if code]
-    except (OSError, UnicodeDecodeError, recovery_code.Mistyped) as error:
+    except (OSError, UnicodeDecodeError, recovery_code.InvalidRecoveryCode) as error:
         raise Refused(
             f"身份证号的密钥文件读不了：{path}。请检查它的权限；"
             "损坏了的，把它移走，再用 daibiao key --enter 录入恢复码。"
@@ -94,8 +94,8 @@ def _read(path: Path, *_: int) -> KeyRing:
 
 def save_key_ring(changed: KeyRing) -> None:
     """Replace the key file atomically. Raises OSError."""
-    codes = [recovery_code.written(key.secret) for key in changed.keys.values()]
-    with in_the_making(settings.CONFIGURATION.id_key_file) as temporary:
+    codes = [recovery_code.format_code(key.secret) for key in changed.keys.values()]
+    with atomic_file(settings.CONFIGURATION.id_key_file) as temporary:
         first = f"{changed.named} {PRINTED}" if changed.is_printed else changed.named
         temporary.write_text("\n".join([first, *codes, ""]), encoding="ascii")
     _Cache.until = 0
@@ -112,7 +112,7 @@ def ensure_key() -> Key:
         return key
     temporary = path.with_name(f".{path.name}.{key.mark}")
     temporary.touch(mode=0o600, exist_ok=False)
-    temporary.write_text(f"{key.mark}\n{recovery_code.written(key.secret)}\n", encoding="ascii")
+    temporary.write_text(f"{key.mark}\n{recovery_code.format_code(key.secret)}\n", encoding="ascii")
     with suppress(FileExistsError):
         path.hardlink_to(temporary)
     temporary.unlink()
@@ -139,7 +139,7 @@ def seal_bytes(content: bytes) -> bytes:
 def _require_key() -> Key:
     key = get_key_ring().current
     if key is None:
-        raise NoKey(NoKey.__doc__)
+        raise MissingKey(MissingKey.__doc__)
     return key
 
 
@@ -151,7 +151,7 @@ def unseal_bytes(sealed: bytes) -> bytes | None:
     key = get_key_ring().keys.get(mark.decode("ascii", "replace"))
     try:
         return key.open(content) if key else None
-    except CannotOpen:
+    except DecryptionFailed:
         return None
 
 

@@ -9,6 +9,9 @@ from typing import Any, Protocol
 
 from django.db.models import TextChoices
 
+from daibiao.lib.compat import with_old_names
+from daibiao.registers.old_names import DEFAULT_OPTIONS
+
 
 class ParsedLineView(Protocol):
     """Read access to one row of an imported table."""
@@ -18,7 +21,7 @@ class ParsedLineView(Protocol):
         """The last day that the table covers."""
 
     @property
-    def beside(self) -> Sequence[str]:
+    def unmapped_cells(self) -> Sequence[str]:
         """The cells of unmapped columns, each prefixed with its heading."""
 
     def has(self, field: str) -> bool:
@@ -30,19 +33,19 @@ class ParsedLineView(Protocol):
     def likely(self, field: str) -> Any:
         """Return the parsed value, or else the one that would be suggested."""
 
-    def words(self, field: str) -> str:
+    def text(self, field: str) -> str:
         """Return the cell's text."""
 
     def last_day(self, field: str) -> dt.date | None:
         """Return the date, or the last day of a month or range."""
 
-    def names(self, choices: type[TextChoices], field: str) -> str | None:
+    def exact_choice(self, choices: type[TextChoices], field: str) -> str | None:
         """Return the only choice that the cell's text denotes, or None."""
 
-    def speaks_of(self, choices: type[TextChoices], field: str) -> str | None:
+    def mentioned_choice(self, choices: type[TextChoices], field: str) -> str | None:
         """Return the only choice with a keyword anywhere in the cell, or None."""
 
-    def is_about(self, choices: Sequence[TextChoices], field: str) -> str | None:
+    def first_mentioned(self, choices: Sequence[TextChoices], field: str) -> str | None:
         """Return the first of `choices` that the cell mentions, or None."""
 
     def is_in_a_village(self, field: str) -> bool:
@@ -52,14 +55,15 @@ class ParsedLineView(Protocol):
         """Return the level of the named unit: "village", "township", "county" or "city"."""
 
 
+@with_old_names(DEFAULT_OPTIONS)
 @dataclass(frozen=True)
 class ImportDefault:
     """`value(line)` gives the default of an empty `field`, or None for no default.
 
-    It also replaces the value `instead`. `words` explain it to the clerk, once for each table.
+    It also replaces the value `replaces`. The clerk reads `explanation` once for each table.
     """
 
     field: str
     value: Callable[[ParsedLineView], Any]
-    words: str
-    instead: Any = None
+    explanation: str
+    replaces: Any = None

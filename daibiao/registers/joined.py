@@ -25,12 +25,12 @@ class WriteContext:
 
 @dataclass(frozen=True)
 class JoinedFields:
-    """The fields `blanks`, with `tell(row, year)` to read their values and `write` to store
+    """The fields `field_names`, with `read(row, year)` to read their values and `write` to store
     them.
     """
 
-    blanks: tuple[str, ...]
-    tell: Callable[[Any, int], dict[str, Any]]
+    field_names: tuple[str, ...]
+    read: Callable[[Any, int], dict[str, Any]]
     write: Callable[[Any, dict[str, Any], WriteContext], None]
 
 

@@ -35,7 +35,7 @@ def record(*, row: R, by: Author, **more: More) -> R:
     township = _township(row, path)
     save(row=row, township=township, by=by)
     links = {field.name for field in row._meta.many_to_many}
-    make = dict(register.parts) if register else {}
+    make = dict(register.child_parsers) if register else {}
     for name, value in more.items():
         if name in links and not isinstance(value, Model):
             relink(row, name, value, township, by)

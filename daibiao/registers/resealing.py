@@ -10,7 +10,7 @@ from django.apps.registry import Apps
 from django.db import connections, router
 from django.db.models import ExpressionWrapper, F, Model
 
-from daibiao.registers.id_keys import NoKey, ensure_key, mark_of
+from daibiao.registers.id_keys import MissingKey, ensure_key, mark_of
 from daibiao.registers.sealed import SEALED, SealedBytes
 
 BATCH_SIZE = 2000
@@ -52,7 +52,7 @@ def unseal(table: Table, field: Any) -> int:
             return None
         value = field.open_stored(old)
         if value is None:
-            raise NoKey(NoKey.__doc__)
+            raise MissingKey(MissingKey.__doc__)
         return plain.get_db_prep_save(value, connection)
 
     return _rewrite_column(table, field, opened)

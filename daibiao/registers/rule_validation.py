@@ -13,14 +13,14 @@ from daibiao.registers.author import Author
 from daibiao.registers.register import Register
 from daibiao.registers.registry import register_of
 from daibiao.registers.rules import (
-    Among,
     Check,
-    Doubtful,
+    ConfirmationNeeded,
     Level,
-    Once,
+    ListLengthRule,
     Question,
     Rule,
     Sum,
+    UniqueRule,
     of_level,
 )
 from daibiao.registers.standing import Standing
@@ -63,7 +63,7 @@ def enforce_hard_rules(row: Model, before: Mapping[str, Any] | None = None) -> N
     errors: dict[str, list[str]] = {}
     for rule in of_level(_applicable_rules(register, row, before), Level.REFUSE):
         if isinstance(rule, Check | Sum) and not rule.holds(row):
-            errors.setdefault(rule.fields[0], []).append(rule.words(row))
+            errors.setdefault(rule.fields[0], []).append(rule.describe(row))
     if errors:
         raise ValidationError(errors)
 
@@ -76,11 +76,11 @@ def validate_list_counts(row: Model, lines: Mapping[str, int] | None = None) -> 
     register = register_of(type(row))
     rules = register.rules if register else ()
     for rule in rules:
-        if not isinstance(rule, Among) or value_at(row, rule.number) is None:
+        if not isinstance(rule, ListLengthRule) or value_at(row, rule.number) is None:
             continue
         length = getattr(row, rule.listed).count() if lines is None else lines.get(rule.listed, 0)
         if not rule.holds(row, length):
-            raise ValidationError({rule.number: rule.words(row)})
+            raise ValidationError({rule.number: rule.describe(row)})
 
 
 def enforce_rules(
@@ -103,7 +103,7 @@ def enforce_rules(
     rules = of_level(_applicable_rules(register, rows[0], before), Level.ASK)
     questions = _questions(register, rules, confirmed, township)
     if unconfirmed := [question for question in questions if question.mark not in by.confirmed]:
-        raise Doubtful(unconfirmed)
+        raise ConfirmationNeeded(unconfirmed)
 
 
 def value_at(row: Any, path: str) -> Any:
@@ -137,16 +137,16 @@ def _questions(
     register: Register, rules: Sequence[Rule], rows: Sequence[Any], township: int
 ) -> Iterator[Question]:
     for rule in rules:
-        if isinstance(rule, Once):
+        if isinstance(rule, UniqueRule):
             doubted = list(_find_duplicates(register, rule, rows, township))
         else:
             doubted = [r for r in rows if isinstance(rule, Check | Sum) and not rule.holds(r)]
         for row in doubted:
-            yield Question(rule.code, rule.words(row), rule.fields[0])
+            yield Question(rule.code, rule.describe(row), rule.fields[0])
 
 
 def _find_duplicates(
-    register: Register, rule: Once, rows: Sequence[Any], township: int
+    register: Register, rule: UniqueRule, rows: Sequence[Any], township: int
 ) -> Iterator[Any]:
     """Yield the rows that share the rule's key with a stored row or an earlier one in `rows`."""
     keys = {id(row): tuple(value_at(row, path) for path in rule.same) for row in rows}
@@ -161,7 +161,7 @@ def _find_duplicates(
 
 
 def _load_by_key(
-    register: Register, rule: Once, rows: Sequence[Any], township: int
+    register: Register, rule: UniqueRule, rows: Sequence[Any], township: int
 ) -> dict[tuple[Any, ...], list[tuple[int, Any]]]:
     """Return (primary key, `unlike` value) of stored rows, grouped by the rule's key."""
     seen: dict[tuple[Any, ...], list[tuple[int, Any]]] = {}

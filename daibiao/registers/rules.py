@@ -1,6 +1,6 @@
 """The types of validation rule that a register can declare.
 
-A rule reads any object that has the columns as attributes: a model instance or `Proposed`.
+A rule reads any object that has the columns as attributes: a model instance or `ProposedValues`.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ class Rule:
     advice: str = ""
     evidence: str = ""
 
-    def words(self, row: Any) -> str:
+    def describe(self, row: Any) -> str:
         return self.message.format(row=row)
 
 
@@ -51,7 +51,8 @@ class Check(Rule):
 class Sum(Rule):
     """`total` equals the sum of `parts`, or is at least that sum if not `exactly`.
 
-    For imports, `mends` is the field that a remark may correct, and `at_most` a plausible bound.
+    For imports, `adjustable` is the field that a remark may correct, and `at_most` a plausible
+    bound.
     """
 
     level: Level = Level.REFUSE
@@ -59,12 +60,12 @@ class Sum(Rule):
     total: str
     parts: tuple[str, ...]
     exactly: bool = True
-    mends: str = ""
+    adjustable: str = ""
     at_most: str = ""
     fields: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
-        fields = dict.fromkeys((self.mends or self.total, self.total, *self.parts))
+        fields = dict.fromkeys((self.adjustable or self.total, self.total, *self.parts))
         object.__setattr__(self, "fields", tuple(fields))
 
     def holds(self, row: Any) -> bool:
@@ -76,7 +77,7 @@ class Sum(Rule):
         is_whole = self.exactly and len(known_parts) == len(parts)
         return bool(sum(known_parts) == total if is_whole else sum(known_parts) <= total)
 
-    def words(self, row: Any) -> str:
+    def describe(self, row: Any) -> str:
         parts = "、".join(str(part) for part in self._parts(row) if part is not None)
         return f"{self.message}，现在是{getattr(row, self.total)}与{parts}，对不上。"
 
@@ -85,7 +86,7 @@ class Sum(Rule):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Among(Rule):
+class ListLengthRule(Rule):
     """The field `number` does not exceed the length of the list `listed`, unless that is empty."""
 
     level: Level = Level.REFUSE
@@ -102,7 +103,7 @@ class Among(Rule):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Once(Rule):
+class UniqueRule(Rule):
     """No two confirmed rows share their values at the paths `same`.
 
     Rows that are empty at the first path are exempt. With `unlike`, only rows that differ there
@@ -116,11 +117,11 @@ class Once(Rule):
 
 @dataclass(frozen=True, kw_only=True)
 class Advice(Rule):
-    """A warning from `says(row, today)`, shown beside the row; it never refuses a write."""
+    """A warning from `warn(row, today)`, shown beside the row; it never refuses a write."""
 
     level: Level = Level.WARN
     message: str = ""
-    says: Callable[[Any, date], str]
+    warn: Callable[[Any, date], str]
 
 
 @dataclass(frozen=True)
@@ -138,7 +139,7 @@ class Question:
         return f"{self.code}-{digest}"
 
 
-class Doubtful(ValidationError):
+class ConfirmationNeeded(ValidationError):
     """Nothing was written: these questions are still open."""
 
     def __init__(self, questions: Sequence[Question]) -> None:
@@ -149,7 +150,7 @@ class Doubtful(ValidationError):
         self.questions = tuple(questions)
 
 
-class Proposed:
+class ProposedValues:
     """Values by field, readable as attributes; missing ones are None."""
 
     def __init__(self, values: dict[str, Any]) -> None:
@@ -163,3 +164,7 @@ class Proposed:
 
 def of_level(rules: Iterable[Rule], level: Level) -> list[Rule]:
     return [rule for rule in rules if rule.level is level]
+
+
+# Names of earlier releases.
+Doubtful = ConfirmationNeeded

@@ -16,7 +16,7 @@ from django.db.models import BinaryField, CharField, JSONField, TextField
 
 from daibiao.registers.id_keys import (
     SEALED_PREFIX,
-    NoKey,
+    MissingKey,
     get_key_ring,
     is_sealed,
     seal_bytes,
@@ -90,7 +90,7 @@ class SealedText(Text):
     def validate(self, value: Any, model_instance: Any) -> None:
         super().validate(value, model_instance)
         if value and not isinstance(value, ClosedNumber) and get_key_ring().current is None:
-            raise ValidationError(str(NoKey.__doc__))
+            raise ValidationError(str(MissingKey.__doc__))
 
     def get_prep_value(self, value: Any) -> Any:
         """Return the ciphertext; without a key, a value that matches no row."""
@@ -99,14 +99,14 @@ class SealedText(Text):
         text = CharField.to_python(self, value)
         try:
             return seal_text(text) if text else text
-        except NoKey:
+        except MissingKey:
             return NO_MATCH
 
     def get_db_prep_save(self, value: Any, connection: Any) -> Any:
         """Raises NoKey."""
         stored = super().get_db_prep_save(value, connection)
         if stored == NO_MATCH:
-            raise NoKey(NoKey.__doc__)
+            raise MissingKey(MissingKey.__doc__)
         return stored
 
 
@@ -151,7 +151,7 @@ class SealedBytes(Bytes):
 
     def get_db_prep_value(self, value: Any, connection: Any, prepared: bool = False) -> Any:  # noqa: FBT001, FBT002 - Django's own order
         if value is not None and bytes(value[: len(SEALED_PREFIX)]) != SEALED_PREFIX.encode():
-            with suppress(NoKey):
+            with suppress(MissingKey):
                 value = seal_bytes(bytes(value))
         return super().get_db_prep_value(value, connection, prepared)
 

@@ -10,7 +10,7 @@ from itertools import groupby
 from django.db import connection, transaction
 from django.db.models import Model
 
-from daibiao.lib.bigrams import asked
+from daibiao.lib.bigrams import query_tokens
 from daibiao.registers import wordtable
 from daibiao.registers.indexing import RowTexts, documents
 from daibiao.registers.search_schema import (
@@ -39,13 +39,13 @@ class Comparison:
 
 
 def find_candidates(
-    table: type[Model], township: int, words: Iterable[str], limit: int
+    table: type[Model], township: int, terms: Iterable[str], limit: int
 ) -> list[int] | None:
     """Return up to `limit` keys of rows that may contain all words, with false positives.
 
     Returns None if the words have no indexable character.
     """
-    whole, prefixes = _tokenize_words(words)
+    whole, prefixes = _tokenize_words(terms)
     if not whole and not prefixes:
         return None
     matches = wordtable.find(connection, (scope_token(table, township), *whole), prefixes, limit)
@@ -53,10 +53,10 @@ def find_candidates(
 
 
 def find_newest(
-    tables: Sequence[type[Model]], township: int, words: Iterable[str], limit: int
+    tables: Sequence[type[Model]], township: int, terms: Iterable[str], limit: int
 ) -> dict[type[Model], list[int]]:
     """Return up to `limit` of each model's newest candidates for the words; one query."""
-    whole, prefixes = _tokenize_words(words)
+    whole, prefixes = _tokenize_words(terms)
     if not whole and not prefixes:
         return {table: [] for table in tables}
     queries = [_build_query(table, township, whole, prefixes) for table in tables]
@@ -76,18 +76,18 @@ def _build_query(
 
 
 def find_candidates_for_any(
-    table: type[Model], township: int, words: Iterable[str], limit: int
+    table: type[Model], township: int, terms: Iterable[str], limit: int
 ) -> list[int]:
     """Return up to `limit` keys of the newest rows that may contain any of the words."""
-    parts = [part for word in words if any(part := asked(word))]
+    parts = [part for word in terms if any(part := query_tokens(word))]
     if not parts:
         return []
     matches = wordtable.newest_of_any(connection, _build_query(table, township), parts, limit)
     return [row_of(document)[1] for document in matches]
 
 
-def _tokenize_words(words: Iterable[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    parts = [asked(word) for word in words]
+def _tokenize_words(terms: Iterable[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    parts = [query_tokens(word) for word in terms]
     whole = dict.fromkeys(token for part, _ in parts for token in part)
     prefixes = dict.fromkeys(token for _, part in parts for token in part)
     return tuple(whole), tuple(prefixes)

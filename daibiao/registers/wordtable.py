@@ -127,10 +127,10 @@ def newest(connection: Any, queries: Iterable[IndexQuery], limit: int) -> list[i
 
 
 def newest_of_any(
-    connection: Any, scope: IndexQuery, words: Iterable[TokenQuery], limit: int
+    connection: Any, scope: IndexQuery, queries: Iterable[TokenQuery], limit: int
 ) -> list[int]:
     """Return the newest documents in `scope` that match at least one of the words."""
-    alternatives = [f"({_match(connection, whole, prefixes)})" for whole, prefixes in words]
+    alternatives = [f"({_match(connection, whole, prefixes)})" for whole, prefixes in queries]
     either, both = (" OR ", " AND ") if connection.vendor == "sqlite" else (" | ", " & ")
     match = f"{_match(connection, scope.whole, scope.prefixes)}{both}({either.join(alternatives)})"
     return _newest(connection, [(scope, match)], limit)

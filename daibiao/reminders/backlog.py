@@ -12,8 +12,8 @@ from daibiao.lib.refusal import Refused
 from daibiao.matters.kinds.disputes import SETTLED, Outcome
 from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.models import Commitment
-from daibiao.matters.replies import keep_promise
-from daibiao.matters.status import Terms
+from daibiao.matters.replies import fulfil_commitment
+from daibiao.matters.status import DeadlineContext
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
@@ -71,12 +71,14 @@ def settle(
     by.must_write(town.pk)
     if not keys or not reason:
         raise Refused("请勾选已经办完的事项，并填写核实情况。")
-    dues = (status.due for status in open_in_town(town, Terms.load(town, today)) if status.due)
+    dues = (
+        status.due for status in open_in_town(town, DeadlineContext.load(town, today)) if status.due
+    )
     chosen = [due for due in dues if (key := settling_key(due)) and key in keys]
     audit_reason, by = f"集中清理：{reason}", by.asked_already()
     for due in chosen:
         if due.item and due.kind == PROMISE:
-            keep_promise(
+            fulfil_commitment(
                 commitment=Commitment.objects.get(pk=due.item), on=today, result=reason, by=by
             )
         elif due.item and due.kind in ITEM_KINDS:

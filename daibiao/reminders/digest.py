@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.documents.book import BookColumn, PrintedBook
+from daibiao.documents.book import PrintedColumn, PrintedRegister
 from daibiao.matters.models import Suggestion
 from daibiao.places.models import Township
 from daibiao.registers.due import Due, Urgency, describe_days_left
@@ -20,12 +20,12 @@ URGENCY_LABELS = (
     (Urgency.NEXT, "七日后到期"),
 )
 COLUMNS = (
-    BookColumn(heading="序号", is_number=True),
-    BookColumn(heading="期限"),
-    BookColumn(heading="事项", is_key=True),
-    BookColumn(heading="办理进度"),
-    BookColumn(heading="依据"),
-    BookColumn(heading="办结打“√”"),
+    PrintedColumn(heading="序号", is_number=True),
+    PrintedColumn(heading="期限"),
+    PrintedColumn(heading="事项", is_key=True),
+    PrintedColumn(heading="办理进度"),
+    PrintedColumn(heading="依据"),
+    PrintedColumn(heading="办结打“√”"),
 )
 
 
@@ -45,7 +45,7 @@ def summarize_urgency(dues: Iterable[Due], today: date) -> str:
     )
 
 
-def build_sheet(town: Township, today: date, dues: Iterable[Due]) -> PrintedBook:
+def build_sheet(town: Township, today: date, dues: Iterable[Due]) -> PrintedRegister:
     """Return the digest as one printed page, with the number of items that did not fit."""
     listed = sort_by_deadline(dues)
     omitted = len(listed) - MAX_PRINTED_ITEMS
@@ -61,7 +61,7 @@ def build_sheet(town: Township, today: date, dues: Iterable[Due]) -> PrintedBook
         )
         for n, due in enumerate(listed[:MAX_PRINTED_ITEMS], start=1)
     ]
-    return PrintedBook(
+    return PrintedRegister(
         title=f"{town.name}人大待办清单",
         lines=(
             f"{today.year}年{today.month}月{today.day}日",

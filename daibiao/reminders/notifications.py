@@ -13,7 +13,7 @@ from daibiao.lib.masks import mask_phones
 from daibiao.matters.kinds import opinions, suggestions
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.notifications import link_for
-from daibiao.messages.actions import send_out, tell
+from daibiao.messages.actions import notify_users, send_out
 from daibiao.messages.models import Notice
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import WRITERS
@@ -74,7 +74,7 @@ def send_digest(town: Township, today: date) -> bool:
     if not message:
         return False
     notice = Notice(township=town, key=key, words=message, link=LINK)
-    tell(users=find_office_users(town), notice=notice)
+    notify_users(users=find_office_users(town), notice=notice)
     send_out(notice=notice)
     return True
 
@@ -96,7 +96,7 @@ def notify_deputies(town: Township, dues: Sequence[Due], today: date) -> None:
                 ),
                 link=link.format(matter.pk),
             )
-            tell(users=_accounts(identities), notice=notice)
+            notify_users(users=_accounts(identities), notice=notice)
 
 
 def find_office_users(town: Township) -> list[User]:
@@ -109,7 +109,7 @@ def remind_unit(*, town: Township, unit: int, due: Due, today: date) -> int:
     accounts = _accounts(Identity.objects.filter(township=town, role=Role.UNIT, unit=unit))
     message = f"{town.name}人大催办：{describe_deadlines([due], today)[0]}，请抓紧办理。"
     message += f"事项：{mask_phones(due.title)}"
-    tell(
+    notify_users(
         users=accounts,
         notice=Notice(
             township=town, words=message, link=link_for(Party.UNIT, due.register, due.row)

@@ -14,7 +14,7 @@ from daibiao.homes import queries as homes
 from daibiao.households import queries as households
 from daibiao.lib.periods import Period
 from daibiao.matters.selectors import PROMISE_NOTICE
-from daibiao.matters.status import Terms
+from daibiao.matters.status import DeadlineContext
 from daibiao.places.limits import limits_of
 from daibiao.places.models import Township
 from daibiao.places.queries import calendar, period_of
@@ -43,7 +43,7 @@ def dues_of(
 
     `all_open` adds the matters whose holders still have time.
     """
-    matters = open_in_town(town, Terms(today, limits, calendar()))
+    matters = open_in_town(town, DeadlineContext(today, limits, calendar()))
     itemized = {(status.due.register, status.due.row) for status in matters if status.due}
     return [
         *(status.due for status in matters if status.due and (all_open or _needs_office(status))),

@@ -12,8 +12,8 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.matters.selectors import opinions_of_unit, promises_of, suggestions_of_unit
 from daibiao.matters.status import (
+    DeadlineContext,
     Matter,
-    Terms,
     open_disputes,
     open_opinions,
     open_suggestions,
@@ -42,7 +42,7 @@ def count_carried_over(town: Township, slug: str, year: int) -> int:
     return OPEN_ROWS[slug](register.model._default_manager.filter(**earlier)).count()
 
 
-def open_in_town(town: Township, terms: Terms) -> list[Status]:
+def open_in_town(town: Township, terms: DeadlineContext) -> list[Status]:
     """Return every open matter of every year, the earliest deadline first."""
     today = terms.today
     rows: list[Matter] = [
@@ -56,7 +56,7 @@ def open_in_town(town: Township, terms: Terms) -> list[Status]:
     )
 
 
-def open_at_unit(unit: HandlingUnit, terms: Terms) -> list[Status]:
+def open_at_unit(unit: HandlingUnit, terms: DeadlineContext) -> list[Status]:
     """Return what the unit holds, assists with, or works on while its request is pending."""
     rows: list[Matter] = [
         *open_opinions(opinions_of_unit(unit)),
@@ -113,7 +113,7 @@ def _supervision_statuses(town: Township, today: date) -> Iterator[Status]:
 def _record_days(slug: str, keys: list[int]) -> dict[int, date | None]:
     """Return the dates of those reports or meetings that are neither void nor cancelled."""
     register = BY_SLUG[slug]
-    standing = "event__standing__in" if register.happening else "standing__in"
+    standing = "event__standing__in" if register.event_kind else "standing__in"
     rows = register.model._default_manager.filter(pk__in=keys)
     return dict(
         rows.exclude(**{standing: (Standing.VOID, Standing.CANCELLED)}).values_list(

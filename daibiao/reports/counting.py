@@ -12,7 +12,7 @@ from decimal import Decimal
 from django.conf import settings
 from django.utils.module_loading import import_string
 
-from daibiao.figures.count import Counted, Counts, Value, count, count_each, rate
+from daibiao.figures.count import Counts, FigureResult, Value, count, count_each, rate
 from daibiao.figures.figure import Figure, Kind, RollUp
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.source import register_source
@@ -21,7 +21,7 @@ from daibiao.places.models import County, Township
 from daibiao.registers.register import Register
 from daibiao.reports.models import towns_of
 
-RemoteCountReader = Callable[[County, Period], Mapping[int, Mapping[str, Counted]]]
+RemoteCountReader = Callable[[County, Period], Mapping[int, Mapping[str, FigureResult]]]
 
 
 def counts_of(place: Township | County, period: Period, figures: Sequence[Figure]) -> Counts:
@@ -67,30 +67,30 @@ def towns_without_rows(
     return missing
 
 
-def _remote_counts(county: County, period: Period) -> Mapping[int, Mapping[str, Counted]]:
+def _remote_counts(county: County, period: Period) -> Mapping[int, Mapping[str, FigureResult]]:
     """The numbers that others have sent for exactly these days, by township."""
     read_counts: RemoteCountReader = import_string(settings.COUNTS_ELSEWHERE)
     return read_counts(county, period)
 
 
-def _combine(local: Counted, remote: Iterable[Mapping[str, Counted]]) -> Counted:
+def _combine(local: FigureResult, remote: Iterable[Mapping[str, FigureResult]]) -> FigureResult:
     """Add remote counts to the local one. Files hold no filtered figures, so those become None."""
     figure, others = local.figure, [counts.get(local.figure.code) for counts in remote]
     if figure.kind is Kind.NAME:
         return local
     if "@" in figure.code or "+" in figure.code:
-        return Counted(figure, None, local.rows)
+        return FigureResult(figure, None, local.rows)
     all_counts = [local, *(other for other in others if other is not None)]
     rows = sum(counted.rows for counted in all_counts)
     if figure.without_rows and not rows:
-        return Counted(figure, None, 0)
+        return FigureResult(figure, None, 0)
     if figure.rolls_up is RollUp.SUM:
-        return Counted(figure, _sum(counted.value for counted in all_counts), rows)
+        return FigureResult(figure, _sum(counted.value for counted in all_counts), rows)
     numerator, denominator = (
         _sum(counted.numerator for counted in all_counts),
         _sum(counted.denominator for counted in all_counts),
     )
-    return Counted(figure, rate(numerator, denominator), rows, numerator, denominator)
+    return FigureResult(figure, rate(numerator, denominator), rows, numerator, denominator)
 
 
 def _sum(values: Iterable[Value]) -> Number:

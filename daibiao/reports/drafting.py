@@ -53,7 +53,7 @@ class DraftedPaper:
 
 @dataclass(frozen=True)
 class EventChoice:
-    book: str
+    register_slug: str
     row: int
     label: str
 
@@ -62,7 +62,7 @@ def draft_paper(form: ReportForm, scope: Scope, length: Length = Length.USUAL) -
     """Write the paper; `facts.scope` is what it turned out to cover. Raises NoSuchRecord."""
     scope = _with_record(form, replace(scope, period=period_for(form, scope)))
     facts = Facts(scope)
-    if form.books and not scope.book:
+    if form.books and not scope.register_slug:
         return DraftedPaper(compose_paper(_DIGEST, facts, length), facts)
     pictures = _pictures(scope)[:1] if any(line.photo for line in form.lines) else []
     photo = [paragraph for file in pictures for paragraph in _photo(file, facts)]
@@ -83,15 +83,15 @@ def period_for(form: ReportForm, scope: Scope) -> Period:
 
 def _with_record(form: ReportForm, scope: Scope) -> Scope:
     if not form.books:
-        return replace(scope, book="", row=None)
+        return replace(scope, register_slug="", row=None)
     if form.scope == "deputy":
         if not Person.objects.filter(pk=scope.row or 0, township__in=scope.towns).exists():
             raise NoSuchRecord("没有找到这位代表。请从代表的履职档案起草述职报告。")
-        return replace(scope, book=DEPUTY)
-    if scope.book:
+        return replace(scope, register_slug=DEPUTY)
+    if scope.register_slug:
         return _event_scope(form, scope)
     if events := events_for(form, scope):
-        return replace(scope, book=events[0].book, row=events[0].row)
+        return replace(scope, register_slug=events[0].register_slug, row=events[0].row)
     if form.slug == _DIGEST.slug:
         return replace(scope, row=None)
     raise NoSuchRecord("这段时间没有视察调研的记录。请先登记，再起草。")
@@ -101,16 +101,19 @@ def _event_scope(form: ReportForm, scope: Scope) -> Scope:
     """The paper covers the event's own year, whichever year the desk is on."""
     ever = replace(scope, period=Period(date.min, date.max))
     row = (
-        confirmed(scope.book, ever).filter(pk=scope.row).first()
-        if scope.book in form.books
+        confirmed(scope.register_slug, ever).filter(pk=scope.row).first()
+        if scope.register_slug in form.books
         else None
     )
     if row is None:
         raise NoSuchRecord(f"这条记录不存在、还没有举行或者已经作废，不能起草{form.name}。")
-    day = value_at(row, REGISTERS[scope.book].day)
-    book, key = main_record(scope.book, row)
+    day = value_at(row, REGISTERS[scope.register_slug].day)
+    register_slug, key = main_record(scope.register_slug, row)
     return Scope(
-        scope.place, scope.period if day in scope.period else Period.year(day.year), book, key
+        scope.place,
+        scope.period if day in scope.period else Period.year(day.year),
+        register_slug,
+        key,
     )
 
 
@@ -128,7 +131,7 @@ def events_for(form: ReportForm, scope: Scope) -> list[EventChoice]:
 
 
 def _pictures(scope: Scope) -> list[Attachment]:
-    row = confirmed(scope.book, scope).get(pk=scope.row)
+    row = confirmed(scope.register_slug, scope).get(pk=scope.row)
     holders = filter(None, (getattr(row, "event", None), row))
     return [file for holder in holders for file in files_of(holder) if file.is_picture]
 

@@ -8,8 +8,8 @@ from hashlib import sha256
 
 from django.db import transaction
 
-from daibiao.files.actions import hang_picture
-from daibiao.files.pictures import Picture, of_a_paper
+from daibiao.files.actions import attach_picture
+from daibiao.files.pictures import Picture, convert_document_picture
 from daibiao.files.rules import kind_of
 from daibiao.registers.author import Author
 from daibiao.reports.drafts.charts import end_of_section
@@ -41,9 +41,12 @@ def add_photo(*, report: Report, version: int, photo: Photo, by: Author) -> None
     """Store and place a photo. Raises NotTaken for a non-image, Refused, NotAllowed or Conflict."""
     report.must_be_written_by(by)
     kind_of(photo.content)  # refuses videos and HEIC files with advice
-    digest, picture = sha256(photo.content).hexdigest(), of_a_paper(photo.content, NO_CROP)
+    digest, picture = (
+        sha256(photo.content).hexdigest(),
+        convert_document_picture(photo.content, NO_CROP),
+    )
     if digest[:PICTURE_KEY_CHARS] not in picture_files(report):
-        hang_picture(
+        attach_picture(
             row=report, township=report.township_id, brought=digest, picture=picture, by=by
         )
     inset, draft = Inset(digest[:PICTURE_KEY_CHARS], _width(picture)), draft_of_report(report)

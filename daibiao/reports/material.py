@@ -7,8 +7,8 @@ from typing import Any
 
 from django.db import transaction
 
-from daibiao.dossier.books import book_of
-from daibiao.entries.book_row import BookRow
+from daibiao.dossier.books import find_register_row
+from daibiao.entries.book_row import RegisterRow
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
@@ -25,16 +25,16 @@ class NamesResident(Refused):
 
 def main_record(slug: str, row: Any) -> tuple[str, int]:
     """Return the register and key that reports cite; a training is also an activity."""
-    own = book_of(row.event) if slug == "activities" else None
+    own = find_register_row(row.event) if slug == "activities" else None
     return own or (slug, row.pk)
 
 
-def note_of(entry: BookRow) -> RecordNote:
+def note_of(entry: RegisterRow) -> RecordNote:
     """Return the record's note, or an unsaved one without a star."""
-    book, row = main_record(entry.slug, entry.row)
-    stored = RecordNote.objects.filter(township=entry.township, book=book, row=row).first()
+    register_slug, row = main_record(entry.slug, entry.row)
+    stored = RecordNote.objects.filter(township=entry.township, book=register_slug, row=row).first()
     return stored or RecordNote(
-        township=entry.township, book=book, row=row, year=entry.year, is_starred=False
+        township=entry.township, book=register_slug, row=row, year=entry.year, is_starred=False
     )
 
 

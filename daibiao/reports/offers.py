@@ -40,7 +40,7 @@ def last_years_words(report: Report, draft: Draft, paragraph: Paragraph) -> list
 def bulletin_sentences(paragraph: Paragraph, facts: Facts) -> list[str]:
     """Return the sentences of bulletins kept with records on these subjects."""
     wanted = paragraph.recipe.subjects if paragraph.recipe else ()
-    own = (facts.scope.book, facts.scope.row)
+    own = (facts.scope.register_slug, facts.scope.row)
     texts = (
         plain_text(sentence).strip()
         for address, note in facts.notes.items()
@@ -76,7 +76,7 @@ def sentences_for(words: str, draft: Draft, facts: Facts) -> list[tuple[str, Par
     keys = [
         key
         for key, subject in offered_subjects().items()
-        if facts.scope.town and not facts.scope.book and len(words) > 1
+        if facts.scope.town and not facts.scope.register_slug and len(words) > 1
         if words in subject.name
         or words in subject.keywords
         or (key.endswith("_ahead") and _AHEAD.search(words))

@@ -13,7 +13,7 @@ from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
 from daibiao.events.models import Event, EventKind
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.comparisons import AGAINST, YEAR_COMPARISONS
-from daibiao.figures.count import Counted
+from daibiao.figures.count import FigureResult
 from daibiao.figures.narrowing import figure_of
 from daibiao.figures.unfilled import unfilled_warnings
 from daibiao.lib.periods import Period
@@ -120,7 +120,7 @@ def asked_in(text: str, names: Names, meant: RememberedFigures) -> Iterator[str]
         *apply_classifier(text, bind(text, slots, names)),
         *cell_bindings(text, slots, names),
     ):
-        yield from (code for code in (binding.figure, *binding.beside) if code)
+        yield from (code for code in (binding.figure, *binding.alternatives) if code)
         rate = figure_of(binding.figure or "")
         yield from (part for part in (rate.numerator, rate.denominator) if part) if rate else ()
     for phrase in phrases_of(text, slots) if text else ():
@@ -128,7 +128,7 @@ def asked_in(text: str, names: Names, meant: RememberedFigures) -> Iterator[str]
     yield from all_named_parts(text, names)
 
 
-def listed(figure: Counted) -> str:
+def listed(figure: FigureResult) -> str:
     """Return a list of names or days as the text of a chip."""
     return chip(figure.figure.code, format_value(figure.value)).text or NONE_LISTED
 
@@ -149,12 +149,12 @@ def signed_texts(place: Township | County, year: int) -> list[EarlierReport]:
     ]
 
 
-def values_of(figures: dict[str, Counted], empty: Mapping[str, str] | None = None) -> Values:
+def values_of(figures: dict[str, FigureResult], empty: Mapping[str, str] | None = None) -> Values:
     """Convert counts to values. `empty` maps a code to the warning about its unfilled column."""
     return {code: _value(figure, (empty or {}).get(code, "")) for code, figure in figures.items()}
 
 
-def _value(counted: Counted, why: str) -> FigureValue:
+def _value(counted: FigureResult, why: str) -> FigureValue:
     number = counted.value if isinstance(counted.value, int | Decimal) else None
     figure = counted.figure
     return FigureValue(

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from django.db import transaction
 from django.utils import timezone
 
-from daibiao.files.actions import hand_on, hang_picture
+from daibiao.files.actions import attach_picture, copy_attachments
 from daibiao.files.models import Attachment
 from daibiao.files.pictures import Picture
 from daibiao.lib.periods import Period
@@ -84,7 +84,7 @@ def start_report(*, start: Start, by: Author) -> Report:
     drafted = _initial_draft(start, report.place)
     draft, scope = drafted.draft, drafted.facts.scope
     report.first, report.last = scope.period.first, scope.period.last
-    report.book, report.row = scope.book, scope.row
+    report.book, report.row = scope.register_slug, scope.row
     name = start.name or MARKS.sub("", draft.title) or f"{report.place.name}{start.year}年报告"
     report.name, report.paragraphs = name[:MAX_NAME_CHARS], as_stored(draft)
     report.full_clean()
@@ -98,9 +98,9 @@ def start_report(*, start: Start, by: Author) -> Report:
         *drafted.pictures,
         *(file for key, file in shown if key in draft.pictures),
     ]
-    hand_on(files=pictures, row=report, township=report.township_id, by=by)
+    copy_attachments(files=pictures, row=report, township=report.township_id, by=by)
     for digest, picture in start.brought.items():
-        hang_picture(
+        attach_picture(
             row=report, township=report.township_id, brought=digest, picture=picture, by=by
         )
     return report

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django.db import transaction
 
-from daibiao.files.actions import hang_picture
+from daibiao.files.actions import attach_picture
 from daibiao.files.queries import files_of
 from daibiao.places.models import County, Township
 from daibiao.places.shared import as_shared, save_shared
@@ -29,7 +29,9 @@ def save_town_template(
         delete(rows=old, township=township.pk, by=by, verb="detach")
     for digest, picture in past.pictures.items():
         if digest not in attached:
-            hang_picture(row=template, township=township.pk, brought=digest, picture=picture, by=by)
+            attach_picture(
+                row=template, township=township.pk, brought=digest, picture=picture, by=by
+            )
     return template
 
 
@@ -49,7 +51,7 @@ def save_county_template(
     attached = {file.brought for file in files_of(template)}
     for digest in past.pictures.keys() - attached:
         picture = past.pictures[digest]
-        hang_picture(row=template, township=None, brought=digest, picture=picture, by=by)
+        attach_picture(row=template, township=None, brought=digest, picture=picture, by=by)
     return template
 
 

@@ -17,9 +17,9 @@ from daibiao.lib.signing import new_key
 from daibiao.places.models import County, Township
 from daibiao.registers.author import Author
 from daibiao.rollup import sealed
-from daibiao.rollup.gathering import books_of, figures_of
+from daibiao.rollup.gathering import collect_figures, collect_registers
 from daibiao.rollup.models import HandedUp, Sender, TakenIn, TownKey
-from daibiao.rollup.sealed import FileHead, NotTaken
+from daibiao.rollup.sealed import FileHead, SubmissionRejected
 
 WRONG_COUNTY = "这是{county}{town}的文件，不是{mine}的，没有收。请送到{county}人大。"
 ALREADY_RECEIVED = "{town}的这一份（{year}年第{number}份）{day}已经收过，没有重复收。"
@@ -34,7 +34,7 @@ WRONG_KEY = (
 
 
 @dataclass(frozen=True, kw_only=True)
-class HandingUp:
+class SubmissionRequest:
     """What to submit: the year, the period and whether to include rows."""
 
     year: int
@@ -55,7 +55,7 @@ def key_of(*, township: Township, by: Author) -> TownKey:
 
 
 @transaction.atomic
-def hand_up(*, township: Township, wish: HandingUp, by: Author) -> HandedUp:
+def create_submission(*, township: Township, wish: SubmissionRequest, by: Author) -> HandedUp:
     """Count, pack and sign; the file is kept with the town. Raises NotAllowed."""
     key = key_of(township=township, by=by)  # its row lock also serialises the numbering
     files = HandedUp.objects.filter(township=township, year=wish.year)
@@ -72,8 +72,10 @@ def hand_up(*, township: Township, wish: HandingUp, by: Author) -> HandedUp:
         made_at=now,
         made_with=f"代表之家 {__version__}",
     )
-    books = books_of(township, wish.year, wish.period) if wish.with_rows else None
-    content = sealed.Content(head=head, figures=figures_of(township, wish.period), books=books)
+    registers = collect_registers(township, wish.year, wish.period) if wish.with_rows else None
+    content = sealed.SubmissionContent(
+        head=head, figures=collect_figures(township, wish.period), books=registers
+    )
     data = sealed.write(content, bytes(key.secret))
     file = HandedUp(
         township=township,
@@ -92,7 +94,7 @@ def hand_up(*, township: Township, wish: HandingUp, by: Author) -> HandedUp:
 
 
 @transaction.atomic
-def take_in(*, county: County, data: bytes, by: Author) -> TakenIn:
+def receive_submission(*, county: County, data: bytes, by: Author) -> TakenIn:
     """Store a town's file. It counts only once its key has been verified.
 
     Raises NotAllowed or NotTaken, and then writes nothing.
@@ -101,7 +103,9 @@ def take_in(*, county: County, data: bytes, by: Author) -> TakenIn:
     file = sealed.read(data)
     head = file.content.head
     if head.county and head.county != county.name:
-        raise NotTaken(WRONG_COUNTY.format(county=head.county, town=head.town, mine=county.name))
+        raise SubmissionRejected(
+            WRONG_COUNTY.format(county=head.county, town=head.town, mine=county.name)
+        )
     sender = _lock_sender(county, head.town, file.key)
     _must_be_new(sender, file)
     taken = TakenIn(
@@ -131,11 +135,11 @@ def _lock_sender(county: County, name: str, key: bytes) -> Sender:
         sender.key = key.hex()
         sender.save(update_fields=["key"])
     if sender.key != key.hex():
-        raise NotTaken(WRONG_KEY.format(town=name))
+        raise SubmissionRejected(WRONG_KEY.format(town=name))
     return sender
 
 
-def _must_be_new(sender: Sender, sealed_file: sealed.Sealed) -> None:
+def _must_be_new(sender: Sender, sealed_file: sealed.VerifiedSubmission) -> None:
     """Raises NotTaken for a file that was taken in before, or that is older by number and by time.
     Both are asked: a restored town counts its files anew, and a clock may be wrong."""
     head = sealed_file.content.head
@@ -143,10 +147,10 @@ def _must_be_new(sender: Sender, sealed_file: sealed.Sealed) -> None:
     files = TakenIn.objects.filter(sender=sender)
     if known := files.filter(digest=sealed_file.digest).first():
         day = timezone.localtime(known.taken_at)
-        raise NotTaken(ALREADY_RECEIVED.format(**facts, day=f"{day.month}月{day.day}日"))
+        raise SubmissionRejected(ALREADY_RECEIVED.format(**facts, day=f"{day.month}月{day.day}日"))
     newer = files.filter(year=head.year, number__gte=head.number, made_at__gte=head.made_at)
     if newest := newer.first():
-        raise NotTaken(OLDER.format(**facts, newest=newest.number))
+        raise SubmissionRejected(OLDER.format(**facts, newest=newest.number))
 
 
 @transaction.atomic
@@ -206,3 +210,9 @@ def _audit_fields(file: HandedUp | TakenIn) -> dict[str, Any]:
 def _audit(row: Model, verb: str, change: dict[str, Any], township: int | None, by: Author) -> None:
     entry = Note(verb=verb, table=row._meta.label, row=row.pk, township=township, change=change)
     note(actor=by.user, actor_name=by.name, notes=[entry])
+
+
+# Names of earlier releases.
+HandingUp = SubmissionRequest
+hand_up = create_submission
+take_in = receive_submission

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from daibiao.entries.actions import NotRight
+from daibiao.entries.actions import InvalidForm
 from daibiao.exports.showing import spelled
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
@@ -18,7 +18,7 @@ from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
-from daibiao.rollup.escalated import BOOK, Reply, write_answer
+from daibiao.rollup.escalated import REGISTER_SLUG, Reply, write_answer
 from daibiao.rollup.gathering import OBJECTION
 from daibiao.rollup.models import TakenIn
 from daibiao.rollup.queries import content_of
@@ -36,26 +36,26 @@ HEADER_SEARCH_ROWS = 10
 _MASKED = re.compile(r"[\d*＊\s]")
 
 
-class NotAnAnswer(Refused):
+class InvalidAnswerSheet(Refused):
     """Nothing was read of the file."""
 
 
 @dataclass(frozen=True)
-class Heard:
+class AnswerImportResult:
     """The number of lines written, and a message for each rejected line."""
 
     written: int
     wrong: tuple[str, ...]
 
 
-def waiting_in(taken: TakenIn) -> list[Mapping[str, Any]]:
+def find_waiting_opinions(taken: TakenIn) -> list[Mapping[str, Any]]:
     """Return the file's opinions that await the county's answer, with their record numbers."""
-    books = content_of(taken).books or []
+    registers = content_of(taken).books or []
     rows = (
-        {NUMBER: key, **dict(zip(book.columns, cells, strict=True))}
-        for book in books
-        if book.slug == BOOK
-        for key, cells in book.rows.items()
+        {NUMBER: key, **dict(zip(register.columns, cells, strict=True))}
+        for register in registers
+        if register.slug == REGISTER_SLUG
+        for key, cells in register.rows.items()
     )
     return [
         row
@@ -64,17 +64,17 @@ def waiting_in(taken: TakenIn) -> list[Mapping[str, Any]]:
     ]
 
 
-def sheet_for(taken: TakenIn) -> bytes:
+def build_answer_sheet(taken: TakenIn) -> bytes:
     """Return the answer sheet for the county to fill in."""
     columns = (
-        SheetColumn(heading=NUMBER, look=CellFormat.CODE, width=8),
+        SheetColumn(heading=NUMBER, cell_format=CellFormat.CODE, width=8),
         *(
             SheetColumn(heading=name, width=40 if name == CONTENT_HEADING else 14)
             for name in COPIED_HEADINGS
         ),
-        SheetColumn(heading=RESULT, width=14, picked=tuple(VERBS), must=True),
-        SheetColumn(heading=RESULT_DATE, look=CellFormat.DAY, width=14, must=True),
-        SheetColumn(heading=ANSWER, width=50, must=True),
+        SheetColumn(heading=RESULT, width=14, choices=tuple(VERBS), required=True),
+        SheetColumn(heading=RESULT_DATE, cell_format=CellFormat.DAY, width=14, required=True),
+        SheetColumn(heading=ANSWER, width=50, required=True),
         SheetColumn(heading=OBJECTION, width=30),
     )
     rows = (
@@ -88,13 +88,13 @@ def sheet_for(taken: TakenIn) -> bytes:
                 row.get(OBJECTION),
             ]
         )
-        for row in waiting_in(taken)
+        for row in find_waiting_opinions(taken)
     )
     title = f"{taken.sender.name}上报事项答复单"
     return write(SheetTable(tab="答复单", title=title, columns=columns, rows=rows))
 
 
-def take_answers(*, town: Township, data: bytes, by: Author) -> Heard:
+def import_answers(*, town: Township, data: bytes, by: Author) -> AnswerImportResult:
     """Import the answers; an invalid line does not block the others.
 
     Raises NotAllowed, UnreadableFile, NotAnAnswer.
@@ -105,14 +105,14 @@ def take_answers(*, town: Township, data: bytes, by: Author) -> Heard:
         try:
             opinion, reply = _parse_answer(town, line)
             write_answer(opinion=opinion, reply=reply, by=by)
-        except NotRight as error:
+        except InvalidForm as error:
             messages = [problem.message for problem in error.typed.wrong.values()]
             wrong.append(f"第{number}行：{'；'.join(messages) or '与台账不符'}")
         except Refused as error:
             wrong.append(f"第{number}行：{error}")
         else:
             written += 1
-    return Heard(written, tuple(wrong))
+    return AnswerImportResult(written, tuple(wrong))
 
 
 def _lines(data: bytes) -> Iterator[tuple[int, dict[str, Any]]]:
@@ -126,7 +126,7 @@ def _lines(data: bytes) -> Iterator[tuple[int, dict[str, Any]]]:
                     if str(line.get(RESULT) or "").strip():
                         yield below, line
                 return
-    raise NotAnAnswer(WRONG_FILE)
+    raise InvalidAnswerSheet(WRONG_FILE)
 
 
 def _match_key(value: object) -> str:
@@ -140,10 +140,10 @@ def _parse_answer(town: Township, line: Mapping[str, Any]) -> tuple[Opinion, Rep
     sent = Opinion.objects.filter(township=town, standing=Standing.CONFIRMED, route=Route.COUNTY)
     opinion = sent.filter(pk=int(number)).first() if number.isdecimal() else None
     if opinion is None or _match_key(opinion.content) != _match_key(line.get(CONTENT_HEADING)):
-        raise NotAnAnswer(f"记录号{number}不是本镇上报的这条意见，请核对")
+        raise InvalidAnswerSheet(f"记录号{number}不是本镇上报的这条意见，请核对")
     verb = VERBS.get(str(line[RESULT]).strip())
     if verb is None:
-        raise NotAnAnswer(f"办理结果请填“{'”或“'.join(VERBS)}”")
+        raise InvalidAnswerSheet(f"办理结果请填“{'”或“'.join(VERBS)}”")
     on = line.get(RESULT_DATE) or ""
     day = spelled(on) if isinstance(on, date) else str(on)
-    return opinion, Reply(verb=verb, on=day, words=str(line.get(ANSWER) or ""))
+    return opinion, Reply(verb=verb, on=day, text=str(line.get(ANSWER) or ""))

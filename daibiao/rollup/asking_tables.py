@@ -18,22 +18,22 @@ from daibiao.rollup.models import Circular, Enclosure, Receipt, Returned
 from daibiao.rollup.table_reading import Form
 from daibiao.rollup.table_totals import Totals
 
-LARGEST = 10_000_000  # bytes of one file
-MOST_FILES = 10
+MAX_FILE_BYTES = 10_000_000  # bytes of one file
+MAX_FILES = 10
 
 
-class NotSent(Refused):
+class EnclosureRejected(Refused):
     """The file cannot be sent on."""
 
 
 @dataclass(frozen=True)
-class Brought:
+class UploadedTable:
     name: str
     content: bytes
 
 
 @dataclass(frozen=True)
-class Added:
+class SummedTables:
     """`left_out` are places that were not added up, each with the reason."""
 
     name: str
@@ -43,24 +43,28 @@ class Added:
     in_form: bytes  # the form itself with the sums; empty unless its rows are labelled items
 
 
-def form_from(title: str, items: Iterable[str]) -> Brought:
+def build_request_form(title: str, items: Iterable[str]) -> UploadedTable:
     """A table to fill in, of the things that the county asks for."""
     columns = tuple(SheetColumn(heading=name) for name in ("项目", "数字", "备注"))
     rows = [SheetRow(cells=[item, "", ""]) for item in items]
     table = SheetTable(tab="填报表", title=title, columns=columns, rows=rows)
-    return Brought(f"{title}.xlsx", write(table))
+    return UploadedTable(f"{title}.xlsx", write(table))
 
 
-def must_be_fit(files: Iterable[Brought], form: Brought | None) -> None:
+def validate_enclosures(files: Iterable[UploadedTable], form: UploadedTable | None) -> None:
     """Check the file sizes and that the form is an .xlsx. Raises NotSent, UnreadableFile."""
     for file in (*files, *([form] if form else [])):
-        if len(file.content) > LARGEST:
-            raise NotSent(f"“{file.name}”超过 {LARGEST // 1_000_000} MB，请缩小后再发。")
+        if len(file.content) > MAX_FILE_BYTES:
+            raise EnclosureRejected(
+                f"“{file.name}”超过 {MAX_FILE_BYTES // 1_000_000} MB，请缩小后再发。"
+            )
     if form is not None:
         _read_xlsx(form)
 
 
-def enclose(circular: Circular, files: Iterable[Brought], form: Brought | None) -> None:
+def save_enclosures(
+    circular: Circular, files: Iterable[UploadedTable], form: UploadedTable | None
+) -> None:
     """Store a notice's files. Call this inside the transaction that saves the notice."""
     rows = [Enclosure(circular=circular, name=f.name, content=f.content) for f in files]
     if form is not None:
@@ -70,10 +74,10 @@ def enclose(circular: Circular, files: Iterable[Brought], form: Brought | None) 
 
 
 @transaction.atomic
-def send_back(*, receipt: Receipt, file: Brought, by: Author) -> Returned:
+def send_back(*, receipt: Receipt, file: UploadedTable, by: Author) -> Returned:
     """Store or replace the town's completed form. Raises NotAllowed, NotSent, UnreadableFile."""
     by.must_write(receipt.township_id)
-    must_be_fit([], file)
+    validate_enclosures([], file)
     values = {
         "name": file.name,
         "content": file.content,
@@ -92,18 +96,18 @@ def send_back(*, receipt: Receipt, file: Brought, by: Author) -> Returned:
     return returned
 
 
-def _read_xlsx(file: Brought) -> Workbook:
-    book = read_bytes(file.content, name=file.name)
-    if book.form != "xlsx":
-        raise NotSent(f"“{file.name}”请用 Excel 或 WPS 另存为 .xlsx 再发。")
-    return book
+def _read_xlsx(file: UploadedTable) -> Workbook:
+    workbook = read_bytes(file.content, name=file.name)
+    if workbook.form != "xlsx":
+        raise EnclosureRejected(f"“{file.name}”请用 Excel 或 WPS 另存为 .xlsx 再发。")
+    return workbook
 
 
-def added_up(circular: Circular) -> Added:
+def sum_returned_tables(circular: Circular) -> SummedTables:
     """Add up what the towns returned. Raises NotSent."""
     form = circular.enclosures.filter(is_form=True).first()
     if form is None:
-        raise NotSent("这份通知没有请乡镇填报的表。")
+        raise EnclosureRejected("这份通知没有请乡镇填报的表。")
     towns = list(circular.receipts.values_list("township__name", flat=True))
     sheets = {
         sheet.name: Totals(Form(sheet, towns))
@@ -135,14 +139,14 @@ def added_up(circular: Circular) -> Added:
         for name, totals in sheets.items()
     }
     in_form = fill_cells(bytes(form.content), sums) if all(sums.values()) else b""
-    return Added(f"汇总-{form.name}", write(*tables), len(replies), tuple(left_out), in_form)
+    return SummedTables(f"汇总-{form.name}", write(*tables), len(replies), tuple(left_out), in_form)
 
 
 def _add(returned: Returned, sheets: Mapping[str, Totals]) -> list[str]:
     """Add one town's workbook and return a message for each sheet that has no counterpart."""
     town = returned.receipt.township.name
-    book = read_bytes(bytes(returned.content), name=returned.name)
-    filled = {sheet.name: sheet for sheet in book if sheet.rows and not sheet.hidden}
+    workbook = read_bytes(bytes(returned.content), name=returned.name)
+    filled = {sheet.name: sheet for sheet in workbook if sheet.rows and not sheet.hidden}
     if len(filled) == len(sheets) == 1:  # towns often rename the only sheet
         filled = dict(zip(sheets, filled.values(), strict=True))
     for name, totals in sheets.items():

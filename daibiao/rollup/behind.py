@@ -13,10 +13,10 @@ from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
-from daibiao.rollup.books import Books, books_kept
+from daibiao.rollup.books import RegisterCounts, count_register_rows
 from daibiao.rollup.models import TakenIn
-from daibiao.rollup.reported import Reported
-from daibiao.rollup.table import NO_FILES, Total, TownCell, table_of
+from daibiao.rollup.reported import SubmittedFigures
+from daibiao.rollup.table import NO_FILES, Total, TownCell, build_county_table
 
 LATE = tuple(
     BY_CODE[code] for code in ("suggestions.pending", "suggestions.overdue", "findings.overdue")
@@ -28,7 +28,7 @@ COUNTED = tuple(r for r in REGISTERS if r in _SOURCES and r.slug not in _OPTIONA
 
 
 @dataclass(frozen=True)
-class Behind:
+class TownBacklog:
     """A town's backlog.
 
     `late` has a cell for each figure in LATE. `missing` lists the counted registers without rows in
@@ -43,12 +43,12 @@ class Behind:
     file: TakenIn | None = None
 
 
-def behind(
-    townships: QuerySet[Township], period: Period, files: Mapping[int, Reported] = NO_FILES
-) -> tuple[list[Behind], Sequence[Total]]:
+def find_backlogs(
+    townships: QuerySet[Township], period: Period, files: Mapping[int, SubmittedFigures] = NO_FILES
+) -> tuple[list[TownBacklog], Sequence[Total]]:
     """Return the towns in official order and the overdue totals, in a fixed number of queries."""
-    table = table_of(townships, period, LATE, files)
-    counts = books_kept(townships, period)
+    table = build_county_table(townships, period, LATE, files)
+    counts = count_register_rows(townships, period)
     rows = [
         _from_file(town, late, files[town.pk])
         if town.pk in files
@@ -58,20 +58,28 @@ def behind(
     return rows, table.totals
 
 
-def _from_file(town: Township, cells: Sequence[TownCell], reported: Reported) -> Behind:
-    missing = [register for register in COUNTED if register.slug not in reported.books]
-    return Behind(town=town, late=cells, missing=missing, latest=None, file=reported.file)
+def _from_file(
+    town: Township, cells: Sequence[TownCell], reported: SubmittedFigures
+) -> TownBacklog:
+    missing = [register for register in COUNTED if register.slug not in reported.register_slugs]
+    return TownBacklog(town=town, late=cells, missing=missing, latest=None, file=reported.file)
 
 
-def _from_registers(town: Township, cells: Sequence[TownCell], books: Books) -> Behind:
-    days = [book.latest for book in books.values() if book.latest]
-    return Behind(
+def _from_registers(
+    town: Township, cells: Sequence[TownCell], register_counts: RegisterCounts
+) -> TownBacklog:
+    days = [
+        register_count.latest
+        for register_count in register_counts.values()
+        if register_count.latest
+    ]
+    return TownBacklog(
         town=town,
         late=cells,
         missing=[
             register
             for register in COUNTED
-            if register.slug not in books or not books[register.slug].rows
+            if register.slug not in register_counts or not register_counts[register.slug].rows
         ],
         latest=max(days, default=None),
     )

@@ -21,7 +21,7 @@ NO_DAY = Cast(Value(None), DateField())
 
 
 @dataclass(frozen=True)
-class BookCount:
+class RegisterCount:
     """The number of rows in the period, and the latest date up to its end.
 
     An undated register counts all rows and has no latest date.
@@ -31,12 +31,12 @@ class BookCount:
     latest: date | None
 
 
-Books = dict[str, BookCount]
+RegisterCounts = dict[str, RegisterCount]
 
 
-def books_kept(
+def count_register_rows(
     townships: QuerySet[Township], period: Period, registers: Sequence[Register] = REGISTERS
-) -> dict[int, Books]:
+) -> dict[int, RegisterCounts]:
     """Return counts by township and slug in one query, omitting registers without confirmed
     rows.
     """
@@ -46,10 +46,10 @@ def books_kept(
         together: Values = first.union(*others, all=True) if others else first
         return together
 
-    by_town: dict[int, Books] = {}
+    by_town: dict[int, RegisterCounts] = {}
     slugs = tuple(register.slug for register in registers)
     for row in read_prepared(("books", slugs), townships, [period], asked) if registers else ():
-        summary = BookCount(row["kept_rows"], row["kept_last"])
+        summary = RegisterCount(row["kept_rows"], row["kept_last"])
         by_town.setdefault(row["kept_by"], {})[row["kept_book"]] = summary
     return by_town
 

@@ -11,12 +11,12 @@ from django.db.models import Model
 from django.utils import timezone
 
 from daibiao.audit.actions import Note, note
-from daibiao.messages.actions import send_out, tell
+from daibiao.messages.actions import notify_users, send_out
 from daibiao.messages.models import Notice
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.reminders.notifications import find_office_users
-from daibiao.rollup.asking_tables import Brought, enclose, must_be_fit
+from daibiao.rollup.asking_tables import UploadedTable, save_enclosures, validate_enclosures
 from daibiao.rollup.models import Circular, Receipt
 from daibiao.rollup.queries import can_read_here
 
@@ -31,8 +31,8 @@ def send_circular(
     *,
     circular: Circular,
     towns: Iterable[Township],
-    files: Sequence[Brought] = (),
-    form: Brought | None = None,
+    files: Sequence[UploadedTable] = (),
+    form: UploadedTable | None = None,
     by: Author,
 ) -> Circular:
     """To each of these towns; who can log in there finds it in the inbox.
@@ -43,7 +43,7 @@ def send_circular(
     by.must_write_county(circular.county_id)
     recipients = list(towns)
     _validate(circular, recipients)
-    must_be_fit(files, form)
+    validate_enclosures(files, form)
     with transaction.atomic():
         circular.sent_by = by.name
         circular.full_clean()
@@ -51,7 +51,7 @@ def send_circular(
         Receipt.objects.bulk_create(
             Receipt(circular=circular, township=town) for town in recipients
         )
-        enclose(circular, files, form)
+        save_enclosures(circular, files, form)
         change = {"title": circular.title, "towns": [town.name for town in recipients]}
         _audit(circular, "send_circular", change, None, by)
     _notify(circular, recipients, NEW_MESSAGE)
@@ -75,7 +75,7 @@ def confirm_read(*, receipt: Receipt, by: Author) -> Receipt:
 
 
 @transaction.atomic
-def note_told(*, receipt: Receipt, heard: str, by: Author) -> Receipt:
+def record_offline_receipt(*, receipt: Receipt, heard: str, by: Author) -> Receipt:
     """The county told somebody of the town by telephone or on paper.
 
     Raises NotAllowed, ValidationError without a name.
@@ -125,7 +125,7 @@ def _notify(circular: Circular, towns: Iterable[Township], template: str, key: s
             "key": f"circular:{circular.pk}{key}",
             "link": LINK.format(circular=circular.pk),
         }
-        tell(
+        notify_users(
             users=find_office_users(town),
             notice=Notice(words=template.format(title=circular), **facts),
         )

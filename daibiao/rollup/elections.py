@@ -8,9 +8,9 @@ from datetime import date, timedelta
 
 from django.db.models import QuerySet
 
-from daibiao.elections.book import ElectionBook
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import Election
-from daibiao.elections.numbers import Numbers, numbers_of, together
+from daibiao.elections.numbers import ElectionStatistics, compute_statistics, sum_statistics
 from daibiao.elections.queries import OPEN, ContestLine, StepState, lines_of
 from daibiao.people.kinds.mandates import Level
 from daibiao.places.models import Township
@@ -27,7 +27,7 @@ class ElectionProgress:
     election: Election | None = None
     now: ContestLine | None = None
     late: tuple[ContestLine, ...] = ()
-    numbers: Numbers = field(default_factory=Numbers)
+    numbers: ElectionStatistics = field(default_factory=ElectionStatistics)
 
 
 def elections_in(
@@ -45,12 +45,12 @@ def elections_in(
 def _progress(town: Township, election: Election | None, today: date) -> ElectionProgress:
     if election is None:
         return ElectionProgress(town)
-    book = ElectionBook(election)
-    lines = [line for line in lines_of(book, today) if line.state in OPEN]
+    records = ElectionRecords(election)
+    lines = [line for line in lines_of(records, today) if line.state in OPEN]
     late = tuple(line for line in lines if line.state is StepState.LATE)
-    numbers = together(numbers_of(book).values())
+    numbers = sum_statistics(compute_statistics(records).values())
     return ElectionProgress(town, election, lines[0] if lines else None, late, numbers)
 
 
-def total_of(rows: Sequence[ElectionProgress]) -> Numbers:
-    return together(row.numbers for row in rows)
+def total_of(rows: Sequence[ElectionProgress]) -> ElectionStatistics:
+    return sum_statistics(row.numbers for row in rows)

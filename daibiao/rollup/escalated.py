@@ -10,28 +10,28 @@ from django.db import transaction
 from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
-from daibiao.entries.actions import SentForm, load
-from daibiao.entries.cleaning import clean
-from daibiao.entries.known import Known
-from daibiao.entries.showing import texts_of
-from daibiao.entries.stepping import take
-from daibiao.entries.versions import seal
+from daibiao.entries.actions import SubmittedForm, load
+from daibiao.entries.cleaning import parse_form
+from daibiao.entries.known import TownLookups
+from daibiao.entries.showing import build_form_texts
+from daibiao.entries.stepping import apply_step
+from daibiao.entries.versions import digest_fields
 from daibiao.lib.refusal import Refused
 from daibiao.matters.feedback import finish_rework
 from daibiao.matters.kinds.opinion_choices import Route
 from daibiao.matters.kinds.reworks import keys_in_rework
 from daibiao.matters.models import Opinion, Rework
 from daibiao.matters.selectors import handled_alone
-from daibiao.matters.status import Terms, status_of
+from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.matters.steps import step_of
-from daibiao.matters.steps.step import StepGone
+from daibiao.matters.steps.step import StepUnavailable
 from daibiao.places.models import County
 from daibiao.reading.values import first_of
 from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status
 
-BOOK = "opinions"
+REGISTER_SLUG = "opinions"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -40,7 +40,7 @@ class Reply:
 
     verb: str
     on: str
-    words: str
+    text: str
 
 
 def escalated_to(county: County) -> QuerySet[Opinion]:
@@ -63,7 +63,7 @@ def escalated_to(county: County) -> QuerySet[Opinion]:
 def with_status(opinions: Iterable[Opinion]) -> list[tuple[Opinion, Status]]:
     """Pair opinions of several towns with their status under each town's own terms."""
     rows, today = list(opinions), timezone.localdate()
-    terms = {town: Terms.load(town, today) for town in {row.township for row in rows}}
+    terms = {town: DeadlineContext.load(town, today) for town in {row.township for row in rows}}
     return [(row, status_of(row, terms[row.township])) for row in rows]
 
 
@@ -78,29 +78,36 @@ def answer(*, opinion: Opinion, reply: Reply, by: Author) -> None:
     """Record the county's answer in the town's register. Raises NotAllowed, NotRight, StepGone."""
     town, county = opinion.township, opinion.township.county
     if county is None:
-        raise StepGone(StepGone.__doc__)
+        raise StepUnavailable(StepUnavailable.__doc__)
     by.must_write_county(county.pk)
     write_answer(opinion=opinion, reply=reply, by=replace(by, townships=frozenset({town.pk})))
 
 
 def write_answer(*, opinion: Opinion, reply: Reply, by: Author) -> None:
     """The same step as if a unit of the town had the result. Raises NotRight, StepGone."""
-    step = step_of(BOOK, reply.verb)
+    step = step_of(REGISTER_SLUG, reply.verb)
     if step is None:
-        raise StepGone(StepGone.__doc__)
+        raise StepUnavailable(StepUnavailable.__doc__)
     town = opinion.township
     today = timezone.localdate()
-    known = Known(town, today.year)
-    entry = load(BOOK, opinion.pk, known)
-    texts = {"resulted_on": reply.on, "answer": reply.words}
+    known = TownLookups(town, today.year)
+    entry = load(REGISTER_SLUG, opinion.pk, known)
+    texts = {"resulted_on": reply.on, "answer": reply.text}
     if rework := opinion.reworks.filter(resulted_on=None).first():
-        on = first_of(clean(BOOK, texts, known, today, entry).values.get("resulted_on"))
+        on = first_of(
+            parse_form(REGISTER_SLUG, texts, known, today, entry).values.get("resulted_on")
+        )
         if on is None:
             raise Refused("请核对办结时间。")
         rounds: list[Opinion | Rework] = [opinion, *opinion.reworks.all()]
-        if any((row.resulted_on, row.answer) == (on, reply.words) for row in rounds):
-            raise StepGone(StepGone.__doc__)  # an earlier answer, sent again
-        finish_rework(rework=rework, result=step.says["result"], answer=reply.words, on=on, by=by)
+        if any((row.resulted_on, row.answer) == (on, reply.text) for row in rounds):
+            raise StepUnavailable(StepUnavailable.__doc__)  # an earlier answer, sent again
+        finish_rework(rework=rework, result=step.sets["result"], answer=reply.text, on=on, by=by)
         return
-    form = SentForm(slug=BOOK, texts=texts, today=today, seen=seal(texts_of(entry, known)))
-    take(entry=entry, step=step, form=form, known=known, by=by)
+    form = SubmittedForm(
+        slug=REGISTER_SLUG,
+        texts=texts,
+        today=today,
+        seen=digest_fields(build_form_texts(entry, known)),
+    )
+    apply_step(entry=entry, step=step, form=form, known=known, by=by)

@@ -10,10 +10,10 @@ from decimal import Decimal
 from typing import Any
 
 from daibiao.catalogue import REGISTERS
-from daibiao.exports.cells import reader, shown_columns
+from daibiao.exports.cells import make_cell_reader, shown_columns
 from daibiao.exports.rows import namesakes, rows_of, stream
-from daibiao.exports.showing import Showing, spelled
-from daibiao.figures.count import Counted, count
+from daibiao.exports.showing import CellFormatter, spelled
+from daibiao.figures.count import FigureResult, count
 from daibiao.lib.masks import mask_number
 from daibiao.lib.periods import Period
 from daibiao.matters.anonymization import anonymize_text
@@ -21,23 +21,23 @@ from daibiao.matters.models import Opinion, Rework
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
-from daibiao.rollup.sealed import Cell, SentBook, SentFigure
+from daibiao.rollup.sealed import Cell, SubmittedFigure, SubmittedRegister
 
 OBJECTION = "不满意原因"
 # telephones and identity cards that somebody wrote into a sentence
 _PRIVATE = re.compile(r"(?<!\d)(?:1[3-9]\d{9}|\d{17}[\dXx])(?!\d)")
 
 
-def figures_of(township: Township, period: Period) -> list[SentFigure]:
+def collect_figures(township: Township, period: Period) -> list[SubmittedFigure]:
     """Every figure of the catalogue."""
     counts = count(Township.objects.filter(pk=township.pk), period)
     return [_to_sent_figure(counted) for counted in counts.values()]
 
 
-def _to_sent_figure(counted: Counted) -> SentFigure:
+def _to_sent_figure(counted: FigureResult) -> SubmittedFigure:
     figure = counted.figure
     register = figure.source.register
-    return SentFigure(
+    return SubmittedFigure(
         code=figure.code,
         name=figure.name,
         unit=figure.unit,
@@ -58,48 +58,48 @@ def _to_json_number(value: Any) -> Any:
     return value
 
 
-def books_of(township: Township, year: int, period: Period) -> list[SentBook]:
+def collect_registers(township: Township, year: int, period: Period) -> list[SubmittedRegister]:
     """The confirmed rows inside the period, without the columns of personal data."""
-    showing = Showing(year=year, namesakes=namesakes(township))
-    books = (_export_register(register, township, showing, period) for register in REGISTERS)
-    return [book for book in books if book.rows]
+    showing = CellFormatter(year=year, namesakes=namesakes(township))
+    exported = (_export_register(register, township, showing, period) for register in REGISTERS)
+    return [sent for sent in exported if sent.rows]
 
 
 def _export_register(
-    register: Register, town: Township, showing: Showing, period: Period
-) -> SentBook:
+    register: Register, town: Township, showing: CellFormatter, period: Period
+) -> SubmittedRegister:
     columns = [column for column in shown_columns(register) if not column.restricted]
-    readers = [reader(register, column, showing) for column in columns]
+    readers = [make_cell_reader(register, column, showing) for column in columns]
     filters: dict[str, Any] = {register.standing: Standing.CONFIRMED}
     if register.day:
         filters[f"{register.day}__range"] = (period.first, period.last)
     rows = stream(register, rows_of(register, town, showing.year).filter(**filters))
-    book = SentBook(
+    sent = SubmittedRegister(
         slug=register.slug,
         name=register.name,
         columns=[column.heading for column in columns],
         rows={row.pk: list(_cells(read(row) for read in readers)) for row in rows},
     )
-    return _with_latest_rounds(book, town, readers) if register.model is Opinion else book
+    return _with_latest_rounds(sent, town, readers) if register.model is Opinion else sent
 
 
 def _with_latest_rounds(
-    book: SentBook, town: Township, readers: Sequence[Callable[[Any], Any]]
-) -> SentBook:
+    sent: SubmittedRegister, town: Township, readers: Sequence[Callable[[Any], Any]]
+) -> SubmittedRegister:
     """Return the opinions as they stand now, with the reason why any was reopened."""
     reworks = Rework.objects.filter(opinion__township=town).select_related("opinion")
     latest = {
-        row.opinion_id: row for row in reworks.order_by("number") if row.opinion_id in book.rows
+        row.opinion_id: row for row in reworks.order_by("number") if row.opinion_id in sent.rows
     }
     if not latest:
-        return book
-    rows = {key: [*cells, None] for key, cells in book.rows.items()}
+        return sent
+    rows = {key: [*cells, None] for key, cells in sent.rows.items()}
     for key, rework in latest.items():
         shown = rework.opinion.as_in_round(rework)
         rows[key] = list(
             _cells([*(read(shown) for read in readers), anonymize_text(shown, rework.why)])
         )
-    return replace(book, columns=[*book.columns, OBJECTION], rows=rows)
+    return replace(sent, columns=[*sent.columns, OBJECTION], rows=rows)
 
 
 def _cells(values: Iterable[Any]) -> Iterator[Cell]:

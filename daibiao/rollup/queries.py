@@ -56,7 +56,7 @@ def before(taken: TakenIn) -> TakenIn | None:
     return older.filter(made_at__lt=taken.made_at).exclude(pk=taken.pk).first()
 
 
-def content_of(taken: TakenIn | HandedUp) -> sealed.Content:
+def content_of(taken: TakenIn | HandedUp) -> sealed.SubmissionContent:
     """Read from the bytes as they were sent."""
     return sealed.read(bytes(taken.content)).content
 

@@ -7,25 +7,25 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.count import Counted
+from daibiao.figures.count import FigureResult
 from daibiao.figures.measure import Number
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
 from daibiao.rollup.models import TakenIn
 from daibiao.rollup.queries import can_read_here
-from daibiao.rollup.sealed import SentFigure, figures_in
+from daibiao.rollup.sealed import SubmittedFigure, figures_in
 
 
 @dataclass(frozen=True)
-class Reported:
-    """A township's own counts; `books` are the slugs of its non-empty registers."""
+class SubmittedFigures:
+    """A township's own counts; `register_slugs` are the slugs of its non-empty registers."""
 
     file: TakenIn
-    counts: Mapping[str, Counted]
-    books: frozenset[str]
+    counts: Mapping[str, FigureResult]
+    register_slugs: frozenset[str]
 
 
-def reported(county: County, period: Period) -> dict[int, Reported]:
+def load_submitted_figures(county: County, period: Period) -> dict[int, SubmittedFigures]:
     """Return each offline township's newest trusted file for exactly this period.
 
     Figures for any other period are not comparable.
@@ -33,7 +33,7 @@ def reported(county: County, period: Period) -> dict[int, Reported]:
     offline = Township.objects.filter(county=county).exclude(pk__in=can_read_here(county))
     names = dict(offline.values_list("name", "pk"))
     files = TakenIn.objects.filter(sender__county=county, sender__name__in=names, trusted=True)
-    towns: dict[int, Reported] = {}
+    towns: dict[int, SubmittedFigures] = {}
     for file in files.filter(cut_off=period.last).select_related("sender"):
         township = names[file.sender.name]
         head, figures = figures_in(bytes(file.content))
@@ -42,22 +42,22 @@ def reported(county: County, period: Period) -> dict[int, Reported]:
     return towns
 
 
-def counts_elsewhere(county: County, period: Period) -> dict[int, Mapping[str, Counted]]:
+def read_submitted_counts(county: County, period: Period) -> dict[int, Mapping[str, FigureResult]]:
     """Return the submitted counts by township ID."""
-    return {town: report.counts for town, report in reported(county, period).items()}
+    return {town: report.counts for town, report in load_submitted_figures(county, period).items()}
 
 
-def _reported(file: TakenIn, figures: list[SentFigure]) -> Reported:
+def _reported(file: TakenIn, figures: list[SubmittedFigure]) -> SubmittedFigures:
     known = [figure for figure in figures if figure.code in BY_CODE]
-    return Reported(
+    return SubmittedFigures(
         file=file,
         counts={figure.code: _counted(figure) for figure in known},
-        books=frozenset(figure.book for figure in known if figure.rows),
+        register_slugs=frozenset(figure.book for figure in known if figure.rows),
     )
 
 
-def _counted(sent: SentFigure) -> Counted:
-    return Counted(
+def _counted(sent: SubmittedFigure) -> FigureResult:
+    return FigureResult(
         BY_CODE[sent.code],
         sent.value if isinstance(sent.value, str | list) else _number(sent.value),
         sent.rows,

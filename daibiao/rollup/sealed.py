@@ -29,9 +29,9 @@ KEY = "key.pem"
 FIGURES = "figures.json"
 ROWS = "rows.json"
 MEMBERS = frozenset({MANIFEST, SIGNATURE, KEY, FIGURES, ROWS})
-ENDING = ".dbz"
-LARGEST = 20 * 1024 * 1024  # as it is sent
-UNPACKED = 60 * 1024 * 1024  # all members together
+EXTENSION = ".dbz"
+MAX_FILE_BYTES = 20 * 1024 * 1024  # as it is sent
+MAX_UNPACKED_BYTES = 60 * 1024 * 1024  # all members together
 
 DAMAGED = "这份文件坏了，或者被改过，没有收。请镇里重新拷一份送来。"
 FOREIGN = "这不是“上报文件”做出来的文件，没有收。请选镇里做的、以 .dbz 结尾的那一份。"
@@ -55,7 +55,7 @@ Cell = str | int | float | None
 T = TypeVar("T")
 
 
-class NotTaken(Refused):
+class SubmissionRejected(Refused):
     """The file is refused, and nothing was written."""
 
 
@@ -85,7 +85,7 @@ class Manifest(FileHead):
 
 
 @dataclass(frozen=True, kw_only=True)
-class SentFigure:
+class SubmittedFigure:
     """As the town counted it; `rule` is the definition in words, `book` the register it is from."""
 
     code: str
@@ -101,7 +101,7 @@ class SentFigure:
 
 
 @dataclass(frozen=True, kw_only=True)
-class SentBook:
+class SubmittedRegister:
     """The rows of one register: each row's own number in the town, then its cells."""
 
     slug: str
@@ -111,24 +111,24 @@ class SentBook:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Content:
+class SubmissionContent:
     """`books` None: the town keeps its rows to itself."""
 
     head: FileHead
-    figures: list[SentFigure]
-    books: list[SentBook] | None = None
+    figures: list[SubmittedFigure]
+    books: list[SubmittedRegister] | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
-class Sealed:
+class VerifiedSubmission:
     """A verified file, with the public key that signed it and its SHA-256."""
 
-    content: Content
+    content: SubmissionContent
     key: bytes
     digest: str
 
 
-def write(content: Content, secret: bytes) -> bytes:
+def write(content: SubmissionContent, secret: bytes) -> bytes:
     """The file, signed with that key."""
     public = public_of(secret)
     members = {KEY: pem_of(public), FIGURES: _json([asdict(figure) for figure in content.figures])}
@@ -151,32 +151,34 @@ def write(content: Content, secret: bytes) -> bytes:
     return packed.getvalue()
 
 
-def read(data: bytes) -> Sealed:
+def read(data: bytes) -> VerifiedSubmission:
     """Verify and parse a file. Raises NotTaken if it is damaged, foreign, too large or unsigned."""
     members = _read_members(data)
     if MANIFEST not in members:
-        raise NotTaken(FOREIGN)
+        raise SubmissionRejected(FOREIGN)
     _check_kind_and_version(members[MANIFEST])
     manifest = _validate_json(Manifest, members[MANIFEST])
     signature = members.pop(SIGNATURE, b"")
     if not is_signed(bytes.fromhex(manifest.key), signature, members.pop(MANIFEST)):
-        raise NotTaken(UNSIGNED)
+        raise SubmissionRejected(UNSIGNED)
     if {name: digest_of(member) for name, member in members.items()} != dict(manifest.digests):
-        raise NotTaken(DAMAGED)
+        raise SubmissionRejected(DAMAGED)
     if manifest.first > manifest.cut_off or FIGURES not in members:
-        raise NotTaken(DAMAGED)
-    books = _validate_json(list[SentBook], members[ROWS]) if ROWS in members else None
-    content = Content(
-        head=manifest, figures=_validate_json(list[SentFigure], members[FIGURES]), books=books
+        raise SubmissionRejected(DAMAGED)
+    books = _validate_json(list[SubmittedRegister], members[ROWS]) if ROWS in members else None
+    content = SubmissionContent(
+        head=manifest, figures=_validate_json(list[SubmittedFigure], members[FIGURES]), books=books
     )
-    return Sealed(content=content, key=bytes.fromhex(manifest.key), digest=digest_of(data))
+    return VerifiedSubmission(
+        content=content, key=bytes.fromhex(manifest.key), digest=digest_of(data)
+    )
 
 
-def figures_in(data: bytes) -> tuple[FileHead, list[SentFigure]]:
+def figures_in(data: bytes) -> tuple[FileHead, list[SubmittedFigure]]:
     """Return the header and figures of a previously verified file."""
     with zipfile.ZipFile(io.BytesIO(data)) as file:
         head = _validate_json(Manifest, file.read(MANIFEST))
-        return head, _validate_json(list[SentFigure], file.read(FIGURES))
+        return head, _validate_json(list[SubmittedFigure], file.read(FIGURES))
 
 
 def digest_of(content: bytes) -> str:
@@ -191,30 +193,30 @@ def _json(value: Any) -> bytes:
 
 def _read_members(data: bytes) -> dict[str, bytes]:
     """Read the zip's members, rejecting duplicates and not trusting declared sizes."""
-    if len(data) > LARGEST:
-        raise NotTaken(HUGE)
+    if len(data) > MAX_FILE_BYTES:
+        raise SubmissionRejected(HUGE)
     if not data.startswith(b"PK"):
-        raise NotTaken(FOREIGN)
+        raise SubmissionRejected(FOREIGN)
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as file:
             names = file.namelist()
             if not MEMBERS.issuperset(names):
-                raise NotTaken(FOREIGN)
+                raise SubmissionRejected(FOREIGN)
             if len(names) != len(set(names)):
-                raise NotTaken(DAMAGED)
+                raise SubmissionRejected(DAMAGED)
             return _unpack_limited(file, names)
     except ZIP_ERRORS as error:
-        raise NotTaken(DAMAGED) from error
+        raise SubmissionRejected(DAMAGED) from error
 
 
 def _unpack_limited(file: zipfile.ZipFile, names: list[str]) -> dict[str, bytes]:
-    members, remaining = {}, UNPACKED
+    members, remaining = {}, MAX_UNPACKED_BYTES
     for name in names:
         with file.open(name) as member:
             members[name] = member.read(remaining + 1)
         remaining -= len(members[name])
         if remaining < 0:
-            raise NotTaken(HUGE)
+            raise SubmissionRejected(HUGE)
     return members
 
 
@@ -223,11 +225,11 @@ def _check_kind_and_version(manifest: bytes) -> None:
     try:
         fields = json.loads(manifest)
     except (ValueError, RecursionError) as error:
-        raise NotTaken(DAMAGED) from error
+        raise SubmissionRejected(DAMAGED) from error
     if not isinstance(fields, dict) or fields.get("kind") != KIND:
-        raise NotTaken(FOREIGN)
+        raise SubmissionRejected(FOREIGN)
     if isinstance(fields.get("format"), int) and fields["format"] > FORMAT:
-        raise NotTaken(NEWER)
+        raise SubmissionRejected(NEWER)
 
 
 def _validate_json(kind: type[T], member: bytes) -> T:
@@ -235,4 +237,10 @@ def _validate_json(kind: type[T], member: bytes) -> T:
     try:
         return TypeAdapter(kind).validate_json(member)
     except ValidationError as error:
-        raise NotTaken(DAMAGED) from error
+        raise SubmissionRejected(DAMAGED) from error
+
+
+# Names of earlier releases.
+Content = SubmissionContent
+SentBook = SubmittedRegister
+SentFigure = SubmittedFigure

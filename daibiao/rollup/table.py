@@ -9,17 +9,17 @@ from types import MappingProxyType
 
 from django.db.models import QuerySet
 
-from daibiao.figures.count import Counted, Counts, Value, count_each, rate
+from daibiao.figures.count import Counts, FigureResult, Value, count_each, rate
 from daibiao.figures.figure import Figure, Kind, RollUp
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
-from daibiao.rollup.books import Books, books_kept
+from daibiao.rollup.books import RegisterCounts, count_register_rows
 from daibiao.rollup.models import TakenIn
-from daibiao.rollup.reported import Reported
+from daibiao.rollup.reported import SubmittedFigures
 
-NO_FILES: Mapping[int, Reported] = MappingProxyType({})
+NO_FILES: Mapping[int, SubmittedFigures] = MappingProxyType({})
 
 
 @dataclass(frozen=True)
@@ -30,7 +30,7 @@ class TownCell:
     """
 
     town: Township
-    counted: Counted
+    counted: FigureResult
     is_reported: bool
     file: TakenIn | None = None
 
@@ -74,11 +74,11 @@ class CountyTable:
         return CountyTable(self.figures[part], rows, self.totals[part])
 
 
-def table_of(
+def build_county_table(
     townships: QuerySet[Township],
     period: Period,
     figures: Iterable[Figure],
-    files: Mapping[int, Reported] = NO_FILES,
+    files: Mapping[int, SubmittedFigures] = NO_FILES,
 ) -> CountyTable:
     """Build the table in a fixed number of queries, omitting figures that are names.
 
@@ -86,13 +86,16 @@ def table_of(
     """
     shown = [figure for figure in figures if figure.kind is not Kind.NAME]
     counts = count_each(townships, period, shown)
-    books = books_kept(townships, period, _registers(shown))
+    register_counts = count_register_rows(townships, period, _registers(shown))
     rows = [
         (
             town,
             [_cell_from_file(town, figure, files[town.pk]) for figure in shown]
             if town.pk in files
-            else [_cell(town, figure, counts[town.pk], books.get(town.pk, {})) for figure in shown],
+            else [
+                _cell(town, figure, counts[town.pk], register_counts.get(town.pk, {}))
+                for figure in shown
+            ],
         )
         for town in townships
     ]
@@ -106,28 +109,32 @@ def _registers(figures: Iterable[Figure]) -> list[Register]:
     return list(registers.values())
 
 
-def _cell(town: Township, figure: Figure, counts: Counts, books: Books) -> TownCell:
+def _cell(
+    town: Township, figure: Figure, counts: Counts, register_counts: RegisterCounts
+) -> TownCell:
     counted = counts[figure.code]
     return TownCell(
-        town, counted, bool(counted.value or counted.rows) or _has_source_rows(figure, books)
+        town,
+        counted,
+        bool(counted.value or counted.rows) or _has_source_rows(figure, register_counts),
     )
 
 
-def _cell_from_file(town: Township, figure: Figure, reported: Reported) -> TownCell:
+def _cell_from_file(town: Township, figure: Figure, reported: SubmittedFigures) -> TownCell:
     """The cell from a town's file; a figure that its older program does not know is not
     reported."""
-    counted = reported.counts.get(figure.code, Counted(figure, None, 0))
+    counted = reported.counts.get(figure.code, FigureResult(figure, None, 0))
     register = figure.source.register
-    has_rows = register.slug in reported.books if register else not counted.why_none
+    has_rows = register.slug in reported.register_slugs if register else not counted.why_none
     return TownCell(town, counted, figure.code in reported.counts and has_rows, reported.file)
 
 
-def _has_source_rows(figure: Figure, books: Books) -> bool:
+def _has_source_rows(figure: Figure, register_counts: RegisterCounts) -> bool:
     """A stock figure needs rows of any date; a flow needs rows in the period."""
     register = figure.source.register
     if register is None:
         return not figure.without_rows
-    summary = books.get(register.slug)
+    summary = register_counts.get(register.slug)
     return summary is not None and (figure.kind is Kind.STOCK or bool(summary.rows))
 
 

@@ -62,7 +62,7 @@ class Form:
         tops = (
             at
             for at, row in enumerate(self.rows)
-            if len(row) >= MIN_HEADINGS and not _is_aside(row)
+            if len(row) >= MIN_HEADINGS and not _is_note_row(row)
         )
         self.top = next(tops, len(self.rows))
         self.headings, body = _headings(sheet, self.top)
@@ -78,7 +78,7 @@ class Form:
                 and parse_number(row[column]) is None
                 and not row[column].startswith("#")
             }
-            if labels and not _is_aside(row):
+            if labels and not _is_note_row(row):
                 self.items.append(labels)
                 item = self._name(labels, self.items.count(labels))
                 self.places |= {
@@ -105,7 +105,7 @@ class Form:
             )
             seen.append(labels)
             item = self._name(labels, seen.count(labels)) if labels else ""
-            is_data = at >= body and not _is_aside(row) and bool(labels or not self.items)
+            is_data = at >= body and not _is_note_row(row) and bool(labels or not self.items)
             for column, text in row.items():
                 heading, cell = headings.get(column, ""), cell_name(at, column)
                 if is_data and heading in self.headings.values():
@@ -119,7 +119,7 @@ def _texts(row: list[Any]) -> dict[int, str]:
     return {column: text for column, value in enumerate(row) if (text := normalize(value))}
 
 
-def _is_aside(row: dict[int, str]) -> bool:
+def _is_note_row(row: dict[int, str]) -> bool:
     """Return whether the row is a total, a note or a signature line."""
     first = next((text for text in row.values() if parse_number(text) is None), "")
     return bool(TOTAL.match(first) or NOTE.match(first))

@@ -10,7 +10,7 @@ from django.db import transaction
 from daibiao.congress.kinds.agenda import Disposition, Topic
 from daibiao.congress.models import IssuedPaper, StandingText
 from daibiao.congress.nominations import incompatible_winners
-from daibiao.congress.preparing import keep_sitting
+from daibiao.congress.preparing import save_sitting
 from daibiao.events.models import Event
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import delete, save
@@ -18,8 +18,8 @@ from daibiao.registers.author import Author
 from daibiao.registers.linking import save_if_changed
 from daibiao.session_papers.catalogue import Section
 from daibiao.session_papers.drafts import Draft, format_day
-from daibiao.session_papers.facts import Facts
-from daibiao.session_papers.minutes import contradictions, generated_minutes
+from daibiao.session_papers.facts import MeetingFacts
+from daibiao.session_papers.minutes import find_contradictions, generated_minutes
 from daibiao.session_papers.reviews import budgets
 from daibiao.session_papers.texts import DEFAULTS, validate
 from daibiao.session_papers.versions import PaperState, paper_states
@@ -37,17 +37,17 @@ def save_text(*, township: int, key: str, text: str, by: Author) -> None:
     save_if_changed(row, township, by)
 
 
-def save_minutes(*, facts: Facts, text: str, by: Author) -> None:
+def save_minutes(*, facts: MeetingFacts, text: str, by: Author) -> None:
     """Store the clerk's minutes with the text they were made from; empty discards the edits."""
     generated, sitting = generated_minutes(facts), facts.sitting
     sitting.minutes, sitting.minutes_base = (
         ("", "") if text in {"", generated} else (text, generated)
     )
-    keep_sitting(sitting=sitting, by=by)
+    save_sitting(sitting=sitting, by=by)
 
 
 @transaction.atomic
-def issue_paper(*, facts: Facts, key: str, on: date, by: Author) -> IssuedPaper:
+def issue_paper(*, facts: MeetingFacts, key: str, on: date, by: Author) -> IssuedPaper:
     """Freeze a paper as its next version, or return the last one if nothing differs.
 
     Issuing the minutes records their signature. Raises Refused, NotAllowed.
@@ -61,7 +61,7 @@ def issue_paper(*, facts: Facts, key: str, on: date, by: Author) -> IssuedPaper:
         raise Refused("".join(problems))
     if key == "minutes":
         facts.sitting.signed_on = on
-        keep_sitting(sitting=facts.sitting, by=by)
+        save_sitting(sitting=facts.sitting, by=by)
     if state.versions and not state.is_outdated and state.versions[-1].texts == facts.texts:
         return state.versions[-1]
     version = len(state.versions) + 1
@@ -92,7 +92,7 @@ def _stamp_version(draft: Draft, key: str, version: int, on: date) -> Draft:
 def _find_issue_blockers(state: PaperState) -> list[str]:
     facts = state.facts
     if state.key == "minutes":
-        return [*_find_missing_records(facts), *contradictions(facts)]
+        return [*_find_missing_records(facts), *find_contradictions(facts)]
     if state.key == Topic.BUDGET_REVIEW:
         return [text for budget in budgets(facts) for text in budget.problems()]
     if state.section is not Section.MATERIALS and not facts.sitting.closed_at:
@@ -101,7 +101,7 @@ def _find_issue_blockers(state: PaperState) -> list[str]:
     return incompatible_winners(facts.results) if names_winners else []
 
 
-def _find_missing_records(facts: Facts) -> list[str]:
+def _find_missing_records(facts: MeetingFacts) -> list[str]:
     problems = [
         f"“{result.item}”的票数还没有补录。"
         for result in facts.results

@@ -21,12 +21,12 @@ from daibiao.documents.form import (
     cell_capacity,
     text_width,
 )
-from daibiao.lib.strokes import by_strokes
+from daibiao.lib.strokes import sort_by_strokes
 from daibiao.session_papers.drafts import (
     BLANK,
     format_day,
 )
-from daibiao.session_papers.facts import Facts
+from daibiao.session_papers.facts import MeetingFacts
 
 Forms = tuple[PrintedForm, ...]
 NAME_SIZE = 16.0
@@ -56,7 +56,7 @@ def _row(
 def ballot_order(item: AgendaItem, candidates: Sequence[Candidate]) -> list[str]:
     """People by strokes, projects as they were listed."""
     names = [row.name for row in candidates]
-    return by_strokes(names) if item.post else names
+    return sort_by_strokes(names) if item.post else names
 
 
 def rounds_of(result: VoteResult) -> list[NextVote]:
@@ -78,13 +78,13 @@ def ballot_name(item: AgendaItem) -> str:
     return "选票" if item.post else "票决票" if item.chooses else "表决票"
 
 
-def nomination_forms(facts: Facts, item: AgendaItem) -> Forms:
+def nomination_forms(facts: MeetingFacts, item: AgendaItem) -> Forms:
     """A form for each joint nomination that is registered, and an empty one."""
     joint = [row for row in item.candidates.all() if row.nominators]
     return tuple(_nomination(facts, item, row) for row in (*joint, Candidate()))
 
 
-def _nomination(facts: Facts, item: AgendaItem, candidate: Candidate) -> PrintedForm:
+def _nomination(facts: MeetingFacts, item: AgendaItem, candidate: Candidate) -> PrintedForm:
     names = nominators_of(candidate)
     names += [""] * (SIGNATURE_LINES - len(names))
     rows = (
@@ -104,7 +104,7 @@ def _nomination(facts: Facts, item: AgendaItem, candidate: Candidate) -> Printed
     )
 
 
-def ballot(facts: Facts, result: VoteResult, due: NextVote) -> Forms:
+def ballot(facts: MeetingFacts, result: VoteResult, due: NextVote) -> Forms:
     item = result.item
     rows = _choice_rows(facts, item, due) if item.chooses else _question_rows(item)
     signs = ("大会主席团（盖章）", format_day(facts.timetable.decided_on(result)))
@@ -118,7 +118,7 @@ def ballot(facts: Facts, result: VoteResult, due: NextVote) -> Forms:
     )
 
 
-def _choice_rows(facts: Facts, item: AgendaItem, due: NextVote) -> Iterator[FormRow]:
+def _choice_rows(facts: MeetingFacts, item: AgendaItem, due: NextVote) -> Iterator[FormRow]:
     yield _row(
         ("候选人（按姓名笔画排列）" if item.post else "候选项目", 18), ("画票处", 6), is_label=True
     )
@@ -140,7 +140,7 @@ def _question_rows(item: AgendaItem) -> Iterator[FormRow]:
         yield _row(("代表签名：", COLUMNS), lines=3)
 
 
-def count_sheet(facts: Facts, result: VoteResult, due: NextVote) -> Forms:
+def count_sheet(facts: MeetingFacts, result: VoteResult, due: NextVote) -> Forms:
     item, lines = result.item, max(ceil(facts.due / VOTES_PER_LINE), 1)
     names = ballot_order(item, due.candidates) or [item.title]
     names += ["另选："] * (due.places if item.post and due.turn is not Turn.TIE else 0)
@@ -168,7 +168,7 @@ def count_sheet(facts: Facts, result: VoteResult, due: NextVote) -> Forms:
     )
 
 
-def result_report(facts: Facts, result: VoteResult, due: NextVote, index: int) -> Forms:
+def result_report(facts: MeetingFacts, result: VoteResult, due: NextVote, index: int) -> Forms:
     """The report of round `index`: filled in once it is entered, else to be filled by hand."""
     item = result.item
     vote = result.votes[index] if index < len(result.votes) else None

@@ -6,7 +6,7 @@ from datetime import date
 
 from django.utils import timezone
 
-from daibiao.congress.dividing import divided
+from daibiao.congress.dividing import load_delegations
 from daibiao.congress.kinds.agenda import Deciding, Topic
 from daibiao.congress.kinds.sittings import SittingKind
 from daibiao.congress.models import AgendaItem, SessionSitting
@@ -14,8 +14,8 @@ from daibiao.congress.results import VoteResult
 from daibiao.congress.rules import may_stand
 from daibiao.events.models import Event
 from daibiao.lib.numerals import in_chinese
-from daibiao.lib.strokes import by_strokes
-from daibiao.session_papers.decisions import adoption
+from daibiao.lib.strokes import sort_by_strokes
+from daibiao.session_papers.decisions import describe_adoption
 from daibiao.session_papers.drafts import (
     BLANK,
     Draft,
@@ -24,13 +24,13 @@ from daibiao.session_papers.drafts import (
     numbered,
     table,
 )
-from daibiao.session_papers.facts import Facts
+from daibiao.session_papers.facts import MeetingFacts
 
 NAMES_PER_LINE = 5
 WEEKDAYS = "一二三四五六日"
 
 
-def when(facts: Facts) -> str:
+def format_meeting_time(facts: MeetingFacts) -> str:
     """The meeting's days and the hour at which it begins."""
     event, first = facts.event, next(iter(facts.timetable.general), None)
     hour = (
@@ -46,7 +46,7 @@ def when(facts: Facts) -> str:
     return facts.span + (f"（{day.day}日{hour}开始）" if hour else "")
 
 
-def notice(facts: Facts) -> Draft:
+def build_notice(facts: MeetingFacts) -> Draft:
     invitees = f"{facts.town}全体人大代表。" if facts.is_session else "主席团全体成员。"
     guests = f"列席：{'、'.join(facts.guests)}。" if facts.guests else ""
     items = (result.item for result in facts.results)
@@ -54,7 +54,7 @@ def notice(facts: Facts) -> Draft:
         item for item in items if not item.sitting or item.sitting.kind == SittingKind.PLENARY
     ]
     values = {
-        "时间": when(facts),
+        "时间": format_meeting_time(facts),
         "地点": facts.event.place or BLANK,
         "议程": numbered(public),
         "参加人员": invitees + guests,
@@ -77,7 +77,7 @@ def _first_notified(event: Event) -> date | None:
     return timezone.localdate(first.told_at) if first else None
 
 
-def agenda(facts: Facts) -> Draft:
+def build_agenda(facts: MeetingFacts) -> Draft:
     parts: dict[str, list[str]] = {}
     part, is_divided = "", len(facts.timetable.sittings) > 1
     for item in (result.item for result in facts.results):
@@ -95,7 +95,7 @@ def agenda(facts: Facts) -> Draft:
     )
 
 
-def timetable(facts: Facts) -> Draft:
+def build_timetable(facts: MeetingFacts) -> Draft:
     rows = [
         (
             format_day(sitting.held_on).rpartition("年")[2],
@@ -114,13 +114,13 @@ def timetable(facts: Facts) -> Draft:
     )
 
 
-def host_of(facts: Facts, sitting: SessionSitting) -> str:
+def host_of(facts: MeetingFacts, sitting: SessionSitting) -> str:
     return sitting.host or ("各组召集人" if sitting.kind == SittingKind.GROUPS else facts.host)
 
 
-def delegations(facts: Facts) -> Draft:
+def build_delegation_list(facts: MeetingFacts) -> Draft:
     lines = []
-    for number, (name, members) in enumerate(divided(facts.event).items(), 1):
+    for number, (name, members) in enumerate(load_delegations(facts.event).items(), 1):
         lines.append(f"{in_chinese(number)}、{name}（{len(members)}人）")
         lines += [f"{post}：{facts.names[pk]}" for pk, post in members.items() if post]
         lines.append(
@@ -132,15 +132,15 @@ def delegations(facts: Facts) -> Draft:
     )
 
 
-def slate(facts: Facts, result: VoteResult) -> Draft:
-    names = by_strokes(map(str, result.item.candidates.all()))
+def build_candidate_list(facts: MeetingFacts, result: VoteResult) -> Draft:
+    names = sort_by_strokes(map(str, result.item.candidates.all()))
     rows = (
         "　".join(names[at : at + NAMES_PER_LINE]) for at in range(0, len(names), NAMES_PER_LINE)
     )
     listed = "\n".join([f"共{len(names)}人，按姓名笔画排列：", *rows])
     return Draft(
         title=facts.title(result.item.get_topic_display()),
-        subtitle=adoption(facts, result),
+        subtitle=describe_adoption(facts, result),
         body=facts.text("slate", {"名单": listed}),
     )
 
@@ -149,11 +149,13 @@ def _count_nominees(item: AgendaItem) -> int:
     return sum(not row.written_in for row in item.candidates.all())
 
 
-def _method_adoption(facts: Facts) -> str:
-    return adoption(facts, next((r for r in facts.results if r.item.topic == Topic.METHOD), None))
+def _method_adoption(facts: MeetingFacts) -> str:
+    return describe_adoption(
+        facts, next((r for r in facts.results if r.item.topic == Topic.METHOD), None)
+    )
 
 
-def election_method(facts: Facts) -> Draft:
+def build_election_rules(facts: MeetingFacts) -> Draft:
     rows = []
     for item in (r.item for r in facts.results if r.item.deciding == Deciding.ELECTION):
         places = item.places or 1
@@ -173,7 +175,7 @@ def election_method(facts: Facts) -> Draft:
     return Draft(title=facts.title("选举办法"), subtitle=_method_adoption(facts), body=body)
 
 
-def project_method(facts: Facts) -> Draft:
+def build_project_voting_rules(facts: MeetingFacts) -> Draft:
     items = (r.item for r in facts.results if r.item.deciding == Deciding.PROJECTS)
     places = "；".join(
         f"从{_count_nominees(item) or BLANK}个候选项目中选定{item.places}项" for item in items

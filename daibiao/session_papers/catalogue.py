@@ -15,15 +15,15 @@ from daibiao.session_papers import ballots, before, decisions, minutes, reviews
 from daibiao.session_papers.drafts import (
     Draft,
 )
-from daibiao.session_papers.facts import Facts
-from daibiao.session_papers.script import script
+from daibiao.session_papers.facts import MeetingFacts
+from daibiao.session_papers.script import build_script
 
 Content = Draft | ballots.Forms
-REVIEWS: dict[str, Callable[[Facts, VoteResult], Draft]] = {
-    Topic.CREDENTIALS: reviews.credentials,
+REVIEWS: dict[str, Callable[[MeetingFacts, VoteResult], Draft]] = {
+    Topic.CREDENTIALS: reviews.build_credentials_report,
     Topic.SUGGESTIONS: reviews.suggestions,
-    Topic.BILLS: reviews.bills,
-    Topic.BUDGET_REVIEW: reviews.budget_review,
+    Topic.BILLS: reviews.build_bills_report,
+    Topic.BUDGET_REVIEW: reviews.build_budget_review,
 }
 
 
@@ -50,31 +50,36 @@ class MeetingPaper:
         return self.section not in {Section.SCRIPTS, Section.FORMS}
 
 
-def catalogue(facts: Facts) -> dict[str, MeetingPaper]:
+def list_meeting_papers(facts: MeetingFacts) -> dict[str, MeetingPaper]:
     """The meeting's papers by key; none is built yet."""
     sources = (_materials, _item_materials, _scripts, _forms, _resolutions, _results)
     return {paper.key: paper for source in sources for paper in source(facts)}
 
 
-def _materials(facts: Facts) -> Iterator[MeetingPaper]:
+def _materials(facts: MeetingFacts) -> Iterator[MeetingPaper]:
     kinds = {result.item.deciding for result in facts.results}
     for key, name, build, applies in (
-        ("notice", "会议通知", before.notice, True),
-        ("agenda", "会议议程", before.agenda, True),
-        ("timetable", "会议日程", before.timetable, bool(facts.timetable.sittings)),
-        ("called", "参会名单", before.delegations, facts.event.delegations.exists()),
-        ("method", "选举办法", before.election_method, Deciding.ELECTION in kinds),
-        ("project-method", "票决办法", before.project_method, Deciding.PROJECTS in kinds),
+        ("notice", "会议通知", before.build_notice, True),
+        ("agenda", "会议议程", before.build_agenda, True),
+        ("timetable", "会议日程", before.build_timetable, bool(facts.timetable.sittings)),
+        ("called", "参会名单", before.build_delegation_list, facts.event.delegations.exists()),
+        ("method", "选举办法", before.build_election_rules, Deciding.ELECTION in kinds),
+        (
+            "project-method",
+            "票决办法",
+            before.build_project_voting_rules,
+            Deciding.PROJECTS in kinds,
+        ),
     ):
         if applies:
             yield MeetingPaper(key, name, Section.MATERIALS, partial(build, facts))
 
 
-def _item_materials(facts: Facts) -> Iterator[MeetingPaper]:
+def _item_materials(facts: MeetingFacts) -> Iterator[MeetingPaper]:
     for result in facts.results:
         item = result.item
         is_slate = item.topic in SLATE_POSTS and item.candidates.all()
-        if build := before.slate if is_slate else REVIEWS.get(item.topic):
+        if build := before.build_candidate_list if is_slate else REVIEWS.get(item.topic):
             yield MeetingPaper(
                 item.topic,
                 item.get_topic_display(),
@@ -83,17 +88,17 @@ def _item_materials(facts: Facts) -> Iterator[MeetingPaper]:
             )
 
 
-def _scripts(facts: Facts) -> Iterator[MeetingPaper]:
+def _scripts(facts: MeetingFacts) -> Iterator[MeetingPaper]:
     for sitting, results in facts.parts:
         yield MeetingPaper(
             f"script-{sitting.pk if sitting else 0}",
             f"{sitting or ''}主持词",
             Section.SCRIPTS,
-            partial(script, facts, sitting, results),
+            partial(build_script, facts, sitting, results),
         )
 
 
-def _forms(facts: Facts) -> Iterator[MeetingPaper]:
+def _forms(facts: MeetingFacts) -> Iterator[MeetingPaper]:
     for result in facts.results:
         item = result.item
         if item.deciding == Deciding.ELECTION:
@@ -117,9 +122,9 @@ def _forms(facts: Facts) -> Iterator[MeetingPaper]:
                 )
 
 
-def _resolutions(facts: Facts) -> Iterator[MeetingPaper]:
+def _resolutions(facts: MeetingFacts) -> Iterator[MeetingPaper]:
     for result in facts.results:
-        item, build = result.item, partial(decisions.resolution, facts, result)
+        item, build = result.item, partial(decisions.build_resolution, facts, result)
         if item.decision and result.passed:
             yield MeetingPaper(f"decision-{item.pk}", item.decision, Section.RESOLUTIONS, build)
         elif item.decision and not facts.sitting.closed_at:
@@ -128,10 +133,10 @@ def _resolutions(facts: Facts) -> Iterator[MeetingPaper]:
             )
 
 
-def _results(facts: Facts) -> Iterator[MeetingPaper]:
+def _results(facts: MeetingFacts) -> Iterator[MeetingPaper]:
     if facts.is_session:
         yield MeetingPaper(
-            "announcement", "公告", Section.RESULTS, partial(decisions.announcement, facts)
+            "announcement", "公告", Section.RESULTS, partial(decisions.build_announcement, facts)
         )
     for result in facts.results:
         for winner in result.elected if result.item.post else ():
@@ -139,13 +144,13 @@ def _results(facts: Facts) -> Iterator[MeetingPaper]:
                 f"certificate-{winner.pk}",
                 f"当选证书（{winner}）",
                 Section.RESULTS,
-                partial(decisions.certificate, facts, result, winner),
+                partial(decisions.build_certificate, facts, result, winner),
             )
     is_paid = Subsidy.objects.filter(event=facts.event, standing__in=STANDS).exists()
     for key, name, build, applies in (
-        ("minutes", "会议记录", minutes.minutes, True),
-        ("attendance", "出席情况表", minutes.attendance_list, bool(facts.roll)),
-        ("subsidies", "误工补贴清单", minutes.subsidy_list, is_paid),
+        ("minutes", "会议记录", minutes.build_minutes, True),
+        ("attendance", "出席情况表", minutes.build_attendance_list, bool(facts.roll)),
+        ("subsidies", "误工补贴清单", minutes.build_subsidy_list, is_paid),
     ):
         if applies:
             yield MeetingPaper(key, name, Section.RESULTS, partial(build, facts))

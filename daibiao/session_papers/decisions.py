@@ -13,11 +13,11 @@ from daibiao.session_papers.drafts import (
     format_day,
     numbered,
 )
-from daibiao.session_papers.facts import Facts
+from daibiao.session_papers.facts import MeetingFacts
 from daibiao.session_papers.texts import DEFAULTS
 
 
-def adoption(facts: Facts, result: VoteResult | None) -> str:
+def describe_adoption(facts: MeetingFacts, result: VoteResult | None) -> str:
     """The lines under a title that say when it was adopted, or that it is a draft."""
     if result is None or not result.passed:
         return "（草案）"
@@ -27,7 +27,7 @@ def adoption(facts: Facts, result: VoteResult | None) -> str:
     )
 
 
-def resolution(facts: Facts, result: VoteResult) -> Draft:
+def build_resolution(facts: MeetingFacts, result: VoteResult) -> Draft:
     item = result.item
     subject = (
         item.decision.replace("情况和", "情况和\n")
@@ -37,14 +37,14 @@ def resolution(facts: Facts, result: VoteResult) -> Draft:
     is_numbered = result.passed and item.number
     return Draft(
         title=f"{facts.town}人民代表大会\n{subject}" if facts.is_session else item.decision,
-        subtitle=adoption(facts, result),
+        subtitle=describe_adoption(facts, result),
         body=item.text or _wording(facts, result),
         letterhead=facts.text("letterhead") if result.passed else "",
         number=facts.text("number_prefix") + item.number if is_numbered else "",
     )
 
 
-def _wording(facts: Facts, result: VoteResult) -> str:
+def _wording(facts: MeetingFacts, result: VoteResult) -> str:
     item = result.item
     if item.post:
         return f"{facts.name}依法进行了选举。{describe_outcome(result)}"
@@ -63,14 +63,14 @@ def _wording(facts: Facts, result: VoteResult) -> str:
     return facts.text(key if key in DEFAULTS else "decision", {"事项": subject})
 
 
-def _full_post(facts: Facts, post: str) -> str:
+def _full_post(facts: MeetingFacts, post: str) -> str:
     if post.startswith(facts.town):
         return post
     is_bare = post.removeprefix("副") in {"镇长", "乡长"}
     return facts.town + (f"人民政府{post}" if is_bare else post.removeprefix(facts.town[-1]))
 
 
-def announcement(facts: Facts) -> Draft:
+def build_announcement(facts: MeetingFacts) -> Draft:
     lines = [
         f"{'、'.join(map(str, result.elected))}当选为{_full_post(facts, result.item.post)}。"
         for result in facts.results
@@ -90,7 +90,7 @@ def announcement(facts: Facts) -> Draft:
     )
 
 
-def certificate(facts: Facts, result: VoteResult, winner: Candidate) -> Draft:
+def build_certificate(facts: MeetingFacts, result: VoteResult, winner: Candidate) -> Draft:
     day = format_day(facts.timetable.decided_on(result, winner))
     return Draft(
         title="当选证书",

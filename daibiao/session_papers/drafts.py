@@ -10,7 +10,7 @@ from itertools import groupby, zip_longest
 from django.utils import timezone
 
 from daibiao.documents.form import text_width
-from daibiao.documents.outline import numbering
+from daibiao.documents.outline import parse_numbering
 from daibiao.documents.paper import Block, Header, Kind, Paper, line
 
 BLANK = "＿＿"
@@ -62,7 +62,7 @@ def _blocks(body: str) -> Iterator[Block]:
 
 
 def _paragraph(text: str) -> Block:
-    kind, _ = numbering(text) or (Kind.BODY, 0)
+    kind, _ = parse_numbering(text) or (Kind.BODY, 0)
     is_heading = kind in {Kind.HEADING_1, Kind.HEADING_2} and "。" not in text
     return Block(kind if is_heading else Kind.BODY, line(text))
 

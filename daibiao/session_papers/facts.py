@@ -13,9 +13,9 @@ from daibiao.congress.kinds.sessions import without_answer_mark
 from daibiao.congress.models import SessionSitting, Sitting
 from daibiao.congress.results import VoteResult, results_of
 from daibiao.congress.sittings import Timetable
-from daibiao.entries.known import Known
+from daibiao.entries.known import TownLookups
 from daibiao.entries.meeting import members_of
-from daibiao.entries.tallies import books_of, own_book
+from daibiao.entries.tallies import event_register_rows, main_register_slug
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.registers.standing import Standing
 from daibiao.session_papers.drafts import format_span
@@ -23,7 +23,7 @@ from daibiao.session_papers.texts import DEFAULTS, fill, own_texts
 
 
 @dataclass(frozen=True, kw_only=True)
-class Facts:
+class MeetingFacts:
     """The records of one meeting.
 
     `names` maps person keys to display names that distinguish namesakes. `texts` are the office's
@@ -112,18 +112,22 @@ class Facts:
         return fill(self.texts.get(key, DEFAULTS[key]), {**common, **(values or {})})
 
 
-def facts_of(event: Event, known: Known | None = None) -> Facts:
+def load_meeting_facts(event: Event, known: TownLookups | None = None) -> MeetingFacts:
     members = members_of(event)
-    known = known or Known(event.township, event.held_on.year if event.held_on else 0)
+    known = known or TownLookups(event.township, event.held_on.year if event.held_on else 0)
     rows = Attendance.objects.filter(event=event, person__in=members, standing=Standing.CONFIRMED)
-    return Facts(
+    return MeetingFacts(
         event=event,
         sitting=sitting_of(event),
         timetable=Timetable(event),
         results=results_of(event),
-        host=getattr(books_of(event).get(own_book(event)), "host", ""),
+        host=getattr(event_register_rows(event).get(main_register_slug(event)), "host", ""),
         members=members,
         roll=list(rows.prefetch_related("outings").order_by("person")),
         names={person.pk: known.called(person) for person in known.persons},
         texts=own_texts(event.township_id),
     )
+
+
+# Names of earlier releases.
+Facts = MeetingFacts

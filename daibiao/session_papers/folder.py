@@ -16,14 +16,14 @@ from daibiao.registers.standing import Standing
 from daibiao.session_papers import before, decisions
 from daibiao.session_papers.catalogue import Content, Section
 from daibiao.session_papers.drafts import Draft, format_day, numbered
-from daibiao.session_papers.facts import Facts
+from daibiao.session_papers.facts import MeetingFacts
 from daibiao.session_papers.versions import PaperState, paper_states
 
 ENDINGS = ("docx", "pdf")
 # These have an address even where the folder leaves them out.
 ALWAYS_SERVED = {
-    "called": ("参会名单", before.delegations),
-    "announcement": ("公告", decisions.announcement),
+    "called": ("参会名单", before.build_delegation_list),
+    "announcement": ("公告", decisions.build_announcement),
 }
 
 
@@ -35,7 +35,9 @@ def render(content: Content | Paper, ending: str) -> bytes:
     return docx.write(paper) if ending == "docx" else pdf.write(paper)
 
 
-def find_paper(facts: Facts, key: str, version: int = 0) -> tuple[str, Content | Paper] | None:
+def find_paper(
+    facts: MeetingFacts, key: str, version: int = 0
+) -> tuple[str, Content | Paper] | None:
     """The name and content of a paper or one of its versions; None if there is no such paper.
 
     `booklet` is the bound materials, `script` the scripts of all sittings.
@@ -63,7 +65,7 @@ def _typeset(states: list[PaperState]) -> list[Paper]:
     return [replace(draft, letterhead="").paper() for draft in contents if isinstance(draft, Draft)]
 
 
-def _booklet(facts: Facts, states: list[PaperState]) -> Paper:
+def _booklet(facts: MeetingFacts, states: list[PaperState]) -> Paper:
     """What deputies are handed; after the close, with the announcement."""
     chosen = [
         state
@@ -87,7 +89,7 @@ def _booklet(facts: Facts, states: list[PaperState]) -> Paper:
     return replace(cover.paper(), annexes=tuple(papers))
 
 
-def _corrections(facts: Facts) -> Draft:
+def _corrections(facts: MeetingFacts) -> Draft:
     lines = (
         f"{row.subject}（{format_day(timezone.localdate(row.made_at))}，{row.author}）\n"
         f"更正前：{row.old}\n更正后：{row.new}\n原因：{row.reason}"
@@ -96,7 +98,7 @@ def _corrections(facts: Facts) -> Draft:
     return Draft(title=facts.title("更正记录"), body=numbered(lines))
 
 
-def _contents(facts: Facts) -> Iterator[tuple[str, Content | Paper]]:
+def _contents(facts: MeetingFacts) -> Iterator[tuple[str, Content | Paper]]:
     states = list(paper_states(facts).values())
     for state in states:
         if state.paper:
@@ -112,7 +114,7 @@ def _contents(facts: Facts) -> Iterator[tuple[str, Content | Paper]]:
         yield "会议材料汇编", _booklet(facts, states)
 
 
-def papers_of(facts: Facts, ending: str = "docx") -> Iterator[tuple[str, bytes]]:
+def papers_of(facts: MeetingFacts, ending: str = "docx") -> Iterator[tuple[str, bytes]]:
     """Every paper and every earlier version as (file name, content), in the folder's order."""
     for number, (name, content) in enumerate(_contents(facts), 1):
         yield f"{number:02d} {name}.{ending}".replace("/", "、"), render(content, ending)

@@ -11,17 +11,17 @@ MIN_SIMILARITY = 0.5
 
 
 @dataclass(frozen=True)
-class Merged:
+class MergedText:
     """`lapsed` are the clerk's paragraphs that gave way to new facts."""
 
     text: str
     lapsed: tuple[str, ...] = ()
 
 
-def merge(base: str, edited: str, current: str) -> Merged:
+def merge_edits(base: str, edited: str, current: str) -> MergedText:
     """Apply the edits that turned `base` into `edited` to `current`, a later form of `base`."""
     if current == base:
-        return Merged(edited)
+        return MergedText(edited)
     lines = base.splitlines()
     mine, added_by_me = _align(lines, edited.splitlines())
     theirs, added_by_them = _align(lines, current.splitlines())
@@ -36,7 +36,7 @@ def merge(base: str, edited: str, current: str) -> Merged:
         else:
             merged.append(new)
             lapsed += [own] if own not in {"", new} else []
-    return Merged("\n".join(filter(None, merged)), tuple(lapsed))
+    return MergedText("\n".join(filter(None, merged)), tuple(lapsed))
 
 
 def _align(

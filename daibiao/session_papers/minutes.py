@@ -15,8 +15,8 @@ from daibiao.congress.rules import Turn
 from daibiao.congress.vote_text import describe_outcome, describe_vote
 from daibiao.events.models import ON_LEAVE, Presence
 from daibiao.lib.numerals import in_chinese
-from daibiao.lib.strokes import by_strokes
-from daibiao.money.payments import STANDS, list_of, total
+from daibiao.lib.strokes import sort_by_strokes
+from daibiao.money.payments import STANDS, list_payments, total
 from daibiao.registers.standing import Standing
 from daibiao.session_papers.drafts import (
     BLANK,
@@ -25,13 +25,13 @@ from daibiao.session_papers.drafts import (
     format_time,
     table,
 )
-from daibiao.session_papers.facts import Facts
-from daibiao.session_papers.merging import Merged, merge
+from daibiao.session_papers.facts import MeetingFacts
+from daibiao.session_papers.merging import MergedText, merge_edits
 
 VOTE_COUNT = re.compile(r"\d+票")
 
 
-def generated_minutes(facts: Facts) -> str:
+def generated_minutes(facts: MeetingFacts) -> str:
     """The minutes as the records give them; the first line is the title."""
     body = facts.text(
         "minutes",
@@ -40,17 +40,17 @@ def generated_minutes(facts: Facts) -> str:
     return "\n".join([facts.name + _title_suffix(facts), *filter(None, body.splitlines())])
 
 
-def _title_suffix(facts: Facts) -> str:
+def _title_suffix(facts: MeetingFacts) -> str:
     return "记录" if facts.name.endswith("会议") else "会议记录"
 
 
-def current_minutes(facts: Facts) -> Merged:
+def current_minutes(facts: MeetingFacts) -> MergedText:
     """The generated minutes with the clerk's edits."""
     sitting, generated = facts.sitting, generated_minutes(facts)
-    return merge(sitting.minutes_base or generated, sitting.minutes or generated, generated)
+    return merge_edits(sitting.minutes_base or generated, sitting.minutes or generated, generated)
 
 
-def contradictions(facts: Facts) -> list[str]:
+def find_contradictions(facts: MeetingFacts) -> list[str]:
     """Recorded counts and winners that the edited minutes do not state."""
     if not facts.sitting.minutes:
         return []
@@ -67,13 +67,13 @@ def contradictions(facts: Facts) -> list[str]:
     return problems
 
 
-def minutes(facts: Facts) -> Draft:
+def build_minutes(facts: MeetingFacts) -> Draft:
     title, _, body = current_minutes(facts).text.partition("\n")
     is_usual = facts.is_session and title == facts.name + _title_suffix(facts)
     return Draft(title=facts.title(_title_suffix(facts)) if is_usual else title, body=body)
 
 
-def _format_meeting_time(facts: Facts) -> str:
+def _format_meeting_time(facts: MeetingFacts) -> str:
     """Clock times appear only if they were recorded on the day itself."""
     (first, last), sitting = facts.days, facts.sitting
     opened, closed = (
@@ -85,7 +85,7 @@ def _format_meeting_time(facts: Facts) -> str:
     return begin + opened + (f"至{end}{closed}" if end or closed else "")
 
 
-def _describe_attendance(facts: Facts) -> str:
+def _describe_attendance(facts: MeetingFacts) -> str:
     kinds = {
         "请假": facts.marked(*ON_LEAVE),
         "未经批准缺席": facts.marked(Presence.ABSENT),
@@ -98,7 +98,7 @@ def _describe_attendance(facts: Facts) -> str:
     return f"应到{facts.who}{facts.due}人，实到{present}人{away}。"
 
 
-def _outings(facts: Facts) -> Iterator[str]:
+def _outings(facts: MeetingFacts) -> Iterator[str]:
     for row in facts.roll:
         for outing in row.outings.all():
             day, back = timezone.localdate(outing.left_at), outing.back_at
@@ -109,7 +109,7 @@ def _outings(facts: Facts) -> Iterator[str]:
             yield f"{facts.names[row.who]}{on}{format_time(outing.left_at)}离会{returned}"
 
 
-def _overview(facts: Facts) -> Iterator[str]:
+def _overview(facts: MeetingFacts) -> Iterator[str]:
     yield f"时间：{_format_meeting_time(facts)}"
     yield f"地点：{facts.event.place or BLANK}"
     yield f"主持人：{facts.host or BLANK}"
@@ -122,7 +122,7 @@ def _overview(facts: Facts) -> Iterator[str]:
     yield from (f"{label}：{text}。" for label, text in optional.items() if text)
 
 
-def _proceedings(facts: Facts) -> Iterator[str]:
+def _proceedings(facts: MeetingFacts) -> Iterator[str]:
     is_divided = len(facts.parts) > 1
     for at, (sitting, results) in enumerate(facts.parts, 1):
         if is_divided:
@@ -138,7 +138,7 @@ def _proceedings(facts: Facts) -> Iterator[str]:
         yield from inquiries
 
 
-def _sitting_line(facts: Facts, sitting: SessionSitting) -> str:
+def _sitting_line(facts: MeetingFacts, sitting: SessionSitting) -> str:
     present = facts.present_at(sitting)
     place = f"在{sitting.place}" if sitting.place else ""
     parts = (
@@ -156,7 +156,7 @@ def _item_lines(result: VoteResult) -> Iterator[str]:
     if item.said:
         yield f"发言要点：{item.said}"
     if item.topic in SLATE_POSTS and item.candidates.all():
-        yield f"名单：{'、'.join(by_strokes(map(str, item.candidates.all())))}。"
+        yield f"名单：{'、'.join(sort_by_strokes(map(str, item.candidates.all())))}。"
     for vote in result.votes:
         turn = "" if vote.turn == Turn.FIRST else f"{vote.get_turn_display()}，"
         way = item.get_way_display() + (
@@ -168,7 +168,7 @@ def _item_lines(result: VoteResult) -> Iterator[str]:
         yield f"结果：{outcome}"
 
 
-def _inquiries(facts: Facts) -> Iterator[str]:
+def _inquiries(facts: MeetingFacts) -> Iterator[str]:
     rows = Inquiry.objects.filter(
         township=facts.event.township_id, standing=Standing.CONFIRMED, asked_on__range=facts.days
     )
@@ -187,7 +187,7 @@ def _end_sentence(text: str) -> str:
     return text if text.endswith(tuple("。？！?")) else f"{text}。"
 
 
-def attendance_list(facts: Facts) -> Draft:
+def build_attendance_list(facts: MeetingFacts) -> Draft:
     sittings = facts.timetable.general if len(facts.timetable.general) > 1 else []
     marks = {row.who: row.get_presence_display() for row in facts.roll}
     rows = [
@@ -206,8 +206,8 @@ def attendance_list(facts: Facts) -> Draft:
     )
 
 
-def subsidy_list(facts: Facts) -> Draft:
-    payments = [row for row in list_of(facts.event) if row.standing in STANDS]
+def build_subsidy_list(facts: MeetingFacts) -> Draft:
+    payments = [row for row in list_payments(facts.event) if row.standing in STANDS]
     rows = [
         (facts.names.get(row.deputy_id or 0, ""), row.days or "", row.rate or "", row.amount or "")
         for row in payments

@@ -14,7 +14,7 @@ from daibiao.events.models import Event, EventKind
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
-from daibiao.lib.strokes import by_strokes
+from daibiao.lib.strokes import sort_by_strokes
 from daibiao.matters.kinds.bills import BillKind
 from daibiao.matters.models import Bill
 from daibiao.matters.session_suggestions import suggestions_of_session
@@ -29,13 +29,15 @@ from daibiao.session_papers.drafts import (
     format_span,
     table,
 )
-from daibiao.session_papers.facts import Facts
+from daibiao.session_papers.facts import MeetingFacts
 
 LAST_MONTH_REPORTING_ON_PAST_YEAR = 4
 SUGGESTION_FIGURES = ("received", "assigned", "replied", "concluded")
 
 
-def _report(facts: Facts, result: VoteResult, subject: str, body: str, issuer: str = "") -> Draft:
+def _report(
+    facts: MeetingFacts, result: VoteResult, subject: str, body: str, issuer: str = ""
+) -> Draft:
     return Draft(
         title=f"关于{subject}的报告",
         subtitle=f"——在{facts.name}上",
@@ -46,7 +48,7 @@ def _report(facts: Facts, result: VoteResult, subject: str, body: str, issuer: s
     )
 
 
-def _since_last_session(facts: Facts) -> date:
+def _since_last_session(facts: MeetingFacts) -> date:
     """The day after the session before; a year back if none is registered."""
     last = Event.objects.filter(
         township=facts.event.township_id,
@@ -58,7 +60,7 @@ def _since_last_session(facts: Facts) -> date:
     return ended + timedelta(days=1) if ended else facts.days[0] - timedelta(days=365)
 
 
-def credentials(facts: Facts, result: VoteResult) -> Draft:
+def build_credentials_report(facts: MeetingFacts, result: VoteResult) -> Draft:
     span = (_since_last_session(facts), facts.days[1])
     mandates = Mandate.objects.filter(
         person__township=facts.event.township_id, level=Level.TOWNSHIP, standing=Standing.CONFIRMED
@@ -71,7 +73,7 @@ def credentials(facts: Facts, result: VoteResult) -> Draft:
     ]
     if new := [facts.names[row.person_id] for row in mandates.filter(started_on__range=span)]:
         lines.append(
-            f"上次会议以来，有关选区依法选出代表{len(new)}名：{'、'.join(by_strokes(new))}。"
+            f"上次会议以来，有关选区依法选出代表{len(new)}名：{'、'.join(sort_by_strokes(new))}。"
         )
     body = facts.text(
         "credentials",
@@ -80,7 +82,7 @@ def credentials(facts: Facts, result: VoteResult) -> Draft:
     return _report(facts, result, "代表资格审查情况", body, f"{facts.town}人大代表资格审查委员会")
 
 
-def bills(facts: Facts, result: VoteResult) -> Draft:
+def build_bills_report(facts: MeetingFacts, result: VoteResult) -> Draft:
     listed = [r.item.row for r in facts.results if r.item.book == "bills"]
     received = Bill.objects.filter(
         Q(received_on__range=(_since_last_session(facts), facts.days[1])) | Q(pk__in=listed),
@@ -102,7 +104,7 @@ def bills(facts: Facts, result: VoteResult) -> Draft:
     return _report(facts, result, "代表议案审查情况", facts.text("bills", {"议案": text}))
 
 
-def budgets(facts: Facts) -> list[Budget]:
+def budgets(facts: MeetingFacts) -> list[Budget]:
     """The registered budgets of the session's year and the year before."""
     year = facts.days[0].year
     return [
@@ -135,14 +137,14 @@ def _budget_table(budget: Budget) -> str:
     )
 
 
-def budget_review(facts: Facts, result: VoteResult) -> Draft:
+def build_budget_review(facts: MeetingFacts, result: VoteResult) -> Draft:
     tables = "\n".join(map(_budget_table, budgets(facts))) or f"收入{BLANK}万元，支出{BLANK}万元。"
     return _report(
         facts, result, "财政预决算审查结果", facts.text("budget_review", {"收支情况": tables})
     )
 
 
-def suggestions(facts: Facts, result: VoteResult) -> Draft:
+def suggestions(facts: MeetingFacts, result: VoteResult) -> Draft:
     first = facts.days[0]
     is_early = first.month <= LAST_MONTH_REPORTING_ON_PAST_YEAR
     start, end = date(first.year - is_early, 1, 1), first - timedelta(days=1)

@@ -12,7 +12,7 @@ from daibiao.congress.results import VoteResult
 from daibiao.congress.rules import majority, quorum
 from daibiao.congress.vote_text import describe_outcome, describe_vote
 from daibiao.lib.numerals import in_chinese
-from daibiao.lib.strokes import by_strokes
+from daibiao.lib.strokes import sort_by_strokes
 from daibiao.session_papers.ballots import ballot_name, ballot_order
 from daibiao.session_papers.drafts import (
     BLANK,
@@ -20,10 +20,12 @@ from daibiao.session_papers.drafts import (
     format_day,
     format_time,
 )
-from daibiao.session_papers.facts import Facts
+from daibiao.session_papers.facts import MeetingFacts
 
 
-def script(facts: Facts, sitting: SessionSitting | None, results: Sequence[VoteResult]) -> Draft:
+def build_script(
+    facts: MeetingFacts, sitting: SessionSitting | None, results: Sequence[VoteResult]
+) -> Draft:
     """The script of one sitting, or of a meeting that has no sittings."""
     plenaries = [
         part for part, _ in facts.parts if part is None or part.kind == SittingKind.PLENARY
@@ -50,7 +52,7 @@ def script(facts: Facts, sitting: SessionSitting | None, results: Sequence[VoteR
     )
 
 
-def _attendance_lines(facts: Facts, sitting: SessionSitting | None) -> Iterator[str]:
+def _attendance_lines(facts: MeetingFacts, sitting: SessionSitting | None) -> Iterator[str]:
     if sitting and not sitting.may_vote:
         yield f"现在开始{sitting}。"
         return
@@ -69,7 +71,7 @@ def _attendance_lines(facts: Facts, sitting: SessionSitting | None) -> Iterator[
     )
 
 
-def _item_lines(facts: Facts, result: VoteResult) -> Iterator[str]:
+def _item_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
     item = result.item
     yield f"下面{'进行' if item.topic == Topic.OATH else ''}{item}。" + (
         f"请{item.speaker}作报告。" if item.speaker else ""
@@ -87,13 +89,13 @@ def _item_lines(facts: Facts, result: VoteResult) -> Iterator[str]:
         yield f"现在宣布结果：{describe_vote(result.last)}{describe_outcome(result)}"
 
 
-def _balloting(facts: Facts, item: AgendaItem) -> str:
+def _balloting(facts: MeetingFacts, item: AgendaItem) -> str:
     return facts.text("script_ballot", {"监票人": facts.sitting.counters, "票": ballot_name(item)})
 
 
-def _motion_lines(facts: Facts, result: VoteResult) -> Iterator[str]:
+def _motion_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
     item = result.item
-    if names := "、".join(by_strokes(map(str, item.candidates.all()))):
+    if names := "、".join(sort_by_strokes(map(str, item.candidates.all()))):
         yield f"建议人选是：{names}。"
     yield facts.text(
         "script_draft", {"草案": f"《{item.decision}（草案）》" if item.decision else "草案"}
@@ -107,7 +109,7 @@ def _motion_lines(facts: Facts, result: VoteResult) -> Iterator[str]:
         yield f"（赞成达到{majority(facts.due)}票的，宣布通过。）"
 
 
-def _election_lines(facts: Facts, results: Sequence[VoteResult]) -> Iterator[str]:
+def _election_lines(facts: MeetingFacts, results: Sequence[VoteResult]) -> Iterator[str]:
     first = results[0].item
     unit, who, won = ("名", "候选人", "当选") if first.post else ("项", "候选项目", "入选")
     yield f"下面以无记名投票方式进行{'选举' if first.post else '票决'}。"

@@ -8,9 +8,9 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from daibiao.congress.models import IssuedPaper
-from daibiao.session_papers.catalogue import Content, MeetingPaper, Section, catalogue
+from daibiao.session_papers.catalogue import Content, MeetingPaper, Section, list_meeting_papers
 from daibiao.session_papers.drafts import Draft
-from daibiao.session_papers.facts import Facts
+from daibiao.session_papers.facts import MeetingFacts
 
 
 @dataclass(frozen=True)
@@ -20,7 +20,7 @@ class PaperState:
     `paper` is None if an issued paper no longer applies, like the certificate of a loser.
     """
 
-    facts: Facts
+    facts: MeetingFacts
     key: str
     paper: MeetingPaper | None
     versions: Sequence[IssuedPaper]
@@ -50,7 +50,7 @@ class PaperState:
             return False  # it has served its purpose
         last, paper = self.versions[-1], self.paper
         if last.texts != facts.texts:
-            paper = catalogue(replace(facts, texts=last.texts))[self.key]
+            paper = list_meeting_papers(replace(facts, texts=last.texts))[self.key]
         now = paper.build()
         return isinstance(now, Draft) and now.statements != Draft(**last.content).statements
 
@@ -61,10 +61,10 @@ class PaperState:
         return Draft(**self.versions[-1].content)
 
 
-def paper_states(facts: Facts) -> dict[str, PaperState]:
+def paper_states(facts: MeetingFacts) -> dict[str, PaperState]:
     """Every paper that the meeting has or has issued, by key."""
     issued = defaultdict(list)
     for row in facts.event.issued_papers.all():
         issued[row.key].append(row)
-    papers = catalogue(facts)
+    papers = list_meeting_papers(facts)
     return {key: PaperState(facts, key, papers.get(key), issued[key]) for key in [*papers, *issued]}

@@ -12,13 +12,13 @@ from django.utils import timezone
 from django.utils.crypto import salted_hmac
 
 from daibiao.audit.actions import Note, note
-from daibiao.consents.actions import let_show
+from daibiao.consents.actions import grant_consent
 from daibiao.consents.models import Consent, Part
-from daibiao.files.actions import Brought, hang, kept
+from daibiao.files.actions import IncomingFile, link_attachment, store_file
 from daibiao.files.models import Attachment
 from daibiao.files.pictures import PHONE_SIDE
 from daibiao.files.queries import files_of
-from daibiao.files.rules import FileKind, NotTaken, kind_of
+from daibiao.files.rules import FileKind, FileRejected, kind_of
 from daibiao.lib.refusal import Refused
 from daibiao.matters.kinds.opinion_choices import Channel
 from daibiao.matters.kinds.opinions import Opinion
@@ -28,7 +28,7 @@ from daibiao.places.models import Home, Village
 from daibiao.registers.author import Author
 from daibiao.registers.recording import record
 from daibiao.slips.models import Slip
-from daibiao.slips.queries import why_not_now
+from daibiao.slips.queries import find_rate_limit_error
 from daibiao.slips.rules import (
     MAX_NAME_LENGTH,
     MAX_PHONE_LENGTH,
@@ -41,16 +41,16 @@ FILES_ONLY_CONTENT = "（没有写字，请看照片、听录音）"
 ACCEPTED_FILE_KINDS = (FileKind.PICTURE, FileKind.VOICE)
 
 
-class NothingSaid(Refused):
+class InvalidSubmission(Refused):
     """The submission is empty, or one of its fields is too long."""
 
 
-class TooMuch(Refused):
+class RateLimitReached(Refused):
     """The rate limit of the address or the town has been reached."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class SpokenWord:
+class Submission:
     """The content of a submission; it needs `words` or at least one file.
 
     `deputy` is set when it came through that deputy's own QR code.
@@ -63,11 +63,11 @@ class SpokenWord:
     may_show: bool = False
     village: Village | None = None
     deputy: Person | None = None
-    files: tuple[Brought, ...] = ()
+    files: tuple[IncomingFile, ...] = ()
 
 
 @dataclass(frozen=True, kw_only=True)
-class Sending:
+class RequestInfo:
     """The request that carried a submission.
 
     `form` identifies the opened form and is empty for programs. `address` is the client's address,
@@ -80,7 +80,7 @@ class Sending:
     proof: str = ""
 
 
-def somebody(township: int) -> Author:
+def anonymous_author(township: int) -> Author:
     """Return the anonymous author of a town's public submissions.
 
     This author is never asked about similar rows, which would reveal other people's opinions.
@@ -88,7 +88,7 @@ def somebody(township: int) -> Author:
     return Author(name="本人（扫码）", townships=frozenset({township}), confirmed=None)
 
 
-def say(*, home: Home, word: SpokenWord, sending: Sending) -> Slip:
+def store_submission(*, home: Home, word: Submission, sending: RequestInfo) -> Slip:
     """Store a submission as an opinion with its files, atomically, and return its slip.
 
     For a message to a deputy, pass an unsaved `home` that only names the town. A repeat from the
@@ -100,7 +100,7 @@ def say(*, home: Home, word: SpokenWord, sending: Sending) -> Slip:
     slip = _build_slip(home, word, sending)
     if not Slip.objects.filter(mark=slip.mark).exists():
         _check_rate_limit(slip)
-    files = [kept(file, PHONE_SIDE) for file in word.files]
+    files = [store_file(file, PHONE_SIDE) for file in word.files]
     try:
         return _store(slip, _build_opinion(home, word, sending), files, may_show=word.may_show)
     except IntegrityError:  # a concurrent request stored the same submission
@@ -126,27 +126,27 @@ def issue(*, opinion: Opinion, by: Author) -> Slip:
     return slip
 
 
-def _validate(submission: SpokenWord) -> None:
+def _validate(submission: Submission) -> None:
     if not submission.words and not submission.files:
-        raise NothingSaid("请写一句话，或者录一段音、拍一张照。")
+        raise InvalidSubmission("请写一句话，或者录一段音、拍一张照。")
     if len(submission.words) > MAX_TEXT_LENGTH:
-        raise NothingSaid(
+        raise InvalidSubmission(
             f"写了 {len(submission.words)} 个字，最多 {MAX_TEXT_LENGTH} 个。"
             "请分几次说，一次说一件。"
         )
     if len(submission.phone) > MAX_PHONE_LENGTH:
-        raise NothingSaid("电话号码太长了，请核对一下。")
+        raise InvalidSubmission("电话号码太长了，请核对一下。")
     if len(submission.speaker) > MAX_NAME_LENGTH:
-        raise NothingSaid("姓名太长了，请核对一下。")
+        raise InvalidSubmission("姓名太长了，请核对一下。")
     for file in submission.files:
         kind = kind_of(file.content)
         if kind not in ACCEPTED_FILE_KINDS:
-            raise NotTaken("不是照片或录音，请重新选")
+            raise FileRejected("不是照片或录音，请重新选")
         if kind is FileKind.VOICE and len(file.content) > MAX_VOICE_BYTES:
-            raise NotTaken("录音太长了，请录短一点，或者分几次说")
+            raise FileRejected("录音太长了，请录短一点，或者分几次说")
 
 
-def _build_slip(home: Home, submission: SpokenWord, sending: Sending) -> Slip:
+def _build_slip(home: Home, submission: Submission, sending: RequestInfo) -> Slip:
     """Return an unsaved slip. A proof of work that was used before does not count."""
     return Slip(
         township=home.township,
@@ -160,13 +160,13 @@ def _build_slip(home: Home, submission: SpokenWord, sending: Sending) -> Slip:
 
 
 def _check_rate_limit(slip: Slip) -> None:
-    if message := why_not_now(slip):
-        raise TooMuch(message)
+    if message := find_rate_limit_error(slip):
+        raise RateLimitReached(message)
 
 
 @transaction.atomic
 def _store(slip: Slip, opinion: Opinion, files: Sequence[Attachment], *, may_show: bool) -> Slip:
-    by = somebody(slip.township_id)
+    by = anonymous_author(slip.township_id)
     existing = Slip.objects.select_related("opinion").filter(mark=slip.mark).first()
     if existing is None:
         slip.opinion = record(row=opinion, by=by)
@@ -178,7 +178,7 @@ def _store(slip: Slip, opinion: Opinion, files: Sequence[Attachment], *, may_sho
     attached = {file.digest for file in files_of(stored.opinion)} if files else set()
     for file in files:
         if file.digest not in attached:
-            hang(attachment=file, row=stored.opinion, township=stored.township_id, by=by)
+            link_attachment(attachment=file, row=stored.opinion, township=stored.township_id, by=by)
     return stored
 
 
@@ -186,10 +186,10 @@ def _record_consent(opinion: Opinion, by: Author) -> None:
     """Record consent to publication, which takes effect once the office has read the text."""
     day = opinion.received_on or timezone.localdate()
     consent = Consent(township=opinion.township, part=Part.WORDS, given_on=day)
-    let_show(consent=consent, row=opinion, by=by)
+    grant_consent(consent=consent, row=opinion, by=by)
 
 
-def _build_opinion(home: Home, submission: SpokenWord, sending: Sending) -> Opinion:
+def _build_opinion(home: Home, submission: Submission, sending: RequestInfo) -> Opinion:
     return Opinion(
         township=home.township,
         received_on=timezone.localdate(sending.at),
@@ -204,7 +204,7 @@ def _build_opinion(home: Home, submission: SpokenWord, sending: Sending) -> Opin
     )
 
 
-def _hash_submission(home: Home, submission: SpokenWord, sending: Sending) -> str:
+def _hash_submission(home: Home, submission: Submission, sending: RequestInfo) -> str:
     """Return the digest of sender, recipient and text that identifies a repeated submission."""
     sender = sending.form or f"{sending.address} {timezone.localdate(sending.at)}"
     recipient = f"deputy {submission.deputy.pk}" if submission.deputy else str(home.pk)
@@ -212,7 +212,7 @@ def _hash_submission(home: Home, submission: SpokenWord, sending: Sending) -> st
     return salted_hmac(__name__, parts, algorithm="sha256").hexdigest()
 
 
-def _hash_origin(sending: Sending) -> str:
+def _hash_origin(sending: RequestInfo) -> str:
     """Return the digest of address and day by which submissions are rate-limited.
 
     It is empty for a loopback address, which is a proxy shared by everybody.
@@ -224,3 +224,12 @@ def _hash_origin(sending: Sending) -> str:
         return ""
     parts = f"{sending.address} {timezone.localdate(sending.at)}"
     return salted_hmac(f"{__name__}.origin", parts, algorithm="sha256").hexdigest()
+
+
+# Names of earlier releases.
+NothingSaid = InvalidSubmission
+Sending = RequestInfo
+SpokenWord = Submission
+TooMuch = RateLimitReached
+say = store_submission
+somebody = anonymous_author

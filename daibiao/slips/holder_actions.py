@@ -7,8 +7,8 @@ from datetime import date
 
 from django.db import transaction
 
-from daibiao.consents.actions import take_back
-from daibiao.files.actions import Brought, attach
+from daibiao.consents.actions import withdraw_consent
+from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.rules import FileKind, kind_of
 from daibiao.lib.refusal import Refused
 from daibiao.matters.feedback import Feedback, record_feedback
@@ -19,7 +19,7 @@ from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.registers.actions import save
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
-from daibiao.slips.actions import somebody
+from daibiao.slips.actions import anonymous_author
 from daibiao.slips.models import Slip
 from daibiao.slips.rules import MAX_ADDITION_LENGTH, MAX_TEXT_LENGTH, MAX_VOICE_BYTES
 
@@ -46,7 +46,7 @@ class SlipActionRefused(Refused):
 
 @transaction.atomic
 def rate_result(
-    *, slip: Slip, satisfaction: str, why: str, on: date, voice: Brought | None = None
+    *, slip: Slip, satisfaction: str, why: str, on: date, voice: IncomingFile | None = None
 ) -> None:
     """Record the holder's rating of the result. Raises SlipActionRefused or StepRefused."""
     if satisfaction not in Satisfaction.values:
@@ -55,17 +55,20 @@ def rate_result(
         if kind_of(voice.content) is not FileKind.VOICE or len(voice.content) > MAX_VOICE_BYTES:
             raise SlipActionRefused("录音无法使用或太长，请重新录一段。")
         attach(
-            row=slip.opinion, township=slip.township_id, file=voice, by=somebody(slip.township_id)
+            row=slip.opinion,
+            township=slip.township_id,
+            file=voice,
+            by=anonymous_author(slip.township_id),
         )
         why = why.strip() or "（理由见录音）"
     feedback = Feedback(on=on, by=Told.SLIP, satisfaction=satisfaction, why=why.strip())
-    record_feedback(opinion=slip.opinion, feedback=feedback, by=somebody(slip.township_id))
+    record_feedback(opinion=slip.opinion, feedback=feedback, by=anonymous_author(slip.township_id))
 
 
 @transaction.atomic
-def add_details(*, slip: Slip, words: str, on: date) -> None:
+def add_details(*, slip: Slip, addition: str, on: date) -> None:
     """Append dated text to the opinion's remark. Raises SlipActionRefused."""
-    text, opinion = words.strip(), _lock_opinion(slip)
+    text, opinion = addition.strip(), _lock_opinion(slip)
     if not text or len(text) > MAX_ADDITION_LENGTH:
         raise SlipActionRefused(f"请写补充内容，最多 {MAX_ADDITION_LENGTH} 个字。")
     if (
@@ -74,7 +77,7 @@ def add_details(*, slip: Slip, words: str, on: date) -> None:
     ):
         raise SlipActionRefused("这件事不能再补充了。要反映其他事情，请重新留言。")
     opinion.remark = f"{opinion.remark}\n{on.month}月{on.day}日{ADDITION_PREFIX}{text}".strip()
-    save(row=opinion, township=slip.township_id, by=somebody(slip.township_id))
+    save(row=opinion, township=slip.township_id, by=anonymous_author(slip.township_id))
 
 
 @transaction.atomic
@@ -84,12 +87,14 @@ def withdraw_opinion(*, slip: Slip) -> None:
     if state_of_opinion(opinion) not in WITHDRAWABLE:
         raise SlipActionRefused("已交承办单位办理。需要撤回的，请打代表之家电话。")
     move = StandingChange(Standing.VOID, "void", "本人在回执上撤回")
-    set_standing(row=opinion, move=move, township=slip.township_id, by=somebody(slip.township_id))
+    set_standing(
+        row=opinion, move=move, township=slip.township_id, by=anonymous_author(slip.township_id)
+    )
 
 
 def unpublish_opinion(*, slip: Slip, on: date) -> None:
     """Withdraw the consent to publication. Raises SlipActionRefused if there is none."""
-    if not take_back(row=slip.opinion, on=on, by=somebody(slip.township_id)):
+    if not withdraw_consent(row=slip.opinion, on=on, by=anonymous_author(slip.township_id)):
         raise SlipActionRefused("这段话现在没有公开。")
 
 

@@ -26,7 +26,7 @@ class SettledOpinion:
 
     topic: str
     village: str
-    said_on: date
+    received_on: date
     done_on: date
     words: str = ""
 
@@ -52,7 +52,7 @@ def _summarize(row: Opinion, public: Consented) -> SettledOpinion:
     return SettledOpinion(
         topic=row.get_topic_display(),
         village=str(row.village),
-        said_on=row.received_on or date.min,
+        received_on=row.received_on or date.min,
         done_on=row.resulted_on or date.min,
         words=anonymize_text(row, row.content)
         if public.may_show(Part.WORDS, Opinion, row.pk)
@@ -60,7 +60,7 @@ def _summarize(row: Opinion, public: Consented) -> SettledOpinion:
     )
 
 
-def published_words(scope: Q, today: date, public: Consented) -> list[str]:
+def list_published_opinions(scope: Q, today: date, public: Consented) -> list[str]:
     """Return finished opinions in `scope` that were published with consent, without names."""
     rows = Opinion.objects.filter(
         scope, pk__in=public.keys(Part.WORDS, Opinion), standing=Standing.CONFIRMED, secret=False

@@ -40,7 +40,7 @@ def slip_of(typed: str) -> Slip | None:
     return Slip.objects.select_related(*linked).filter(code=normalize_code(typed)).first()
 
 
-def why_not_now(slip: Slip) -> str:
+def find_rate_limit_error(slip: Slip) -> str:
     """Return the message of the rate limit that `slip` would exceed, or ""; up to three queries."""
     limit = LIMIT_WITH_PROOF if slip.proof else LIMIT_WITHOUT_PROOF
     comparable = Slip.objects.exclude(proof="") if slip.proof else Slip.objects.filter(proof="")
@@ -92,3 +92,7 @@ def _unseen(township: Township, today: date) -> Iterator[Due]:
             address_of=ActionPage.ROW,
             words="待看",
         )
+
+
+# Names of earlier releases.
+why_not_now = find_rate_limit_error

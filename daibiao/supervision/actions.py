@@ -7,7 +7,7 @@ from datetime import date
 
 from django.db import transaction
 
-from daibiao.messages.actions import tell
+from daibiao.messages.actions import notify_users
 from daibiao.messages.models import Notice
 from daibiao.messages.recipients import accounts_of
 from daibiao.people.models import HandlingUnit
@@ -24,18 +24,18 @@ Entry = tuple[Township, str, int]  # (township, register slug, row key)
 
 
 def follow_ups(entry: Entry) -> list[FollowUp]:
-    township, book, row = entry
-    return list(FollowUp.objects.filter(township=township, book=book, row=row))
+    township, register, row = entry
+    return list(FollowUp.objects.filter(township=township, book=register, row=row))
 
 
 @transaction.atomic
 def list_follow_ups(*, entry: Entry, texts: Iterable[str], by: Author) -> int:
     """Create a follow-up for each text that is not listed yet, and return their number."""
-    township, book, row = entry
+    township, register, row = entry
     known = {follow_up.text for follow_up in follow_ups(entry)}
     lines = dict.fromkeys(text.strip() for text in texts if text.strip())
     new = [
-        FollowUp(township=township, book=book, row=row, text=text)
+        FollowUp(township=township, book=register, row=row, text=text)
         for text in lines
         if text not in known
     ]
@@ -55,11 +55,11 @@ def hand_over(*, entry: Entry, unit: str, on: date, until: date | None, by: Auth
     if known := HandlingUnit.objects.filter(township=entry[0], name=unit.strip()).first():
         users = accounts_of(Holder(Party.UNIT, key=known.pk), entry[0])
         for row in waiting:
-            words = f"{entry[0].name}人大转交：“{shorten(row.text)}”，请落实并答复。"
-            tell(
+            message = f"{entry[0].name}人大转交：“{shorten(row.text)}”，请落实并答复。"
+            notify_users(
                 users=users,
                 notice=Notice(
-                    township=entry[0], words=words, link=f"/unit/items/follow-up/{row.pk}/"
+                    township=entry[0], words=message, link=f"/unit/items/follow-up/{row.pk}/"
                 ),
             )
     return len(waiting)
@@ -75,10 +75,10 @@ def close(*, follow_up: FollowUp, outcome: str, on: date, by: Author) -> None:
 
 def _update_report(entry: Entry, by: Author) -> None:
     """Copy the follow-ups' count and dates to their special report."""
-    township, book, row = entry
+    township, register, row = entry
     report = SpecialReport.objects.filter(township=township, pk=row).first()
     listed = follow_ups(entry)
-    if book != REPORTS.slug or report is None or not listed:
+    if register != REPORTS.slug or report is None or not listed:
         return
     # Listing some of the opinions does not mean that fewer were raised.
     report.opinions = max(report.opinions or 0, len(listed))

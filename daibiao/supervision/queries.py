@@ -7,7 +7,7 @@ from datetime import date, timedelta
 
 from django.db.models import Q
 
-from daibiao.events.queries import Announced, announced
+from daibiao.events.queries import ReminderSpec, find_planned_reminders
 from daibiao.places.limits import standard
 from daibiao.places.models import Township
 from daibiao.registers.due import (
@@ -31,7 +31,7 @@ from daibiao.supervision.kinds.special_reports import SpecialReport
 FEEDBACK_DAYS = "inspection.feedback_days"
 FEEDBACK_LAW = "代表法第三十一条第一款：有关机关应当及时反馈"
 STANDARD = standard((FEEDBACK_DAYS,))  # the law says 及时 and no number of days
-PLANNED = (Announced(inspections.REGISTER, "视察调研", "登记视察"),)
+PLANNED = (ReminderSpec(inspections.REGISTER, "视察调研", "登记视察"),)
 
 
 def due(township: Township, today: date, limits: Limits = STANDARD) -> list[Due]:
@@ -42,7 +42,7 @@ def due(township: Township, today: date, limits: Limits = STANDARD) -> list[Due]
         *_find_decisions_due(township, today),
     ]
     dues += _find_feedback_due(township, today, limits)
-    return filter_due_by(dues, today + SOON) + announced(township, today, PLANNED)
+    return filter_due_by(dues, today + SOON) + find_planned_reminders(township, today, PLANNED)
 
 
 def _not_yet(path: str, today: date) -> Q:

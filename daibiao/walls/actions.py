@@ -12,12 +12,12 @@ from django.db import transaction
 from daibiao.documents.boards import Board
 from daibiao.homes.actions import put_up_boards
 from daibiao.homes.models import BoardPrint, WallBoard
-from daibiao.places.actions import end_code, hang_code
+from daibiao.places.actions import create_wall_code, end_code
 from daibiao.places.models import Door, Home
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
-from daibiao.walls.changes import contents_of, digest_of
+from daibiao.walls.changes import digest_of, serialize_board
 from daibiao.walls.queries import BOARD, boards_of, with_photos
 
 
@@ -33,9 +33,9 @@ def print_board(*, home: Home, on: date, site: str, by: Author) -> Printed:
 
     A home without a code on its wall gets one. Raises NotAllowed.
     """
-    hang_codes(homes=[home], by=by)
+    create_wall_codes(homes=[home], by=by)
     board = boards_of([home], on, site)[home.pk]
-    contents = contents_of(board)
+    contents = serialize_board(board)
     last = BoardPrint.objects.filter(board__home=home).order_by("pk").last()
     if last is None or last.digest != digest_of(contents) or last.board.taken_down_on:
         last = _record_printing(home, last.edition + 1 if last else 1, on, contents, by)
@@ -43,12 +43,12 @@ def print_board(*, home: Home, on: date, site: str, by: Author) -> Printed:
 
 
 @transaction.atomic
-def hang_codes(*, homes: Iterable[Home], by: Author) -> None:
+def create_wall_codes(*, homes: Iterable[Home], by: Author) -> None:
     """Every home that has no code for its wall gets one. Raises NotAllowed."""
     for home in homes:
         by.must_write(home.township_id)
         if not Door.objects.filter(home=home, closed_on=None).exists():
-            hang_code(home=home, token=secrets.token_hex(8), by=by)
+            create_wall_code(home=home, token=secrets.token_hex(8), by=by)
 
 
 @transaction.atomic
@@ -61,7 +61,7 @@ def change_code(*, home: Home, old: str, on: date, by: Author) -> bool:
     doors = Door.objects.select_for_update().filter(home=home, closed_on=None)
     ended = [end_code(door=door, on=on, by=by) for door in doors.filter(token=old)]
     if ended and not doors.exists():
-        hang_code(home=home, token=secrets.token_hex(8), by=by)
+        create_wall_code(home=home, token=secrets.token_hex(8), by=by)
     return bool(ended)
 
 
@@ -86,3 +86,7 @@ def imprint(row: BoardPrint) -> str:
     """Return the footer that identifies a printed board in the register."""
     when = f"{row.printed_on.year}年{row.printed_on.month}月印制"
     return f"{when}　第{row.edition}版　编号 {row.board.home_id}-{row.digest[:6]}"
+
+
+# Names of earlier releases.
+hang_codes = create_wall_codes

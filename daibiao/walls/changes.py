@@ -22,7 +22,7 @@ PARTS = (
 )
 
 
-def contents_of(board: Board) -> dict[str, Any]:
+def serialize_board(board: Board) -> dict[str, Any]:
     """Return the board's visible contents as JSON-compatible values."""
     contents = asdict(board)
     del contents["edition"]
@@ -40,7 +40,7 @@ def digest_of(contents: Contents) -> str:
     return hashlib.sha256(text.encode()).hexdigest()
 
 
-def changes(before: Contents, now: Contents) -> tuple[str, ...]:
+def describe_changes(before: Contents, now: Contents) -> tuple[str, ...]:
     """Return a short message for each difference."""
     printed = {deputy["name"]: deputy for deputy in before["deputies"]}
     current = {deputy["name"]: deputy for deputy in now["deputies"]}

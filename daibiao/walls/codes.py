@@ -9,7 +9,7 @@ from daibiao.people.models import DeputyDoor
 from daibiao.places.models import Door, Home
 
 
-def codes_of(homes: Iterable[Home], site: str) -> bytes | None:
+def build_home_labels(homes: Iterable[Home], site: str) -> bytes | None:
     """Return the labels, or None if no home has an active code."""
     doors = Door.objects.filter(home__in=homes, closed_on=None).select_related("home__township")
     codes = [
@@ -19,7 +19,7 @@ def codes_of(homes: Iterable[Home], site: str) -> bytes | None:
     return write_labels(codes) if codes else None
 
 
-def codes_of_deputies(doors: Iterable[DeputyDoor], site: str) -> bytes:
+def build_deputy_labels(doors: Iterable[DeputyDoor], site: str) -> bytes:
     """The deputies' own codes."""
     return write_labels(
         Label(

@@ -18,7 +18,7 @@ INVITATION = (
 CHANGE_NOTE = "时间如有变动，以扫描代表之家门前二维码显示的安排为准。"
 
 
-def reception_notice(home: Home, days: Sequence[Reception], ahead: int) -> bytes:
+def build_reception_notice(home: Home, days: Sequence[Reception], ahead: int) -> bytes:
     """`ahead`: how many days before the first one the notice is dated."""
     held = [day.event.held_on for day in days if day.event.held_on]
     rows = [("日期", "时间", "接待代表")] + [
@@ -39,8 +39,8 @@ def reception_notice(home: Home, days: Sequence[Reception], ahead: int) -> bytes
     )
 
 
-def _body(words: str) -> Block:
-    return Block(Kind.BODY, line(words))
+def _body(text: str) -> Block:
+    return Block(Kind.BODY, line(text))
 
 
 def _format_with_weekday(day: date | None) -> str:

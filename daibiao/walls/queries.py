@@ -19,7 +19,7 @@ from daibiao.files.store import path_of
 from daibiao.homes.belonging import Member, members_of
 from daibiao.homes.models import BoardPrint, HouseRule, Reception
 from daibiao.homes.queries import rules_on
-from daibiao.homes.rota import in_words, rule_of
+from daibiao.homes.rota import describe_days, describe_pattern
 from daibiao.households.models import Pairing
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
@@ -27,7 +27,7 @@ from daibiao.people.models import Person
 from daibiao.places.models import Door, Home, HomeState, Township
 from daibiao.plans.queries import year_plan
 from daibiao.registers.standing import Standing
-from daibiao.walls.changes import changes, contents_of
+from daibiao.walls.changes import describe_changes, serialize_board
 
 BOARD = "代表公示栏"
 MAX_RULES = 5
@@ -118,7 +118,7 @@ def _deputy(member: Member, town: str, days: Iterable[Reception], sources: _Boar
         mandate=member.mandate(town),
         post=member.part or member.person.post,
         area=_describe_households(sources.paired.get(member.person.pk, Counter())),
-        duty=in_words(day for day in own if day),
+        duty=describe_days(day for day in own if day),
         phone=member.person.phone
         if sources.public.may_show(Part.PHONE, Person, member.person.pk)
         else "",
@@ -159,7 +159,7 @@ def _describe_households(paired: Counter[str]) -> str:
 
 def _contact_methods(home: Home, days: Sequence[Reception]) -> Iterable[tuple[str, str]]:
     held = [day.event.held_on for day in days if day.event.held_on]
-    when = rule_of(held) or in_words(held)
+    when = describe_pattern(held) or describe_days(held)
     hours = Counter(day.hours for day in days if day.hours).most_common(1)
     reception = f"接待日 {when} {hours[0][0] if hours else ''}".rstrip() if when else ""
     if reception or home.address:
@@ -239,7 +239,11 @@ def stale_boards(town: Township, on: date, site: str) -> list[Stale]:
             path = urlsplit(board.address).path if newest[home].contents["address"] else ""
             current[home] = replace(board, address=path)
     boards = [
-        Stale(printed.board.home, printed, changes(printed.contents, contents_of(current[home])))
+        Stale(
+            printed.board.home,
+            printed,
+            describe_changes(printed.contents, serialize_board(current[home])),
+        )
         for home, printed in newest.items()
     ]
     return [stale for stale in boards if stale.changes]

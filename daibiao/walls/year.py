@@ -22,7 +22,7 @@ class PosterFigure:
     """A figure's caption. `more` is a template for the `second` figure, omitted if that is 0."""
 
     code: str
-    words: str
+    caption: str
     more: str = ""
     second: str = ""
 
@@ -56,7 +56,7 @@ POSTER_FIGURES = (
 )
 
 
-def poster_of(township: Township, period: Period, site: str) -> Poster:
+def build_poster(township: Township, period: Period, site: str) -> Poster:
     """Return a poster with up to eight non-zero figures."""
     codes = dict.fromkeys(
         code for figure in POSTER_FIGURES for code in (figure.code, figure.second) if code
@@ -89,7 +89,7 @@ def _tiles(counted: Counts) -> Iterator[Tile]:
         if number:
             more = figure.more.format(second) if second else ""
             unit = BY_CODE[figure.code].unit
-            yield Tile(words=figure.words, number=str(number), unit=unit, more=more)
+            yield Tile(words=figure.caption, number=str(number), unit=unit, more=more)
 
 
 def _number(counted: Counts, code: str) -> int:

@@ -6,24 +6,24 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.utils.http import content_disposition_header
 
 from daibiao.files.models import Attachment
-from daibiao.files.queries import content_of, small_of
-from daibiao.files.rules import media_of
+from daibiao.files.queries import content_of, thumbnail_of
+from daibiao.files.rules import mime_type_of
 
 # A served file must not run scripts or load anything.
 SANDBOX_POLICY = "default-src 'none'; style-src 'unsafe-inline'; sandbox"
 
 
-def with_file(request: HttpRequest, attachment: Attachment) -> HttpResponse:
+def attachment_response(request: HttpRequest, attachment: Attachment) -> HttpResponse:
     """Serve a picture inline and any other file as a download. Raises Http404."""
     try:
         content = (
-            small_of(attachment)
+            thumbnail_of(attachment)
             if attachment.is_picture and "small" in request.GET
             else content_of(attachment)
         )
     except FileNotFoundError as error:
         raise Http404 from error
-    response = HttpResponse(content, content_type=media_of(attachment.kind, attachment.name))
+    response = HttpResponse(content, content_type=mime_type_of(attachment.kind, attachment.name))
     is_download = not attachment.is_picture or "save" in request.GET
     response.headers["Content-Disposition"] = (
         content_disposition_header(is_download, attachment.name) or "inline"

@@ -6,7 +6,7 @@ from django.db import OperationalError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
-from daibiao.web.kept import NEVER
+from daibiao.web.kept import EXCLUDED_FIELDS
 
 BUSY = "正在导入，请稍后再保存"
 RETRY_SECONDS = 15
@@ -17,17 +17,17 @@ def is_busy(error: BaseException | None) -> bool:
     return isinstance(error, OperationalError) and "locked" in str(error)
 
 
-def busy(request: HttpRequest) -> HttpResponse:
+def render_busy_page(request: HttpRequest) -> HttpResponse:
     """Respond 503 with a page that resubmits the form in one click."""
     if "HX-Request" in request.headers or request.headers.get("Sec-Fetch-Mode") == "cors":
         response = HttpResponse(f"{BUSY}。", status=503, content_type="text/plain; charset=utf-8")
     else:
-        response = render(request, "web/busy.html", form_again(request), status=503)
+        response = render(request, "web/busy.html", resubmit_context(request), status=503)
     response.headers["Retry-After"] = str(RETRY_SECONDS)
     return response
 
 
-def form_again(request: HttpRequest) -> dict[str, object]:
+def resubmit_context(request: HttpRequest) -> dict[str, object]:
     """Return the context for resubmitting a form; passwords and codes must be retyped."""
     if request.method != "POST":
         return {"again": request.get_full_path()}
@@ -36,7 +36,7 @@ def form_again(request: HttpRequest) -> dict[str, object]:
     posted_fields = [
         (name, value)
         for name, values in request.POST.lists()
-        if name not in NEVER - {"kept"}
+        if name not in EXCLUDED_FIELDS - {"kept"}
         for value in values
     ]
     files = [file.name for name in request.FILES for file in request.FILES.getlist(name)]

@@ -6,12 +6,12 @@ from collections.abc import Hashable
 
 from django.template.loader import render_to_string
 
-from daibiao.lib.kept import Kept
+from daibiao.lib.kept import LruCache
 
 MAX_FRAGMENTS = 5000  # lines of a table have about 1 KB each
-_fragments: Kept[str] = Kept(MAX_FRAGMENTS)
+_fragments: LruCache[str] = LruCache(MAX_FRAGMENTS)
 
 
-def draw_once(template: str, key: Hashable, **values: object) -> str:
+def render_cached(template: str, key: Hashable, **values: object) -> str:
     """Render without a request, cached by `key`, which must cover all that is displayed."""
     return _fragments.get((template, key), lambda: render_to_string(template, values))

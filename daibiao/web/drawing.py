@@ -20,22 +20,22 @@ class Lane:
     name: str
     began: date
     ends: date
-    words: str
+    label: str
     state: str = ""
     done: date | None = None
 
 
-def share(part: float, whole: float) -> float:
+def percent_of(part: float, whole: float) -> float:
     """Return a percentage with one decimal, clamped to 0–100."""
     return round(min(max(part / whole, 0), 1) * 100, 1) if whole else 0.0
 
 
-def gone(began: date, ends: date, today: date) -> float:
+def elapsed_percent(began: date, ends: date, today: date) -> float:
     """Return the elapsed percentage of a span; an empty span is complete on its day."""
     length = (ends - began).days
     if length <= 0:
         return WHOLE if today >= ends else 0.0
-    return share((today - began).days, length)
+    return percent_of((today - began).days, length)
 
 
 def urgency(ends: date, today: date) -> str:
@@ -58,7 +58,9 @@ def segments(parts: Sequence[tuple[str, int]], total: int) -> list[dict[str, obj
     """Lay out consecutive segments, each with its letter, x and width."""
     placed, before = [], 0
     for letter, number in parts:
-        placed.append({"letter": letter, "x": share(before, total), "width": share(number, total)})
+        placed.append(
+            {"letter": letter, "x": percent_of(before, total), "width": percent_of(number, total)}
+        )
         before += number
     return placed
 
@@ -91,22 +93,25 @@ class Scale:
         )
 
 
-def placed(lane: Lane, first: date, last: date, today: date) -> dict[str, object]:
+def place_lane(lane: Lane, first: date, last: date, today: date) -> dict[str, object]:
     """One lane on the axis from `first` to `last`; filled until today or until it was done."""
     whole = (last - first).days
-    begin, end = share((lane.began - first).days, whole), share((lane.ends - first).days, whole)
-    reached = share(((lane.done or today) - first).days, whole)
+    begin, end = (
+        percent_of((lane.began - first).days, whole),
+        percent_of((lane.ends - first).days, whole),
+    )
+    reached = percent_of(((lane.done or today) - first).days, whole)
     return {
         "name": lane.name,
         "state": lane.state,
-        "words": lane.words,
+        "words": lane.label,
         "x": begin,
         "width": round(end - begin, 1),
         "fill": round(max(0.0, min(reached, end) - begin), 1),
     }
 
 
-def month_words(first: date, last: date) -> list[str]:
+def month_labels(first: date, last: date) -> list[str]:
     """Return the axis labels: 1月, 2月 …"""
     count = (last.year - first.year) * 12 + last.month - first.month + 1
     return [f"{(first.month - 1 + n) % 12 + 1}月" for n in range(count)]

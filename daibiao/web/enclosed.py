@@ -7,7 +7,7 @@ from io import BytesIO
 from django.http import FileResponse
 
 
-def saved(name: str, content: bytes | memoryview) -> FileResponse:
+def download_response(name: str, content: bytes | memoryview) -> FileResponse:
     return FileResponse(
         BytesIO(bytes(content)),
         as_attachment=True,

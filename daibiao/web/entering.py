@@ -26,7 +26,7 @@ class NoDesk(PermissionDenied):
     """The account may read no township's registers, so error pages offer no desk link."""
 
 
-def scope_in(request: HttpRequest) -> tuple[User, TownScope]:
+def get_user_scope(request: HttpRequest) -> tuple[User, TownScope]:
     """Return the user and their permissions under the session's identity.
 
     Raises NotLoggedIn, or MustChangePassword while the first password is in use.
@@ -35,7 +35,7 @@ def scope_in(request: HttpRequest) -> tuple[User, TownScope]:
     if not isinstance(user, User):
         raise NotLoggedIn
     must_choose_password(request, user)
-    act_as_chosen(request, user)
+    apply_chosen_identity(request, user)
     user.asked_identities = identities_of(user)
     return user, scope_of(user)
 
@@ -46,16 +46,16 @@ def must_choose_password(request: HttpRequest, user: User) -> None:
         raise MustChangePassword
 
 
-def act_as_chosen(request: HttpRequest, user: User) -> None:
+def apply_chosen_identity(request: HttpRequest, user: User) -> None:
     """Set `user.acting_as` to the identity chosen in this session."""
     chosen = request.session.get(IDENTITY)
     user.acting_as = chosen if type(chosen) is int else None
 
 
-def first_page(request: HttpRequest) -> str:
+def start_page_url(request: HttpRequest) -> str:
     """Return the start page for the user's role."""
     user = request.user
     if not isinstance(user, User):
         return "/"
-    act_as_chosen(request, user)
+    apply_chosen_identity(request, user)
     return START_PAGES.get(scope_of(user).role, "/")

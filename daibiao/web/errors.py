@@ -17,11 +17,11 @@ from django.shortcuts import redirect, render
 
 from daibiao.lib.faults import Fault, fault_of
 from daibiao.people.models import User
-from daibiao.web.account.door import Knock, show_door
-from daibiao.web.busy import busy, form_again, is_busy
-from daibiao.web.desk.access import desk_of
-from daibiao.web.entering import MustChangePassword, NoDesk, NotLoggedIn, first_page
-from daibiao.web.kept import Typed, typed_in
+from daibiao.web.account.door import LoginAttempt, render_login_page
+from daibiao.web.busy import is_busy, render_busy_page, resubmit_context
+from daibiao.web.desk.access import get_desk
+from daibiao.web.entering import MustChangePassword, NoDesk, NotLoggedIn, start_page_url
+from daibiao.web.kept import SavedInput, capture_input
 from daibiao.web.public.qr_codes import CodeRevoked, render_revoked_code
 
 SESSION_EXPIRED = "登录已经过期。您填的还在这一页上：按保存，登录以后接着做。"
@@ -36,14 +36,14 @@ FAULTS = {
 STALE = "页面放得太久，或者不是从本系统打开的。请回上一页刷新后再试。"
 
 
-def refused(request: HttpRequest, exception: Exception) -> HttpResponse:
+def permission_denied(request: HttpRequest, exception: Exception) -> HttpResponse:
     """Handle 403: ask anonymous users to log in; send deskless users from / to their start."""
     if isinstance(exception, NotLoggedIn):
         return _ask_to_log_in(request)
     if isinstance(exception, MustChangePassword):
         return redirect("own-password")
     if isinstance(exception, NoDesk) and request.path == "/" and not _is_script_request(request):
-        start_page = first_page(request)
+        start_page = start_page_url(request)
         if start_page != "/":
             return redirect(start_page)
     why = str(exception) if isinstance(exception, PermissionDenied) else ""
@@ -59,16 +59,16 @@ def _ask_to_log_in(request: HttpRequest) -> HttpResponse:
     """Return the login page, or a plain 401 for a script's request."""
     if _is_script_request(request):
         return HttpResponse(SESSION_EXPIRED, status=401, content_type="text/plain; charset=utf-8")
-    unsaved = typed_in(request)
+    unsaved = capture_input(request)
     if unsaved is None:
         return redirect(f"/login/?{urlencode({'next': request.get_full_path()})}")
-    return show_door(request, Knock.with_typed(unsaved), status=403)
+    return render_login_page(request, LoginAttempt.with_saved_input(unsaved), status=403)
 
 
-def forged(request: HttpRequest, reason: str = "") -> HttpResponse:
+def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     """Handle a CSRF failure; input from one of our own pages is preserved."""
     del reason
-    unsaved = typed_in(request, alone=True) if _is_same_origin(request) else None
+    unsaved = capture_input(request, alone=True) if _is_same_origin(request) else None
     if unsaved is not None and not _is_script_request(request) and request.path != "/login/":
         return _offer_input_back(request, unsaved)
     return render(
@@ -79,10 +79,10 @@ def forged(request: HttpRequest, reason: str = "") -> HttpResponse:
     )
 
 
-def _offer_input_back(request: HttpRequest, unsaved: Typed) -> HttpResponse:
+def _offer_input_back(request: HttpRequest, unsaved: SavedInput) -> HttpResponse:
     """The form predates the last login; offer its input to the user who typed it."""
     if not isinstance(request.user, User):
-        return show_door(request, Knock.with_typed(unsaved), status=403)
+        return render_login_page(request, LoginAttempt.with_saved_input(unsaved), status=403)
     return render(
         request, "web/stale.html", {"kept": unsaved.signed, **_layout_context(request)}, status=403
     )
@@ -98,7 +98,7 @@ def _is_script_request(request: HttpRequest) -> bool:
     return "HX-Request" in request.headers or mode != "navigate"
 
 
-def missing(request: HttpRequest, exception: Exception) -> HttpResponse:
+def page_not_found(request: HttpRequest, exception: Exception) -> HttpResponse:
     if isinstance(exception, CodeRevoked):
         return render_revoked_code(request, exception.home)
     return render(request, "web/404.html", _layout_context(request), status=404)
@@ -109,16 +109,16 @@ def _layout_context(request: HttpRequest) -> dict[str, object]:
     bare_request = HttpRequest()
     bare_request.user, bare_request.session = request.user, request.session
     try:
-        return {"desk": desk_of(bare_request), "layout": "desk/plain.html"}
+        return {"desk": get_desk(bare_request), "layout": "desk/plain.html"}
     except PermissionDenied:
         return {}
 
 
-def failed(request: HttpRequest) -> HttpResponse:
+def server_error(request: HttpRequest) -> HttpResponse:
     if is_busy(sys.exception()):
-        return busy(request)
+        return render_busy_page(request)
     try:
-        retry_context = form_again(request)
+        retry_context = resubmit_context(request)
     except (OSError, SuspiciousOperation):  # the upload was interrupted or too large
         retry_context = {}
     fault = fault_of(sys.exception())
@@ -126,7 +126,7 @@ def failed(request: HttpRequest) -> HttpResponse:
     return render(request, "web/500.html", {"why": why, **retry_context}, status=500)
 
 
-def bad(request: HttpRequest, exception: Exception) -> HttpResponse:
+def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:
     """Handle 400, or 413 for an oversized form, which app.js normally holds back on its page."""
     if isinstance(exception, RequestDataTooBig | TooManyFieldsSent | TooManyFilesSent):
         return render(request, "web/400.html", {"is_long": True}, status=413)

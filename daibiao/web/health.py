@@ -9,7 +9,7 @@ from django.conf import settings
 from django.db import DatabaseError, connection
 from django.http import HttpRequest, JsonResponse
 
-from daibiao.ops.integrity import is_sound
+from daibiao.ops.integrity import is_intact
 from daibiao.places.models import Township
 
 # Monitors compare the response byte for byte.
@@ -17,7 +17,7 @@ COMPACT_JSON = {"separators": (",", ":")}
 RECHECK_SECONDS = 600  # a full check of a large database takes a second
 
 
-class Pages:
+class IntegrityCache:
     """Caches this process's last database integrity check."""
 
     whole = True
@@ -26,7 +26,7 @@ class Pages:
     @classmethod
     def are_whole(cls) -> bool:
         if time.monotonic() - cls.read_at > RECHECK_SECONDS:
-            cls.whole, cls.read_at = is_sound(), time.monotonic()
+            cls.whole, cls.read_at = is_intact(), time.monotonic()
         return cls.whole
 
 
@@ -49,7 +49,7 @@ def _is_database_ok() -> bool:
     try:
         connection.ensure_connection()
         Township.objects.exists()
-        return Pages.are_whole()
+        return IntegrityCache.are_whole()
     except DatabaseError:
         return False
 

@@ -10,5 +10,5 @@ FILE = Path(__file__).parent / "static" / "icons.css"
 
 
 @cache
-def icons() -> tuple[str, ...]:
+def icon_names() -> tuple[str, ...]:
     return tuple(re.findall(r"^\.i-([a-z0-9-]+)", FILE.read_text(encoding="utf-8"), re.MULTILINE))

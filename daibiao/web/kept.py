@@ -22,10 +22,10 @@ SHARED = "+"
 COOKIE_AGE = 30 * 24 * 60 * 60
 SALT = "daibiao.web.kept"
 SESSION_KEY = "typed"  # holds the input until its form is opened
-LONGEST = 2_000_000  # characters of the hidden field; below the request size limit
+MAX_SIGNED_LENGTH = 2_000_000  # characters of the hidden field; below the request size limit
 MAX_AGE_SECONDS = 24 * 60 * 60
 # Secret and single-request fields are never preserved.
-NEVER = frozenset({"csrfmiddlewaretoken", "otp", "secret", FIELD})
+EXCLUDED_FIELDS = frozenset({"csrfmiddlewaretoken", "otp", "secret", FIELD})
 SECRET_PREFIX = "secret-"  # noqa: S105 - starts the field names of a secret ballot
 
 INPUT_RESTORED = "您刚才填的都在下面，还没有保存。看一遍再保存。"
@@ -34,7 +34,7 @@ OTHER_ACCOUNT = "登录页上留着的内容是另一个账号填的，已删除
 
 
 @dataclass(frozen=True)
-class Typed:
+class SavedInput:
     """A posted form: its page, action URL, data, file names and the browser's account."""
 
     page: str
@@ -49,7 +49,7 @@ class Typed:
         return signing.dumps(parts, salt=SALT, compress=True)
 
 
-def typed_in(request: HttpRequest, *, alone: bool = False) -> Typed | None:
+def capture_input(request: HttpRequest, *, alone: bool = False) -> SavedInput | None:
     """Return the posted form without its secrets, or None if the request is not a POST.
 
     With `alone`, it has no owner if several accounts have used this browser.
@@ -58,26 +58,26 @@ def typed_in(request: HttpRequest, *, alone: bool = False) -> Typed | None:
         return None
     fields = request.POST.copy()
     for name in list(fields):
-        if name in NEVER or "password" in name or name.startswith(SECRET_PREFIX):
+        if name in EXCLUDED_FIELDS or "password" in name or name.startswith(SECRET_PREFIX):
             del fields[name]
     files = [file.name or "" for name in request.FILES for file in request.FILES.getlist(name)]
     action, (user, shared) = request.get_full_path(), _read_owner_cookie(request)
     owner = None if alone and shared else user
-    return Typed(
+    return SavedInput(
         _referring_page(request) or action, action, fields.urlencode(), tuple(files), owner
     )
 
 
-def unsigned(text: str) -> Typed | None:
+def decode_input(text: str) -> SavedInput | None:
     """Decode the hidden field; return None if it is empty, expired or forged."""
     try:
         page, action, data, files, user = signing.loads(text, salt=SALT, max_age=MAX_AGE_SECONDS)
     except signing.BadSignature:
         return None
-    return Typed(page, action, data, tuple(files), user)
+    return SavedInput(page, action, data, tuple(files), user)
 
 
-def hold(request: HttpRequest, typed: Typed) -> str:
+def store_input(request: HttpRequest, typed: SavedInput) -> str:
     """Store the input in the session if it is this user's, and return the URL to go to."""
     if typed.user is None or typed.user != request.user.pk:
         messages.warning(request, OTHER_ACCOUNT)
@@ -88,7 +88,7 @@ def hold(request: HttpRequest, typed: Typed) -> str:
     return typed.page
 
 
-def typed_before(request: HttpRequest, action: str | None = None) -> QueryDict | None:
+def pop_saved_input(request: HttpRequest, action: str | None = None) -> QueryDict | None:
     """Pop the input preserved for this page's form, or return None.
 
     Pass `action` if the form posts to another URL than its page.
@@ -100,12 +100,12 @@ def typed_before(request: HttpRequest, action: str | None = None) -> QueryDict |
     return QueryDict(held["data"])
 
 
-def sent_or_typed(request: HttpRequest) -> QueryDict | None:
+def posted_or_saved(request: HttpRequest) -> QueryDict | None:
     """Return the data to bind a form to: posted, preserved, or None."""
-    return request.POST if request.method == "POST" else typed_before(request)
+    return request.POST if request.method == "POST" else pop_saved_input(request)
 
 
-def remember_whose(request: HttpRequest, response: HttpResponse, user: int) -> None:
+def set_owner_cookie(request: HttpRequest, response: HttpResponse, user: int) -> None:
     """Set the cookie that attributes this browser's forms to the user."""
     before, shared = _read_owner_cookie(request)
     response.set_signed_cookie(
@@ -140,3 +140,7 @@ def _referring_page(request: HttpRequest) -> str:
         return ""
     parts = urlsplit(address)
     return f"{parts.path}?{parts.query}" if parts.query else parts.path
+
+
+# Names of earlier releases.
+typed_before = pop_saved_input

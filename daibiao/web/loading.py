@@ -11,7 +11,7 @@ from django.template import engines
 from django.urls import get_resolver, resolve, set_urlconf
 
 from daibiao.web.entering import NotLoggedIn
-from daibiao.web.errors import refused
+from daibiao.web.errors import permission_denied
 from daibiao.web.health import healthz
 
 ENTRY_URLS = "daibiao.web.entry_urls"
@@ -61,7 +61,7 @@ def _early_response(request: HttpRequest) -> HttpResponse | None:
         if request.session.session_key and request.user.is_authenticated:
             return None
         if request.get_full_path() == "/" and request.user.is_anonymous:  # so it varies by cookie
-            return refused(request, NotLoggedIn())
+            return permission_denied(request, NotLoggedIn())
         with suppress(Http404):
             match = resolve(request.path_info)
             if match.url_name in EARLY_PAGES:

@@ -9,7 +9,7 @@ from django.http import HttpRequest
 from daibiao.web.account.address import client_address
 
 
-class LogLine(logging.Formatter):
+class RequestLogFormatter(logging.Formatter):
     def __init__(self) -> None:
         super().__init__("%(asctime)s %(levelname)s %(name)s: %(message)s%(asked)s")
 

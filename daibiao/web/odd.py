@@ -9,7 +9,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 View = Callable[[HttpRequest], HttpResponse]
 
 
-def refuse_odd(get_response: View) -> View:
+def reject_nul_urls(get_response: View) -> View:
     """Middleware: respond 404 if the path or query string contains NUL."""
 
     def with_sound_address(request: HttpRequest) -> HttpResponse:

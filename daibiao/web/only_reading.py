@@ -12,7 +12,7 @@ View = Callable[[HttpRequest], HttpResponse]
 READ_ONLY_FLAG = "daibiao.only_reads"  # a key of request.META
 
 
-def only_reads(request: HttpRequest) -> None:
+def mark_read_only(request: HttpRequest) -> None:
     """Flag the request as that of a user who may not write in the selected town."""
     request.META[READ_ONLY_FLAG] = True
 

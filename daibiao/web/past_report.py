@@ -15,7 +15,7 @@ from daibiao.reports.starting import Start
 from daibiao.reports.uploads.reader import UploadedReport
 
 
-def tell_of_the_past(request: HttpRequest, start: Start, past: UploadedReport) -> None:
+def add_past_report_messages(request: HttpRequest, start: Start, past: UploadedReport) -> None:
     """Warn of a different period length, and of what was tidied, removed or not imported."""
     if start.earlier and not period_of(start.earlier).is_about_as_long_as(start.period):
         messages.warning(request, "原来那份写的时间长短不同，请核对标题和正文里说时间的话。")

@@ -33,7 +33,7 @@ def _label_empty_choice(field: forms.Field) -> None:
         field.choices = [("", label) if choice == ("", DASHES) else choice for choice in choices]
 
 
-class PartField(BoundField):
+class StyledBoundField(BoundField):
     """A bound field whose control has the design's CSS class and ARIA attributes."""
 
     def __init__(self, form: forms.BaseForm, field: forms.Field, name: str) -> None:
@@ -50,9 +50,9 @@ class PartField(BoundField):
         return {**built, "class": css} if css else built
 
 
-class Parts(DjangoTemplates):
+class FormRenderer(DjangoTemplates):
     """FORM_RENDERER of the settings."""
 
     form_template_name = "parts/form.html"
     field_template_name = "parts/field.html"
-    bound_field_class = PartField
+    bound_field_class = StyledBoundField

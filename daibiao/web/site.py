@@ -20,14 +20,14 @@ def origin_of(request: HttpRequest) -> str:
     return request.build_absolute_uri("/").rstrip("/")
 
 
-def site_of(request: HttpRequest) -> str:
+def site_url(request: HttpRequest) -> str:
     """Return the address for codes and links, or "" if no phone could open it."""
     return network.site_address(origin_of(request))
 
 
-def link_to(request: HttpRequest, path: str) -> str:
+def public_url(request: HttpRequest, path: str) -> str:
     """Return the URL at which a phone opens `path`, or "" if there is none."""
-    site = site_of(request)
+    site = site_url(request)
     return site + path if site else ""
 
 
@@ -39,7 +39,7 @@ class NetworkGate:
         self.configured_hosts = list(settings.ALLOWED_HOSTS)
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        setting = network.load()
+        setting = network.load_setting()
         if not setting.reach:
             return self.get_response(request)
         settings.ALLOWED_HOSTS = [*self.configured_hosts, *filter(None, [setting.hostname])]

@@ -37,7 +37,7 @@ SUBJECTS = (
     ("经费、补贴与党委保障", "money", ("funds", "subsidies", "party")),
 )
 
-KIND_WORDS = {
+KIND_LABELS = {
     Kind.STOCK: ("期末数", "截至日有多少"),
     Kind.FLOW: ("本期数", "期内发生了多少"),
     Kind.RATE: ("率", "分子÷分母，四舍五入到一位小数"),

@@ -8,7 +8,7 @@ from decimal import Decimal
 from daibiao.figures.count import Value
 
 
-def written(value: Value) -> str:
+def format_value(value: Value) -> str:
     """Format a figure's value: 14, 1,240, 87.2; a dash for None; names joined in order."""
     if value is None:
         return "—"
@@ -24,5 +24,5 @@ def written(value: Value) -> str:
     return f"{value:,}" if isinstance(value, int) else str(value)
 
 
-def chinese_day(value: date | None) -> str:
+def format_chinese_day(value: date | None) -> str:
     return f"{value.year}年{value.month}月{value.day}日" if value else "—"

@@ -18,7 +18,7 @@ WORKER = Path(__file__).parent / "static" / "worker.js"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Keeps:
+class CacheManifest:
     """A worker's configuration: `under` is its URL prefix and `store` its cache name.
 
     `pages` are prefetched after login. `otherwise` is the fallback for an uncached page: a URL, or
@@ -32,11 +32,11 @@ class Keeps:
     otherwise: str
 
 
-def worker_for(keeps: Keeps) -> HttpResponse:
+def service_worker_response(cache_manifest: CacheManifest) -> HttpResponse:
     config = {
-        **asdict(keeps),
-        "files": [static(name) for name in keeps.files],
-        "pages": list(keeps.pages),
+        **asdict(cache_manifest),
+        "files": [static(name) for name in cache_manifest.files],
+        "pages": list(cache_manifest.pages),
     }
     script = WORKER.read_text(encoding="utf-8")
     config["edition"] = sha256((json.dumps(config) + script).encode()).hexdigest()[:12]

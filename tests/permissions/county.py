@@ -11,7 +11,13 @@ from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.registers.recording import record
-from daibiao.rollup.actions import HandingUp, accept_key, hand_up, send_back, take_in
+from daibiao.rollup.actions import (
+    SubmissionRequest,
+    accept_key,
+    create_submission,
+    receive_submission,
+    send_back,
+)
 from daibiao.rollup.circulars import send_circular
 from daibiao.rollup.models import Circular, HandedUp, TakenIn
 from tests.permissions.access import Example, Who, of_town
@@ -24,9 +30,9 @@ YEAR = Period(date(2025, 1, 1), date(2025, 12, 31))
 
 def a_sealed_file(town: Township) -> HandedUp:
     """The same one whenever it is asked for."""
-    wish = HandingUp(year=2025, period=YEAR, with_rows=True)
+    wish = SubmissionRequest(year=2025, period=YEAR, with_rows=True)
     known = HandedUp.objects.filter(township=town).first()
-    return known or hand_up(township=town, wish=wish, by=OPERATOR)
+    return known or create_submission(township=town, wish=wish, by=OPERATOR)
 
 
 def a_taken_file(town: Township) -> TakenIn:
@@ -35,7 +41,7 @@ def a_taken_file(town: Township) -> TakenIn:
         return known
     assert town.county is not None
     content = bytes(a_sealed_file(town).content)
-    taken = take_in(county=town.county, data=content, by=OPERATOR)
+    taken = receive_submission(county=town.county, data=content, by=OPERATOR)
     accept_key(sender=taken.sender, heard=taken.sender.fingerprint, by=OPERATOR)
     taken.refresh_from_db()
     return send_back(taken=taken, remarks="请核对。", by=OPERATOR)

@@ -18,7 +18,7 @@ from daibiao.elections.models import (
     Tally,
     Voter,
 )
-from daibiao.files.actions import Brought, attach
+from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.models import Attachment
 from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Township
@@ -84,7 +84,7 @@ def a_photo(election: Election) -> Attachment:
     known = Attachment.objects.filter(table=Tally._meta.label, row=tally.pk).first()
     if known is not None:
         return known
-    file = Brought("计票单.pdf", b"%PDF-1.4 signed")
+    file = IncomingFile("计票单.pdf", b"%PDF-1.4 signed")
     return attach(row=tally, township=election.township_id, file=file, by=Author.operator())
 
 

@@ -12,7 +12,7 @@ from PIL import Image
 from playwright.sync_api import Page, expect
 
 from daibiao.files.models import Attachment
-from daibiao.files.store import is_whole
+from daibiao.files.store import is_intact
 from daibiao.households.models import Visit
 from daibiao.jottings.models import Jotting
 from daibiao.matters.models import Opinion
@@ -131,7 +131,7 @@ def is_the_photo(digest: str) -> None:
     """The bytes that lay on the telephone, and nothing is missing of what is kept of them."""
     kept = Attachment.objects.get(table="households.Visit", row=Visit.objects.get(head=HEAD).pk)
     assert kept.brought == digest
-    assert is_whole(kept.digest)
+    assert is_intact(kept.digest)
     assert max(kept.width, kept.height) == 1280
 
 

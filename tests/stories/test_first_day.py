@@ -13,9 +13,9 @@ from pytest_django.live_server_helper import LiveServer
 
 from daibiao.documents.reading import read
 from daibiao.figures.count import count
-from daibiao.ops.cli import Module
+from daibiao.ops.cli import CommandModule
 from daibiao.ops.commands import account, town
-from daibiao.ops.entrance import Entrance, open_entrance
+from daibiao.ops.entrance import OneTimePage, issue_url
 from daibiao.ops.parser import Parser
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
@@ -45,7 +45,7 @@ def empty(page: Page, live_server: LiveServer, tmp_path: Path, settings: Setting
     return Desk(page, live_server.url)
 
 
-def run(command: Module, *words: str) -> None:
+def run(command: CommandModule, *words: str) -> None:
     parser = Parser("daibiao", "")
     command.add_arguments(parser)
     assert command.run(parser.parse_args(words)) == 0
@@ -170,6 +170,6 @@ def test_a_stranger_is_through_in_few_presses(empty: Desk, tmp_path: Path) -> No
     """The same day as in the clean systems of `script/try-package`, on this very tree."""
     settings.CONFIGURATION.data.mkdir(parents=True, exist_ok=True)
     town, report = shared() / "registers/dev/qingsui", tmp_path / "report.docx"
-    hand = walk(empty.page, empty.address + open_entrance(Entrance.BEGIN), town, report)
+    hand = walk(empty.page, empty.address + issue_url(OneTimePage.BEGIN), town, report)
     assert hand.presses <= MOST_PRESSES, hand.done
     assert "青穗镇2023年" in read(report)

@@ -25,7 +25,7 @@ from tests.clock import DEFAULT_DAY, DEMO_DAY, clock_on
 from tests.support.shared_samples import SAMPLES
 
 if TYPE_CHECKING:  # these take two seconds to import
-    from daibiao.demo.county import WishedCounty
+    from daibiao.demo.county import DemoOptions
     from tests.support.towns import Imported
 
 PROJECT = Path(__file__).parents[2]
@@ -83,9 +83,9 @@ def use_database(name: str) -> Iterator[None]:
 @contextmanager
 def in_a_county(*, towns: int, years: int) -> Iterator[None]:
     """Run the block on a disposable copy of a demo county of this size."""
-    from daibiao.demo.county import WishedCounty  # noqa: PLC0415
+    from daibiao.demo.county import DemoOptions  # noqa: PLC0415
 
-    with _in_a_copy_of(demo_database(WishedCounty(towns=towns, years=years))):
+    with _in_a_copy_of(demo_database(DemoOptions(towns=towns, years=years))):
         yield
 
 
@@ -121,12 +121,14 @@ def _verdicts() -> Path:
     return CACHE_DIR / f"{source_digest()}-{connections['default'].vendor}.pickle"
 
 
-def demo_database(wish: WishedCounty) -> str:
+def demo_database(wish: DemoOptions) -> str:
     """Return the name of the shared, read-only database of such a demo county."""
-    from daibiao.demo.county import tell  # noqa: PLC0415
+    from daibiao.demo.county import generate_county  # noqa: PLC0415
 
     with clock_on(DEMO_DAY):  # the same for whichever test asks first
-        return _get_or_build(f"{wish.towns}-{wish.years}-{wish.seed}", partial(tell, wish))
+        return _get_or_build(
+            f"{wish.towns}-{wish.years}-{wish.seed}", partial(generate_county, wish)
+        )
 
 
 def _get_or_build(kind: str, write: Callable[[], object]) -> str:

@@ -19,7 +19,7 @@ from daibiao.matters.models import Suggestion
 from daibiao.people.models import HandlingUnit, Person, Role
 from daibiao.places.models import Home
 from daibiao.registers.recording import record
-from daibiao.slips.actions import Sending, SpokenWord, say
+from daibiao.slips.actions import RequestInfo, Submission, store_submission
 from daibiao.slips.models import Slip
 
 
@@ -57,10 +57,10 @@ class Roles:
         return client
 
     def letter(self, words: str = "村口的桥栏杆断了") -> Slip:
-        return say(
+        return store_submission(
             home=Home(township=self.town),
-            word=SpokenWord(words=words, deputy=self.person),
-            sending=Sending(at=timezone.now()),
+            word=Submission(words=words, deputy=self.person),
+            sending=RequestInfo(at=timezone.now()),
         )
 
     def suggestion(self, **fields: Any) -> Suggestion:

@@ -25,7 +25,7 @@ from hypothesis import strategies as st
 from daibiao.documents import docx
 from daibiao.documents.plain import paper_from_text
 from daibiao.documents.reading import read
-from daibiao.documents.unreadable import Unreadable
+from daibiao.documents.unreadable import UnreadableDocument
 from daibiao.lib.sheets import UnreadableFile, read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable
 from daibiao.lib.sheets.table import write as write_sheet
@@ -99,7 +99,7 @@ def word(text: str, cuts: Sequence[tuple[int, bytes]]) -> None:
     whole = docx.write(paper_from_text("".join(c for c in text if c.isprintable()).strip() or "无"))
     assert read(whole).strip()
     for damaged in (_cut(whole, cuts), _cut_inside(whole, cuts)):
-        with suppress(Unreadable):
+        with suppress(UnreadableDocument):
             read(damaged)
 
 

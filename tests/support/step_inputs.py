@@ -46,7 +46,7 @@ WAYS: dict[SuggestionState, tuple[str, ...]] = {
 
 
 def _reply(paper: Suggestion) -> object:
-    letter = Reply(on=TODAY, met_on=TODAY, result_class="A", words="修好了", signer="周勇")
+    letter = Reply(on=TODAY, met_on=TODAY, result_class="A", text="修好了", signer="周勇")
     return replies.record_reply(paper=paper, reply=letter, by=OPERATOR)
 
 
@@ -75,7 +75,7 @@ ACTS: dict[str, Callable[[Suggestion], object]] = {
     "reply": _reply,
     "rate": lambda p: replies.rate_reply(paper=p, marks=DISSATISFIED, on=TODAY, by=OPERATOR),
     "content": lambda p: replies.rate_reply(paper=p, marks=SATISFIED, on=TODAY, by=OPERATOR),
-    "again": lambda p: replies.handle_again(paper=p, on=TODAY, by=OPERATOR),
+    "again": lambda p: replies.open_next_round(paper=p, on=TODAY, by=OPERATOR),
 }
 
 
@@ -97,6 +97,6 @@ OF_AN_OPINION: dict[str, Callable[[Opinion, date], object]] = {
         opinion=o, unit=_another_unit(o), on=on, by=OPERATOR
     ),
     "refuse": lambda o, on: opinion_requests.refuse(
-        opinion=o, words="属你单位职责", on=on, by=OPERATOR
+        opinion=o, explanation="属你单位职责", on=on, by=OPERATOR
     ),
 }

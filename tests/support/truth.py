@@ -12,9 +12,9 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.drafting.piles import Pile
+from daibiao.exchange.drafting.piles import ParsedTable
 from daibiao.homes.kinds.standards import Evidence, HomeStandard, StandardItem
-from daibiao.lib.dates import Day
+from daibiao.lib.dates import PartialDate
 from daibiao.lib.when import Month, Span
 from daibiao.places.models import County, ReportYear, Township, Village
 from daibiao.reading.lines import Line, Name, Standing
@@ -95,10 +95,12 @@ def made(town: str, code: str = "") -> Township:
     return here
 
 
-def piles(town: str) -> list[Pile]:
+def piles(town: str) -> list[ParsedTable]:
     """Every written line of the town's books with its clean values."""
     return [
-        Pile(sheet["file"], sheet["sheet"], SLUGS[sheet["register"]], list(_lines(town, sheet)))
+        ParsedTable(
+            sheet["file"], sheet["sheet"], SLUGS[sheet["register"]], list(_lines(town, sheet))
+        )
         for sheet in read(town, "rows.json")["sheets"]
     ]
 
@@ -232,7 +234,7 @@ def _facts(town: str, register: str, ids: list[str]) -> dict[str, Any]:
         inside = _rows_of(town, "deputies.ended") & set(ids)
         first = dt.date.fromisoformat(read(town, "truth.json")["period"][0])
         day = first if inside else first - dt.timedelta(days=30)
-        facts["ended"] = Day(day.year, day.month, day.day)
+        facts["ended"] = PartialDate(day.year, day.month, day.day)
     if _rows_of(town, "deputies.by_elected") & set(ids):
         facts["by_election"] = True
     return facts

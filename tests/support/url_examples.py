@@ -12,11 +12,11 @@ from django.utils import timezone
 from daibiao.api.actions import issue
 from daibiao.api.models import Scope
 from daibiao.demo.builders import a_deputy, a_report, a_training
-from daibiao.demo.reports import county_book
+from daibiao.demo.reports import build_county_workbook
 from daibiao.dossier.models import Objection
 from daibiao.events.actions import Mark, call_roll
 from daibiao.events.models import Attendance
-from daibiao.files.actions import Brought, attach
+from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.models import Attachment
 from daibiao.homes.actions import set_standard
 from daibiao.homes.kinds.standards import HomeStandard
@@ -24,7 +24,7 @@ from daibiao.households.models import AssistancePlan, Household, Pairing, PlanMe
 from daibiao.matters.drafts import save_draft
 from daibiao.matters.models import Commitment, Dispute, Opinion, Suggestion
 from daibiao.matters.replies import Promise, add_commitment
-from daibiao.messages.actions import keep_channel
+from daibiao.messages.actions import save_channel
 from daibiao.messages.models import Channel, Delivery, Means, Notice, State
 from daibiao.people.models import Group, HandlingUnit, Person, Term
 from daibiao.places.models import District, ReportYear, Township, Village, VillageGroup
@@ -51,7 +51,7 @@ def a_token(town: Township) -> Model:
 def a_file(opinion: Any) -> Attachment:
     """A paper on an opinion; the same one whenever it is asked for."""
     row = Opinion.objects.get(pk=opinion)
-    file = Brought("纪要.pdf", b"%PDF-1.7")
+    file = IncomingFile("纪要.pdf", b"%PDF-1.7")
     known = Attachment.objects.filter(row=row.pk).first()
     return known or attach(row=row, township=row.township_id, file=file, by=OPERATOR)
 
@@ -122,7 +122,7 @@ def a_channel(town: Township) -> Channel:
     known = Channel.objects.filter(township=town).first()
     here = "http://127.0.0.1:9/"
     channel = Channel(township=town, means=Means.WECOM, name="工作群", address=here)
-    return known or keep_channel(channel=channel, by=OPERATOR)
+    return known or save_channel(channel=channel, by=OPERATOR)
 
 
 def a_delivery(town: Township) -> Delivery:
@@ -221,7 +221,9 @@ def a_plan_item(town: Township) -> Model:
 
 def a_county_table(town: Township) -> Model:
     known = CountyTable.objects.filter(township=town).first()
-    return known or create_table(township=town, name="县统计表", data=county_book(), by=OPERATOR)
+    return known or create_table(
+        township=town, name="县统计表", data=build_county_workbook(), by=OPERATOR
+    )
 
 
 def a_village(town: Township) -> Village:

@@ -204,7 +204,7 @@ def learn_whole(apart: Sequence[Rows], usual: dict[str, float]) -> dict[str, flo
         meant = [*map(odds.figure_to_judge, (around.binding for around in one.around), figures)]
         seen, was_whole = ScopeFeatures(one.text, one.around, meant, usual), False
         for number, (label, (code, _)) in enumerate(zip(one.labels, meant, strict=True)):
-            either = one.around[number].binding.either
+            either = one.around[number].binding.second_reading
             if label and code != NO_FIGURE:
                 clues.append(seen.of(number) + seen.behind(number, is_whole=was_whole))
                 wholes.append(label.allows(code) or label.allows(either))

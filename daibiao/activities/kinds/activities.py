@@ -13,8 +13,9 @@ from daibiao.events.models import Event
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.register import Register, Stage
-from daibiao.registers.rules import Once, Sum
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints, Stage
+from daibiao.registers.register import Register
+from daibiao.registers.rules import Sum, UniqueRule
 
 
 class ActivityKind(TextChoices):
@@ -28,7 +29,7 @@ class ActivityKind(TextChoices):
     OTHER = "other", "其他"
 
 
-WITH_A_BOOK_OF_ITS_OWN = (ActivityKind.TRAINING, ActivityKind.INSPECTION)
+KINDS_WITH_OWN_REGISTER = (ActivityKind.TRAINING, ActivityKind.INSPECTION)
 
 
 class Activity(models.Model):
@@ -61,17 +62,15 @@ REGISTER = Register(
     code="G15",
     slug="activities",
     name="代表活动登记簿",
-    also=("代表活动台账", "小组活动登记", "代表活动"),
     model=Activity,
     township="event__township",
     standing="event__standing",
     day="event__held_on",
     title="event__title",
-    at_home="event__home",
-    by_name=True,
-    happening="activity",
-    stage=Stage.ALL_HAPPENINGS,
-    roll=(("due", "expected"), ("present", "present"), ("leave", "leave")),
+    home_field="event__home",
+    listable_by_title=True,
+    event_kind="activity",
+    attendance_fields=(("due", "expected"), ("present", "present"), ("leave", "leave")),
     followed_by=("suggestions", "opinions", "materials", "bulletins"),
     rules=(
         Sum(
@@ -80,28 +79,27 @@ REGISTER = Register(
             exactly=False,
             message="实到与请假人数之和不能多于应到人数",
         ),
-        Once(
+        UniqueRule(
             code="told_twice",
             fields=("event__title", "event__held_on", "event__place"),
             same=("event__title", "event__held_on", "event__place", "organiser"),
             message="台账里已有同一天、同一地点的“{row.event.title}”，再登记就是两次",
         ),
     ),
-    leans_on="homes",
-    planned=("活动", "座谈", "慰问", "志愿", "宣讲"),
+    plan_keywords=("活动", "座谈", "慰问", "志愿", "宣讲"),
     columns=(
         Column(
             field="event__held_on",
             heading="活动时间",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("时间", "日期"),
+            aliases=("时间", "日期"),
             required=True,
         ),
         Column(
             field="event__title",
             heading="活动主题",
-            also=("活动内容", "主题"),
+            aliases=("活动内容", "主题"),
             required=True,
             example="走访慰问困难户",
         ),
@@ -110,15 +108,15 @@ REGISTER = Register(
             heading="活动类型",
             kind=Kind.CHOICE,
             choices=ActivityKind,
-            also=("活动形式",),
+            aliases=("活动形式",),
         ),
         HOURS,
-        Column(field="event__place", heading="活动地点", also=("地点",)),
+        Column(field="event__place", heading="活动地点", aliases=("地点",)),
         Column(
             field="organiser",
             name_of="group",
             heading="组织单位",
-            also=("组织小组",),
+            aliases=("组织小组",),
             example="第一代表小组",
         ),
         Column(field="due", heading="应到", kind=Kind.NUMBER, unit="人"),
@@ -126,7 +124,7 @@ REGISTER = Register(
             field="present",
             heading="实到",
             kind=Kind.NUMBER,
-            also=("实到人数", "参加人次"),
+            aliases=("实到人数", "参加人次"),
             unit="人",
         ),
         Column(field="leave", heading="请假", kind=Kind.NUMBER, unit="人"),
@@ -134,27 +132,32 @@ REGISTER = Register(
             field="opinions",
             heading="提出意见条数",
             kind=Kind.NUMBER,
-            also=("意见条数",),
+            aliases=("意见条数",),
             unit="条",
         ),
-        Column(field="cost", heading="支出经费", kind=Kind.MONEY, also=("经费",), unit="元"),
+        Column(field="cost", heading="支出经费", kind=Kind.MONEY, aliases=("经费",), unit="元"),
         Column(
             field="local_kind",
             heading="自定类别",
-            needs_heading=True,
-            aside=True,
-            recalled="activity_kinds",
+            hidden_in_list=True,
+            suggestion_group="activity_kinds",
             help="本地自己的叫法，例如：板凳会；写过一次，以后可以直接选",
+            import_hints=ColumnImportHints(needs_heading=True),
         ),
         Column(
             field="outcome",
             heading="成果摘要",
-            needs_heading=True,
-            aside=True,
+            hidden_in_list=True,
             help="解决了什么问题，形成了什么意见",
+            import_hints=ColumnImportHints(needs_heading=True),
         ),
         CAMPAIGN,
         INDUSTRY,
         REMARK,
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("代表活动台账", "小组活动登记", "代表活动"),
+        stage=Stage.GENERAL_EVENTS,
+        depends_on="homes",
     ),
 )

@@ -7,6 +7,7 @@ from django.db.models import TextChoices
 
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -43,24 +44,22 @@ REGISTER = Register(
     code="G37",
     slug="bulletins",
     name="简报信息登记",
-    also=("简报信息", "信息报送登记", "简报登记", "宣传信息登记"),
     model=Bulletin,
     day="issued_on",
     title="title",
-    identity=("issued_on", "title", "sent_to", "standing"),
     columns=(
         Column(
             field="issued_on",
             heading="编发时间",
             kind=Kind.DATE,
-            also=("编发日期", "报送时间"),
+            aliases=("编发日期", "报送时间"),
             required=True,
         ),
-        Column(field="issue", heading="期号", also=("期数",), help="例：第3期", example="第3期"),
+        Column(field="issue", heading="期号", aliases=("期数",), help="例：第3期", example="第3期"),
         Column(
             field="title",
             heading="简报标题",
-            also=("信息标题", "稿件标题"),
+            aliases=("信息标题", "稿件标题"),
             required=True,
             example="主席团督办代表建议",
         ),
@@ -69,16 +68,20 @@ REGISTER = Register(
             heading="体裁",
             kind=Kind.CHOICE,
             choices=BulletinGenre,
-            also=("稿件类型",),
+            aliases=("稿件类型",),
         ),
-        Column(field="author", heading="撰稿人", kind=Kind.NAMES, also=("作者", "编写人")),
-        Column(field="sent_to", heading="报送单位", also=("报送对象",)),
+        Column(field="author", heading="撰稿人", kind=Kind.NAMES, aliases=("作者", "编写人")),
+        Column(field="sent_to", heading="报送单位", aliases=("报送对象",)),
         Column(
             field="printed_in",
             heading="采用媒体",
-            also=("刊发媒体", "采用单位", "采用情况"),
+            aliases=("刊发媒体", "采用单位", "采用情况"),
             help="被哪里刊发或采用；没有就空着",
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("简报信息", "信息报送登记", "简报登记", "宣传信息登记"),
+        identity=("issued_on", "title", "sent_to", "standing"),
     ),
 )

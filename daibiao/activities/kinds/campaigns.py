@@ -8,8 +8,9 @@ from django.db.models import F, Q
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.register import Register, Stage
-from daibiao.registers.rules import Once
+from daibiao.registers.import_hints import RegisterImportHints, Stage
+from daibiao.registers.register import Register
+from daibiao.registers.rules import UniqueRule
 from daibiao.registers.standing import Row
 
 
@@ -42,16 +43,12 @@ class Campaign(Row):
 
 REGISTER = Register(
     code="G40",
-    in_order=("began_on", "ended_on"),
     slug="campaigns",
     name="专项活动",
-    also=("专项活动登记", "专项行动登记"),
     model=Campaign,
     title="name",
-    identity=("name",),
-    stage=Stage.WHO,
     rules=(
-        Once(
+        UniqueRule(
             code="told_twice",
             fields=("name",),
             same=("name",),
@@ -62,10 +59,10 @@ REGISTER = Register(
         Column(
             field="name",
             heading="专项名称",
-            also=("专项活动名称", "专项行动名称"),
+            aliases=("专项活动名称", "专项行动名称"),
             help="照文件写全称，报告里就这样说",
             required=True,
-            recalled="campaigns",
+            suggestion_group="campaigns",
             example="“双联”人大代表在行动",
         ),
         Column(
@@ -73,17 +70,25 @@ REGISTER = Register(
             heading="启动时间",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("部署时间",),
+            aliases=("部署时间",),
         ),
         Column(
             field="ended_on",
             heading="收尾时间",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("总结时间",),
+            aliases=("总结时间",),
         ),
-        Column(field="launched_by", heading="部署单位", also=("发起单位",), example="县人大常委会"),
-        Column(field="document", heading="部署文件", also=("文件文号",)),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(
+            field="launched_by", heading="部署单位", aliases=("发起单位",), example="县人大常委会"
+        ),
+        Column(field="document", heading="部署文件", aliases=("文件文号",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        ordered_dates=("began_on", "ended_on"),
+        aliases=("专项活动登记", "专项行动登记"),
+        identity=("name",),
+        stage=Stage.PEOPLE_AND_PLACES,
     ),
 )

@@ -7,6 +7,7 @@ from django.db.models import TextChoices
 
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -45,23 +46,21 @@ REGISTER = Register(
     code="G29",
     slug="materials",
     name="资料发放登记",
-    also=("资料发放", "资料发放登记表", "宣传资料发放"),
     model=Material,
     day="handed_on",
     title="title",
-    identity=("handed_on", "title", "receivers", "place", "standing"),
     columns=(
         Column(
             field="handed_on",
             heading="发放日期",
             kind=Kind.DATE,
-            also=("资料发放时间",),
+            aliases=("资料发放时间",),
             required=True,
         ),
         Column(
             field="title",
             heading="资料名称",
-            also=("材料名称",),
+            aliases=("材料名称",),
             required=True,
             example="惠农补贴政策明白纸",
         ),
@@ -70,21 +69,27 @@ REGISTER = Register(
             heading="资料类别",
             kind=Kind.CHOICE,
             choices=MaterialKind,
-            also=("资料类型",),
+            aliases=("资料类型",),
         ),
         Column(
-            field="printed", heading="印制份数", kind=Kind.NUMBER, also=("印刷份数",), unit="份"
+            field="printed", heading="印制份数", kind=Kind.NUMBER, aliases=("印刷份数",), unit="份"
         ),
-        Column(field="copies", heading="发放份数", kind=Kind.NUMBER, also=("实发份数",), unit="份"),
+        Column(
+            field="copies", heading="发放份数", kind=Kind.NUMBER, aliases=("实发份数",), unit="份"
+        ),
         Column(
             field="receivers",
             heading="领取对象",
-            also=("领取人",),
+            aliases=("领取人",),
             help="发给谁：某村群众、全体代表；不用逐人写",
             example="各村群众",
         ),
         Column(field="place", heading="发放地点"),
-        Column(field="handler", heading="经办人", kind=Kind.NAMES, also=("发放人",)),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="handler", heading="经办人", kind=Kind.NAMES, aliases=("发放人",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("资料发放", "资料发放登记表", "宣传资料发放"),
+        identity=("handed_on", "title", "receivers", "place", "standing"),
     ),
 )

@@ -7,6 +7,7 @@ from django.db.models import F, Q, TextChoices
 
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -52,43 +53,45 @@ class ReceivedPaper(Row):
 
 REGISTER = Register(
     code="G41",
-    in_order=("received_on", "passed_on"),
     slug="received-papers",
     name="上级来文传达登记",
-    also=("收文传达登记", "上级文件传达登记", "收文登记簿"),
     model=ReceivedPaper,
     day="received_on",
     title="title",
-    identity=("received_on", "title", "number"),
-    came_up=("passed_on",),
     columns=(
         Column(
             field="received_on",
             heading="收文时间",
             kind=Kind.DATE,
-            also=("收文日期", "来文时间"),
+            aliases=("收文日期", "来文时间"),
             required=True,
         ),
         Column(
             field="title",
             heading="来文标题",
-            also=("文件标题", "文件名称"),
+            aliases=("文件标题", "文件名称"),
             required=True,
             example="关于开展“人大代表在行动”活动的通知",
         ),
-        Column(field="number", heading="来文文号", also=("文号",)),
-        Column(field="sender", heading="来文单位", also=("发文单位",), example="县人大常委会"),
+        Column(field="number", heading="来文文号", aliases=("文号",)),
+        Column(field="sender", heading="来文单位", aliases=("发文单位",), example="县人大常委会"),
         Column(field="above", heading="来文层级", kind=Kind.CHOICE, choices=Above),
-        Column(field="passed_on", heading="传达时间", kind=Kind.DATE, also=("传达日期",)),
+        Column(field="passed_on", heading="传达时间", kind=Kind.DATE, aliases=("传达日期",)),
         Column(
             field="passed_to",
             heading="传达对象",
-            also=("传达范围",),
+            aliases=("传达范围",),
             help="传达给谁：全体代表、主席团成员、某代表小组",
-            recalled="receivers",
+            suggestion_group="receivers",
         ),
         Column(field="way", heading="传达方式", example="代表小组学习会"),
         Column(field="people", heading="传达人数", kind=Kind.NUMBER, unit="人"),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        ordered_dates=("received_on", "passed_on"),
+        aliases=("收文传达登记", "上级文件传达登记", "收文登记簿"),
+        identity=("received_on", "title", "number"),
+        fallback_dates=("passed_on",),
     ),
 )

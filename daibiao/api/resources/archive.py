@@ -7,11 +7,11 @@ from typing import Any
 from django.http import FileResponse, HttpRequest
 from ninja import Field, Query, Router, Schema
 
-from daibiao.api.access import token_of
+from daibiao.api.access import require_token
 from daibiao.api.actions import author_of
 from daibiao.api.models import Scope
 from daibiao.api.schemas import ERROR_RESPONSES, Year, not_found
-from daibiao.ops.archive import archive_to_send, years_of
+from daibiao.ops.archive import build_archive_file, years_with_rows
 
 router = Router(tags=["archive"])
 ZIP: dict[str, Any] = {
@@ -35,10 +35,10 @@ class Stretch(Schema):
 )
 def archive(request: HttpRequest, wanted: Query[Stretch]) -> FileResponse:
     """每本台账是一张可以原样再导入的 Excel 表，报告是 Word；个人信息完整，每次下载都留痕。"""
-    token = token_of(request, Scope.ARCHIVE)
-    town, known = token.township, years_of(token.township)
+    token = require_token(request, Scope.ARCHIVE)
+    town, known = token.township, years_with_rows(token.township)
     years = [year for year in known if (wanted.first or year) <= year <= (wanted.last or year)]
     if not years:
         raise not_found("这几年没有台账。")
-    made = archive_to_send(town, years, author_of(token), with_files=wanted.files)
+    made = build_archive_file(town, years, author_of(token), with_files=wanted.files)
     return FileResponse(made, as_attachment=True, filename=f"{town.code}.zip")

@@ -13,15 +13,15 @@ from daibiao.activities.kinds.activities import ActivityKind
 from daibiao.activities.kinds.trainings import TrainingCategory
 from daibiao.activities.models import Activity, Training
 from daibiao.api import names
-from daibiao.api.access import token_of
+from daibiao.api.access import require_token
 from daibiao.api.actions import author_of, write_once
 from daibiao.api.dates import SentDate, resolve_date
 from daibiao.api.models import Scope, Token
 from daibiao.api.resources.opinions import KNOWN, NEW, Written
 from daibiao.api.schemas import ERROR_RESPONSES, Confirmed, text_field
-from daibiao.catalogue import HAPPENINGS
-from daibiao.entries.book_row import book_row_of
-from daibiao.entries.second_book import enter_in_second_book, event_kind
+from daibiao.catalogue import EVENT_REGISTERS
+from daibiao.entries.book_row import wrap_row
+from daibiao.entries.second_book import event_kind, sync_general_register
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.events.standing import standing_on
 from daibiao.lib.typed_dates import Timing
@@ -68,9 +68,9 @@ class EventIn(Schema):
 )
 def write(request: HttpRequest, event: EventIn) -> Status[dict[str, Any]]:
     """登记一次，代表活动或学习培训登记簿、代表的出席、指标都有它。参训代表数就是到会的人数。"""
-    token = token_of(request, Scope.EVENTS)
+    token = require_token(request, Scope.EVENTS)
     pk, new = write_once(
-        token=token, reference=event.reference, write=lambda: _written(token, event)
+        token=token, reference=event.reference, write=lambda: _save_event(token, event)
     )
     answer: dict[str, Any] = {"id": pk, "new": new}
     if new and isinstance(event.held_on, str):
@@ -78,7 +78,7 @@ def write(request: HttpRequest, event: EventIn) -> Status[dict[str, Any]]:
     return Status(NEW if new else KNOWN, answer)
 
 
-def _written(token: Token, sent: EventIn) -> models.Model:
+def _save_event(token: Token, sent: EventIn) -> models.Model:
     held_on = resolve_date("held_on", sent.held_on, Timing.EITHER)
     ended_on = None
     if sent.ended_on:
@@ -91,7 +91,7 @@ def _written(token: Token, sent: EventIn) -> models.Model:
         ended_on=ended_on,
         standing=standing_on(timezone.localdate(), Standing.CONFIRMED, held_on),
         place=sent.place,
-        home=names.home(token.township, sent.home),
+        home=names.find_home(token.township, sent.home),
     )
     roll = [_attendance(event, attendance) for attendance in sent.attendances]
     by = author_of(token, sent.confirmed)
@@ -104,26 +104,26 @@ def _written(token: Token, sent: EventIn) -> models.Model:
             deputies=present,
             residents=sent.residents,
         )
-        return _entered(training, roll, held_on.year, by)
+        return _save_with_attendance(training, roll, held_on.year, by)
     activity = Activity(
         event=event, kind=sent.activity_kind, due=len(roll) or None, present=present
     )
-    return _entered(activity, roll, held_on.year, by)
+    return _save_with_attendance(activity, roll, held_on.year, by)
 
 
-def _entered(
+def _save_with_attendance(
     row: Training | Activity, roll: list[Attendance], year: int, by: Author
 ) -> models.Model:
     """As a clerk's form enters it: a training stands in the book of activities too."""
     event = row.event
-    slug = next(slug for slug, book in HAPPENINGS.items() if book.model is type(row))
-    entry = book_row_of(slug, row, event.township, year)
+    slug = next(slug for slug, book in EVENT_REGISTERS.items() if book.model is type(row))
+    entry = wrap_row(slug, row, event.township, year)
     event.kind = event_kind(entry)
     record(row=row, attendances=roll, by=by)
-    enter_in_second_book(entry, None, by)
+    sync_general_register(entry, None, by)
     return row
 
 
 def _attendance(event: Event, sent: AttendanceIn) -> Attendance:
-    who = names.person(event.township, sent.name, sent.village)
+    who = names.find_person(event.township, sent.name, sent.village)
     return Attendance(event=event, person=who, presence=sent.presence, reason=sent.reason)

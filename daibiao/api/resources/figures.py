@@ -9,17 +9,17 @@ from django.core.exceptions import ValidationError
 from django.http import HttpRequest
 from ninja import Query, Router, Schema
 
-from daibiao.api.access import token_of
+from daibiao.api.access import require_token
 from daibiao.api.models import Scope
 from daibiao.api.schemas import ERROR_RESPONSES, Paging, Year, not_found
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import count
-from daibiao.figures.rows import rows_behind
+from daibiao.figures.rows import list_counted_rows
 from daibiao.figures.unfilled import unfilled_warnings
 from daibiao.lib.periods import Period
 from daibiao.ops.commands.figures import as_json, document
 from daibiao.ops.commands.rows import weight
-from daibiao.ops.origins import origins
+from daibiao.ops.origins import find_origins
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 
@@ -81,7 +81,7 @@ def figures(request: HttpRequest, year: Year, as_of: date | None = None) -> dict
 
     台账里某一栏全空着而得 0 的，unfilled 按指标代码说明是哪一栏。
     """
-    town = token_of(request, Scope.READ).township
+    town = require_token(request, Scope.READ).township
     period = _period(town, year, as_of)
     alone = Township.objects.filter(pk=town.pk)
     counts = count(alone, period, FIGURES).values()
@@ -98,14 +98,14 @@ def rows(
     request: HttpRequest, code: str, year: Year, paging: Query[Paging], as_of: date | None = None
 ) -> dict[str, Any]:
     """每行的编号、台账、日期、计入多少和出处；内容用 /registers/{slug}/rows 读。"""
-    town = token_of(request, Scope.READ).township
+    town = require_token(request, Scope.READ).township
     if code not in BY_CODE:
         raise not_found(f"没有代码为“{code}”的指标。")
     figure, alone = BY_CODE[code], Township.objects.filter(pk=town.pk)
     period = _period(town, year, as_of)
     counted = count(alone, period, [figure])[code]
-    shown = list(rows_behind(figure, alone, period, slice(*paging.stretch)))
-    came_from = origins(shown)
+    shown = list(list_counted_rows(figure, alone, period, slice(*paging.stretch)))
+    came_from = find_origins(shown)
     return {
         "code": code,
         "name": figure.name,

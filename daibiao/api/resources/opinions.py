@@ -9,7 +9,7 @@ from django.http import HttpRequest
 from ninja import Router, Schema, Status
 
 from daibiao.api import names
-from daibiao.api.access import token_of
+from daibiao.api.access import require_token
 from daibiao.api.actions import author_of, write_once
 from daibiao.api.dates import SentDate, resolve_date
 from daibiao.api.models import Scope, Token
@@ -58,7 +58,7 @@ class Written(Schema):
 )
 def write(request: HttpRequest, opinion: OpinionIn) -> Status[dict[str, Any]]:
     """写入后和手工登记的一样：进群众意见登记簿，计入指标，操作记录里写明是哪个接口。"""
-    token = token_of(request, Scope.OPINIONS)
+    token = require_token(request, Scope.OPINIONS)
     by = author_of(token, opinion.confirmed)
     pk, new = write_once(
         token=token,
@@ -79,9 +79,9 @@ def _opinion(token: Token, sent: OpinionIn) -> Opinion:
         received_on=resolve_date("received_on", sent.received_on, Timing.PAST),
         channel=sent.channel,
         topic=sent.topic or "",
-        village=names.village(town, sent.village),
-        home=names.home(town, sent.home),
-        deputy=names.person(town, sent.deputy, sent.village) if sent.deputy else None,
+        village=names.find_village(town, sent.village),
+        home=names.find_home(town, sent.home),
+        deputy=names.find_person(town, sent.deputy, sent.village) if sent.deputy else None,
         speaker=sent.speaker,
         phone=sent.phone,
         secret=sent.secret,

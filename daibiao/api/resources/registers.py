@@ -9,13 +9,13 @@ from typing import Any
 from django.http import HttpRequest
 from ninja import Query, Router, Schema
 
-from daibiao.api.access import token_of
+from daibiao.api.access import require_token
 from daibiao.api.models import Scope
 from daibiao.api.schemas import ERROR_RESPONSES, Paging, Year, not_found
 from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.exports.cells import Reader, reader, shown_columns, walk
+from daibiao.exports.cells import Reader, follow_path, make_cell_reader, shown_columns
 from daibiao.exports.rows import namesakes, rows_of
-from daibiao.exports.showing import Showing
+from daibiao.exports.showing import CellFormatter
 from daibiao.lib.sheets.table import Cell
 from daibiao.ops.commands.registers import document
 from daibiao.registers.columns import Column
@@ -72,7 +72,7 @@ class RegisterRows(Schema):
     summary="All registers and their columns",
 )
 def registers(request: HttpRequest) -> dict[str, Any]:
-    token_of(request, Scope.READ)
+    require_token(request, Scope.READ)
     return {"registers": [document(register) for register in REGISTERS]}
 
 
@@ -84,13 +84,13 @@ def registers(request: HttpRequest) -> dict[str, Any]:
 )
 def rows(request: HttpRequest, slug: str, year: Year, paging: Query[Paging]) -> dict[str, Any]:
     """`cells` 以栏目的 field 为键，个人信息只露一部分；standing 不是 confirmed 的行不计数。"""
-    town = token_of(request, Scope.READ).township
+    town = require_token(request, Scope.READ).township
     if slug not in BY_SLUG:
         raise not_found(f"没有台账“{slug}”。")
     register = BY_SLUG[slug]
     rows = rows_of(register, town, year)
-    showing = Showing(year=year, namesakes=namesakes(town))
-    columns = [(c, reader(register, c, showing)) for c in shown_columns(register)]
+    showing = CellFormatter(year=year, namesakes=namesakes(town))
+    columns = [(c, make_cell_reader(register, c, showing)) for c in shown_columns(register)]
     first, last = paging.stretch
     return {
         "slug": slug,
@@ -104,7 +104,7 @@ def rows(request: HttpRequest, slug: str, year: Year, paging: Query[Paging]) -> 
 def _row(register: Register, columns: list[tuple[Column, Reader]], row: Any) -> dict[str, Any]:
     return {
         "id": row.pk,
-        "standing": str(walk(row, register.standing.split("__"))),
+        "standing": str(follow_path(row, register.standing.split("__"))),
         "cells": {column.field: _plain(column, read(row)) for column, read in columns},
     }
 

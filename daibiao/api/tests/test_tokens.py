@@ -20,7 +20,7 @@ from daibiao.api.models import Received, Scope, Token
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import a_county, a_township, some_opinions
 from daibiao.events.models import Attendance
-from daibiao.files.actions import Brought, attach
+from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.tests.samples import a_photo
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Person
@@ -219,7 +219,7 @@ def test_the_whole_archive_with_its_photos_goes_to_who_was_given_it(
     settings.MEDIA_ROOT = tmp_path
     (row,) = some_opinions(town, 1)
     row.refresh_from_db()
-    attach(row=row, township=town.pk, file=Brought("灯.jpg", a_photo()), by=OPERATOR)
+    attach(row=row, township=town.pk, file=IncomingFile("灯.jpg", a_photo()), by=OPERATOR)
     assert Program(a_key(town, Scope.READ)).get("archive")[0] == 403
     program = Program(a_key(town, Scope.ARCHIVE, name="存档"))
     assert program.get("archive", first=2100)[0] == 404

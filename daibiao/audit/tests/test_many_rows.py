@@ -7,7 +7,7 @@ from datetime import date
 
 import pytest
 
-from daibiao.audit.actions import MAX_ROWS_PER_ENTRY, Alike, Note, note, note_alike
+from daibiao.audit.actions import MAX_ROWS_PER_ENTRY, BulkNote, Note, log_bulk_write, note
 from daibiao.audit.models import Entry
 from daibiao.audit.queries import (
     changed_since,
@@ -16,7 +16,7 @@ from daibiao.audit.queries import (
     history_of,
     newest_about,
     newest_entry,
-    one_by_one,
+    split_bulk_entries,
 )
 
 pytestmark = pytest.mark.django_db
@@ -24,8 +24,8 @@ pytestmark = pytest.mark.django_db
 
 def write(keys: Sequence[int], verb: str = "add", table: str = "t") -> None:
     columns = {"content": [f"第{key}条" for key in keys], "day": [date(2025, 3, 8)] * len(keys)}
-    notes = Alike(verb=verb, table=table, township=1, keys=keys, columns=columns)
-    note_alike(actor=3, actor_name="马晓芸", notes=notes)
+    notes = BulkNote(verb=verb, table=table, township=1, keys=keys, columns=columns)
+    log_bulk_write(actor=3, actor_name="马晓芸", notes=notes)
 
 
 def change(row: int, verb: str = "change") -> None:
@@ -55,7 +55,7 @@ def test_keys_with_a_gap_do_not_share_an_entry() -> None:
     write([1, 2, 4, 5, 9])
     assert list(Entry.objects.values_list("row", "last")) == [(1, 2), (4, 5), (9, None)]
     assert history_of([("t", 3)]) == []
-    assert [entry.row for entry in one_by_one(Entry.objects.all())] == [1, 2, 4, 5, 9]
+    assert [entry.row for entry in split_bulk_entries(Entry.objects.all())] == [1, 2, 4, 5, 9]
 
 
 def test_each_row_has_the_version_of_its_newest_entry() -> None:

@@ -7,14 +7,20 @@ import re
 from daibiao.events.models import Attendance, Presence, Way
 from daibiao.lib.tidy import is_nothing
 from daibiao.lib.typed_dates import Timing
-from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
-from daibiao.registers.register import Register, Stage
+from daibiao.registers.import_hints import (
+    ChoiceEvidence,
+    ColumnImportHints,
+    RegisterImportHints,
+    Stage,
+)
+from daibiao.registers.register import Register
 
 
 def _infer_leave_from_reason(line: ParsedLineView) -> str | None:
     """Return LEAVE if a row read as present gives a reason: ○ can mean either a tick or 请假."""
-    reason = line.words("reason")
+    reason = line.text("reason")
     present = line.value("presence") == Presence.PRESENT
     return Presence.LEAVE if present and reason and not is_nothing(reason) else None
 
@@ -28,12 +34,12 @@ _ATTENDED = re.compile(
 
 def _infer_presence_from_notes(line: ParsedLineView) -> str | None:
     """Reinterpret 未签到 by its notes: 手机没电，已在纸上签名 is present; 住院，已请假 is leave."""
-    notes = "；".join((line.words("reason"), line.words("remark"), *line.beside))
+    notes = "；".join((line.text("reason"), line.text("remark"), *line.unmapped_cells))
     if _ATTENDED.search(notes):
         return Presence.PRESENT
     if _ON_LEAVE.search(notes):
         return Presence.LEAVE
-    reason = line.names(Presence, "reason") or line.names(Presence, "remark")  # 出差
+    reason = line.exact_choice(Presence, "reason") or line.exact_choice(Presence, "remark")  # 出差
     return reason if reason != Presence.ABSENT else None
 
 
@@ -41,78 +47,84 @@ REGISTER = Register(
     code="G10",
     slug="attendance",
     name="出席请假",
-    also=("代表考勤", "考勤登记", "出勤表"),
     model=Attendance,
     township="event__township",
     day="event__held_on",
     title="person__name",
-    identity=("event", "person"),
-    stage=Stage.ROLL,
-    leans_on="deputies",
-    crossed="presence",
     derive=Attendance.count_heads,
-    usual=(
-        ImportDefault(
-            "presence",
-            _infer_leave_from_reason,
-            "写了请假事由的，按请假登记",
-            instead=Presence.PRESENT,
-        ),
-        ImportDefault(
-            "presence",
-            _infer_presence_from_notes,
-            "没有签到的，按备注登记",
-            instead=Presence.ABSENT,
-        ),
-    ),
     columns=(
         Column(
             field="person",
             heading="姓名",
             kind=Kind.PERSON,
-            also=("代表姓名",),
+            aliases=("代表姓名",),
             required=True,
-            instead=Attendance.unnamed,
+            empty_label=Attendance.unnamed,
         ),
         Column(
             field="person__village",
-            of_person=True,
             heading="所在村",
             kind=Kind.VILLAGE,
-            also=("选区",),
-            said_elsewhere=True,
+            aliases=("选区",),
+            hidden_in_form=True,
+            import_hints=ColumnImportHints(from_person=True),
         ),
         Column(
             field="event__title",
-            over_rows=True,
             heading="会议或活动",
-            also=("会议名称", "活动名称"),
+            aliases=("会议名称", "活动名称"),
             example="第十八届人民代表大会第四次会议",
             required=True,
-            said_elsewhere=True,
+            hidden_in_form=True,
+            import_hints=ColumnImportHints(from_section_title=True),
         ),
         Column(
             field="event__held_on",
-            over_rows=True,
             heading="日期",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("时间",),
-            said_elsewhere=True,
+            aliases=("时间",),
+            hidden_in_form=True,
+            import_hints=ColumnImportHints(from_section_title=True),
         ),
         Column(
             field="presence",
-            proof=ChoiceEvidence(witnesses=("reason",), undated=("present", "absent")),
             heading="到会情况",
             kind=Kind.CHOICE,
             choices=Presence,
-            also=("出席情况",),
+            aliases=("出席情况",),
             required=True,
+            import_hints=ColumnImportHints(
+                inference=ChoiceEvidence(
+                    indicating_fields=("reason",), undated_values=("present", "absent")
+                )
+            ),
         ),
-        Column(field="reason", heading="事由", also=("请假事由", "请假原因")),
-        Column(field="approver", heading="准假人", also=("批准人",)),
-        Column(field="approved_on", heading="批准日期", kind=Kind.DATE, also=("准假日期",)),
+        Column(field="reason", heading="事由", aliases=("请假事由", "请假原因")),
+        Column(field="approver", heading="准假人", aliases=("批准人",)),
+        Column(field="approved_on", heading="批准日期", kind=Kind.DATE, aliases=("准假日期",)),
         Column(field="way", heading="签到方式", kind=Kind.CHOICE, choices=Way),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("代表考勤", "考勤登记", "出勤表"),
+        identity=("event", "person"),
+        stage=Stage.ATTENDANCE,
+        depends_on="deputies",
+        matrix_field="presence",
+        defaults=(
+            ImportDefault(
+                "presence",
+                _infer_leave_from_reason,
+                "写了请假事由的，按请假登记",
+                replaces=Presence.PRESENT,
+            ),
+            ImportDefault(
+                "presence",
+                _infer_presence_from_notes,
+                "没有签到的，按备注登记",
+                replaces=Presence.ABSENT,
+            ),
+        ),
     ),
 )

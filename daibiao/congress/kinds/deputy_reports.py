@@ -10,7 +10,8 @@ from daibiao.events.models import Event
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.register import Read, Register
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints
+from daibiao.registers.register import FieldReader, Register
 from daibiao.registers.rules import Sum
 
 
@@ -39,7 +40,7 @@ class DeputyReport(models.Model):
         return f"{self.event.held_on} {self.deputy}述职"
 
 
-def build_title(read: Read) -> str:
+def build_title(read: FieldReader) -> str:
     deputy = read("deputy")
     return f"{deputy.name if deputy else ''}述职"
 
@@ -47,18 +48,15 @@ def build_title(read: Read) -> str:
 REGISTER = Register(
     code="G20",
     slug="deputy-reports",
-    mixed=True,
     name="述职登记",
-    also=("代表述职台账", "述职评议", "代表述职"),
     model=DeputyReport,
     township="event__township",
     standing="event__standing",
     day="event__held_on",
     title="deputy__name",
-    by_name=True,
-    identity=("event", "deputy"),
-    happening="deputy_report",
-    entitled=build_title,
+    listable_by_title=True,
+    event_kind="deputy_report",
+    default_title=build_title,
     followed_by=("opinions", "bulletins"),
     rules=(
         Sum(
@@ -68,14 +66,13 @@ REGISTER = Register(
             message="各项票数之和不能多于参加的选民",
         ),
     ),
-    leans_on="homes",
-    planned=("述职",),
+    plan_keywords=("述职",),
     columns=(
         Column(
             field="deputy",
             heading="述职代表",
             kind=Kind.PERSON,
-            also=("代表姓名", "姓名"),
+            aliases=("代表姓名", "姓名"),
             required=True,
         ),
         Column(
@@ -83,24 +80,39 @@ REGISTER = Register(
             heading="述职时间",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("时间", "日期"),
+            aliases=("时间", "日期"),
         ),
-        Column(field="event__place", heading="地点", also=("述职地点",)),
+        Column(field="event__place", heading="地点", aliases=("述职地点",)),
         Column(
-            field="form", heading="述职方式", kind=Kind.CHOICE, choices=ReportForm, also=("形式",)
+            field="form",
+            heading="述职方式",
+            kind=Kind.CHOICE,
+            choices=ReportForm,
+            aliases=("形式",),
         ),
         Column(
-            field="voters", heading="选民人数", kind=Kind.NUMBER, also=("参加选民人数",), unit="人"
+            field="voters",
+            heading="选民人数",
+            kind=Kind.NUMBER,
+            aliases=("参加选民人数",),
+            unit="人",
         ),
         Column(
             field="opinions",
             heading="意见条数",
             kind=Kind.NUMBER,
-            also=("选民意见条数", "提出意见"),
+            aliases=("选民意见条数", "提出意见"),
             unit="条",
         ),
         *(
-            Column(field=f, describes=True, heading=h, kind=Kind.NUMBER, also=also, unit="票")
+            Column(
+                field=f,
+                heading=h,
+                kind=Kind.NUMBER,
+                aliases=also,
+                unit="票",
+                import_hints=ColumnImportHints(ignore_if_unreadable=True),
+            )
             for f, h, also in (
                 ("satisfied", "满意", ("满意票",)),
                 ("basically", "基本满意", ()),
@@ -108,5 +120,11 @@ REGISTER = Register(
             )
         ),
         REMARK,
+    ),
+    import_hints=RegisterImportHints(
+        shares_sheet=True,
+        aliases=("代表述职台账", "述职评议", "代表述职"),
+        identity=("event", "deputy"),
+        depends_on="homes",
     ),
 )

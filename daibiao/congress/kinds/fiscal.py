@@ -12,6 +12,7 @@ from django.db.models import TextChoices
 
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Advice
 from daibiao.registers.standing import Row, Standing
@@ -115,8 +116,7 @@ REGISTER = Register(
     name="财政预决算",
     model=FiscalLine,
     title="name",
-    identity=("year", "side", "name"),
-    rules=(Advice(code="budget_sums", fields=tuple(STAGES), says=_check_sums),),
+    rules=(Advice(code="budget_sums", fields=tuple(STAGES), warn=_check_sums),),
     columns=(
         Column(
             field="year",
@@ -124,7 +124,7 @@ REGISTER = Register(
             kind=Kind.NUMBER,
             required=True,
             example="2026",
-            listed=lambda row: f"{row.year}年",
+            list_text=lambda row: f"{row.year}年",
         ),
         Column(field="side", heading="收支方向", kind=Kind.CHOICE, choices=Side, required=True),
         Column(
@@ -138,6 +138,7 @@ REGISTER = Register(
             Column(field=stage, heading=label, kind=Kind.MONEY, unit="元")
             for stage, label in STAGES.items()
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
     ),
+    import_hints=RegisterImportHints(identity=("year", "side", "name")),
 )

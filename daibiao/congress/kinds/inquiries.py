@@ -8,6 +8,7 @@ from django.db.models import F, Q, TextChoices
 from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -57,7 +58,6 @@ REGISTER = Register(
     model=Inquiry,
     day="asked_on",
     title="question",
-    identity=("asked_on", "question", "deputy"),
     columns=(
         Column(
             field="asked_on",
@@ -73,6 +73,7 @@ REGISTER = Register(
         Column(field="answered_by", heading="应询人"),
         Column(field="answered_on", heading="应询日期", kind=Kind.DATE),
         Column(field="answer", heading="应询答复"),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
     ),
+    import_hints=RegisterImportHints(identity=("asked_on", "question", "deputy")),
 )

@@ -10,6 +10,7 @@ from django.db.models import TextChoices
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -48,84 +49,96 @@ _SUPPORT_VERB = re.compile("列席|听取|汇报|专题|研究")
 
 
 def _infer_kind(line: ParsedLineView) -> str | None:
-    if _SUPPORT_VERB.search(line.words("body")):  # 人大主席列席党委会, whatever was discussed
-        kind = line.names(SupportKind, "body") or line.speaks_of(SupportKind, "body")
+    if _SUPPORT_VERB.search(line.text("body")):  # 人大主席列席党委会, whatever was discussed
+        kind = line.exact_choice(SupportKind, "body") or line.mentioned_choice(SupportKind, "body")
         if kind:
             return kind
-    kind = line.names(SupportKind, "topic") or line.names(SupportKind, "body")
-    kind = kind or line.speaks_of(SupportKind, "topic")
-    words = line.words("topic") + line.words("body")
-    if kind == SupportKind.SPECIAL and not _CONGRESS_TOPIC.search(words):
+    kind = line.exact_choice(SupportKind, "topic") or line.exact_choice(SupportKind, "body")
+    kind = kind or line.mentioned_choice(SupportKind, "topic")
+    text = line.text("topic") + line.text("body")
+    if kind == SupportKind.SPECIAL and not _CONGRESS_TOPIC.search(text):
         # 研究防汛，人大主席列席
-        return line.names(SupportKind, "decision") or _infer_kind_from_attendee(line)
+        return line.exact_choice(SupportKind, "decision") or _infer_kind_from_attendee(line)
     return kind
 
 
 def _infer_kind_from_attendee(line: ParsedLineView) -> str | None:
     """Return the kind that the meeting's name implies, if a 列席 column is filled; else None."""
-    is_named = any(note.startswith("列席") for note in line.beside)
-    return line.names(SupportKind, "body") if is_named else None
+    is_named = any(note.startswith("列席") for note in line.unmapped_cells)
+    return line.exact_choice(SupportKind, "body") if is_named else None
 
 
 def _infer_joint_meeting(line: ParsedLineView) -> str | None:
     """Return JOINT if the meeting's name implies it; 列席 alone does not identify the meeting."""
-    return SupportKind.JOINT if _JOINT_MEETING.search(line.words("body")) else None
+    return SupportKind.JOINT if _JOINT_MEETING.search(line.text("body")) else None
 
 
 def _infer_special_meeting(line: ParsedLineView) -> str | None:
-    words = line.words("body") + line.words("topic")
-    return SupportKind.SPECIAL if "专题" in words and "听取" not in words else None
+    text = line.text("body") + line.text("topic")
+    return SupportKind.SPECIAL if "专题" in text and "听取" not in text else None
 
 
 def _clear_kind_if_absent(line: ParsedLineView) -> str | None:
     """Return an empty kind for 人大主席是否列席：否, so that it is not counted; else None."""
-    return "" if any(map(_DID_NOT_ATTEND.search, line.beside)) else None
+    return "" if any(map(_DID_NOT_ATTEND.search, line.unmapped_cells)) else None
 
 
 REGISTER = Register(
     code="G34",
     slug="party-support",
-    mixed=True,
     name="党委保障",
-    also=("党委支持人大工作", "党委重视人大工作", "党委研究人大工作"),
     model=PartySupport,
     day="held_on",
     title="topic",
-    by_name=True,
-    each_day=True,
-    identity=("held_on", "kind", "topic", "standing"),
-    needs=("kind",),
-    usual=(
-        ImportDefault("kind", _infer_kind, "没有写类型的，按议题认定"),
-        ImportDefault(
-            "kind", _infer_joint_meeting, "列席的按会议名称认定", instead=SupportKind.COMMITTEE
-        ),
-        ImportDefault(
-            "kind",
-            _infer_special_meeting,
-            "专题研究人大工作的会，按专题研究登记",
-            instead=SupportKind.HEARING,
-        ),
-        ImportDefault(
-            "kind",
-            _clear_kind_if_absent,
-            "写明主席没有列席的，不计入",
-            instead=SupportKind.COMMITTEE,
-        ),
-        ImportDefault(
-            "kind", _clear_kind_if_absent, "写明主席没有列席的，不计入", instead=SupportKind.JOINT
-        ),
-    ),
+    listable_by_title=True,
+    required_for_figures=("kind",),
     columns=(
-        Column(field="held_on", heading="日期", kind=Kind.DATE, also=("会议时间", "时间")),
+        Column(field="held_on", heading="日期", kind=Kind.DATE, aliases=("会议时间", "时间")),
         Column(
-            field="kind", heading="类型", kind=Kind.CHOICE, choices=SupportKind, also=("事项类型",)
+            field="kind",
+            heading="类型",
+            kind=Kind.CHOICE,
+            choices=SupportKind,
+            aliases=("事项类型",),
         ),
-        Column(field="body", heading="会议", also=("会议名称",)),
+        Column(field="body", heading="会议", aliases=("会议名称",)),
         Column(
-            field="topic", heading="议题", also=("会议内容", "研究内容"), example="研究代表之家建设"
+            field="topic",
+            heading="议题",
+            aliases=("会议内容", "研究内容"),
+            example="研究代表之家建设",
         ),
-        Column(field="decision", heading="决定", also=("研究结果",)),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="decision", heading="决定", aliases=("研究结果",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        shares_sheet=True,
+        aliases=("党委支持人大工作", "党委重视人大工作", "党委研究人大工作"),
+        row_per_date=True,
+        identity=("held_on", "kind", "topic", "standing"),
+        defaults=(
+            ImportDefault("kind", _infer_kind, "没有写类型的，按议题认定"),
+            ImportDefault(
+                "kind", _infer_joint_meeting, "列席的按会议名称认定", replaces=SupportKind.COMMITTEE
+            ),
+            ImportDefault(
+                "kind",
+                _infer_special_meeting,
+                "专题研究人大工作的会，按专题研究登记",
+                replaces=SupportKind.HEARING,
+            ),
+            ImportDefault(
+                "kind",
+                _clear_kind_if_absent,
+                "写明主席没有列席的，不计入",
+                replaces=SupportKind.COMMITTEE,
+            ),
+            ImportDefault(
+                "kind",
+                _clear_kind_if_absent,
+                "写明主席没有列席的，不计入",
+                replaces=SupportKind.JOINT,
+            ),
+        ),
     ),
 )

@@ -8,6 +8,7 @@ from django.db.models import F, Q
 from daibiao.congress.kinds.agenda import AgendaItem, Candidate
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -51,13 +52,13 @@ REGISTER = Register(
     name="选举任职登记",
     model=Tenure,
     title="name",
-    identity=("name", "post", "started_on"),
     columns=(
         Column(field="name", heading="任职人", required=True, example="张三"),
         Column(field="post", heading="当选职务", required=True, example="人大主席"),
         Column(field="started_on", heading="就任日期", kind=Kind.DATE),
         Column(field="ended_on", heading="离任日期", kind=Kind.DATE),
         Column(field="basis", heading="产生会议", help="在会议页面登记的选举，闭会后自动记入"),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
     ),
+    import_hints=RegisterImportHints(identity=("name", "post", "started_on")),
 )

@@ -10,7 +10,8 @@ from daibiao.lib import items
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
-from daibiao.registers.register import Read, Register, Stage
+from daibiao.registers.import_hints import RegisterImportHints, Stage
+from daibiao.registers.register import FieldReader, Register
 
 
 class PresidiumMeeting(models.Model):
@@ -45,62 +46,66 @@ class PresidiumTopic(models.Model):
         return cls(text=text)
 
 
-def build_title(read: Read) -> str:
+def build_title(read: FieldReader) -> str:
     number = read("number")
     return f"第{number}次主席团会议" if number else "主席团会议"
 
 
 def _topics_from_decisions(line: ParsedLineView) -> tuple[str, ...] | None:
     """Return the decisions as topics if the sheet has no topic column; else None."""
-    return None if line.has("topics") else items.split(line.words("decision")) or None
+    return None if line.has("topics") else items.split(line.text("decision")) or None
 
 
 REGISTER = Register(
     code="G09",
     slug="presidium-meetings",
-    mixed=True,
-    twin="sessions",
     name="主席团会议记录",
-    also=("主席团会议登记", "主席团会议台账"),
     model=PresidiumMeeting,
     township="event__township",
     standing="event__standing",
     day="event__held_on",
     title="event__title",
-    by_name=True,
-    related=("topics",),
-    happening="presidium",
-    entitled=build_title,
-    stage=Stage.HAPPENING,
-    roll=(("due", "expected"), ("present", "present")),
-    parts=(("topics", PresidiumTopic.from_text),),
+    listable_by_title=True,
+    select_related=("topics",),
+    event_kind="presidium",
+    default_title=build_title,
+    attendance_fields=(("due", "expected"), ("present", "present")),
+    child_parsers=(("topics", PresidiumTopic.from_text),),
     followed_by=("special-reports", "appraisals", "materials", "bulletins"),
-    planned=("主席团会",),
-    usual=(
-        ImportDefault("topics", _topics_from_decisions, "表里没有议题一栏，按议定事项逐项登记议题"),
-    ),
+    plan_keywords=("主席团会",),
     columns=(
-        Column(field="number", heading="会议次序", kind=Kind.NUMBER, also=("会次", "次数")),
+        Column(field="number", heading="会议次序", kind=Kind.NUMBER, aliases=("会次", "次数")),
         Column(
             field="event__held_on",
             heading="时间",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("会议时间",),
+            aliases=("会议时间",),
         ),
         HOURS,
-        Column(field="event__place", heading="会议地点", also=("地点",)),
+        Column(field="event__place", heading="会议地点", aliases=("地点",)),
         Column(field="host", heading="主持人", kind=Kind.NAMES),
-        Column(field="due", heading="应到", kind=Kind.NUMBER, also=("应到人数",), unit="人"),
-        Column(field="present", heading="实到", kind=Kind.NUMBER, also=("实到人数",), unit="人"),
+        Column(field="due", heading="应到", kind=Kind.NUMBER, aliases=("应到人数",), unit="人"),
+        Column(field="present", heading="实到", kind=Kind.NUMBER, aliases=("实到人数",), unit="人"),
         Column(
             field="topics",
             heading="议题",
             kind=Kind.ITEMS,
-            also=("研究事项", "会议议题"),
+            aliases=("研究事项", "会议议题"),
             example="1、研究视察方案\n2、督办代表建议",
         ),
-        Column(field="decision", heading="议定事项", also=("决定事项",)),
+        Column(field="decision", heading="议定事项", aliases=("决定事项",)),
         REMARK,
+    ),
+    import_hints=RegisterImportHints(
+        shares_sheet=True,
+        similar_register="sessions",
+        aliases=("主席团会议登记", "主席团会议台账"),
+        stage=Stage.EVENTS,
+        defaults=(
+            ImportDefault(
+                "topics", _topics_from_decisions, "表里没有议题一栏，按议定事项逐项登记议题"
+            ),
+        ),
     ),
 )

@@ -12,7 +12,8 @@ from daibiao.events.columns import HOURS, REMARK
 from daibiao.events.models import Event
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.register import Register, Stage
+from daibiao.registers.import_hints import RegisterImportHints, Stage
+from daibiao.registers.register import Register
 from daibiao.registers.rules import Advice, Sum
 
 MIN_SUSPICIOUS_AGE = timedelta(days=240)
@@ -125,20 +126,22 @@ class Official(models.Model):
 REGISTER = Register(
     code="G08",
     slug="sessions",
-    mixed=True,
     name="人代会",
-    also=("人代会会议档案", "人民代表大会会议登记", "会议档案"),
     model=Session,
     township="event__township",
     standing="event__standing",
     day="event__held_on",
     title="event__title",
-    by_name=True,
-    related=("resolutions", "elected", "officials"),
-    happening="session",
-    stage=Stage.HAPPENING,
-    roll=(("due", "expected"), ("present", "present"), ("leave", "leave"), ("absent", "absent")),
-    parts=(
+    listable_by_title=True,
+    select_related=("resolutions", "elected", "officials"),
+    event_kind="session",
+    attendance_fields=(
+        ("due", "expected"),
+        ("present", "present"),
+        ("leave", "leave"),
+        ("absent", "absent"),
+    ),
+    child_parsers=(
         ("resolutions", Resolution.from_text),
         ("elected", ElectionResult.from_text),
         ("officials", Official.from_text),
@@ -150,14 +153,14 @@ REGISTER = Register(
             parts=("present", "leave", "absent"),
             message="应到人数应等于实到、请假、缺席之和",
         ),
-        Advice(code="next_year", fields=("event__held_on", "present"), says=is_of_next_year),
+        Advice(code="next_year", fields=("event__held_on", "present"), warn=is_of_next_year),
     ),
-    planned=("人代会",),
+    plan_keywords=("人代会",),
     columns=(
         Column(
             field="event__title",
             heading="会议名称",
-            also=("会次",),
+            aliases=("会次",),
             required=True,
             example="第十八届人民代表大会第四次会议",
         ),
@@ -166,45 +169,50 @@ REGISTER = Register(
             heading="会议时间",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("召开时间", "时间"),
+            aliases=("召开时间", "时间"),
         ),
         HOURS,
-        Column(field="event__place", heading="地点", also=("会议地点",)),
+        Column(field="event__place", heading="地点", aliases=("会议地点",)),
         Column(field="host", heading="主持人", kind=Kind.NAMES),
-        Column(field="due", heading="应到", kind=Kind.NUMBER, also=("应到人数",), unit="人"),
-        Column(field="present", heading="实到", kind=Kind.NUMBER, also=("实到人数",), unit="人"),
-        Column(field="leave", heading="请假", kind=Kind.NUMBER, also=("请假人数",), unit="人"),
-        Column(field="absent", heading="缺席", kind=Kind.NUMBER, also=("缺席人数",), unit="人"),
+        Column(field="due", heading="应到", kind=Kind.NUMBER, aliases=("应到人数",), unit="人"),
+        Column(field="present", heading="实到", kind=Kind.NUMBER, aliases=("实到人数",), unit="人"),
+        Column(field="leave", heading="请假", kind=Kind.NUMBER, aliases=("请假人数",), unit="人"),
+        Column(field="absent", heading="缺席", kind=Kind.NUMBER, aliases=("缺席人数",), unit="人"),
         Column(
             field="agenda",
             heading="会议议程",
             kind=Kind.ITEMS,
-            also=("主要议程", "议程"),
+            aliases=("主要议程", "议程"),
             example="1、听取政府工作报告\n2、审查预算",
         ),
         Column(
             field="resolutions",
             heading="决议决定",
             kind=Kind.ITEMS,
-            also=("通过决议", "决议"),
+            aliases=("通过决议", "决议"),
             example="1、关于政府工作报告的决议\n2、关于预算的决议",
         ),
         Column(
             field="elected",
             heading="选举结果",
             kind=Kind.ITEMS,
-            also=("选举情况",),
+            aliases=("选举情况",),
             example="张三（副镇长）",
         ),
         Column(
             field="officials",
             heading="政府到会人员",
             kind=Kind.ITEMS,
-            also=("到会的政府人员", "政府列席人员", "列席的政府人员"),
-            aside=True,
+            aliases=("到会的政府人员", "政府列席人员", "列席的政府人员"),
+            hidden_in_list=True,
             example="张三（镇长）；李四（副镇长，答复询问）",
             help="一行写一位；回答了代表询问的，在职务后面写“答复询问”",
         ),
         REMARK,
+    ),
+    import_hints=RegisterImportHints(
+        shares_sheet=True,
+        aliases=("人代会会议档案", "人民代表大会会议登记", "会议档案"),
+        stage=Stage.EVENTS,
     ),
 )

@@ -13,9 +13,9 @@ from daibiao.congress.rules import (
     Ballots,
     Turn,
     elect,
-    impossible_ballots,
-    impossible_sum,
-    impossible_voices,
+    find_ballot_errors,
+    find_vote_count_error,
+    find_vote_sum_error,
     majority,
     may_stand,
     passes,
@@ -61,23 +61,23 @@ def test_opened_and_passed(case: str) -> None:
     deputies, here, voices, opened, passed = SITTINGS[case]
     assert (here >= quorum(deputies)) is opened
     if voices:
-        assert impossible_voices(Ballots(present=here), *voices) == ""
+        assert find_vote_count_error(Ballots(present=here), *voices) == ""
         assert passes(voices[0], deputies) is passed
     assert (quorum(65), majority(65)) == (44, 33)
 
 
 def test_impossible_numbers() -> None:
     paper = Ballots(present=58, issued=58, returned=57, void=2)
-    assert list(impossible_ballots(paper)) == []
-    assert impossible_voices(paper, 40, 10, 5) == ""
-    assert "56票，多于有效票55张" in impossible_voices(paper, 40, 10, 6)
-    assert impossible_sum(paper, 110, 2) == ""
-    assert "最多投出110票" in impossible_sum(paper, 111, 2)
+    assert list(find_ballot_errors(paper)) == []
+    assert find_vote_count_error(paper, 40, 10, 5) == ""
+    assert "56票，多于有效票55张" in find_vote_count_error(paper, 40, 10, 6)
+    assert find_vote_sum_error(paper, 110, 2) == ""
+    assert "最多投出110票" in find_vote_sum_error(paper, 111, 2)
     assert "多于现在在场的58人" in "".join(
-        impossible_ballots(Ballots(present=58, issued=59, returned=58))
+        find_ballot_errors(Ballots(present=58, issued=59, returned=58))
     )
     assert Ballots(present=58, issued=57, returned=58).is_void
-    assert "59票，多于在场的58人" in impossible_voices(Ballots(present=58), 54, 1, 4)
+    assert "59票，多于在场的58人" in find_vote_count_error(Ballots(present=58), 54, 1, 4)
     assert 2 not in may_stand("副镇长", 2)
     assert 1 in may_stand("镇长", 1)
 
@@ -118,5 +118,5 @@ def test_more_who_are_present_change_nothing(
 @given(st.integers(0, 160), st.integers(0, 160), st.integers(0, 160), st.integers(0, 160))
 def test_voices_fit_those_present(yes: int, no: int, abstain: int, present: int) -> None:
     """P17."""
-    refused = impossible_voices(Ballots(present=present), yes, no, abstain)
+    refused = find_vote_count_error(Ballots(present=present), yes, no, abstain)
     assert bool(refused) == (yes + no + abstain > present)

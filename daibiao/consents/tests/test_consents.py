@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.consents.actions import has_read, let_show, take_back
+from daibiao.consents.actions import grant_consent, mark_reviewed, withdraw_consent
 from daibiao.consents.models import Consent, Part
 from daibiao.consents.queries import shown_in
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township
@@ -23,20 +23,22 @@ def a_consent(town: Township, **fields: object) -> Consent:
 def test_it_shows_from_the_reading_until_it_is_taken_back() -> None:
     town = a_township()
     person = a_deputy(town)
-    given = let_show(consent=a_consent(town), row=person, by=OPERATOR)
+    given = grant_consent(consent=a_consent(town), row=person, by=OPERATOR)
     assert not shown_in(town).may_show(Part.PICTURE, Person, person.pk)
-    has_read(consent=given, on=DAY, by=OPERATOR)
+    mark_reviewed(consent=given, on=DAY, by=OPERATOR)
     assert shown_in(town).may_show(Part.PICTURE, Person, person.pk)
     with pytest.raises(ValidationError, match="已经登记过"):
-        let_show(consent=a_consent(town), row=person, by=OPERATOR)
-    assert take_back(row=person, on=DAY, by=OPERATOR) == 1
+        grant_consent(consent=a_consent(town), row=person, by=OPERATOR)
+    assert withdraw_consent(row=person, on=DAY, by=OPERATOR) == 1
     assert not shown_in(town).places
-    let_show(consent=a_consent(town), row=person, by=OPERATOR)
+    grant_consent(consent=a_consent(town), row=person, by=OPERATOR)
 
 
 def test_a_child_is_shown_only_where_a_guardian_agreed() -> None:
     town = a_township()
     person = a_deputy(town)
     with pytest.raises(ValidationError, match="监护人"):
-        let_show(consent=a_consent(town, with_child=True), row=person, by=OPERATOR)
-    let_show(consent=a_consent(town, with_child=True, given_by="王秀英"), row=person, by=OPERATOR)
+        grant_consent(consent=a_consent(town, with_child=True), row=person, by=OPERATOR)
+    grant_consent(
+        consent=a_consent(town, with_child=True, given_by="王秀英"), row=person, by=OPERATOR
+    )

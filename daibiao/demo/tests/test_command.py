@@ -20,7 +20,7 @@ SMALL = ("--towns", "1", "--years", "1", "--as-of", "2025-11-20")
 @pytest.fixture(autouse=True)
 def no_set_up(monkeypatch: pytest.MonkeyPatch) -> None:
     """The test's database is there; whether a file lies on the disk is another test's question."""
-    monkeypatch.setattr("daibiao.ops.cli.demand_database", lambda: None)
+    monkeypatch.setattr("daibiao.ops.cli.require_database", lambda: None)
     monkeypatch.setattr("daibiao.ops.cli.use_utf8", lambda: None)
 
 

@@ -7,8 +7,15 @@ from datetime import date, timedelta
 import pytest
 from django.db import transaction
 
-from daibiao.demo.county import WishedCounty, tell
-from daibiao.demo.days import WRITTEN, book_year, month_of, on, told_on, written_year
+from daibiao.demo.county import DemoOptions, generate_county
+from daibiao.demo.days import (
+    REFERENCE_DATE,
+    demo_date,
+    month_of,
+    reference_year,
+    shift_dates_to,
+    shifted_year,
+)
 from daibiao.figures.count import count
 from daibiao.matters.models import Opinion
 from daibiao.places.models import ReportYear, Township
@@ -17,14 +24,16 @@ from daibiao.reminders.queries import dues_on
 
 
 def test_all_days_move_along() -> None:
-    assert on(2025, 11, 20) == WRITTEN
-    with told_on(date(2027, 2, 15)):
-        assert on(2025, 11, 20) == date(2027, 2, 15)
-        assert on(2025, 11, 20) - on(2025, 8, 20) == date(2025, 11, 20) - date(2025, 8, 20)
-        assert written_year(on(2024, 12, 31)) == 2024
-        assert (book_year(2025), book_year(2024)) == (2026, 2025)
+    assert demo_date(2025, 11, 20) == REFERENCE_DATE
+    with shift_dates_to(date(2027, 2, 15)):
+        assert demo_date(2025, 11, 20) == date(2027, 2, 15)
+        assert demo_date(2025, 11, 20) - demo_date(2025, 8, 20) == date(2025, 11, 20) - date(
+            2025, 8, 20
+        )
+        assert reference_year(demo_date(2024, 12, 31)) == 2024
+        assert (shifted_year(2025), shifted_year(2024)) == (2026, 2025)
         assert month_of(2025, 11) == "2027-02"
-    assert book_year(2025) == 2025
+    assert shifted_year(2025) == 2025
 
 
 @pytest.mark.nightly
@@ -33,7 +42,7 @@ def test_all_days_move_along() -> None:
 def test_the_town_lives_in_the_week_in_which_it_is_told(today: str) -> None:
     day = date.fromisoformat(today)
     with transaction.atomic():
-        tell(WishedCounty(towns=1, years=2, as_of=day))
+        generate_county(DemoOptions(towns=1, years=2, as_of=day))
     town = Township.objects.get()
     newest = ReportYear.objects.filter(township=town).order_by("year").last()
     assert newest

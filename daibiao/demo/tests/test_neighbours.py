@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from random import Random
 
-from daibiao.demo.neighbours import HABITS, Habits, scale_of, size_of
+from daibiao.demo.neighbours import RECORD_KEEPING, RecordKeeping, scale_of, size_of
 from daibiao.demo.words import TOWNS
 
 MOST_SEATS = 3  # of a district; a village has two
@@ -23,10 +23,10 @@ def test_no_district_of_any_neighbour_elects_more_than_three() -> None:
 
 
 def test_a_town_tells_one_year_at_least() -> None:
-    assert Habits(is_new=True).years(range(2024, 2026)) == range(2025, 2026)
-    assert Habits(is_behind=True).years(range(2024, 2026)) == range(2024, 2025)
-    assert Habits(is_behind=True).years(range(2025, 2026)) == range(2025, 2026)
+    assert RecordKeeping(is_new=True).years(range(2024, 2026)) == range(2025, 2026)
+    assert RecordKeeping(is_behind=True).years(range(2024, 2026)) == range(2024, 2025)
+    assert RecordKeeping(is_behind=True).years(range(2025, 2026)) == range(2025, 2026)
 
 
 def test_the_habits_are_those_of_towns_that_exist() -> None:
-    assert set(HABITS) < {code for _, code in TOWNS}
+    assert set(RECORD_KEEPING) < {code for _, code in TOWNS}

@@ -6,7 +6,7 @@ from contextlib import closing
 import pytest
 from django.db import connection, transaction
 
-from daibiao.demo.county import WishedCounty, tell
+from daibiao.demo.county import DemoOptions, generate_county
 from tests.support.databases import demo_database
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite")]
@@ -14,7 +14,7 @@ ASK = (
     "SELECT content, received_on, route FROM matters_opinion ORDER BY id",
     "SELECT name, birth, phone FROM people_person ORDER BY id",
 )
-SMALL = WishedCounty(towns=1, years=1)
+SMALL = DemoOptions(towns=1, years=1)
 Rows = list[tuple[object, ...]]
 
 
@@ -27,10 +27,10 @@ def what_is_told() -> Rows:
     return rows
 
 
-def story(wish: WishedCounty) -> Rows:
+def story(wish: DemoOptions) -> Rows:
     """What is told then; nothing of it stays."""
     with transaction.atomic():
-        tell(wish)
+        generate_county(wish)
         rows = what_is_told()
         transaction.set_rollback(True)
     return rows
@@ -44,6 +44,6 @@ def told_elsewhere() -> Rows:
 
 @pytest.mark.nightly
 def test_another_seed_tells_another_story() -> None:
-    assert story(WishedCounty(towns=1, years=1, seed=5)) != story(
-        WishedCounty(towns=1, years=1, seed=6)
+    assert story(DemoOptions(towns=1, years=1, seed=5)) != story(
+        DemoOptions(towns=1, years=1, seed=6)
     )

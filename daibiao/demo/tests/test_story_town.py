@@ -9,7 +9,7 @@ import pytest
 
 from daibiao.audit.queries import first_broken, head_matches
 from daibiao.catalogue import REGISTERS
-from daibiao.demo.deputies import invented_id
+from daibiao.demo.deputies import make_fake_id_number
 from daibiao.figures.count import Value, count
 from daibiao.matters.models import Letter, Opinion
 from daibiao.people.models import Person
@@ -108,7 +108,7 @@ def right_digit(number: str) -> str:
 
 def test_an_invented_number_is_wrong_whatever_its_digits() -> None:
     for day in range(1, 29):
-        number = invented_id(f"199001{day:02d}{day:03d}")
+        number = make_fake_id_number(f"199001{day:02d}{day:03d}")
         assert len(number) == 18
         assert number[-1] != right_digit(number)
 

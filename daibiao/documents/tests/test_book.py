@@ -10,7 +10,7 @@ import docx
 import pytest
 
 from daibiao.documents import pdf, word_book
-from daibiao.documents.book import BookColumn, PrintedBook
+from daibiao.documents.book import PrintedColumn, PrintedRegister
 from daibiao.documents.book_layout import SIDE, WIDTH, lay_out_tables
 from daibiao.documents.sheet import POINTS_PER_MM
 
@@ -18,11 +18,11 @@ Words = Callable[[bytes], str]
 NARROWEST = 6 * POINTS_PER_MM
 
 
-def a_book(columns: int, rows: int = 3, words: str = "关于硬化产业路的建议") -> PrintedBook:
-    heads = [BookColumn(heading="序号", is_number=True, is_key=True)]
-    heads += [BookColumn(heading=f"第{number}栏内容") for number in range(1, columns)]
+def a_book(columns: int, rows: int = 3, words: str = "关于硬化产业路的建议") -> PrintedRegister:
+    heads = [PrintedColumn(heading="序号", is_number=True, is_key=True)]
+    heads += [PrintedColumn(heading=f"第{number}栏内容") for number in range(1, columns)]
     lines = [(str(n), *[words] * (columns - 1)) for n in range(1, rows + 1)]
-    return PrintedBook(
+    return PrintedRegister(
         title="青山镇2025年代表建议办理台账",
         lines=("填报单位：青山镇人大主席团", "年度：2025年", f"共{rows}条"),
         columns=tuple(heads),
@@ -40,8 +40,8 @@ def test_no_column_is_too_narrow_and_every_table_fills_the_sheet(columns: int) -
 def test_a_wide_book_goes_on_in_a_second_table_with_its_numbers() -> None:
     first, *more = lay_out_tables(a_book(40))
     assert more
-    assert all(table.places[0] == 0 for table in (first, *more))
-    shown = [at for table in (first, *more) for at in table.places if at]
+    assert all(table.column_indexes[0] == 0 for table in (first, *more))
+    shown = [at for table in (first, *more) for at in table.column_indexes if at]
     assert shown == list(range(1, 40))
     assert all(a < b for a, b in pairwise(shown))
 
@@ -54,7 +54,7 @@ def test_a_number_is_never_broken() -> None:
 
 
 def test_the_paper_has_title_office_signatures_and_pages(words_of: Words) -> None:
-    pages = words_of(pdf.write_book(a_book(6, 80))).rstrip("\f").split("\f")
+    pages = words_of(pdf.write_register(a_book(6, 80))).rstrip("\f").split("\f")
     texts = ["".join(page.split()) for page in pages]
     assert len(pages) > 1
     for words in ("青山镇2025年代表建议办理台账", "填报单位：青山镇人大主席团", "第1栏内容"):
@@ -77,10 +77,10 @@ def test_the_word_file_says_the_same() -> None:
 
 
 def test_an_empty_book_is_a_form_to_fill_in_by_hand() -> None:
-    assert pdf.write_book(a_book(6, 0)).startswith(b"%PDF")
+    assert pdf.write_register(a_book(6, 0)).startswith(b"%PDF")
 
 
 def test_a_word_wider_than_its_cell_is_broken(words_of: Words) -> None:
-    text = words_of(pdf.write_book(a_book(6, rows=1, words="W" * 200)))
+    text = words_of(pdf.write_register(a_book(6, rows=1, words="W" * 200)))
     assert text.count("W") == 1000
     assert "W" * 100 not in text

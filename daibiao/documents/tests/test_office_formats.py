@@ -14,7 +14,7 @@ from daibiao.documents.paper import Paper, line
 from daibiao.documents.parsed_document import describe_omissions
 from daibiao.documents.reading import parse_document, read
 from daibiao.documents.reading_doc import find_converter
-from daibiao.documents.unreadable import Unreadable
+from daibiao.documents.unreadable import UnreadableDocument
 from tests.support.shared_samples import shared
 
 FOLDER = shared() / "documents"
@@ -55,7 +55,7 @@ def test_a_pdf_page_without_text_is_named() -> None:
     )
     writer.remove_page(0)
     writer.write(empty)
-    with pytest.raises(Unreadable, match="扫描件"):
+    with pytest.raises(UnreadableDocument, match="扫描件"):
         parse_document(empty.getvalue())
 
 
@@ -65,7 +65,7 @@ def test_radicals_in_a_pdf_are_read_as_characters() -> None:
 
 
 def test_a_damaged_pdf_gives_one_message(caplog: pytest.LogCaptureFixture) -> None:
-    with pytest.raises(Unreadable, match="已损坏"):
+    with pytest.raises(UnreadableDocument, match="已损坏"):
         parse_document((FOLDER / "report.pdf").read_bytes()[:900])
     assert not caplog.records
 

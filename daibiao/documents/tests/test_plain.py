@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.documents import txt
-from daibiao.documents.outline import heading
+from daibiao.documents.outline import classify_heading
 from daibiao.documents.paper import Kind, Paper, Run, text_of
 from daibiao.documents.plain import MarkedText, paper_from_text
 from daibiao.documents.tests.sample import SAMPLE
@@ -68,7 +68,7 @@ def test_a_heading_that_leads_its_paragraph_ends_at_the_full_stop(paper: Paper) 
     ],
 )
 def test_headings_and_what_only_looks_like_one(text: str, kind: Kind) -> None:
-    assert heading(text)[0] is kind
+    assert classify_heading(text)[0] is kind
 
 
 def test_the_last_item_of_a_list_is_no_heading() -> None:

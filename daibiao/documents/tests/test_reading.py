@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 from daibiao.documents.parsed_document import Inset, describe_omissions
 from daibiao.documents.reading import parse_document, read
-from daibiao.documents.unreadable import Unreadable
+from daibiao.documents.unreadable import UnreadableDocument
 
 REPORT = "青石镇人大工作汇报\n一、主要工作\n全年开会12次，代表参加146人次。\n"
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + b"\0" * 600
@@ -92,20 +92,20 @@ def test_a_rare_name_does_not_make_a_text_unreadable() -> None:
     ],
 )
 def test_what_cannot_be_read_says_why(data: bytes, sentence: str) -> None:
-    with pytest.raises(Unreadable, match=sentence):
+    with pytest.raises(UnreadableDocument, match=sentence):
         read(data)
 
 
 def test_a_zip_bomb_is_not_unpacked() -> None:
     bomb = package("<w:p/>", **{"word/document.xml": b" " * 70_000_000})
     assert len(bomb) < 200_000
-    with pytest.raises(Unreadable, match="大得不正常"):
+    with pytest.raises(UnreadableDocument, match="大得不正常"):
         read(bomb)
 
 
 def test_entities_are_refused() -> None:
     evil = f'<!DOCTYPE x [<!ENTITY a SYSTEM "file:///etc/hosts">]><w:document {_W}>&a;</w:document>'
-    with pytest.raises(Unreadable, match="损坏"):
+    with pytest.raises(UnreadableDocument, match="损坏"):
         read(package("", **{"word/document.xml": evil}))
 
 
@@ -187,16 +187,16 @@ def test_numbers_that_word_counts_are_read() -> None:
 def test_a_path_is_read_and_a_wrong_one_says_so(tmp_path: Path) -> None:
     (tmp_path / "去年.doc").write_bytes(REPORT.encode("gb18030"))
     assert read(tmp_path / "去年.doc") == REPORT
-    with pytest.raises(Unreadable, match="找不到文件"):
+    with pytest.raises(UnreadableDocument, match="找不到文件"):
         read(tmp_path / "没有.txt")
-    with pytest.raises(Unreadable, match="打不开文件"):
+    with pytest.raises(UnreadableDocument, match="打不开文件"):
         read(tmp_path)
 
 
 def outcome(data: bytes) -> str:
     try:
         return read(data)
-    except Unreadable as reason:
+    except UnreadableDocument as reason:
         return str(reason)
 
 

@@ -38,13 +38,13 @@ def test_a_count_has_no_length() -> None:
 def test_the_date_begins_two_characters_right_of_the_name(
     issuer: str, date: str, name_at: float, date_at: float
 ) -> None:
-    place = signature.place(Paper((), (), issuer=line(issuer), issued_on=line(date)))
+    place = signature.place_signature(Paper((), (), issuer=line(issuer), issued_on=line(date)))
     assert (place.issuer, place.issued_on) == (name_at, date_at)
 
 
 def test_under_a_seal_the_name_is_centred_on_the_date() -> None:
     paper = Paper((), (), issuer=line("青石镇人大"), issued_on=line("2024年1月9日"), is_sealed=True)
-    place = signature.place(paper)
+    place = signature.place_signature(paper)
     assert place.issued_on + 6 == 24
     assert place.issuer + 5 / 2 == place.issued_on + 6 / 2
 
@@ -52,4 +52,4 @@ def test_under_a_seal_the_name_is_centred_on_the_date() -> None:
 def test_a_long_name_moves_to_the_left_and_stays_on_its_line() -> None:
     name = "青石镇第十九届人民代表大会第一次会议主席团"
     paper = Paper((), (), issuer=line(name), issued_on=line("2027年3月9日"), is_sealed=True)
-    assert signature.place(paper).issuer + len(name) < 28
+    assert signature.place_signature(paper).issuer + len(name) < 28

@@ -8,8 +8,8 @@ import pytest
 
 from daibiao.documents import form_pdf
 from daibiao.documents.tests.conftest import program, run
-from daibiao.dossier.paper import form_of
-from daibiao.dossier.parts import Deed, Dossier
+from daibiao.dossier.paper import build_dossier_form
+from daibiao.dossier.parts import Dossier, DossierRecord
 from daibiao.dossier.queries import dossier_of, mandates_of
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person
@@ -26,7 +26,7 @@ def dossier(deputy: Person) -> Dossier:
 def busy(dossier: Dossier) -> Dossier:
     """Two hundred deeds in every part."""
     deeds = tuple(
-        Deed(
+        DossierRecord(
             day=date(2025, 1 + n % 12, 1 + n % 28),
             kind="学习培训",
             title="苹果冬季修剪与病虫害防治现场培训",
@@ -45,12 +45,14 @@ def test_the_file_is_one_page_whatever_the_deputy_did(
     dossier: Dossier, tmp_path: Path, *, much: bool
 ) -> None:
     file = tmp_path / "dossier.pdf"
-    file.write_bytes(form_pdf.write(form_of(busy(dossier) if much else dossier, "青山镇")))
+    file.write_bytes(
+        form_pdf.write(build_dossier_form(busy(dossier) if much else dossier, "青山镇"))
+    )
     text = run(program("pdftotext"), "-bbox", file, "-")
     assert text.count("<page ") == 1
     assert ("见台账" in text) == much
 
 
 def test_an_empty_part_says_so(dossier: Dossier) -> None:
-    texts = [row.cells[1].text for row in form_of(dossier, "青山镇").rows]
+    texts = [row.cells[1].text for row in build_dossier_form(dossier, "青山镇").rows]
     assert texts.count("没有记录。") == 5

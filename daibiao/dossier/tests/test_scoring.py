@@ -21,15 +21,15 @@ from daibiao.dossier.parts import (
     Suggestions,
     Trainings,
 )
-from daibiao.dossier.ruling import adopt_rules, allow, full_score, score_of
-from daibiao.dossier.scoring import Item, scored
+from daibiao.dossier.ruling import adopt_rules, full_score, save_allowance, score_of
+from daibiao.dossier.scoring import ScoringRule, compute_score_lines
 from daibiao.households.models import Visit
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person
 from daibiao.registers.recording import record_all
 
 TODAY = date(2025, 11, 20)
-VISITS = Item("visits", Decimal(2), Decimal(20), 50)
+VISITS = ScoringRule("visits", Decimal(2), Decimal(20), 50)
 
 
 def with_visits(number: int) -> Dossier:
@@ -54,20 +54,25 @@ def with_visits(number: int) -> Dossier:
 
 @given(st.integers(0, 500), st.integers(10, 100))
 def test_more_of_one_thing_than_its_cap_gives_nothing(number: int, share: int) -> None:
-    (line,) = scored(with_visits(number), [VISITS], share)
+    (line,) = compute_score_lines(with_visits(number), [VISITS], share)
     assert 0 <= line.points <= VISITS.top
 
 
 @given(st.integers(0, 500), st.integers(10, 90))
 def test_who_is_asked_for_less_never_has_fewer_points(number: int, share: int) -> None:
     dossier = with_visits(number)
-    assert scored(dossier, [VISITS], share)[0].points >= scored(dossier, [VISITS])[0].points
+    assert (
+        compute_score_lines(dossier, [VISITS], share)[0].points
+        >= compute_score_lines(dossier, [VISITS])[0].points
+    )
 
 
 def test_half_the_visits_are_enough_where_half_is_asked() -> None:
-    assert scored(with_visits(5), [VISITS], 50) == scored(with_visits(5), [VISITS], 50)
-    assert scored(with_visits(5), [VISITS], 50)[0].points == Decimal("10.0")
-    assert scored(with_visits(5), [VISITS])[0].points == Decimal("5.0")
+    assert compute_score_lines(with_visits(5), [VISITS], 50) == compute_score_lines(
+        with_visits(5), [VISITS], 50
+    )
+    assert compute_score_lines(with_visits(5), [VISITS], 50)[0].points == Decimal("10.0")
+    assert compute_score_lines(with_visits(5), [VISITS])[0].points == Decimal("5.0")
 
 
 @pytest.fixture
@@ -110,7 +115,7 @@ def test_an_allowance_is_set_anew_for_the_same_year(deputy: Person) -> None:
         row = Allowance(
             township=deputy.township, deputy=deputy, year=2025, reason="age", share=share
         )
-        allow(allowance=row, by=OPERATOR)
+        save_allowance(allowance=row, by=OPERATOR)
     score = score_of(deputy, 2025, TODAY)
     assert score is not None
     assert score.allowance is not None

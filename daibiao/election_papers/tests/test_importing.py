@@ -10,14 +10,14 @@ from django.core.exceptions import ValidationError
 from daibiao.demo.an_election import a_first_round, an_election
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.election_papers.candidate_lists import read_candidates, write_candidate
-from daibiao.election_papers.count_lists import blank, read_counts, write_count
+from daibiao.election_papers.count_lists import build_count_template, read_counts, write_count
 from daibiao.election_papers.district_lists import (
     read_districts,
     read_stations,
     write_district,
     write_station,
 )
-from daibiao.election_papers.questions import found_in, is_skipped, unanswered
+from daibiao.election_papers.questions import entry_from_json, find_unanswered, is_skipped
 from daibiao.elections.models import Candidate, Tally
 from daibiao.exchange.tables.election_tables import election_skip_reason
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
@@ -41,7 +41,7 @@ def test_candidates_are_read_and_what_is_open_is_asked() -> None:
         ("", "何人", "男", "", "", "镇妇联", ""),
     )
     new, known, lost = (
-        found_in(entry.as_json()) for entry in read_candidates(data, "a.xlsx", election)
+        entry_from_json(entry.as_json()) for entry in read_candidates(data, "a.xlsx", election)
     )
     assert (new.values["birth"], new.values["proposed_by"], new.questions) == (
         "1984-11",
@@ -50,7 +50,7 @@ def test_candidates_are_read_and_what_is_open_is_asked() -> None:
     )
     again = Candidate.objects.get(name="丁大山")
     assert known.questions[0].likely == str(again.pk)
-    assert [question.name for question in unanswered(lost, {})] == ["contest"]
+    assert [question.name for question in find_unanswered(lost, {})] == ["contest"]
     assert is_skipped({"contest": "skip"})
     write_candidate(election=election, values=new.values, answers={}, by=OPERATOR)
     answers = {"known": str(again.pk)}
@@ -67,7 +67,7 @@ def test_districts_and_places_are_read_and_brought_up() -> None:
     lines = (("第2选区", "柳湾村、镇中学", "2", "1300"), ("4", "上堡村", "1", ""))
     known, new = read_districts(workbook(heads, *lines), "a.xlsx", election)
     assert known.notes == ["已经登记过第2选区，按这一行更新"]
-    assert [question.name for question in unanswered(known, {})] == ["village_镇中学"]
+    assert [question.name for question in find_unanswered(known, {})] == ["village_镇中学"]
     for entry, answers in ((known, {"village_镇中学": "unit"}), (new, {})):
         write_district(election=election, values=entry.values, answers=answers, by=OPERATOR)
     second, fourth = (election.contests.get(number=number) for number in (2, 4))
@@ -95,7 +95,7 @@ def test_a_table_of_counts_is_one_of_two_entries() -> None:
     assert Tally.objects.get(poll=poll).votes[other] == [250, 0, 0]
     with pytest.raises(ValidationError, match="对照签字的原件"):
         write_count(election=election, values=entry.values, answers=answers, by=OPERATOR)
-    empty = read_counts(write(blank(election)), "b.xlsx", election)
+    empty = read_counts(write(build_count_template(election)), "b.xlsx", election)
     assert [(entry.questions, set(entry.values["votes"])) for entry in empty] == [
         ([], {"赵铁柱", "孙桂花"})
     ]

@@ -13,9 +13,16 @@ from daibiao.demo.an_election import a_first_round, an_election, counted, declar
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.documents.paper import Paper
 from daibiao.election_papers.catalogue import FORMS, NOTICES, TEMPLATES
-from daibiao.election_papers.template import Occasion
-from daibiao.election_papers.writing import PDF, WORD, as_it_was, differences, kept, write
-from daibiao.elections.book import ElectionBook
+from daibiao.election_papers.template import PaperContext
+from daibiao.election_papers.writing import (
+    PDF,
+    WORD,
+    find_changed_blocks,
+    rebuild_published_notice,
+    serialize_notice,
+    write,
+)
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import Candidate, Contest, Voter
 from daibiao.registers.actions import save
 
@@ -54,9 +61,9 @@ def test_every_paper_is_written_with_names_as_on_the_identity_card() -> None:
     poll = a_first_round(rare.contest)
     counted(poll, (1012, 88, 1096, 0), {"丁大山": 702, "王䶮·阿不都": 560, "李春梅": 533})
     declared(poll)
-    book, texts = ElectionBook(election), {}
+    book, texts = ElectionRecords(election), {}
     for template in TEMPLATES:
-        made = template.make(Occasion(book=book, on=ON, number=3))
+        made = template.make(PaperContext(records=book, on=ON, number=3))
         texts[template.code] = words_of(write(made, WORD))
         for closed in ("None", *secrets):
             assert closed not in texts[template.code], template.code  # P23
@@ -70,15 +77,15 @@ def test_every_paper_is_written_with_names_as_on_the_identity_card() -> None:
 def test_a_notice_keeps_its_words_and_says_what_is_no_longer_so() -> None:
     election = an_election(a_township())
     template = NOTICES[2]
-    paper = template.make(Occasion(book=ElectionBook(election), on=ON, number=3))
+    paper = template.make(PaperContext(records=ElectionRecords(election), on=ON, number=3))
     assert isinstance(paper, Paper)
-    stored = json.loads(json.dumps(kept(paper)))
-    again = as_it_was(stored, "青山镇选举委员会", 3, "2027年1月21日")
+    stored = json.loads(json.dumps(serialize_notice(paper)))
+    again = rebuild_published_notice(stored, "青山镇选举委员会", 3, "2027年1月21日")
     assert [block.text for block in again.blocks] == [block.text for block in paper.blocks]
     election.day = date(2027, 1, 25)
-    now = template.make(Occasion(book=ElectionBook(election), on=ON))
+    now = template.make(PaperContext(records=ElectionRecords(election), on=ON))
     assert isinstance(now, Paper)
-    changed = differences(stored, kept(now))
+    changed = find_changed_blocks(stored, serialize_notice(now))
     assert len(changed) == 2
     assert "2027年1月25日" in changed[0]
-    assert differences(stored, stored) == []
+    assert find_changed_blocks(stored, stored) == []

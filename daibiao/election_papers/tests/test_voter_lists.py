@@ -13,7 +13,13 @@ from daibiao.demo.an_election import an_election
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.election_papers.voter_lists import VoterList, read_list
 from daibiao.elections.models import Contest, Election, Voter
-from daibiao.elections.registering import add_voters, doubles, strike, tell_apart, too_young
+from daibiao.elections.registering import (
+    add_voters,
+    find_possible_duplicates,
+    find_underage_voters,
+    mark_distinct,
+    remove_voter,
+)
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 
 pytestmark = pytest.mark.django_db
@@ -45,17 +51,17 @@ def test_a_workbook_becomes_the_list_or_says_which_line_is_wrong() -> None:
     assert (second.sex, second.contest.number) == ("female", 2)
     assert add_voters(election=election, voters=voter_list.voters, by=OPERATOR) == 2
     assert [contest.listed for contest in election.contests.all()] == [1, 1, 0]
-    assert [voter.name for voter in too_young(election)] == ["李八"]  # a day too late
+    assert [voter.name for voter in find_underage_voters(election)] == ["李八"]  # a day too late
     with pytest.raises(ValidationError, match="不止一次"):
         add_voters(election=election, voters=a_list(election, GOOD).voters, by=OPERATOR)  # P18
-    strike(voter=first, reason="twice", by=OPERATOR)
+    remove_voter(voter=first, reason="twice", by=OPERATOR)
     assert Contest.objects.get(pk=first.contest_id).listed == 0
 
 
 def test_one_number_on_two_lines_is_named() -> None:
     election = an_election(a_township())
     voter_list = a_list(election, GOOD, ("王武", *GOOD[1:]))
-    assert "王武与王五的身份证号相同" in voter_list.problems[-1].words
+    assert "王武与王五的身份证号相同" in voter_list.problems[-1].message
 
 
 def test_doubles_among_thirty_thousand_are_found_at_once() -> None:
@@ -75,8 +81,8 @@ def test_doubles_among_thirty_thousand_are_found_at_once() -> None:
     twin = Voter.objects.get(election=election, number=7)
     Voter.objects.create(election=election, contest=contest, name=twin.name, birth=twin.birth)
     began = time.process_time()
-    pairs = doubles(election)
+    pairs = find_possible_duplicates(election)
     assert time.process_time() - began < 2
     assert [pair.first for pair in pairs] == [twin]
-    tell_apart(pair=(pairs[0].first, pairs[0].second), by=OPERATOR)
-    assert doubles(election) == []
+    mark_distinct(pair=(pairs[0].first, pairs[0].second), by=OPERATOR)
+    assert find_possible_duplicates(election) == []

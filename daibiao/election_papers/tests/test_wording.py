@@ -12,12 +12,16 @@ from daibiao.demo.an_election import an_election
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.documents.paper import Paper
 from daibiao.election_papers.catalogue import BY_CODE
-from daibiao.election_papers.template import Occasion
-from daibiao.election_papers.wording import lapsed, made, paragraphs
+from daibiao.election_papers.template import PaperContext
+from daibiao.election_papers.wording import (
+    build_paper,
+    find_stale_rewordings,
+    list_editable_paragraphs,
+)
 from daibiao.election_papers.words import table
-from daibiao.election_papers.writing import differences, kept
+from daibiao.election_papers.writing import find_changed_blocks, serialize_notice
 from daibiao.elections.actions import Published, publish, reword
-from daibiao.elections.book import ElectionBook
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import Election
 
 pytestmark = pytest.mark.django_db
@@ -26,37 +30,45 @@ DAY = BY_CODE["day"]
 
 
 def paper_of(election: Election, code: str = "day", on: date = ON) -> Paper:
-    paper = made(BY_CODE[code], Occasion(book=ElectionBook(election), on=on))
+    paper = build_paper(BY_CODE[code], PaperContext(records=ElectionRecords(election), on=on))
     assert isinstance(paper, Paper)
     return paper
 
 
 def test_words_are_changed_before_a_notice_and_what_went_out_stays() -> None:
     election = an_election(a_township())
-    own = paragraphs(paper_of(election))
+    own = list_editable_paragraphs(paper_of(election))
     place = next(words for words in own if "登记地点" in words)
     texts = {place: "二、登记地点：各村村委会。\n晚上六点以后也可以登记。", own[-1]: ""}
     assert reword(election=election, paper="day", texts=texts, by=OPERATOR) == 2
-    changed = paragraphs(paper_of(election))
+    changed = list_editable_paragraphs(paper_of(election))
     assert "晚上六点以后也可以登记。" in changed
     assert "特此公告。" not in changed
-    notice = Published(notice="day", on=ON, words=kept(paper_of(election)))
-    done = publish(book=ElectionBook(election), notice=notice, by=OPERATOR)
+    notice = Published(notice="day", on=ON, words=serialize_notice(paper_of(election)))
+    done = publish(book=ElectionRecords(election), notice=notice, by=OPERATOR)
     assert reword(election=election, paper="day", texts={}, by=OPERATOR) == 0
-    assert paragraphs(paper_of(election)) == own
+    assert list_editable_paragraphs(paper_of(election)) == own
     done.refresh_from_db()
     assert "晚上六点以后也可以登记。" in str(done.words)
-    assert differences(done.words, kept(paper_of(election)))
+    assert find_changed_blocks(done.words, serialize_notice(paper_of(election)))
 
 
 def test_words_for_a_paragraph_that_says_something_else_by_now_are_named() -> None:
     """The last day for objections follows from the day of the notice."""
     election = an_election(a_township())
-    until = next(words for words in paragraphs(paper_of(election, "list")) if "不同意见" in words)
+    until = next(
+        words
+        for words in list_editable_paragraphs(paper_of(election, "list"))
+        if "不同意见" in words
+    )
     reword(election=election, paper="list", texts={until: "有意见请早说。"}, by=OPERATOR)
-    own = BY_CODE["list"].make(Occasion(book=ElectionBook(election), on=date(2026, 12, 30)))
+    own = BY_CODE["list"].make(
+        PaperContext(records=ElectionRecords(election), on=date(2026, 12, 30))
+    )
     assert isinstance(own, Paper)
-    assert lapsed(own, ElectionBook(election).rewritten["list"]) == ["有意见请早说。"]
+    assert find_stale_rewordings(own, ElectionRecords(election).rewritten["list"]) == [
+        "有意见请早说。"
+    ]
 
 
 def test_a_notice_with_blanks_does_not_go_out() -> None:
@@ -65,8 +77,8 @@ def test_a_notice_with_blanks_does_not_go_out() -> None:
     blanks = tuple(paper_of(election).open_blanks())
     notice = Published(notice="day", on=ON, words=["x"], blanks=blanks)
     with pytest.raises(ValidationError, match="还有空白：（登记地点）"):
-        publish(book=ElectionBook(election), notice=notice, by=OPERATOR)
-    publish(book=ElectionBook(election), notice=replace(notice, blanks=()), by=OPERATOR)
+        publish(book=ElectionRecords(election), notice=notice, by=OPERATOR)
+    publish(book=ElectionRecords(election), notice=replace(notice, blanks=()), by=OPERATOR)
 
 
 def test_a_column_is_as_wide_as_its_names_and_days() -> None:

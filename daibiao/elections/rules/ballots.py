@@ -56,7 +56,7 @@ class CountSheet:
         return self.returned - self.void
 
 
-def together(sheets: Iterable[CountSheet]) -> CountSheet:
+def sum_sheets(sheets: Iterable[CountSheet]) -> CountSheet:
     """Return the sum of the sheets: a district's boxes are judged as one."""
     all_sheets = list(sheets)
     return CountSheet(
@@ -77,7 +77,7 @@ def _sum_by_name(numbers: Iterable[Mapping[str, int]]) -> dict[str, int]:
     return dict(total)
 
 
-def impossible(sheet: CountSheet, seats: int) -> list[str]:
+def find_sheet_errors(sheet: CountSheet, seats: int) -> list[str]:
     """Return a message for each arithmetic impossibility in the sheet."""
     errors = []
     if sheet.void > sheet.returned:
@@ -95,7 +95,7 @@ def impossible(sheet: CountSheet, seats: int) -> list[str]:
     return errors
 
 
-def differences(first: CountSheet, second: CountSheet) -> list[tuple[str, int, int]]:
+def compare_sheets(first: CountSheet, second: CountSheet) -> list[tuple[str, int, int]]:
     """Return (label, first, second) for each number in which two entries of a sheet differ."""
     numbers = [
         (label, getattr(first, name), getattr(second, name))
@@ -115,12 +115,12 @@ def differences(first: CountSheet, second: CountSheet) -> list[tuple[str, int, i
     return [(label, old, new) for label, old, new in numbers if old != new]
 
 
-def most_by_proxy(proxies: int) -> int:
+def max_proxy_ballots(proxies: int) -> int:
     """Return how many ballots this many proxy holders may collect besides their own."""
     return MAX_PROXIES * proxies
 
 
-def wrong_proxies(given: Iterable[tuple[int, int]]) -> list[tuple[int, str]]:
+def find_invalid_proxies(given: Iterable[tuple[int, int]]) -> list[tuple[int, str]]:
     """Return (index, reason) for each unlawful pair of voter numbers (absent voter, proxy)."""
     pairs = list(given)
     held = Counter[int]()

@@ -68,7 +68,9 @@ def outcome(count: Count, reading: TurnoutReading = TurnoutReading.RETURNED) -> 
     if 2 * took_part <= count.voters:
         return CountOutcome(verdict=Verdict.TOO_FEW_VOTERS)
     needed = votes_needed(count.round, took_part, count.returned)
-    qualified = ranked({name: votes for name, votes in count.votes.items() if votes >= needed})
+    qualified = rank_by_votes(
+        {name: votes for name, votes in count.votes.items() if votes >= needed}
+    )
     elected, tied = _split_elected_and_tied(qualified, count.votes, count.seats)
     tied_seats = count.seats - len(elected) if tied else 0
     return CountOutcome(
@@ -94,7 +96,7 @@ def votes_needed(kind: Round, took_part: int, returned: int) -> int:
     return took_part // 2 + 1
 
 
-def ranked(votes: Mapping[str, int]) -> list[str]:
+def rank_by_votes(votes: Mapping[str, int]) -> list[str]:
     return sorted(votes, key=lambda name: (-votes[name], name))
 
 
@@ -116,7 +118,7 @@ def is_asked(count: Count) -> bool:
     return first != second
 
 
-def on_the_ballot(seats: int, *, by_election: bool = False) -> range:
+def allowed_candidate_counts(seats: int, *, by_election: bool = False) -> range:
     """How many candidates may stand for so many seats (选举法 31; 57 for a by-election)."""
     least = seats if by_election else seats + -(-seats // THIRD)
     return range(least, 2 * seats + 1)
@@ -136,8 +138,8 @@ class Slate:
 def further_slate(votes: Mapping[str, int], elected: Iterable[str], seats: int) -> Slate:
     """Who stands for the seats that are left: as many as the law allows, the most votes first."""
     winners = set(elected)
-    names = [name for name in ranked(votes) if name not in winners]
-    limit = on_the_ballot(seats)[-1]
+    names = [name for name in rank_by_votes(votes) if name not in winners]
+    limit = allowed_candidate_counts(seats)[-1]
     if len(names) <= limit or votes[names[limit]] < votes[names[limit - 1]]:
         return Slate(tuple(names[:limit]))
     cutoff = votes[names[limit]]

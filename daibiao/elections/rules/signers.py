@@ -6,7 +6,7 @@ import re
 from collections import Counter
 from dataclasses import dataclass
 
-FEWEST = 10  # 选举法 30
+MIN_SIGNERS = 10  # 选举法 30
 _SEPARATOR = re.compile(r"[\n、；;]+")
 _SIGNER = re.compile(
     r"\s*(?:\d+\s*[.．)）]\s*)?(?P<name>[^\d\s,，]+(?:\s[^\d\s,，]+)*)[\s,，]*(?:第?\s*(?P<number>\d+)\s*号?)?\s*"
@@ -38,7 +38,7 @@ def read_signers(text: str) -> list[Signer]:
     ]
 
 
-def signed_twice(signers: list[Signer]) -> list[Signer]:
+def find_duplicate_signers(signers: list[Signer]) -> list[Signer]:
     """Return the signers who appear more than once, each once."""
     counts = Counter(signer.key for signer in signers)
     first = {signer.key: signer for signer in reversed(signers)}

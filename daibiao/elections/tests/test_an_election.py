@@ -16,25 +16,25 @@ from daibiao.catalogue import REGISTERS
 from daibiao.demo.an_election import DAY, a_first_round, an_election, counted, declared
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.elections import models as tables
-from daibiao.elections.actions import Published, publish, take_back
-from daibiao.elections.book import ElectionBook
+from daibiao.elections.actions import Published, delete_step_done, publish
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.candidates import Opinion
 from daibiao.elections.models import Candidate, Contest, Credential, Election, Poll, Tally, Voter
 from daibiao.elections.queries import StepState, days_of, lines_of, moves
 from daibiao.elections.rules.ballots import CountSheet
 from daibiao.elections.rules.counting import Round
 from daibiao.elections.seating import (
-    Seats,
-    examine,
-    forget_voters,
+    SeatingRequest,
+    delete_voter_list,
+    save_credential,
     seat_after_by_election,
-    take_seats,
+    seat_winners,
 )
 from daibiao.elections.voting import (
-    Declared,
-    Entered,
+    Declaration,
+    SheetEntry,
     begin_round,
-    declare,
+    declare_result,
     enter_sheet,
     next_round,
 )
@@ -44,7 +44,7 @@ from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.people.models import Mandate, Person, Term
 from daibiao.people.queries import mandates_in_office
-from daibiao.places.local import Wanted, set_parameter
+from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.places.models import District, Township
 from daibiao.registers.actions import save
 from daibiao.registers.search_schema import indexed_fields
@@ -61,20 +61,22 @@ def test_a_notice_goes_out_in_time_or_says_which_election_day_would_do() -> None
     election = an_election(a_township())
     notice = Published(notice="list", on=date(2027, 1, 2), words=["x"])
     with pytest.raises(ValidationError, match="选举日要改到2027年1月22日或者以后"):
-        publish(book=ElectionBook(election), notice=notice, by=OPERATOR)
+        publish(book=ElectionRecords(election), notice=notice, by=OPERATOR)
     done = publish(
-        book=ElectionBook(election), notice=replace(notice, on=date(2026, 12, 30)), by=OPERATOR
+        book=ElectionRecords(election), notice=replace(notice, on=date(2026, 12, 30)), by=OPERATOR
     )
     assert done.number == 1
-    lines = {line.step.code: line for line in lines_of(ElectionBook(election), date(2026, 12, 31))}
+    lines = {
+        line.step.code: line for line in lines_of(ElectionRecords(election), date(2026, 12, 31))
+    }
     assert lines["list"].state is StepState.DONE
     assert lines["first"].state is StepState.NEXT
-    moved = {move.step.code: move for move in moves(ElectionBook(election), date(2027, 1, 12))}
+    moved = {move.step.code: move for move in moves(ElectionRecords(election), date(2027, 1, 12))}
     assert moved["list"].published_on == date(2026, 12, 30)
     assert not moved["list"].is_lawful
     assert moved["final"].after == date(2027, 1, 4)
-    take_back(done=done, by=OPERATOR)
-    assert ElectionBook(election).done == {}
+    delete_step_done(done=done, by=OPERATOR)
+    assert ElectionRecords(election).done == {}
 
 
 def test_what_stands_against_a_notice() -> None:
@@ -84,9 +86,9 @@ def test_what_stands_against_a_notice() -> None:
     save(row=contest, township=election.township_id, by=OPERATOR)
     notice = Published(notice="districts", on=date(2026, 12, 1), words=[])
     with pytest.raises(ValidationError, match="各选区名额合计5名，县里确定的是4名"):
-        publish(book=ElectionBook(election), notice=notice, by=OPERATOR)
+        publish(book=ElectionRecords(election), notice=notice, by=OPERATOR)
     with pytest.raises(ValidationError, match="应选3名，正式候选人3人，应当是4至6人"):
-        publish(book=ElectionBook(election), notice=replace(notice, notice="final"), by=OPERATOR)
+        publish(book=ElectionRecords(election), notice=replace(notice, notice="final"), by=OPERATOR)
 
 
 def test_sheets_are_entered_twice_and_a_third_look_decides() -> None:
@@ -97,16 +99,16 @@ def test_sheets_are_entered_twice_and_a_third_look_decides() -> None:
     sheet = CountSheet(in_person=600, returned=600, votes={str(first.pk): 320, str(second.pk): 250})
     typo = replace(sheet, votes={str(first.pk): 230, str(second.pk): 250})
     for typed in (sheet, typo):
-        enter_sheet(poll=poll, station=station, entered=Entered(sheet=typed), by=OPERATOR)
-    result = ElectionBook(election).results[contest.pk][0]
+        enter_sheet(poll=poll, station=station, entered=SheetEntry(sheet=typed), by=OPERATOR)
+    result = ElectionRecords(election).results[contest.pk][0]
     assert result.boxes[0].differences == ((f"{first.pk}赞成", 320, 230),)
     assert result.outcome is None
-    enter_sheet(poll=poll, station=station, entered=Entered(sheet=sheet), by=OPERATOR)
-    outcome = ElectionBook(election).results[contest.pk][0].outcome
+    enter_sheet(poll=poll, station=station, entered=SheetEntry(sheet=sheet), by=OPERATOR)
+    outcome = ElectionRecords(election).results[contest.pk][0].outcome
     assert outcome
     assert outcome.elected == (str(first.pk),)
     with pytest.raises(ValidationError, match="已经核对一致"):
-        enter_sheet(poll=poll, station=station, entered=Entered(sheet=sheet), by=OPERATOR)
+        enter_sheet(poll=poll, station=station, entered=SheetEntry(sheet=sheet), by=OPERATOR)
 
 
 def test_a_sheet_that_cannot_be_is_refused() -> None:
@@ -114,7 +116,7 @@ def test_a_sheet_that_cannot_be_is_refused() -> None:
     key, station = str(poll.candidates.all()[0].pk), poll.contest.stations.get()
     sheet = CountSheet(in_person=600, returned=600, votes={key: 601})
     with pytest.raises(ValidationError, match="多于有效票"):
-        enter_sheet(poll=poll, station=station, entered=Entered(sheet=sheet), by=OPERATOR)
+        enter_sheet(poll=poll, station=station, entered=SheetEntry(sheet=sheet), by=OPERATOR)
 
 
 def test_more_ballots_than_voters_need_a_reason() -> None:
@@ -138,7 +140,7 @@ def voted(election: Election) -> None:
     poll = a_first_round(of_district(election, 1))
     counted(poll, (1012, 88, 1096, 0), {"丁大山": 702, "王建国": 548, "李春梅": 533, "方小兰": 21})
     declared(poll)
-    further = next_round(ElectionBook(election).results[poll.contest_id])
+    further = next_round(ElectionRecords(election).results[poll.contest_id])
     assert further
     assert (further.round, further.seats) == (Round.FURTHER, 1)
     again = begin_round(
@@ -171,7 +173,7 @@ def an_old_term(town: Township) -> tuple[District, list[Person]]:
 
 
 def all_confirmed(election: Election) -> None:
-    for _, candidate in ElectionBook(election).every_elected:
+    for _, candidate in ElectionRecords(election).every_elected:
         credential = Credential(
             candidate=candidate,
             is_qualified=True,
@@ -180,7 +182,7 @@ def all_confirmed(election: Election) -> None:
             opinion=Opinion.VALID,
             confirmed_on=date(2027, 2, 1),
         )
-        examine(credential=credential, by=OPERATOR)
+        save_credential(credential=credential, by=OPERATOR)
 
 
 def test_the_elected_become_the_deputies_of_the_new_term() -> None:
@@ -189,7 +191,7 @@ def test_the_elected_become_the_deputies_of_the_new_term() -> None:
     old_map, (stays, _) = an_old_term(town)
     election = an_election(town)
     voted(election)
-    book = ElectionBook(election)
+    book = ElectionRecords(election)
     names = [candidate.name for _, candidate in book.every_elected]
     assert book.completed_on == date(2027, 1, 24)
     assert names == ["丁大山", "王建国", "赵铁柱", "陈小满"]
@@ -197,8 +199,8 @@ def test_the_elected_become_the_deputies_of_the_new_term() -> None:
     again = Candidate.objects.get(name="丁大山")
     here, last_year = Township.objects.filter(pk=town.pk), Period.year(2026)
     figures = {code: counted.value for code, counted in count(here, last_year).items()}
-    seats = Seats(began_on=FIRST_SESSION, known={again.pk: stays})
-    take_seats(book=ElectionBook(election), seats=seats, by=OPERATOR)
+    seats = SeatingRequest(began_on=FIRST_SESSION, known={again.pk: stays})
+    seat_winners(records=ElectionRecords(election), seats=seats, by=OPERATOR)
     sitting = mandates_in_office(FIRST_SESSION).select_related("term", "district")
     assert sorted(mandate.person.name for mandate in sitting) == sorted(names)
     assert {(mandate.term.number, mandate.district.term) for mandate in sitting} == {(19, 19)}  # type: ignore[union-attr]
@@ -219,15 +221,17 @@ def test_a_by_election_has_the_days_of_its_province_and_seats_for_the_rest_of_th
     election = an_election(town, term=18)
     election.kind = "by_election"
     save(row=election, township=town.pk, by=OPERATOR)
-    wanted = Wanted(code="election.by_list", value=12, source="省实施细则", since=date(2026, 1, 1))
+    wanted = ParameterInput(
+        code="election.by_list", value=12, source="省实施细则", since=date(2026, 1, 1)
+    )
     set_parameter(place=town, wanted=wanted, by=OPERATOR)
-    days = {due.step.code: due.last for due in days_of(ElectionBook(election))}
+    days = {due.step.code: due.last for due in days_of(ElectionRecords(election))}
     assert days["list"] == date(2027, 1, 8)
     assert "committee" not in days
     voted(election)
     all_confirmed(election)
-    seats = Seats(began_on=FIRST_SESSION, known={})
-    assert seat_after_by_election(book=ElectionBook(election), seats=seats, by=OPERATOR) == 4
+    seats = SeatingRequest(began_on=FIRST_SESSION, known={})
+    assert seat_after_by_election(records=ElectionRecords(election), seats=seats, by=OPERATOR) == 4
     new = Mandate.objects.filter(by_election=True).select_related("term", "district")
     assert {(mandate.started_on, str(mandate.term)) for mandate in new} == {
         (date(2027, 2, 1), "第18届")
@@ -284,10 +288,10 @@ def test_too_few_voters_vote_again_with_the_same_candidates() -> None:
     contest = of_district(election, 3)
     poll = a_first_round(contest)
     counted(poll, (400, 0, 400, 0), {"陈小满": 300})
-    result = ElectionBook(election).results[contest.pk][0]
-    declaration = Declared(on=DAY, name="高志远", elected=(), is_valid=False)
-    declare(result=result, declared=declaration, by=OPERATOR)
-    again = next_round(ElectionBook(election).results[contest.pk])
+    result = ElectionRecords(election).results[contest.pk][0]
+    declaration = Declaration(on=DAY, name="高志远", elected=(), is_valid=False)
+    declare_result(result=result, declared=declaration, by=OPERATOR)
+    again = next_round(ElectionRecords(election).results[contest.pk])
     assert again
     assert (again.round, again.seats, len(again.slate.certain)) == (Round.REPEATED, 1, 2)
 
@@ -298,7 +302,7 @@ def test_an_elected_write_in_does_not_stand_for_the_remaining_seat() -> None:
     counted(poll, (1012, 88, 1096, 0), {"方小兰": 702, "王建国": 500, "李春梅": 400, "丁大山": 21})
     declared(poll)
     assert poll.elected.get().state == "written_in"
-    further = next_round(ElectionBook(election).results[poll.contest_id])
+    further = next_round(ElectionRecords(election).results[poll.contest_id])
     keys = {candidate.name: str(candidate.pk) for candidate in poll.candidates.all()}
     assert further.slate.certain == (keys["王建国"], keys["李春梅"])
 
@@ -311,8 +315,8 @@ def test_a_county_deputy_gets_no_township_district_in_a_by_election() -> None:
     voted(election)
     all_confirmed(election)
     election.kind, election.level = "by_election", "county"
-    seats = Seats(began_on=FIRST_SESSION, known={})
-    seat_after_by_election(book=ElectionBook(election), seats=seats, by=OPERATOR)
+    seats = SeatingRequest(began_on=FIRST_SESSION, known={})
+    seat_after_by_election(records=ElectionRecords(election), seats=seats, by=OPERATOR)
     assert {mandate.district for mandate in Mandate.objects.filter(by_election=True)} == {None}
 
 
@@ -320,4 +324,4 @@ def test_the_voter_list_stays_while_the_first_session_is_only_planned() -> None:
     election = an_election(a_township())
     election.session_on = FIRST_SESSION
     with pytest.raises(ValidationError, match="第一次会议召开以后"):
-        forget_voters(book=ElectionBook(election), by=OPERATOR)
+        delete_voter_list(records=ElectionRecords(election), by=OPERATOR)

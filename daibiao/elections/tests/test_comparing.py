@@ -6,7 +6,7 @@ import time
 from dataclasses import replace
 from datetime import date, timedelta
 
-from daibiao.elections.comparing import ListedVoter, differences
+from daibiao.elections.comparing import ListedVoter, compare_voter_lists
 
 WANG = ListedVoter("王五", "622701197805120012", date(1978, 5, 12), 1, "柳湾村")
 TWIN = replace(WANG, id_number="622701197805120039")
@@ -15,7 +15,7 @@ TWIN = replace(WANG, id_number="622701197805120039")
 def test_who_is_new_who_is_gone_who_has_moved() -> None:
     moved = replace(WANG, village="上堡村", district=2)
     other = ListedVoter("赵六", birth=date(1990, 1, 1), village="柳湾村")
-    difference = differences([WANG, other], [moved, TWIN])
+    difference = compare_voter_lists([WANG, other], [moved, TWIN])
     assert difference.moved == [(WANG, moved)]
     assert (difference.new, difference.gone, difference.same) == ([TWIN], [other], 0)
 
@@ -23,7 +23,7 @@ def test_who_is_new_who_is_gone_who_has_moved() -> None:
 def test_a_list_without_numbers_or_birthdays_is_compared_too() -> None:
     """A new map gives the districts other numbers: nobody has moved by that."""
     bare = [replace(WANG, id_number="", district=7), replace(WANG, id_number="", birth=None)]
-    assert differences([WANG, TWIN], bare).same == 2
+    assert compare_voter_lists([WANG, TWIN], bare).same == 2
 
 
 def test_thirty_thousand_are_compared_at_once() -> None:
@@ -32,6 +32,6 @@ def test_thirty_thousand_are_compared_at_once() -> None:
         ListedVoter("王五", f"{n:018}", first + timedelta(days=n % 25000)) for n in range(30_000)
     ]
     began = time.process_time()
-    difference = differences(before, before[100:])
+    difference = compare_voter_lists(before, before[100:])
     assert time.process_time() - began < 2
     assert (len(difference.gone), difference.same) == (100, 29_900)

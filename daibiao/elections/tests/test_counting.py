@@ -8,18 +8,18 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.elections.rules.ballots import BallotMark, CountSheet, read_ballot, together
+from daibiao.elections.rules.ballots import BallotMark, CountSheet, read_ballot, sum_sheets
 from daibiao.elections.rules.counting import (
     Count,
     Round,
     TurnoutReading,
     Verdict,
+    allowed_candidate_counts,
     further_slate,
     is_asked,
     is_recalled,
-    on_the_ballot,
     outcome,
-    ranked,
+    rank_by_votes,
 )
 
 FIRST, AGAIN, FURTHER = Round.FIRST, Round.AGAIN, Round.FURTHER
@@ -102,16 +102,19 @@ def test_the_boxes_of_a_district_are_one() -> None:
     station = CountSheet(in_person=640, by_proxy=60, returned=698)
     meeting = CountSheet(in_person=290, by_proxy=20, returned=310)
     mobile = CountSheet(in_person=82, by_proxy=8, returned=88)
-    total = together([station, meeting, mobile])
+    total = sum_sheets([station, meeting, mobile])
     assert (total.issued, total.returned) == (1100, 1096)
     assert (total.in_person, total.by_proxy) == (1012, 88)
     assert total.issued == sum(sheet.issued for sheet in (station, meeting, mobile))  # P20
 
 
 def test_how_many_candidates() -> None:
-    numbers = [(on_the_ballot(seats)[0], on_the_ballot(seats)[-1]) for seats in (1, 2, 3)]
+    numbers = [
+        (allowed_candidate_counts(seats)[0], allowed_candidate_counts(seats)[-1])
+        for seats in (1, 2, 3)
+    ]
     assert numbers == [(2, 2), (3, 4), (4, 6)]
-    assert on_the_ballot(2, by_election=True)[0] == 2
+    assert allowed_candidate_counts(2, by_election=True)[0] == 2
 
 
 @st.composite
@@ -121,7 +124,7 @@ def counts(draw: st.DrawFn, *kinds: Round) -> Count:
     voters = draw(st.integers(1, 60))
     issued = draw(st.integers(0, voters))
     returned = draw(st.integers(0, issued + 1))
-    most = on_the_ballot(seats)
+    most = allowed_candidate_counts(seats)
     names = "甲乙丙丁戊己"[: draw(st.integers(most[0], most[-1]))]
     votes = {name: draw(st.integers(0, returned)) for name in names}
     return Count(
@@ -176,7 +179,7 @@ def test_boxes_do_not_matter(count: Count, data: st.DataObject) -> None:
         CountSheet(in_person=issued, returned=returned, votes=first),
         CountSheet(in_person=count.issued - issued, returned=count.returned - returned, votes=rest),
     )
-    total = together(boxes)
+    total = sum_sheets(boxes)
     again = replace(count, issued=total.issued, returned=total.returned, votes=total.votes)
     assert outcome(again) == outcome(count)
 
@@ -188,5 +191,5 @@ def test_enough_remain_for_a_further_election(count: Count) -> None:
     if came_out.verdict is Verdict.VALID and came_out.open_seats:
         slate = further_slate(count.votes, came_out.elected, came_out.open_seats)
         standing = [*slate.certain, *slate.doubtful]
-        assert len(standing) >= on_the_ballot(came_out.open_seats)[0]
-        assert ranked(count.votes)[: len(came_out.elected)] == list(came_out.elected)
+        assert len(standing) >= allowed_candidate_counts(came_out.open_seats)[0]
+        assert rank_by_votes(count.votes)[: len(came_out.elected)] == list(came_out.elected)

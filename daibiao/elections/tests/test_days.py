@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.elections.rules.ballots import wrong_proxies
+from daibiao.elections.rules.ballots import find_invalid_proxies
 from daibiao.elections.rules.days import (
     calendar,
     comes_of_age,
@@ -68,6 +68,10 @@ def test_birthdays() -> None:
 
 def test_a_proxy_takes_three_and_does_not_pass_them_on() -> None:
     """P19."""
-    assert wrong_proxies([(1, 9), (2, 9), (3, 9)]) == []
-    assert [place for place, _ in wrong_proxies([(1, 9), (2, 9), (3, 9), (4, 9)])] == [3]
-    assert [place for place, _ in wrong_proxies([(1, 1), (2, 3), (3, 4), (2, 5)])] == [0, 1, 3]
+    assert find_invalid_proxies([(1, 9), (2, 9), (3, 9)]) == []
+    assert [place for place, _ in find_invalid_proxies([(1, 9), (2, 9), (3, 9), (4, 9)])] == [3]
+    assert [place for place, _ in find_invalid_proxies([(1, 1), (2, 3), (3, 4), (2, 5)])] == [
+        0,
+        1,
+        3,
+    ]

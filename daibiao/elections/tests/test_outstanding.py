@@ -8,14 +8,14 @@ import pytest
 
 from daibiao.demo.an_election import a_first_round, an_election, counted, declared
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.elections.book import ElectionBook
-from daibiao.elections.checks import findings
+from daibiao.elections.book import ElectionRecords
+from daibiao.elections.checks import run_checks
 from daibiao.elections.clocks import due
 from daibiao.elections.models import Done, Election, Objection
 from daibiao.elections.voting import begin_round, next_round
 from daibiao.people.models import Term
 from daibiao.registers.actions import save
-from daibiao.web.desk.leading import address_of
+from daibiao.web.desk.leading import due_item_url
 
 pytestmark = pytest.mark.django_db
 LATER = date(2027, 2, 5)
@@ -38,7 +38,7 @@ def test_objections_have_the_days_of_the_law() -> None:
         task for task in due(election.township, LATER) if task.kind == "election.objection"
     )
     assert (clock.began, clock.ends) == (date(2027, 1, 5), date(2027, 1, 8))
-    words = [finding.words for finding in findings(ElectionBook(election))]
+    words = [finding.message for finding in run_checks(ElectionRecords(election))]
     assert "1件申诉在1月4日以后收到，超过法定的五日（选举法第二十九条）" in words
 
 
@@ -49,7 +49,7 @@ def test_an_ending_term_asks_for_its_election() -> None:
     assert due(town, date(2026, 7, 19)) == []
     (task,) = due(town, date(2026, 7, 20))
     assert task.title == "第18届任期2027年1月届满，还没有登记换届选举"
-    assert address_of(task) == "/elections/new/"
+    assert due_item_url(task) == "/elections/new/"
 
 
 def test_a_step_without_a_day_is_urged_when_it_is_its_turn() -> None:
@@ -77,7 +77,7 @@ def test_what_was_not_counted_is_urged_until_it_is() -> None:
     for poll in (second, third):
         declared(poll)
     assert urged(election) == ["第1选区还要再次投票或者另行选举"]
-    wanted = next_round(ElectionBook(election).results[first.contest_id])
+    wanted = next_round(ElectionRecords(election).results[first.contest_id])
     assert wanted
     day = LATER + timedelta(days=2)
     keys = wanted.slate.certain

@@ -8,27 +8,29 @@ import pytest
 
 from daibiao.demo.an_election import an_election
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.elections.book import ElectionBook
-from daibiao.elections.checks import findings
-from daibiao.elections.findings import Weight
+from daibiao.elections.book import ElectionRecords
+from daibiao.elections.checks import run_checks
+from daibiao.elections.findings import Severity
 from daibiao.elections.models import Candidate, Election, Proxy, Station, Voter
 from daibiao.elections.queries import days_of
-from daibiao.elections.rules.signers import Signer, read_signers, signed_twice
-from daibiao.places.local import Wanted, set_parameter
+from daibiao.elections.rules.signers import Signer, find_duplicate_signers, read_signers
+from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.registers.actions import save, save_new
 
 pytestmark = pytest.mark.django_db
 
 
-def findings_in_words(election: Election, weight: Weight = Weight.BLOCK) -> str:
+def findings_in_words(election: Election, weight: Severity = Severity.BLOCK) -> str:
     fresh = Election.objects.get(pk=election.pk)
     return "\n".join(
-        finding.words for finding in findings(ElectionBook(fresh)) if finding.weight is weight
+        finding.message
+        for finding in run_checks(ElectionRecords(fresh))
+        if finding.weight is weight
     )
 
 
 def decided(election: Election, code: str, value: int) -> None:
-    wanted = Wanted(code=code, value=value, source="省实施细则", since=date(2026, 1, 1))
+    wanted = ParameterInput(code=code, value=value, source="省实施细则", since=date(2026, 1, 1))
     set_parameter(place=election.township, wanted=wanted, by=OPERATOR)
 
 
@@ -37,7 +39,7 @@ def test_signers_are_read_as_people_write_them() -> None:
     signers = read_signers(text)
     assert signers[:2] == [Signer("王建国", 12), Signer("李秀英", 13)]
     assert [signer.name for signer in signers[2:4]] == ["张志强", "阿不都·买买提"]
-    assert signed_twice(signers) == [Signer("王建国", 12)]
+    assert find_duplicate_signers(signers) == [Signer("王建国", 12)]
 
 
 def test_ten_voters_of_the_district_propose_each_once() -> None:
@@ -67,14 +69,14 @@ def test_nobody_of_a_candidates_family_counts() -> None:
     station = Station.objects.get(contest__number=1)
     station.tellers = "丁二山"
     save(row=station, township=election.township_id, by=OPERATOR)
-    assert "丁二山与候选人丁大山同姓，请核实" in findings_in_words(election, Weight.ASK)
+    assert "丁二山与候选人丁大山同姓，请核实" in findings_in_words(election, Severity.ASK)
     candidate = Candidate.objects.get(name="丁大山")
     candidate.relatives = "丁二山"
     save(row=candidate, township=election.township_id, by=OPERATOR)
     assert "丁二山是候选人丁大山的近亲属" in findings_in_words(election)
     candidate.relatives = "无"
     save(row=candidate, township=election.township_id, by=OPERATOR)
-    assert "丁二山" not in findings_in_words(election) + findings_in_words(election, Weight.ASK)
+    assert "丁二山" not in findings_in_words(election) + findings_in_words(election, Severity.ASK)
 
 
 def test_what_a_province_decides_is_held() -> None:
@@ -83,15 +85,15 @@ def test_what_a_province_decides_is_held() -> None:
     away = Proxy(contest=contest, name="王五", number=1, reason="生病住院", proxy_name="赵六")
     away.proxy_number = 2
     save(row=away, township=election.township_id, by=OPERATOR)
-    assert "只有外出的选民可以委托（选举法第四十二条）" in findings_in_words(election, Weight.ASK)
+    assert "只有外出的选民可以委托（选举法第四十二条）" in findings_in_words(election, Severity.ASK)
     decided(election, "election.proxy_reasons", 2)
     decided(election, "election.party_share", 20)
     decided(election, "election.late_days", 12)
     decided(election, "election.days", 3)
-    asked = findings_in_words(election, Weight.ASK)
+    asked = findings_in_words(election, Severity.ASK)
     assert "只有外出的选民" not in asked
     assert "政党、人民团体推荐了7名候选人，超过代表名额4名的20%" in asked
-    book = ElectionBook(Election.objects.get(pk=election.pk))
+    book = ElectionRecords(Election.objects.get(pk=election.pk))
     late = next(due for due in days_of(book) if due.step.code == "late")
     assert (late.last, book.last_day) == (date(2027, 1, 8), date(2027, 1, 22))
 

@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.elections.models import Recall
-from daibiao.elections.recalling import end_mandate, is_carried, keep_recall, stages
+from daibiao.elections.recalling import end_mandate, is_carried, list_recall_stages, save_recall
 from daibiao.people.models import Mandate
 
 pytestmark = pytest.mark.django_db
@@ -36,17 +36,17 @@ def test_more_than_half_of_all_voters_recall_a_deputy() -> None:
     """A11."""
     counted = {"voters": 1240, "issued": 905, "returned": 900, "votes_for": 620, "against": 270}
     recall = a_recall(voted_on=VOTED, sent_on=date(2026, 11, 25), **counted)
-    keep_recall(recall=recall, by=OPERATOR)
+    save_recall(recall=recall, by=OPERATOR)
     assert not is_carried(recall)
     with pytest.raises(ValidationError, match="罢免没有通过"):
         end_mandate(recall=recall, by=OPERATOR)
     recall.votes_for = 621
-    keep_recall(recall=recall, by=OPERATOR)
+    save_recall(recall=recall, by=OPERATOR)
     end_mandate(recall=recall, by=OPERATOR)
     mandate = Mandate.objects.get(pk=recall.mandate_id)
     assert (mandate.ended_on, mandate.end_reason) == (VOTED, "recalled")
     recall.refresh_from_db()
-    assert stages(recall)[-1].on == VOTED
+    assert list_recall_stages(recall)[-1].on == VOTED
 
 
 @pytest.mark.parametrize(
@@ -59,4 +59,4 @@ def test_more_than_half_of_all_voters_recall_a_deputy() -> None:
 )
 def test_what_the_law_does_not_know_is_refused(wrong: dict[str, Any], words: str) -> None:
     with pytest.raises(ValidationError, match=words):
-        keep_recall(recall=a_recall(**wrong), by=OPERATOR)
+        save_recall(recall=a_recall(**wrong), by=OPERATOR)

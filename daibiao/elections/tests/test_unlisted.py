@@ -10,8 +10,8 @@ from django.core.exceptions import ValidationError
 from daibiao.demo.an_election import a_first_round, an_election
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.elections.models import Contest, Election, Voter
-from daibiao.elections.registering import keep_voter
-from daibiao.elections.unlisted import KnownPerson, unlisted
+from daibiao.elections.registering import save_voter
+from daibiao.elections.unlisted import KnownPerson, find_unlisted_adults
 from daibiao.registers.actions import save
 
 pytestmark = pytest.mark.django_db
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.django_db
 
 def a_voter(contest: Contest, name: str, born: date, **more: str) -> Voter:
     voter = Voter(election=contest.election, contest=contest, name=name, birth=born, **more)
-    return keep_voter(voter=voter, by=OPERATOR)
+    return save_voter(voter=voter, by=OPERATOR)
 
 
 def test_grown_ups_that_the_office_knows_are_missing() -> None:
@@ -33,7 +33,7 @@ def test_grown_ups_that_the_office_knows_are_missing() -> None:
         KnownPerson("孙小明", "代表名册", "柳湾村", "2009-02"),  # eighteen a month after the vote
         KnownPerson("钱七", "联系户", "柳湾村"),
     ]
-    missing = unlisted(contest.election, known)
+    missing = find_unlisted_adults(contest.election, known)
     assert [(person.name, person.born) for person in missing] == [("王五", "1990"), ("钱七", "")]
 
 
@@ -53,7 +53,7 @@ def test_a_voter_typed_by_hand_is_counted_and_of_age() -> None:
     assert contest.on_the_day == 2  # by which the vote was judged
     first.state = "struck"
     with pytest.raises(ValidationError, match="请选择原因"):
-        keep_voter(voter=first, by=OPERATOR)
+        save_voter(voter=first, by=OPERATOR)
 
 
 def test_a_voter_stands_once_on_the_list_of_each_level() -> None:

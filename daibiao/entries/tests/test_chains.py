@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.entries.chains import Recognised, recognise
-from daibiao.entries.known import Known
+from daibiao.entries.chains import MatchedChain, match_chain
+from daibiao.entries.known import TownLookups
 from tests.support.desk import office
 
 pytestmark = pytest.mark.django_db
 
 
-def read(text: str) -> tuple[Recognised, Known]:
-    known = Known(office(), 2025)
-    return recognise(text, known), known
+def read(text: str) -> tuple[MatchedChain, TownLookups]:
+    known = TownLookups(office(), 2025)
+    return match_chain(text, known), known
 
 
 def meant(text: str) -> dict[str, str]:
@@ -85,4 +85,4 @@ def test_who_answers_twice_is_counted_once_and_asked_where_the_answers_differ() 
 
 
 def test_an_empty_chain_asks_nothing() -> None:
-    assert read("#接龙\n")[0] == Recognised((), ())
+    assert read("#接龙\n")[0] == MatchedChain((), ())

@@ -8,9 +8,9 @@ import pytest
 
 from daibiao.audit.versions import versions
 from daibiao.catalogue import REGISTERS
-from daibiao.entries.actions import SentForm, load, register_row
-from daibiao.entries.known import Known
-from daibiao.entries.showing import texts_of
+from daibiao.entries.actions import SubmittedForm, load, register_row
+from daibiao.entries.known import TownLookups
+from daibiao.entries.showing import build_form_texts
 from daibiao.entries.tests.test_form_round_trip import BY, TODAY, made_new, rows
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count_periods
@@ -26,11 +26,11 @@ def test_a_new_row_of_any_book_is_counted_at_once(story: None) -> None:
     here = Township.objects.filter(pk=town.pk)
     changed = set()
     for slug in (register.slug for register in REGISTERS):
-        known = Known(town, 2025)
+        known = TownLookups(town, 2025)
         before = count_periods(here, [YEAR], FIGURES, versions())
         (pk, *_) = rows(slug, known, 1)
-        texts = made_new(slug, texts_of(load(slug, pk, known), known), pk, known)
-        register_row(form=SentForm(slug=slug, texts=texts, today=TODAY), known=known, by=BY)
+        texts = made_new(slug, build_form_texts(load(slug, pk, known), known), pk, known)
+        register_row(form=SubmittedForm(slug=slug, texts=texts, today=TODAY), known=known, by=BY)
         after = count_periods(here, [YEAR], FIGURES, versions())
         assert after == count_periods(here, [YEAR]), slug
         changed |= {slug} if after != before else set()

@@ -8,12 +8,12 @@ import pytest
 
 from daibiao.audit.models import Entry
 from daibiao.catalogue import REGISTERS
-from daibiao.entries.actions import SentForm, change_row, load, register_row
-from daibiao.entries.blanks import blanks_of
-from daibiao.entries.carrying import carried, next_books
-from daibiao.entries.known import Known
-from daibiao.entries.showing import texts_of
-from daibiao.entries.versions import same, seal
+from daibiao.entries.actions import SubmittedForm, change_row, load, register_row
+from daibiao.entries.blanks import get_form_fields
+from daibiao.entries.carrying import build_prefill, follow_up_registers
+from daibiao.entries.known import TownLookups
+from daibiao.entries.showing import build_form_texts
+from daibiao.entries.versions import digest_fields, is_same_text
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 
@@ -24,39 +24,39 @@ SLUGS = [register.slug for register in REGISTERS]
 
 
 @pytest.fixture
-def known(story: None) -> Known:
-    return Known(Township.objects.get(), 2025)
+def known(story: None) -> TownLookups:
+    return TownLookups(Township.objects.get(), 2025)
 
 
-def rows(slug: str, known: Known, most: int = 25) -> list[int]:
+def rows(slug: str, known: TownLookups, most: int = 25) -> list[int]:
     register = next(r for r in REGISTERS if r.slug == slug)
     mine = register.model._default_manager.filter(**{register.township: known.township})
     return list(mine.order_by("pk").values_list("pk", flat=True)[:most])
 
 
 @pytest.mark.parametrize("slug", SLUGS)
-def test_a_form_opened_and_saved_changes_nothing(slug: str, known: Known) -> None:
+def test_a_form_opened_and_saved_changes_nothing(slug: str, known: TownLookups) -> None:
     pks = rows(slug, known)
     assert pks
     newest = Entry.objects.order_by("-pk").first()
     for pk in pks:
         entry = load(slug, pk, known)
-        texts = texts_of(entry, known)
-        form = SentForm(slug=slug, texts=texts, today=TODAY, seen=seal(texts))
+        texts = build_form_texts(entry, known)
+        form = SubmittedForm(slug=slug, texts=texts, today=TODAY, seen=digest_fields(texts))
         assert change_row(entry=entry, form=form, known=known, by=BY) == ()
     assert Entry.objects.order_by("-pk").first() == newest
 
 
 @pytest.mark.parametrize("slug", SLUGS)
-def test_a_row_copied_by_hand_into_a_new_form_says_the_same(slug: str, known: Known) -> None:
+def test_a_row_copied_by_hand_into_a_new_form_says_the_same(slug: str, known: TownLookups) -> None:
     """Every text is read again: 陈小满（东坡村） is that person, 11月18日 that day."""
     for pk in rows(slug, known, 5):
-        stored = texts_of(load(slug, pk, known), known)
-        texts = made_new(slug, stored, pk, Known(known.township, 2025))
-        form = SentForm(slug=slug, texts=texts, today=TODAY)
-        copied = register_row(form=form, known=Known(known.township, 2025), by=BY)
-        again = texts_of(load(slug, copied.row.pk, known), known)
-        assert {n for n in texts if not same(again[n], texts[n])} <= SAID_MORE_FULLY.get(
+        stored = build_form_texts(load(slug, pk, known), known)
+        texts = made_new(slug, stored, pk, TownLookups(known.township, 2025))
+        form = SubmittedForm(slug=slug, texts=texts, today=TODAY)
+        copied = register_row(form=form, known=TownLookups(known.township, 2025), by=BY)
+        again = build_form_texts(load(slug, copied.row.pk, known), known)
+        assert {n for n in texts if not is_same_text(again[n], texts[n])} <= SAID_MORE_FULLY.get(
             slug, set()
         )
 
@@ -66,7 +66,7 @@ SAID_MORE_FULLY = {"plan-items": {"due"}, "suggestions": {"number"}}
 UNIQUE = {"homes": "name", "groups": "name", "deputies": "person__name"}
 
 
-def made_new(slug: str, stored: dict[str, str], pk: int, known: Known) -> dict[str, str]:
+def made_new(slug: str, stored: dict[str, str], pk: int, known: TownLookups) -> dict[str, str]:
     """What a book holds only once is told apart; a telephone is kept without its dash."""
     texts = stored | {
         name: stored[name].replace("-", "") for name in stored if name.endswith("phone")
@@ -84,9 +84,13 @@ def made_new(slug: str, stored: dict[str, str], pk: int, known: Known) -> dict[s
 
 
 @pytest.mark.parametrize("slug", [r.slug for r in REGISTERS if r.followed_by])
-def test_what_follows_begins_with_what_is_known(slug: str, known: Known) -> None:
+def test_what_follows_begins_with_what_is_known(slug: str, known: TownLookups) -> None:
     entry = load(slug, rows(slug, known, 1)[0], known)
-    assert [book.slug for book in next_books(slug) if not carried(entry, book.slug, known)] == []
+    assert [
+        book.slug
+        for book in follow_up_registers(slug)
+        if not build_prefill(entry, book.slug, known)
+    ] == []
 
 
 def test_every_column_of_every_book_is_a_blank_or_derived_from_others() -> None:
@@ -94,7 +98,7 @@ def test_every_column_of_every_book_is_a_blank_or_derived_from_others() -> None:
         (register.slug, column.field)
         for register in REGISTERS
         for column in register.columns
-        if column.field not in {blank.name for blank in blanks_of(register.slug)}
+        if column.field not in {blank.name for blank in get_form_fields(register.slug)}
     }
     assert left_out == {
         ("districts", "vacant"),

@@ -7,10 +7,10 @@ from datetime import date
 import pytest
 
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.entries.actions import SentForm, change_row, load
-from daibiao.entries.known import Known
-from daibiao.entries.showing import texts_of
-from daibiao.entries.versions import seal
+from daibiao.entries.actions import SubmittedForm, change_row, load
+from daibiao.entries.known import TownLookups
+from daibiao.entries.showing import build_form_texts
+from daibiao.entries.versions import digest_fields
 from daibiao.households.models import AssistancePlan
 from daibiao.registers.recording import record
 
@@ -24,12 +24,12 @@ def test_what_was_done_stays_done() -> None:
     )
     record(row=plan, measures=["提供苗木", "技术指导"], by=OPERATOR)
     plan.measures.filter(text="技术指导").update(done_on=date(2025, 5, 12))
-    known = Known(town, 2025)
+    known = TownLookups(town, 2025)
     entry = load("assistance-plans", plan.pk, known)
-    texts = texts_of(entry, known)
+    texts = build_form_texts(entry, known)
     changed = texts | {"measures": texts["measures"].replace("提供苗木", "提供果树苗木")}
-    form = SentForm(
-        slug="assistance-plans", texts=changed, today=date(2025, 6, 1), seen=seal(texts)
+    form = SubmittedForm(
+        slug="assistance-plans", texts=changed, today=date(2025, 6, 1), seen=digest_fields(texts)
     )
     change_row(entry=entry, form=form, known=known, by=OPERATOR)
     days = plan.measures.order_by("pk").values_list("text", "done_on")

@@ -8,9 +8,9 @@ import pytest
 from django.db import transaction
 
 from daibiao.demo.builders import a_county, a_deputy, a_township, some_opinions
-from daibiao.entries.actions import SentForm, register_row
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.known import Known
+from daibiao.entries.actions import SubmittedForm, register_row
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.known import TownLookups
 from daibiao.entries.tests.test_stepping import BEGUN, BY, TODAY, a_matter, a_step, go, way_to
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import Value, count
@@ -31,18 +31,18 @@ OF_BOOKS = [figure for figure in FIGURES if figure.code.partition(".")[0] in BOO
 
 
 @pytest.fixture
-def known() -> Known:
+def known() -> TownLookups:
     town = a_township(county=a_county())
     a_deputy(town, "王建国")
-    return Known(town, 2025)
+    return TownLookups(town, 2025)
 
 
-def figures(known: Known) -> dict[str, Value]:
+def figures(known: TownLookups) -> dict[str, Value]:
     here = Township.objects.filter(pk=known.township.pk)
     return {code: counted.value for code, counted in count(here, YEAR, OF_BOOKS).items()}
 
 
-def stays(entry: BookRow, verb: str, known: Known) -> None:
+def stays(entry: RegisterRow, verb: str, known: TownLookups) -> None:
     before = figures(known)
     go(entry, a_step(entry.slug, verb), known, on=NEXT_YEAR)
     assert figures(known) == before, (entry.slug, verb)
@@ -50,7 +50,7 @@ def stays(entry: BookRow, verb: str, known: Known) -> None:
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("slug", ["opinions", "disputes"])
-def test_a_step_of_the_new_year_leaves_the_old_one(slug: str, known: Known) -> None:
+def test_a_step_of_the_new_year_leaves_the_old_one(slug: str, known: TownLookups) -> None:
     for step in WORKFLOWS[slug].steps:
         with transaction.atomic():
             entry = a_matter(slug, known)
@@ -61,21 +61,21 @@ def test_a_step_of_the_new_year_leaves_the_old_one(slug: str, known: Known) -> N
 
 
 @pytest.mark.django_db
-def test_an_opinion_that_goes_elsewhere_later_stays_where_it_was(known: Known) -> None:
+def test_an_opinion_that_goes_elsewhere_later_stays_where_it_was(known: TownLookups) -> None:
     texts = BEGUN["opinions"] | {"route": "village"}
     for verb in ("answer", "to-village", "to-unit", "to-suggestion", "refer"):
         with transaction.atomic():
-            form = SentForm(slug="opinions", texts=texts, today=TODAY)
+            form = SubmittedForm(slug="opinions", texts=texts, today=TODAY)
             stays(register_row(form=form, known=known, by=BY), verb, known)
             transaction.set_rollback(True)
 
 
 @pytest.mark.django_db
 def test_a_suggestion_that_goes_on_in_the_new_year_leaves_the_old_one(
-    known: Known, monkeypatch: pytest.MonkeyPatch
+    known: TownLookups, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for step in WORKFLOWS["suggestions"].steps:
-        for at in (at for at in step.after if at in step_inputs.WAYS):
+        for at in (at for at in step.sources if at in step_inputs.WAYS):
             with transaction.atomic(), monkeypatch.context() as clock:
                 entry = a_matter("suggestions", known)
                 for verb in step_inputs.WAYS[at]:
@@ -87,7 +87,7 @@ def test_a_suggestion_that_goes_on_in_the_new_year_leaves_the_old_one(
                 transaction.set_rollback(True)
 
 
-def act(entry: BookRow, verb: str, known: Known, on: date) -> None:
+def act(entry: RegisterRow, verb: str, known: TownLookups, on: date) -> None:
     if verb in step_inputs.ACTS:
         step_inputs.ACTS[verb](entry.row)
         entry.row.refresh_from_db()
@@ -100,7 +100,9 @@ EARLY = date(2025, 3, 3)  # what is handed over then is due within the year
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("result", ["open", "closed"])
-def test_an_opinion_that_is_merged_later_was_its_own_until_then(known: Known, result: str) -> None:
+def test_an_opinion_that_is_merged_later_was_its_own_until_then(
+    known: TownLookups, result: str
+) -> None:
     main, other = some_opinions(known.township, 2, EARLY)
     main.route, main.result = "township", result
     main.resulted_on = TODAY if result == "closed" else None
@@ -115,9 +117,9 @@ def test_an_opinion_that_is_merged_later_was_its_own_until_then(known: Known, re
 
 
 @pytest.mark.django_db
-def test_more_time_given_later_makes_no_late_reply_a_timely_one(known: Known) -> None:
+def test_more_time_given_later_makes_no_late_reply_a_timely_one(known: TownLookups) -> None:
     texts = BEGUN["suggestions"] | {"received_on": EARLY.isoformat()}
-    form = SentForm(slug="suggestions", texts=texts, today=TODAY)
+    form = SubmittedForm(slug="suggestions", texts=texts, today=TODAY)
     paper = register_row(form=form, known=known, by=BY).row
     assign_units(paper=paper, hands=step_inputs.hands(paper), on=EARLY, by=BY)
     before = figures(known)
@@ -127,7 +129,9 @@ def test_more_time_given_later_makes_no_late_reply_a_timely_one(known: Known) ->
 
 
 @pytest.mark.django_db
-def test_a_word_that_is_changed_twice_is_still_the_first_of_the_old_year(known: Known) -> None:
+def test_a_word_that_is_changed_twice_is_still_the_first_of_the_old_year(
+    known: TownLookups,
+) -> None:
     entry = a_matter("suggestions", known)
     for verb in step_inputs.WAYS[SuggestionState.RATED]:
         act(entry, verb, known, TODAY)

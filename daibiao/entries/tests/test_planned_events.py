@@ -7,12 +7,12 @@ from datetime import date
 import pytest
 
 from daibiao.demo.builders import OPERATOR, a_county, a_township
-from daibiao.entries.actions import SentForm, change_row, load, register_row
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.known import Known
+from daibiao.entries.actions import SubmittedForm, change_row, load, register_row
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.known import TownLookups
 from daibiao.entries.queries import standing_of
-from daibiao.entries.showing import texts_of
-from daibiao.entries.versions import seal
+from daibiao.entries.showing import build_form_texts
+from daibiao.entries.versions import digest_fields
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
@@ -26,24 +26,24 @@ HELD = [figure for figure in FIGURES if figure.code == "training.sessions"]
 
 
 @pytest.fixture
-def known() -> Known:
-    return Known(a_township(county=a_county()), 2025)
+def known() -> TownLookups:
+    return TownLookups(a_township(county=a_county()), 2025)
 
 
-def counted(known: Known) -> object:
+def counted(known: TownLookups) -> object:
     year = Period(date(2025, 1, 1), date(2025, 12, 31))
     here = Township.objects.filter(pk=known.township.pk)
     return count(here, year, HELD)["training.sessions"].value
 
 
-def changed(training: BookRow, known: Known, on: date, **texts: str) -> None:
-    seen = seal(texts_of(training, known))
-    form = SentForm(slug="trainings", texts=texts, today=on, seen=seen)
+def changed(training: RegisterRow, known: TownLookups, on: date, **texts: str) -> None:
+    seen = digest_fields(build_form_texts(training, known))
+    form = SubmittedForm(slug="trainings", texts=texts, today=on, seen=seen)
     change_row(entry=training, form=form, known=known, by=OPERATOR)
 
 
-def test_a_training_counts_from_the_day_it_is_written_up(known: Known) -> None:
-    form = SentForm(slug="trainings", texts=TEXTS, today=BEFORE)
+def test_a_training_counts_from_the_day_it_is_written_up(known: TownLookups) -> None:
+    form = SubmittedForm(slug="trainings", texts=TEXTS, today=BEFORE)
     training = register_row(form=form, known=known, by=OPERATOR)
     assert (standing_of(training), counted(known)) == (Standing.PLANNED, 0)
 
@@ -56,15 +56,15 @@ def test_a_training_counts_from_the_day_it_is_written_up(known: Known) -> None:
     assert (standing_of(now), counted(known)) == (Standing.CONFIRMED, 1)
 
 
-def test_saving_it_as_it_stands_is_enough(known: Known) -> None:
-    form = SentForm(slug="trainings", texts=TEXTS, today=BEFORE)
+def test_saving_it_as_it_stands_is_enough(known: TownLookups) -> None:
+    form = SubmittedForm(slug="trainings", texts=TEXTS, today=BEFORE)
     training = register_row(form=form, known=known, by=OPERATOR)
     changed(training, known, DAY)
     assert counted(known) == 1
 
 
-def test_what_is_put_off_is_a_plan_again(known: Known) -> None:
-    form = SentForm(slug="trainings", texts=TEXTS, today=DAY)
+def test_what_is_put_off_is_a_plan_again(known: TownLookups) -> None:
+    form = SubmittedForm(slug="trainings", texts=TEXTS, today=DAY)
     training = register_row(form=form, known=known, by=OPERATOR)
     assert counted(known) == 1
     changed(training, known, DAY, event__held_on="2025-07-01")

@@ -11,9 +11,9 @@ from django.utils import timezone
 from daibiao.activities.models import Activity, Training
 from daibiao.congress.models import Session
 from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township, a_training
-from daibiao.entries.known import Known
+from daibiao.entries.known import TownLookups
 from daibiao.entries.roll import roll_of, tally_of
-from daibiao.entries.roll_call import Call, CalledMeanwhile, call, sign_in
+from daibiao.entries.roll_call import RollConflict, SubmittedRoll, save_roll, sign_in
 from daibiao.events.actions import CheckInClosed, Mark
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.homes.models import Reception
@@ -47,8 +47,8 @@ def a_session(town: Township, day: date = DAY, **numbers: int) -> Session:
 def called(
     event: Event, marks: dict[Person, Mark | None], seen: dict[int, str] | None = None
 ) -> Any:
-    roll = Call(marks={person.pk: mark for person, mark in marks.items()}, seen=seen or {})
-    return call(event=event, roll=roll, by=OPERATOR)
+    roll = SubmittedRoll(marks={person.pk: mark for person, mark in marks.items()}, seen=seen or {})
+    return save_roll(event=event, roll=roll, by=OPERATOR)
 
 
 def numbers(session: Session) -> tuple[int | None, ...]:
@@ -59,7 +59,7 @@ def numbers(session: Session) -> tuple[int | None, ...]:
 def test_the_numbers_of_a_session_follow_its_roll(town: Township, deputies: list[Person]) -> None:
     session = a_session(town)
     tally = called(session.event, dict(zip(deputies, (HERE, SICK, ABSENT), strict=True)))
-    assert (tally.present, tally.leave, tally.absent, tally.silent) == (1, 1, 1, 0)
+    assert (tally.present, tally.leave, tally.absent, tally.unmarked) == (1, 1, 1, 0)
     assert numbers(session) == (3, 1, 1, 1)
 
 
@@ -67,7 +67,7 @@ def test_who_is_not_spoken_of_is_neither_on_leave_nor_absent(
     town: Township, deputies: list[Person]
 ) -> None:
     session = a_session(town)
-    assert called(session.event, {deputies[0]: HERE}).silent == 2
+    assert called(session.event, {deputies[0]: HERE}).unmarked == 2
     assert numbers(session) == (3, 1, None, None)
 
 
@@ -77,27 +77,29 @@ def test_a_number_that_was_typed_otherwise_stays_until_the_clerk_says_so(
     session = a_session(town, present=2)
     called(session.event, {deputies[0]: HERE})
     assert numbers(session)[1] == 2
-    roll = Call(marks={deputies[0].pk: HERE}, seen={deputies[0].pk: "present"}, everywhere=True)
-    call(event=session.event, roll=roll, by=OPERATOR)
+    roll = SubmittedRoll(
+        marks={deputies[0].pk: HERE}, seen={deputies[0].pk: "present"}, everywhere=True
+    )
+    save_roll(event=session.event, roll=roll, by=OPERATOR)
     assert numbers(session)[1] == 1
 
 
 def test_a_deputy_of_another_level_is_not_called_at_the_towns_session(town: Township) -> None:
     a_deputy(town, "县代表", Level.COUNTY)
-    assert roll_of(a_session(town).event, Known(town, 2025)).seats == ()
+    assert roll_of(a_session(town).event, TownLookups(town, 2025)).seats == ()
 
 
 def test_the_quorum_is_two_thirds_of_all(town: Township, deputies: list[Person]) -> None:
-    assert roll_of(a_session(town).event, Known(town, 2025)).quorum == 2
+    assert roll_of(a_session(town).event, TownLookups(town, 2025)).quorum == 2
     a_deputy(town, "杨文海")
-    assert roll_of(a_session(town).event, Known(town, 2025)).quorum == 3
+    assert roll_of(a_session(town).event, TownLookups(town, 2025)).quorum == 3
 
 
 def test_who_missed_a_session_before_is_known_at_the_next(
     town: Township, deputies: list[Person]
 ) -> None:
     called(a_session(town, date(2023, 1, 5)).event, {deputies[0]: ABSENT, deputies[1]: SICK})
-    roll = roll_of(a_session(town).event, Known(town, 2025))
+    roll = roll_of(a_session(town).event, TownLookups(town, 2025))
     assert {seat.name: seat.missed for seat in roll.seats} == {
         "王建国": 1,
         "李玉梅": 0,
@@ -111,7 +113,7 @@ def test_two_who_call_at_once_lose_nothing(town: Township, deputies: list[Person
     called(event, {first: HERE, second: None})
     called(event, {first: None, second: HERE})  # opened before, says nothing of the first
     assert {row.person for row in event.attendances.all()} == {first, second}
-    with pytest.raises(CalledMeanwhile) as raised:
+    with pytest.raises(RollConflict) as raised:
         called(event, {first: SICK})
     assert raised.value.now == {first.pk: "present"}
     assert event.attendances.get(person=first).presence == Presence.PRESENT
@@ -157,9 +159,9 @@ def test_at_a_reception_the_roll_is_who_received_voters(
 
 
 def test_a_stranger_calls_no_roll(town: Township, deputies: list[Person]) -> None:
-    roll = Call(marks={deputies[0].pk: HERE}, seen={})
+    roll = SubmittedRoll(marks={deputies[0].pk: HERE}, seen={})
     with pytest.raises(NotAllowed):
-        call(event=a_session(town).event, roll=roll, by=Author(user=1, name="别人"))
+        save_roll(event=a_session(town).event, roll=roll, by=Author(user=1, name="别人"))
     assert not Attendance.objects.exists()
 
 

@@ -7,15 +7,21 @@ from datetime import date
 import pytest
 
 from daibiao.demo.builders import a_county, a_deputy, a_township
-from daibiao.entries.actions import ChangedMeanwhile, NotRight, SentForm, change_row, register_row
-from daibiao.entries.blanks import How, blank_of
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.known import Known
-from daibiao.entries.showing import texts_of
-from daibiao.entries.stepping import take
-from daibiao.entries.versions import seal
+from daibiao.entries.actions import (
+    EditConflict,
+    InvalidForm,
+    SubmittedForm,
+    change_row,
+    register_row,
+)
+from daibiao.entries.blanks import InputType, get_form_field
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.known import TownLookups
+from daibiao.entries.showing import build_form_texts
+from daibiao.entries.stepping import apply_step
+from daibiao.entries.versions import digest_fields
 from daibiao.matters.steps import WORKFLOWS, step_of
-from daibiao.matters.steps.step import Step, StepGone
+from daibiao.matters.steps.step import Step, StepUnavailable
 from daibiao.matters.steps.suggestions import SuggestionState
 from daibiao.registers.author import Author, NotAllowed
 from tests.support.step_inputs import ACTS, OF_AN_OPINION, WAYS
@@ -36,56 +42,58 @@ BEGUN = {
     },
     "disputes": {"found_on": "2025-11-01", "kind": "neighbour"},
 }
-WORDS = {How.UNIT: "农业农村办"}
+WORDS = {InputType.UNIT: "农业农村办"}
 
 
 @pytest.fixture
-def known() -> Known:
+def known() -> TownLookups:
     town = a_township(county=a_county())
     for name in ("王建国", *(f"代表{n}" for n in "甲乙丙丁")):
         a_deputy(town, name)
-    return Known(town, 2025)
+    return TownLookups(town, 2025)
 
 
-def a_matter(slug: str, known: Known, *, is_draft: bool = False) -> BookRow:
-    form = SentForm(slug=slug, texts=BEGUN[slug], today=TODAY, is_draft=is_draft)
+def a_matter(slug: str, known: TownLookups, *, is_draft: bool = False) -> RegisterRow:
+    form = SubmittedForm(slug=slug, texts=BEGUN[slug], today=TODAY, is_draft=is_draft)
     return register_row(form=form, known=known, by=BY)
 
 
 def answers(slug: str, step: Step, on: date = TODAY) -> dict[str, str]:
     """What somebody fills in who fills in only what must be."""
-    words, filled = WORDS | {How.DAY: on.isoformat()}, {}
-    for name in step.asks:
-        blank = blank_of(slug, name)
+    words, filled = WORDS | {InputType.DAY: on.isoformat()}, {}
+    for name in step.required_fields:
+        blank = get_form_field(slug, name)
         choices = blank.column.choices
         filled[name] = str(choices.values[0]) if choices else words.get(blank.how, "见附件")
     return filled
 
 
-def go(entry: BookRow, step: Step, known: Known, on: date = TODAY, **changed: str) -> None:
+def go(
+    entry: RegisterRow, step: Step, known: TownLookups, on: date = TODAY, **changed: str
+) -> None:
     if entry.slug == "opinions" and step.verb in OF_AN_OPINION:
         OF_AN_OPINION[step.verb](entry.row, on)
         entry.row.refresh_from_db()
         return
     texts = answers(entry.slug, step, on) | changed
-    seen = seal(texts_of(entry, known))
-    form = SentForm(slug=entry.slug, texts=texts, today=on, seen=seen)
-    take(entry=entry, step=step, form=form, known=known, by=BY)
+    seen = digest_fields(build_form_texts(entry, known))
+    form = SubmittedForm(slug=entry.slug, texts=texts, today=on, seen=seen)
+    apply_step(entry=entry, step=step, form=form, known=known, by=BY)
     entry.row.refresh_from_db()
 
 
-def state(entry: BookRow) -> str:
+def state(entry: RegisterRow) -> str:
     return WORKFLOWS[entry.slug].state_of(entry.row)
 
 
 def way_to(slug: str, wanted: Step) -> list[Step]:
     """The shortest way from a new row to where the step may be taken."""
     course = WORKFLOWS[slug]
-    ways: list[tuple[str, list[Step]]] = [(course.begins, [])]
+    ways: list[tuple[str, list[Step]]] = [(course.initial_state, [])]
     for at, way in ways:
-        if at in wanted.after:
+        if at in wanted.sources:
             return way
-        ways += [(step.to[0], [*way, step]) for step in course.steps if at in step.after]
+        ways += [(step.targets[0], [*way, step]) for step in course.steps if at in step.sources]
     raise AssertionError(wanted)
 
 
@@ -98,13 +106,13 @@ def way_to(slug: str, wanted: Step) -> list[Step]:
         if slug != "suggestions" and (slug, step.verb) != ("bills", "answer")
     ],
 )
-def test_a_step_leads_where_its_table_says(slug: str, step: Step, known: Known) -> None:
+def test_a_step_leads_where_its_table_says(slug: str, step: Step, known: TownLookups) -> None:
     entry = a_matter(slug, known)
-    assert state(entry) == WORKFLOWS[slug].begins
+    assert state(entry) == WORKFLOWS[slug].initial_state
     for before in way_to(slug, step):
         go(entry, before, known)
     go(entry, step, known)
-    assert state(entry) in step.to
+    assert state(entry) in step.targets
 
 
 @pytest.mark.parametrize(
@@ -112,21 +120,21 @@ def test_a_step_leads_where_its_table_says(slug: str, step: Step, known: Known) 
     [
         pytest.param(step, at, id=f"{step.verb}-{at.name}")
         for step in WORKFLOWS["suggestions"].steps
-        for at in step.after
+        for at in step.sources
     ],
 )
 def test_a_step_of_a_suggestion_leads_where_its_table_says(
-    step: Step, at: SuggestionState, known: Known
+    step: Step, at: SuggestionState, known: TownLookups
 ) -> None:
     entry = a_matter("suggestions", known, is_draft=at is SuggestionState.DRAFT)
     for verb in WAYS.get(at, ()):
         _go_by(entry, verb, known)
     assert state(entry) == at
     _go_by(entry, step.verb, known)
-    assert state(entry) in step.to
+    assert state(entry) in step.targets
 
 
-def _go_by(entry: BookRow, verb: str, known: Known) -> None:
+def _go_by(entry: RegisterRow, verb: str, known: TownLookups) -> None:
     if verb in ACTS:
         ACTS[verb](entry.row)
         entry.row.refresh_from_db()
@@ -140,69 +148,75 @@ def a_step(slug: str, verb: str) -> Step:
     return step
 
 
-def test_a_second_press_is_told_that_it_is_done(known: Known) -> None:
+def test_a_second_press_is_told_that_it_is_done(known: TownLookups) -> None:
     entry = a_matter("suggestions", known)
     review = a_step("suggestions", "review")
     go(entry, review, known)
-    with pytest.raises(StepGone):
+    with pytest.raises(StepUnavailable):
         go(entry, review, known, reviewed_on="2025-11-21")
     entry.row.refresh_from_db()
     assert entry.row.reviewed_on == TODAY
 
 
-def test_a_bill_is_listed_when_enough_deputies_have_signed(known: Known) -> None:
+def test_a_bill_is_listed_when_enough_deputies_have_signed(known: TownLookups) -> None:
     texts = BEGUN["bills"] | {"cosponsors": "代表甲、代表乙、代表丙"}
-    entry = register_row(form=SentForm(slug="bills", texts=texts, today=TODAY), known=known, by=BY)
-    with pytest.raises(NotRight) as raised:
+    entry = register_row(
+        form=SubmittedForm(slug="bills", texts=texts, today=TODAY), known=known, by=BY
+    )
+    with pytest.raises(InvalidForm) as raised:
         go(entry, a_step("bills", "list"), known)
     assert "共4位在任代表联名，不到5位" in raised.value.typed.wrong[""].message
     go(entry, a_step("bills", "convert"), known)
     assert state(entry) == "转为代表建议"
 
 
-def test_a_questioning_is_answered_and_not_voted_on(known: Known) -> None:
+def test_a_questioning_is_answered_and_not_voted_on(known: TownLookups) -> None:
     for number in range(5):
         a_deputy(known.township, f"代表第{number}")
-    known = Known(known.township, 2025)
+    known = TownLookups(known.township, 2025)
     names = "、".join(p.name for p in known.persons if p.name != "王建国")
     texts = BEGUN["bills"] | {"kind": "questioning", "proposal": "", "cosponsors": names}
-    entry = register_row(form=SentForm(slug="bills", texts=texts, today=TODAY), known=known, by=BY)
+    entry = register_row(
+        form=SubmittedForm(slug="bills", texts=texts, today=TODAY), known=known, by=BY
+    )
     go(entry, a_step("bills", "list"), known)
     assert state(entry) == "已交受质询机关，待答复"
-    with pytest.raises(StepGone):
+    with pytest.raises(StepUnavailable):
         go(entry, a_step("bills", "adopt"), known)
     go(entry, a_step("bills", "answer"), known)
     assert state(entry) == "受质询机关已答复"
 
 
-def test_nothing_is_written_while_something_is_missing(known: Known) -> None:
+def test_nothing_is_written_while_something_is_missing(known: TownLookups) -> None:
     entry = a_matter("opinions", known)
-    with pytest.raises(NotRight) as raised:
+    with pytest.raises(InvalidForm) as raised:
         go(entry, a_step("opinions", "to-unit"), known, unit=" ")
     assert raised.value.typed.wrong["unit"].message == "请填“办理单位”"
     entry.row.refresh_from_db()
     assert (entry.row.route, entry.row.handed_over_on) == ("", None)
 
 
-def test_what_somebody_else_wrote_meanwhile_is_not_overwritten(known: Known) -> None:
+def test_what_somebody_else_wrote_meanwhile_is_not_overwritten(known: TownLookups) -> None:
     entry = a_matter("suggestions", known)
-    seen = seal(texts_of(entry, known))
-    theirs = SentForm(
+    seen = digest_fields(build_form_texts(entry, known))
+    theirs = SubmittedForm(
         slug="suggestions", texts={"remark": "请代表补充地点"}, today=TODAY, seen=seen
     )
     change_row(entry=entry, form=theirs, known=known, by=BY)
     step = a_step("suggestions", "decline")
-    mine = SentForm(slug="suggestions", texts=answers("suggestions", step), today=TODAY, seen=seen)
-    with pytest.raises(ChangedMeanwhile):
-        take(entry=entry, step=step, form=mine, known=known, by=BY)
+    mine = SubmittedForm(
+        slug="suggestions", texts=answers("suggestions", step), today=TODAY, seen=seen
+    )
+    with pytest.raises(EditConflict):
+        apply_step(entry=entry, step=step, form=mine, known=known, by=BY)
     entry.row.refresh_from_db()
     assert entry.row.remark == "请代表补充地点"
 
 
-def test_who_does_not_write_the_town_takes_no_step(known: Known) -> None:
+def test_who_does_not_write_the_town_takes_no_step(known: TownLookups) -> None:
     entry = a_matter("bills", known)
     step = a_step("bills", "list")
-    form = SentForm(slug="bills", texts=answers("bills", step), today=TODAY)
+    form = SubmittedForm(slug="bills", texts=answers("bills", step), today=TODAY)
     stranger = Author(user=None, name="别镇", townships=frozenset())
     with pytest.raises(NotAllowed):
-        take(entry=entry, step=step, form=form, known=known, by=stranger)
+        apply_step(entry=entry, step=step, form=form, known=known, by=stranger)

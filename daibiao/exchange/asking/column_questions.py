@@ -160,11 +160,11 @@ def _is_free(candidate: Field, sheet: JobSheet, match: Match) -> bool:
 def _is_important(candidate: Field, match: Match) -> bool:
     register = BY_CODE[match.kind.code]
     column = register.column(candidate.name)
-    needed = {register.state, register.title, register.day, *register.needs}
+    needed = {register.state, register.title, register.day, *register.required_for_figures}
     return (
         column.required
         or candidate.name in needed
-        or (candidate.kind in _COUNTED_KINDS and not column.describes)
+        or (candidate.kind in _COUNTED_KINDS and not column.import_hints.ignore_if_unreadable)
     )
 
 

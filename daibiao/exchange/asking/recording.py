@@ -18,7 +18,7 @@ from daibiao.exchange.asking.grouping import GroupedQuestion, GroupedQuestions
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.examining.decisions import NO_VALUE
 from daibiao.exchange.examining.line import Examined
-from daibiao.exchange.examining.piece import Piece
+from daibiao.exchange.examining.piece import PageState
 from daibiao.exchange.examining.question_keys import question_of, written_in
 from daibiao.exchange.examining.verdicts import RowProblem, RowState, SheetVerdict, Verdict
 from daibiao.exchange.importing.jobfiles import Reporter
@@ -56,10 +56,12 @@ class Recorder:
         self._first_rows: dict[str, str] = {}
         self._questions = GroupedQuestions()
 
-    def __call__(self, piece: Piece, lines: Sequence[Examined], states: Sequence[RowState]) -> None:
+    def __call__(
+        self, piece: PageState, lines: Sequence[Examined], states: Sequence[RowState]
+    ) -> None:
         self.reporter.done += len(lines)
-        self.reporter.say(f"核对 {piece.file} {piece.page.sheet}")
-        if piece.book is not None:
+        self.reporter.report_status(f"核对 {piece.file} {piece.page.sheet}")
+        if piece.workbook_id is not None:
             return
         self._collect_questions(piece, lines)
         sheet = self._get_or_create_sheet(piece.file, piece.verdict, dict(piece.page.headings))
@@ -70,7 +72,7 @@ class Recorder:
         ]
         JobRow.objects.bulk_create(rows, batch_size=500)
 
-    def _collect_questions(self, piece: Piece, lines: Sequence[Examined]) -> None:
+    def _collect_questions(self, piece: PageState, lines: Sequence[Examined]) -> None:
         for examined in lines:
             for problem, answered in examined.problems:
                 heading = piece.page.headings.get(problem.field, "")
@@ -180,7 +182,7 @@ def describe_line(line: Line) -> str:
         c for c in BY_CODE[line.register].columns if c.kind not in (Kind.PHONE, Kind.ID_NUMBER)
     )
     words = (format_cell_value(line.register, c.field, line.values.get(c.field)) for c in columns)
-    return " · ".join(word[:MAX_SHOWN_CHARS] for word in (*words, *line.beside) if word)
+    return " · ".join(word[:MAX_SHOWN_CHARS] for word in (*words, *line.unmapped_cells) if word)
 
 
 def format_cell_value(register: str, name: str, value: Any) -> str:

@@ -15,7 +15,7 @@ from daibiao.exchange.examining.verdicts import RowProblem, Verdict
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
-from daibiao.lib.whole_file import write_whole
+from daibiao.lib.whole_file import write_atomically
 from daibiao.reading.lines import Severity
 
 FILE = "文件"
@@ -50,7 +50,7 @@ def write_questions(verdict: Verdict, path: Path) -> None:
         for sheet in file.sheets
         for asked in sheet.problems
     )
-    write_whole(
+    write_atomically(
         path, build_question_workbook(map(question_line, group_questions(verdict)), per_row)
     )
 

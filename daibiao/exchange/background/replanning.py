@@ -16,7 +16,7 @@ from daibiao.exchange.explained.code_tables import expand_codes, may_define_code
 from daibiao.exchange.importing import jobfiles
 from daibiao.exchange.importing.remembering import plans_for
 from daibiao.exchange.importing.retained_workbooks import digest_of
-from daibiao.exchange.importing.running import book_of, with_file_name
+from daibiao.exchange.importing.running import build_workbook_context, with_file_name
 from daibiao.exchange.importing.sources import content_of
 from daibiao.exchange.models import ImportJob, ImportSource, JobState
 from daibiao.exchange.pipeline import SheetReading, read_workbook
@@ -34,14 +34,14 @@ def read_sheet(job: ImportJob, file: str, sheet: str) -> SheetReading:
     paths = {name: jobfiles.folder(job.folder) / stored for name, stored, _ in job.files}
     if job.state not in EDITABLE or file not in paths:
         raise NotNow(CLOSED)
-    book = book_of(ImportContext(job.township, job.year))
+    workbook_context = build_workbook_context(ImportContext(job.township, job.year))
     for name in filter(may_define_codes, paths.keys() - {file}):
         with suppress(UnreadableFile):
-            expand_codes(read(paths[name], called=name).sheets, book.codes)
+            expand_codes(read(paths[name], called=name).sheets, workbook_context.codes)
     library = PlanLibrary(load_plans(job.plans), plans_for(job.township))
     workbook, digest = read(paths[file], called=file), digest_of(paths[file])
     for reading in read_workbook(
-        workbook, with_file_name(book, file), library, file, digest, sheet
+        workbook, with_file_name(workbook_context, file), library, file, digest, sheet
     ):
         return reading
     raise NotNow("文件里没有这张表。")

@@ -37,11 +37,13 @@ AFTER_REGISTER: dict[str, Callable[[ImportContext], list[Draft]]] = {
 }
 ORDER: dict[str, int] = {
     register.slug: place
-    for place, register in enumerate(sorted(REGISTERS, key=lambda register: register.stage))
+    for place, register in enumerate(
+        sorted(REGISTERS, key=lambda register: register.import_hints.stage)
+    )
 }
 
 
 def build(resolved: ResolvedLine) -> list[Draft]:
     """The rows that the line proposes."""
-    usual = build_event_rows if BY_SLUG[resolved.register].happening else plain.build_default
+    usual = build_event_rows if BY_SLUG[resolved.register].event_kind else plain.build_default
     return BUILDERS.get(resolved.register, usual)(resolved)

@@ -127,7 +127,7 @@ def attach_related(resolved: ResolvedLine, draft: Draft) -> Draft:
     register = BY_SLUG[resolved.register]
     for name in many_to_many_columns(register.slug):
         draft.many[name] = resolved.get(name) or ()
-    for name, make in register.parts:
+    for name, make in register.child_parsers:
         answers = (
             answer
             for text in resolved.get(name) or ()
@@ -187,7 +187,7 @@ def build_row(resolved: ResolvedLine, table: type[Model], **more: Any) -> Model:
 
 def build_linked_row(resolved: ResolvedLine, table: type[Model], **more: Any) -> Model:
     """Return `build_row` with the register's links to other rows resolved."""
-    row, connect = build_row(resolved, table, **more), BY_SLUG[resolved.register].connect
+    row, connect = build_row(resolved, table, **more), BY_SLUG[resolved.register].link_related
     if connect is not None:
         connect(row, resolved.context)
     return row

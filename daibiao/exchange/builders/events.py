@@ -108,20 +108,20 @@ def _split_by_person(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
 
 
 def title_of(resolved: ResolvedLine) -> str:
-    entitled = BY_SLUG[resolved.register].entitled
+    entitled = BY_SLUG[resolved.register].default_title
     return entitled(resolved.get) if entitled else resolved.text("event__title")
 
 
 def event_of(resolved: ResolvedLine) -> tuple[Event, Draft]:
     """Return the event and its draft for a register with its own event kind."""
-    kind, deputy = EventKind(BY_SLUG[resolved.register].happening), resolved.get("deputy")
+    kind, deputy = EventKind(BY_SLUG[resolved.register].event_kind), resolved.get("deputy")
     row = build_event(resolved, kind, title_of(resolved))
-    happenings = resolved.context.happenings
-    existing = _find_duplicate(happenings, row, resolved, deputy)
+    event_lookup = resolved.context.event_lookup
+    existing = _find_duplicate(event_lookup, row, resolved, deputy)
     if existing is None and kind in ALSO_AN_ACTIVITY:
-        existing = _find_activity(happenings, row)
+        existing = _find_activity(event_lookup, row)
     if existing is None:
-        existing = _find_attendance_event(happenings, row) or _find_corrected(resolved, row)
+        existing = _find_attendance_event(event_lookup, row) or _find_corrected(resolved, row)
     event, draft = _draft_event(resolved, row, existing)
     if deputy is not None:
         resolved.context.reporters[resolved.context.uid(event) or 0] = (
@@ -134,16 +134,18 @@ def activity_event(resolved: ResolvedLine) -> tuple[Event, Draft, bool]:
     """Return an activity's event, its draft, and whether another register already has it."""
     kind = resolved.text("kind")
     row = build_event(resolved, EventKind.ACTIVITY, resolved.text("event__title"))
-    happenings = resolved.context.happenings
+    event_lookup = resolved.context.event_lookup
     other = (
-        _find_training_or_inspection(happenings, row, kind) if kind in ALSO_AN_ACTIVITY else None
+        _find_training_or_inspection(event_lookup, row, kind) if kind in ALSO_AN_ACTIVITY else None
     )
     existing = (
-        other or _find_duplicate(happenings, row, resolved, None) or _find_corrected(resolved, row)
+        other
+        or _find_duplicate(event_lookup, row, resolved, None)
+        or _find_corrected(resolved, row)
     )
     existing = existing or find_roll_call_event(resolved, row)
     event, draft = _draft_event(resolved, row, existing, fills=other is not None)
-    happenings.already_recorded.add((id(event), "activity"))
+    event_lookup.already_recorded.add((id(event), "activity"))
     resolved.context.organisers.setdefault(
         resolved.context.uid(event) or 0, resolved.text("organiser")
     )
@@ -156,11 +158,11 @@ def attendance_event(resolved: ResolvedLine) -> tuple[Event, Draft]:
     row = build_event(resolved, EventKind.OTHER, title)
     if row.standing == Standing.VOID:
         row.standing = Standing.CONFIRMED
-    existing = resolved.context.happenings.attended(row.held_on, title)
+    existing = resolved.context.event_lookup.attended(row.held_on, title)
     if existing is None and row.held_on is None and session_number(title):
         # the year suffices until the session register gives the day
         row.held_on, row.month_only = date(resolved.context.year, 1, 1), True
-        existing = resolved.context.happenings.attended(row.held_on, title)
+        existing = resolved.context.event_lookup.attended(row.held_on, title)
     existing = existing or find_earlier_event(resolved, row)
     if existing is None and is_congress(title):
         row.kind = EventKind.SESSION
@@ -187,10 +189,10 @@ def build_event(resolved: ResolvedLine, kind: EventKind, title: str) -> Event:
 
 
 def _find_duplicate(
-    happenings: EventLookup, row: Event, resolved: ResolvedLine, deputy: Person | None
+    event_lookup: EventLookup, row: Event, resolved: ResolvedLine, deputy: Person | None
 ) -> Event | None:
     """An event of the same kind that this line repeats."""
-    for event in happenings.on(row.held_on, EventKind(row.kind)):
+    for event in event_lookup.on(row.held_on, EventKind(row.kind)):
         if plain(event.title) != plain(row.title) or not is_the_same(event.standing, row.standing):
             continue
         if _same_place(event, row) and _has_same_holder(event, resolved, deputy):
@@ -216,8 +218,8 @@ def _find_corrected(resolved: ResolvedLine, row: Event) -> Event | None:
     """Return the stored event that this row corrects, if the first pass found one."""
     context = resolved.context
     event = context.events.get(resolved.corrected(row) or 0)
-    if event is not None and event not in context.happenings.on(row.held_on):
-        context.happenings.also_on(row.held_on, event)
+    if event is not None and event not in context.event_lookup.on(row.held_on):
+        context.event_lookup.also_on(row.held_on, event)
     return event
 
 
@@ -227,28 +229,28 @@ def _same_place(event: Event, row: Event) -> bool:
     return plain(event.place) == plain(row.place)
 
 
-def _find_activity(happenings: EventLookup, row: Event) -> Event | None:
+def _find_activity(event_lookup: EventLookup, row: Event) -> Event | None:
     """Return an unclaimed activity that records this training or inspection, or None."""
-    event = happenings.titled(row.held_on, row.title, EventKind.ACTIVITY)
+    event = event_lookup.titled(row.held_on, row.title, EventKind.ACTIVITY)
     if event is None or event.standing != row.standing:
         return None
     return event
 
 
-def _find_attendance_event(happenings: EventLookup, row: Event) -> Event | None:
+def _find_attendance_event(event_lookup: EventLookup, row: Event) -> Event | None:
     """Return an event known so far only from an attendance list, or None."""
     also = (EventKind.SESSION,) if row.kind == EventKind.SESSION else ()
-    for event in happenings.on(row.held_on, EventKind.OTHER, *also):
+    for event in event_lookup.on(row.held_on, EventKind.OTHER, *also):
         if are_similar_titles(event.title, row.title) or (
             is_congress(event.title) and is_congress(row.title)
         ):
             return event
-    undated = happenings.numbered(row.title, EventKind.OTHER)
+    undated = event_lookup.numbered(row.title, EventKind.OTHER)
     if undated is None and also:
-        undated = happenings.numbered(row.title, EventKind.SESSION)
+        undated = event_lookup.numbered(row.title, EventKind.SESSION)
     if undated is None or not has_no_day(undated):
         return None
-    happenings.also_on(row.held_on, undated)
+    event_lookup.also_on(row.held_on, undated)
     return undated
 
 
@@ -258,18 +260,18 @@ def has_no_day(event: Event) -> bool:
     return day is None or (event.month_only and (day.month, day.day) == (1, 1))
 
 
-def _find_training_or_inspection(happenings: EventLookup, row: Event, kind: str) -> Event | None:
+def _find_training_or_inspection(event_lookup: EventLookup, row: Event, kind: str) -> Event | None:
     """The training or inspection of that day that has no activity yet."""
     free = [
         event
-        for event in happenings.on(row.held_on, EventKind(kind))
+        for event in event_lookup.on(row.held_on, EventKind(kind))
         if event.standing == row.standing
     ]
-    titled = happenings.titled(row.held_on, row.title, EventKind(kind))
+    titled = event_lookup.titled(row.held_on, row.title, EventKind(kind))
     if titled is not None and titled in free:
         return titled
     placed = [event for event in free if _same_place(event, row)]
-    free = [e for e in placed if (id(e), "activity") not in happenings.already_recorded]
+    free = [e for e in placed if (id(e), "activity") not in event_lookup.already_recorded]
     return free[0] if len(free) == 1 and row.standing == Standing.CONFIRMED else None
 
 
@@ -278,6 +280,6 @@ def _draft_event(
 ) -> tuple[Event, Draft]:
     draft = resolved.draft(row, existing, fills=fills)
     if existing is None:
-        resolved.context.happenings.add(row)
+        resolved.context.event_lookup.add(row)
         return row, draft
     return existing, draft

@@ -41,7 +41,7 @@ def _split_by_day(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
     """A copy of the line for each of its days, where the register wants it: 9月9日、9月23日."""
     register = BY_SLUG[resolved.register]
     days = resolved.values.get(register.day)
-    if not register.each_day or not isinstance(days, tuple):
+    if not register.import_hints.row_per_date or not isinstance(days, tuple):
         yield resolved
         return
     yield from (replace(resolved, values=resolved.values | {register.day: day}) for day in days)

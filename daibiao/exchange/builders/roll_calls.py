@@ -132,7 +132,7 @@ def is_unrecorded(resolved: ResolvedLine, row: Event, known: Event | None) -> bo
     if (known is not None and known.kind != EventKind.OTHER) or activity_kind(row.title) is None:
         return False
     context = resolved.context
-    others = context.happenings.on(row.held_on, *ACTIVITY_EVENT_KINDS)
+    others = context.event_lookup.on(row.held_on, *ACTIVITY_EVENT_KINDS)
     return all(context.uid(other) in context.roll_calls for other in others)
 
 
@@ -146,7 +146,7 @@ def find_earlier_event(resolved: ResolvedLine, row: Event) -> Event | None:
             return call.event
     that_day = {
         event.pk: event
-        for event in resolved.context.happenings.on(row.held_on, *ACTIVITY_EVENT_KINDS)
+        for event in resolved.context.event_lookup.on(row.held_on, *ACTIVITY_EVENT_KINDS)
     }
     source = resolved.source
     imported = ImportedRow.objects.filter(
@@ -162,11 +162,12 @@ def find_earlier_event(resolved: ResolvedLine, row: Event) -> Event | None:
 
 def find_roll_call_event(resolved: ResolvedLine, row: Event) -> Event | None:
     """Return that day's activity known only from a matrix (by title if several), or None."""
-    happenings = resolved.context.happenings
+    event_lookup = resolved.context.event_lookup
     unclaimed = [
         event
-        for event in happenings.on(row.held_on, EventKind.ACTIVITY)
-        if (id(event), "activity") not in happenings.already_recorded and _is_from_roll_call(event)
+        for event in event_lookup.on(row.held_on, EventKind.ACTIVITY)
+        if (id(event), "activity") not in event_lookup.already_recorded
+        and _is_from_roll_call(event)
     ]
     same = [event for event in unclaimed if are_similar_titles(event.title, row.title)]
     return next(iter(same or (unclaimed if len(unclaimed) == 1 else ())), None)

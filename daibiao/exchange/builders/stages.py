@@ -36,7 +36,7 @@ def _has_unique_titles(slug: str) -> bool:
     """Whether a title names one matter: 接待制度 hangs in every home, 学习 is held often."""
     register = BY_SLUG[slug]
     in_a_home = any(column.required and column.kind is Kind.HOME for column in register.columns)
-    return not (register.happening or in_a_home)
+    return not (register.event_kind or in_a_home)
 
 
 def _share_most_titles(pages: list[Page], slug: str) -> bool:

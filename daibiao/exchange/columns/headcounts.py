@@ -9,14 +9,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from daibiao.catalogue import BY_SLUG, HAPPENINGS
+from daibiao.catalogue import BY_SLUG, EVENT_REGISTERS
 from daibiao.events.models import Presence
 from daibiao.exchange.columns.match import Match
 from daibiao.lib import amounts
 from daibiao.lib.items import numbered
 from daibiao.lib.names import read_names
 from daibiao.lib.surnames import is_named_like_them, may_be_names
-from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.lib.tidy import is_nothing, remove_spaces
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import NAME_COLUMNS_FACT, Line, Page, RowKind, Standing
 from daibiao.reading.subjects import registers_named_by
@@ -168,7 +168,7 @@ def _named_attendance_page(page: Page, match: Match, rows: Sequence[Sequence[Any
 
 def is_absentee_list(title: str) -> bool:
     """Whether the title lists only absentees, so that the events are recorded elsewhere."""
-    return bool(_WHO_STAYED_AWAY.search(squeezed(title)))
+    return bool(_WHO_STAYED_AWAY.search(remove_spaces(title)))
 
 
 def headcount_page(
@@ -178,7 +178,7 @@ def headcount_page(
     if match.kind.slug == ATTENDANCE.slug and not match.matrix:
         return _group_counts_page(page, match, rows) or _named_attendance_page(page, match, rows)
     is_about = _ATTENDANCE_TITLE.search(title) or ATTENDANCE.slug in registers_named_by(title)
-    if match.kind.slug not in HAPPENINGS or match.matrix or not is_about:
+    if match.kind.slug not in EVENT_REGISTERS or match.matrix or not is_about:
         return None
     columns: dict[str, list[int]] = {name: [] for name, _ in _ROLE_PATTERNS}
     read_as = {heading: name for name, heading in match.headings.items() if name in columns}
@@ -247,11 +247,11 @@ def _group_counts_page(page: Page, match: Match, rows: Sequence[Sequence[Any]]) 
 
 
 def _attendance_role(heading: Heading) -> str:
-    if squeezed(heading.text).endswith("率"):
+    if remove_spaces(heading.text).endswith("率"):
         return ""
     for words in (heading.text, heading.parent or ""):
         for name, pattern in _ROLE_PATTERNS:
-            if pattern.search(squeezed(words)):
+            if pattern.search(remove_spaces(words)):
                 return name
     return ""
 

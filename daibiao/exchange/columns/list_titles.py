@@ -24,7 +24,7 @@ def add_title_values(values: dict[str, Any], match: Match, title: str, town: str
     register = BY_CODE[match.kind.code]
     if register.is_roll:
         return _parse_roll_title(title, town) | values
-    if not register.is_named_above:
+    if not register.is_titled_by_section:
         return values
     if register.title in match.columns:  # 责任人 over many groups leads none of them
         return {name: value for name, value in values.items() if name != "leader"}

@@ -28,7 +28,7 @@ class Match:
     """A register and its columns; `rest` holds the unassigned columns.
 
     `guessed` fields were inferred from their cells; `user_columns` were chosen by a user. In a
-    matrix, `rest` holds the entry columns and `beside` the other unassigned ones.
+    matrix, `rest` holds the entry columns and `row_headings` the other unassigned ones.
     `content_columns` are not read, but a value there makes its row a record.
     """
 
@@ -36,7 +36,7 @@ class Match:
     columns: dict[str, int] = dataclasses.field(default_factory=dict)
     headings: dict[str, Heading] = dataclasses.field(default_factory=dict)
     rest: list[Heading] = dataclasses.field(default_factory=list)
-    beside: list[Heading] = dataclasses.field(default_factory=list)
+    row_headings: list[Heading] = dataclasses.field(default_factory=list)
     guessed: list[str] = dataclasses.field(default_factory=list)
     user_columns: dict[str, Heading] = dataclasses.field(default_factory=dict)
     score: float = 0.0

@@ -32,7 +32,7 @@ from daibiao.exchange.tables.title_kinds import (
 from daibiao.exchange.tables.titles import parse_title
 from daibiao.lib.names import read_name
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading import cells
 from daibiao.reading.clauses import clauses_of
 from daibiao.reading.colloquial import formalize_heading
@@ -74,10 +74,12 @@ _EVENT_WORD = re.compile(r"次会议|人代会|培训|视察|调研|执法检查
 _DATES = (Kind.DATE, Kind.MONTH)
 
 
-def parse_surroundings(place: TableRegion, match: Match, book: WorkbookContext) -> dict[str, Any]:
+def parse_surroundings(
+    place: TableRegion, match: Match, workbook: WorkbookContext
+) -> dict[str, Any]:
     """Return the field values that the text around a table gives every row."""
     above = place.sheet.rows[place.above : place.header.row]
-    values = parse_title(match.kind, place.title, place.tab, book)
+    values = parse_title(match.kind, place.title, place.tab, workbook)
     if home := home_of_sheet(match, place):
         values |= home
     if _SECTION.match(place.subtitle):  # 一、票决通过（7项） over a header of its own
@@ -88,8 +90,10 @@ def parse_surroundings(place: TableRegion, match: Match, book: WorkbookContext) 
     traits = yes_no_in_title(match.kind, place.title)
     values |= {name: value for name, value in traits.items() if name not in match.columns}
     values = parse_title_choices(match.kind, place.title, {*match.columns, *values}) | values
-    book = replace(book, year=values.get("_year", book.year))  # 1月征集 under 2024年民生实事
-    values = parse_text_above(match, above, place.tab or place.sheet.name, book) | values
+    workbook = replace(
+        workbook, year=values.get("_year", workbook.year)
+    )  # 1月征集 under 2024年民生实事
+    values = parse_text_above(match, above, place.tab or place.sheet.name, workbook) | values
     if (day := match.kind.day) and day not in {*match.columns, *values}:
         below = [
             row
@@ -97,10 +101,12 @@ def parse_surroundings(place: TableRegion, match: Match, book: WorkbookContext) 
             if _is_signature_row(row)
         ]
         values |= {
-            name: value for name, value in parse_labelled_values(match, below, book) if name == day
+            name: value
+            for name, value in parse_labelled_values(match, below, workbook)
+            if name == day
         }
-    if sibling_rows(place.header, book):  # 水利供水 beside 电力网络: each part is of one kind
-        parts = fuzzy_choice_in(match.kind, squeezed(place.sheet.name))
+    if sibling_rows(place.header, workbook):  # 水利供水 beside 电力网络: each part is of one kind
+        parts = fuzzy_choice_in(match.kind, remove_spaces(place.sheet.name))
         values = {n: code for n, code in parts.items() if n not in match.columns} | values
     return values
 
@@ -131,39 +137,45 @@ def home_of_sheet(match: Match, place: TableRegion) -> dict[str, str]:
 
 
 def parse_text_above(
-    match: Match, above: Sequence[Sequence[Any]], tab: str, book: WorkbookContext
+    match: Match, above: Sequence[Sequence[Any]], tab: str, workbook: WorkbookContext
 ) -> dict[str, Any]:
     """Return values for the fields without a column, and `_month` if the title names one."""
-    values = dict(parse_labelled_values(match, above, book))
+    values = dict(parse_labelled_values(match, above, workbook))
     title = _title(above)
     day = match.kind.day
     if day and day not in match.columns and day not in values:
-        if when := day_in(title, book.year) or date_from_tab(tab, book.year):
+        if when := day_in(title, workbook.year) or date_from_tab(tab, workbook.year):
             values[day] = when
-    elif day in match.columns and (month := default_month(squeezed(tab), title, book.year)):
+    elif day in match.columns and (
+        month := default_month(remove_spaces(tab), title, workbook.year)
+    ):
         values["_month"] = month
     values |= {
-        name: value for name, value in parse_dates_above(match, above, book) if name not in values
+        name: value
+        for name, value in parse_dates_above(match, above, workbook)
+        if name not in values
     }
     values = dict(_deadlines_above(match, above)) | values
-    values |= village_in(match, f"{title} {tab}", book) or village_in(match, book.called, book)
-    person = _person_from_tab(match, squeezed(tab)) or _person_from_tab(
+    values |= village_in(match, f"{title} {tab}", workbook) or village_in(
+        match, workbook.called, workbook
+    )
+    person = _person_from_tab(match, remove_spaces(tab)) or _person_from_tab(
         match, _AFTER_DEPUTY_NAME.sub("", title)
     )
-    values |= person or _person_from_tab(match, _deputy_in_title(title, book))
-    values = add_title_values(values, match, title, book.town)
-    bare = title.split(" ", maxsplit=1)[0].removeprefix(book.town)
-    for text in (f"{title} {tab}", tab, bare, fallback_name(title, tab, book.called)):
+    values |= person or _person_from_tab(match, _deputy_in_title(title, workbook))
+    values = add_title_values(values, match, title, workbook.town)
+    bare = title.split(" ", maxsplit=1)[0].removeprefix(workbook.town)
+    for text in (f"{title} {tab}", tab, bare, fallback_name(title, tab, workbook.called)):
         values = exact_choice_in(match.kind, text, {*match.columns, *values}) | values
     values = state_from_tab(match.kind, tab) | values
     last = next((str(value) for row in reversed(above) for value in row if value), "")
-    if _NUMBERED.match(squeezed(last)):  # 二、群众实用技术培训 over a table of its own
-        values = fuzzy_choice_in(match.kind, _NUMBERED.sub("", squeezed(last))) | values
+    if _NUMBERED.match(remove_spaces(last)):  # 二、群众实用技术培训 over a table of its own
+        values = fuzzy_choice_in(match.kind, _NUMBERED.sub("", remove_spaces(last))) | values
     return {name: value for name, value in values.items() if name not in match.columns}
 
 
 def _deadlines_above(match: Match, above: Sequence[Sequence[Any]]) -> Iterator[tuple[str, Any]]:
-    texts = [squeezed(cell) for row in above for cell in row if isinstance(cell, str)]
+    texts = [remove_spaces(cell) for row in above for cell in row if isinstance(cell, str)]
     term = next(filter(None, map(find_reply_period, texts)), None)
     due = [f.name for f in _unassigned_fields(match) if f.kind is Kind.DATE and is_due(f.heading)]
     if term and len(due) == 1:
@@ -171,7 +183,7 @@ def _deadlines_above(match: Match, above: Sequence[Sequence[Any]]) -> Iterator[t
 
 
 def parse_dates_above(
-    match: Match, above: Sequence[Sequence[Any]], book: WorkbookContext
+    match: Match, above: Sequence[Sequence[Any]], workbook: WorkbookContext
 ) -> Iterator[tuple[str, Any]]:
     """Yield (field, date) for steps dated above the table: 1月22日统一交办."""
     texts = [cell for row in above for cell in row if isinstance(cell, str)]
@@ -180,12 +192,12 @@ def parse_dates_above(
         for question, answer in clause.answers:
             labels = {plain(question), formalize_heading(plain(question))}
             field = next((field for field in days if labels & field.words), None)
-            if field is not None and (day := parse_date_text(answer, book.year)) is not None:
+            if field is not None and (day := parse_date_text(answer, workbook.year)) is not None:
                 yield field.name, day
 
 
 def parse_labelled_values(
-    match: Match, above: Sequence[Sequence[Any]], book: WorkbookContext
+    match: Match, above: Sequence[Sequence[Any]], workbook: WorkbookContext
 ) -> Iterator[tuple[str, Any]]:
     """Values that labels over a table give every row: 发放时间：2025年1月10日, not 填报时间."""
     days = []  # 开会日期 over who was paid for it
@@ -200,11 +212,11 @@ def parse_labelled_values(
             field = field or _roll_event_field(match, text)
             if (
                 field is not None
-                and (value := _parse_value(field, label, text, book.year)) is not None
+                and (value := _parse_value(field, label, text, workbook.year)) is not None
             ):
                 yield field.name, value
             elif field is None and _DATE_LABEL.search(word) and not is_due(word):
-                days += [day] if (day := parse_date_text(text, book.year)) is not None else []
+                days += [day] if (day := parse_date_text(text, workbook.year)) is not None else []
     day_field = next((f for f in _unassigned_fields(match) if f.name == match.kind.day), None)
     if day_field is not None and len(days) == 1:
         yield day_field.name, days[0]
@@ -266,7 +278,7 @@ def _title(above: Sequence[Sequence[Any]]) -> str:
     words = [t for t in texts if not is_fill_in(t) and not _NOTE_PREFIX.match(t.strip())]
     named = (_ROLL_TITLE.search, ROLL_WITH_EVENT.match)
     titles = (t for t in words if not _LABEL.search(t) or any(is_one(t) for is_one in named))
-    return " ".join(map(squeezed, titles))
+    return " ".join(map(remove_spaces, titles))
 
 
 def _texts_without_filing_date(row: Sequence[Any]) -> Iterator[str]:
@@ -280,11 +292,11 @@ def _texts_without_filing_date(row: Sequence[Any]) -> Iterator[str]:
         label = plain(value)
 
 
-def village_in(match: Match, text: str, book: WorkbookContext) -> dict[str, Any]:
+def village_in(match: Match, text: str, workbook: WorkbookContext) -> dict[str, Any]:
     """The village whose sheet it is, where the rows have no column for it."""
     fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.VILLAGE]
     words = text.split()
-    named = [one for one in book.villages if one in text or _VILLAGE.sub("", one) in words]
+    named = [one for one in workbook.villages if one in text or _VILLAGE.sub("", one) in words]
     return {fields[0]: named[0]} if len(fields) == 1 and len(named) == 1 else {}
 
 
@@ -299,10 +311,10 @@ def _person_from_tab(match: Match, tab: str) -> dict[str, Any]:
     return {fields[0]: name} if name and len(fields) == 1 and may_be_a_name(name.text) else {}
 
 
-def _deputy_in_title(title: str, book: WorkbookContext) -> str:
+def _deputy_in_title(title: str, workbook: WorkbookContext) -> str:
     """Return the deputy's name in 石盘村代表罗秀兰2025年走访记录, or ""."""
-    bare = squeezed(title).removeprefix(book.town)
-    village = next((name for name in book.villages if bare.startswith(name)), "")
+    bare = remove_spaces(title).removeprefix(workbook.town)
+    village = next((name for name in workbook.villages if bare.startswith(name)), "")
     bare = bare.removeprefix(village)
     named = _DEPUTY_IN_TITLE.match(bare)
     return named[1] if named else _AFTER_DEPUTY_NAME.sub("", bare) * bool(village)

@@ -52,14 +52,14 @@ def identify(source: PreparedSheet, plan: TablePlan) -> TablePlan | None:
         plan, table, kind = _detect_presets(source, plan)
     except PlanError:  # the range is no table
         return None
-    blocks, choice = _choose_register(table, kind, source.book)
+    blocks, choice = _choose_register(table, kind, source.workbook)
     plan = replace(plan, blocks=blocks)
     plan.alternatives = [kind.code for kind in choice.nearest]
     if choice.match is None or is_event_tally(choice.match):
         plan.status, plan.reason = "unknown", unread_page(table.place, choice).why
         return plan if table.place.has_content else None
     plan.register = choice.match.kind.code
-    plan.columns = list(_column_plans(table, plan, choice.match, source.book))
+    plan.columns = list(_column_plans(table, plan, choice.match, source.workbook))
     if _group_participants(table, plan, choice.match):
         return complete(source, plan)
     return _detect_rules(source, plan, table)
@@ -75,9 +75,9 @@ def complete(source: PreparedSheet, plan: TablePlan) -> TablePlan:
     else:
         table = shape(source, plan)
     match = match_as(
-        kind, table.parts(plan.blocks)[0].headings, table.place.body, source.book.hints
+        kind, table.parts(plan.blocks)[0].headings, table.place.body, source.workbook.hints
     )
-    columns = list(_merge_columns(plan, list(_column_plans(table, plan, match, source.book))))
+    columns = list(_merge_columns(plan, list(_column_plans(table, plan, match, source.workbook))))
     is_whole = plan.rules is not None and columns == plan.columns
     return plan if is_whole else _detect_rules(source, replace(plan, columns=columns), table)
 
@@ -100,7 +100,7 @@ def _detect_rules(source: PreparedSheet, plan: TablePlan, table: Shaped) -> Tabl
     plan, rules = replace(plan, feeds=[]), RuleSet(disabled=plan.disabled)
     builder = PageBuilder(source, plan, table, rules)
     for feed, match in detect_related(builder) if plan.related and not table.forms else ():
-        feed.columns = list(_column_plans(table, plan, match, source.book))
+        feed.columns = list(_column_plans(table, plan, match, source.workbook))
         plan.feeds.append(feed)
     build_pages(builder)
     feeds = [feed for feed in plan.feeds if f"related:{feed.register}" in rules.applied]
@@ -111,7 +111,7 @@ def _detect_presets(
     source: PreparedSheet, plan: TablePlan
 ) -> tuple[TablePlan, Shaped, RegisterSchema | None]:
     """Return the plan with its presets, the reshaped table, and the register of its splits."""
-    table, hints = cut_table(source, plan), source.book.hints
+    table, hints = cut_table(source, plan), source.workbook.hints
     headings = table.place.header.headings
     register = plan.register or hints.register(headings) or ""
     chosen = {column.name for column in plan.columns if column.origin == "user"}
@@ -120,7 +120,7 @@ def _detect_presets(
     ]
     presets = PRESET_LABELS.keys() - {*plan.disabled}
     protected = list(headings) if plan.steps else protected
-    table = reshape(table, source.book, presets, protected)
+    table = reshape(table, source.workbook, presets, protected)
     splits, kind = detect_splits(table, hints, schemas_by_code().get(register))
     split = split_sentences(table, splits)
     allowed = SPLIT_CLAUSES in presets and plan.header_size
@@ -130,15 +130,15 @@ def _detect_presets(
 
 
 def _choose_register(
-    table: Shaped, kind: RegisterSchema | None, book: WorkbookContext
+    table: Shaped, kind: RegisterSchema | None, workbook: WorkbookContext
 ) -> tuple[Blocks, Choice]:
     written = table.before_presets
     unchanged = written.headings == table.place.header.headings
-    rows = table.place.body + (sibling_rows(written, book) if unchanged else [])
+    rows = table.place.body + (sibling_rows(written, workbook) if unchanged else [])
 
     def choose(how: Blocks) -> Choice:
         heads = (written.headings, table.parts(how)[0].headings)
-        return resolve_register(kind, heads, rows, table.name, book.hints)
+        return resolve_register(kind, heads, rows, table.name, workbook.hints)
 
     if len(table.parts("beside")) > 1:
         return "beside", choose("beside")
@@ -149,13 +149,13 @@ def _choose_register(
 
 
 def _column_plans(
-    table: Shaped, plan: TablePlan, first: Match, book: WorkbookContext
+    table: Shaped, plan: TablePlan, first: Match, workbook: WorkbookContext
 ) -> Iterator[ColumnPlan]:
     """Yield the use of every column; `first` is the match of the first block."""
     parts, rows = table.parts(plan.blocks), table.place.body
-    matches = [first, *(match_as(first.kind, p.headings, rows, book.hints) for p in parts[1:])]
+    matches = [first, *(match_as(first.kind, p.headings, rows, workbook.hints) for p in parts[1:])]
     for match in matches:
-        assign_villages(match, rows, book.villages)
+        assign_villages(match, rows, workbook.villages)
         _find_full_text(match)
     for name, heading in table.columns(plan.blocks).items():
         block = next((at for at, part in enumerate(parts) if heading in part.headings), None)
@@ -163,7 +163,7 @@ def _column_plans(
         fields = {column: field for field, column in match.columns.items()}
         use = fields.get(heading.column) or (EXTRA if block is None else _other_use(match, heading))
         column = ColumnPlan(name, use, "user", block=block or 0)
-        if book.hints.field(match.kind.code, heading) is None:
+        if workbook.hints.field(match.kind.code, heading) is None:
             column.origin = "content" if use in match.guessed else "heading"
         yield column
 
@@ -190,7 +190,7 @@ def _group_participants(table: Shaped, plan: TablePlan, match: Match) -> bool:
     register, names = BY_CODE[match.kind.code], table.columns(plan.blocks)
     keys = [c.name for c in plan.columns if c.use in (register.day, register.title)]
     people = [c for c in plan.columns if c.name.endswith(("代表", "姓名"))]
-    countable = register.happening and match.kind.field("present") in match.open
+    countable = register.event_kind and match.kind.field("present") in match.open
     if not countable or plan.presets or len(keys) != 2 or len(people) != 1:
         return False
     groups = defaultdict[tuple[str, ...], list[str]](list)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 
 CONTENTS = "目录页，只列了各表的名称，不用导入"
 # a title, a header and a signature stand around them
@@ -18,8 +18,8 @@ def is_table_of_contents(sheet: Sheet, sheets: Sequence[Sheet]) -> bool:
     """Whether nearly every row names another sheet, and nearly all sheets are named."""
     if len(sheet.rows) > MAX_ROWS:
         return False
-    others = {squeezed(other.name) for other in sheets if other is not sheet}
-    lines = [{squeezed(str(cell)) for cell in row} for row in sheet.rows if any(row)]
+    others = {remove_spaces(other.name) for other in sheets if other is not sheet}
+    lines = [{remove_spaces(str(cell)) for cell in row} for row in sheet.rows if any(row)]
     named = [name for line in lines for name in others if any(name in cell for cell in line)]
     names_all = MIN_NAMED_SHEETS <= len({*named}) >= len(others) - 1
     is_titled = any(word in f"{sheet.name}{sheet.rows[:1]}" for word in ("目录", "索引"))

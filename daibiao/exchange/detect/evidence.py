@@ -76,7 +76,7 @@ def find_doubts(
     lines = [line for page in pages for line in islice(page.lines, SAMPLE_LINES)]
     if not lines:
         return []
-    doubts = [*_impossible_values(lines, source.book.year), *_overruled_headings(plan)]
+    doubts = [*_impossible_values(lines, source.workbook.year), *_overruled_headings(plan)]
     return [*_ownership_doubts(source, plan, lines, roster), *doubts]
 
 
@@ -89,7 +89,7 @@ def _ownership_doubts(
             plan.first_row - 1, 0 if plan.layout in ("table", "sideways") else 2
         )
     ]
-    title = plan.fingerprint.title or f"{source.book.called} {source.tab}"
+    title = plan.fingerprint.title or f"{source.workbook.called} {source.tab}"
     headings = " ".join(column.name for column in plan.columns)
     names = deputy_names(lines)
     is_roster = slug == "deputies"
@@ -103,7 +103,7 @@ def _ownership_doubts(
     if other and not (names and known * 2 > len(names)) and slug != "party-support":
         yield f"表里写着“{other[0]}”，像是其他单位的表"
         return
-    around = f"{source.book.called} {source.tab} {above} {rows[:1]}"
+    around = f"{source.workbook.called} {source.tab} {above} {rows[:1]}"
     if _names_congress(around) or (names and known >= MIN_DEPUTY_SHARE * len(names)):
         return
     if roster.exists and not is_roster and len(names) >= MIN_NAMES and not known:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from daibiao.catalogue import BY_SLUG, HAPPENINGS, REGISTERS
+from daibiao.catalogue import BY_SLUG, EVENT_REGISTERS, REGISTERS
 from daibiao.exchange.columns.headcounts import headcount_page
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.logs import detect_log
@@ -28,13 +28,13 @@ MIN_NAMED_SHARE = 0.8
 _KIND = "kind"
 _DISSOLVED = "dissolved_on"
 _PARTY_REGISTER = "party-support"  # the meetings of the party's committee, whatever they are called
-_MIXED = frozenset(register.slug for register in REGISTERS if register.mixed)
+_MIXED = frozenset(register.slug for register in REGISTERS if register.import_hints.shares_sheet)
 
 
 def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, Match]]:
     """Yield the plan of each related register, still without columns, and its best match."""
     primary, headings, rows = builder.match(), builder.parts[0].headings, builder.place.body
-    hints = builder.book.hints
+    hints = builder.workbook.hints
     names = {heading.column: name for name, heading in builder.columns.items()}
     if log := detect_log(primary, headings, rows, builder.table.name, hints):
         yield RelatedPlan(log[0].kind.code, log[1]), log[0]
@@ -128,12 +128,12 @@ def embedded_registers(
     if field is None or _KIND not in outer.columns:
         return
     words_there = words_under(rows, outer.columns[_KIND])
-    for register in HAPPENINGS.values():
-        if register.second and register.second.slug == outer.kind.slug:
+    for register in EVENT_REGISTERS.values():
+        if register.general_register and register.general_register.slug == outer.kind.slug:
             words = {
                 word
                 for word in words_there
-                if match_choice_codes(field.choices, word) == (register.second.kind,)
+                if match_choice_codes(field.choices, word) == (register.general_register.kind,)
             }
             secondary = (
                 match_as(schemas_by_code()[register.code], headings, rows) if words else None

@@ -183,9 +183,9 @@ def _answered_questions(rows: Sequence[Sequence[Any]], column: int) -> list[str]
             )
         ]
     frequency = Counter(question for questions in asked_in_each for question in {*questions})
-    fewest = max(MIN_REPEATS, MIN_QUESTION_SHARE * len(texts))
+    minimum = max(MIN_REPEATS, MIN_QUESTION_SHARE * len(texts))
     return [
-        question for question, times in frequency.items() if times >= fewest or is_known(question)
+        question for question, times in frequency.items() if times >= minimum or is_known(question)
     ]
 
 

@@ -47,13 +47,13 @@ def detect(source: PreparedSheet) -> list[TablePlan]:
         return [unread_plan(sheet, reason)]
     if source.foreign:
         return [unread_plan(sheet, source.towns_note, ask=True)]
-    headers = find_headers(sheet.rows, source.book.hints)
+    headers = find_headers(sheet.rows, source.workbook.hints)
     title = title_text(sheet.rows, 0, headers[0].row) if headers else ""
     if reason := election_skip_reason(
-        title, source.tab, source.book.called
+        title, source.tab, source.workbook.called
     ) or obsolete_skip_reason(title, source.tab):
         return [unread_plan(sheet, reason)]
-    is_form = sheet.name in source.book.papers or are_forms(sheet.rows, headers)
+    is_form = sheet.name in source.workbook.papers or are_forms(sheet.rows, headers)
     plans = _forms(source) if is_form else []
     if plans := plans or (list(_sideways(source)) if has_row_headings(sheet.rows) else []):
         return plans
@@ -84,7 +84,7 @@ def _other_layouts(
 ) -> list[TablePlan]:
     """Try the rarer layouts on a sheet in which no known header starts a register."""
     sheet, rows = source.sheet, source.sheet.rows
-    if is_unwanted(sheet, source.book):
+    if is_unwanted(sheet, source.workbook):
         return [unread_plan(sheet, UNWANTED)]
     totals = is_summary_table(rows) or any(plan.reason == TOTALS for plan in unknown)
     plans = _fixed_layout(source, "months")
@@ -98,7 +98,7 @@ def _other_layouts(
         plans = list(_upright(source, [header]))
     if plans or unknown:
         return plans or unknown
-    page = describe_unknown_sheet(sheet, source.book, source.tab)
+    page = describe_unknown_sheet(sheet, source.workbook, source.tab)
     return [replace(unread_plan(sheet, page.why, ask=bool(page.top)), alternatives=[*page.nearest])]
 
 
@@ -128,7 +128,7 @@ def _sideways(source: PreparedSheet) -> Iterator[TablePlan]:
     for start, end in sideways_ranges(sheet):
         turned, titles, offset = transpose(sheet, start, end)
         first = next(at for at in range(start, end) if at not in titles and any(sheet.rows[at]))
-        headers = headers_of(turned, offset, sheet, source.book.hints)
+        headers = headers_of(turned, offset, sheet, source.workbook.hints)
         for at, header in enumerate(headers):
             bare = TablePlan(
                 layout="sideways",

@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.catalogue import HAPPENINGS
+from daibiao.catalogue import EVENT_REGISTERS
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.kinds.jobs import ONLY_TOTALS
 from daibiao.lib.surnames import may_be_a_name
@@ -38,15 +38,15 @@ def is_summary_table(rows: Sequence[Sequence[Any]]) -> bool:
                 value for line in sample[at + 1 :] for value in line[months[0] : months[-1] + 1]
             ]
             return _are_numbers(below)
-    beside = [row for row in sample if row and _is_month(row[0])]
-    return len(beside) >= MIN_ENTRIES and _are_numbers(
-        [value for row in beside for value in row[1:]]
+    month_rows = [row for row in sample if row and _is_month(row[0])]
+    return len(month_rows) >= MIN_ENTRIES and _are_numbers(
+        [value for row in month_rows for value in row[1:]]
     )
 
 
 def is_event_tally(match: Match) -> bool:
     """Whether events have a count instead of a date: 接待次数 beside a home."""
-    if match.kind.slug not in HAPPENINGS or match.matrix or match.kind.day in match.columns:
+    if match.kind.slug not in EVENT_REGISTERS or match.matrix or match.kind.day in match.columns:
         return False
     return any(_HOW_OFTEN.search(heading.spellings[-1]) for heading in match.unknown_headings)
 

@@ -43,7 +43,7 @@ def explain_non_table(sheet: Sheet) -> str:
     return OPTIONS if _OPTION_SHEET_NAME.fullmatch(sheet.name.strip()) and is_short else ""
 
 
-def describe_unknown_sheet(sheet: Sheet, book: WorkbookContext, tab: str) -> Page:
+def describe_unknown_sheet(sheet: Sheet, workbook: WorkbookContext, tab: str) -> Page:
     """Return the page of a sheet without a known header, trying its widest row as one."""
     if why := explain_non_table(sheet):
         return Page(sheet.name, None, why)
@@ -51,18 +51,18 @@ def describe_unknown_sheet(sheet: Sheet, book: WorkbookContext, tab: str) -> Pag
     widest = max(range(len(rows)), key=lambda at: sum(v not in ("", None) for v in rows[at]))
     header = read_header(sheet.rows, widest)
     title = f"{title_text(sheet.rows, 0, widest)} {tab or sheet.name}"
-    nearest = choose(header.headings, rows[widest + 1 :], title, book.hints).nearest
+    nearest = choose(header.headings, rows[widest + 1 :], title, workbook.hints).nearest
     codes = tuple(kind.code for kind in nearest)
     why = TOTALS if is_summary_table(rows) else UNKNOWN
     return Page(sheet.name, None, why, top=top_of(sheet), nearest=codes)
 
 
-def is_unwanted(sheet: Sheet, book: WorkbookContext) -> bool:
+def is_unwanted(sheet: Sheet, workbook: WorkbookContext) -> bool:
     """Whether a user chose never to import tables with this header."""
-    if not book.hints:
+    if not workbook.hints:
         return False
-    headers = find_headers(sheet.rows[: hints.MAX_HINTED_HEADER_ROW], book.hints)
-    return any(book.hints.register(header.headings) == hints.LEFT_OUT for header in headers)
+    headers = find_headers(sheet.rows[: hints.MAX_HINTED_HEADER_ROW], workbook.hints)
+    return any(workbook.hints.register(header.headings) == hints.LEFT_OUT for header in headers)
 
 
 def unread_page(place: TableRegion, choice: Choice) -> Page:

@@ -96,7 +96,7 @@ class ImportContext:
 
     def _load_events(self) -> None:
         events = list(Event.objects.filter(township=self.township).select_related("home"))
-        self.happenings = EventLookup(events)
+        self.event_lookup = EventLookup(events)
         reports = DeputyReport.objects.filter(event__township=self.township)
         self.reporters: dict[int, int] = dict(reports.values_list("event", "deputy"))
         held_by = Activity.objects.filter(event__township=self.township)
@@ -137,7 +137,7 @@ class ImportContext:
 
     def attended(self, day: date, occasion: str) -> Event | None:
         """Return the event of that day that a subsidy list refers to, or None."""
-        return self.happenings.attended(day, occasion)
+        return self.event_lookup.attended(day, occasion)
 
     def knows_group(self, name: str) -> bool:
         return any(plain(name) == plain(known) for known in self.groups)
@@ -218,7 +218,7 @@ class ImportContext:
             for name in [name for name, draft in matters.items() if draft.row is row]:
                 del matters[name]
         if isinstance(row, Event):
-            self.happenings.remove(row)
+            self.event_lookup.remove(row)
         elif isinstance(row, Person):
             self.people.remove(row)
         elif isinstance(row, Home):

@@ -39,7 +39,7 @@ CHILD_IDENTITY: dict[type[Model], tuple[str, ...]] = {
 def identity_of(table: type[Model]) -> tuple[str, ...]:
     """Return the fields that identify a row of the table, which follow no relations."""
     register = register_of(table)
-    return register.identity if register else CHILD_IDENTITY.get(table, ())
+    return register.import_hints.identity if register else CHILD_IDENTITY.get(table, ())
 
 
 def part_of_key(value: Any) -> Any:

@@ -10,7 +10,7 @@ from daibiao.reading.lines import Line
 
 
 @dataclass(frozen=True, slots=True)
-class Pile:
+class ParsedTable:
     """``lines`` may be walked more than once."""
 
     file: str

@@ -133,7 +133,11 @@ class Overlay:
 
     @cached_property
     def uses(self) -> list[tuple[str, str]]:
-        cross = [(CROSS, "每格一条记录")] if self.register and self.register.crossed else []
+        cross = (
+            [(CROSS, "每格一条记录")]
+            if self.register and self.register.import_hints.matrix_field
+            else []
+        )
         return [*USE_LABELS.items(), *cross, *self.fields]
 
     @property
@@ -210,7 +214,7 @@ class Overlay:
 
     def _add_words(self, view: ColumnView, rows: dict[int, Any]) -> None:
         register, use = self.register, view.plan.use
-        name = register.crossed if register and use == CROSS else use
+        name = register.import_hints.matrix_field if register and use == CROSS else use
         if register is None or name not in dict(self.fields):
             return
         kind, labels = register.column(name).kind, labels_of(register.code, name)

@@ -16,7 +16,7 @@ from daibiao.exchange.examining.shared_words import mark_of_word
 from daibiao.exchange.merge.questions import ANSWERS as MERGE_ANSWERS
 from daibiao.exchange.merge.questions import KEEP_RECORD
 from daibiao.lib import dates
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading import cells
 from daibiao.reading.context_guessing import CONTENT_COLUMNS
 from daibiao.reading.formatting import FLAGS, labels_of
@@ -215,7 +215,9 @@ def mark_of(line: Line) -> str:
 def mark_of_cell(line: Line, problem: Problem) -> str:
     """Return a mark that outlasts changes to the row's other cells; empty if it has no identity."""
     register = BY_CODE[line.register]
-    names = sorted({*register.identity, register.title, register.day} & line.values.keys())
+    names = sorted(
+        {*register.import_hints.identity, register.title, register.day} & line.values.keys()
+    )
     if len(names) < MIN_NAMES or (register.day not in names and not problem.text):
         return ""
     text = repr(
@@ -227,14 +229,14 @@ def mark_of_cell(line: Line, problem: Problem) -> str:
 
 def parse_reply(reply: str, line: Line, problem: Problem) -> Decision:
     """Return the decision that a user's reply expresses, or WAIT."""
-    word = squeezed(reply).rstrip("。.").lower()
+    word = remove_spaces(reply).rstrip("。.").lower()
     if not word:
         return WAIT
     if word in SKIP_WORDS:
         return Decision(DecisionKind.SKIP)
     if word in KEEP_WORDS:
         return Decision(DecisionKind.KEEP)
-    if word in ACCEPT_WORDS or word == squeezed(str(problem.suggestion)).lower():
+    if word in ACCEPT_WORDS or word == remove_spaces(str(problem.suggestion)).lower():
         taken = problem.suggestion is not None or problem.code in NO_VALUE
         return Decision(DecisionKind.TAKE, problem.suggestion) if taken else WAIT
     if word in STANDINGS:

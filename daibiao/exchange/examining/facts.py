@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from daibiao.exchange.builders.common import ResolvedLine
-from daibiao.lib.dates import Day
+from daibiao.lib.dates import PartialDate
 from daibiao.people.kinds.mandates import EndReason
 from daibiao.reading.lines import INHERITED_FIELDS_FACT
 from daibiao.reading.years import to_date_or_month
@@ -78,7 +78,7 @@ def _apply_by_election(resolved: ResolvedLine, value: Any) -> None:
 
 def complete_date(value: Any, year: int) -> Any:
     """Return a remark's date, in `year` if it names none; None without a month."""
-    if not isinstance(value, Day) or value.month is None:
+    if not isinstance(value, PartialDate) or value.month is None:
         return None
     return to_date_or_month(value, value.year or year)
 

@@ -159,10 +159,10 @@ class PlainLines:
         many = recipe.listed(line.values) if recipe.lists else {}
         if many is None or (row := recipe.row(line.values)) is None:
             return None
-        if line.beside:  # what no field can hold stays readable
+        if line.unmapped_cells:  # what no field can hold stays readable
             attributes = vars(row)
             attributes[recipe.remark] = "；".join(
-                filter(None, (attributes[recipe.remark], *line.beside))
+                filter(None, (attributes[recipe.remark], *line.unmapped_cells))
             )
         if recipe.derive is not None:
             recipe.derive(row)
@@ -187,13 +187,16 @@ class PlainLines:
             many_to_many_columns(register.slug),
         )
         if (
-            register.happening
-            or register.parts
+            register.event_kind
+            or register.child_parsers
             or register.slug in self.context.stages
             or BUILDERS.get(register.slug) not in SINGLE_ROW_BUILDERS
             or any(register.column(name).kind is not Kind.PERSONS for name in lists)
             or any(column.implied_by for column in register.columns)
-            or any(column.named_in or name not in {*fields, *lists} for name, column, _ in named)
+            or any(
+                column.import_hints.home_named_in or name not in {*fields, *lists}
+                for name, column, _ in named
+            )
             or not all(isinstance(rule, Check) for rule in rules)
             or factories
             or remark not in fields
@@ -232,7 +235,7 @@ class PlainLines:
             derive=register.derive,
             asks_all=all(rule in checks for rule in hard_rules_of(table)),
             lists=dict.fromkeys(lists, find_people),
-            connect=register.connect,
+            connect=register.link_related,
             household=register.title if BUILDERS.get(register.slug) is build_visits else "",
         )
 

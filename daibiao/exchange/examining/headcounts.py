@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
-from daibiao.catalogue import BY_CODE, HAPPENINGS
+from daibiao.catalogue import BY_CODE, EVENT_REGISTERS
 from daibiao.reading.known.events import are_similar_titles, is_congress
 from daibiao.reading.lines import Line, Severity
 from daibiao.reading.values import as_text, first_of, last_of
@@ -16,8 +16,8 @@ from daibiao.reading.values import as_text, first_of, last_of
 PRESENT = "present"
 PRESENT_FIELD_BY_SLUG = {
     slug: column
-    for slug, register in HAPPENINGS.items()
-    for column, number in register.roll
+    for slug, register in EVENT_REGISTERS.items()
+    for column, number in register.attendance_fields
     if number == PRESENT
 }
 HEAD_COUNTS = frozenset({"attendance", *PRESENT_FIELD_BY_SLUG})

@@ -30,7 +30,7 @@ _OWN_VILLAGE = {
     register.slug: column.field
     for register in REGISTERS
     for column in register.columns
-    if column.of_person
+    if column.import_hints.from_person
 }
 PLACES = ("event__place", "event__home", "home", "village", "address")
 _GONE = re.compile(
@@ -63,15 +63,18 @@ def find_person(lookup: Lookup, column: Column) -> None:
         _check_roster_namesakes(lookup, column, _as_name(value))
         return
     if isinstance(value, tuple | list) and not isinstance(value, Name):
-        if column.several:
+        if column.import_hints.allows_several:
             find_persons(lookup, column)
             return
         value, *others = value
-        if column.others_in:  # looked up when its turn comes
-            listed = lookup.values.get(column.others_in) or ()
+        if column.import_hints.overflow_field:  # looked up when its turn comes
+            listed = lookup.values.get(column.import_hints.overflow_field) or ()
             listed = (listed,) if isinstance(listed, str | Name) else listed
-            lookup.values[column.others_in], others = (*others, *listed), []
-        if column.field in BY_SLUG[lookup.slug].identity and BY_SLUG[lookup.slug].happening:
+            lookup.values[column.import_hints.overflow_field], others = (*others, *listed), []
+        if (
+            column.field in BY_SLUG[lookup.slug].import_hints.identity
+            and BY_SLUG[lookup.slug].event_kind
+        ):
             persons = [_resolve_name(lookup, column, _as_name(other)) for other in others]
             lookup.facts[OTHERS] = (
                 column.field,
@@ -129,7 +132,11 @@ def _resolve_name(lookup: Lookup, column: Column, name: Name) -> Person | None:
         )
     elif match.several:
         _ask_person(lookup, column, name, match)
-    elif match is NOBODY and column.may_have_left and _is_a_name(lookup, column, name):
+    elif (
+        match is NOBODY
+        and column.import_hints.allows_former_deputy
+        and _is_a_name(lookup, column, name)
+    ):
         message = f"现任名册中没有{column.heading}“{name.text}”，按原代表登记"
         lookup.add_problem(Severity.REPAIRED, "former_deputy", message, column.field)
         return lookup.context.former(name.text)
@@ -151,7 +158,7 @@ def _match_name(lookup: Lookup, column: Column, name: Name) -> FoundPerson:
     match = exactly or people.find(_without_post(lookup, name.text), _hints(lookup, name))
     # 邓成友 has left, and 邓成贵 sits there still
     # whom the remark calls no deputy is none, however near the name comes to that of one
-    is_other = column.may_have_left or bool(_NO_DEPUTY.search(lookup.remark))
+    is_other = column.import_hints.allows_former_deputy or bool(_NO_DEPUTY.search(lookup.remark))
     return NOBODY if match.repaired and is_other else match
 
 
@@ -219,7 +226,7 @@ def _resolve_without_roster(lookup: Lookup, column: Column, name: Name) -> Perso
 
 
 def _must_be_known(lookup: Lookup, column: Column) -> bool:
-    signed = BY_SLUG[lookup.slug].signed_by == column.field
+    signed = BY_SLUG[lookup.slug].import_hints.deputy_field == column.field
     return column.required or column.field in GROUP_FIELDS or signed
 
 
@@ -233,10 +240,10 @@ def _hints(lookup: Lookup, name: Name) -> PersonHints:
     if (column := _OWN_VILLAGE.get(lookup.slug)) and isinstance(lookup.values.get(column), Village):
         own.append(lookup.values[column])
     # 所在村：大田坝村 is that person's own
-    parted_cells = [cell.partition("：") for cell in line.beside]
+    parted_cells = [cell.partition("：") for cell in line.unmapped_cells]
     at_home = (text for heading, _, text in parted_cells if _RESIDENCE_HEADING.search(heading))
     own += [village for text in at_home for village in villages.named_in(text)]
-    places = (*(as_text(line.values.get(name)) for name in PLACES), *line.beside)
+    places = (*(as_text(line.values.get(name)) for name in PLACES), *line.unmapped_cells)
     near = [village for place in places for village in villages.named_in(place)]
     return PersonHints(
         own=tuple(village for village in own if village is not None),
@@ -284,7 +291,7 @@ def _report_not_found(lookup: Lookup, column: Column, name: Name) -> None:
         lookup.add_problem(
             Severity.DOUBTFUL, "deputy_name_unclear", message, column.field, choices=choices
         )
-    elif BY_SLUG[register].signed_by == column.field and lookup.context.has_roster:
+    elif BY_SLUG[register].import_hints.deputy_field == column.field and lookup.context.has_roster:
         message = f"{named}不在代表名册中：不是代表的人提出的不是代表建议，这一行不登记"
         lookup.add_problem(Severity.WRONG, "signer_not_deputy", message, column.field)
     elif _must_be_known(lookup, column):

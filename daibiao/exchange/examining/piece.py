@@ -20,17 +20,17 @@ from daibiao.reading.lines import Line, Page, Problem, Severity
 
 
 @dataclass(slots=True)
-class Piece:
+class PageState:
     """One page of one file, with its verdict.
 
-    For a stored workbook that is read again, `book` is its index, and `rows` maps each row to
-    examine to whether it is already written.
+    For a stored workbook that is read again, `workbook_id` is its index, and `rows` maps each row
+    to examine to whether it is already written.
     """
 
     file: str
     page: Page
     verdict: SheetVerdict
-    book: int | None = None
+    workbook_id: int | None = None
     rows: dict[int, bool] | None = None
 
     @property
@@ -64,7 +64,7 @@ class Piece:
         return self.rows is not None and self.rows[row]
 
 
-def drop_redundant_logs(pieces: Iterable[Piece]) -> list[Piece]:
+def drop_redundant_logs(pieces: Iterable[PageState]) -> list[PageState]:
     """Return the pieces without log-derived ones whose register has its own table."""
     every, remaining = list(pieces), []
     fields_by_slug: dict[str, set[str]] = {}
@@ -83,13 +83,13 @@ def drop_redundant_logs(pieces: Iterable[Piece]) -> list[Piece]:
     return remaining
 
 
-def _supplies_members(piece: Piece, fields_by_slug: dict[str, set[str]]) -> bool:
+def _supplies_members(piece: PageState, fields_by_slug: dict[str, set[str]]) -> bool:
     """Whether the piece gives the members that the group table itself lacks."""
     who = {"members", "member"}
     return piece.slug == "groups" and fields_by_slug[piece.slug].isdisjoint(who)
 
 
-def release_rows(pieces: Iterable[Piece]) -> None:
+def release_rows(pieces: Iterable[PageState]) -> None:
     """Let plain tables free their rows on the next pass, which is the last."""
     sources = [piece.page.source for piece in pieces]
     tables = [

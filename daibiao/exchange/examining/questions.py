@@ -22,7 +22,7 @@ from daibiao.reading.values import as_text
 from daibiao.registers.columns import Kind
 from daibiao.registers.register import Register
 from daibiao.registers.rule_validation import value_at
-from daibiao.registers.rules import Among, Check, Once, Rule
+from daibiao.registers.rules import Check, ListLengthRule, Rule, UniqueRule
 from daibiao.registers.standing import Standing
 
 AS_WRITTEN_EVIDENCE = "没有更准的记录，先按写的数登记"
@@ -78,7 +78,10 @@ class Questions:
         head = self.heads.find_elsewhere(resolved.register, line)
         if head is None or head.came is None:
             return None
-        return head.came, f"{BY_SLUG[head.slug].also[0]}：{head.title}实到{head.came}人"
+        return (
+            head.came,
+            f"{BY_SLUG[head.slug].import_hints.aliases[0]}：{head.title}实到{head.came}人",
+        )
 
     def _check_rules(self, line: Line, resolved: ResolvedLine) -> Iterator[Problem]:
         """Yield a question for each broken register rule; the reader has checked the sums."""
@@ -95,14 +98,14 @@ class Questions:
                 yield _problem_for_rule(rule, row, line)
 
     def _is_broken(self, register: Register, rule: Rule, resolved: ResolvedLine, row: Any) -> bool:
-        if isinstance(rule, Once):
+        if isinstance(rule, UniqueRule):
             return self._is_duplicate(register, rule, resolved, row)
-        if isinstance(rule, Among):
+        if isinstance(rule, ListLengthRule):
             return not rule.holds(row, len(resolved.get(rule.listed) or ()))
         return isinstance(rule, Check) and not rule.holds(row)
 
     def _is_duplicate(
-        self, register: Register, rule: Once, resolved: ResolvedLine, row: Any
+        self, register: Register, rule: UniqueRule, resolved: ResolvedLine, row: Any
     ) -> bool:
         """Whether another fact, imported now or stored, has the same unique key."""
         key = tuple(value_at(row, path) for path in rule.same)
@@ -124,7 +127,7 @@ class Questions:
         return bool(others) and not is_known
 
     def _load_recorded(
-        self, register: Register, rule: Once, context: ImportContext
+        self, register: Register, rule: UniqueRule, context: ImportContext
     ) -> SourcesByKey:
         """What earlier imports and the desk have written, with the lines it was read from."""
         if rule.code not in self.known_facts:
@@ -163,14 +166,15 @@ def import_rules(slug: str) -> tuple[Rule, ...]:
     return tuple(
         rule
         for rule in BY_SLUG[slug].rules
-        if isinstance(rule, Among | Check) or (isinstance(rule, Once) and rule.unlike)
+        if isinstance(rule, ListLengthRule | Check)
+        or (isinstance(rule, UniqueRule) and rule.unlike)
     )
 
 
 def _problem_for_rule(rule: Rule, row: Any, line: Line) -> Problem:
     name = rule.fields[0]
     advice = (rule.advice or None, rule.evidence.format(row=row) or None)
-    return Problem(Severity.DOUBTFUL, rule.code, rule.words(row), name, line.cell(name), *advice)
+    return Problem(Severity.DOUBTFUL, rule.code, rule.describe(row), name, line.cell(name), *advice)
 
 
 @cache
@@ -202,7 +206,7 @@ def _check_required(line: Line, resolved: ResolvedLine) -> list[Problem]:
 
 
 def _missing_value_problem(line: Line, register: str, name: str) -> Problem:
-    suggestion, why = BY_SLUG[register].column(name).suggested
+    suggestion, why = BY_SLUG[register].column(name).import_hints.suggested
     why = "" if name in line.facts.get(POSSIBLY_UNREAD_FACT, ()) else why
     words = f"没有写{_heading(line, name)}"
     if BY_SLUG[register].is_roll and (day := line.values.get("event__held_on")):

@@ -54,13 +54,13 @@ def resolve(
     for name, column, look_up in columns:
         if lookup.values.get(name) is not None:
             look_up(lookup, column)
-        elif column.named_in:
+        elif column.import_hints.home_named_in:
             _resolve_home_from_text(lookup, column)
-    if register.happening:
+    if register.event_kind:
         _check_event(lookup)
     elif _standing(register, line) is Standing.CONFIRMED:
         _ask_about_future_date(lookup, register)
-    if lookup.lost or lookup.unmatched or line.beside:
+    if lookup.lost or lookup.unmatched or line.unmapped_cells:
         _keep_in_remark(lookup, remark)
     if slug in context.stages and register.day not in line.columns:
         lookup.facts["undated"] = True
@@ -75,7 +75,7 @@ def resolve(
 
 def _standing(register: Register, line: Line) -> Standing:
     """The standing of the rows; only what takes place on a day can be put off."""
-    takes_place = register.happening or register.day in _TAKES_PLACE
+    takes_place = register.event_kind or register.day in _TAKES_PLACE
     takes_longer = line.standing is LineStanding.POSTPONED and not takes_place
     return Standing.CONFIRMED if takes_longer else STANDINGS[line.standing]
 
@@ -118,7 +118,9 @@ def reference_columns(code: str) -> tuple[Register, tuple[tuple[str, Column, Res
     Villages come first, because they help to distinguish homes and persons.
     """
     register = BY_CODE[code]
-    columns = [c for c in register.columns if c.kind in RESOLVERS and not c.in_words]
+    columns = [
+        c for c in register.columns if c.kind in RESOLVERS and not c.import_hints.stored_as_text
+    ]
     columns.sort(key=lambda column: list(RESOLVERS).index(column.kind))
     remark = next((c.field for c in register.columns if c.field in REMARKS), "")
     return register, tuple((c.field, c, RESOLVERS[c.kind]) for c in columns), remark
@@ -126,7 +128,12 @@ def reference_columns(code: str) -> tuple[Register, tuple[tuple[str, Column, Res
 
 def _keep_in_remark(lookup: Lookup, name: str) -> None:
     """Append the text that no field can hold to the remark."""
-    parts = [as_text(lookup.values.get(name)), *lookup.lost, *lookup.unmatched, *lookup.line.beside]
+    parts = [
+        as_text(lookup.values.get(name)),
+        *lookup.lost,
+        *lookup.unmatched,
+        *lookup.line.unmapped_cells,
+    ]
     lookup.values[name] = "；".join(part for part in parts if part)
 
 
@@ -216,7 +223,7 @@ def _create_placeholder_home(lookup: Lookup, name: str, text: str) -> Home | Non
 def _resolve_home_from_text(lookup: Lookup, column: Column) -> None:
     """Find the home that the purpose of a payment names: 永胜村代表之家买书柜."""
     name = column.field
-    match = _A_HOME_BEGINS.match(as_text(lookup.line.values.get(column.named_in)))
+    match = _A_HOME_BEGINS.match(as_text(lookup.line.values.get(column.import_hints.home_named_in)))
     if match is None or lookup.values.get(name) is not None or name in lookup.line.columns:
         return
     if home := lookup.context.homes.find(match[1]) or _create_placeholder_home(

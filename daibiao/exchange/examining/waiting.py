@@ -22,7 +22,9 @@ UNCLEAR_VALUE_CODES = frozenset(
 )
 # a list of leave is understood as a whole or not at all
 WHOLE_SHEET_REGISTERS = frozenset(register.slug for register in REGISTERS if register.is_roll)
-DEPENDENT_REGISTERS = frozenset(register.slug for register in REGISTERS if register.leans_on)
+DEPENDENT_REGISTERS = frozenset(
+    register.slug for register in REGISTERS if register.import_hints.depends_on
+)
 MAY_WAIT = DEPENDENT_REGISTERS | {"deputies"}
 
 
@@ -30,13 +32,13 @@ MAY_WAIT = DEPENDENT_REGISTERS | {"deputies"}
 class WaitingLine:
     """A waiting line; if it is `written`, only its empty fields may be filled later.
 
-    `book` is the index of its stored workbook, or None for a new upload.
+    `workbook_id` is the index of its stored workbook, or None for a new upload.
     """
 
     source: Source
     register: str
     written: bool
-    book: int | None = None
+    workbook_id: int | None = None
 
 
 @dataclass(slots=True)
@@ -48,7 +50,7 @@ class WaitingTracker:
     _dependent: list[tuple[str, WaitingLine]] = field(default_factory=list)
 
     def note(
-        self, register: str, examined: Examined, state: RowState, book: int | None = None
+        self, register: str, examined: Examined, state: RowState, workbook_id: int | None = None
     ) -> None:
         if state is RowState.IGNORED:
             return
@@ -57,7 +59,7 @@ class WaitingTracker:
         if not waits and register not in MAY_WAIT:
             return
         written = state not in (RowState.DOUBTFUL, RowState.WRONG)
-        line = WaitingLine(examined.source, register, written, book)
+        line = WaitingLine(examined.source, register, written, workbook_id)
         if waits:
             self.lines.append(line)
         elif register == "deputies" and (group := examined.line.values.get("group")):
@@ -105,7 +107,7 @@ def _is_dependency_empty(register: str, context: ImportContext) -> bool:
         "households": context.households,
         "deputies": context.seats,
     }
-    return not known[BY_SLUG[register].leans_on]
+    return not known[BY_SLUG[register].import_hints.depends_on]
 
 
 def group_by_workbook(lines: Iterable[WaitingLine]) -> dict[str | int, list[list[Any]]]:
@@ -113,9 +115,9 @@ def group_by_workbook(lines: Iterable[WaitingLine]) -> dict[str | int, list[list
 
     The key is the index of a stored workbook, or the file name of a new one.
     """
-    books: dict[str | int, list[list[Any]]] = {}
+    by_workbook: dict[str | int, list[list[Any]]] = {}
     for line in lines:
         entry = [line.source.sheet, line.register, line.source.line, line.written]
-        book = line.source.file if line.book is None else line.book
-        books.setdefault(book, []).append(entry)
-    return books
+        workbook_id = line.source.file if line.workbook_id is None else line.workbook_id
+        by_workbook.setdefault(workbook_id, []).append(entry)
+    return by_workbook

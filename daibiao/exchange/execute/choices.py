@@ -89,7 +89,7 @@ class Choices:
         for at, column in self._columns.items():
             word = cell_text(row, at)
             if column.use == REMARK and word and at not in apart:
-                line.beside += (f"{column.name}：{word}",)
+                line.unmapped_cells += (f"{column.name}：{word}",)
             elif columns.get(column.use) == at and word in self._meanings[at]:
                 values[column.use] = self._meanings[at][word]
         line.values = {n: value for n, value in (line.values | values).items() if value is not None}

@@ -29,10 +29,10 @@ class PageBuilder:
     def __init__(
         self, source: PreparedSheet, plan: TablePlan, table: Shaped, rules: RuleSet | None = None
     ) -> None:
-        self.source, self.book, self.plan, self.table = source, source.book, plan, table
+        self.source, self.workbook, self.plan, self.table = source, source.workbook, plan, table
         self.rules = rules or RuleSet(plan.rules or (), plan.disabled)
         self.parts, self.columns = table.parts(plan.blocks), table.columns(plan.blocks)
-        self.choices = Choices(plan, table, source.book.year)
+        self.choices = Choices(plan, table, source.workbook.year)
         self.place = self.choices.rewrite_cells()
 
     def match(self, feed: RelatedPlan | None = None, block: int = 0) -> Match:
@@ -55,7 +55,7 @@ class PageBuilder:
             elif column.use == EXTRA and heading.column in headed:
                 match.rest.append(heading)
         if crossed:
-            match.matrix, match.beside, match.rest = "matrix", match.rest, crossed
+            match.matrix, match.row_headings, match.rest = "matrix", match.rest, crossed
         return match if feed else self._with_choices(match, block)
 
     def _other_blocks(self, block: int) -> set[int]:
@@ -76,13 +76,13 @@ class PageBuilder:
         place, header = self.place, self.place.header
         common, sheet = (
             self._title_values(first),
-            use_displayed_dates(place.sheet, first, self.book.year),
+            use_displayed_dates(place.sheet, first, self.workbook.year),
         )
         parser, tables = Matrix if first.matrix else Table, []
         for block, part in enumerate(self.parts):
             match = self.match(feed, block) if block else first
-            values = common | parse_block_time(part, match, self.book.year) | match.constants
-            tables.append(parser(sheet, part, match, self.book, place.end, values))
+            values = common | parse_block_time(part, match, self.workbook.year) | match.constants
+            tables.append(parser(sheet, part, match, self.workbook, place.end, values))
         kinds = title_kinds(place.sheet.rows, place.above, header.row)
         kinds.update(dict.fromkeys(range(header.row, header.row + header.height), RowKind.HEADER))
         kinds.update(tables[0].body.kinds)
@@ -103,9 +103,9 @@ class PageBuilder:
     def _title_values(self, match: Match) -> dict[str, Any]:
         """Return the values that the plan takes from the text around the table."""
         if self.table.forms:
-            values = parse_title(match.kind, "", self.source.tab, self.book)
+            values = parse_title(match.kind, "", self.source.tab, self.workbook)
         else:
-            values = parse_surroundings(self.place, match, self.book)
+            values = parse_surroundings(self.place, match, self.workbook)
         return {n: v for n, v in values.items() if self.rules.use(f"title:{n}", v)}
 
 

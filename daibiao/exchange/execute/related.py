@@ -58,7 +58,7 @@ def _attendance_pages(builder: PageBuilder, page: Page, own: Match) -> list[Page
 def _derived_pages(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
     """Return the page with those that its cells list. Each rule is for another register."""
     generators = {
-        "visits": with_visits(page, own, builder.book),
+        "visits": with_visits(page, own, builder.workbook),
         "equipment": with_furnishings(page, own),
         "activities": with_activities(page, own),
     }

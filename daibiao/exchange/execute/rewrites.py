@@ -45,7 +45,7 @@ class PreparedSheet:
     """
 
     sheet: Sheet
-    book: WorkbookContext
+    workbook: WorkbookContext
     tab: str
     towns_note: str = ""
     foreign: bool = False
@@ -78,7 +78,7 @@ def apply_edits(sheet: Sheet, edits: Sequence[Edit]) -> Sheet:
 
 
 def expand_legends(
-    sheets: list[Sheet], plans: Sequence[SheetPlan], book: WorkbookContext
+    sheets: list[Sheet], plans: Sequence[SheetPlan], workbook: WorkbookContext
 ) -> list[Sheet]:
     """Write out what the workbook explains itself, and note in each plan what took effect."""
     rewrites: dict[str, Callable[[Sequence[Sheet]], Iterable[Sheet]]] = {
@@ -87,7 +87,7 @@ def expand_legends(
         "words": expand_glossaries,
         "colours": copy_colour_keys,
         "legends": expand_legend_sheets,
-        "codes": partial(expand_codes, codes=book.codes),
+        "codes": partial(expand_codes, codes=workbook.codes),
         "short_names": expand_abbreviations,
     }
     for name, rewrite in rewrites.items():
@@ -96,16 +96,18 @@ def expand_legends(
     return sheets
 
 
-def prepare_sheet(sheet: Sheet, plan: SheetPlan, book: WorkbookContext, tab: str) -> PreparedSheet:
+def prepare_sheet(
+    sheet: Sheet, plan: SheetPlan, workbook: WorkbookContext, tab: str
+) -> PreparedSheet:
     """Apply the rewrites that concern one sheet alone."""
     sheet = _choose(plan, "bilingual", sheet, keep_chinese(sheet))
-    ours, note = filter_by_town(sheet, "" if "other_towns" in plan.disabled else book.town)
+    ours, note = filter_by_town(sheet, "" if "other_towns" in plan.disabled else workbook.town)
     sheet = _choose(plan, "other_towns", sheet, ours or sheet)
     labelled, moved = (sheet, {}) if "labels" in plan.disabled else unstack_labels(sheet)
     sheet = _choose(plan, "labels", sheet, labelled)
     sheet = _choose(plan, "header_line", sheet, align_header(sheet))
     records = frozenset(edit.row for edit in plan.edits if edit.action == "record")
-    return PreparedSheet(sheet, book, tab, note, ours is None, moved, records)
+    return PreparedSheet(sheet, workbook, tab, note, ours is None, moved, records)
 
 
 def _choose(plan: SheetPlan, name: str, old: Sheet, new: Sheet) -> Sheet:

@@ -106,7 +106,7 @@ def cut_range(sheet: Sheet, plan: TablePlan) -> Sheet:
 
 def _forms_as_table(source: PreparedSheet, plan: TablePlan) -> Shaped:
     sheet = cut_range(source.sheet, plan)
-    labels = source.book.papers.get(sheet.name, ())
+    labels = source.workbook.papers.get(sheet.name, ())
     if not (forms := form.find_forms(sheet.rows, plan.first_row - 1, len(sheet.rows), labels)):
         raise PlanError("所选范围里没有找到“栏名、内容”左右排的登记表，请修改范围或排法。")
     headings, flat, _ = form.as_table(sheet, forms)
@@ -118,7 +118,7 @@ def _forms_as_table(source: PreparedSheet, plan: TablePlan) -> Shaped:
 
 def reshape(
     table: Shaped,
-    book: WorkbookContext,
+    workbook: WorkbookContext,
     presets: Collection[str],
     protected: Collection[Heading] = (),
 ) -> Shaped:
@@ -129,7 +129,7 @@ def reshape(
     presets = presets if place.header.height and place.header.headings else ()
     sheet, header, applied = apply_presets(place.sheet, place.header, place.end, presets, protected)
     place = replace(place, sheet=sheet, header=header)
-    return replace(table, place=place, name=_table_name(place, book), presets=applied)
+    return replace(table, place=place, name=_table_name(place, workbook), presets=applied)
 
 
 def split_sentences(table: Shaped, splits: Sequence[SentenceSplit]) -> Shaped:
@@ -152,19 +152,21 @@ def split_sentences(table: Shaped, splits: Sequence[SentenceSplit]) -> Shaped:
 def shape(source: PreparedSheet, plan: TablePlan) -> Shaped:
     """Return the table as the plan reshapes it. Raises PlanError."""
     presets = {*(plan.presets or ())} - {*plan.disabled}
-    table = reshape(cut_table(source, plan), source.book, presets)
+    table = reshape(cut_table(source, plan), source.workbook, presets)
     return split_sentences(table, plan.splits if SPLIT_CLAUSES in presets else ())
 
 
-def _table_name(place: TableRegion, book: WorkbookContext) -> str:
+def _table_name(place: TableRegion, workbook: WorkbookContext) -> str:
     """Return the title, with the tab's and the file's name where the title names no register."""
     title = place.title
     if not (place.above and registers_named_by(title)):  # the tab is named after the first table
         title = f"{title} {place.tab or place.sheet.name}"
     if roll := ROLL_WITH_EVENT.match(title):
         return roll[1]  # 签到册：农机培训 is no register of trainings
-    mixed_file = _TWO_SUBJECTS.search(book.called) and len(registers_mentioned_in(book.called)) == 1
-    return title if registers_named_by(title) or mixed_file else f"{book.called} {title}"
+    mixed_file = (
+        _TWO_SUBJECTS.search(workbook.called) and len(registers_mentioned_in(workbook.called)) == 1
+    )
+    return title if registers_named_by(title) or mixed_file else f"{workbook.called} {title}"
 
 
 def _crop(sheet: Sheet, plan: TablePlan) -> Sheet:

@@ -24,9 +24,9 @@ from daibiao.reading.lines import Line, Page, RowKind, UnreadColumn, cell_name
 from daibiao.reading.schemas import schemas_by_code
 
 FIXED_LAYOUTS: dict[str, Callable[[PreparedSheet], Iterable[Page]]] = {
-    "cards": lambda s: read_group_cards(s.sheet, s.book),
-    "chain": lambda s: read_chain(s.sheet, s.book),
-    "months": lambda s: filter(None, [read_monthly_counts(s.sheet, s.book, s.tab)]),
+    "cards": lambda s: read_group_cards(s.sheet, s.workbook),
+    "chain": lambda s: read_chain(s.sheet, s.workbook),
+    "months": lambda s: filter(None, [read_monthly_counts(s.sheet, s.workbook, s.tab)]),
 }
 
 

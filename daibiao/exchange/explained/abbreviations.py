@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.spelling import plain
 
 _DEFINITION = re.compile(
@@ -40,7 +40,10 @@ def _find_definitions(sheet: Sheet) -> Iterator[tuple[str, str]]:
         cells = [cell for cell in row if cell not in ("", None)]
         if len(cells) <= 2:
             yield from (
-                p for c in cells if isinstance(c, str) for p in _DEFINITION.findall(squeezed(c))
+                p
+                for c in cells
+                if isinstance(c, str)
+                for p in _DEFINITION.findall(remove_spaces(c))
             )
     for at, row in enumerate(sheet.rows[:NOTE_ROWS]):
         for column, cell in enumerate(row[1:], 1):

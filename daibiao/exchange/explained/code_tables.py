@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.codes import Codes, Names
 from daibiao.reading.spelling import plain
 
@@ -45,7 +45,7 @@ def expand_codes(sheets: Sequence[Sheet], codes: Codes) -> Sequence[Sheet]:
     for sheet in sheets:
         for heading, title, names in _find_code_tables(sheet):
             codes.learn(heading, title, names)
-    codes.tell_apart()
+    codes.qualify_namesakes()
     return [_expand_sheet(sheet, codes) for sheet in sheets] if codes.by_heading else sheets
 
 
@@ -59,14 +59,14 @@ def _find_code_tables(sheet: Sheet) -> Iterator[tuple[str, str, Names]]:
     for at, row in enumerate(sheet.rows[:TOP_ROWS]):
         for column, cell in enumerate(row[:-1]):
             if isinstance(cell, str) and _CODE_HEADING.fullmatch(plain(cell)):
-                beside = row[column + 1]
+                name_columns = row[column + 1]
                 names = (
                     _read_code_column(sheet.rows[at + 1 :], column)
-                    if isinstance(beside, str)
+                    if isinstance(name_columns, str)
                     else {}
                 )
                 if len(names) >= MIN_CODES:
-                    yield plain(cell), _infer_heading(beside, names), names
+                    yield plain(cell), _infer_heading(name_columns, names), names
     headings = {
         plain(cell) for row in sheet.rows[:TOP_ROWS] for cell in row if isinstance(cell, str)
     }
@@ -75,7 +75,7 @@ def _find_code_tables(sheet: Sheet) -> Iterator[tuple[str, str, Names]]:
         *sheet.rows[max(TOP_ROWS // 2, len(sheet.rows) - NOTE_ROWS) :],
     ]
     for text in {cell for row in notes for cell in row if isinstance(cell, str) and cell}:
-        if not (legend := _LEGEND.match(squeezed(text))):
+        if not (legend := _LEGEND.match(remove_spaces(text))):
             continue
         coded_heading = plain(legend[1])  # 类别代码：1道路交通 of the column 类别
         name_heading = _CODE_HEADING.sub(r"\1", coded_heading)
@@ -122,7 +122,7 @@ def _read_code_column(rows: Sequence[Sequence[Any]], column: int) -> Names:
 
 
 def _text(raw: Any) -> str:
-    return squeezed(str(raw)).removesuffix(".0")
+    return remove_spaces(str(raw)).removesuffix(".0")
 
 
 def _expand_sheet(sheet: Sheet, codes: Codes) -> Sheet:
@@ -134,11 +134,11 @@ def _expand_sheet(sheet: Sheet, codes: Codes) -> Sheet:
             if isinstance(cell, str) and (heading := codes.heading_of(cell))
         }
         if heads:
-            beside = _columns_with_names(sheet.rows[at + 1 :], heads, codes)
+            name_columns = _columns_with_names(sheet.rows[at + 1 :], heads, codes)
             names_by_column = {
-                c: {} if c in beside else codes.by_heading[h] for c, h in heads.items()
+                c: {} if c in name_columns else codes.by_heading[h] for c, h in heads.items()
             }
-            named = {c: codes.by_heading[heads[c]] for c in beside}
+            named = {c: codes.by_heading[heads[c]] for c in name_columns}
             rows.append(
                 [codes.titles[heads[c]] if names_by_column.get(c) else v for c, v in enumerate(row)]
             )

@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 
 MAX_ROWS = 120
 MIN_COLOURS = 2
@@ -40,7 +40,9 @@ def copy_colour_keys(sheets: Sequence[Sheet]) -> Sequence[Sheet]:
 def _keys_in(sheet: Sheet) -> Iterator[ColourKey]:
     subject, words = "", dict[str, str]()
     for at, row in enumerate(sheet.rows[:MAX_ROWS] if len(sheet.rows) <= MAX_ROWS else ()):
-        texts = [(column, squeezed(str(v))) for column, v in enumerate(row) if v not in ("", None)]
+        texts = [
+            (column, remove_spaces(str(v))) for column, v in enumerate(row) if v not in ("", None)
+        ]
         if len(texts) != 1:
             continue
         column, text = texts[0]

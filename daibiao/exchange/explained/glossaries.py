@@ -9,7 +9,7 @@ from functools import cache
 from typing import Any
 
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.colloquial import formalize_heading
 from daibiao.reading.schemas import choice_words, schemas_by_code
@@ -48,12 +48,12 @@ def expand_glossaries(sheets: Sequence[Sheet]) -> Sequence[Sheet]:
 
 def _find_column_by_meaning(sheet: Sheet, text: str) -> Iterator[tuple[str, Words]]:
     """For a note that names no column, yield the choice column that holds its words."""
-    pairs = [_parse_definition(part) for part in _PARTS.split(squeezed(text)) if part]
+    pairs = [_parse_definition(part) for part in _PARTS.split(remove_spaces(text)) if part]
     words = {word: definition for word, definition in pairs if word}
     if len(words) < max(MIN_WORDS, len(pairs)):
         return
     for column in range(max(map(len, sheet.rows))):
-        cells = [squeezed(str(row[column])) if column < len(row) else "" for row in sheet.rows]
+        cells = [remove_spaces(str(row[column])) if column < len(row) else "" for row in sheet.rows]
         if len({*cells} & words.keys()) < MIN_WORDS:
             continue
         first = next(at for at, cell in enumerate(cells) if cell in words)
@@ -81,7 +81,7 @@ def _is_choice(definition: str) -> bool:
 
 def parse_glossary(text: str) -> Iterator[tuple[str, Words]]:
     """Yield each heading that a note names, with the meanings of its words."""
-    starts = [*_COLUMN.finditer(squeezed(text))]
+    starts = [*_COLUMN.finditer(remove_spaces(text))]
     for number, start in enumerate(starts):
         end = starts[number + 1].start() if number + 1 < len(starts) else len(start.string)
         words: Words = {}
@@ -110,7 +110,7 @@ def _is_glossary(text: str) -> bool:
     # do not load all vocabularies for 填报单位：青穗镇人大
     if len(_DEFINING_VERB.findall(text)) < MIN_WORDS:
         return bool(_COLUMN.search(text))
-    return bool(_COLUMN.search(text) or _parse_definition(_PARTS.split(squeezed(text))[0])[0])
+    return bool(_COLUMN.search(text) or _parse_definition(_PARTS.split(remove_spaces(text))[0])[0])
 
 
 def _expand_sheet(sheet: Sheet, explained: dict[str, Words]) -> Sheet:

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from daibiao.exchange.tables.headers import is_known
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.spelling import plain
 
@@ -115,7 +115,7 @@ def _names_heading(legend: Legend, heading: str, tab: str) -> bool:
     """Whether the legend names the heading: 活动的类 is 类 in the table 活动."""
     if plain(legend.heading) == plain(heading):
         return True
-    qualified = _QUALIFIED_HEADING.fullmatch(squeezed(legend.heading))
+    qualified = _QUALIFIED_HEADING.fullmatch(remove_spaces(legend.heading))
     if qualified is None or plain(qualified[2]) != plain(heading):
         return False
     return qualified[1] in tab or tab in qualified[1]
@@ -144,7 +144,7 @@ def _filled(row: Sequence[Any]) -> list[tuple[int, str]]:
 
 
 def _text(raw: Any) -> str:
-    return squeezed(str(raw)).removesuffix(".0") if raw not in ("", None) else ""
+    return remove_spaces(str(raw)).removesuffix(".0") if raw not in ("", None) else ""
 
 
 def is_legend(sheet: Sheet) -> bool:

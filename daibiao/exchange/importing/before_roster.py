@@ -42,15 +42,15 @@ def is_first_roster(context: ImportContext, year: int) -> bool:
 
 
 def retain_until_roster(
-    batch: ImportBatch, context: ImportContext, books: dict[str, PackedFile]
+    batch: ImportBatch, context: ImportContext, workbooks: dict[str, PackedFile]
 ) -> None:
     """Store the workbooks if this or an earlier import had to go by names alone."""
     if context.has_roster:
         return
     if context.new_names or _pre_roster_batches(batch.township, batch.year).exists():
-        for book in books.values():
-            store_bytes(book)
-        batch.told |= {BY_NAME: [[name, book.digest] for name, book in books.items()]}
+        for workbook in workbooks.values():
+            store_bytes(workbook)
+        batch.told |= {BY_NAME: [[name, workbook.digest] for name, workbook in workbooks.items()]}
 
 
 def undo_pre_roster_imports(
@@ -61,9 +61,11 @@ def undo_pre_roster_imports(
     Nothing is undone if their records were edited or a workbook was not stored.
     """
     batches = list(_pre_roster_batches(township, year).order_by("-pk"))
-    books = {name: digest for batch in reversed(batches) for name, digest in batch.told[BY_NAME]}
+    workbooks = {
+        name: digest for batch in reversed(batches) for name, digest in batch.told[BY_NAME]
+    }
     answers = {k: v for batch in reversed(batches) for k, v in batch.answers.items()}
-    wanted = {name: digest for name, digest in books.items() if name not in given}
+    wanted = {name: digest for name, digest in workbooks.items() if name not in given}
     files = list(_restore_files(wanted, folder))
     try:
         with transaction.atomic():
@@ -81,10 +83,12 @@ def undo_pre_roster_imports(
     return EarlierImports(files, answers, load_plans(saved))
 
 
-def _restore_files(books: dict[str, str], folder: Path) -> Iterator[tuple[str, Path]]:
-    stored = BookBytes.objects.filter(digest__in=books.values()).values_list("digest", "content")
+def _restore_files(workbooks: dict[str, str], folder: Path) -> Iterator[tuple[str, Path]]:
+    stored = BookBytes.objects.filter(digest__in=workbooks.values()).values_list(
+        "digest", "content"
+    )
     content = dict(stored)
-    for index, (name, digest) in enumerate(books.items()):
+    for index, (name, digest) in enumerate(workbooks.items()):
         if digest in content:
             path = folder / f"{index}{Path(name).suffix}"
             path.write_bytes(zlib.decompress(content[digest]))

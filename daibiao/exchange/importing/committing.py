@@ -62,14 +62,14 @@ def _finish(judged: EvaluatedImport, batch: ImportBatch, by: Author, also: OnWri
     verdict, writer = judged.verdict, Writer(judged.context, batch, by)
     judged.prepared.settle(writer, judged.context)
     save_plans(batch, judged.plans_to_save)
-    record_sources(batch, verdict, judged.books, judged.merge)
-    record_waiting(batch, judged.waiting, judged.books, judged.along, verdict.wrote_along)
-    record_leftovers(batch, verdict, judged.books, judged.along)
+    record_sources(batch, verdict, judged.workbooks, judged.merge)
+    record_waiting(batch, judged.waiting, judged.workbooks, judged.along, verdict.wrote_along)
+    record_leftovers(batch, verdict, judged.workbooks, judged.along)
     years = find_main_years(verdict.years, batch.year)
     open_years(batch.township, years, by)
     batch.answers = judged.decisions.fresh
     batch.told = batch.told | summarise_batch(verdict) | {"years": years}
-    retain_until_roster(batch, judged.context, judged.books)
+    retain_until_roster(batch, judged.context, judged.workbooks)
     batch.last_entry = newest_entry()
     batch.save(update_fields=["answers", "told", "last_entry"])
     verdict.committed, verdict.batch = True, batch.pk

@@ -62,7 +62,7 @@ class EvaluatedImport:
     verdict: Verdict
     along: list[RetainedWorkbook]
     waiting: list[WaitingLine]
-    books: dict[str, PackedFile]
+    workbooks: dict[str, PackedFile]
     since: int
     merge: Merge
     plans_to_save: list[SheetPlan]
@@ -82,7 +82,7 @@ def evaluate_import(request: ImportRequest, files: list[tuple[str, Path]]) -> Ev
     run = _create_run(request, decisions, retained, prepared)
     verdict = run.run(files)
     waiting = run.waiting.collect_waiting(run.context)
-    waited = {line.source.file for line in waiting if line.book is None}
+    waited = {line.source.file for line in waiting if line.workbook_id is None}
     return EvaluatedImport(
         context=run.context,
         decisions=decisions,
@@ -90,7 +90,7 @@ def evaluate_import(request: ImportRequest, files: list[tuple[str, Path]]) -> Ev
         verdict=verdict,
         along=retained,
         waiting=waiting,
-        books={n: pack(path, always=n in waited) for n, path in files},
+        workbooks={n: pack(path, always=n in waited) for n, path in files},
         since=since,
         merge=run.merge,
         plans_to_save=run.plans_to_save,

@@ -15,7 +15,7 @@ from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.examining.decisions import Decisions
 from daibiao.exchange.examining.headcounts import HeadcountIndex
 from daibiao.exchange.examining.line import Examiner
-from daibiao.exchange.examining.piece import Piece
+from daibiao.exchange.examining.piece import PageState
 from daibiao.exchange.examining.questions import Questions
 from daibiao.exchange.merge.pairing import PairFinder, Pairings, correction_key
 from daibiao.exchange.merge.questions import SAME_RECORD, pairing_question
@@ -26,7 +26,7 @@ PROGRESS_EVERY = 4000
 
 
 def find_pairings(
-    pieces: Sequence[Piece],
+    pieces: Sequence[PageState],
     context: ImportContext,
     finder: PairFinder,
     decisions: Decisions,
@@ -55,7 +55,7 @@ def find_pairings(
                 line, values={**line.values}, facts={**line.facts}, problems=problems
             )
             drafts = examiner.examine(line_copy, piece.source(line.row)).drafts
-            if piece.book is None:
+            if piece.workbook_id is None:
                 finder.add(BY_CODE[line.register].slug, drafts)
             elif piece.was_written(line.row):
                 retained_finder.add(BY_CODE[line.register].slug, drafts)

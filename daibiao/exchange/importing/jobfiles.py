@@ -38,7 +38,7 @@ class Interrupted(Exception):
 class Progress:
     done: int = 0
     total: int = 0
-    words: str = ""
+    message: str = ""
 
     @property
     def percent(self) -> int:
@@ -134,13 +134,13 @@ class Reporter:
         self._folder = folder(name)
         self._due = 0.0
         self.done = self.total = 0
-        self.say("开始")
+        self.report_status("开始")
 
     def expect(self, total: int) -> None:
         self.done, self.total = 0, total
-        self.say("读完，开始逐行核对")
+        self.report_status("读完，开始逐行核对")
 
-    def say(self, words: str) -> None:
+    def report_status(self, message: str) -> None:
         """Raises Stopped, Interrupted."""
         if Ending.now:
             raise Interrupted
@@ -150,8 +150,10 @@ class Reporter:
             return
         self._due = time.monotonic() + PROGRESS_INTERVAL
         temporary = self._folder / f"{PROGRESS}.new"
-        progress = {"done": self.done, "total": self.total, "words": words}
+        progress = {"done": self.done, "total": self.total, "words": message}
         temporary.write_text(json.dumps(progress, ensure_ascii=False), encoding="utf-8")
         temporary.chmod(OWNER_ONLY)
         with suppress(PermissionError):  # on Windows, while somebody reads it: the next note comes
             temporary.replace(self._folder / PROGRESS)
+
+    say = report_status  # the name of earlier releases

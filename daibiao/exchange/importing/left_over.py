@@ -37,18 +37,18 @@ class Left:
     """The unwritten rows and sheets of one township and year."""
 
     year: int
-    books: Sequence[LeftBook]
+    workbooks: Sequence[LeftBook]
 
     def __bool__(self) -> bool:
-        return bool(self.books)
+        return bool(self.workbooks)
 
     @property
     def rows(self) -> int:
-        return sum(len(book.lines) for book in self.books)
+        return sum(len(workbook.lines) for workbook in self.workbooks)
 
     @property
     def sheets(self) -> int:
-        return sum(len(book.sheets) for book in self.books)
+        return sum(len(workbook.sheets) for workbook in self.workbooks)
 
     @property
     def words(self) -> str:
@@ -58,46 +58,51 @@ class Left:
         return " 和 ".join(parts) + " "
 
     def as_json(self) -> dict[str, Any]:
-        files = [book.file for book in self.books]
+        files = [workbook.file for workbook in self.workbooks]
         return {"rows": self.rows, "sheets": self.sheets, "files": files}
 
     @property
     def files(self) -> str:
-        names = [f"《{book.file}》" for book in self.books]
+        names = [f"《{workbook.file}》" for workbook in self.workbooks]
         return "、".join(names[:3]) + (f" 等 {len(names)} 个文件" if names[3:] else "")
 
 
 def left_in(township: Township, year: int) -> Left:
-    open_books = LeftBook.objects.filter(batch__township=township, batch__year=year, **OPEN)
-    return Left(year, list(open_books.select_related("batch")))
+    open_workbooks = LeftBook.objects.filter(batch__township=township, batch__year=year, **OPEN)
+    return Left(year, list(open_workbooks.select_related("batch")))
 
 
 def left_by_year(township: Township) -> list[Left]:
     """What is open of each year, the newest first."""
     by_year: dict[int, list[LeftBook]] = {}
-    open_books = LeftBook.objects.filter(batch__township=township, **OPEN).select_related("batch")
-    for book in open_books.order_by("-batch__year", "pk"):
-        by_year.setdefault(book.batch.year, []).append(book)
-    return [Left(year, books) for year, books in by_year.items()]
+    open_workbooks = LeftBook.objects.filter(batch__township=township, **OPEN).select_related(
+        "batch"
+    )
+    for workbook in open_workbooks.order_by("-batch__year", "pk"):
+        by_year.setdefault(workbook.batch.year, []).append(workbook)
+    return [Left(year, workbooks) for year, workbooks in by_year.items()]
 
 
 def record_leftovers(
     batch: ImportBatch,
     verdict: Verdict,
-    books: dict[str, PackedFile],
+    workbooks: dict[str, PackedFile],
     along: Sequence[RetainedWorkbook],
 ) -> None:
     """Record what this batch leaves unwritten, replacing earlier entries for its workbooks."""
-    before = left_in(batch.township, batch.year).books
+    before = left_in(batch.township, batch.year).workbooks
     sources = ImportSource.objects.filter(replaced_by=batch)
     outdated = set(sources.values_list("digest", flat=True)) if before else set()
-    _replace([book for book in before if book.digest in outdated and not book.sheets], batch)
+    _replace(
+        [workbook for workbook in before if workbook.digest in outdated and not workbook.sheets],
+        batch,
+    )
     for file in verdict.files:
-        book = books[file.path]
-        _replace([earlier for earlier in before if _is_same(earlier, file, book)], batch)
+        workbook = workbooks[file.path]
+        _replace([earlier for earlier in before if _is_same(earlier, file, workbook)], batch)
         if file.is_left:
-            store_bytes(book)
-            _create_entry(batch, file.path, book.digest, file.left, file.unknown)
+            store_bytes(workbook)
+            _create_entry(batch, file.path, workbook.digest, file.left, file.unknown)
     for retained, file in zip(along, verdict.along, strict=True):
         lines_read = _lines_read(file)
         for earlier in before:
@@ -109,10 +114,10 @@ def record_leftovers(
     sweep()
 
 
-def _is_same(before: LeftBook, file: FileVerdict, book: PackedFile) -> bool:
+def _is_same(before: LeftBook, file: FileVerdict, workbook: PackedFile) -> bool:
     """The same bytes, or a newer copy of the book: it repeats rows that are written already."""
     repeats = any(sheet.counts["same"] for sheet in file.sheets)
-    return before.digest == book.digest or (before.file == file.path and repeats)
+    return before.digest == workbook.digest or (before.file == file.path and repeats)
 
 
 def _lines_read(file: FileVerdict) -> set[tuple[str, str, int]]:
@@ -124,8 +129,10 @@ def _lines_read(file: FileVerdict) -> set[tuple[str, str, int]]:
     }
 
 
-def _replace(books: Iterable[LeftBook], batch: ImportBatch) -> None:
-    LeftBook.objects.filter(pk__in=[book.pk for book in books]).update(replaced_by=batch)
+def _replace(workbooks: Iterable[LeftBook], batch: ImportBatch) -> None:
+    LeftBook.objects.filter(pk__in=[workbook.pk for workbook in workbooks]).update(
+        replaced_by=batch
+    )
 
 
 def _create_entry(
@@ -142,13 +149,15 @@ def _create_entry(
 
 def files_of(left: Left) -> list[tuple[str, bytes]]:
     """Return the name and bytes of each workbook. Raises NotKept."""
-    digests = [book.digest for book in left.books]
+    digests = [workbook.digest for workbook in left.workbooks]
     contents = {
         stored.digest: stored.content for stored in BookBytes.objects.filter(digest__in=digests)
     }
-    if gone := [book.file for book in left.books if book.digest not in contents]:
+    if gone := [workbook.file for workbook in left.workbooks if workbook.digest not in contents]:
         raise NotKept(f"{'、'.join(gone)} 没有留存，请在这里重新选这些文件。")
-    return [(book.file, zlib.decompress(contents[book.digest])) for book in left.books]
+    return [
+        (workbook.file, zlib.decompress(contents[workbook.digest])) for workbook in left.workbooks
+    ]
 
 
 @transaction.atomic
@@ -160,13 +169,13 @@ def close(*, township: Township, year: int, by: Author) -> int:
         Note(
             verb="leave",
             table=LeftBook._meta.label,
-            row=book.pk,
+            row=workbook.pk,
             township=township.pk,
-            change={"file": book.file, "lines": len(book.lines), "sheets": book.sheets},
+            change={"file": workbook.file, "lines": len(workbook.lines), "sheets": workbook.sheets},
         )
-        for book in left.books
+        for workbook in left.workbooks
     ]
-    LeftBook.objects.filter(pk__in=[book.pk for book in left.books]).update(
+    LeftBook.objects.filter(pk__in=[workbook.pk for workbook in left.workbooks]).update(
         closed_at=timezone.now(), closed_by=by.name
     )
     note(actor=by.user, actor_name=by.name, notes=notes)

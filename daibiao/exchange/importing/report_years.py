@@ -11,7 +11,8 @@ from daibiao.places.actions import set_report_year
 from daibiao.places.models import ReportYear, Township
 from daibiao.places.queries import period_of
 from daibiao.registers.author import Author
-from daibiao.registers.register import Register, Stage
+from daibiao.registers.import_hints import Stage
+from daibiao.registers.register import Register
 
 MONTHS = 12
 MIN_SHARE_DIVISOR = 5  # a fifth of all days: a few of them always lie in the year before
@@ -23,9 +24,9 @@ def sets_year(register: Register) -> bool:
 
     Standing registers (roster, homes, equipment and so on) carry dates of any earlier year.
     """
-    if register.stage is Stage.WHO or register.slug == "village-plans":
+    if register.import_hints.stage is Stage.PEOPLE_AND_PLACES or register.slug == "village-plans":
         return False
-    return bool(register.day) or "year" in register.identity
+    return bool(register.day) or "year" in register.import_hints.identity
 
 
 def year_named(tops: Iterable[Sequence[Sequence[str]]]) -> int | None:

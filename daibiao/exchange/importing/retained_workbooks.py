@@ -51,15 +51,15 @@ def load_retained(
     newest = _batches(township, year).first()
     if newest is None:
         return []
-    books = newest.kept.exclude(digest__in=given).exclude(lines=[])
-    return [_from_model(book) for book in books]
+    workbooks = newest.kept.exclude(digest__in=given).exclude(lines=[])
+    return [_from_model(workbook) for workbook in workbooks]
 
 
-def _from_model(book: KeptBook) -> RetainedWorkbook:
+def _from_model(workbook: KeptBook) -> RetainedWorkbook:
     rows: dict[tuple[str, str], dict[int, bool]] = {}
-    for sheet, register, row, written in book.lines:
+    for sheet, register, row, written in workbook.lines:
         rows.setdefault((sheet, register), {})[row] = written
-    return RetainedWorkbook(book.file, book.digest, book.origin_id, rows)
+    return RetainedWorkbook(workbook.file, workbook.digest, workbook.origin_id, rows)
 
 
 def _batches(township: Township, year: int) -> Any:
@@ -94,27 +94,36 @@ def digest_of(path: Path) -> str:
 def record_waiting(
     batch: ImportBatch,
     waiting: Iterable[WaitingLine],
-    books: dict[str, PackedFile],
+    workbooks: dict[str, PackedFile],
     retained: Sequence[RetainedWorkbook],
     wrote: Collection[int],
 ) -> None:
     """Record the lines that still wait; `wrote` indexes the `retained` that gave rows."""
     lines = group_by_workbook(waiting)
-    for index, book in enumerate(retained):
+    for index, workbook in enumerate(retained):
         remaining = lines.pop(index, [])
         if remaining or index in wrote:
             _create_entry(
-                batch, book.origin, book.file, book.digest, remaining, wrote=index in wrote
+                batch,
+                workbook.origin,
+                workbook.file,
+                workbook.digest,
+                remaining,
+                wrote=index in wrote,
             )
     for name, remaining in lines.items():
-        store_bytes(books[str(name)])
-        _create_entry(batch, batch.pk, str(name), books[str(name)].digest, remaining, wrote=False)
+        store_bytes(workbooks[str(name)])
+        _create_entry(
+            batch, batch.pk, str(name), workbooks[str(name)].digest, remaining, wrote=False
+        )
     _forget_old(batch)
 
 
-def store_bytes(book: PackedFile) -> None:
-    if book.content is not None:
-        BookBytes.objects.get_or_create(digest=book.digest, defaults={"content": book.content})
+def store_bytes(workbook: PackedFile) -> None:
+    if workbook.content is not None:
+        BookBytes.objects.get_or_create(
+            digest=workbook.digest, defaults={"content": workbook.content}
+        )
 
 
 def _create_entry(
@@ -173,8 +182,8 @@ def sweep() -> None:
         digest__in=_erased_digests()
     )
     batches = ImportBatch.objects.filter(undone_at=None, told__has_key=BY_NAME)
-    for books in batches.values_list(f"told__{BY_NAME}", flat=True):
-        needed.update(digest for _, digest in books)
+    for workbooks in batches.values_list(f"told__{BY_NAME}", flat=True):
+        needed.update(digest for _, digest in workbooks)
     BookBytes.objects.exclude(digest__in=needed).exclude(
         digest__in=sources.values("digest")
     ).delete()

@@ -20,7 +20,7 @@ from daibiao.exchange.examining.facts import ROSTER_SLUG
 from daibiao.exchange.examining.headcounts import HEAD_COUNTS, HeadcountIndex
 from daibiao.exchange.examining.line import Examined, Examiner
 from daibiao.exchange.examining.piece import (
-    Piece,
+    PageState,
     drop_redundant_logs,
     mark_emptied,
     points_at,
@@ -55,7 +55,7 @@ from daibiao.exchange.plan.model import SheetPlan
 from daibiao.exchange.plan.reuse import PlanLibrary
 from daibiao.exchange.storing.prepared import PendingWrites
 from daibiao.exchange.storing.store import Store
-from daibiao.homes.queries import furniture_of
+from daibiao.homes.queries import required_equipment
 from daibiao.lib.sheets import NotAWorkbook, UnreadableFile, read
 from daibiao.lib.sheets.archives import is_archive
 from daibiao.reading.defaults import last_day
@@ -65,7 +65,7 @@ log = logging.getLogger(__name__)
 NOT_READ = "程序读这个文件时出了错，整个文件没有读入。请把各张表分开另存后再导入，并告诉管理员。"
 CHUNK = 4000
 Progress = Callable[[str], None]
-Listener = Callable[["Piece", "Sequence[Examined]", "Sequence[RowState]"], None]
+Listener = Callable[["PageState", "Sequence[Examined]", "Sequence[RowState]"], None]
 
 
 @dataclass(slots=True)
@@ -116,7 +116,7 @@ class Run:
         questions = Questions(self.heads)
         for slug, same in groupby(pieces, key=lambda piece: piece.slug):
             for piece in same:
-                held = self.merge.questions if piece.book is None else {}
+                held = self.merge.questions if piece.workbook_id is None else {}
                 self._process_piece(
                     piece, Examiner(self.context, questions, self.decisions, held), store
                 )
@@ -129,7 +129,7 @@ class Run:
         self._find_missing(rereads)
         return self.verdict
 
-    def _pair(self, pieces: list[Piece]) -> dict[SheetId, Reread]:
+    def _pair(self, pieces: list[PageState]) -> dict[SheetId, Reread]:
         """Pair the upload with what was imported before; return the sheets that are reread."""
         context = self.context
         rereads = find_rereads(context.township, context.year, self.verdict, self.merge)
@@ -141,11 +141,11 @@ class Run:
         settle_pairings(pairings, context, self.merge)
         return rereads
 
-    def _is_superseded(self, piece: Piece) -> bool:
+    def _is_superseded(self, piece: PageState) -> bool:
         """Return whether the piece is from a kept copy of a sheet that has come again."""
-        if piece.book is None:
+        if piece.workbook_id is None:
             return False
-        origin = Origin(self.along[piece.book].origin, piece.file, piece.page.sheet)
+        origin = Origin(self.along[piece.workbook_id].origin, piece.file, piece.page.sheet)
         return any(origin in origins for origins in self.merge.lineage.values())
 
     def _find_missing(self, rereads: dict[SheetId, Reread]) -> None:
@@ -156,8 +156,8 @@ class Run:
         if self.prepared is not None:
             self.prepared.withdrawn = self.withdrawals.records
 
-    def _read(self, files: Iterable[tuple[str, Path]]) -> list[Piece]:
-        book, wanted = book_of(self.context), list(files)
+    def _read(self, files: Iterable[tuple[str, Path]]) -> list[PageState]:
+        workbook_context, wanted = build_workbook_context(self.context), list(files)
         readings: list[tuple[FileVerdict, SheetReading]] = []
         verdicts = {name: FileVerdict(name) for name, _ in wanted}
         self.verdict.files += verdicts.values()
@@ -167,7 +167,11 @@ class Run:
             try:
                 workbook = read(path, called=name)
                 found = read_workbook(
-                    workbook, with_file_name(book, name), self.library, name, digest_of(path)
+                    workbook,
+                    with_file_name(workbook_context, name),
+                    self.library,
+                    name,
+                    digest_of(path),
                 )
                 readings += [(file_verdict, reading) for reading in found]
             except UnreadableFile as error:
@@ -181,7 +185,7 @@ class Run:
                 file_verdict.leave(NOT_READ)  # the other books of the year need not wait for it
         return self._screen(readings)
 
-    def _screen(self, readings: list[tuple[FileVerdict, SheetReading]]) -> list[Piece]:
+    def _screen(self, readings: list[tuple[FileVerdict, SheetReading]]) -> list[PageState]:
         pieces = list(screen(readings, self.context, self.decisions))
         for file, reading in readings:
             plan = reading.plan
@@ -196,9 +200,9 @@ class Run:
                 sheet.left_out = (file.path, sheet.sheet) in self.left_out
         return pieces
 
-    def _read_retained(self) -> list[Piece]:
+    def _read_retained(self) -> list[PageState]:
         """Return pieces for the waiting lines of earlier workbooks."""
-        book, pieces = book_of(self.context), []
+        workbook_context, pieces = build_workbook_context(self.context), []
         for index, retained in enumerate(self.along):
             self.progress(f"重读 {retained.file}")
             file_verdict = FileVerdict(retained.file)
@@ -206,7 +210,7 @@ class Run:
             library = PlanLibrary(saved=self.library.saved)
             readings = read_workbook(
                 retained.workbook(),
-                with_file_name(book, retained.file),
+                with_file_name(workbook_context, retained.file),
                 library,
                 retained.file,
                 retained.digest,
@@ -217,10 +221,10 @@ class Run:
                 if rows is not None:
                     verdict = SheetVerdict(page.sheet, slug, page.register, page.why)
                     file_verdict.sheets.append(verdict)
-                    pieces.append(Piece(retained.file, page, verdict, index, rows))
+                    pieces.append(PageState(retained.file, page, verdict, index, rows))
         return pieces
 
-    def _process_piece(self, piece: Piece, examiner: Examiner, store: Store) -> None:
+    def _process_piece(self, piece: PageState, examiner: Examiner, store: Store) -> None:
         lines, register = piece.lines, BY_SLUG[piece.slug]
         day = register.day if sets_year(register) and piece.has_explicit_year else ""
         while chunk := list(islice(lines, CHUNK)):
@@ -229,7 +233,7 @@ class Run:
                 restrict_to_filling(examined, written=piece.was_written(examined.line.row))
             sheet = (piece.file, piece.page.sheet)
             for examined in (
-                examined_lines if piece.book is None and self.merge.lineage[sheet] else ()
+                examined_lines if piece.workbook_id is None and self.merge.lineage[sheet] else ()
             ):
                 mark_emptied(examined, revised=sheet in self.merge.revised)
             self._process_chunk(piece, examined_lines, store)
@@ -243,7 +247,9 @@ class Run:
             data_rows = piece.verdict.states.keys()
             piece.verdict.ignored = sum(row not in data_rows for row in piece.page.kinds)
 
-    def _process_chunk(self, piece: Piece, examined_lines: list[Examined], store: Store) -> None:
+    def _process_chunk(
+        self, piece: PageState, examined_lines: list[Examined], store: Store
+    ) -> None:
         store.settle([draft for examined in examined_lines for draft in examined.drafts])
         examined_lines = self._without_outdated(piece, examined_lines)
         states = [examined.state or state_of(examined) for examined in examined_lines]
@@ -258,7 +264,7 @@ class Run:
                 if examined.drafts and (why := describe_lacking(slug, examined.drafts)):
                     piece.verdict.lacking[why] += 1
             if examined.problems or examined.lost or slug in MAY_WAIT:
-                self.waiting.note(slug, examined, state, piece.book)
+                self.waiting.note(slug, examined, state, piece.workbook_id)
             if examined.line.kind is not RowKind.SECTION or examined.problems:
                 piece.verdict.state(examined.line.row, state)
             for problem, answered in examined.problems:
@@ -275,13 +281,13 @@ class Run:
             ]
         )
 
-    def _without_outdated(self, piece: Piece, examined_lines: list[Examined]) -> list[Examined]:
+    def _without_outdated(self, piece: PageState, examined_lines: list[Examined]) -> list[Examined]:
         """Drop the lines of a kept copy whose records the upload corrects.
 
         They would write the old values back, or wait on and return later as duplicates.
         """
         corrections = self.context.corrections
-        if piece.book is None or not corrections:
+        if piece.workbook_id is None or not corrections:
             return examined_lines
         corrected = {(key[0], pk) for key, pk in corrections.items()}
 
@@ -313,7 +319,7 @@ class Run:
             self.prepared.add(drafts)
 
 
-def book_of(context: ImportContext) -> WorkbookContext:
+def build_workbook_context(context: ImportContext) -> WorkbookContext:
     """Return the township's settings that the parsers need."""
     return WorkbookContext(
         year=context.year,
@@ -322,13 +328,13 @@ def book_of(context: ImportContext) -> WorkbookContext:
         first=context.period.first,
         cutoff=context.period.last,
         hints=hints_of(context.township),
-        furniture=furniture_of(context.township),
+        furniture=required_equipment(context.township),
     )
 
 
-def with_file_name(book: WorkbookContext, file: str) -> WorkbookContext:
-    """Return `book` with the file's name, which may hold what no sheet does."""
-    return replace(book, called=Path(file).stem)
+def with_file_name(workbook_context: WorkbookContext, file: str) -> WorkbookContext:
+    """Return `workbook_context` with the file's name, which may hold what no sheet does."""
+    return replace(workbook_context, called=Path(file).stem)
 
 
 def walk(paths: Iterable[Path]) -> Iterator[tuple[str, Path]]:

@@ -20,7 +20,7 @@ from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Source
 from daibiao.exchange.examining.decisions import Decisions
 from daibiao.exchange.examining.facts import ROSTER_SLUG
-from daibiao.exchange.examining.piece import Piece
+from daibiao.exchange.examining.piece import PageState
 from daibiao.exchange.examining.verdicts import FileVerdict, RowProblem, SheetVerdict
 from daibiao.exchange.execute.tables import unread_page
 from daibiao.exchange.pipeline import PARSER_ERRORS, SHEET_FAILED, SheetReading
@@ -34,7 +34,7 @@ def screen(
     readings: Sequence[tuple[FileVerdict, SheetReading]],
     context: ImportContext,
     decisions: Decisions,
-) -> Iterator[Piece]:
+) -> Iterator[PageState]:
     """Add each table's verdicts to its file, and yield the pages that are to be imported."""
     tables = [(file, reading, at) for file, reading in readings for at in range(len(reading.pages))]
     names, doubts = set[str](), {}
@@ -61,7 +61,7 @@ def screen(
                 verdict.problems, verdict.doubt = [asked], asked.problem.message
             file.sheets.append(verdict)
             if slug:
-                yield Piece(file.path, page, verdict)
+                yield PageState(file.path, page, verdict)
 
 
 def _roster_pages(pages: list[Page]) -> list[Page]:

@@ -114,7 +114,7 @@ def _has_same_layout(source: ImportSource, verdict: Verdict) -> bool:
 
 
 def record_sources(
-    batch: ImportBatch, verdict: Verdict, books: Mapping[str, PackedFile], merge: Merge
+    batch: ImportBatch, verdict: Verdict, workbooks: Mapping[str, PackedFile], merge: Merge
 ) -> None:
     """Record the batch's workbooks. A source is replaced once all its sheets have new versions."""
     continued = set[Origin]().union(*merge.lineage.values())
@@ -128,11 +128,11 @@ def record_sources(
     for file in verdict.files:
         ancestors = {p.sheet: sorted(merge.lineage[file.path, p.sheet]) for p in file.plans}
         if _registers(file) or any(ancestors.values()):
-            store_bytes(books[file.path])
+            store_bytes(workbooks[file.path])
             ImportSource.objects.create(
                 batch=batch,
                 file=file.path,
-                digest=books[file.path].digest,
+                digest=workbooks[file.path].digest,
                 plans=dump_plans(file.plans),
                 registers=_registers(file),
                 ancestors=ancestors,

@@ -19,7 +19,9 @@ class BlankAnswers(TableNotice):
     """`usual` holds each field's value for a blank, unless the register declares it."""
 
     def __init__(self, code: str, columns: Iterable[Column], body: Body) -> None:
-        known = {column.field for column in BY_CODE[code].columns if column.empty_is_no}
+        known = {
+            column.field for column in BY_CODE[code].columns if column.import_hints.empty_is_no
+        }
         ticked = [c for c in columns if c.field.name not in known and _is_only_ticked(c, body)]
         # √ under 无固定收入 denies that there is one
         self.usual = {c.field.name: c.parse("√").value is False for c in ticked}

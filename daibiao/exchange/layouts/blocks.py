@@ -27,5 +27,5 @@ class Blocks:
 
 def unread_in(tables: Sequence[Table]) -> list[UnreadColumn]:
     """Return the unmapped columns; one shared by several periods is listed once."""
-    unread = [column for table in tables for column in table.beside.unread]
+    unread = [column for table in tables for column in table.unmapped.unread]
     return list(dict.fromkeys(unread)) if tables[0].header.own else unread

@@ -7,11 +7,11 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.catalogue import HAPPENINGS
+from daibiao.catalogue import EVENT_REGISTERS
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib import amounts
-from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.lib.tidy import is_nothing, remove_spaces
 from daibiao.lib.when import Month
 from daibiao.reading.lines import Line, Standing
 from daibiao.reading.remarks import Remark, parse_remark
@@ -52,7 +52,7 @@ class CancellationRule:
             and field.name in match.columns
             and field.name not in _SCHEDULED_FIELDS
         ]
-        if match.kind.slug not in HAPPENINGS or match.matrix or not people:
+        if match.kind.slug not in EVENT_REGISTERS or match.matrix or not people:
             return
         if self.day in match.columns:
             usual = [column for column in people if _is_mostly_filled(body, column)]
@@ -64,7 +64,7 @@ class CancellationRule:
             for _, row in body.data():
                 word = row[heading.column] if heading.column < len(row) else ""
                 if isinstance(word, str) and word.strip():
-                    came[squeezed(word)].append(any(_has_attendees(row, c) for c in people))
+                    came[remove_spaces(word)].append(any(_has_attendees(row, c) for c in people))
             self._collect_states(heading.column, came)
 
     def _find_detail_columns(self, match: Match) -> list[int]:
@@ -92,7 +92,11 @@ class CancellationRule:
 
     def of(self, line: Line, row: Sequence[Any]) -> list[Remark]:
         for column, word in self.states:
-            if column < len(row) and isinstance(row[column], str) and squeezed(row[column]) == word:
+            if (
+                column < len(row)
+                and isinstance(row[column], str)
+                and remove_spaces(row[column]) == word
+            ):
                 line.repair("not_held", f"写的是“{word}”，也没有人参加，按没有举行登记")
                 return [Remark(standing=Standing.CANCELLED)]
         month = isinstance(line.values.get(self.day), Month)

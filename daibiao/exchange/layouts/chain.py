@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.exchange.tables.sections import split_day
-from daibiao.lib.chain import Link, Says, read_chain
+from daibiao.lib.chain import ChainEntry, ReplyKind, read_chain
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.years import to_date_or_month
 
@@ -23,7 +23,12 @@ _CLOCK = re.compile(
     r"[上下中]午|晚上|早上|\d{1,2}\s*(?:[:：]\s*\d{2}|点(?:半|\d{1,2}分?)?)|^[\s，,。]+"
 )
 _INVITES = re.compile(r"[，,。；;!！\s]*[^，,。；;!！\s]*(?:请|收到|接龙|报名)[^，,。；;!！]*")
-_PRESENCE_LABELS = {Says.COMES: "到会", Says.SICK: "病假", Says.PRIVATE: "事假", Says.LEAVE: "请假"}
+_PRESENCE_LABELS = {
+    ReplyKind.COMES: "到会",
+    ReplyKind.SICK: "病假",
+    ReplyKind.PRIVATE: "事假",
+    ReplyKind.LEAVE: "请假",
+}
 
 
 @dataclass
@@ -31,7 +36,7 @@ class Chain:
     """`preamble` is the text before the first link; `links` are (row from 0, link)."""
 
     preamble: list[str] = field(default_factory=list)
-    links: list[tuple[int, Link]] = field(default_factory=list)
+    links: list[tuple[int, ChainEntry]] = field(default_factory=list)
     came: int | None = None  # how many were there in the end
 
     def event(self, year: int) -> dict[str, Any]:
@@ -47,7 +52,7 @@ class Chain:
     def as_rows(self) -> list[list[str]]:
         """Return the links as rows under `HEADINGS`."""
         return [
-            [link.names, _PRESENCE_LABELS.get(link.says, link.words), link.reason]
+            [link.names, _PRESENCE_LABELS.get(link.kind, link.words), link.reason]
             for _, link in self.links
         ]
 

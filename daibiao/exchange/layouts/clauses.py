@@ -65,7 +65,7 @@ class ClauseRule:
             if not isinstance(text, str) or not text or field.name in line.values or asked:
                 continue
             value = _answer_in(field, text)
-            if isinstance(value, dates.Day):
+            if isinstance(value, dates.PartialDate):
                 first = first_of(line.values.get(self.match.kind.day))
                 value = to_date_or_month(
                     value, value.year or infer_following_year(value, first, self.year)

@@ -136,7 +136,9 @@ def mark_fill_down(match: Match, columns: Iterable[Column], body: Body) -> Table
     words = {}
     register = BY_CODE[match.kind.code]
     merged = body.merged_down()
-    over_rows = {column.field for column in register.columns if column.over_rows}
+    over_rows = {
+        column.field for column in register.columns if column.import_hints.from_section_title
+    }
     columns = [*columns]
     groups = [column.index for column in columns if column.field.kind in _CARRIED]
     for column in columns:
@@ -151,7 +153,10 @@ def mark_fill_down(match: Match, columns: Iterable[Column], body: Body) -> Table
             words[column.field.name] = _AS_ABOVE.format(column.field.heading)
         elif column.field.name == register.day:
             column.carry = body.leaves_days_blank(column.index)
-        if column.is_date and column.field.name in {register.day, register.crossed}:
+        if column.is_date and column.field.name in {
+            register.day,
+            register.import_hints.matrix_field,
+        }:
             column.carry = column.carry or is_blank_within_groups(body, column.index, groups)
         column.carry = column.carry and match.rules.use(f"carry:{column.field.name}")
     return TableNotice({n: text for n, text in words.items() if match.rules.allows(f"carry:{n}")})

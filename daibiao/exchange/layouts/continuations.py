@@ -11,7 +11,7 @@ from daibiao.exchange.columns.match import Match
 from daibiao.reading.cells import counts_items
 from daibiao.reading.lines import Line, RowKind
 from daibiao.registers.columns import Kind
-from daibiao.registers.rules import Among
+from daibiao.registers.rules import ListLengthRule
 
 
 @dataclass
@@ -28,14 +28,14 @@ class ContinuationRule:
         lists = (Kind.ITEMS,)  # one topic of a meeting a line, one measure of a plan
         listed = [f.name for f in fields if counts_items(f) or f.kind in lists]
         self.items = listed if self.keys else []
-        self.sums = [] if register.happening else [f.name for f in fields if f.kind is Kind.MONEY]
-        self.sums += [rule.number for rule in register.rules if isinstance(rule, Among)]
-        text_kinds = (Kind.TEXT,) if register.happening else ()
+        self.sums = [] if register.event_kind else [f.name for f in fields if f.kind is Kind.MONEY]
+        self.sums += [rule.number for rule in register.rules if isinstance(rule, ListLengthRule)]
+        text_kinds = (Kind.TEXT,) if register.event_kind else ()
         self.text_fields = [
             f.name for f in fields if f.kind in text_kinds or f.name.endswith("remark")
         ]
         # 1月3日 again beside the next topic: an export repeats what a clerk leaves out
-        lists_items = [f.name for f in fields if f.kind in lists] if register.happening else []
+        lists_items = [f.name for f in fields if f.kind in lists] if register.event_kind else []
         self.listed = lists_items if register.day in columns else []
         same = {f.name for f in fields} - {*self.listed, *self.text_fields}
         self.same = [columns[name] for name in same]
@@ -92,7 +92,7 @@ class ContinuationRule:
             both = (record.values.get(name), line.values.get(name))
             if both[1] and both[0] != both[1]:
                 record.values[name] = "；".join(str(text) for text in both if text)
-        record.beside += line.beside
+        record.unmapped_cells += line.unmapped_cells
 
     @staticmethod
     def _extend_items(record: Line, line: Line, names: Iterable[str]) -> None:

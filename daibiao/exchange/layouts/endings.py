@@ -42,14 +42,14 @@ def has_dated_outcomes(body: Body, match: Match, state: str) -> bool:
     return sum(bool(_LEADING_DATE.match(cell)) for cell in texts) * 2 > len(texts)
 
 
-def extract_ending(beside: Iterable[str], year: int) -> str:
+def extract_ending(unmapped_cells: Iterable[str], year: int) -> str:
     """Return the end of a mandate worded as a remark (2025-03-27去世), or "".
 
     It is read from cells such as 任职终止日期：2025-03-27 and 终止原因：去世. A date after `year`
     is ignored.
     """
     day = reason = method = before = ""
-    for heading, _, text in (note.partition("：") for note in beside):
+    for heading, _, text in (note.partition("：") for note in unmapped_cells):
         # the day right behind the reason is that of the end, whatever stands over it
         if (_END_DATE_HEADING.search(heading) or (reason and not day)) and (
             days := dates.read_text(text).days

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable
 from typing import Any
 
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 
 _CLAUSES = re.compile(r"[，,；;。\n]+")
 _STATES = (
@@ -23,7 +23,7 @@ _STATES = (
         re.compile(r"[未没](?:有)?(?:送[来到]?|到货?|发货|安?装)|在途|在路上|已?订购?(?:了)?$"),
     ),
 )
-_MENDED = re.compile(
+_REPAIRED = re.compile(
     r"(?<![未没待])(?:已经?)?(?:修好|修复|换新|更换|补齐|补配|找回|还回|归还|到货)"
 )
 _NOT_YET = re.compile(r"[未没待](?:有|能)?(?:修|换|补|找|还|归|到)")
@@ -32,13 +32,15 @@ _NOT_YET = re.compile(r"[未没待](?:有|能)?(?:修|换|补|找|还|归|到)")
 def condition_from_notes(item: str, texts: Iterable[Any]) -> str:
     """Return the item's condition as a standard word, or "" if unmentioned or repaired."""
     for text in texts:
-        clauses = _CLAUSES.split(squeezed(text)) if isinstance(text, str) and item in text else ()
+        clauses = (
+            _CLAUSES.split(remove_spaces(text)) if isinstance(text, str) and item in text else ()
+        )
         for at, clause in enumerate(clauses):
             if item not in clause or clause == item:
                 continue
             rest = clause.replace(item, "")
             after = "，".join(clauses[at:])
-            if _MENDED.search(after) and not _NOT_YET.search(after):
+            if _REPAIRED.search(after) and not _NOT_YET.search(after):
                 return ""
             state = next((word for word, pattern in _STATES if pattern.search(rest)), "")
             if state:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.catalogue import BY_CODE, HAPPENINGS
+from daibiao.catalogue import BY_CODE, EVENT_REGISTERS
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.endings import (
@@ -42,14 +42,16 @@ class EvidenceCollector:
         self.span = sorted({*match.columns.values(), *(h.column for h in match.rest)})
         self.day = match.columns.get(match.kind.day)
         self.title = match.columns.get(BY_CODE[match.kind.code].title)
-        happening = HAPPENINGS.get(match.kind.slug)
-        self.is_event = happening is not None
-        roll = happening.roll if happening else ()
+        event_kind = EVENT_REGISTERS.get(match.kind.slug)
+        self.is_event = event_kind is not None
+        roll = event_kind.attendance_fields if event_kind else ()
         self.headcount_fields = [name for name, _ in roll if name in match.columns]
         # where 处理结果 says how far a matter has come, 状态 says what became of its line
-        self.ends = BY_CODE[match.kind.code].keeps_state and bool(BY_CODE[match.kind.code].over)
-        self.may_end = "ended" in BY_CODE[match.kind.code].over
-        self.may_return = "returned" in BY_CODE[match.kind.code].over
+        self.ends = BY_CODE[match.kind.code].import_hints.ignore_other_remarks and bool(
+            BY_CODE[match.kind.code].import_hints.excluding_facts
+        )
+        self.may_end = "ended" in BY_CODE[match.kind.code].import_hints.excluding_facts
+        self.may_return = "returned" in BY_CODE[match.kind.code].import_hints.excluding_facts
         self.has_state = self.ends or any(field.name in STATES for field in match.kind.inferable)
         named = any(name in match.columns for name in STATES)
         self.only_asked = self.has_state and not self.ends and not named
@@ -68,7 +70,7 @@ class EvidenceCollector:
         """Return the line's evidence, including `known_remarks`."""
         if (
             self.has_fast_path
-            and not (known_remarks or line.beside)
+            and not (known_remarks or line.unmapped_cells)
             and self._has_no_evidence(line, row)
         ):
             return NO_EVIDENCE
@@ -76,12 +78,12 @@ class EvidenceCollector:
         no_attendees = self.headcount_fields and not any(
             name in line.values for name in self.headcount_fields
         )
-        if line.beside:
+        if line.unmapped_cells:
             known = {"only_asked": self.only_asked, "has_state": self.has_state}
-            states = [extract_state(note, **known) for note in line.beside]
+            states = [extract_state(note, **known) for note in line.unmapped_cells]
             # with its day first: 去世 alone may stand in another cell of the line
-            end = extract_ending(line.beside, self.year) if self.ends else ""
-            held = map(extract_cancellation, line.beside) if no_attendees else ()
+            end = extract_ending(line.unmapped_cells, self.year) if self.ends else ""
+            held = map(extract_cancellation, line.unmapped_cells) if no_attendees else ()
             text = "；".join(filter(None, (end, str(text), *states, *held)))
         if self.may_return and (refund := next(filter(was_returned, self._table_cells(row)), "")):
             text = f"{text}；{refund}"

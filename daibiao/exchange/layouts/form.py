@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from daibiao.exchange.tables.headers import is_known
 from daibiao.exchange.tables.rowkinds import is_fill_in, margin_kind, ordinal
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.cells import as_text
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
@@ -79,7 +79,7 @@ class Record:
 
         A single text under a value continues it; anything else goes under a catch-all label.
         """
-        if at != self.last + 1 or margin_kind(squeezed(str(filled[0][1]))):
+        if at != self.last + 1 or margin_kind(remove_spaces(str(filled[0][1]))):
             return
         heading, above, previous = self.cells[-1]
         alone = len(filled) == 1

@@ -9,14 +9,15 @@ from typing import Any
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.narratives import OWN_WORDS
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.choice_matching import match_choice_codes, names_unit, preferred_label
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line
 from daibiao.reading.schemas import Field, choice_words
 from daibiao.reading.validation import Flaw
 from daibiao.reading.words import plain_cell
-from daibiao.registers.columns import ChoiceEvidence, Kind
+from daibiao.registers.columns import Kind
+from daibiao.registers.import_hints import ChoiceEvidence
 
 _BRACKETED = re.compile(r"[（(]([^（()）]{2,8})[）)]")
 _UNKNOWN = "unknown_word"
@@ -33,18 +34,24 @@ class ImpliedChoiceRule:
     def __init__(self, match: Match) -> None:
         register = BY_CODE[match.kind.code]
         columns = (column for column in register.columns if column.field == register.state)
-        proof = next((column.proof for column in columns), ChoiceEvidence())
+        proof = next((column.import_hints.inference for column in columns), ChoiceEvidence())
         self.state, self.state_column = register.state, match.columns.get(register.state, -1)
-        settling = match.kind.field(proof.settled_by)
+        settling = match.kind.field(proof.deciding_field)
         self.settling_field = settling if self.state_column >= 0 and not match.matrix else None
         self.ends = (
-            frozenset(end for _, end in proof.settles) if self.settling_field else frozenset()
+            frozenset(end for _, end in proof.decided_values)
+            if self.settling_field
+            else frozenset()
         )
-        self.ends_here = frozenset(way for way, end in proof.settles if end == "answered")
+        self.ends_here = frozenset(way for way, end in proof.decided_values if end == "answered")
         self.route = None if "unit" in match.columns else match.headings.get("route")
         self.stage = match.kind.field(register.state or "state")
         self.title_column = -1 if match.matrix else match.columns.get(register.title, -1)
-        needed = [f for f in match.open if f.name in register.needs and f.kind is Kind.CHOICE]
+        needed = [
+            f
+            for f in match.open
+            if f.name in register.required_for_figures and f.kind is Kind.CHOICE
+        ]
         self.bracket_fields = needed if self.title_column >= 0 else []
 
     @property
@@ -70,7 +77,7 @@ class ImpliedChoiceRule:
             or _has_flaw(flaws, self.settling_field)
         ):
             return
-        text = squeezed(str(row[self.state_column]))
+        text = remove_spaces(str(row[self.state_column]))
         unknown = [flaw for flaw in flaws if (flaw.field, flaw.code) == (self.state, _UNKNOWN)]
         if unknown and (way := choice_words(self.settling_field.choices).get(plain_cell(text))):
             line.values.setdefault(self.settling_field.name, way)  # 写成建议了 is no result

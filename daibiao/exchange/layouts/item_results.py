@@ -14,7 +14,7 @@ from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
 from daibiao.reading.lines import Line
 from daibiao.reading.validation import Flaw
 from daibiao.registers.columns import Kind
-from daibiao.registers.rules import Among
+from daibiao.registers.rules import ListLengthRule
 
 _WHETHER_DONE = re.compile(
     r"(?:是否|有无|有没有)(?:已|得到)?(?:落实|完成|实施|到位|兑现)|^落实(?:与否|没有)?$"
@@ -63,7 +63,9 @@ class ItemsDoneRule:
     """是否落实 beside a measure: how many of those listed were carried out."""
 
     def __init__(self, match: Match) -> None:
-        among = (rule for rule in BY_CODE[match.kind.code].rules if isinstance(rule, Among))
+        among = (
+            rule for rule in BY_CODE[match.kind.code].rules if isinstance(rule, ListLengthRule)
+        )
         rule = next((r for r in among if r.listed in match.columns), None)
         self.number = rule.number if rule and rule.number not in match.columns else ""
         self.listed = rule.listed if rule else ""
@@ -89,7 +91,7 @@ class SeveralNumbersRule:
     """7、12 under 编号: two papers that are handled as one stand on one line."""
 
     def __init__(self, match: Match) -> None:
-        numbered = BY_CODE[match.kind.code].numbered
+        numbered = BY_CODE[match.kind.code].auto_numbered
         self.column_index = match.columns.get("number") if numbered else None
 
     @property

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from daibiao.exchange.layouts.body import Body
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.cells import CellParser, ParsedCell, as_text
 from daibiao.reading.words import plain_cell
 
@@ -69,4 +69,4 @@ def _parse_legend(text: str) -> Iterator[tuple[str, str]]:
         pairs = ((mark, word) for mark, word in _MARK_FIRST.findall(bare))
     else:
         pairs = ((mark, word) for word, mark in _WORD_FIRST.findall(bare))
-    yield from ((plain_cell(mark), squeezed(word)) for mark, word in pairs)
+    yield from ((plain_cell(mark), remove_spaces(word)) for mark, word in pairs)

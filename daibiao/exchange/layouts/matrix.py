@@ -66,7 +66,7 @@ class Matrix(Table):
     @cached_property
     def holds_dates(self) -> bool:
         """Whether the cells hold dates: when each board was put up."""
-        return self.register.column(self.register.crossed).kind is Kind.DATE
+        return self.register.column(self.register.import_hints.matrix_field).kind is Kind.DATE
 
     def _column_values(self, heading: Heading) -> dict[str, Any]:
         if not self.register.is_roll:
@@ -116,7 +116,7 @@ class Matrix(Table):
         )
         if isinstance(item := line.values.get("item"), str):
             line.values["item"] = _UNIT_SUFFIX.sub("", item)  # 桌椅（套）
-        crossed = self.register.column(self.register.crossed)
+        crossed = self.register.column(self.register.import_hints.matrix_field)
         line.cells = {key: cell_name(row_line.row, column) for key in (crossed.field, *side.values)}
         flaw = (
             self._read_cell(line, side, raw)
@@ -183,7 +183,7 @@ class Matrix(Table):
         """Read when a board was put up and renewed: 2021.7.1，2024.3.26换新."""
         day, more = parse_board_cell(raw)
         line.facts |= more
-        crossed = self.match.kind.field(self.register.crossed)
+        crossed = self.match.kind.field(self.register.import_hints.matrix_field)
         flaw = self.days.read(line, crossed, day, {}) if crossed else None
         return flaw or Flaw("", "")
 

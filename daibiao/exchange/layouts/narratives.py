@@ -13,7 +13,7 @@ from daibiao.exchange.tables import outcomes
 from daibiao.lib import amounts, items
 from daibiao.lib.names import read_names
 from daibiao.lib.surnames import is_named_like_them
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.cells import are_people, counts_items
 from daibiao.reading.choice_matching import preferred_label
 from daibiao.reading.lines import Line
@@ -111,7 +111,7 @@ class NarrativeRule:
 
     def _end_date_disagrees(self, line: Line, field: Field, code: str, text: str) -> bool:
         """Whether the end date contradicts the outcome: 已调减 has none, 调成，没写字据 has one."""
-        end = BY_CODE[self.match.kind.code].column(field.name).proof.ended_on
+        end = BY_CODE[self.match.kind.code].column(field.name).import_hints.inference.end_date_field
         if end not in self.match.columns:
             return False
         if outcomes.is_open(code):
@@ -123,7 +123,7 @@ class NarrativeRule:
         for field in self.listing:
             place = self.match.columns[field.name]
             raw = row[place] if place < len(row) else ""
-            if isinstance(raw, str) and _STARTS_WITH_NUMERAL.match(squeezed(raw)):
+            if isinstance(raw, str) and _STARTS_WITH_NUMERAL.match(remove_spaces(raw)):
                 line.values[field.name] = len(items.split(raw))
 
     def _count_nil_and_single(self, line: Line, flaws: list[Flaw]) -> None:
@@ -149,7 +149,7 @@ class NarrativeRule:
             field, place = self.match.kind.field(flaw.field), self.match.columns.get(flaw.field)
             if field is None or not field.of_people or place is None or place >= len(row):
                 continue
-            if alone := _SINGLE_HEADCOUNT.fullmatch(squeezed(str(row[place]))):
+            if alone := _SINGLE_HEADCOUNT.fullmatch(remove_spaces(str(row[place]))):
                 line.values[field.name] = int(alone[1])
                 if _DEPUTIES.search(alone[0]) and field.name == "attended":
                     line.values.setdefault("deputies", int(alone[1]))  # 代表20人 are all who came

@@ -8,7 +8,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.lib.tidy import is_nothing, remove_spaces
 from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.lines import RowKind
 
@@ -86,7 +86,9 @@ def find_office_rows(match: Match, body: Body) -> dict[int, RowKind]:
     column = match.columns.get(_NAME, -1)
     if column < 0 or match.matrix:
         return {}
-    names = {at: squeezed(raw) for at, raw in body.cells(column) if isinstance(raw, str) and raw}
+    names = {
+        at: remove_spaces(raw) for at, raw in body.cells(column) if isinstance(raw, str) and raw
+    }
     offices = [at for at, name in names.items() if _AN_OFFICE.fullmatch(name)]
     people = sum(map(may_be_a_name, names.values()))
     return dict.fromkeys(offices, RowKind.NOTE) if people > len(offices) else {}

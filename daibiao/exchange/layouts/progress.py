@@ -10,7 +10,7 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.tables import outcomes
 from daibiao.lib import dates
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.choice_matching import is_interim_state, match_choice_codes, preferred_label
 from daibiao.reading.lines import Line
 from daibiao.reading.validation import Flaw
@@ -64,7 +64,7 @@ class ProgressRule:
             if isinstance(note, str) and note and isinstance(state_text, str) and state_text:
                 codes = match_choice_codes(field.choices, state_text)
                 if len(codes) == 1 and not is_interim_state(field.choices, codes[0]):
-                    ends[squeezed(note)].add(codes[0])
+                    ends[remove_spaces(note)].add(codes[0])
         return ends
 
     @property
@@ -118,7 +118,7 @@ class ProgressRule:
         """Let an outcome in the remark (4月已修复) replace an open state (已报交通所)."""
         field = self.state
         raw_remark = line.values.get("remark")
-        remark = squeezed(as_text(raw_remark)) if raw_remark else ""
+        remark = remove_spaces(as_text(raw_remark)) if raw_remark else ""
         if field is None or not remark:
             return
         if _PAPERWORK.search(remark) and not _CANNOT_BE_DONE.search(remark):
@@ -149,6 +149,10 @@ class ProgressRule:
                 len(self.state_counts) >= MIN_DISTINCT_SHARE * self.state_counts.total()
                 and self.state_counts[flaw.note] < 2
             )
-            if flaw.likely is None and is_unique and len(squeezed(flaw.note)) >= MIN_PHRASE_LENGTH:
+            if (
+                flaw.likely is None
+                and is_unique
+                and len(remove_spaces(flaw.note)) >= MIN_PHRASE_LENGTH
+            ):
                 flaw.likely = outcomes.infer_outcome(field.choices, f"已{flaw.note}")
                 flaw.why = "写的是怎么办的，没有写还在办" if flaw.likely else ""

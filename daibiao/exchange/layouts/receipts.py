@@ -38,7 +38,7 @@ def find_signature_checks(
     code: str, headings: Iterable[Heading], body: Body
 ) -> Iterator[SignatureCheck]:
     """Yield a check for the signature column, if most but not all rows are signed."""
-    field = BY_CODE[code].signed_for
+    field = BY_CODE[code].import_hints.signed_amount
     if not field:
         return
     for heading in headings:

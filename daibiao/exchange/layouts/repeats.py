@@ -6,7 +6,7 @@ import re
 from dataclasses import dataclass, field
 
 from daibiao.catalogue import BY_CODE
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.lines import Line, Standing
 from daibiao.reading.values import as_text
 
@@ -29,7 +29,11 @@ _TRIAL = re.compile(
 
 def is_no_opinion(raw: object) -> bool:
     """Whether the text records a visitor without an opinion: 没提意见，来坐坐."""
-    return isinstance(raw, str) and raw[:1] in _NEGATIONS and bool(_NO_OPINION.match(squeezed(raw)))
+    return (
+        isinstance(raw, str)
+        and raw[:1] in _NEGATIONS
+        and bool(_NO_OPINION.match(remove_spaces(raw)))
+    )
 
 
 @dataclass
@@ -57,7 +61,7 @@ class RepeatRule:
         if subject[0] not in _TRIGGER_CHARS:  # fast path for nearly every line
             self.subjects.append((subject, line.row))
             return
-        text = squeezed(subject)
+        text = remove_spaces(subject)
         if _TRIAL.fullmatch(text):
             self._void(line, self.title, f"内容只写了“{text}”，按试填处理，不计入")
             return
@@ -69,7 +73,7 @@ class RepeatRule:
 
     def _first(self, text: str) -> int | None:
         """Return the first row with this subject, or None."""
-        return next((row for subject, row in self.subjects if squeezed(subject) == text), None)
+        return next((row for subject, row in self.subjects if remove_spaces(subject) == text), None)
 
     @staticmethod
     def _void(line: Line, name: str, why: str) -> None:

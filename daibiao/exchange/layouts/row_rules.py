@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from operator import attrgetter
 from typing import Any, Protocol
 
-from daibiao.catalogue import BY_CODE, HAPPENINGS, REGISTERS
+from daibiao.catalogue import BY_CODE, EVENT_REGISTERS, REGISTERS
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.cancellations import CancellationRule, infer_cancellation
@@ -43,16 +43,17 @@ from daibiao.reading.similarity import is_due
 from daibiao.reading.validation import Flaw
 from daibiao.reading.values import first_of
 from daibiao.reading.words import plain_cell
-from daibiao.registers.columns import ChoiceEvidence, Kind
+from daibiao.registers.columns import Kind
+from daibiao.registers.import_hints import ChoiceEvidence
 
 _RUNS_ON = re.compile(r"连[上续办开着]|接着[上办讲开]|为期|[两二三四五六七]天(?:一期|的?[班课])")
 
 # by register code: the state field, and what proves that a matter is finished
 _ENDS: dict[str, tuple[str, ChoiceEvidence]] = {
-    register.code: (column.field, column.proof)
+    register.code: (column.field, column.import_hints.inference)
     for register in REGISTERS
     for column in register.columns
-    if column.proof.over
+    if column.import_hints.inference.final_values
 }
 _DAY = re.compile(r"(?:\d{4}[年./-])?\d{1,2}[月./-]\d{1,2}[日号]?|20\d{6}(?!\d)")
 MIN_ROWS = 20
@@ -113,7 +114,11 @@ class RowRules:
         self.active_rules = [p for name, p in parts.items() if p.applies and match.rules.use(name)]
         self.names, self.day = columns_of_names(match, body), match.kind.day
         self.state, proof = _ENDS.get(match.kind.code, ("", ChoiceEvidence()))
-        self.over, self.ended, self.needs_its_day = proof.over, proof.ended_on, proof.needs_its_day
+        self.over, self.ended, self.needs_its_day = (
+            proof.final_values,
+            proof.end_date_field,
+            proof.requires_end_date,
+        )
         self.lacks_one_state = self._lacks_one_state(body)
         self.has_end_dates = self.ended in match.columns or has_dated_outcomes(
             body, match, self.state
@@ -231,7 +236,7 @@ class RowRules:
     def _find_headcount_fields(self, body: Body) -> list[str]:
         """Return an event's headcount fields, if one of them is filled in most rows."""
         columns, fields = self.match.columns, self.match.kind.fields
-        if self.match.kind.slug not in HAPPENINGS or self.day not in columns:
+        if self.match.kind.slug not in EVENT_REGISTERS or self.day not in columns:
             return []
         names = [f.name for f in fields if f.kind is Kind.NUMBER and f.name in columns]
         names = [name for name in names if name != "number"]  # 第4次 is given beforehand
@@ -262,7 +267,7 @@ class RowRules:
 
     def _infer_date(self, line: Line) -> None:
         register = BY_CODE[self.match.kind.code]
-        for name in register.came_up:
+        for name in register.import_hints.fallback_dates:
             if (day := line.values.get(name)) is not None:
                 line.values[self.day] = day
                 basis = next(
@@ -275,7 +280,7 @@ class RowRules:
             line.facts[CONTINUED_FACT] = year < self.days.guide.year
             self._note_inferred_date(line, "写明的年度")
             return
-        matter = self.match.kind.slug not in HAPPENINGS and register.state
+        matter = self.match.kind.slug not in EVENT_REGISTERS and register.state
         if self.is_of_its_year or (self.names_year and matter):
             line.values[self.day] = Month(self.days.guide.year, 1)
             self._note_inferred_date(line, "表名写明的年度")
@@ -284,7 +289,7 @@ class RowRules:
             first = min(filter(None, days), default=None)
             line.values[self.day] = Month(first.year if first else self.days.guide.year, 1)
             self._note_inferred_date(line, "其他日期所在的年度")
-        elif register.of_its_year and not line.facts.get("carried_over"):
+        elif register.import_hints.use_workbook_year and not line.facts.get("carried_over"):
             line.values[self.day] = dt.date(self.days.guide.year, 1, 1)
             self._note_inferred_date(line, "本年度")
 
@@ -305,7 +310,7 @@ class RowRules:
         if is_opening(self.match, row):
             line.values[self.day] = dt.date(self.days.guide.year, 1, 1)
             return []
-        goes_on = register.state or register.of_its_year
+        goes_on = register.state or register.import_hints.use_workbook_year
         if goes_on and (year := self.years.carried(line.row)) is not None:
             line.values[self.day] = Month(year, 12)  # 2023年定的，今年6月收尾
             return []
@@ -318,7 +323,7 @@ class RowRules:
             return []
         month = section.get("_month")
         if month is None:
-            return [self.days.beside(line, Flaw(self.day, "missing_date"))]
+            return [self.days.add_line_context(line, Flaw(self.day, "missing_date"))]
         likely = Month(month.year or self.days.guide.year, month.month)
         return [Flaw(self.day, "missing_date", "", likely, f"这一行在{month.month}月的一段里")]
 

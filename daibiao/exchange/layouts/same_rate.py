@@ -22,7 +22,7 @@ class RateCheck:
 
     def __init__(self, match: Match, body: Body) -> None:
         self.rate: Decimal | None = None
-        product = BY_CODE[match.kind.code].product
+        product = BY_CODE[match.kind.code].import_hints.product_fields
         if not product or match.matrix or product[2] in match.columns:
             return
         self.total, self.quantity, _ = product

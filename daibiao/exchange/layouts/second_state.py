@@ -9,7 +9,7 @@ from typing import Any
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables import outcomes
-from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.lib.tidy import is_nothing, remove_spaces
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line
@@ -67,10 +67,10 @@ class SecondStateRule:
         for heading in self.method_headings if asked else ():
             method = row[heading.column] if heading.column < len(row) else ""
             if isinstance(method, str) and method:
-                self._read_state(line, squeezed(method), flaws)
+                self._read_state(line, remove_spaces(method), flaws)
         for heading in self.headings:
             raw = row[heading.column] if heading.column < len(row) else ""
-            text = squeezed(raw) if isinstance(raw, str) else ""
+            text = remove_spaces(raw) if isinstance(raw, str) else ""
             if text and not is_nothing(text):
                 self._read_state(line, text, flaws)
                 if self.may_close and match_choice_codes(self.may_close.choices, text) == (

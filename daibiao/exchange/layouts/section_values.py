@@ -14,9 +14,9 @@ from daibiao.exchange.layouts.section_fields import infer_section_field, may_be_
 from daibiao.exchange.tables.rowkinds import ordinal
 from daibiao.exchange.tables.sections import read_section
 from daibiao.exchange.tables.title_dates import day_in
-from daibiao.lib.dates import Day
+from daibiao.lib.dates import PartialDate
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading import cells
 from daibiao.reading.lines import RowKind, WorkbookContext
 from daibiao.reading.validation import Flaw
@@ -41,7 +41,7 @@ class SectionValues:
 
     match: Match
     body: Body
-    book: WorkbookContext
+    workbook: WorkbookContext
     guide: YearGuide
     stages: dict[int, str] = field(init=False)
 
@@ -65,9 +65,9 @@ class SectionValues:
         kinds = self.body.kinds
         section_rows = [at for at in kinds if kinds[at] is RowKind.SECTION and at + 1 not in kinds]
         texts = {at: self._text(at) for at in section_rows if at + 1 < self.body.end}
-        parts = {at: _COUNT.sub("", _NUMBER.sub("", squeezed(t))) for at, t in texts.items()}
+        parts = {at: _COUNT.sub("", _NUMBER.sub("", remove_spaces(t))) for at, t in texts.items()}
         words = [*parts.values()]
-        section_field = infer_section_field(self.match, words, self.book.villages)
+        section_field = infer_section_field(self.match, words, self.workbook.villages)
         if (
             section_field
             and section_field.name not in self.match.user_columns
@@ -76,7 +76,7 @@ class SectionValues:
             if section_field.name in self.match.columns:
                 self.match.free(section_field.name)
             self.state, self.stages = section_field.name, parts
-        elif may_be_field_values(words, self.book.villages):
+        elif may_be_field_values(words, self.workbook.villages):
             self.unread = sum(self._is_unrecognized(texts[at], parts[at]) for at in parts)
 
     def _parse(self, at: int) -> dict[str, Any]:
@@ -85,15 +85,15 @@ class SectionValues:
             return self._stage(self.stages[at])
         row, kind = self.body.rows[at], self.match.kind
         text = self._text(at)
-        labelled_values = dict(parse_labelled_values(self.match, [row], self.book))
+        labelled_values = dict(parse_labelled_values(self.match, [row], self.workbook))
         named = before_labels(text) if labelled_values else text  # 川区小组　组长：石进成
-        values = (read_section(named, kind, self.book.year) if named else {}) | labelled_values
-        values = village_in(self.match, text, self.book) | values  # 西沟村联络站 stands there
+        values = (read_section(named, kind, self.workbook.year) if named else {}) | labelled_values
+        values = village_in(self.match, text, self.workbook) | values  # 西沟村联络站 stands there
         if kind.day not in {*values, ""}:  # a line below may leave its own cell empty
-            title_date = day_in(squeezed(text), self.book.year)
+            title_date = day_in(remove_spaces(text), self.workbook.year)
             values |= {kind.day: title_date} if title_date else {}
         day = values.get("event__held_on")
-        if isinstance(day, Day):
+        if isinstance(day, PartialDate):
             values["event__held_on"] = to_date_or_month(day, self.guide.first(day, at))
         return values
 
@@ -110,7 +110,7 @@ class SectionValues:
     def _stages(self) -> dict[int, str]:
         """Return numbered titles that give a state, by row: 一、书面达成和解, 二、口头和好."""
         section_rows = [at for at, kind in self.body.kinds.items() if kind is RowKind.SECTION]
-        texts = {at: squeezed(self._text(at)) for at in section_rows}
+        texts = {at: remove_spaces(self._text(at)) for at in section_rows}
         parts = {at: _COUNT.sub("", _NUMBER.sub("", t)) for at, t in texts.items()}
         if len(parts) < MIN_SECTIONS or not all(map(_NUMBER.match, texts.values())):
             return {}
@@ -118,9 +118,9 @@ class SectionValues:
         return parts if unknown * 2 > len(parts) else {}
 
     def _is_unrecognized(self, text: str, words: str) -> bool:
-        parsed = read_section(text, self.match.kind, self.book.year)
+        parsed = read_section(text, self.match.kind, self.workbook.year)
         places = {field.name for field in self.match.kind.fields if field.kind in _PLACES}
-        is_place = any(village.startswith(words) for village in self.book.villages)
+        is_place = any(village.startswith(words) for village in self.workbook.villages)
         is_place = is_place or words.endswith(("村", "社区", "之家", "站"))
         return parsed.keys() <= places and not is_place and not may_be_a_name(words)
 

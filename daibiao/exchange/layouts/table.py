@@ -79,7 +79,7 @@ class Table:
     sheet: Sheet
     header: Header
     match: Match
-    book: WorkbookContext
+    workbook: WorkbookContext
     end: int
     context: dict[str, Any] = dataclasses.field(default_factory=dict)
     releases_rows: bool = False  # free rows once read, except the first ones
@@ -89,10 +89,10 @@ class Table:
         self.code = self.kind.code
         self.body = Body(self.sheet, self.header, self.end)
         self._find_records()
-        year = self.context.get("_year") or self.book.year
+        year = self.context.get("_year") or self.workbook.year
         guide = self.body.guide(self.match.columns.get(self.kind.day), year)
         self.sections = SectionValues(
-            self.match, self.body, self.book, guide
+            self.match, self.body, self.workbook, guide
         )  # it may free a column
         self.facts = self.context.get("_facts", {}) | flag_unread_levels(self.match, self.body)
         self.legend = Legend(self.body)
@@ -101,7 +101,7 @@ class Table:
         self.content_columns = (*self.by_index, *self.match.content_columns)
         carried = mark_fill_down(self.match, self.columns, self.body)
         self.days = DateCellReader(self.kind.day, guide, partial(cells_of, self.match, self.body))
-        named = "_year" in self.context or str(self.book.year) in self.book.called
+        named = "_year" in self.context or str(self.workbook.year) in self.workbook.called
         self.row_rules = RowRules(self.match, self.days, self.body, names_year=named)
         self.filled = self.body.filled_down(set(self.by_index))
         self.dated = [column.field.name for column in self.columns if column.is_date]
@@ -111,7 +111,7 @@ class Table:
         names = {c.field.name: c.field.heading for c in self.columns}
         self.judge = LineValidator(
             self.kind,
-            self.book,
+            self.workbook,
             names,
             ContextGuesser(self.kind, partial(cells_by_row, self.match, self.body)),
         )
@@ -151,7 +151,9 @@ class Table:
         money = {f.name: self.match.headings[f.name] for f in sums if f.name != "balance"}
         self.outliers = find_outliers(money, self.body, self.context.get("_unit", ""))
         register = BY_CODE[self.code]
-        blank_is_no = {column.field for column in register.columns if column.empty_is_no}
+        blank_is_no = {
+            column.field for column in register.columns if column.import_hints.empty_is_no
+        }
         unmarked = dict.fromkeys(blank_is_no & self.match.columns.keys(), False) | self.blanks
         # 候选项目 over names says of each that it is a candidate
         title = self.match.headings.get(register.title)
@@ -164,7 +166,7 @@ class Table:
         usual = dict.fromkeys(listed, True) | unmarked
         self.defaults = [*(usual | dict(title_values)).items()]
         self.evidence_collector = EvidenceCollector(
-            self.body, self.match, self.by_index, self.book.year
+            self.body, self.match, self.by_index, self.workbook.year
         )
         self.is_marked = bool(self.sheet.unsolved or self.sheet.unclear)
 
@@ -173,7 +175,7 @@ class Table:
         self.extras = CompositeColumns(self.match, self.context, self.body, self.days.guide.year)
         self.has_extras = self.extras.applies
         taken = {*self.match.columns.values(), *self.extras.columns}
-        unclaimed = self.match.beside if self.match.matrix else self.match.rest
+        unclaimed = self.match.row_headings if self.match.matrix else self.match.rest
         sides = self.match.rest if self.match.matrix else []
         taken |= {side.column for side in sides}
         counting = [] if sides else list(find_tallies(self.match, self.columns, self.body))
@@ -187,20 +189,22 @@ class Table:
             *counting,
             *find_signature_checks(self.code, self.match.rest, self.body),
         ]
-        self.beside = UnmappedColumns(self.body, unclaimed, taken, self.kind.noted)
+        self.unmapped = UnmappedColumns(self.body, unclaimed, taken, self.kind.noted)
         summed = [c for c in self.columns if c.field.name not in self.extras.summed]
         self.total = TotalCheck(self.body, [] if self.match.matrix else summed)
-        self.beside.read_elsewhere(self.row_rules.headings)
-        self.beside.unread += [UnreadColumn(SECTION_TITLES_LABEL, self.sections.unread)] * bool(
+        self.unmapped.read_elsewhere(self.row_rules.headings)
+        self.unmapped.unread += [UnreadColumn(SECTION_TITLES_LABEL, self.sections.unread)] * bool(
             self.sections.unread
         )
         parted = {source for _, source in self.header.moved}  # their answers are columns now
-        self.beside.read_elsewhere(h for h in unclaimed if h.column in parted and "是否" in h.text)
+        self.unmapped.read_elsewhere(
+            h for h in unclaimed if h.column in parted and "是否" in h.text
+        )
         if self.evidence_collector.may_end:
-            self.beside.read_elsewhere(h for h in unclaimed if is_ending_heading(h.text))
+            self.unmapped.read_elsewhere(h for h in unclaimed if is_ending_heading(h.text))
         outside = (
             self.has_extras,
-            self.beside.columns,
+            self.unmapped.columns,
             self.defaults,
             self.outliers,
             self.is_marked,
@@ -311,7 +315,7 @@ class Table:
         if self.row_rules.may_be_cancelled or ELSEWHERE in line.facts:
             more += self.row_rules.find_cancellations(line, row)
         evidence = self.evidence_collector.of(line, at, row, more)
-        line.beside += line.facts.pop(OWN_WORDS, ())
+        line.unmapped_cells += line.facts.pop(OWN_WORDS, ())
         self.judge.judge(line, flaws, evidence)
         for marker in self.markers:
             marker.mark(line)
@@ -327,8 +331,8 @@ class Table:
         row = self.sheet.rows[at]
         if self.has_extras:
             self.extras.add(line, row, section)
-        if self.beside.columns:
-            line.beside = self.beside.of(row)
+        if self.unmapped.columns:
+            line.unmapped_cells = self.unmapped.of(row)
         if section:
             self._apply_section(line, section)
             flaws += self.sections.flaws_of(section)

@@ -92,12 +92,12 @@ class TickColumns:
     def _ask_missing_tick(self, line: Line, name: str) -> None:
         """Ask for the outcome if the line has an end date but no tick."""
         proof = OUTCOME_PROOFS.get((self.code, name))
-        if proof and proof.ended_on in line.values:
+        if proof and proof.end_date_field in line.values:
             line.doubt(
                 "not_ticked",
                 "写了办结的日子，几栏都没有打勾，看不出是哪一种",
                 field=name,
-                suggestion=proof.usually,
+                suggestion=proof.likeliest_final,
                 evidence="写了办结的日子",
             )
 

@@ -11,7 +11,7 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.clauses import ELSEWHERE
 from daibiao.exchange.layouts.second_state import FATE
 from daibiao.lib import dates
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading import remarks
 from daibiao.reading.lines import Line
 from daibiao.reading.validation import Flaw
@@ -85,7 +85,7 @@ class WithdrawalRule:
 
 
 def _is_dissolution(raw: Any) -> bool:
-    return isinstance(raw, str) and _DISSOLUTION.match(squeezed(raw)) is not None
+    return isinstance(raw, str) and _DISSOLUTION.match(remove_spaces(raw)) is not None
 
 
 def _confirm_written_year(line: Line, flaw: Flaw) -> dt.date | None:

@@ -14,7 +14,7 @@ from django.db.models import Model, QuerySet
 from daibiao.audit.models import Entry
 from daibiao.audit.queries import edited_rows, history_of
 from daibiao.exchange.models import Did, ImportedRow
-from daibiao.registers.actions import REDACTED, closed_columns
+from daibiao.registers.actions import REDACTED, unlogged_columns
 
 Values = dict[str, Any]
 UNKNOWN = object()  # the log keeps no identity numbers
@@ -52,7 +52,7 @@ class Baseline:
             base = _typed(table, _imported_values(notes[row["id"]], histories[row["id"]]))
             base |= {
                 n: UNKNOWN
-                for n in closed_columns(table) & base.keys()
+                for n in unlogged_columns(table) & base.keys()
                 if base[n] in (None, REDACTED)
             }
             yield (

@@ -84,7 +84,7 @@ def record_version(table: type[Model], values: Values, ref: Any) -> Version:
 
 def event_version(register: Register, event: Values, own: Values, ref: Any) -> Version:
     key = content_key(Event, event)
-    if register.entitled:  # the title is generated from other cells
+    if register.default_title:  # the title is generated from other cells
         key["title"] = str(own.get("number") or "")
     key |= {"reporter": own.get("deputy_id"), "organiser": own.get("organiser")}
     details = {name: own[name] for name in _detail_columns(register.model) if name not in key}

@@ -77,7 +77,7 @@ def correction_key(row: Model, source: Source) -> tuple[Any, ...]:
 
 def main_table(register: Register) -> type[Model]:
     """Return the table that holds the identity and the standing of a register's records."""
-    return Event if register.happening else register.model
+    return Event if register.event_kind else register.model
 
 
 class _Imported:
@@ -126,7 +126,7 @@ class _Imported:
                 continue
             own_edits = self.baseline.edits(register.model)
             for own in register.model._default_manager.filter(
-                event__in=chunk, event__kind=register.happening
+                event__in=chunk, event__kind=register.event_kind
             ).values():
                 pk = own["event_id"]
                 yield event_version(register, rows[pk], own | own_edits.get(own["id"], {}), pk)
@@ -154,7 +154,7 @@ class PairFinder:
         register = BY_SLUG[slug]
         for at, draft in enumerate(drafts):
             table = type(draft.row)
-            if (table is Event) != bool(register.happening) or key_columns(table) in (
+            if (table is Event) != bool(register.event_kind) or key_columns(table) in (
                 (),
                 ("event_id",),
             ):

@@ -93,7 +93,7 @@ def _validate_columns(
     if register not in BY_CODE:
         raise PlanError("请先选这张表是哪一本台账。")
     kind = register_schema(register)
-    if any(c.use == CROSS for c in columns) and not BY_CODE[register].crossed:
+    if any(c.use == CROSS for c in columns) and not BY_CODE[register].import_hints.matrix_field:
         raise PlanError(f"{kind.name}不能按每格一条记录读，请改用“多列转成多行”。")
     used = [(column.use, column.block) for column in columns if column.use not in USES]
     for name, block in (*used, *((name, 0) for name in constants)):

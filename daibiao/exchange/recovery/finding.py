@@ -32,7 +32,7 @@ from daibiao.registers.register import Register
 from daibiao.registers.registry import register_of
 
 SUMMARY_LENGTH = 40
-BY_EVENT_KIND = {register.happening: register for register in REGISTERS if register.happening}
+BY_EVENT_KIND = {register.event_kind: register for register in REGISTERS if register.event_kind}
 
 
 @dataclass(frozen=True)
@@ -71,7 +71,7 @@ class Overwrite:
 
 @cache
 def _tables() -> dict[str, type[Model]]:
-    own = [r.model for r in REGISTERS if not r.happening and r.model not in LOOKED_UP]
+    own = [r.model for r in REGISTERS if not r.event_kind and r.model not in LOOKED_UP]
     return {table._meta.label: table for table in own} | {Event._meta.label: Event}
 
 
@@ -171,12 +171,12 @@ def _similarity(change: Overwrite) -> Similarity:
     table = type(change.row)
     old, new = content_key(table, change.old), content_key(table, change.new)
     changed = [name for name in old if old[name] not in (*BLANK, new[name])]
-    if change.register.entitled and not change.register.identity[1:]:
+    if change.register.default_title and not change.register.import_hints.identity[1:]:
         changed = [name for name in changed if name != "title"]  # generated from other cells
     ratings = [compare_cell(table, name, old[name], new[name]) for name in changed]
     if are_distinct(table, change.old, change.new):
         return Similarity.DIFFERENT
     weakest = min(ratings, default=Similarity.LIKELY)
-    if change.register.entitled and changed:  # reception days and the like recur weekly
+    if change.register.default_title and changed:  # reception days and the like recur weekly
         weakest = min(weakest, Similarity.POSSIBLE)
     return Similarity.DIFFERENT if ratings[1:] and weakest < Similarity.LIKELY else weakest

@@ -210,7 +210,7 @@ def _is_list(table: type[Model], owner: type[Model]) -> bool:
     """Return whether `table` holds the items of a list cell of `owner`."""
     register = register_of(owner)
     parts = (
-        [owner._meta.get_field(name).related_model for name, _ in register.parts]
+        [owner._meta.get_field(name).related_model for name, _ in register.child_parsers]
         if register
         else []
     )

@@ -10,7 +10,7 @@ from django.db.models import Model
 from daibiao.audit.models import Entry
 from daibiao.audit.queries import history_of
 from daibiao.exchange.models import ImportedRow
-from daibiao.registers.actions import closed_columns, values_of
+from daibiao.registers.actions import unlogged_columns, values_of
 
 Moment = tuple[bool, int]  # the log of an office that joined this one sorts before our own
 START: Moment = (False, 0)
@@ -20,7 +20,7 @@ def decode(table: type[Model], logged: Mapping[str, Any], offset: int) -> dict[s
     """Convert logged JSON to column values, adding `offset` to foreign keys."""
     values = {}
     for field in table._meta.concrete_fields:
-        if field.attname in logged and field.attname not in closed_columns(table):
+        if field.attname in logged and field.attname not in unlogged_columns(table):
             value = field.to_python(logged[field.attname])
             values[field.attname] = value + offset if field.is_relation and value else value
     return values

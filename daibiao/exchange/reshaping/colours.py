@@ -10,7 +10,7 @@ from typing import Any
 from daibiao.exchange.reshaping.answer_columns import has_state_column, state_heading_for
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading import remarks
 from daibiao.reading.headings import Heading
 
@@ -84,7 +84,7 @@ def _is_data_row(row: list[Any]) -> bool:
 
 def _row_colour(sheet: Sheet, at: int, words: dict[str, str]) -> str:
     """Return the row's commonest defined colour, or "", also for a row that defines one."""
-    texts = [squeezed(str(cell)) for cell in sheet.rows[at] if cell not in ("", None)]
+    texts = [remove_spaces(str(cell)) for cell in sheet.rows[at] if cell not in ("", None)]
     if any(_COLOUR_DEFINITION.search(text) for text in texts):
         return ""
     colours = Counter(

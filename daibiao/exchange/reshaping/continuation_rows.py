@@ -11,7 +11,7 @@ from daibiao.exchange.tables.fitting import is_date
 from daibiao.exchange.tables.headers import Header
 from daibiao.exchange.tables.rowkinds import RowClassifier
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import RowKind
 from daibiao.reading.spelling import plain
@@ -27,7 +27,9 @@ MIN_COLUMNS = 2
 
 def join_follow_up_rows(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
     """Merge rows that hold only progress into the record above."""
-    progress_columns = {h.column: h for h in header.headings if _PROGRESS.search(squeezed(h.text))}
+    progress_columns = {
+        h.column: h for h in header.headings if _PROGRESS.search(remove_spaces(h.text))
+    }
     identifying = [h for h in header.headings if not _is_update_column(h) and plain(h.text)]
     if not progress_columns or len(identifying) < MIN_COLUMNS:
         return sheet, header
@@ -58,7 +60,7 @@ def join_follow_up_rows(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, 
 
 
 def _is_update_column(heading: Heading) -> bool:
-    text = squeezed(heading.text)
+    text = remove_spaces(heading.text)
     return any(pattern.search(text) for pattern in (_PROGRESS, _OUTCOME, _TIME))
 
 
@@ -71,7 +73,7 @@ def _merge_rows(
         new = later[column] if column < len(later) else ""
         if new in ("", None):
             continue
-        old, text = row[column], squeezed(heading.text)
+        old, text = row[column], remove_spaces(heading.text)
         if old in ("", None):
             row[column] = new
         elif _PROGRESS.search(text) and not is_date(new):

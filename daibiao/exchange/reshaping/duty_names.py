@@ -11,7 +11,7 @@ from daibiao.exchange.tables.headers import Header
 from daibiao.lib.names import read_names
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_names
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.headings import Heading
 
 _ALL = re.compile(
@@ -47,7 +47,7 @@ def resolve_attendee_names(sheet: Sheet, header: Header, end: int) -> tuple[Shee
 
 def _texts(body: Sequence[Sequence[Any]], column: int) -> list[str]:
     cells = (row[column] for row in body if column < len(row))
-    return [squeezed(cell) for cell in cells if isinstance(cell, str) and cell.strip()]
+    return [remove_spaces(cell) for cell in cells if isinstance(cell, str) and cell.strip()]
 
 
 def _refers_to_duty_list(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
@@ -73,7 +73,7 @@ def _resolve_row(row: list[Any], came: int, due: int) -> list[Any]:
     who_came = row[came] if came < len(row) else ""
     if not isinstance(who_came, str) or not isinstance(row[due], str):
         return row
-    text, everybody = squeezed(who_came), _people(row[due])
+    text, everybody = remove_spaces(who_came), _people(row[due])
     if _ALL.fullmatch(text) or _THE_SAME.fullmatch(text):
         present = everybody
     elif (only := _ONLY.fullmatch(text)) and {*_people(only[1])} <= {*everybody}:

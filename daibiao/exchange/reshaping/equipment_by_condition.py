@@ -10,7 +10,7 @@ from typing import Any
 from daibiao.exchange.splitting.furnishings import EQUIPMENT_CODE, parse_equipment
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.lib.tidy import is_nothing, remove_spaces
 from daibiao.reading.choice_matching import preferred_label
 from daibiao.reading.headings import Heading
 from daibiao.reading.schemas import EQUIPMENT, REMARK, SEQ, schemas_by_code
@@ -87,7 +87,7 @@ def _format_cell(number: str, state: str) -> str:
 
 def _condition_in_heading(heading: Heading) -> str | None:
     """Return the condition that a heading gives its items, or None."""
-    text = squeezed(heading.text)
+    text = remove_spaces(heading.text)
     return next((state for state, pattern in _STATES if pattern.search(text)), None)
 
 

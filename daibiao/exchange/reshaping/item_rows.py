@@ -11,7 +11,7 @@ from typing import Any
 from daibiao.exchange.tables.headers import Header, is_known
 from daibiao.lib import amounts
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.headings import Heading
 
 _COUNTS = re.compile(r"金额|数额|收入|数量|元[）)]?$|数$")
@@ -25,7 +25,7 @@ def spread_items(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]
     start = header.row + header.height
     rows = list(sheet.rows)
     for labels, values in itertools.pairwise(header.headings):
-        if not _COUNTS.search(squeezed(values.text)):
+        if not _COUNTS.search(remove_spaces(values.text)):
             continue  # the heading rules out most columns cheaply
         items = _items(rows[start:end], labels.column, values.column)
         if not items:
@@ -70,7 +70,7 @@ def _items(rows: Sequence[Sequence[Any]], labels: int, values: int) -> list[str]
 
 def _word(row: Sequence[Any], column: int) -> str:
     raw = _cell(row, column)
-    return squeezed(raw) if isinstance(raw, str) else ""
+    return remove_spaces(raw) if isinstance(raw, str) else ""
 
 
 def _cell(row: Sequence[Any], column: int) -> Any:

@@ -10,7 +10,7 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.schemas import register_schemas
@@ -69,7 +69,7 @@ def _split_column(sheet: Sheet, header: Header, end: int, heading: Heading) -> t
         if isinstance(cell, str) and (match := _PREFIX.match(cell)):
             row = [*rows[at], *[""] * (width - len(rows[at]))]
             row[column] = cell[match.end() :]
-            rows[at] = [*row, squeezed(match[1])]
+            rows[at] = [*row, remove_spaces(match[1])]
     headings = (*header.headings, Heading(width, _HEADING))
     return replace(sheet, rows=rows), replace(
         header, headings=headings, moved=(*header.moved, (width, column))

@@ -9,7 +9,7 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header, is_known
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.headings import Heading
 
 _LABEL = re.compile(r"(?:^|(?<=[\s；;，,。]))([㐀-鿿]{2,8})\s*[:：]\s*")
@@ -35,7 +35,7 @@ def split_labelled_cells(sheet: Sheet, header: Header, end: int) -> tuple[Sheet,
 
 def unpad_labels(text: str) -> str:
     """The text with 组长： for 组　长：."""
-    return _WIDENED.sub(lambda label: squeezed(label[1]), text)
+    return _WIDENED.sub(lambda label: remove_spaces(label[1]), text)
 
 
 def _labels(cells: Sequence[Any]) -> list[str]:

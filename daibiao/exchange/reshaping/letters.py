@@ -9,7 +9,7 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.lib.tidy import is_nothing, remove_spaces
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.schemas import SEQ
@@ -88,11 +88,11 @@ def expand_letter_codes(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, 
 
 def _legend_names_column(legend: str, headings: Sequence[Heading]) -> bool:
     """Whether a legend of numbers names the one column that has them: 类型：1一般户."""
-    label = _LABEL.match(squeezed(legend))
+    label = _LABEL.match(remove_spaces(legend))
     return len(headings) == 1 and (
         label is None
-        or label[1] in squeezed(headings[0].text)
-        or squeezed(headings[0].text) in label[1]
+        or label[1] in remove_spaces(headings[0].text)
+        or remove_spaces(headings[0].text) in label[1]
     )
 
 
@@ -125,7 +125,7 @@ def _attendance_columns(
 
 
 def _strip_legend(heading: str) -> str:
-    return _DEFINITION.split(squeezed(heading))[0].rstrip("（(：:") or heading
+    return _DEFINITION.split(remove_spaces(heading))[0].rstrip("（(：:") or heading
 
 
 def _note_texts(rows: Sequence[Sequence[Any]]) -> Iterator[str]:
@@ -137,7 +137,7 @@ def _note_texts(rows: Sequence[Sequence[Any]]) -> Iterator[str]:
 
 
 def _legend_in(text: str) -> dict[str, str]:
-    return dict(_DEFINITION.findall(squeezed(text)))
+    return dict(_DEFINITION.findall(remove_spaces(text)))
 
 
 def _letter(raw: Any) -> str:

@@ -12,7 +12,7 @@ from daibiao.exchange.reshaping.numbered_columns import stem_and_number
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib import amounts, items
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
@@ -152,7 +152,7 @@ def _heading_matches(words: re.Pattern[str], heading: Heading) -> bool:
 
 def _parse_done_count(raw: Any, total: int) -> int | None:
     """How many were done: 是 and 全落实了 all, 落实1项，差1项 one; None for anything else."""
-    text = squeezed(str(raw))
+    text = remove_spaces(str(raw))
     if written := _DONE_COUNT.match(text):
         return int(amounts.read_text(written[1]).value or 0)
     if _ALL.fullmatch(text):

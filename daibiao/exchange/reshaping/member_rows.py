@@ -9,7 +9,7 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 
@@ -99,4 +99,4 @@ def _families(
 
 
 def _text(row: Sequence[Any], column: int) -> str:
-    return squeezed(str(row[column])) if column < len(row) and row[column] is not None else ""
+    return remove_spaces(str(row[column])) if column < len(row) and row[column] is not None else ""

@@ -62,8 +62,9 @@ def _latest(row: Sequence[Any], months: Sequence[tuple[Heading, int]]) -> tuple[
 def _is_an_end(word: str) -> bool:
     """Whether some register knows the word for a matter that is over; 完成60% is none."""
     return not _IN_PART.search(word) and any(
-        set(match_choice_codes(column.choices.__name__, word)) & set(column.proof.over)
+        set(match_choice_codes(column.choices.__name__, word))
+        & set(column.import_hints.inference.final_values)
         for register in REGISTERS
         for column in register.columns
-        if column.choices and column.proof.over
+        if column.choices and column.import_hints.inference.final_values
     )

@@ -11,7 +11,7 @@ from daibiao.exchange.layouts.chain import HEADINGS, Chain, chain_in
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
-from daibiao.lib.chain import Says
+from daibiao.lib.chain import ReplyKind
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.choice_matching import match_choice_codes as choose_word
 from daibiao.reading.known.events import is_congress
@@ -23,13 +23,13 @@ ATTENDANCE = "G10"
 ACTIVITIES = "G15"
 
 
-def read_chain(sheet: Sheet, book: WorkbookContext) -> Iterator[Page]:
+def read_chain(sheet: Sheet, workbook: WorkbookContext) -> Iterator[Page]:
     """Yield the attendance and its activity; nothing if the sheet is no chain."""
     chain = chain_in(sheet)
     if chain is None:
         return
     table = build_table(
-        ATTENDANCE, HEADINGS, chain.as_rows(), sheet.name, book, chain.event(book.year)
+        ATTENDANCE, HEADINGS, chain.as_rows(), sheet.name, workbook, chain.event(workbook.year)
     )
     kind, match = table.kind, table.match
     linked = {at for at, _ in chain.links}
@@ -42,29 +42,29 @@ def read_chain(sheet: Sheet, book: WorkbookContext) -> Iterator[Page]:
         kinds={at + 1: RowKind.TITLE for at in range(len(sheet.rows)) if at not in linked},
         source=ChainLines(table, chain),
     )
-    event = chain.event(book.year)
+    event = chain.event(workbook.year)
     if "event__held_on" in event and not is_congress(event.get("event__title", "")):
-        yield _activity_page(sheet, book, chain, event)
+        yield _activity_page(sheet, workbook, chain, event)
 
 
 def _activity_page(
-    sheet: Sheet, book: WorkbookContext, chain: Chain, event: dict[str, Any]
+    sheet: Sheet, workbook: WorkbookContext, chain: Chain, event: dict[str, Any]
 ) -> Page:
     """Return the activity signed up for; it is used only if the upload has no activity table."""
     kind, title = schemas_by_code()[ACTIVITIES], event.get("event__title", sheet.name)
-    seconds = (BY_SLUG[slug].second for slug in sorted(registers_named_by(title)))
+    seconds = (BY_SLUG[slug].general_register for slug in sorted(registers_named_by(title)))
     second = next(filter(None, seconds), None)
     kind_label = BY_CODE[ACTIVITIES].column("kind").label(second.kind) if second else title
     is_known_kind = bool(choose_word("ActivityKind", kind_label))
     came = (
         chain.came
         if chain.came is not None
-        else sum(link.says is Says.COMES for _, link in chain.links)
+        else sum(link.kind is ReplyKind.COMES for _, link in chain.links)
     )
     columns = {"event__title": "活动主题", "present": "实到", "kind": "活动类型"}
     rows = [[], [title, came, kind_label if is_known_kind else ""]]
     known = {"event__held_on": event["event__held_on"]}
-    table = build_table(ACTIVITIES, columns, rows, sheet.name, book, known)
+    table = build_table(ACTIVITIES, columns, rows, sheet.name, workbook, known)
     return Page(sheet.name, kind.code, f"按接龙认定为“{kind.name}”", layout=LOG, source=table)
 
 
@@ -83,5 +83,5 @@ class ChainLines:
             for problem in line.problems:
                 problem.cell = cell_name(line.row, 0)
             if link.guests:
-                line.beside += (f"另带{link.guests}人",)
+                line.unmapped_cells += (f"另带{link.guests}人",)
             yield line

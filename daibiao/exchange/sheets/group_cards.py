@@ -18,7 +18,7 @@ from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.lib.names import read_names
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_names
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.lines import Line, Page, WorkbookContext, cell_name
 
 GROUPS = "G06"
@@ -55,7 +55,7 @@ class GroupCard:
     def add(self, cells: Sequence[str]) -> None:
         """Take office holders and members from the cells, and ignore other text."""
         for text in itertools.chain.from_iterable(map(_NEXT_OFFICE.split, cells)):
-            if label := _LABEL.fullmatch(squeezed(text)):
+            if label := _LABEL.fullmatch(remove_spaces(text)):
                 self.label = label[1].replace("召集人", "组长")
             else:
                 self._add(text)
@@ -93,7 +93,7 @@ def _without_leaders(members: str, heads: set[str]) -> str:
     return "、".join(f"{name.text}（{name.note}）" if name.note else name.text for name in others)
 
 
-def read_group_cards(sheet: Sheet, book: WorkbookContext) -> Iterator[Page]:
+def read_group_cards(sheet: Sheet, workbook: WorkbookContext) -> Iterator[Page]:
     """Yield the page of a headerless list of groups; nothing for other sheets."""
     cards = [card for card in _cards(sheet.rows) if card.members or card.offices]
     is_single_card = len(cards) == 1 and bool(cards[0].offices and cards[0].members)
@@ -103,7 +103,7 @@ def read_group_cards(sheet: Sheet, book: WorkbookContext) -> Iterator[Page]:
     if not (is_single_card or len(cards) >= MIN_CARDS) or not any(card.offices for card in cards):
         return  # a table, of which nobody knows the header
     rows = [card.line() for card in cards]
-    table = build_table(GROUPS, _HEADINGS, rows, sheet.name, book)
+    table = build_table(GROUPS, _HEADINGS, rows, sheet.name, workbook)
     match = table.match
     yield Page(
         sheet.name,
@@ -116,7 +116,7 @@ def read_group_cards(sheet: Sheet, book: WorkbookContext) -> Iterator[Page]:
 
 
 def _is_group_name(cell: Any) -> bool:
-    return isinstance(cell, str) and _NAME.fullmatch(squeezed(cell)) is not None
+    return isinstance(cell, str) and _NAME.fullmatch(remove_spaces(cell)) is not None
 
 
 def _cards(rows: Sequence[Sequence[Any]]) -> Iterator[GroupCard]:
@@ -124,7 +124,7 @@ def _cards(rows: Sequence[Sequence[Any]]) -> Iterator[GroupCard]:
     for at, row in enumerate(rows):
         cells = [unpad_labels(str(value)) for value in row if value not in ("", None)]
         cells = [*_BEFORE_OFFICES.split(cells[0], 1), *cells[1:]] if cells else []
-        match = _NAME.fullmatch(squeezed(cells[0])) if cells else None
+        match = _NAME.fullmatch(remove_spaces(cells[0])) if cells else None
         if match:
             if card:
                 yield card

@@ -12,7 +12,7 @@ from daibiao.exchange.splitting.logbook import LOG
 from daibiao.exchange.tables.rowkinds import total_kind
 from daibiao.lib import dates
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.lines import Page, WorkbookContext
 from daibiao.reading.schemas import schemas_by_code
 from daibiao.reading.subjects import registers_named_by
@@ -38,10 +38,10 @@ class _MonthCell(NamedTuple):
     number: int
 
 
-def read_monthly_counts(sheet: Sheet, book: WorkbookContext, tab: str) -> Page | None:
+def read_monthly_counts(sheet: Sheet, workbook: WorkbookContext, tab: str) -> Page | None:
     """Return the receptions' page; None for another table, or if their days are unclear."""
     rows = sheet.rows[:SAMPLE_ROWS]
-    text = " ".join(squeezed(c) for r in rows for c in r if isinstance(c, str) and len(c) > 1)
+    text = " ".join(remove_spaces(c) for r in rows for c in r if isinstance(c, str) and len(c) > 1)
     title = " ".join(str(c) for row in rows[:MIN_ENTRIES] for c in row if c and len(row) > 0)
     slug = next(
         (slug for slug in _REGISTERS if slug in registers_named_by(_title(rows) or tab)), ""
@@ -64,7 +64,7 @@ def read_monthly_counts(sheet: Sheet, book: WorkbookContext, tab: str) -> Page |
     headings = {name: field.heading for name in names if (field := kind.field(name))}
     day = f"{days.pop()}日" if len(days) == 1 and not exact else ""
     lines: list[list[Any]] = [[f"{count.time}{day}", count.place, count.number] for count in counts]
-    table = build_table(code, headings, lines, sheet.name, book)
+    table = build_table(code, headings, lines, sheet.name, workbook)
     return Page(
         sheet.name,
         code,
@@ -88,7 +88,7 @@ def _find_counts(rows: Sequence[Sequence[Any]]) -> Iterator[_MonthCell]:
         return
     times, found = _times(rows[head]), []
     for at, row in enumerate(rows[head + 1 :], head + 1):
-        words = [squeezed(c) for c in row[: min(times)] if isinstance(c, str) and c.strip()]
+        words = [remove_spaces(c) for c in row[: min(times)] if isinstance(c, str) and c.strip()]
         cells = {column: row[column] for column in times if column < len(row)}
         if not words or any(map(total_kind, words)) or not any(c != "" for c in cells.values()):
             continue
@@ -110,7 +110,7 @@ def _times(row: Sequence[Any]) -> dict[int, str]:
 
 
 def _time(cell: Any) -> str:
-    if isinstance(cell, str) and (match := _MONTH.fullmatch(squeezed(cell))):
+    if isinstance(cell, str) and (match := _MONTH.fullmatch(remove_spaces(cell))):
         return f"{match[1]}年{match[2]}月" if match[1] else f"{match[2]}月"
     if cell in ("", None) or isinstance(cell, int | float):
         return ""

@@ -16,7 +16,7 @@ from daibiao.exchange.tables.rowkinds import are_signatures
 from daibiao.lib.names import read_names
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.hints import Hints
 from daibiao.reading.lines import Line, cell_name
 from daibiao.reading.schemas import EQUIPMENT
@@ -160,7 +160,7 @@ def _transpose_with_titles(sheet: Sheet) -> tuple[Sheet, list[int], int]:
     named = [column[first - 1] for column in turned[1:] if first]
     if len([name for name in named if name not in ("", None)]) > 1:
         turned[0][first - 1] = _NAMES  # 第一组 and 第二组 over nothing but their members
-    if squeezed(str(turned[0][first])) in _CORNERS:
+    if remove_spaces(str(turned[0][first])) in _CORNERS:
         things = [str(column[first]) for column in turned[1:] if column[first] not in ("", None)]
         turned[0][first] = _GROUP if all(t.endswith("组") for t in things) else NAMED_BELOW
     title_rows = [sheet.rows[at] for at in titles if at < first]

@@ -38,7 +38,7 @@ class BoardLines:
             for at, name in enumerate(names):
                 values = line.values | {"board": name, "quantity": 1}
                 own = replace(line, values=values, problems=[] if at else line.problems)
-                yield from _split_renewal(own, what_changed, self.table.book.year)
+                yield from _split_renewal(own, what_changed, self.table.workbook.year)
 
     def _renewal_in(self, line: Line) -> str:
         row: Sequence[Any] = self.table.sheet.rows[line.row - 1]

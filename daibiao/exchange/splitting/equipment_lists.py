@@ -39,7 +39,7 @@ def split_equipment(page: Page, match: Match) -> Page:
     rows = [(line.row, row) for line in table for row in _item_rows(line, table, column)]
     things = [row for _, row in rows]
     listed = build_table(
-        EQUIPMENT_CODE, HEADINGS | {"remark": _REMARK}, things, page.sheet, table.book
+        EQUIPMENT_CODE, HEADINGS | {"remark": _REMARK}, things, page.sheet, table.workbook
     )
     page.source = ReaddressedLines(listed, [(at, column) for at, _ in rows])
     return page

@@ -13,7 +13,7 @@ from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
 from daibiao.lib import amounts
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.choice_matching import parse_yes_no, preferred_label
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line, Page, cell_name
@@ -44,15 +44,15 @@ def with_furnishings(page: Page, matched: Match) -> Iterator[Page]:
     homes = page.source
     if matched.kind.code != HOMES or matched.matrix or not isinstance(homes, Table):
         return
-    standard = homes.book.furniture
+    standard = homes.workbook.furniture
     listing = next((h for h in matched.rest if _lists_equipment(homes, h, standard)), None)
     known_items = EQUIPMENT | {plain(name) for name in standard}
     items = [h for h in matched.rest if h.spellings[-1] in known_items]
     if listing is None and len(items) < MIN_ITEMS:
         return
     read = items if listing is None else [listing]
-    homes.beside.read_elsewhere(read)
-    page.unread = homes.beside.unread
+    homes.unmapped.read_elsewhere(read)
+    page.unread = homes.unmapped.unread
     spots = [
         (line.row, heading.column, [str(line.values.get("name", "")), *item])
         for line in homes
@@ -62,7 +62,7 @@ def with_furnishings(page: Page, matched: Match) -> Iterator[Page]:
         )
     ]
     rows = [item for *_, item in spots]
-    table = build_table(EQUIPMENT_CODE, HEADINGS, rows, homes.sheet.name, homes.book)
+    table = build_table(EQUIPMENT_CODE, HEADINGS, rows, homes.sheet.name, homes.workbook)
     match = table.match
     yield Page(
         homes.sheet.name,
@@ -110,13 +110,13 @@ def _parse_quantity(raw: Any) -> tuple[str, str]:
 
 def _as_shortage(raw: Any) -> Any:
     """Reword a cell under 还缺什么 as 缺电脑 or 齐全."""
-    text = squeezed(str(raw))
+    text = remove_spaces(str(raw))
     return f"缺{text}" if text and not _NOTHING_LACKS.fullmatch(text) else "齐全"
 
 
 def _by_standard(raw: Any, standard: Sequence[str]) -> list[str] | None:
     """The things that 齐全 or 缺电脑 leave of the standard; None for any other words."""
-    text = squeezed(str(raw))
+    text = remove_spaces(str(raw))
     if not standard or not text:
         return None
     if _ALL_THERE.fullmatch(text):
@@ -130,7 +130,7 @@ def _by_standard(raw: Any, standard: Sequence[str]) -> list[str] | None:
 def parse_equipment(raw: Any) -> Iterator[tuple[str, str, str]]:
     """Yield (name, quantity, condition): 电脑坏了，还没修 is one broken computer."""
     for part in (one for some in _SEPARATOR.split(str(raw)) for one in _split_items(some)):
-        text = squeezed(part)
+        text = remove_spaces(part)
         counted = _COUNTED.fullmatch(text)
         name = counted[1] if counted else _leading_item(text)
         if not name:

@@ -19,7 +19,7 @@ def build_table(
     columns: Mapping[str, str],
     rows: list[list[Any]],
     name: str,
-    book: WorkbookContext,
+    workbook: WorkbookContext,
     known: dict[str, Any] | None = None,
 ) -> Table:
     """Return generated rows as a table; `columns` maps each field to its heading, in order."""
@@ -27,5 +27,5 @@ def build_table(
     match = Match(schemas_by_code()[code], headings=dict(zip(columns, headings, strict=True)))
     match.columns = {name: at for at, name in enumerate(columns)}
     return Table(
-        Sheet(name, rows), Header(-1, 1, headings, ()), match, book, len(rows), known or {}
+        Sheet(name, rows), Header(-1, 1, headings, ()), match, workbook, len(rows), known or {}
     )

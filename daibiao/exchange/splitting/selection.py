@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.known.events import is_congress, session_number
 from daibiao.reading.lines import Line
 
@@ -24,7 +24,7 @@ def is_session(title: str) -> bool:
 
 def word_at(row: Sequence[Any], column: int) -> str:
     raw = row[column] if column < len(row) else ""
-    return squeezed(raw) if isinstance(raw, str) else ""
+    return remove_spaces(raw) if isinstance(raw, str) else ""
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,7 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.known.events import is_congress
@@ -37,11 +37,11 @@ def with_activities(page: Page, matched: Match) -> Iterator[Page]:
     kind = next((h for h in matched.rest if _is_kind_column(roll, h)), None)
     if kind is None:
         return
-    roll.beside.read_elsewhere([kind])
-    page.unread = roll.beside.unread
+    roll.unmapped.read_elsewhere([kind])
+    page.unread = roll.unmapped.unread
     held = _collect_activities(roll, kind)
     rows: list[list[Any]] = [[title, word, came] for (title, _), (_, word, came) in held.items()]
-    table = build_table(ACTIVITIES, _HEADINGS, rows, roll.sheet.name, roll.book)
+    table = build_table(ACTIVITIES, _HEADINGS, rows, roll.sheet.name, roll.workbook)
     match = table.match
     yield Page(
         roll.sheet.name,
@@ -58,7 +58,7 @@ def with_activities(page: Page, matched: Match) -> Iterator[Page]:
 
 def _is_kind_column(roll: Table, heading: Heading) -> bool:
     """Nearly every cell is a word for a kind of activity, and there are several kinds."""
-    words = [squeezed(str(raw)) for _, raw in roll.body.cells(heading.column) if raw]
+    words = [remove_spaces(str(raw)) for _, raw in roll.body.cells(heading.column) if raw]
     kinds = {word: len(match_choice_codes("ActivityKind", word)) == 1 for word in set(words)}
     enough = sum(kinds.values()) >= MIN_KINDS
     return enough and sum(kinds[word] for word in words) >= MIN_KNOWN_SHARE * len(words)

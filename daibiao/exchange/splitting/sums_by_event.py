@@ -11,7 +11,7 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.tables.times import is_month
 from daibiao.lib import amounts, dates
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.date_cells import as_value
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line, Page, Standing
@@ -57,7 +57,7 @@ class PaymentLines:
             facts = {name: value for name, value in line.facts.items() if name != _RETURNED_FACT}
             line, paid = replace(line, standing=Standing.CONFIRMED, facts=facts), unreturned
         for at, (heading, number) in enumerate(paid):
-            text = squeezed(heading.text)
+            text = remove_spaces(heading.text)
             written = _DAY.search(text)
             when = dates.read_text(written[0].split("，")[0] if written else text)
             day = as_value(when, self.table.days.guide.year)
@@ -67,7 +67,9 @@ class PaymentLines:
                 line,
                 values=line.values | values,
                 columns=columns,
-                beside=tuple(cell for cell in line.beside if not cell.startswith(read)),
+                unmapped_cells=tuple(
+                    cell for cell in line.unmapped_cells if not cell.startswith(read)
+                ),
                 problems=[] if at else [p for p in line.problems if p.field != "paid_on"],
             )
 
@@ -80,10 +82,10 @@ def split_payments(page: Page, match: Match) -> Page:
         return page
     if _has_days_by_month(table, match):
         months = [heading for heading in match.rest if is_month(heading.text)]
-        table.beside.read_elsewhere(months)
-        page.unread, page.source = table.beside.unread, PaymentLines(table, months, by_days=True)
+        table.unmapped.read_elsewhere(months)
+        page.unread, page.source = table.unmapped.unread, PaymentLines(table, months, by_days=True)
         return page
-    events = [h for h in match.rest if _DAY.search(squeezed(h.text))]
+    events = [h for h in match.rest if _DAY.search(remove_spaces(h.text))]
     dated_above = [] if events else _columns_dated_above(table, match)
     events = events or dated_above
     rows = [row for _, row in table.body.data()]
@@ -96,8 +98,8 @@ def split_payments(page: Page, match: Match) -> Page:
         and any(sums)
         and (by_days or agree >= MIN_AGREEING_SHARE * len(rows))
     ):
-        table.beside.read_elsewhere(events)
-        page.unread = table.beside.unread
+        table.unmapped.read_elsewhere(events)
+        page.unread = table.unmapped.unread
         page.source = PaymentLines(table, events, by_days=by_days)
     return page
 
@@ -108,11 +110,11 @@ def _columns_dated_above(table: Table, match: Match) -> list[Heading]:
     if counted is None or not counted.parent:
         return []
     text_above = " ".join(
-        squeezed(str(cell)) for row in table.sheet.rows[: table.header.row] for cell in row
+        remove_spaces(str(cell)) for row in table.sheet.rows[: table.header.row] for cell in row
     )
     dated = []
     for heading in (counted, *(h for h in match.rest if h.parent == counted.parent)):
-        name = re.escape(squeezed(heading.text))
+        name = re.escape(remove_spaces(heading.text))
         day = re.search(rf"{name}[^\d，。；]{{0,6}}({_DAY.pattern})", text_above)
         day = day or re.search(rf"({_DAY.pattern})[^\d，。；]{{0,6}}{name}", text_above)
         if day is None:
@@ -127,10 +129,10 @@ def _days(rows: Sequence[Sequence[Any]], match: Match) -> list[Any]:
 
 def _without_returned(paid: list[tuple[Heading, Any]], line: Line) -> list[tuple[Heading, Any]]:
     """The payments without the one that a remark says was returned: 7月人代会补助本人退回."""
-    remark = squeezed(str(line.values.get("remark") or ""))
+    remark = remove_spaces(str(line.values.get("remark") or ""))
     if not _RETURNED.search(remark):
         return paid
-    returned = [payment for payment in paid if _occasion(squeezed(payment[0].text)) in remark]
+    returned = [payment for payment in paid if _occasion(remove_spaces(payment[0].text)) in remark]
     return [payment for payment in paid if payment not in returned] if len(returned) == 1 else paid
 
 

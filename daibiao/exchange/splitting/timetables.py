@@ -7,11 +7,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import Any
 
-from daibiao.catalogue import BY_CODE, HAPPENINGS
+from daibiao.catalogue import BY_CODE, EVENT_REGISTERS
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.tables.hours import are_hours
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.cells import counts_items
 from daibiao.reading.lines import Line, Page, Standing
 from daibiao.registers.columns import Kind
@@ -58,8 +58,8 @@ class TimetableLines:
             field=self.title,
         )
         problems = [problem for part in parts for problem in part.problems]
-        beside = tuple(words for part in parts for words in self._remark_of(part))
-        yield replace(first, values=values, problems=problems, beside=beside)
+        remarks = tuple(words for part in parts for words in self._remark_of(part))
+        yield replace(first, values=values, problems=problems, unmapped_cells=remarks)
 
     def _merge_value(self, name: str, before: Any, value: Any) -> Any:
         if name in self.items and name in self.table.match.columns and isinstance(value, int):
@@ -73,7 +73,7 @@ class TimetableLines:
     def _remark_of(self, part: Line) -> Iterator[str]:
         """Yield the part's own text for the remark, since the joined fields may be truncated."""
         texts = (str(part.values.get(name) or "") for name in (self.place, self.title))
-        words = "，".join(dict.fromkeys(filter(None, (*part.beside, *texts))))
+        words = "，".join(dict.fromkeys(filter(None, (*part.unmapped_cells, *texts))))
         if words:
             yield words
 
@@ -81,7 +81,7 @@ class TimetableLines:
 def join_timetable(page: Page, match: Match) -> Page:
     """Return the page with a single line, if it is a timetable or tour under one date."""
     table, register = page.source, BY_CODE[match.kind.code]
-    happens = match.kind.slug in HAPPENINGS and not register.is_roll and not match.matrix
+    happens = match.kind.slug in EVENT_REGISTERS and not register.is_roll and not match.matrix
     if not happens or not isinstance(table, Table) or register.day in match.columns:
         return page
     if register.day not in table.context or len([*table.body.data()]) < MIN_ROWS:
@@ -89,7 +89,7 @@ def join_timetable(page: Page, match: Match) -> Page:
     headings = [*match.rest, *match.headings.values()]
     timed = any(are_hours(table.body.column(heading.column)) for heading in headings)
     stops = match.kind.slug in _TOURS and any(
-        _A_STOP.fullmatch(squeezed(heading.text)) for heading in headings
+        _A_STOP.fullmatch(remove_spaces(heading.text)) for heading in headings
     )
     if timed or stops:
         fields = match.kind.fields

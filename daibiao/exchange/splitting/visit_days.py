@@ -43,19 +43,19 @@ _HEADINGS = {"visited_on": "走访时间", "form": "联系方式", "head": "走�
 _HEADINGS["deputy"] = "走访代表"
 
 
-def with_visits(page: Page, match: Match, book: WorkbookContext) -> Iterator[Page]:
+def with_visits(page: Page, match: Match, workbook: WorkbookContext) -> Iterator[Page]:
     """Yield the page, unless the derived visits replace it, and then their page."""
     table = page.source
-    visits = build_visits_page(table, match, book) if isinstance(table, Table) else None
+    visits = build_visits_page(table, match, workbook) if isinstance(table, Table) else None
     if visits and isinstance(table, Table):
-        page.unread = visits.unread = table.beside.unread
+        page.unread = visits.unread = table.unmapped.unread
     if not visits or visits.register != page.register:
         yield page
     if visits:
         yield visits
 
 
-def build_visits_page(households: Table, matched: Match, book: WorkbookContext) -> Page | None:
+def build_visits_page(households: Table, matched: Match, workbook: WorkbookContext) -> Page | None:
     """Return the page of visits in such columns, or None.
 
     A visit table without its own date column qualifies too.
@@ -64,17 +64,17 @@ def build_visits_page(households: Table, matched: Match, book: WorkbookContext) 
     if matched.matrix or not (is_visit_table or matched.kind.code == HOUSEHOLDS):
         return None
     times = [h for h in matched.rest if _is_a_time(h.spellings[-1])]
-    fewest = 1 if len(times) > MIN_CELLS else MIN_CELLS
+    minimum = 1 if len(times) > MIN_CELLS else MIN_CELLS
     meaning = _cell_reader(households, times)
-    days = [heading for heading in times if _are_days(households, heading, fewest, meaning)]
+    days = [heading for heading in times if _are_days(households, heading, minimum, meaning)]
     if days:  # what is done every month was done in the last one too
         days = [heading for heading in times if _are_days(households, heading, 1, meaning)]
     if not days:
         return None
-    households.beside.read_elsewhere(days)
+    households.unmapped.read_elsewhere(days)
     spots, rows = _collect_visits(households, days, meaning)
     year = {name: value for name, value in households.context.items() if name == "_year"}
-    table = build_table(VISITS, _HEADINGS, rows, households.sheet.name, book, year)
+    table = build_table(VISITS, _HEADINGS, rows, households.sheet.name, workbook, year)
     match = table.match
     headings = "、".join(heading.text.strip() for heading in days)
     return Page(
@@ -131,7 +131,7 @@ def _is_a_time(word: str) -> bool:
     return bool(PERIOD_HEADING.search(word) or _VISITED.search(word))
 
 
-def _are_days(table: Table, heading: Heading, fewest: int, meaning: Callable[[Any], Any]) -> bool:
+def _are_days(table: Table, heading: Heading, minimum: int, meaning: Callable[[Any], Any]) -> bool:
     cells = [raw for _, raw in table.body.cells(heading.column) if raw not in ("", None)]
     values = [raw for raw in map(meaning, cells) if raw not in ("", None)]
     in_a_month = _MONTH.match(heading.text.strip()) is not None
@@ -141,7 +141,7 @@ def _are_days(table: Table, heading: Heading, fewest: int, meaning: Callable[[An
         or _is_day(raw, heading)
         for raw in values
     )
-    return len(values) >= fewest and days >= MIN_DATED_SHARE * len(values)
+    return len(values) >= minimum and days >= MIN_DATED_SHARE * len(values)
 
 
 def _is_day(raw: Any, heading: Heading) -> bool:

@@ -10,7 +10,7 @@ from django.db import transaction
 from daibiao.exchange.builders import AFTER_REGISTER, ORDER, build
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft
-from daibiao.exchange.drafting.piles import Pile
+from daibiao.exchange.drafting.piles import ParsedTable
 from daibiao.exchange.examining.resolving import resolve
 from daibiao.exchange.models import ImportBatch
 from daibiao.exchange.storing.store import Store
@@ -23,7 +23,7 @@ CHUNK = 2000
 
 
 @transaction.atomic
-def load(*, township: Township, year: int, piles: Iterable[Pile], by: Author) -> ImportBatch:
+def load(*, township: Township, year: int, piles: Iterable[ParsedTable], by: Author) -> ImportBatch:
     """Write every line that is not wrong. Raises NotAllowed."""
     by.must_write(township.pk)
     batch = ImportBatch.objects.create(township=township, year=year, made_by=by.name)
@@ -37,7 +37,7 @@ def load(*, township: Township, year: int, piles: Iterable[Pile], by: Author) ->
     return batch
 
 
-def _drafts(context: ImportContext, pile: Pile) -> Iterator[Draft]:
+def _drafts(context: ImportContext, pile: ParsedTable) -> Iterator[Draft]:
     for line in pile.lines:
         resolved, problems = resolve(context, line, pile.source(line))
         if not any(problem.kind is Severity.WRONG for problem in problems):

@@ -13,7 +13,7 @@ from daibiao.lib import amounts, dates
 from daibiao.lib.names import read_name, read_names
 from daibiao.lib.sheets import ERRORS
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.lib.tidy import is_ditto, is_nothing, squeezed
+from daibiao.lib.tidy import is_ditto, is_nothing, remove_spaces
 from daibiao.reading.cells import accepts_words, are_people, as_text, cell_parser_for
 from daibiao.reading.choice_matching import match_choice_codes, parse_congress_levels, parse_yes_no
 from daibiao.reading.schemas import NO_CHOICE, Field, unsure_words
@@ -198,9 +198,9 @@ def _special_fit(field: Field, cells: Sequence[Any]) -> float | None:
     if accepts_words(field) and any(isinstance(cell, str) for cell in cells):
         read = cell_parser_for(field)
         return _share(cells, lambda cell: read(cell).value is not None)
-    fewest = 1 if field.name in _AWAY else 2  # 没请假没来的: 何金水
+    minimum = 1 if field.name in _AWAY else 2  # 没请假没来的: 何金水
     if field.of_people and any(
-        are_people(cell) and len(read_names(cell)) >= fewest for cell in cells
+        are_people(cell) and len(read_names(cell)) >= minimum for cell in cells
     ):
         return _share(cells, lambda cell: _is_amount(cell) or are_people(cell))
     if field.kind is Kind.HOME and not any(_HOME.search(str(cell)) for cell in cells):
@@ -236,7 +236,7 @@ def is_date(cell: Any) -> bool:
 
 def _is_season(cell: Any) -> bool:
     """Whether the cell names a season (第一季度), which may stand where days stand."""
-    return isinstance(cell, str) and bool(_SEASON.fullmatch(squeezed(cell)))
+    return isinstance(cell, str) and bool(_SEASON.fullmatch(remove_spaces(cell)))
 
 
 def _is_amount(cell: Any) -> bool:
@@ -244,7 +244,7 @@ def _is_amount(cell: Any) -> bool:
         return True
     if not isinstance(cell, str) or len(cell) > MAX_GROUP_LIST_LENGTH:
         return False
-    if _A_GROUP.fullmatch(squeezed(cell)):
+    if _A_GROUP.fullmatch(remove_spaces(cell)):
         return True
     if len(cell) > MAX_AMOUNT_LENGTH:
         return False
@@ -267,7 +267,7 @@ def _are_names(cell: Any) -> bool:
 
 
 def _is_short(cell: Any) -> bool:
-    return isinstance(cell, str) and len(squeezed(cell)) <= 12
+    return isinstance(cell, str) and len(remove_spaces(cell)) <= 12
 
 
 def _may_be_home(text: str) -> bool:
@@ -275,7 +275,9 @@ def _may_be_home(text: str) -> bool:
 
 
 def _is_village(cell: Any) -> bool:
-    return _is_short(cell) and bool(_PLACE.search(squeezed(cell)) or len(squeezed(cell)) <= 3)
+    return _is_short(cell) and bool(
+        _PLACE.search(remove_spaces(cell)) or len(remove_spaces(cell)) <= 3
+    )
 
 
 def _is_phone(cell: Any) -> bool:
@@ -293,9 +295,9 @@ _TESTS: dict[Kind, Callable[[Any], bool]] = {
     Kind.VILLAGE: _is_village,
     Kind.VILLAGES: lambda cell: isinstance(cell, str) and len(cell) < 120,
     Kind.HOME: lambda cell: isinstance(cell, str) and _may_be_home(cell),
-    Kind.UNIT: lambda cell: isinstance(cell, str) and bool(_UNIT.search(squeezed(cell))),
+    Kind.UNIT: lambda cell: isinstance(cell, str) and bool(_UNIT.search(remove_spaces(cell))),
     Kind.PHONE: _is_phone,
-    Kind.ID_NUMBER: lambda cell: len(squeezed(str(cell))) in range(15, 20),
+    Kind.ID_NUMBER: lambda cell: len(remove_spaces(str(cell))) in range(15, 20),
     Kind.YES_NO: lambda cell: parse_yes_no(str(cell).removesuffix(".0")) is not None,
     Kind.CHOICES: lambda cell: (
         bool(parse_congress_levels(str(cell))) and not _A_TOWN.fullmatch(str(cell))

@@ -7,7 +7,7 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 
 _OCLOCK = r"(?:[上下]午|早上|晚上|中午)?\d{1,2}(?:[:：.]\d{2}|[点时](?:\d{1,2}分?|半|整)?)"
 _A_TIME = re.compile(
@@ -29,5 +29,5 @@ def are_hours(cells: Sequence[Any]) -> bool:
 def _is_hour(cell: Any) -> bool:
     if isinstance(cell, dt.time):
         return True
-    text = squeezed(cell) if isinstance(cell, str) else ""
+    text = remove_spaces(cell) if isinstance(cell, str) else ""
     return bool(_A_TIME.fullmatch(text)) and not _WITH_A_POINT.fullmatch(text)

@@ -9,7 +9,7 @@ from typing import Any
 
 from daibiao.exchange.tables.rowkinds import total_kind
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import is_ditto, squeezed
+from daibiao.lib.tidy import is_ditto, remove_spaces
 from daibiao.reading.spelling import plain
 
 FILTERED_NOTE = "表里有{}个乡镇，只读入{}的行"
@@ -94,14 +94,14 @@ def _by_sections(rows: Sequence[Sequence[Any]]) -> tuple[int, list[str]]:
 
 
 def _is_number(cell: Any) -> bool:
-    return isinstance(cell, int | float) or squeezed(str(cell)).rstrip("、.").isdigit()
+    return isinstance(cell, int | float) or remove_spaces(str(cell)).rstrip("、.").isdigit()
 
 
 def _town(cell: Any) -> str:
-    text = _NUMBER.sub("", squeezed(cell)) if isinstance(cell, str) else ""
+    text = _NUMBER.sub("", remove_spaces(cell)) if isinstance(cell, str) else ""
     text = _OFFICE.sub("", _A_COUNT.sub("", text).rstrip("：:"))
     return text if _A_TOWN.fullmatch(text) else ""
 
 
 def _is_total(cell: Any) -> bool:
-    return isinstance(cell, str) and total_kind(squeezed(cell)) is not None
+    return isinstance(cell, str) and total_kind(remove_spaces(cell)) is not None

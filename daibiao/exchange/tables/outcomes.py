@@ -9,7 +9,7 @@ import re
 from functools import cache, lru_cache
 
 from daibiao.catalogue import REGISTERS
-from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.lib.tidy import is_nothing, remove_spaces
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.schemas import unsure_words
 from daibiao.reading.words import plain_cell
@@ -63,7 +63,7 @@ def infer_outcome(choices: str, text: str) -> str | None:
     """Return the code that a sentence implies; None if it implies none or is ambiguous."""
     if choices not in state_choices() or plain_cell(text) in unsure_words(choices):
         return None
-    outcome = _classify(squeezed(text))
+    outcome = _classify(remove_spaces(text))
     codes = (match_choice_codes(choices, word) for word in _WORDS_BY_OUTCOME.get(outcome, ()))
     return next((code[0] for code in codes if len(code) == 1), None)
 
@@ -74,7 +74,7 @@ def is_open(code: str) -> bool:
 
 def is_only_a_verb(text: str) -> bool:
     """Whether only 已 suggests completion: 已调减 could be any outcome."""
-    return bool(_A_VERB.fullmatch(squeezed(text)))
+    return bool(_A_VERB.fullmatch(remove_spaces(text)))
 
 
 def is_refused(choices: str, text: str, read_as: str) -> bool:

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 
 Position = tuple[int, int]  # row and column
 MIN_SHEETS = 3
@@ -88,7 +88,7 @@ def _texts(sheet: Sheet) -> Iterator[tuple[Position, str]]:
     for at, row in enumerate(sheet.rows):
         for column, cell in enumerate(row):
             if cell not in ("", None):
-                yield (at, column), squeezed(str(cell))
+                yield (at, column), remove_spaces(str(cell))
 
 
 def _labels(

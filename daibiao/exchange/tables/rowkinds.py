@@ -12,7 +12,7 @@ from daibiao.lib import dates
 from daibiao.lib.numerals import to_chinese
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.cells import EMPTY_MARKS
 from daibiao.reading.lines import RowKind
 from daibiao.reading.schemas import EXAMPLES
@@ -129,7 +129,7 @@ class RowClassifier:
         first = filled[0]
         if first in EMPTY_MARKS and EMPTY_MARKS.issuperset(filled):
             return RowKind.BLANK
-        text = squeezed(first) if isinstance(first, str) else ""
+        text = remove_spaces(first) if isinstance(first, str) else ""
         if len(filled) == 1:
             return self._single_cell_kind(text, first)
         special = self._special(text, filled) if text else None
@@ -161,10 +161,10 @@ class RowClassifier:
                 if only:
                     return None  # asked of every row: a line of data has two words soon
                 only = value
-        adds_up = self.seq is not None and _ADDS_UP.fullmatch(squeezed(only))
+        adds_up = self.seq is not None and _ADDS_UP.fullmatch(remove_spaces(only))
         if only == filled[0] and (adds_up or only.startswith(_SUMS)):
-            return total_kind(squeezed(only)) or RowKind.TOTAL  # where lines have their number
-        return total_kind(squeezed(only)) if only else None
+            return total_kind(remove_spaces(only)) or RowKind.TOTAL  # where lines have their number
+        return total_kind(remove_spaces(only)) if only else None
 
     def _single_cell_kind(self, text: str, value: Any) -> RowKind:
         if isinstance(value, int | float) or _ORDINAL.match(text):
@@ -206,9 +206,9 @@ def are_signatures(row: Sequence[Any]) -> bool:
     A label that is a known heading makes it data instead.
     """
     first = next((value for value in row if value not in ("", None)), None)
-    if not isinstance(first, str) or not _LABELLED.fullmatch(squeezed(first)):
+    if not isinstance(first, str) or not _LABELLED.fullmatch(remove_spaces(first)):
         return False  # asked of every row
-    texts = [squeezed(str(value)) for value in row if value not in ("", None)]
+    texts = [remove_spaces(str(value)) for value in row if value not in ("", None)]
     signed = [match for text in texts if (match := _LABELLED.fullmatch(text))]
     days = [text for text in texts if not _LABELLED.fullmatch(text) and _is_day(text)]
     return len(signed) + len(days) == len(texts) > 1 and all(
@@ -224,7 +224,7 @@ def _is_day(text: str) -> bool:
 def _is_count(value: Any) -> bool:
     if isinstance(value, str) and value[:1].isalpha():
         return False  # hot path: the first character usually decides
-    return isinstance(value, int | float) or bool(_COUNT.fullmatch(squeezed(str(value))))
+    return isinstance(value, int | float) or bool(_COUNT.fullmatch(remove_spaces(str(value))))
 
 
 def total_kind(text: str) -> RowKind | None:
@@ -235,12 +235,14 @@ def total_kind(text: str) -> RowKind | None:
 
 
 def is_fill_in(text: str) -> bool:
-    return bool(_FILL_IN.search(squeezed(text)))
+    return bool(_FILL_IN.search(remove_spaces(text)))
 
 
 def is_column_numbering(row: Sequence[Any]) -> bool:
     """A line under a header that only counts its columns: 1 2 3 4, or 甲 1 2 3."""
-    filled = [squeezed(str(value)).removesuffix(".0") for value in row if value not in ("", None)]
+    filled = [
+        remove_spaces(str(value)).removesuffix(".0") for value in row if value not in ("", None)
+    ]
     has_label = bool(filled) and filled[0] in _COLUMN_MARK_LABELS
     filled = filled[has_label:]
     stems = [text for text in filled if text in _STEMS]
@@ -269,5 +271,5 @@ def _begins_marks(row: Sequence[Any]) -> bool:
 
 def ordinal(text: str) -> int | None:
     """一 → 1, 12. → 12; None for anything else."""
-    bare = squeezed(text).strip(".、．号（）()第")
+    bare = remove_spaces(text).strip(".、．号（）()第")
     return int(bare) if bare.isdigit() else to_chinese(bare)

@@ -19,9 +19,9 @@ Rows = list[list[Any]]
 SAMPLE_ROWS = 60  # lines of each
 
 
-def sibling_rows(header: Header, book: WorkbookContext) -> Rows:
+def sibling_rows(header: Header, workbook: WorkbookContext) -> Rows:
     """Return the sampled rows of other sheets with the same headings."""
-    return book.others.get(headings_of(header), [])
+    return workbook.others.get(headings_of(header), [])
 
 
 def headings_of(header: Header) -> tuple[str, ...]:
@@ -29,14 +29,14 @@ def headings_of(header: Header) -> tuple[str, ...]:
 
 
 def collect_sibling_rows(
-    sheets: Sequence[Sheet], book: WorkbookContext
+    sheets: Sequence[Sheet], workbook: WorkbookContext
 ) -> dict[str, dict[tuple[str, ...], Rows]]:
     """Sheet → headings → some lines that other sheets have under the same ones."""
     shown = [sheet for sheet in sheets if not sheet.hidden]
     tables = [
         (sheet.name, headings_of(header), sheet.rows[below : below + SAMPLE_ROWS])
         for sheet in (shown if len(shown) > 1 else ())
-        for header in find_headers(sheet.rows[:MAX_HINTED_HEADER_ROW], book.hints)[:1]
+        for header in find_headers(sheet.rows[:MAX_HINTED_HEADER_ROW], workbook.hints)[:1]
         for below in [header.row + header.height]
     ]
     return {

@@ -11,10 +11,10 @@ from daibiao.exchange.tables.title_dates import with_whole_years
 from daibiao.exchange.tables.title_kinds import exact_choice_in, fuzzy_choice_in, yes_no_in_section
 from daibiao.exchange.tables.titles import level_named, requires_level
 from daibiao.lib import amounts, dates
-from daibiao.lib.dates import Day
+from daibiao.lib.dates import PartialDate
 from daibiao.lib.names import read_name
 from daibiao.lib.surnames import is_named_like_them
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.cells import normalize_village_name
 from daibiao.reading.clauses import AnsweringClause, clauses_of
 from daibiao.reading.headings import Heading
@@ -62,7 +62,7 @@ _FIGURES = {
 
 def read_section(text: str, kind: RegisterSchema, year: int) -> dict[str, Any]:
     """What holds for the rows below: field → value; ``_month`` for a month."""
-    bare = _LAST_YEAR.sub(f"{year - 1}年", _NUMBER.sub("", squeezed(text)))
+    bare = _LAST_YEAR.sub(f"{year - 1}年", _NUMBER.sub("", remove_spaces(text)))
     bare = _CHINESE_YEAR.sub(_in_digits, with_whole_years(bare))
     if match := _MONTH.match(bare):
         return {"_month": _month(match)}
@@ -77,11 +77,11 @@ def read_section(text: str, kind: RegisterSchema, year: int) -> dict[str, Any]:
         level := level_named(_BRACKETED.sub("", bare)) or level_named(bare)
     ):
         return {"level": level}
-    if register.is_named_above and register.name[-1] in bare:  # 第二组：
+    if register.is_titled_by_section and register.name[-1] in bare:  # 第二组：
         return {register.title: re.split(r"[（(：:，,]", bare)[0]}
     values = exact_choice_in(kind, bare, ()) or yes_no_in_section(kind, bare)
-    values |= _parse_clauses(kind, squeezed(text), year)
-    numbered = bool(_NUMBER.match(squeezed(text))) and not _VILLAGE.search(bare)
+    values |= _parse_clauses(kind, remove_spaces(text), year)
+    numbered = bool(_NUMBER.match(remove_spaces(text))) and not _VILLAGE.search(bare)
     values = (
         values or (fuzzy_choice_in(kind, bare) if numbered else {}) or _place_and_person(text, kind)
     )
@@ -161,15 +161,15 @@ def _place(bare: str, kind: RegisterSchema) -> dict[str, Any]:
     return {}
 
 
-def _month(match: re.Match[str]) -> Day:
+def _month(match: re.Match[str]) -> PartialDate:
     months = {"元": 1, "正": 1, "腊": 12}
     month = months.get(match[2]) or amounts.read_text(match[2]).value
-    return Day(int(match[1]) if match[1] else None, int(month or 1))
+    return PartialDate(int(match[1]) if match[1] else None, int(month or 1))
 
 
 def parse_event(text: str) -> dict[str, Any]:
     """An event with its day and head counts: 七次会议（2024年1月12日）：应到110人，实到102人…."""
-    bare = squeezed(text)
+    bare = remove_spaces(text)
     values: dict[str, Any] = {}
     for field, word in _FIGURES.items():
         if number := re.search(
@@ -184,7 +184,7 @@ def parse_event(text: str) -> dict[str, Any]:
     return values
 
 
-def split_day(text: str) -> tuple[str, tuple[Day, ...]]:
+def split_day(text: str) -> tuple[str, tuple[PartialDate, ...]]:
     """The words and the days of a text such as 七次会议（1月12日）, 1月12日 七次会议."""
     text = with_whole_years(text.replace("元月", "1月"))
     match = _DAY.search(text)

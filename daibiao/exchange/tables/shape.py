@@ -44,8 +44,8 @@ def heads_numbered_lines(rows: Sequence[Row], at: int) -> bool:
     words = [
         cell for row in rows[at : at + height] for cell in row if isinstance(cell, str) and cell
     ]
-    fewest = MIN_COLUMNS - (plain(words[0]) in SEQ)
-    if len({*words}) < max(len(words), fewest) or sum(map(sounds_known, words)) < MAX_NOTE_CELLS:
+    minimum = MIN_COLUMNS - (plain(words[0]) in SEQ)
+    if len({*words}) < max(len(words), minimum) or sum(map(sounds_known, words)) < MAX_NOTE_CELLS:
         return False
     return [text.removesuffix(".0") for text in below[height - 1 :]][:3] == ["1", "2", "3"]
 

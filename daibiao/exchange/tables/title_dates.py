@@ -6,8 +6,8 @@ import re
 from typing import Any
 
 from daibiao.lib import dates
-from daibiao.lib.dates import Day
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.dates import PartialDate
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.date_cells import as_value
 
 _RANGE = re.compile(r"[-—–~～至到]\s*\d{1,2}\s*月|季度|半年|截至|截止")
@@ -45,16 +45,16 @@ def day_in(title: str, year: int) -> Any:
     return parse_date_text(match[0], year)
 
 
-def default_month(tab: str, title: str, year: int) -> Day | None:
+def default_month(tab: str, title: str, year: int) -> PartialDate | None:
     """The month that holds for days without one: 12月, 去年12月, 民情记录（2023年12月）."""
     tab = _OF_LAST_YEAR.sub(f"{year - 1}年", with_whole_years(tab))
     month = _MONTH_TAB.match(tab) or _MONTH_OF_ALL.search(with_whole_years(title))
-    return Day(int(month[1]) if month[1] else None, int(month[2])) if month else None
+    return PartialDate(int(month[1]) if month[1] else None, int(month[2])) if month else None
 
 
 def date_from_tab(tab: str, year: int) -> Any:
     """The day that a tab is called by, or the month with which its name begins."""
-    bare = with_whole_years(squeezed(tab))
+    bare = with_whole_years(remove_spaces(tab))
     match = _DAY_TAB.fullmatch(bare) or _MONTH_TAB.match(bare)
     return parse_date_text(match[0], year) if match else None
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.tables import outcomes
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.guessing import guess_choice, rank_choices
 from daibiao.reading.schemas import RegisterSchema, choice_words
@@ -60,7 +60,7 @@ def exact_choice_in(kind: RegisterSchema, text: str, assigned: Container[str]) -
     ):
         return {IN_SESSION: when}
     register = BY_CODE[kind.code]
-    bare = _COUNT.sub("", _NUMBER.sub("", _YEAR.sub("", squeezed(text))))
+    bare = _COUNT.sub("", _NUMBER.sub("", _YEAR.sub("", remove_spaces(text))))
     stem = _REGISTER_SUFFIX.sub("", bare)
     words = {plain_cell(bare), plain_cell(stem), plain_cell(_OF_DEPUTIES.sub("", stem))} - {""}
     if register.is_roll or not words:
@@ -107,7 +107,7 @@ def yes_no_in_section(kind: RegisterSchema, text: str) -> dict[str, Any]:
         if field.kind is Kind.YES_NO
     }
     answers: dict[str, Any] = {}
-    for clause in _CLAUSES.split(squeezed(text)):
+    for clause in _CLAUSES.split(remove_spaces(text)):
         asked = {
             name: min(clause.find(word) for word in found)
             for name, words in questions.items()
@@ -125,7 +125,7 @@ def yes_no_in_title(kind: RegisterSchema, text: str) -> dict[str, bool]:
     asked = {
         f.name: {_ASKS.sub("", w) for w in f.words} for f in kind.fields if f.kind is Kind.YES_NO
     }
-    title = squeezed(text)
+    title = remove_spaces(text)
     found = {name: [w for w in words if len(w) > 1 and w in title] for name, words in asked.items()}
     matches_by_field = {
         name: [m for word in words if (m := re.search(f"{word}{_ATTRIBUTE}", title))]
@@ -189,7 +189,9 @@ def parse_title_choices(
     A clause counts only if it fits exactly one unassigned field.
     """
     values: dict[str, Any] = {}
-    clauses = (_FOR_ALL_ROWS.search(squeezed(clause)) for clause in _TITLE_CLAUSES.split(title))
+    clauses = (
+        _FOR_ALL_ROWS.search(remove_spaces(clause)) for clause in _TITLE_CLAUSES.split(title)
+    )
     for clause in clauses:
         if clause is None or _NEGATION.search(clause[0]):
             continue

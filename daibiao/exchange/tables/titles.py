@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.exchange.tables.rowkinds import is_fill_in
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.choice_matching import parse_congress_levels
 from daibiao.reading.lines import RowKind, WorkbookContext
 from daibiao.reading.schemas import RegisterSchema
@@ -63,39 +63,43 @@ def title_text(rows: Sequence[Sequence[Any]], start: int, end: int) -> str:
     """All words over a header in one line."""
     cells = (value for at in range(start, end) for value in rows[at])
     texts = (_BEFORE_A_YEAR.sub("，", str(value)) for value in cells if value not in ("", None))
-    words = map(squeezed, texts)
+    words = map(remove_spaces, texts)
     return " ".join(text for text in words if not _AN_OFFICE.fullmatch(text))
 
 
 def parse_title(
-    kind: RegisterSchema, title: str, tab: str, book: WorkbookContext
+    kind: RegisterSchema, title: str, tab: str, workbook: WorkbookContext
 ) -> dict[str, Any]:
     """Return the values for every row; keys that begin with `_` are not fields."""
     values: dict[str, Any] = {}
-    tab, title = squeezed(tab), _ANOTHER_YEAR.sub("", title)
+    tab, title = remove_spaces(tab), _ANOTHER_YEAR.sub("", title)
     if re.search(r"(?:金额)?单位[:：]?[（(]?万元", title):
         values["_unit"] = "万元"
     if year := _TAB_YEAR.match(tab):
         values["_year"] = int(year[1])
     elif (
         len(years := set(_TITLE_YEAR.findall(title))) == 1
-        or len(years := set(_FILE_YEAR.findall(book.called))) == 1
+        or len(years := set(_FILE_YEAR.findall(workbook.called))) == 1
     ):
         values["_year"] = int(years.pop())
     if requires_level(kind) and (
-        named := level_named(tab) or level_named(title) or level_named(book.called)
+        named := level_named(tab) or level_named(title) or level_named(workbook.called)
     ):
         values["level"] = named
-    file_name = _NUMBERED.sub("", book.called)
-    if place := _home_in_title(kind, title, tab, book) or _home_of_a_file(kind, file_name, book):
+    file_name = _NUMBERED.sub("", workbook.called)
+    if place := _home_in_title(kind, title, tab, workbook) or _home_of_a_file(
+        kind, file_name, workbook
+    ):
         values[next(field.name for field in kind.fields if field.kind is Kind.HOME)] = place
     return values
 
 
-def _home_of_a_file(kind: RegisterSchema, file_name: str, book: WorkbookContext) -> str:
+def _home_of_a_file(kind: RegisterSchema, file_name: str, workbook: WorkbookContext) -> str:
     """柳沟村人大代表之家制度上墙登记 is the file of one home."""
-    bare = file_name.removeprefix(book.town)
-    if not bare.startswith(book.villages) or not (place := _home_in_title(kind, bare, "", book)):
+    bare = file_name.removeprefix(workbook.town)
+    if not bare.startswith(workbook.villages) or not (
+        place := _home_in_title(kind, bare, "", workbook)
+    ):
         return ""
     whole = _A_HOME.match(bare, len(place))
     return place + (whole[0] if whole else "")
@@ -117,12 +121,12 @@ def level_named(text: str) -> tuple[str, ...]:
     return parse_congress_levels(names[-1]) if names else ()
 
 
-def _home_in_title(kind: RegisterSchema, title: str, tab: str, book: WorkbookContext) -> str:
+def _home_in_title(kind: RegisterSchema, title: str, tab: str, workbook: WorkbookContext) -> str:
     """Return the home that the title or tab names, or ""."""
     if not any(field.kind is Kind.HOME for field in kind.inferable):
         return ""
     bare = re.sub(r"20\d{2}年?度?", "", title.split(" ", maxsplit=1)[0] if title else "")
-    bare = bare.removeprefix(book.town) if book.town else bare
+    bare = bare.removeprefix(workbook.town) if workbook.town else bare
     match = _PLACE.match(bare)
     if match and not re.search(r"人大|代表|群众|选民|意见", match[1].removesuffix("之家")):
         return match[1]
@@ -131,5 +135,5 @@ def _home_in_title(kind: RegisterSchema, title: str, tab: str, book: WorkbookCon
     bare = _IS_A_HOME.sub("", plain(tab))  # 镇机关人大代表之家 names one, 代表之家 all
     if not bare or any(bare in word or word in bare for word in kind.titles | {"设施配备"}):
         return ""
-    known = any(village.startswith(tab[:2]) for village in book.villages)
+    known = any(village.startswith(tab[:2]) for village in workbook.villages)
     return tab if known or re.search(r"村|社区|机关|合作社|家$|站$|园|公司", tab) else ""

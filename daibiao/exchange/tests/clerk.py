@@ -16,7 +16,7 @@ from daibiao.exchange.examining.decisions import all_rows_place
 from daibiao.exchange.examining.verdicts import RowProblem, Verdict
 from daibiao.exchange.importing.remembering import plans_for
 from daibiao.exchange.importing.retained_workbooks import digest_of
-from daibiao.exchange.importing.running import book_of, with_file_name
+from daibiao.exchange.importing.running import build_workbook_context, with_file_name
 from daibiao.exchange.pipeline import read_workbook
 from daibiao.exchange.plan.files import dump_plans, load_plans
 from daibiao.exchange.plan.model import SheetPlan
@@ -62,7 +62,10 @@ def edited_plans(
     A register's code among them selects that register's table for the following ones.
     """
     plans, register, table = list[SheetPlan](), "", 0
-    workbook, book = read(file), with_file_name(book_of(ImportContext(town, year)), file.name)
+    workbook, book = (
+        read(file),
+        with_file_name(build_workbook_context(ImportContext(town, year)), file.name),
+    )
     for change in changes:
         if isinstance(change, str):
             register = change

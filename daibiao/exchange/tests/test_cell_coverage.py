@@ -24,7 +24,7 @@ ROWS = [
 
 
 def test_an_unmapped_column_stays_in_the_remark() -> None:
-    assert [line.beside for line in lines(ROWS)] == [("户口本页：第三页", "天气：晴"), ()]
+    assert [line.unmapped_cells for line in lines(ROWS)] == [("户口本页：第三页", "天气：晴"), ()]
     assert page(ROWS).unread == [UnreadColumn("户口本页", 1)]  # 天气 is known as needless
 
 
@@ -67,7 +67,7 @@ def _ends(line: Line, name: str) -> bool:
 
 
 def _stays(line: Line, value: Any) -> bool:
-    return any(text.endswith(f"：{as_text(value)}") for text in line.beside)
+    return any(text.endswith(f"：{as_text(value)}") for text in line.unmapped_cells)
 
 
 def test_furniture_only_numbers_signs_or_adds_up() -> None:

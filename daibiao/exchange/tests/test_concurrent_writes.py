@@ -17,7 +17,7 @@ from daibiao.exchange.importing import interrupted, running
 from daibiao.exchange.importing.jobfiles import Interrupted, Stopped
 from daibiao.exchange.models import ImportBatch
 from daibiao.matters.models import Opinion
-from daibiao.ops.checks.interrupted import problems
+from daibiao.ops.checks.interrupted import check_interrupted_imports
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from tests.support import desk
@@ -118,6 +118,6 @@ def test_a_batch_cut_under_an_earlier_release_is_removed_or_named(
         save(row=row, township=town.pk, by=desk.BY)
     interrupted.revert_interrupted(desk.BY)
     assert Opinion.objects.count() == 8 * edited
-    assert ["已写入 8 行" in message for message in problems()] == [True] * edited
+    assert ["已写入 8 行" in message for message in check_interrupted_imports()] == [True] * edited
     desk.imported(town, file)
-    assert (Opinion.objects.count(), list(problems())) == (8, [])
+    assert (Opinion.objects.count(), list(check_interrupted_imports())) == (8, [])

@@ -10,7 +10,7 @@ from daibiao.exchange.layouts.form import find_forms
 from daibiao.exchange.tables.finding import stacked_ranges
 from daibiao.exchange.tables.title_dates import day_in
 from daibiao.lib import dates
-from daibiao.lib.dates import Day
+from daibiao.lib.dates import PartialDate
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.colloquial import formalize_heading
 
@@ -75,7 +75,7 @@ def test_a_part_begins_with_the_line_over_it() -> None:
     rows = [["上半年（2025年6月20日）"], *labels, [], ["下半年（2025年12月12日）"], *labels]
     assert [start for start, _ in stacked_ranges(rows)] == [0, 6]
     assert day_in("上半年（2025年6月20日）", 2025) is not None
-    assert dates.read_text("年底前").days == (Day(None, 12, 31),)
+    assert dates.read_text("年底前").days == (PartialDate(None, 12, 31),)
 
 
 def test_a_form_numbers_its_list() -> None:

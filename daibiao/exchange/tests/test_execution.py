@@ -104,7 +104,7 @@ def test_repeated_blocks_follow_the_first_and_can_differ_from_it() -> None:
     both = read(BLOCKS, do("set_words", "到会情况", {"请假": "缺席"}))
     assert values(both, "presence") == ["present", "absent", "absent", "present"]
     (page,) = read(BLOCKS, do("set_columns", {"到会情况#2": REMARK})).pages[0]
-    assert [bool(line.beside) for line in page.lines] == [False, False, True, True]
+    assert [bool(line.unmapped_cells) for line in page.lines] == [False, False, True, True]
 
 
 def test_the_detected_reading_is_the_best_alternative_to_a_wrong_one() -> None:
@@ -138,4 +138,4 @@ def test_going_back_to_a_register_feeds_its_related_register_again() -> None:
 def test_a_unit_read_as_a_route_keeps_its_name() -> None:
     rows = "3.1|高田|水窖漏水|水利站 3.2|何苗|路灯不亮|镇级交办"
     (page,) = read(f"日期|反映人|反映内容|处理方式 {rows}").pages[0]
-    assert [line.beside for line in page.lines] == [("处理方式：水利站",), ()]
+    assert [line.unmapped_cells for line in page.lines] == [("处理方式：水利站",), ()]

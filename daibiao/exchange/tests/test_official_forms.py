@@ -9,7 +9,7 @@ import pytest
 from daibiao.exchange.detect.contents import CONTENTS
 from daibiao.exchange.pipeline import pages
 from daibiao.exchange.tests.samples import BOOK, lines, page, values
-from daibiao.lib.dates import Day
+from daibiao.lib.dates import PartialDate
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading import remarks
 from daibiao.reading.election_results import elected_in
@@ -57,9 +57,9 @@ def test_numbered_lists_are_measures_under_a_heading_like_that_of_the_goal() -> 
 
 
 def test_the_day_of_an_end_may_stand_inside_its_sentence() -> None:
-    assert remarks.parse_remark("代表资格于2024年7月8日终止，原因：辞职").facts["ended"] == Day(
-        2024, 7, 8
-    )
+    assert remarks.parse_remark("代表资格于2024年7月8日终止，原因：辞职").facts[
+        "ended"
+    ] == PartialDate(2024, 7, 8)
 
 
 @pytest.mark.parametrize("between", ["\u3000", "|", "、"])

@@ -23,7 +23,7 @@ from daibiao.exchange.models import ImportBatch
 from daibiao.exchange.recovery.finding import find_overwrites
 from daibiao.exchange.recovery.restoring import Outcome, dismiss, restore
 from daibiao.exchange.tests.test_corrections import OPINIONS, THREE, TRAININGS, VISITS, load, visits
-from daibiao.files.actions import Brought, attach
+from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.models import Attachment
 from daibiao.households.models import Visit
 from daibiao.matters.models import Opinion, Suggestion
@@ -69,7 +69,7 @@ def numbers() -> list[int]:
 
 
 def add_file(row: Opinion, name: str) -> None:
-    file = Brought(name=name, content=b"%PDF-1.7 " + name.encode())
+    file = IncomingFile(name=name, content=b"%PDF-1.7 " + name.encode())
     attach(row=row, township=row.township_id, file=file, by=desk.BY)
 
 

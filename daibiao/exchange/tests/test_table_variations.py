@@ -55,7 +55,7 @@ def test_the_recorder_is_not_a_participant(heading: str) -> None:
     ]
     read = lines([["走访记录"], ["走访日期", "走访代表", "村", "户主", heading], *visits])
     assert all("companions" not in line.values for line in read)
-    assert read[0].beside == (f"{heading}：郭晓燕",)
+    assert read[0].unmapped_cells == (f"{heading}：郭晓燕",)
 
 
 def test_the_sender_does_not_decide_the_register() -> None:

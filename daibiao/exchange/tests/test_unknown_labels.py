@@ -25,7 +25,11 @@ def test_a_strange_label_is_one_by_its_place() -> None:
         assert line.values["event__title"] == "第十八届人民代表大会第五次会议"
         assert line.values["due"] == 60
         assert line.values["resolutions"] == ("关于政府工作报告的决议", "关于财政预算的决议")
-        assert line.beside == ("未能来的：3", "茶水安排：镇食堂", "没有栏目的几格：1 王家老屋 一楼")
+        assert line.unmapped_cells == (
+            "未能来的：3",
+            "茶水安排：镇食堂",
+            "没有栏目的几格：1 王家老屋 一楼",
+        )
 
 
 def test_strange_labels_of_a_form_are_named() -> None:

@@ -8,7 +8,7 @@ from typing import Any
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.tables.sections import parse_event
 from daibiao.exchange.tests.samples import BOOK
-from daibiao.lib.dates import Day
+from daibiao.lib.dates import PartialDate
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Line
 
@@ -89,7 +89,7 @@ def test_remarks_that_look_like_days_are_remarks() -> None:
 def test_head_counts_of_a_section_line_in_other_words() -> None:
     counts = parse_event("◆2024年1月12日　镇七次会议：应参加110人，实际出席102人，请假5人，未到3人")
     assert (counts["due"], counts["present"], counts["leave"], counts["absent"]) == (110, 102, 5, 3)
-    assert counts["event__held_on"] == Day(2024, 1, 12)
+    assert counts["event__held_on"] == PartialDate(2024, 1, 12)
 
 
 def test_the_day_in_a_section_line_leaves_only_the_title() -> None:

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from functools import partial
 
-from daibiao.activities.kinds.activities import REGISTER, WITH_A_BOOK_OF_ITS_OWN, ActivityKind
+from daibiao.activities.kinds.activities import KINDS_WITH_OWN_REGISTER, REGISTER, ActivityKind
 from daibiao.figures.conditions import has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
 from daibiao.figures.source import event_source
 
 ACTIVITIES = event_source(REGISTER)
-OWN = ~has(kind__in=WITH_A_BOOK_OF_ITS_OWN)
+OWN = ~has(kind__in=KINDS_WITH_OWN_REGISTER)
 
 activities = partial(
     Figure,

@@ -7,7 +7,7 @@ from functools import partial
 from daibiao.activities.kinds.trainings import TrainingCategory
 from daibiao.congress.kinds.attendance import REGISTER
 from daibiao.events.models import ON_LEAVE, EventKind, Presence
-from daibiao.figures.conditions import When, has
+from daibiao.figures.conditions import PeriodCondition, has
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total
@@ -23,7 +23,7 @@ ABSENT = COUNTED & has(presence=Presence.ABSENT)
 PRESENT = COUNTED & has(presence=Presence.PRESENT)
 
 
-STILL_IN_OFFICE = When(lambda period: still_in_office(counted_until(period)))
+STILL_IN_OFFICE = PeriodCondition(lambda period: still_in_office(counted_until(period)))
 
 attendance = partial(
     Figure,

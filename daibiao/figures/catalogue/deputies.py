@@ -6,7 +6,7 @@ from functools import partial
 
 from django.db.models import Exists, OuterRef
 
-from daibiao.figures.conditions import When, begun, exists, has, inside, not_ended
+from daibiao.figures.conditions import PeriodCondition, begun, exists, has, inside, not_ended
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
@@ -35,7 +35,7 @@ def _has_other_mandate(period: Period) -> Exists:
     return Exists(others.exclude(pk=OuterRef("pk")))
 
 
-ANOTHER_SEAT: When = exists(_has_other_mandate)
+ANOTHER_SEAT: PeriodCondition = exists(_has_other_mandate)
 
 persons = partial(
     Figure,

@@ -7,7 +7,7 @@ from functools import partial
 from django.db.models import Exists, OuterRef, Q
 
 from daibiao.figures.catalogue.deputies import IN_OFFICE, MANDATES
-from daibiao.figures.conditions import When, begun, exists, has, not_ended
+from daibiao.figures.conditions import PeriodCondition, begun, exists, has, not_ended
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
@@ -27,7 +27,7 @@ LEFT_UNDATED = has(left=True, until__isnull=True)
 ROLE_OPEN = GROUP_ACTIVE & ~LEFT_UNDATED & begun("since") & not_ended("until")
 
 
-STILL_IN_OFFICE = When(lambda period: still_in_office(counted_until(period)))
+STILL_IN_OFFICE = PeriodCondition(lambda period: still_in_office(counted_until(period)))
 
 
 def _in_a_group(period: Period) -> Exists:

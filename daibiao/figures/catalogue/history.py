@@ -21,7 +21,7 @@ from django.db.models.expressions import Combinable
 from django.db.models.functions import Coalesce, NullIf
 from django.db.models.lookups import In
 
-from daibiao.figures.conditions import When
+from daibiao.figures.conditions import PeriodCondition
 from daibiao.figures.cut_off import counted_until
 from daibiao.lib.periods import Period
 from daibiao.matters.history import FormerWord
@@ -29,7 +29,7 @@ from daibiao.matters.kinds.rounds import FIRST_ROUND, Rating, Round
 from daibiao.matters.kinds.satisfaction import Satisfaction
 
 
-def rated(*accepted: str) -> When:
+def rated(*accepted: str) -> PeriodCondition:
     """Match suggestions whose rating on the cut-off day is among `accepted`; "" is unrated."""
     ratings = Rating.objects.filter(suggestion=OuterRef("pk")).order_by("-round")
     # Rework implies a 不满意, even if the date of that rating was not recorded.
@@ -47,10 +47,10 @@ def rated(*accepted: str) -> When:
         )
         return _latest_value_in(accepted, "satisfaction", ratings.exclude(by_then), then, first)
 
-    return When(condition)
+    return PeriodCondition(condition)
 
 
-def with_result(*classes: str) -> When:
+def with_result(*classes: str) -> PeriodCondition:
     """The class of the latest reply."""
     rounds = Round.objects.filter(suggestion=OuterRef("pk")).order_by("-number")
     # Older rows have no first class, only the latest.
@@ -61,7 +61,7 @@ def with_result(*classes: str) -> When:
         then = rounds.filter(replied_on__lte=counted_until(period))
         return _latest_value_in(classes, "result_class", later, then.values("result_class"), first)
 
-    return When(condition)
+    return PeriodCondition(condition)
 
 
 def value_at_cut_off(

@@ -8,7 +8,15 @@ from functools import partial
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
-from daibiao.figures.conditions import ALWAYS, When, after_cut_off, by_cut_off, exists, has, inside
+from daibiao.figures.conditions import (
+    ALWAYS,
+    PeriodCondition,
+    after_cut_off,
+    by_cut_off,
+    exists,
+    has,
+    inside,
+)
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
@@ -23,7 +31,7 @@ from daibiao.registers.standing import Standing
 HOMES = register_source(REGISTER, day="opened_on")
 
 
-def _in_state(*states: HomeState) -> When:
+def _in_state(*states: HomeState) -> PeriodCondition:
     """In one of these states now, or until it closed after the cut-off day."""
     closed_later = has(state=HomeState.CLOSED, state_before__in=states) & after_cut_off("closed_on")
     return has(state__in=states) | closed_later

@@ -9,7 +9,7 @@ from django.db.models import F, Q
 from django.db.models.lookups import In
 
 from daibiao.figures.catalogue.history import value_at_cut_off
-from daibiao.figures.conditions import When, after_cut_off, by_cut_off, has
+from daibiao.figures.conditions import PeriodCondition, after_cut_off, by_cut_off, has
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.source import register_source
@@ -24,14 +24,14 @@ ITEMS = register_source(REGISTER)
 ROUTED_LATER = after_cut_off("routed_on")
 
 
-def _routed(*routes: Route) -> When:
+def _routed(*routes: Route) -> PeriodCondition:
     """Routed one of these ways by the cut-off day; a later change of the route does not count."""
 
     def condition(period: Period) -> Q:
         then = value_at_cut_off(REGISTER.model, "route", period, F("route_before"))
         return Q(In(then, list(routes)))
 
-    return (has(route__in=routes) & ~ROUTED_LATER) | (ROUTED_LATER & When(condition))
+    return (has(route__in=routes) & ~ROUTED_LATER) | (ROUTED_LATER & PeriodCondition(condition))
 
 
 # every opinion is in exactly one of these states, so that the states add up to all received
@@ -42,9 +42,9 @@ REFERRED = has(result=Result.REFERRED) & ~ROUTED_LATER & ~after_cut_off("resulte
 # The cheapest condition comes first, since the database short-circuits.
 NORMAL_ROUTE = ~_routed(Route.ON_SPOT, *TRANSFER_ROUTES)
 # After 不满意 an opinion is reworked, and is open until the rework has a result.
-IN_REWORK = When(lambda period: Q(pk__in=keys_in_rework(counted_until(period))))
-REWORK_ENDED = When(lambda period: Q(pk__in=keys_by_last_rework(counted_until(period))))
-REWORK_REQUESTED = When(lambda period: Q(pk__in=keys_reopened(counted_until(period))))
+IN_REWORK = PeriodCondition(lambda period: Q(pk__in=keys_in_rework(counted_until(period))))
+REWORK_ENDED = PeriodCondition(lambda period: Q(pk__in=keys_by_last_rework(counted_until(period))))
+REWORK_REQUESTED = PeriodCondition(lambda period: Q(pk__in=keys_reopened(counted_until(period))))
 ON_SPOT = ~REWORK_REQUESTED & ANSWERED_ORALLY
 NEEDS_HANDLING = (~ANSWERED & ~REFERRED & NORMAL_ROUTE) | (REWORK_REQUESTED & ANSWERED_ORALLY)
 RESULTED = (
@@ -53,7 +53,7 @@ RESULTED = (
     & NORMAL_ROUTE
     & ~IN_REWORK
 ) | (REWORK_ENDED & ~IN_REWORK & ANSWERED_ORALLY)
-REWORK_FED_BACK = When(
+REWORK_FED_BACK = PeriodCondition(
     lambda period: Q(
         pk__in=keys_by_last_rework(counted_until(period), told_on__lte=counted_until(period))
     )
@@ -61,19 +61,19 @@ REWORK_FED_BACK = When(
 FED_BACK = RESULTED & ((by_cut_off("told_on") & ~REWORK_ENDED) | REWORK_FED_BACK)
 
 
-def _latest_handling(first: When, **rework_lookups: Any) -> When:
+def _latest_handling(first: PeriodCondition, **rework_lookups: Any) -> PeriodCondition:
     """Test the latest handling: `first` without a finished rework, else `rework_lookups`."""
-    again = When(
+    again = PeriodCondition(
         lambda period: Q(pk__in=keys_by_last_rework(counted_until(period), **rework_lookups))
     )
     return (first & ~REWORK_ENDED) | again
 
 
-def _ended(result: Result) -> When:
+def _ended(result: Result) -> PeriodCondition:
     return RESULTED & _latest_handling(has(result=result), result=result)
 
 
-def _rated(satisfaction: Satisfaction) -> When:
+def _rated(satisfaction: Satisfaction) -> PeriodCondition:
     """Match a rating after feedback; an answer on the spot counts as feedback."""
     first = has(satisfaction=satisfaction) & ~after_cut_off("rated_on")
     after_feedback = FED_BACK & _latest_handling(first, satisfaction=satisfaction)

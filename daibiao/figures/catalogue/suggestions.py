@@ -9,7 +9,7 @@ from django.db.models.functions import Cast
 from django.db.models.lookups import LessThanOrEqual
 
 from daibiao.figures.catalogue.history import rated, value_at_cut_off, with_result
-from daibiao.figures.conditions import When, after_cut_off, by_cut_off, has
+from daibiao.figures.conditions import PeriodCondition, after_cut_off, by_cut_off, has
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.source import register_source
@@ -44,7 +44,7 @@ def _is_due(period: Period) -> Q:
     return Q(LessThanOrEqual(_deadline_at_cut_off(period), counted_until(period)))
 
 
-DUE = HANDED_OVER & (REPLIED | (ACCEPTED & ~CONCLUDED)) & When(_is_due)
+DUE = HANDED_OVER & (REPLIED | (ACCEPTED & ~CONCLUDED)) & PeriodCondition(_is_due)
 
 
 papers = partial(
@@ -131,7 +131,7 @@ FIGURES = (
     papers(
         code="suggestions.on_time",
         name="按期答复",
-        where=REPLIED & When(_in_time),
+        where=REPLIED & PeriodCondition(_in_time),
         counts="答复日期不晚于应答复时间的代表建议",
         example="按期答复5件。",
     ),

@@ -16,7 +16,7 @@ from daibiao.figures.count import Value, count
 from daibiao.figures.tests.office import YEAR, Office, an_office
 from daibiao.homes.actions import hang_board, retire_home, take_board_down
 from daibiao.homes.models import WallBoard
-from daibiao.households.actions import pass_on, unlink_household
+from daibiao.households.actions import reassign_household, unlink_household
 from daibiao.households.models import Household, Pairing
 from daibiao.people.actions import begin_term
 from daibiao.people.kinds.groups import GroupPart
@@ -94,7 +94,7 @@ def pass_a_household_on(here: Office, on: date) -> None:
     now = household.pairings.filter(until=None).last()
     other = next(deputy for deputy in here.deputies if now is None or deputy.pk != now.deputy_id)
     if now is None or now.since is None or now.since <= on:
-        pass_on(household=household, deputy=other, on=on, by=OPERATOR)
+        reassign_household(household=household, deputy=other, on=on, by=OPERATOR)
 
 
 CLOSINGS: tuple[Closing, ...] = (

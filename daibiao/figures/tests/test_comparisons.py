@@ -7,8 +7,8 @@ from datetime import date
 import pytest
 
 from daibiao.figures.count import count
-from daibiao.figures.narrowing import figure_of, the_figure
-from daibiao.figures.rows import recount_rows, rows_behind
+from daibiao.figures.narrowing import figure_of, require_figure
+from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.matters.models import Opinion
 
@@ -38,10 +38,10 @@ def test_the_same_rule_is_asked_of_last_year_and_of_the_difference(heard: Office
         f"{HEARD}@in=1-6@against=last_year": 2,
         f"{HEARD}@against=villages.total": 1,
     }
-    counted = count(heard.alone, YEAR, [the_figure(code) for code in wanted])
+    counted = count(heard.alone, YEAR, [require_figure(code) for code in wanted])
     assert {code: result.value for code, result in counted.items()} == wanted
     for result in counted.values():
-        shown = list(rows_behind(result.figure, heard.alone, YEAR))
+        shown = list(list_counted_rows(result.figure, heard.alone, YEAR))
         expected = result.value if result.numerator is None else result.numerator
         assert recount_rows(result.figure, shown) == expected
 
@@ -49,7 +49,7 @@ def test_the_same_rule_is_asked_of_last_year_and_of_the_difference(heard: Office
 def test_an_empty_year_gives_no_difference(office: Office) -> None:
     Opinion.objects.create(township=office.township, received_on=date(2023, 3, 1), content="修路")
     code = f"{HEARD}@against=more"
-    assert count(office.alone, YEAR, [the_figure(code)])[code].value is None
+    assert count(office.alone, YEAR, [require_figure(code)])[code].value is None
 
 
 def test_what_cannot_be_compared_is_no_figure() -> None:

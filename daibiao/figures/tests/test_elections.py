@@ -8,14 +8,14 @@ import pytest
 
 from daibiao.demo.an_election import a_first_round, an_election, counted, declared
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.elections.book import ElectionBook
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import Election
-from daibiao.elections.numbers import Numbers, numbers_of, share, together
+from daibiao.elections.numbers import ElectionStatistics, compute_statistics, share, sum_statistics
 from daibiao.elections.rules.counting import TurnoutReading
 from daibiao.elections.voting import begin_round, next_round
 from daibiao.figures.catalogue import elections
 from daibiao.figures.count import Counts, count
-from daibiao.figures.rows import recount_rows, rows_behind
+from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
@@ -29,7 +29,7 @@ def figures(town: Township, period: Period = YEAR) -> Counts:
     return count(Township.objects.filter(pk=town.pk), period, elections.FIGURES)
 
 
-def in_the_table(numbers: Numbers, code: str) -> object:
+def in_the_table(numbers: ElectionStatistics, code: str) -> object:
     name = code.removeprefix("elections.")
     if name in SHARES:
         return share(int(str(in_the_table(numbers, SHARES[name]))), numbers.elected)
@@ -49,7 +49,7 @@ def voted(town: Township) -> Election:
     save(row=poll, township=town.pk, by=OPERATOR)
     counted(poll, (1012, 88, 1096, 0), {"丁大山": 702, "王建国": 533, "李春梅": 548})
     declared(poll)
-    further = next_round(ElectionBook(election).results[first.pk])
+    further = next_round(ElectionRecords(election).results[first.pk])
     assert further
     keys, day = further.slate.certain, date(2027, 1, 24)
     again = begin_round(contest=first, wanted=further, keys=keys, held_on=day, by=OPERATOR)
@@ -65,7 +65,7 @@ def voted(town: Township) -> Election:
 def test_every_figure_is_what_the_table_of_statistics_counts() -> None:
     town = a_township()
     election = voted(town)
-    numbers = together(numbers_of(ElectionBook(election)).values())
+    numbers = sum_statistics(compute_statistics(ElectionRecords(election)).values())
     counted = figures(town)
     assert {code: number.value for code, number in counted.items()} == {
         code: in_the_table(numbers, code) for code in counted
@@ -73,7 +73,7 @@ def test_every_figure_is_what_the_table_of_statistics_counts() -> None:
     assert (numbers.took_part, numbers.elected, numbers.women) == (1700, 3, 2)
     here = Township.objects.filter(pk=town.pk)
     for number in counted.values():
-        rows = list(rows_behind(number.figure, here, YEAR))
+        rows = list(list_counted_rows(number.figure, here, YEAR))
         assert recount_rows(number.figure, rows) == number.of_rows
         assert rows[0].title == "第1选区"
 

@@ -17,8 +17,8 @@ from daibiao.congress.models import (
 from daibiao.events.models import Attendance, EventKind
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count, count_each, rate
-from daibiao.figures.narrowing import the_figure
-from daibiao.figures.rows import recount_rows, rows_behind
+from daibiao.figures.narrowing import require_figure
+from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.homes.models import Reception
 from daibiao.households.models import Visit
@@ -113,9 +113,9 @@ def test_all_who_went_together_have_visited_and_each_once(office: Office) -> Non
     Visit.objects.create(head="王五", **seen)  # nobody wrote down who
     figure = BY_CODE["visits.deputies"]
     counted = count_each(office.alone, YEAR, [figure])[office.township.pk][figure.code]
-    rows = list(rows_behind(figure, office.alone, YEAR))
+    rows = list(list_counted_rows(figure, office.alone, YEAR))
     assert (counted.value, counted.rows, recount_rows(figure, rows)) == (3, 3, 3)
-    theirs = the_figure("visits.household_visits@deputy=李三")
+    theirs = require_figure("visits.household_visits@deputy=李三")
     assert count(office.alone, YEAR, [theirs])[theirs.code].value == 1
     assert office.value("visits.deputies") == 3
     assert office.value("visits.household_visits") == 3

@@ -11,8 +11,8 @@ from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.figure import Kind
 from daibiao.figures.listing import FORMS, forms_of
-from daibiao.figures.narrowing import as_number, figure_of, filtered_code, the_figure
-from daibiao.figures.rows import rows_behind
+from daibiao.figures.narrowing import as_number, figure_of, filtered_code, require_figure
+from daibiao.figures.rows import list_counted_rows
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.lib.periods import Period
 
@@ -33,7 +33,7 @@ def trained(office: Office) -> Office:
 
 
 def value_of(office: Office, code: str, period: Period = YEAR) -> object:
-    return count(office.alone, period, [the_figure(code)])[code].value
+    return count(office.alone, period, [require_figure(code)])[code].value
 
 
 def test_names_and_days_stand_in_the_order_of_days_each_once(trained: Office) -> None:
@@ -52,7 +52,7 @@ def test_a_list_of_nothing_is_empty(trained: Office) -> None:
 
 def test_the_rows_behind_a_list_are_those_of_the_number(trained: Office) -> None:
     rows = [
-        [row.id for row in rows_behind(the_figure(code), trained.alone, YEAR)]
+        [row.id for row in list_counted_rows(require_figure(code), trained.alone, YEAR)]
         for code in (HELD, f"{HELD}@as=days")
     ]
     assert rows[0] == rows[1]
@@ -68,12 +68,12 @@ def test_a_list_is_narrowed_like_its_number() -> None:
     code = filtered_code(f"{HELD}@as=days", {"category": "law"})
     assert code == f"{HELD}@category=law@as=days"
     assert as_number(code) == f"{HELD}@category=law"
-    assert the_figure(code).name == "举办培训（法律法规）的日期"
+    assert require_figure(code).name == "举办培训（法律法规）的日期"
 
 
 def test_every_list_can_be_read(office: Office) -> None:
     codes = [f"{f.code}@as={form}" for f in FIGURES for form in sorted(forms_of(f))]
-    counted = count(office.alone, YEAR, [the_figure(code) for code in codes])
+    counted = count(office.alone, YEAR, [require_figure(code) for code in codes])
     assert all(isinstance(result.value, list) for result in counted.values())
     assert {code.partition("=")[2] for code in codes} == set(FORMS)
 

@@ -17,9 +17,9 @@ from daibiao.figures.narrowing import (
     filter_columns,
     filtered_code,
     filters_of,
-    the_figure,
+    require_figure,
 )
-from daibiao.figures.rows import recount_rows, rows_behind
+from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.series import by_part
 from daibiao.figures.subperiods import TIME, days_of
 from daibiao.figures.tests.office import YEAR, Office
@@ -49,7 +49,7 @@ def heard(office: Office) -> Office:
 
 
 def value(office: Office, code: str) -> object:
-    return count(office.alone, YEAR, [the_figure(code)])[code].value
+    return count(office.alone, YEAR, [require_figure(code)])[code].value
 
 
 def test_only_the_rows_of_a_village_are_counted(heard: Office) -> None:
@@ -65,12 +65,12 @@ def test_only_a_part_of_the_year_is_counted(heard: Office) -> None:
     }
     assert by_stretch == {"1-3": 1, "4-6": 3, "1-6": 4, "12": 0}
     assert value(heard, f"{HEARD}@village=上滩村@in=4-6") == 1
-    assert the_figure(f"{HEARD}@in=4-6").name == "收集群众意见建议（第二季度）"
+    assert require_figure(f"{HEARD}@in=4-6").name == "收集群众意见建议（第二季度）"
 
 
 def test_a_part_of_the_year_is_that_of_the_periods_own_year(heard: Office) -> None:
     """From one session to the next: December to December."""
-    period, part = Period(date(2022, 12, 20), date(2023, 12, 19)), the_figure(f"{HEARD}@in=1-6")
+    period, part = Period(date(2022, 12, 20), date(2023, 12, 19)), require_figure(f"{HEARD}@in=1-6")
     assert count(heard.alone, period, [part])[part.code].value == 4
     before = Period(date(2022, 1, 1), date(2022, 12, 31))
     assert count(heard.alone, before, [part])[part.code].value == 1
@@ -78,13 +78,13 @@ def test_a_part_of_the_year_is_that_of_the_periods_own_year(heard: Office) -> No
 
 
 def test_stock_has_no_time_filter() -> None:
-    assert TIME not in filter_columns(the_figure("homes.built"))
-    assert TIME in filter_columns(the_figure("opinions.conclusion_rate"))
+    assert TIME not in filter_columns(require_figure("homes.built"))
+    assert TIME in filter_columns(require_figure("opinions.conclusion_rate"))
 
 
 def test_the_rows_behind_it_are_those_that_were_counted(heard: Office) -> None:
-    part = the_figure(f"{HEARD}@village=上滩村")
-    rows = list(rows_behind(part, heard.alone, YEAR))
+    part = require_figure(f"{HEARD}@village=上滩村")
+    rows = list(list_counted_rows(part, heard.alone, YEAR))
     assert recount_rows(part, rows) == len(rows) == 2
 
 
@@ -101,7 +101,7 @@ def test_the_parts_are_counted_with_the_whole_in_one_query(
 ) -> None:
     codes = [HEARD, f"{HEARD}@village=上滩村", f"{HEARD}@topic=roads"]
     with django_assert_num_queries(1):
-        counted = count(heard.alone, YEAR, [the_figure(code) for code in codes])
+        counted = count(heard.alone, YEAR, [require_figure(code) for code in codes])
     assert [counted[code].value for code in codes] == [4, 2, 3]
 
 
@@ -111,7 +111,7 @@ def test_every_column_that_is_offered_can_be_asked_for(heard: Office) -> None:
         for figure in FIGURES
         for column in filter_columns(figure)
     ]
-    counted = count(heard.alone, YEAR, [the_figure(code) for code in codes])
+    counted = count(heard.alone, YEAR, [require_figure(code) for code in codes])
     assert len(counted) == len(set(codes)) == len(codes) > len(FIGURES)
 
 
@@ -120,8 +120,8 @@ def _something(column: Column) -> str:
 
 
 def test_parts_by_village_are_what_the_village_alone_counts(heard: Office) -> None:
-    column = next(c for c in filter_columns(the_figure(HEARD)) if c.field == "village")
-    parts = by_part(the_figure(HEARD), heard.alone, YEAR, column)
+    column = next(c for c in filter_columns(require_figure(HEARD)) if c.field == "village")
+    parts = by_part(require_figure(HEARD), heard.alone, YEAR, column)
     by_village = {part.label: part.value for part in parts if part.key is not None}
     assert by_village == {"上滩村": 2, "下滩村": 1}
     assert by_village == {name: value(heard, f"{HEARD}@village={name}") for name in by_village}
@@ -130,7 +130,7 @@ def test_parts_by_village_are_what_the_village_alone_counts(heard: Office) -> No
 def test_figures_of_one_register_are_added_up(heard: Office) -> None:
     both = f"{HEARD}@village=上滩村+{HEARD}@village=下滩村"
     assert value(heard, both) == 3
-    assert len(list(rows_behind(the_figure(both), heard.alone, YEAR))) == 3
+    assert len(list(list_counted_rows(require_figure(both), heard.alone, YEAR))) == 3
     assert figure_of(f"{HEARD}+suggestions.received") is None
 
 
@@ -144,12 +144,12 @@ def test_a_row_of_several_persons_is_counted_once(office: Office) -> None:
     )
     dispute.deputies.set([first, second])
     codes = ["disputes.found", "disputes.found@deputies=王建国", "disputes.found@deputies=无此人"]
-    counted = count(office.alone, YEAR, [the_figure(code) for code in codes])
+    counted = count(office.alone, YEAR, [require_figure(code) for code in codes])
     assert [counted[code].value for code in codes] == [1, 1, 0]
 
 
 def test_filtered_figure_describes_its_filter() -> None:
-    part = the_figure(f"{HEARD}@village=清水村@topic=roads")
+    part = require_figure(f"{HEARD}@village=清水村@topic=roads")
     assert part.name == "收集群众意见建议（清水村、道路交通）"
     assert part.counts.endswith("；只数所在村为“清水村”、意见类别为“道路交通”的")
     assert part.unit == "条"
@@ -164,7 +164,7 @@ def test_a_part_has_one_code_however_it_was_asked_for() -> None:
     strange = filtered_code(HEARD, {"village": "清 水/村#1"})
     assert not {" ", "/", "#"} & set(strange)
     assert filters_of(strange)[0].value == "清 水/村#1"
-    assert the_figure(strange).code == strange
+    assert require_figure(strange).code == strange
 
 
 @pytest.mark.parametrize(

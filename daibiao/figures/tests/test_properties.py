@@ -16,7 +16,7 @@ from daibiao.events.models import Attendance, EventKind
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import Value, count, count_each, count_periods
 from daibiao.figures.figure import Kind, RollUp
-from daibiao.figures.rows import recount_rows, rows_behind
+from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.series import (
     by_month,
     by_months,
@@ -178,7 +178,7 @@ class TestWhateverStandsInTheBooks(TestCase):
     def test_the_rows_behind_every_figure_add_up_to_it(self, books: list[Fact]) -> None:
         office = written("qinghe", books)
         for code, counted in count(office.alone, YEAR).items():
-            rows = list(rows_behind(counted.figure, office.alone, YEAR))
+            rows = list(list_counted_rows(counted.figure, office.alone, YEAR))
             assert len(rows) == counted.rows, code
             if counted.figure.kind is not Kind.NAME:
                 assert recount_rows(counted.figure, rows) == counted.of_rows, code

@@ -10,7 +10,7 @@ import pytest
 from daibiao.activities.models import Bulletin
 from daibiao.demo import builders
 from daibiao.figures.count import Value, count
-from daibiao.figures.narrowing import the_figure
+from daibiao.figures.narrowing import require_figure
 from daibiao.figures.share import share_code
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Bill, Suggestion
@@ -25,7 +25,7 @@ ROADS = "suggestions.received@topic=roads"
 
 def value(code: str | None) -> Value:
     assert code
-    return count(Township.objects.all(), YEAR, [the_figure(code)])[code].value
+    return count(Township.objects.all(), YEAR, [require_figure(code)])[code].value
 
 
 def test_a_part_has_its_share() -> None:

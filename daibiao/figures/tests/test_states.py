@@ -21,7 +21,7 @@ from daibiao.lib.periods import Period
 from daibiao.matters.kinds.disputes import Outcome
 from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.suggestions import Fate
-from daibiao.matters.status import Terms, status_of
+from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.registers.recording import record
 from tests.support.counted_states import COUNTED_STATES
 from tests.support.five_roles import Roles
@@ -56,7 +56,7 @@ COLUMNS: dict[str, dict[str, Any]] = {
 def test_each_figure_counts_the_rows_in_its_states(book: str) -> None:
     roles, model, columns = Roles(), BY_SLUG[book].model, COLUMNS[book]
     lead = {"lead": roles.person} if book == "suggestions" else {}
-    terms, statuses, stored = Terms.load(roles.town, TODAY), {}, {}
+    terms, statuses, stored = DeadlineContext.load(roles.town, TODAY), {}, {}
     for values in product(*columns.values()):
         with suppress(ValidationError):
             row = model(township=roles.town, **lead, **dict(zip(columns, values, strict=True)))

@@ -6,7 +6,7 @@ from django.test import Client
 from daibiao.demo.builders import OPERATOR, a_township, an_account, some_opinions
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import count
-from daibiao.figures.narrowing import the_figure
+from daibiao.figures.narrowing import require_figure
 from daibiao.figures.unfilled import EMPTY_MEANS_NONE, input_columns, unfilled_warnings
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
@@ -15,7 +15,7 @@ from daibiao.places.actions import set_report_year
 from daibiao.places.models import ReportYear, Township
 from daibiao.reports.queries import wanted
 from daibiao.reports.renewing.compose import compose
-from daibiao.web.desk.imports.uncountable import uncountable
+from daibiao.web.desk.imports.uncountable import find_uncountable_figures
 
 pytestmark = pytest.mark.django_db
 
@@ -25,7 +25,9 @@ EMPTY = "群众意见登记簿的“意见类别”每一行都空着"
 
 def doubts(town: Township, *codes: str) -> dict[str, str]:
     alone = Township.objects.filter(pk=town.pk)
-    return unfilled_warnings(count(alone, YEAR, [*map(the_figure, codes)]).values(), alone, YEAR)
+    return unfilled_warnings(
+        count(alone, YEAR, [*map(require_figure, codes)]).values(), alone, YEAR
+    )
 
 
 @pytest.fixture
@@ -84,6 +86,6 @@ def test_the_page_of_the_figure_says_so(town: Township, client: Client) -> None:
 
 
 def test_import_reports_each_empty_column_once(town: Township) -> None:
-    by_column = dict(uncountable(town, 2025, {"opinions"}))
+    by_column = dict(find_uncountable_figures(town, 2025, {"opinions"}))
     assert "opinions.category.roads" in [figure.code for figure in by_column[EMPTY]]
-    assert uncountable(town, 2025, {"visits"}) == []
+    assert find_uncountable_figures(town, 2025, {"visits"}) == []

@@ -11,10 +11,10 @@ from pytest_django import Settings
 from daibiao.audit.queries import first_broken, history_of
 from daibiao.demo.builders import OPERATOR, a_township, some_opinions
 from daibiao.files import store
-from daibiao.files.actions import Brought, attach, clean, describe, take_off
+from daibiao.files.actions import IncomingFile, attach, clean, describe, detach
 from daibiao.files.models import Attachment
-from daibiao.files.queries import content_of, files_of, how_many, small_of
-from daibiao.files.rules import MOST_IN_A_ROW, NotTaken
+from daibiao.files.queries import content_of, file_count_annotation, files_of, thumbnail_of
+from daibiao.files.rules import MAX_FILES_PER_ROW, FileRejected
 from daibiao.files.tests.samples import A_PDF, a_photo
 from daibiao.matters.models import Opinion
 from daibiao.registers.actions import delete
@@ -35,7 +35,7 @@ def row() -> Opinion:
 
 
 def put(row: Opinion, content: bytes, name: str = "会场.jpg", by: Author = OPERATOR) -> Attachment:
-    return attach(row=row, township=row.township_id, file=Brought(name, content), by=by)
+    return attach(row=row, township=row.township_id, file=IncomingFile(name, content), by=by)
 
 
 def stored() -> set[str]:
@@ -45,8 +45,8 @@ def stored() -> set[str]:
 def test_a_photo_hangs_on_its_row_and_stands_in_its_history(row: Opinion) -> None:
     photo = put(row, a_photo())
     assert files_of(row) == [photo]
-    assert store.is_whole(photo.digest)
-    assert len(small_of(photo)) <= len(content_of(photo))
+    assert store.is_intact(photo.digest)
+    assert len(thumbnail_of(photo)) <= len(content_of(photo))
     entry = history_of([("matters.Opinion", row.pk)])[-1]
     assert (entry.verb, entry.change) == ("attach", {"file": "会场.jpg"})
     assert first_broken() is None
@@ -58,25 +58,25 @@ def test_the_same_photo_on_two_rows_is_stored_once(row: Opinion) -> None:
     assert first.digest == second.digest
     assert stored() == {first.digest, f"{first.digest}.small"}
     some_opinions(row.township, 1)
-    counted = Opinion.objects.annotate(files=how_many(Opinion)).order_by("pk")
+    counted = Opinion.objects.annotate(files=file_count_annotation(Opinion)).order_by("pk")
     assert list(counted.values_list("files", flat=True)) == [1, 1, 0]
 
 
 def test_the_same_photo_twice_on_one_row_is_said(row: Opinion) -> None:
     put(row, a_photo())
-    with pytest.raises(NotTaken, match="已经有同样的一份"):
+    with pytest.raises(FileRejected, match="已经有同样的一份"):
         put(row, a_photo(), "又一张.jpg")
     assert len(files_of(row)) == 1
 
 
 def test_an_empty_file_and_one_too_many_are_said(row: Opinion) -> None:
-    with pytest.raises(NotTaken, match="0 字节"):
+    with pytest.raises(FileRejected, match="0 字节"):
         put(row, b"")
-    for number in range(MOST_IN_A_ROW):
+    for number in range(MAX_FILES_PER_ROW):
         put(row, A_PDF + str(number).encode(), "纪要.pdf")
-    with pytest.raises(NotTaken, match="最多"):
+    with pytest.raises(FileRejected, match="最多"):
         put(row, A_PDF)
-    assert len(files_of(row)) == MOST_IN_A_ROW
+    assert len(files_of(row)) == MAX_FILES_PER_ROW
 
 
 def test_who_may_not_write_the_row_attaches_nothing(row: Opinion) -> None:
@@ -85,7 +85,7 @@ def test_who_may_not_write_the_row_attaches_nothing(row: Opinion) -> None:
         put(row, a_photo(), by=stranger)
     photo = put(row, a_photo())
     with pytest.raises(NotAllowed):
-        take_off(attachment=photo, reason="传错了", by=stranger)
+        detach(attachment=photo, reason="传错了", by=stranger)
     with pytest.raises(NotAllowed):
         describe(attachment=photo, words="会场", by=stranger)
     assert len(files_of(row)) == 1
@@ -94,15 +94,15 @@ def test_who_may_not_write_the_row_attaches_nothing(row: Opinion) -> None:
 def test_a_file_is_taken_off_with_a_reason(row: Opinion) -> None:
     photo = put(row, a_photo())
     with pytest.raises(NeedsReason):
-        take_off(attachment=photo, reason=" ", by=OPERATOR)
-    take_off(attachment=photo, reason="传错了", by=OPERATOR)
+        detach(attachment=photo, reason=" ", by=OPERATOR)
+    detach(attachment=photo, reason="传错了", by=OPERATOR)
     assert files_of(row) == []
     assert history_of([("matters.Opinion", row.pk)])[-1].change == {"why": "会场.jpg，传错了"}
 
 
 def test_bytes_go_a_day_after_the_last_row_let_them_go(row: Opinion) -> None:
     photo, kept = put(row, a_photo()), put(row, a_photo(colour="red"))
-    take_off(attachment=photo, reason="传错了", by=OPERATOR)
+    detach(attachment=photo, reason="传错了", by=OPERATOR)
     assert clean(by=OPERATOR) == 0, "they are young: a row may be on its way"
     for path in store.folder().rglob("*"):
         os.utime(path, (0, 0))
@@ -121,6 +121,6 @@ def test_files_of_a_row_that_an_undone_import_took_along_are_removed(row: Opinio
 
 def test_a_lost_thumbnail_is_made_again(row: Opinion) -> None:
     photo = put(row, a_photo())
-    before = small_of(photo)
+    before = thumbnail_of(photo)
     store.path_of(photo.digest, small=True).unlink()
-    assert small_of(photo) == before
+    assert thumbnail_of(photo) == before

@@ -8,8 +8,8 @@ import pytest
 from PIL import Image
 
 from daibiao.files import pictures
-from daibiao.files.pictures import SHORT_SIDE, kept
-from daibiao.files.rules import FileKind, NotTaken, kind_of, media_of, named
+from daibiao.files.pictures import SHORT_SIDE, normalize_picture
+from daibiao.files.rules import FileKind, FileRejected, clean_file_name, kind_of, mime_type_of
 from daibiao.files.tests.samples import (
     A_FILM,
     A_PDF,
@@ -19,7 +19,7 @@ from daibiao.files.tests.samples import (
     a_webm,
     an_office_file,
 )
-from daibiao.files.webm import PICTURES, SPEECH
+from daibiao.files.webm import AUDIO_TRACK, VIDEO_TRACK
 
 
 @pytest.mark.parametrize(
@@ -41,7 +41,7 @@ def test_a_file_is_what_its_content_is(content: bytes, kind: FileKind) -> None:
     ("content", "ending"),
     [
         (A_VOICE, ".m4a"),
-        (a_webm(SPEECH), ".webm"),
+        (a_webm(AUDIO_TRACK), ".webm"),
         (b"OggS and on", ".ogg"),
         (b"#!AMR\n", ".amr"),
         (b"RIFF\0\0\0\0WAVEfmt ", ".wav"),
@@ -49,9 +49,9 @@ def test_a_file_is_what_its_content_is(content: bytes, kind: FileKind) -> None:
 )
 def test_what_telephones_record_is_taken(content: bytes, ending: str) -> None:
     assert kind_of(content) is FileKind.VOICE
-    name = named("录音.bin", FileKind.VOICE, content)
+    name = clean_file_name("录音.bin", FileKind.VOICE, content)
     assert name == f"录音{ending}"
-    assert media_of(FileKind.VOICE, name).startswith("audio/")
+    assert mime_type_of(FileKind.VOICE, name).startswith("audio/")
 
 
 @pytest.mark.parametrize(
@@ -61,8 +61,8 @@ def test_what_telephones_record_is_taken(content: bytes, ending: str) -> None:
         (b"\0\0\0\x18ftypheic", "HEIC"),
         (b"\0\0\0\x18ftypisom", "录像"),
         (A_FILM, "录像"),
-        (a_webm(PICTURES), "录像"),
-        (a_webm(SPEECH, PICTURES), "录像"),
+        (a_webm(VIDEO_TRACK), "录像"),
+        (a_webm(AUDIO_TRACK, VIDEO_TRACK), "录像"),
         (b"II*\0", "TIFF"),
         (b"GIF89a", "GIF"),
         (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "旧版"),
@@ -74,14 +74,14 @@ def test_what_telephones_record_is_taken(content: bytes, ending: str) -> None:
     ],
 )
 def test_what_is_not_taken_is_told_what_to_do(content: bytes, advice: str) -> None:
-    with pytest.raises(NotTaken, match=advice):
+    with pytest.raises(FileRejected, match=advice):
         kind_of(content)
 
 
 def test_a_photo_is_turned_upright_and_forgets_where_it_was_taken() -> None:
     brought = a_photo(400, 300)
     assert b"SECRETPLACE" in brought
-    picture = kept(brought)
+    picture = normalize_picture(brought)
     assert (picture.width, picture.height) == (300, 400)
     assert b"SECRET" not in picture.content
     with Image.open(BytesIO(picture.content)) as image:
@@ -90,45 +90,45 @@ def test_a_photo_is_turned_upright_and_forgets_where_it_was_taken() -> None:
 
 
 def test_a_large_photo_is_shrunk_and_a_long_screenshot_stays_readable() -> None:
-    large = kept(a_photo(4000, 3000))
+    large = normalize_picture(a_photo(4000, 3000))
     assert min(large.width, large.height) == SHORT_SIDE
-    long = kept(a_picture("PNG", size=(1080, 9000)))
+    long = normalize_picture(a_picture("PNG", size=(1080, 9000)))
     assert (long.width, long.height) == (1080, 9000)
 
 
 def test_what_is_transparent_is_seen_on_white_paper() -> None:
-    picture = kept(a_picture("PNG", "RGBA"))
+    picture = normalize_picture(a_picture("PNG", "RGBA"))
     with Image.open(BytesIO(picture.content)) as image:
         assert image.getpixel((5, 5)) == (255, 255, 255)
 
 
 @pytest.mark.parametrize("mode", ["1", "L", "P", "LA", "I;16"])
 def test_a_scan_in_black_or_grey_is_kept(mode: str) -> None:
-    assert kept(a_picture("PNG", mode)).width == 60
+    assert normalize_picture(a_picture("PNG", mode)).width == 60
 
 
 def test_a_damaged_picture_and_a_bomb_are_refused() -> None:
     whole = a_photo(900, 900)
-    with pytest.raises(NotTaken, match="已损坏"):
-        kept(whole[: len(whole) // 2])
-    with pytest.raises(NotTaken, match="已损坏"):
-        kept(b"\xff\xd8\xff and words")
-    with pytest.raises(NotTaken, match="太大"):
-        kept(a_picture("PNG", "1", (20_000, 20_000)))
+    with pytest.raises(FileRejected, match="已损坏"):
+        normalize_picture(whole[: len(whole) // 2])
+    with pytest.raises(FileRejected, match="已损坏"):
+        normalize_picture(b"\xff\xd8\xff and words")
+    with pytest.raises(FileRejected, match="太大"):
+        normalize_picture(a_picture("PNG", "1", (20_000, 20_000)))
 
 
 def test_what_must_be_unpacked_whole_is_judged_by_its_head(monkeypatch: pytest.MonkeyPatch) -> None:
     """A camera's own JPEG may have as many dots as today's telephones make."""
-    monkeypatch.setattr(pictures, "MOST_PIXELS", 10_000_000)
-    assert kept(a_photo(8000, 4000)).width == SHORT_SIDE
+    monkeypatch.setattr(pictures, "MAX_PIXELS", 10_000_000)
+    assert normalize_picture(a_photo(8000, 4000)).width == SHORT_SIDE
     monkeypatch.setattr(Image.Image, "draft", None)  # nothing is asked of the decoder
-    with pytest.raises(NotTaken, match="有 8000×4000 点，太大"):
-        kept(a_photo(8000, 4000, progressive=True))
+    with pytest.raises(FileRejected, match="有 8000×4000 点，太大"):
+        normalize_picture(a_photo(8000, 4000, progressive=True))
 
 
 def test_a_name_has_no_folder_and_the_ending_of_its_content() -> None:
-    assert named("C:\\照片\\会场.exe", FileKind.PICTURE, b"") == "会场.jpg"
-    assert named("../../etc/passwd", FileKind.PDF, b"") == "passwd.pdf"
-    assert named("", FileKind.PICTURE, b"") == "图片.jpg"
-    assert named("a\u202egpj.exe", FileKind.PDF, b"") == "agpj.pdf"
-    assert len(named("很" * 500, FileKind.WORD, b"")) == 120
+    assert clean_file_name("C:\\照片\\会场.exe", FileKind.PICTURE, b"") == "会场.jpg"
+    assert clean_file_name("../../etc/passwd", FileKind.PDF, b"") == "passwd.pdf"
+    assert clean_file_name("", FileKind.PICTURE, b"") == "图片.jpg"
+    assert clean_file_name("a\u202egpj.exe", FileKind.PDF, b"") == "agpj.pdf"
+    assert len(clean_file_name("很" * 500, FileKind.WORD, b"")) == 120

@@ -7,6 +7,7 @@ from django.db.models import F, Q
 
 from daibiao.places.models import Home
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -59,30 +60,32 @@ class BoardPrint(models.Model):
 
 REGISTER = Register(
     code="G30",
-    in_order=("put_up_on", "taken_down_on"),
     slug="wall-boards",
     name="制度上墙",
-    also=("展板台账", "上墙展板登记"),
     model=WallBoard,
     township="home__township",
     title="board",
-    identity=("home", "board", "put_up_on", "version"),
-    crossed="put_up_on",
-    needs=("put_up_on",),
+    required_for_figures=("put_up_on",),
     columns=(
         Column(field="home", heading="代表之家", kind=Kind.HOME, required=True),
         Column(
             field="board",
             heading="上墙内容",
-            also=("展板名称",),
+            aliases=("展板名称",),
             required=True,
             example="接待选民制度",
             name_of="board",
         ),
-        Column(field="quantity", heading="块数", kind=Kind.NUMBER, also=("数量",), unit="块"),
-        Column(field="version", heading="版本", also=("内容版本",)),
-        Column(field="put_up_on", heading="上墙时间", kind=Kind.DATE, also=("制作时间",)),
-        Column(field="taken_down_on", heading="撤换时间", kind=Kind.DATE, also=("更换时间",)),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="quantity", heading="块数", kind=Kind.NUMBER, aliases=("数量",), unit="块"),
+        Column(field="version", heading="版本", aliases=("内容版本",)),
+        Column(field="put_up_on", heading="上墙时间", kind=Kind.DATE, aliases=("制作时间",)),
+        Column(field="taken_down_on", heading="撤换时间", kind=Kind.DATE, aliases=("更换时间",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        ordered_dates=("put_up_on", "taken_down_on"),
+        aliases=("展板台账", "上墙展板登记"),
+        identity=("home", "board", "put_up_on", "version"),
+        matrix_field="put_up_on",
     ),
 )

@@ -7,6 +7,7 @@ from django.db.models import TextChoices
 
 from daibiao.places.models import Home
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -41,32 +42,36 @@ REGISTER = Register(
     code="G05",
     slug="equipment",
     name="设施配备",
-    also=("设施设备台账", "物品登记"),
     model=Equipment,
     township="home__township",
     title="item",
-    identity=("home", "item", "bought_on", "condition"),
-    crossed="quantity",
     columns=(
         Column(field="home", heading="代表之家", kind=Kind.HOME, required=True),
         Column(
             field="item",
             heading="物品名称",
-            also=("设施名称", "设备名称"),
+            aliases=("设施名称", "设备名称"),
             required=True,
             example="文件柜",
         ),
         Column(field="quantity", heading="数量", kind=Kind.NUMBER),
-        Column(field="unit", heading="单位", also=("计量单位",), example="个"),
-        Column(field="cost", heading="价值", kind=Kind.MONEY, also=("金额", "购置金额"), unit="元"),
-        Column(field="bought_on", heading="配备时间", kind=Kind.DATE, also=("购置时间",)),
+        Column(field="unit", heading="单位", aliases=("计量单位",), example="个"),
+        Column(
+            field="cost", heading="价值", kind=Kind.MONEY, aliases=("金额", "购置金额"), unit="元"
+        ),
+        Column(field="bought_on", heading="配备时间", kind=Kind.DATE, aliases=("购置时间",)),
         Column(
             field="condition",
             heading="完好情况",
             kind=Kind.CHOICE,
             choices=Condition,
-            also=("使用状况", "状态"),
+            aliases=("使用状况", "状态"),
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("设施设备台账", "物品登记"),
+        identity=("home", "item", "bought_on", "condition"),
+        matrix_field="quantity",
     ),
 )

@@ -6,9 +6,15 @@ import re
 
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Home, HomeLevel, HomeState
-from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
-from daibiao.registers.register import Register, Stage
+from daibiao.registers.import_hints import (
+    ChoiceEvidence,
+    ColumnImportHints,
+    RegisterImportHints,
+    Stage,
+)
+from daibiao.registers.register import Register
 
 # 通过, or the day on which it was
 _PASSED = re.compile(
@@ -20,13 +26,13 @@ _VILLAGE_HOME_NAME = re.compile(r"(?:村|社区|嘎查|居委会|居民区)(?:�
 
 
 def _infer_name(line: ParsedLineView) -> str | None:
-    village = "" if line.has("name") else line.words("village")
+    village = "" if line.has("name") else line.text("village")
     return f"{village}代表之家" if village else None
 
 
 def _infer_level(line: ParsedLineView) -> str | None:
     """Infer the level from the name (沙松箐村代表之家) or from an address in a village."""
-    name = line.words("name")
+    name = line.text("name")
     if line.has("level"):
         return None
     if _TOWN_HOME_NAME.search(name):
@@ -36,7 +42,7 @@ def _infer_level(line: ParsedLineView) -> str | None:
 
 
 def _infer_state(line: ParsedLineView) -> str | None:
-    if line.speaks_of(HomeState, "remark") == HomeState.CLOSED:  # 2024年3月撤销
+    if line.mentioned_choice(HomeState, "remark") == HomeState.CLOSED:  # 2024年3月撤销
         return HomeState.CLOSED
     opened = line.last_day("opened_on")
     return HomeState.BUILT if opened and opened <= line.until else None
@@ -45,86 +51,94 @@ def _infer_state(line: ParsedLineView) -> str | None:
 def _infer_acceptance(line: ParsedLineView) -> str | None:
     """县里验收：已通过 beside 正常使用."""
     in_use = line.value("state") == HomeState.BUILT
-    passed = in_use and any(_PASSED.match(cell) for cell in line.beside)
+    passed = in_use and any(_PASSED.match(cell) for cell in line.unmapped_cells)
     return HomeState.ACCEPTED if passed else None
 
 
 REGISTER = Register(
     code="G04",
-    keeps_state=True,
     slug="homes",
     name="代表之家登记",
-    also=("代表之家台账", "阵地台账", "之家登记"),
     model=Home,
     title="name",
-    by_name=True,
-    stage=Stage.WHO,
-    needs=("opened_on", "state"),
-    usual=(
-        ImportDefault("name", _infer_name, "没有写名称的，按所属村叫作某某村代表之家"),
-        ImportDefault("level", _infer_level, "没有写类型的，按名称和地址认定"),
-        ImportDefault("state", _infer_state, "没有写建设情况的，按挂牌时间和备注认定"),
-        ImportDefault(
-            "state",
-            _infer_acceptance,
-            "验收一栏写明通过的，按验收合格登记",
-            instead=HomeState.BUILT,
-        ),
-    ),
+    listable_by_title=True,
+    required_for_figures=("opened_on", "state"),
     columns=(
         Column(
             field="name",
-            in_words=True,
             heading="代表之家名称",
             kind=Kind.HOME,
-            also=("名称", "阵地名称"),
+            aliases=("名称", "阵地名称"),
             required=True,
             example="东坡村代表之家",
+            import_hints=ColumnImportHints(stored_as_text=True),
         ),
         Column(
             field="level",
             heading="类型",
             kind=Kind.CHOICE,
             choices=HomeLevel,
-            also=("级别",),
-            proof=ChoiceEvidence(sorts="name"),
+            aliases=("级别",),
+            import_hints=ColumnImportHints(inference=ChoiceEvidence(classified_field="name")),
         ),
-        Column(field="village", heading="所属村", kind=Kind.VILLAGE, also=("所在村",)),
-        Column(field="address", heading="具体位置", also=("地址",), example="村党群服务中心一楼"),
-        Column(field="area", heading="面积", kind=Kind.NUMBER, also=("建筑面积",), unit="㎡"),
+        Column(field="village", heading="所属村", kind=Kind.VILLAGE, aliases=("所在村",)),
+        Column(
+            field="address", heading="具体位置", aliases=("地址",), example="村党群服务中心一楼"
+        ),
+        Column(field="area", heading="面积", kind=Kind.NUMBER, aliases=("建筑面积",), unit="㎡"),
         Column(
             field="opened_on",
             heading="挂牌日期",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("建成时间", "挂牌时间"),
+            aliases=("建成时间", "挂牌时间"),
         ),
         Column(
             field="state",
             heading="建设情况",
             kind=Kind.CHOICE,
             choices=HomeState,
-            proof=ChoiceEvidence(witnesses=("opened_on",), undated=(HomeState.PLANNED,)),
-            also=("状态",),
+            aliases=("状态",),
+            import_hints=ColumnImportHints(
+                inference=ChoiceEvidence(
+                    indicating_fields=("opened_on",), undated_values=(HomeState.PLANNED,)
+                )
+            ),
         ),
-        Column(field="head", heading="负责人", kind=Kind.NAMES, also=("站长", "家长")),
+        Column(field="head", heading="负责人", kind=Kind.NAMES, aliases=("站长", "家长")),
         Column(field="liaison", heading="联络员", kind=Kind.NAMES),
         Column(field="phone", heading="电话", kind=Kind.PHONE, restricted=True),
         Column(
             field="parent",
             heading="隶属站点",
             kind=Kind.HOME,
-            aside=True,
-            needs_heading=True,
+            hidden_in_list=True,
             help="联络点填所属的联络站，联络站填所属的代表之家",
+            import_hints=ColumnImportHints(needs_heading=True),
         ),
         Column(
             field="introduction",
             heading="公开简介",
-            aside=True,
-            needs_heading=True,
+            hidden_in_list=True,
             help="显示在群众扫码看到的页面上",
+            import_hints=ColumnImportHints(needs_heading=True),
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        ignore_other_remarks=True,
+        aliases=("代表之家台账", "阵地台账", "之家登记"),
+        stage=Stage.PEOPLE_AND_PLACES,
+        defaults=(
+            ImportDefault("name", _infer_name, "没有写名称的，按所属村叫作某某村代表之家"),
+            ImportDefault("level", _infer_level, "没有写类型的，按名称和地址认定"),
+            ImportDefault("state", _infer_state, "没有写建设情况的，按挂牌时间和备注认定"),
+            ImportDefault(
+                "state",
+                _infer_acceptance,
+                "验收一栏写明通过的，按验收合格登记",
+                replaces=HomeState.BUILT,
+            ),
+        ),
     ),
 )

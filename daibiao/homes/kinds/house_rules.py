@@ -8,6 +8,7 @@ from django.db.models import F, Q
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Home, Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -50,44 +51,46 @@ class HouseRule(Row):
 
 REGISTER = Register(
     code="G31",
-    in_order=("valid_from", "replaced_on"),
     slug="house-rules",
     name="制度汇编",
-    also=("制度台账", "规章制度登记", "制度目录"),
     model=HouseRule,
     title="name",
-    identity=("name", "version", "home"),
     columns=(
-        Column(field="name", heading="制度名称", also=("名称", "制度"), required=True),
-        Column(field="version", heading="版本", also=("版次",)),
+        Column(field="name", heading="制度名称", aliases=("名称", "制度"), required=True),
+        Column(field="version", heading="版本", aliases=("版次",)),
         Column(
             field="gist",
             heading="要点",
-            also=("主要内容",),
+            aliases=("主要内容",),
             help="印在展板上的一两句话，如：每月15日接待，当场能答的当场答",
         ),
-        Column(field="adopted_by", heading="通过机关", also=("通过会议", "制定单位")),
+        Column(field="adopted_by", heading="通过机关", aliases=("通过会议", "制定单位")),
         Column(
             field="valid_from",
             heading="施行时间",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("生效时间",),
+            aliases=("生效时间",),
         ),
         Column(
             field="replaced_on",
             heading="废止时间",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("替换时间",),
+            aliases=("替换时间",),
         ),
         Column(
             field="home",
             heading="代表之家",
             kind=Kind.HOME,
-            also=("适用代表之家",),
+            aliases=("适用代表之家",),
             help="不填，就是全镇各家都适用",
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        ordered_dates=("valid_from", "replaced_on"),
+        aliases=("制度台账", "规章制度登记", "制度目录"),
+        identity=("name", "version", "home"),
     ),
 )

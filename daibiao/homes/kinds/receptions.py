@@ -10,7 +10,8 @@ from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
-from daibiao.registers.register import Read, Register
+from daibiao.registers.import_hints import RegisterImportHints
+from daibiao.registers.register import FieldReader, Register
 
 
 class Reception(models.Model):
@@ -33,7 +34,7 @@ class Reception(models.Model):
         return str(self.event)
 
 
-def build_title(read: Read) -> str:
+def build_title(read: FieldReader) -> str:
     home = read("event__home")
     return f"{home.name if home else ''}接待日{read('hours') or ''}"
 
@@ -47,41 +48,49 @@ def _infer_receivers(line: ParsedLineView) -> object:
 REGISTER = Register(
     code="G14",
     slug="receptions",
-    mixed=True,
     name="接待日安排",
-    also=("接待日轮值", "接待日登记", "接待选民登记"),
     model=Reception,
     township="event__township",
     standing="event__standing",
     day="event__held_on",
     title="event__title",
-    at_home="event__home",
-    by_name=True,
-    happening="reception",
-    entitled=build_title,
+    home_field="event__home",
+    listable_by_title=True,
+    event_kind="reception",
+    default_title=build_title,
     followed_by=("opinions", "disputes"),
-    leans_on="homes",
-    planned=("接待",),
-    usual=(
-        ImportDefault(
-            "received_by", _infer_receivers, "没有写谁到岗、有来访人数的，按轮值代表登记"
-        ),
-    ),
+    plan_keywords=("接待",),
     columns=(
         Column(
             field="event__held_on",
             heading="日期",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("接待时间", "接待日期"),
+            aliases=("接待时间", "接待日期"),
             required=True,
         ),
-        Column(field="hours", heading="时段", also=("起止时间",), example="上午"),
-        Column(field="event__home", heading="代表之家", kind=Kind.HOME, also=("接待地点",)),
-        Column(field="on_duty", heading="轮值代表", kind=Kind.PERSONS, also=("安排代表",)),
-        Column(field="received_by", heading="到岗代表", kind=Kind.PERSONS, also=("实际接待代表",)),
-        Column(field="visitors", heading="接待人次", kind=Kind.NUMBER, also=("人次",), unit="人次"),
-        Column(field="items", heading="意见条数", kind=Kind.NUMBER, also=("收集意见",), unit="条"),
+        Column(field="hours", heading="时段", aliases=("起止时间",), example="上午"),
+        Column(field="event__home", heading="代表之家", kind=Kind.HOME, aliases=("接待地点",)),
+        Column(field="on_duty", heading="轮值代表", kind=Kind.PERSONS, aliases=("安排代表",)),
+        Column(
+            field="received_by", heading="到岗代表", kind=Kind.PERSONS, aliases=("实际接待代表",)
+        ),
+        Column(
+            field="visitors", heading="接待人次", kind=Kind.NUMBER, aliases=("人次",), unit="人次"
+        ),
+        Column(
+            field="items", heading="意见条数", kind=Kind.NUMBER, aliases=("收集意见",), unit="条"
+        ),
         REMARK,
+    ),
+    import_hints=RegisterImportHints(
+        shares_sheet=True,
+        aliases=("接待日轮值", "接待日登记", "接待选民登记"),
+        depends_on="homes",
+        defaults=(
+            ImportDefault(
+                "received_by", _infer_receivers, "没有写谁到岗、有来访人数的，按轮值代表登记"
+            ),
+        ),
     ),
 )

@@ -8,7 +8,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.demo.builders import OPERATOR, a_county, a_home, a_township, an_account
-from daibiao.homes.actions import check_home, drop_standard, keep_standard
+from daibiao.homes.actions import check_home, drop_standard, save_standard
 from daibiao.homes.items import lines_of, read_items
 from daibiao.homes.models import HomeCheck, HomeStandard
 from daibiao.homes.queries import offered_to, standards_for
@@ -24,7 +24,7 @@ ITEMS = "设施：桌椅\n簿册:接待簿"
 
 def given(county: County, *, is_fixed: bool, name: str = "十有") -> HomeStandard:
     standard = HomeStandard(county=county, name=name, is_fixed=is_fixed)
-    return keep_standard(standard=standard, wanted=read_items(ITEMS), by=OPERATOR)
+    return save_standard(standard=standard, wanted=read_items(ITEMS), by=OPERATOR)
 
 
 def test_what_is_fixed_holds_and_what_is_open_is_offered() -> None:
@@ -33,7 +33,7 @@ def test_what_is_fixed_holds_and_what_is_open_is_offered() -> None:
     alone = a_township("alone", "无县镇")
     fixed, offered = given(county, is_fixed=True), given(county, is_fixed=False, name="五有")
     own = HomeStandard(township=town, name="六有")
-    keep_standard(standard=own, wanted=read_items(ITEMS), by=OPERATOR)
+    save_standard(standard=own, wanted=read_items(ITEMS), by=OPERATOR)
     assert list(standards_for(town)) == [fixed, own]
     assert list(offered_to(town)) == [offered]
     for other in (stranger, alone):
@@ -43,7 +43,7 @@ def test_what_is_fixed_holds_and_what_is_open_is_offered() -> None:
 def test_an_item_that_left_the_list_is_no_longer_a_must() -> None:
     standard = given(a_county(), is_fixed=True)
     assert lines_of(standard) == "设施：桌椅\n簿册：接待簿"
-    keep_standard(standard=standard, wanted=read_items("设施：桌椅\n上墙：制度"), by=OPERATOR)
+    save_standard(standard=standard, wanted=read_items("设施：桌椅\n上墙：制度"), by=OPERATOR)
     assert lines_of(standard) == "设施：桌椅\n上墙：制度"
 
 
@@ -52,7 +52,7 @@ def test_only_the_county_writes_it() -> None:
     standard = given(county, is_fixed=True)
     clerk = author_of(an_account(Role.CLERK, a_township(county=county)))
     with pytest.raises(NotAllowed):
-        keep_standard(standard=standard, wanted={}, by=clerk)
+        save_standard(standard=standard, wanted={}, by=clerk)
     with pytest.raises(NotAllowed):
         drop_standard(standard=standard, by=clerk)
 

@@ -9,7 +9,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.homes.rota import days_of_month, in_words, rule_of, share_out, weekdays_of_month
+from daibiao.homes.rota import (
+    assign_duties,
+    days_of_month,
+    describe_days,
+    describe_pattern,
+    weekdays_of_month,
+)
 from daibiao.lib.periods import Period
 
 YEAR = Period.year(2026)
@@ -34,14 +40,14 @@ def test_only_days_inside_the_period_are_given() -> None:
 def test_nobody_comes_more_than_once_oftener_than_another(
     deputies: int, days: int, each: int
 ) -> None:
-    rota = share_out(days_of_month(Period.year(2026), 1) * 3, range(deputies), {}, each)[:days]
+    rota = assign_duties(days_of_month(Period.year(2026), 1) * 3, range(deputies), {}, each)[:days]
     came = Counter(who for _, chosen in rota for who in chosen)
     assert max(came.values(), default=0) - min(came[who] for who in range(deputies)) <= 1
     assert all(len(set(chosen)) == min(each, deputies) for _, chosen in rota)
 
 
 def test_who_came_often_before_waits() -> None:
-    rota = share_out(days_of_month(YEAR, 15)[:2], ["甲", "乙"], {"甲": 2}, 1)
+    rota = assign_duties(days_of_month(YEAR, 15)[:2], ["甲", "乙"], {"甲": 2}, 1)
     assert [chosen for _, chosen in rota] == [["乙"], ["乙"]]
 
 
@@ -59,9 +65,9 @@ def test_who_came_often_before_waits() -> None:
     ],
 )
 def test_days_are_said_shortly(days: list[date], expected: str) -> None:
-    assert in_words(days) == expected
+    assert describe_days(days) == expected
 
 
 def test_one_odd_day_does_not_break_a_rule() -> None:
-    assert rule_of([*days_of_month(YEAR, 15), date(2026, 5, 21)]) == "每月15日"
-    assert rule_of(days_of_month(YEAR, 15)[:2]) == ""
+    assert describe_pattern([*days_of_month(YEAR, 15), date(2026, 5, 21)]) == "每月15日"
+    assert describe_pattern(days_of_month(YEAR, 15)[:2]) == ""

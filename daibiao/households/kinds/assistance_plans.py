@@ -9,8 +9,9 @@ from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
-from daibiao.registers.rules import Among
+from daibiao.registers.rules import ListLengthRule
 from daibiao.registers.standing import Row
 
 
@@ -77,40 +78,36 @@ class PlanMeasure(models.Model):
 
 REGISTER = Register(
     code="G25",
-    drafted=True,
     slug="assistance-plans",
     name="年度帮扶计划",
-    also=("帮扶台账", "帮扶计划"),
     model=AssistancePlan,
     day="approved_on",
     title="head",
-    related=("measures",),
-    identity=("approved_on", "head", "village", "goal"),
-    connect=connect,
+    select_related=("measures",),
+    link_related=connect,
     rules=(
-        Among(
+        ListLengthRule(
             number="measures_done",
             listed="measures",
             message="已落实的措施不能多于计划的措施，现在写的是{row.measures_done}项",
         ),
     ),
-    parts=(("measures", PlanMeasure.from_text),),
-    leans_on="households",
+    child_parsers=(("measures", PlanMeasure.from_text),),
     columns=(
         Column(
             field="head",
             heading="帮扶对象",
             kind=Kind.NAMES,
-            also=("户主姓名",),
+            aliases=("户主姓名",),
             restricted=True,
             required=True,
         ),
-        Column(field="village", heading="所在村", kind=Kind.VILLAGE, also=("村别",)),
-        Column(field="deputy", heading="联系代表", kind=Kind.PERSON, also=("帮联代表",)),
+        Column(field="village", heading="所在村", kind=Kind.VILLAGE, aliases=("村别",)),
+        Column(field="deputy", heading="联系代表", kind=Kind.PERSON, aliases=("帮联代表",)),
         Column(
             field="goal",
             heading="年度目标",
-            also=("帮扶目标",),
+            aliases=("帮扶目标",),
             example="年内增收三千元",
             name_of="goal",
         ),
@@ -118,39 +115,47 @@ REGISTER = Register(
             field="measures",
             heading="帮扶措施",
             kind=Kind.ITEMS,
-            also=("具体措施",),
+            aliases=("具体措施",),
             required=True,
             example="1、提供苗木\n2、技术指导",
         ),
-        Column(field="approved_on", heading="制定时间", kind=Kind.DATE, also=("制定日期",)),
-        Column(field="funds", heading="投入资金", kind=Kind.MONEY, also=("帮扶资金",), unit="元"),
+        Column(field="approved_on", heading="制定时间", kind=Kind.DATE, aliases=("制定日期",)),
+        Column(
+            field="funds", heading="投入资金", kind=Kind.MONEY, aliases=("帮扶资金",), unit="元"
+        ),
         Column(
             field="deadline",
             heading="时限",
             kind=Kind.MONTH,
             timing=Timing.FUTURE,
-            also=("完成时限",),
+            aliases=("完成时限",),
         ),
         Column(
             field="measures_done",
             heading="落实项数",
             kind=Kind.NUMBER,
-            also=("已落实措施",),
+            aliases=("已落实措施",),
             unit="项",
         ),
         Column(
             field="aligned_with",
             heading="衔接镇规划",
-            also=("与镇规划衔接",),
+            aliases=("与镇规划衔接",),
             help="写镇规划里的哪一章、哪一项",
         ),
         Column(
             field="industry",
             heading="涉及产业",
-            also=("产业",),
-            aside=True,
-            recalled="industries",
+            aliases=("产业",),
+            hidden_in_list=True,
+            suggestion_group="industries",
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        exclude_drafts=True,
+        aliases=("帮扶台账", "帮扶计划"),
+        identity=("approved_on", "head", "village", "goal"),
+        depends_on="households",
     ),
 )

@@ -7,13 +7,13 @@ from typing import Any
 
 from daibiao.registers.author import Author
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.rules import Doubtful, Question
+from daibiao.registers.rules import ConfirmationNeeded, Question
 
 CONSENT = "income__consented_on"
 NOT_ASKED = "收入是个人信息，要本人同意才能登记。请填“本人同意登记”的日期；以后补问的，请确认"
 
 
-def income(kind: str) -> Callable[[Any, int | None], Any]:
+def make_survey_getter(kind: str) -> Callable[[Any, int | None], Any]:
     """Return a getter for a survey field of the given year, or of the latest survey for None."""
 
     def value_of(household: Any, year: int | None) -> Any:
@@ -27,16 +27,16 @@ CONSENTED = Column(
     field=CONSENT,
     heading="本人同意登记",
     kind=Kind.DATE,
-    also=("同意登记日期",),
+    aliases=("同意登记日期",),
     help="口头同意也算；不填收入就不用填",
-    reckon_in=income("consented_on"),
-    reads=("surveys",),
-    aside=True,
+    compute_for_year=make_survey_getter("consented_on"),
+    prefetch=("surveys",),
+    hidden_in_list=True,
 )
 
 
-def must_be_asked(by: Author) -> None:
+def require_consent(by: Author) -> None:
     """Raise Doubtful if the author has still to confirm saving an income without consent."""
     question = Question("income_consent", NOT_ASKED, CONSENT)
     if by.confirmed is not None and question.mark not in by.confirmed:
-        raise Doubtful([question])
+        raise ConfirmationNeeded([question])

@@ -8,21 +8,27 @@ from typing import Any, Protocol
 from django.db import models
 from django.db.models import TextChoices
 
-from daibiao.households.kinds.consenting import CONSENT, CONSENTED, income, must_be_asked
+from daibiao.households.kinds.consenting import (
+    CONSENT,
+    CONSENTED,
+    make_survey_getter,
+    require_consent,
+)
 from daibiao.households.kinds.pairings import (
     DEPUTY,
     IN_CHARGE,
     OTHERS,
     SINCE,
-    tell_pairings,
+    read_pairings,
     write_pairings,
 )
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints, Stage
 from daibiao.registers.joined import JoinedFields, WriteContext
 from daibiao.registers.linking import save_if_changed
-from daibiao.registers.register import Register, Stage
+from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
 
@@ -95,7 +101,7 @@ def read_household(household: Household, year: int) -> dict[str, Any]:
     survey = _find_survey(household, year)
     values = {f"income__{kind}": getattr(survey, kind, None) for kind in INCOMES}
     values[CONSENT] = getattr(survey, "consented_on", None)
-    return values | tell_pairings(household)
+    return values | read_pairings(household)
 
 
 def write_household(household: Household, values: dict[str, Any], writing: WriteContext) -> None:
@@ -109,7 +115,7 @@ def write_household(household: Household, values: dict[str, Any], writing: Write
         survey.consented_on = values.get(CONSENT, survey.consented_on)
         has_income = any(amount is not None for amount in incomes.values())
         if has_income and survey.consented_on is None:
-            must_be_asked(writing.by)
+            require_consent(writing.by)
         if survey.pk or has_income or survey.consented_on:
             save_if_changed(survey, writing.township, writing.by)
     write_pairings(household, values, writing)
@@ -141,42 +147,41 @@ def _income_column(kind: str, heading: str, *also: str) -> Column:
         field=f"income__{kind}",
         heading=heading,
         kind=Kind.MONEY,
-        also=also,
+        aliases=also,
         unit="元",
         restricted=True,
-        reckon_in=income(kind),
-        reads=("surveys",),
+        compute_for_year=make_survey_getter(kind),
+        prefetch=("surveys",),
     )
 
 
 REGISTER = Register(
     code="G24",
-    over=("ended",),
     slug="households",
     name="联系户登记",
-    also=("联系户收入调查", "帮联户台账", "联系户台账"),
     model=Household,
     title="head",
-    related=("pairings", "surveys"),
-    joined=JoinedFields(
+    select_related=("pairings", "surveys"),
+    joined_fields=JoinedFields(
         (*(f"income__{kind}" for kind in INCOMES), CONSENT, *IN_CHARGE),
         read_household,
         write_household,
     ),
-    stage=Stage.WHO,
     followed_by=("visits", "assistance-plans"),
     columns=(
         Column(
             field="head",
             heading="户主姓名",
             kind=Kind.NAMES,
-            also=("户主",),
+            aliases=("户主",),
             required=True,
             restricted=True,
         ),
-        Column(field="village", heading="所在村", kind=Kind.VILLAGE, also=("村别",)),
-        Column(field="members", heading="人口数", kind=Kind.NUMBER, also=("家庭人口",), unit="人"),
-        Column(field="labour", heading="劳力", kind=Kind.NUMBER, also=("劳动力",), unit="人"),
+        Column(field="village", heading="所在村", kind=Kind.VILLAGE, aliases=("村别",)),
+        Column(
+            field="members", heading="人口数", kind=Kind.NUMBER, aliases=("家庭人口",), unit="人"
+        ),
+        Column(field="labour", heading="劳力", kind=Kind.NUMBER, aliases=("劳动力",), unit="人"),
         _income_column("wage", "工资性收入", "工资收入", "工资性"),
         _income_column("business", "经营性收入", "经营收入", "经营性"),
         _income_column("property", "财产性收入", "财产收入", "财产性"),
@@ -185,43 +190,48 @@ REGISTER = Register(
         Column(
             field="difficulty",
             heading="主要困难",
-            also=("困难问题",),
+            aliases=("困难问题",),
             example="缺技术",
             name_of="trouble",
         ),
         Column(
             field="wish",
             heading="发展意愿",
-            also=("群众意愿",),
+            aliases=("群众意愿",),
             example="扩种苹果",
             name_of="wish",
         ),
         Column(
             field="status",
-            describes=True,
             heading="农户类型",
             kind=Kind.CHOICE,
             choices=PovertyStatus,
-            also=("户类型",),
+            aliases=("户类型",),
+            import_hints=ColumnImportHints(ignore_if_unreadable=True),
         ),
         DEPUTY,
         SINCE,
         Column(
             field="industry",
             heading="主要产业",
-            also=("家庭主业",),
-            aside=True,
-            recalled="industries",
+            aliases=("家庭主业",),
+            hidden_in_list=True,
+            suggestion_group="industries",
         ),
         Column(
             field="skill",
             heading="想学的技术",
-            also=("培训需求", "技能需求"),
-            aside=True,
-            recalled="skills",
+            aliases=("培训需求", "技能需求"),
+            hidden_in_list=True,
+            suggestion_group="skills",
             example="果树修剪",
         ),
         OTHERS,
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        excluding_facts=("ended",),
+        aliases=("联系户收入调查", "帮联户台账", "联系户台账"),
+        stage=Stage.PEOPLE_AND_PLACES,
     ),
 )

@@ -8,6 +8,7 @@ from django.db.models import TextChoices
 from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -48,18 +49,16 @@ REGISTER = Register(
     code="G27",
     slug="industry-leaders",
     name="产业带头人",
-    also=("产业带头人登记", "致富带头人"),
     model=IndustryLeader,
     day="seen_on",
     title="deputy__name",
     subtitle="trade",
-    identity=("deputy", "trade", "seen_on"),
     columns=(
         Column(
             field="deputy",
             heading="带头人",
             kind=Kind.PERSON,
-            also=("带头代表",),
+            aliases=("带头代表",),
             required=True,
         ),
         Column(
@@ -67,18 +66,21 @@ REGISTER = Register(
             heading="产业类别",
             kind=Kind.CHOICE,
             choices=Trade,
-            also=("所属产业",),
+            aliases=("所属产业",),
             required=True,
         ),
-        Column(field="scale", heading="产业规模", also=("经营规模",), help="例：果园 40 亩"),
+        Column(field="scale", heading="产业规模", aliases=("经营规模",), help="例：果园 40 亩"),
         Column(
             field="households_led",
             heading="带动户数",
             kind=Kind.NUMBER,
-            also=("带动农户数",),
+            aliases=("带动农户数",),
             unit="户",
         ),
-        Column(field="seen_on", heading="核实时间", kind=Kind.DATE, also=("认定时间",)),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="seen_on", heading="核实时间", kind=Kind.DATE, aliases=("认定时间",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("产业带头人登记", "致富带头人"), identity=("deputy", "trade", "seen_on")
     ),
 )

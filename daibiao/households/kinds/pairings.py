@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from daibiao.people.models import Person
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import ColumnImportHints
 from daibiao.registers.joined import WriteContext, as_list
 from daibiao.registers.linking import save_if_changed
 
@@ -47,7 +48,7 @@ class Pairing(models.Model):
         return f"{self.deputy}—{self.household}"
 
 
-def in_charge(pairings: Iterable[Pairing]) -> list[Pairing]:
+def active_pairings(pairings: Iterable[Pairing]) -> list[Pairing]:
     """Return the active pairings, the lead first. `pairings` must be in primary key order.
 
     If several could be the lead, the newest is.
@@ -61,7 +62,7 @@ def named(pairings: Iterable[Pairing]) -> str:
     return "、".join(str(pairing.deputy) for pairing in pairings)
 
 
-def tell_pairings(household: Any) -> dict[str, Any]:
+def read_pairings(household: Any) -> dict[str, Any]:
     active = _load_active(household)
     return {
         "deputy": active[0].deputy if active else None,
@@ -115,22 +116,22 @@ def _load_active(household: Any) -> list[Pairing]:
     if household.pk is None:
         return []
     rows = Pairing.objects.filter(household=household, until=None)
-    return in_charge(rows.select_related("deputy__village").order_by("pk"))
+    return active_pairings(rows.select_related("deputy__village").order_by("pk"))
 
 
 def _lead_getter(name: str) -> Callable[[Any], Any]:
     def value_of(household: Any) -> Any:
-        return next((getattr(one, name) for one in in_charge(household.pairings.all())), None)
+        return next((getattr(one, name) for one in active_pairings(household.pairings.all())), None)
 
     return value_of
 
 
 def _other_deputies(household: Any) -> list[Person]:
-    return [pairing.deputy for pairing in in_charge(household.pairings.all())[1:]]
+    return [pairing.deputy for pairing in active_pairings(household.pairings.all())[1:]]
 
 
 def _all_deputy_names(household: Any) -> str:
-    return named(in_charge(household.pairings.all()))
+    return named(active_pairings(household.pairings.all()))
 
 
 IN_CHARGE = ("deputy", "since", "other_deputies")
@@ -139,22 +140,26 @@ DEPUTY = Column(
     field="deputy",
     heading="联系代表",
     kind=Kind.PERSON,
-    also=("帮联代表",),
-    others_in="other_deputies",
-    reckon=_lead_getter("deputy"),
-    listed=_all_deputy_names,
-    reads=PREFETCH,
+    aliases=("帮联代表",),
+    compute=_lead_getter("deputy"),
+    list_text=_all_deputy_names,
+    prefetch=PREFETCH,
+    import_hints=ColumnImportHints(overflow_field="other_deputies"),
 )
 SINCE = Column(
-    field="since", heading="联系时间", kind=Kind.DATE, reckon=_lead_getter("since"), reads=PREFETCH
+    field="since",
+    heading="联系时间",
+    kind=Kind.DATE,
+    compute=_lead_getter("since"),
+    prefetch=PREFETCH,
 )
 OTHERS = Column(
     field="other_deputies",
     heading="共同联系代表",
     kind=Kind.PERSONS,
-    also=("其他联系代表",),
-    aside=True,
-    reckon=_other_deputies,
-    reads=PREFETCH,
+    aliases=("其他联系代表",),
+    hidden_in_list=True,
+    compute=_other_deputies,
+    prefetch=PREFETCH,
     help="几位代表共同联系一户的，其他几位写在这里",
 )

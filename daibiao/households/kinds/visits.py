@@ -10,6 +10,7 @@ from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -71,68 +72,72 @@ REGISTER = Register(
     code="G23",
     slug="visits",
     name="联系选民登记簿",
-    also=("走访登记", "联系群众登记", "走访联系台账"),
     model=Visit,
     day="visited_on",
     title="head",
-    over=("met_nobody",),
-    identity=("visited_on", "deputy", "head", "village", "form", "standing"),
-    connect=connect,
+    link_related=connect,
     followed_by=("opinions", "disputes", "assistance-plans"),
-    needs=("form",),
-    leans_on="households",
-    usual=(ImportDefault("form", lambda _: VisitForm.HOME, "没有写联系方式的，按入户走访登记"),),
+    required_for_figures=("form",),
     columns=(
         Column(
             field="deputy",
             heading="走访代表",
             kind=Kind.PERSON,
-            also=("代表姓名", "姓名"),
-            others_in="companions",
+            aliases=("代表姓名", "姓名"),
+            import_hints=ColumnImportHints(overflow_field="companions"),
         ),
         Column(
-            field="visited_on", heading="走访时间", kind=Kind.DATE, also=("时间",), required=True
+            field="visited_on", heading="走访时间", kind=Kind.DATE, aliases=("时间",), required=True
         ),
         Column(
             field="head",
             heading="走访户主",
             kind=Kind.NAMES,
-            also=("户主姓名", "走访对象"),
+            aliases=("户主姓名", "走访对象"),
             required=True,
             restricted=True,
         ),
-        Column(field="village", heading="村组", kind=Kind.VILLAGE, also=("村别",)),
+        Column(field="village", heading="村组", kind=Kind.VILLAGE, aliases=("村别",)),
         Column(
             field="matter",
             heading="联系事项",
-            also=("主要事项",),
+            aliases=("主要事项",),
             example="了解秋收和用工情况",
             name_of="errand",
         ),
-        Column(field="needs", heading="需要帮助的事", also=("群众需求",), restricted=True),
-        Column(field="next_step", heading="下一步", also=("下步打算",)),
+        Column(field="needs", heading="需要帮助的事", aliases=("群众需求",), restricted=True),
+        Column(field="next_step", heading="下一步", aliases=("下步打算",)),
         Column(
             field="form",
             heading="联系方式",
             kind=Kind.CHOICE,
             choices=VisitForm,
-            also=("走访形式", "方式"),
+            aliases=("走访形式", "方式"),
         ),
         Column(
             field="industry",
             heading="涉及产业",
-            also=("产业",),
-            aside=True,
-            recalled="industries",
+            aliases=("产业",),
+            hidden_in_list=True,
+            suggestion_group="industries",
         ),
         Column(
             field="companions",
             heading="同行代表",
             kind=Kind.PERSONS,
-            also=("同去代表", "陪同代表"),
-            aside=True,
+            aliases=("同去代表", "陪同代表"),
+            hidden_in_list=True,
             help="几位代表一起去的，其他几位写在这里",
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("走访登记", "联系群众登记", "走访联系台账"),
+        excluding_facts=("met_nobody",),
+        identity=("visited_on", "deputy", "head", "village", "form", "standing"),
+        depends_on="households",
+        defaults=(
+            ImportDefault("form", lambda _: VisitForm.HOME, "没有写联系方式的，按入户走访登记"),
+        ),
     ),
 )

@@ -10,13 +10,13 @@ from django.core.exceptions import ValidationError
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.figures.count import count
-from daibiao.files.actions import Brought, attach
+from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.models import Attachment
-from daibiao.households.actions import carry_out, pass_on, survey_income
-from daibiao.households.forgetting import forget
-from daibiao.households.kinds.pairings import tell_pairings, write_pairings
+from daibiao.households.actions import carry_out, reassign_household, survey_income
+from daibiao.households.forgetting import anonymize_household
+from daibiao.households.kinds.pairings import read_pairings, write_pairings
 from daibiao.households.models import AssistancePlan, Household, IncomeSurvey, Pairing, Visit
-from daibiao.households.queries import due, kept_of
+from daibiao.households.queries import due, load_history
 from daibiao.lib.periods import Period
 from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Township
@@ -47,10 +47,10 @@ def leave(deputy: Person, day: date) -> None:
 def test_a_household_is_passed_on_and_the_pairing_before_ends(household: Household) -> None:
     second = a_deputy(household.township, "李秀英")
     with pytest.raises(ValidationError, match="不能早于"):
-        pass_on(household=household, deputy=second, on=date(2022, 2, 1), by=OPERATOR)
-    pass_on(household=household, deputy=second, on=date(2025, 6, 1), by=OPERATOR)
+        reassign_household(household=household, deputy=second, on=date(2022, 2, 1), by=OPERATOR)
+    reassign_household(household=household, deputy=second, on=date(2025, 6, 1), by=OPERATOR)
     with pytest.raises(ValidationError, match="现在就由李秀英联系"):
-        pass_on(household=household, deputy=second, on=date(2025, 7, 1), by=OPERATOR)
+        reassign_household(household=household, deputy=second, on=date(2025, 7, 1), by=OPERATOR)
     pairings = Pairing.objects.order_by("pk").values_list("deputy__name", "since", "until")
     assert list(pairings) == [
         ("王建国", date(2022, 3, 1), date(2025, 6, 1)),
@@ -65,7 +65,7 @@ def test_a_form_names_all_who_are_in_charge(household: Household) -> None:
 
     def now(**typed: object) -> list[object]:
         write_pairings(household, typed, writing)
-        told = tell_pairings(household)
+        told = read_pairings(household)
         return [told["deputy"], *told["other_deputies"]]
 
     assert now(other_deputies=(second, first)) == [first, second], "who leads is not named twice"
@@ -82,9 +82,11 @@ def test_a_household_of_who_is_no_deputy_any_more_is_due(household: Household) -
     leave(deputy, TODAY)
     (task,) = due(household.township, TODAY)
     assert (task.title, task.row) == ("王建国不再是代表，1户联系户需改派联系代表", household.pk)
-    assert kept_of(household, TODAY).is_left_alone
-    assert not kept_of(household, date(2025, 11, 17)).is_left_alone, "the day before"
-    pass_on(household=household, deputy=a_deputy(household.township, "李"), on=TODAY, by=OPERATOR)
+    assert load_history(household, TODAY).is_left_alone
+    assert not load_history(household, date(2025, 11, 17)).is_left_alone, "the day before"
+    reassign_household(
+        household=household, deputy=a_deputy(household.township, "李"), on=TODAY, by=OPERATOR
+    )
     assert due(household.township, TODAY) == []
 
 
@@ -94,10 +96,10 @@ def test_no_income_is_kept_without_the_day_of_consent(household: Household) -> N
         survey_income(survey=survey, by=OPERATOR)
     survey.consented_on = TODAY
     survey_income(survey=survey, by=OPERATOR)
-    assert kept_of(household, TODAY).totals == [], "three kinds have not been asked"
+    assert load_history(household, TODAY).totals == [], "three kinds have not been asked"
     survey.business = survey.property = survey.transfer = 100
     survey_income(survey=survey, by=OPERATOR)
-    assert kept_of(household, TODAY).totals == [(2025, Decimal(12300))]
+    assert load_history(household, TODAY).totals == [(2025, Decimal(12300))]
 
 
 def test_what_an_older_book_says_was_done_is_not_counted_twice(household: Household) -> None:
@@ -125,13 +127,13 @@ def test_a_household_is_forgotten_and_every_count_stays_true(household: Househol
     survey_income(survey=income, by=OPERATOR)
     plan = AssistancePlan(township=town, household=household, head="赵金锁", approved_on=TODAY)
     record(row=plan, measures=("带赵金锁看病",), by=OPERATOR)
-    attach(row=visit, township=town.pk, file=Brought("老屋.pdf", b"%PDF-1.7"), by=OPERATOR)
+    attach(row=visit, township=town.pk, file=IncomingFile("老屋.pdf", b"%PDF-1.7"), by=OPERATOR)
     before = counted(town)
     with pytest.raises(NeedsReason):
-        forget(household=household, reason=" ", by=OPERATOR)
+        anonymize_household(household=household, reason=" ", by=OPERATOR)
     with pytest.raises(NotAllowed):
-        forget(household=household, reason="本人要求", by=Author(user=1))
-    assert forget(household=household, reason="本人要求", by=OPERATOR) == 3
+        anonymize_household(household=household, reason="本人要求", by=Author(user=1))
+    assert anonymize_household(household=household, reason="本人要求", by=OPERATOR) == 3
     assert counted(town) == before
     assert not Attachment.objects.exists()
     for row in (*Household.objects.all(), *Visit.objects.all(), *AssistancePlan.objects.all()):

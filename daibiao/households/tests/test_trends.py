@@ -9,7 +9,13 @@ import pytest
 
 from daibiao.demo.builders import OPERATOR, a_township, a_training
 from daibiao.households.models import Household, IncomeSurvey, Visit
-from daibiao.households.trends import ALL, Earned, earned, fits, wishes
+from daibiao.households.trends import (
+    ALL,
+    MeanIncome,
+    compute_income_trends,
+    find_requested_trainings,
+    teaches_skill,
+)
 from daibiao.lib.periods import Period
 from daibiao.registers.recording import record, record_all
 
@@ -30,13 +36,13 @@ def test_no_mean_tells_what_one_household_earns() -> None:
         for n, trade in enumerate(["苹果"] * 5 + ["养牛"] * 3 + ["务工"])
     ]
     record_all(rows=surveys, township=town.pk, by=OPERATOR)
-    years, trades = earned(town)
+    years, trades = compute_income_trends(town)
     assert years == (2025,)
     assert {trade.name: trade.years[0] for trade in trades} == {
-        ALL: Earned(9, Decimal(4000)),
-        "苹果": Earned(5, Decimal(2000)),
-        "养牛": Earned(3, None),  # with it the one who works away would be known
-        "务工": Earned(1, None),
+        ALL: MeanIncome(9, Decimal(4000)),
+        "苹果": MeanIncome(5, Decimal(2000)),
+        "养牛": MeanIncome(3, None),  # with it the one who works away would be known
+        "务工": MeanIncome(1, None),
     }
 
 
@@ -47,7 +53,7 @@ def test_a_wish_stands_beside_the_training_that_meets_it() -> None:
     visit = Visit(township=town, household=first, head="赵金锁", visited_on=day, needs="想学养牛")
     record(row=visit, by=OPERATOR)
     a_training(town)
-    met = {wish.skill: len(wish.held) for wish in wishes(town, Period.year(2025))}
+    met = {wish.skill: len(wish.held) for wish in find_requested_trainings(town, Period.year(2025))}
     assert met == {"果树修剪": 1, "养牛": 0}
-    assert fits("养牛", "肉牛养殖技术")
-    assert not fits("养羊", "肉牛养殖技术")
+    assert teaches_skill("养牛", "肉牛养殖技术")
+    assert not teaches_skill("养羊", "肉牛养殖技术")

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from lxml import etree
 
 from daibiao.lib.sheets.formulas import column_of
-from daibiao.lib.sheets.model import Sheet, Spot
+from daibiao.lib.sheets.model import CellPosition, Sheet
 
 if TYPE_CHECKING:
     from daibiao.lib.sheets.xlsx_package import Package
@@ -43,7 +43,7 @@ def is_legend_sheet(sheet: Sheet) -> bool:
     )
 
 
-def read_colours(package: Package, part: str) -> dict[Spot, str]:
+def read_colours(package: Package, part: str) -> dict[CellPosition, str]:
     """Return the colour name of each coloured cell in a sheet's part."""
     styles = _colours_by_style(package.styles())
     matches = _STYLED.finditer(package.archive.read(part)) if styles else ()

@@ -47,11 +47,11 @@ def read_bytes(data: bytes, *, name: str = "表") -> Workbook:
     """Read a file's content; ``name`` serves only as the sheet name of a .csv."""
     if not data.strip(b"\x00 \r\n\t"):
         raise UnreadableFile("文件是空的，里面没有任何内容。请检查是否选错了文件。")
-    book = _read(data, name)
-    for sheet in book.sheets:
+    workbook = _read(data, name)
+    for sheet in workbook.sheets:
         _check_column_count(sheet)
         _clear_placeholders(sheet)
-    return book
+    return workbook
 
 
 def _clear_placeholders(sheet: Sheet) -> None:

@@ -19,20 +19,20 @@ DAMAGED = "文件已损坏，读不出来。请用 Excel 或 WPS 打开并另存
 
 def read_sheets(data: bytes) -> list[Sheet]:
     """Return every worksheet with its values, starting at A1."""
-    book = call_reader(lambda: CalamineWorkbook.from_filelike(io.BytesIO(data)))
+    workbook = call_reader(lambda: CalamineWorkbook.from_filelike(io.BytesIO(data)))
     return [
         Sheet(
             name=meta.name,
-            rows=call_reader(lambda name=meta.name: _rows(book, name)),
+            rows=call_reader(lambda name=meta.name: _rows(workbook, name)),
             hidden=meta.visible is not SheetVisibleEnum.Visible,
         )
-        for meta in book.sheets_metadata
+        for meta in workbook.sheets_metadata
         if meta.typ is SheetTypeEnum.WorkSheet
     ]
 
 
-def _rows(book: CalamineWorkbook, name: str) -> list[list[Any]]:
-    sheet = book.get_sheet_by_name(name)
+def _rows(workbook: CalamineWorkbook, name: str) -> list[list[Any]]:
+    sheet = workbook.get_sheet_by_name(name)
     if sheet.start is None:
         return []
     if sheet.total_height * sheet.total_width < LARGE_SHEET_CELLS:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.lib.sheets.formulas import column_of
-from daibiao.lib.sheets.model import Sheet, Spot
+from daibiao.lib.sheets.model import CellPosition, Sheet
 
 ERRORS = frozenset(
     ["#REF!", "#VALUE!", "#DIV/0!", "#N/A", "#NAME?", "#NUM!", "#NULL!", "#SPILL!", "#GETTING_DATA"]
@@ -68,7 +68,7 @@ def _cells_of(styles: Iterable[int], value: bytes) -> re.Pattern[bytes]:
     )
 
 
-def find_error_cells(piece: bytes) -> Iterator[tuple[Spot, str]]:
+def find_error_cells(piece: bytes) -> Iterator[tuple[CellPosition, str]]:
     """Yield the position and text (#REF!) of each error cell in a chunk of sheet XML."""
     if b't="e"' in piece:
         for match in _ERROR.finditer(piece):
@@ -97,7 +97,9 @@ def decimal_places_of(code: str) -> int | None:
     return len(match[1] or "") if match else None
 
 
-def apply_display_style(sheet: Sheet, spot: Spot, styles: DisplayStyles, style: int) -> None:
+def apply_display_style(
+    sheet: Sheet, spot: CellPosition, styles: DisplayStyles, style: int
+) -> None:
     """Update a cell to what it displays: a date without its year, a rounded sum, or 1975.10."""
     row, column = spot
     if row >= len(sheet.rows) or column >= len(sheet.rows[row]):

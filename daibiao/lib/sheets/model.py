@@ -9,7 +9,7 @@ from typing import Any
 
 from daibiao.lib.refusal import Refused
 
-Spot = tuple[int, int]
+CellPosition = tuple[int, int]
 """Row and column, both from 0."""
 
 # White space typed into cells meant to be empty: up to three of any kind, or many of one.
@@ -56,15 +56,15 @@ class Sheet:
     hidden_rows: frozenset[int] = frozenset()
     hidden_columns: frozenset[int] = frozenset()
     merged: list[tuple[int, int, int, int]] = field(default_factory=list)
-    comments: dict[Spot, str] = field(default_factory=dict)
-    struck: set[Spot] = field(default_factory=set)
-    half_struck: dict[Spot, str] = field(default_factory=dict)
-    colours: dict[Spot, str] = field(default_factory=dict)
-    unsolved: dict[Spot, str] = field(default_factory=dict)
-    shown: dict[Spot, str] = field(default_factory=dict)
-    unclear: set[Spot] = field(default_factory=set)
+    comments: dict[CellPosition, str] = field(default_factory=dict)
+    struck: set[CellPosition] = field(default_factory=set)
+    half_struck: dict[CellPosition, str] = field(default_factory=dict)
+    colours: dict[CellPosition, str] = field(default_factory=dict)
+    unsolved: dict[CellPosition, str] = field(default_factory=dict)
+    shown: dict[CellPosition, str] = field(default_factory=dict)
+    unclear: set[CellPosition] = field(default_factory=set)
     cuts: GridLines | None = None
-    pictures: set[Spot] = field(default_factory=set)  # cells whose picture was not read
+    pictures: set[CellPosition] = field(default_factory=set)  # cells whose picture was not read
 
 
 @dataclass(slots=True)

@@ -14,10 +14,10 @@ from statistics import median
 from typing import Any
 
 from daibiao.lib.sheets.model import (
+    CellPosition,
     GridLines,
     NotAWorkbook,
     Sheet,
-    Spot,
     UnreadableFile,
     Workbook,
     trim_rows,
@@ -42,14 +42,14 @@ UNREAD = "〔看不清〕"
 
 @dataclass(frozen=True)
 class Word:
-    """Recognised text with its bounding box; `sure` is the confidence, from 0 to 1."""
+    """Recognised text with its bounding box; `confidence` is the confidence, from 0 to 1."""
 
     left: float
     top: float
     right: float
     bottom: float
     text: str
-    sure: float
+    confidence: float
 
     @property
     def middle(self) -> tuple[float, float]:
@@ -114,7 +114,7 @@ def _read_missed_cells(
             yield Word(left, top, right, bottom, text or UNREAD, float(confidence))
 
 
-def _spot(word: Word, across: Sequence[float], down: Sequence[float]) -> Spot:
+def _spot(word: Word, across: Sequence[float], down: Sequence[float]) -> CellPosition:
     x, y = word.middle
     return sum(line < y for line in down), sum(line < x for line in across)
 
@@ -165,7 +165,7 @@ def build_sheet(
     if len(across) < 3 or len(down) < 3:
         across, down = _infer_column_borders(words), _infer_row_borders(words)
         words = list(_split_at_borders(words, across))
-    cells: dict[Spot, list[Word]] = {}
+    cells: dict[CellPosition, list[Word]] = {}
     for word in words:
         cells.setdefault(_spot(word, across, down), []).append(word)
     if not cells:
@@ -179,7 +179,7 @@ def build_sheet(
     for (row, column), content in cells.items():
         rows[row][column - left] = "".join(word.text for word in _sort_in_reading_order(content))
         if (
-            min(word.sure for word in content) < MIN_CONFIDENCE and cells_per_row[row] > 1
+            min(word.confidence for word in content) < MIN_CONFIDENCE and cells_per_row[row] > 1
         ):  # a title crosses columns
             sheet.unclear.add((row, column - left))
     sheet.rows = trim_rows(rows)
@@ -228,7 +228,7 @@ def _split_at_borders(words: Iterable[Word], across: Sequence[float]) -> Iterato
         edges = [x for x in across if word.left + BORDER_PIXELS < x < word.right - BORDER_PIXELS]
         parts = word.text.split()
         if not edges or len(parts) != len(edges) + 1:
-            yield replace(word, sure=0.0) if edges else word
+            yield replace(word, confidence=0.0) if edges else word
             continue
         ends = [word.left, *edges, word.right]
         for text, (left, right) in zip(parts, pairwise(ends), strict=True):

@@ -33,8 +33,8 @@ def find_signatures(sheet: Sheet) -> Iterator[tuple[str, bool]]:
         cells = ["".join(str(cell).split()) for cell in row]
         heads = [
             column
-            for column, (name, beside) in enumerate(pairwise(cells))
-            if NAME.fullmatch(name) and SIGNED.fullmatch(beside)
+            for column, (name, next_cell) in enumerate(pairwise(cells))
+            if NAME.fullmatch(name) and SIGNED.fullmatch(next_cell)
         ]
         if heads:
             columns = heads

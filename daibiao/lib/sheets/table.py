@@ -27,7 +27,7 @@ MAX_DIGITS = 15  # a number in a cell is a float: more digits would be rounded
 FORMULA_SIGNS = ("=", "+", "-", "@")
 
 
-class DoesNotFit(Refused):
+class TableTooLarge(Refused):
     """The table is larger than a sheet can be."""
 
 
@@ -43,14 +43,14 @@ class CellFormat(StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class SheetColumn:
-    """`note` is a comment on the heading, `picked` a drop-down list; `must` marks it required."""
+    """A column; `note` is a comment on its heading and `choices` a drop-down list."""
 
     heading: str
-    look: CellFormat = CellFormat.TEXT
+    cell_format: CellFormat = CellFormat.TEXT
     width: int = 12
     note: str = ""
-    picked: tuple[str, ...] = ()
-    must: bool = False
+    choices: tuple[str, ...] = ()
+    required: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -65,14 +65,14 @@ class SheetRow:
 
 @dataclass(frozen=True, kw_only=True)
 class SheetTable:
-    """`lines` go between title and header (填报单位); `room` is the number of empty rows to add."""
+    """A table to write; `lines` go between title and header (填报单位)."""
 
     tab: str
     title: str
     lines: tuple[str, ...] = ()
     columns: tuple[SheetColumn, ...]
     rows: Iterable[SheetRow]
-    room: int = 0
+    empty_rows: int = 0
 
 
 _FRAME = {"border": 1, "valign": "vcenter", "text_wrap": True}
@@ -100,65 +100,66 @@ def cell_name(row: int, column: int) -> str:
 def write(*tables: SheetTable) -> bytes:
     """Return a workbook with one sheet for each table. Raises DoesNotFit."""
     buffer = io.BytesIO()
-    book = xlsxwriter.Workbook(buffer, {"constant_memory": True})
+    workbook = xlsxwriter.Workbook(buffer, {"constant_memory": True})
     try:
         for table in tables:
-            _Writer(book, table).write()
+            _Writer(workbook, table).write()
     finally:
-        book.close()
+        workbook.close()
     return buffer.getvalue()
 
 
 class _RowFormats:
     """The formats of one kind of row."""
 
-    def __init__(self, book: Any, **more: Any) -> None:
+    def __init__(self, workbook: Any, **more: Any) -> None:
         self.looks = {
-            style: book.add_format({**properties, **more}) for style, properties in _FORMATS.items()
+            style: workbook.add_format({**properties, **more})
+            for style, properties in _FORMATS.items()
         }
-        self.quoted = book.add_format({**_QUOTED, **more})
+        self.quoted = workbook.add_format({**_QUOTED, **more})
 
 
 class _Writer:
-    def __init__(self, book: Any, table: SheetTable) -> None:
+    def __init__(self, workbook: Any, table: SheetTable) -> None:
         self.table = table
-        self.sheet = book.add_worksheet(table.tab)
-        self.plain = _RowFormats(book)
-        self.crossed = _RowFormats(book, font_strikeout=True)
-        self.title = book.add_format(_TITLE)
-        self.heading = book.add_format(_HEADING)
-        self.must = book.add_format(_MUST)
-        self.faint = _RowFormats(book, **_FAINT)
-        self.book = book
+        self.sheet = workbook.add_worksheet(table.tab)
+        self.plain = _RowFormats(workbook)
+        self.crossed = _RowFormats(workbook, font_strikeout=True)
+        self.title = workbook.add_format(_TITLE)
+        self.heading = workbook.add_format(_HEADING)
+        self.must = workbook.add_format(_MUST)
+        self.faint = _RowFormats(workbook, **_FAINT)
+        self.workbook = workbook
 
     def write(self) -> None:
         header = 1 + len(self.table.lines)
         self._set_up_page(header)
         self._write_title()
         for index, column in enumerate(self.table.columns):
-            style = self.must if column.must else self.heading
+            style = self.must if column.required else self.heading
             self.sheet.write_string(header, index, column.heading, style)
             if column.note:
                 self.sheet.write_comment(header, index, column.note)
         number = header
         for number, row in enumerate(self.table.rows, start=header + 1):
             if number >= MAX_ROWS:
-                raise DoesNotFit(f"行数超过一张表的上限（{MAX_ROWS}行），请分年度导出。")
+                raise TableTooLarge(f"行数超过一张表的上限（{MAX_ROWS}行），请分年度导出。")
             self._write_row(number, row)
-        for empty in range(number + 1, number + 1 + self.table.room):
+        for empty in range(number + 1, number + 1 + self.table.empty_rows):
             self._write_row(empty, SheetRow(cells=[None] * len(self.table.columns)))
-        self._add_drop_downs(header + 1, number + self.table.room)
+        self._add_drop_downs(header + 1, number + self.table.empty_rows)
 
     def _add_drop_downs(self, first: int, last: int) -> None:
         """Add drop-down lists that warn about other values but accept them."""
         picked = [
-            (index, column.picked)
+            (index, column.choices)
             for index, column in enumerate(self.table.columns)
-            if column.picked
+            if column.choices
         ]
         if not picked:
             return
-        lists = self.book.add_worksheet(_LISTS)
+        lists = self.workbook.add_worksheet(_LISTS)
         lists.hide()
         for row in range(max(len(words) for _, words in picked)):
             for index, words in picked:
@@ -197,7 +198,7 @@ class _Writer:
             self.sheet.write_string(index, 0, line)
 
     def _write_cell(self, row: int, index: int, value: Cell, formats: _RowFormats) -> None:
-        style = formats.looks[self.table.columns[index].look]
+        style = formats.looks[self.table.columns[index].cell_format]
         if isinstance(value, int | Decimal) and _digits(value) > MAX_DIGITS:
             value = str(value)
         if value is None or value == "":
@@ -216,7 +217,7 @@ class _Writer:
     def _check_length(self, index: int, text: str) -> None:
         if len(text) > MAX_CELL_LENGTH:
             heading = self.table.columns[index].heading
-            raise DoesNotFit(
+            raise TableTooLarge(
                 f"“{heading}”有一格超过{MAX_CELL_LENGTH}个字，一个单元格装不下。请先把它分开登记。"
             )
 
@@ -229,8 +230,8 @@ def write_plain_workbook(rows: Iterable[Sequence[str | float]]) -> bytes:
     """Return an unformatted workbook of these rows, such as the data of a Word chart."""
     buffer = BytesIO()
     options = {"in_memory": True, "strings_to_formulas": False, "strings_to_urls": False}
-    with xlsxwriter.Workbook(buffer, options) as book:
-        sheet = book.add_worksheet("Sheet1")
+    with xlsxwriter.Workbook(buffer, options) as workbook:
+        sheet = workbook.add_worksheet("Sheet1")
         for number, row in enumerate(rows):
             sheet.write_row(number, 0, row)
     return buffer.getvalue()

@@ -80,26 +80,26 @@ def _open_for_marks(data: bytes) -> xlrd.Book | None:
         return None
 
 
-def _add_marks(sheet: Sheet, book: xlrd.Book) -> None:
+def _add_marks(sheet: Sheet, workbook: xlrd.Book) -> None:
     try:
-        marks = book.sheet_by_name(sheet.name)
+        marks = workbook.sheet_by_name(sheet.name)
         sheet.hidden_rows = frozenset(r for r, info in marks.rowinfo_map.items() if info.hidden)
         sheet.hidden_columns = frozenset(
             c for c, info in marks.colinfo_map.items() if info.hidden and c < marks.ncols
         )
         sheet.merged = [(r1, c1, r2 - 1, c2 - 1) for r1, r2, c1, c2 in marks.merged_cells]
         sheet.comments = {spot: note.text.strip() for spot, note in marks.cell_note_map.items()}
-        _add_struck(sheet, book, marks)
-        _apply_formats(sheet, book, marks)
-        book.unload_sheet(sheet.name)
+        _add_struck(sheet, workbook, marks)
+        _apply_formats(sheet, workbook, marks)
+        workbook.unload_sheet(sheet.name)
     except _UNREADABLE_MARKS:
         return
 
 
-def _apply_formats(sheet: Sheet, book: xlrd.Book, marks: xlrd.sheet.Sheet) -> None:
+def _apply_formats(sheet: Sheet, workbook: xlrd.Book, marks: xlrd.sheet.Sheet) -> None:
     """Apply display formats and error texts to the sheet's cells."""
-    formats = ((i, style.format_key) for i, style in enumerate(book.xf_list))
-    styles = DisplayStyles.of((i, key, _code_of(book, key)) for i, key in formats)
+    formats = ((i, style.format_key) for i, style in enumerate(workbook.xf_list))
+    styles = DisplayStyles.of((i, key, _code_of(workbook, key)) for i, key in formats)
     relevant = styles.without_year | styles.in_myriads | styles.decimals.keys()
     for row in range(marks.nrows):
         has_errors = xlrd.XL_CELL_ERROR in marks.row_types(row)
@@ -111,15 +111,15 @@ def _apply_formats(sheet: Sheet, book: xlrd.Book, marks: xlrd.sheet.Sheet) -> No
                 apply_display_style(sheet, (row, column), styles, style)
 
 
-def _code_of(book: xlrd.Book, key: int) -> str:
-    return str(book.format_map[key].format_str) if key in book.format_map else ""
+def _code_of(workbook: xlrd.Book, key: int) -> str:
+    return str(workbook.format_map[key].format_str) if key in workbook.format_map else ""
 
 
-def _add_struck(sheet: Sheet, book: xlrd.Book, marks: xlrd.sheet.Sheet) -> None:
-    fonts = {i for i, font in enumerate(book.font_list) if font.struck_out}
+def _add_struck(sheet: Sheet, workbook: xlrd.Book, marks: xlrd.sheet.Sheet) -> None:
+    fonts = {i for i, font in enumerate(workbook.font_list) if font.struck_out}
     if not fonts:
         return
-    styles = {i for i, style in enumerate(book.xf_list) if style.font_index in fonts}
+    styles = {i for i, style in enumerate(workbook.xf_list) if style.font_index in fonts}
     for row in range(marks.nrows):
         for column in range(marks.row_len(row)):
             if marks.cell_xf_index(row, column) in styles and marks.cell_value(row, column) != "":

@@ -6,14 +6,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.lib.bigrams import asked, tokens
+from daibiao.lib.bigrams import query_tokens, tokens
 
 LETTERS = st.text(st.sampled_from("路灯桥䶮江𫠠aB3-，。 （\nςΣİ_"), max_size=12)
 
 
 def may_hold(text: str, word: str) -> bool:
     has = tokens([text])
-    whole, begun = asked(word)
+    whole, begun = query_tokens(word)
     return all(t in has for t in whole) and all(any(h.startswith(b) for h in has) for b in begun)
 
 
@@ -39,7 +39,7 @@ def test_what_is_not_there_is_not_found(text: str, word: str) -> None:
 
 
 def test_punctuation_alone_asks_for_nothing() -> None:
-    assert asked("，。") == ((), ())
+    assert query_tokens("，。") == ((), ())
 
 
 @given(LETTERS, LETTERS, LETTERS)

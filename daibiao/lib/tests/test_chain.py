@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.lib.chain import Says, is_chain, read_chain
+from daibiao.lib.chain import ReplyKind, is_chain, read_chain
 
 PASTED = """#接龙
 明天上午9点在上堡村代表之家培训，请接龙报名
@@ -35,18 +35,18 @@ def test_a_chain_on_one_line_is_the_same_chain() -> None:
 @pytest.mark.parametrize(
     ("line", "says", "reason"),
     [
-        ("王建国", Says.COMES, ""),
-        ("王建国 病假", Says.SICK, ""),
-        ("王建国（事假：家中有事）", Says.PRIVATE, "家中有事"),
-        ("请假：王建国", Says.LEAVE, ""),
-        ("王建国 不参加", Says.STAYS_AWAY, ""),
-        ("王建国 去不了 在外地", Says.STAYS_AWAY, "在外地"),
-        ("王建国 收到，准时参加", Says.COMES, ""),
+        ("王建国", ReplyKind.COMES, ""),
+        ("王建国 病假", ReplyKind.SICK, ""),
+        ("王建国（事假：家中有事）", ReplyKind.PRIVATE, "家中有事"),
+        ("请假：王建国", ReplyKind.LEAVE, ""),
+        ("王建国 不参加", ReplyKind.STAYS_AWAY, ""),
+        ("王建国 去不了 在外地", ReplyKind.STAYS_AWAY, "在外地"),
+        ("王建国 收到，准时参加", ReplyKind.COMES, ""),
     ],
 )
-def test_a_link_says_whether_somebody_comes(line: str, says: Says, reason: str) -> None:
+def test_a_link_says_whether_somebody_comes(line: str, says: ReplyKind, reason: str) -> None:
     (link,) = read_chain(line)
-    assert (link.names, link.says, link.reason) == ("王建国", says, reason)
+    assert (link.names, link.kind, link.reason) == ("王建国", says, reason)
 
 
 @pytest.mark.parametrize(
@@ -76,5 +76,5 @@ def test_a_list_of_names_is_no_chain() -> None:
 
 def test_messages_of_a_chat_belong_to_who_wrote_them() -> None:
     text = "许志刚:\n+1\n\n王建国 2026/12/20 8:13\n请假，去县城\n\n宋志刚 8:15\n收到"
-    links = [(link.names, link.says) for link in read_chain(text)]
+    links = [(link.names, link.kind) for link in read_chain(text)]
     assert links == [("许志刚", "comes"), ("王建国", "leave"), ("宋志刚", "comes")]

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.lib import dates
-from daibiao.lib.dates import Day
+from daibiao.lib.dates import PartialDate
 
 DAYS = st.dates(min_value=dt.date(1940, 1, 1), max_value=dt.date(2060, 12, 31))
 FORMS = [
@@ -31,14 +31,14 @@ FORMS = [
 @given(day=DAYS)
 def test_every_form_of_a_full_date_is_the_same_day(form: str, day: dt.date) -> None:
     written = dates.read(form.format(y=day.year, m=day.month, d=day.day))
-    assert written.days == (Day(day.year, day.month, day.day),)
+    assert written.days == (PartialDate(day.year, day.month, day.day),)
     assert written.impossible is None
 
 
 @given(day=DAYS)
 def test_a_date_a_serial_number_and_its_text_are_one_day(day: dt.date) -> None:
     serial = (day - dates.EPOCH).days
-    expected = (Day(day.year, day.month, day.day),)
+    expected = (PartialDate(day.year, day.month, day.day),)
     assert dates.read(day).days == dates.read(float(serial)).days == expected
     assert dates.read(str(serial)).days == expected
 
@@ -47,7 +47,7 @@ def test_a_date_a_serial_number_and_its_text_are_one_day(day: dt.date) -> None:
 @given(day=DAYS)
 def test_a_year_at_the_end_is_never_lost(form: str, day: dt.date) -> None:
     written = dates.read(form.format(y=day.year, m=day.month, d=day.day))
-    assert written.days == (Day(day.year, day.month, day.day),)
+    assert written.days == (PartialDate(day.year, day.month, day.day),)
     assert written.turned is (day.day <= 12 and day.day != day.month)
     assert written.rest == ""
 
@@ -55,7 +55,7 @@ def test_a_year_at_the_end_is_never_lost(form: str, day: dt.date) -> None:
 @given(day=DAYS.filter(lambda day: day.day > 12))
 def test_a_number_that_is_no_month_is_the_day(day: dt.date) -> None:
     written = dates.read(f"{day.day}/{day.month}/{day.year}")
-    assert written.days == (Day(day.year, day.month, day.day),)
+    assert written.days == (PartialDate(day.year, day.month, day.day),)
     assert not written.turned
 
 
@@ -91,7 +91,7 @@ def test_a_range_is_one_happening(text: str) -> None:
 
 
 def test_a_third_of_a_month_is_kept() -> None:
-    assert dates.read("11月下旬").days == (Day(None, 11, None, "下旬"),)
+    assert dates.read("11月下旬").days == (PartialDate(None, 11, None, "下旬"),)
 
 
 @pytest.mark.parametrize("text", ["2023年2月30日", "2023.6.31", "13月5日"])
@@ -111,7 +111,7 @@ def test_a_day_typed_as_a_number_may_have_lost_its_zero() -> None:
 
 def test_two_days_with_points_are_no_year() -> None:
     written = dates.read("12.1-12.3")
-    assert written.days == (Day(None, 12, 1), Day(None, 12, 3))
+    assert written.days == (PartialDate(None, 12, 1), PartialDate(None, 12, 3))
     assert written.span
 
 
@@ -121,8 +121,8 @@ def test_rarer_ways_to_write_a_day() -> None:
         "'25.5.6|二○二五.五.六|2025..5.6|2025 5 6|2025年5 6日|公元2025年5月6日|6-May-25|May 6, 2025"
     )
     for text in full.split("|"):
-        assert dates.read(text).days == (Day(2025, 5, 6),), text
-    assert dates.read("今年5月6日").days == dates.read("五.六").days == (Day(None, 5, 6),)
+        assert dates.read(text).days == (PartialDate(2025, 5, 6),), text
+    assert dates.read("今年5月6日").days == dates.read("五.六").days == (PartialDate(None, 5, 6),)
     for text in ("农历正月初八", "五月初六", "腊月廿三", "去年12月6日", "第二季度"):
         assert dates.read(text).days == (), text
         assert dates.read(text).rest, text

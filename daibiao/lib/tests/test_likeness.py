@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.lib.likeness import ALIKE, read, scores, words_for
+from daibiao.lib.likeness import SIMILARITY_THRESHOLD, find_synonyms, read, score_similarity
 
 LAMP = "村口那几盏路灯黑了半个月了"
 OTHERS = (
@@ -18,24 +18,24 @@ OTHERS = (
 
 
 def test_the_same_trouble_in_other_words_is_the_nearest() -> None:
-    likenesses = scores(LAMP, OTHERS)
-    assert max(likenesses) == likenesses[0] >= ALIKE
-    assert max(likenesses[2:]) < ALIKE
+    likenesses = score_similarity(LAMP, OTHERS)
+    assert max(likenesses) == likenesses[0] >= SIMILARITY_THRESHOLD
+    assert max(likenesses[2:]) < SIMILARITY_THRESHOLD
 
 
 def test_a_thing_is_known_by_any_of_its_words() -> None:
-    assert "路灯" in read("晚上摸黑走路").things
-    assert "黑灯瞎火" in words_for("路灯坏了")
+    assert "路灯" in read("晚上摸黑走路").subjects
+    assert "黑灯瞎火" in find_synonyms("路灯坏了")
 
 
 @pytest.mark.parametrize("text", ["", "！！！", "12345"])
 def test_a_text_without_words_is_like_nothing(text: str) -> None:
-    assert scores(text, OTHERS) == [0.0] * len(OTHERS)
-    assert scores(LAMP, [text]) == [0.0]
+    assert score_similarity(text, OTHERS) == [0.0] * len(OTHERS)
+    assert score_similarity(LAMP, [text]) == [0.0]
 
 
 @given(st.text(max_size=40), st.text(max_size=40))
 def test_two_texts_are_as_alike_one_way_as_the_other(text: str, other: str) -> None:
-    there, back = scores(text, [other])[0], scores(other, [text])[0]
+    there, back = score_similarity(text, [other])[0], score_similarity(other, [text])[0]
     assert there == pytest.approx(back)
     assert 0 <= there <= 1.0001

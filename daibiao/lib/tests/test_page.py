@@ -1,10 +1,10 @@
 from __future__ import annotations
 
-from daibiao.lib.page import as_html, lead_of, title_of
+from daibiao.lib.page import lead_of, render_html, title_of
 
 
 def shown(text: str) -> str:
-    return as_html(text, lambda target: f"/x/{target}", lambda _: (1200, 760))
+    return render_html(text, lambda target: f"/x/{target}", lambda _: (1200, 760))
 
 
 def test_a_page_of_the_manual() -> None:

@@ -8,7 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.lib.whole_file import clear_unfinished, copy_whole, in_the_making, write_whole
+from daibiao.lib.whole_file import (
+    atomic_file,
+    copy_atomically,
+    delete_temporary_files,
+    write_atomically,
+)
 
 HALF = """
 import sys, time
@@ -27,17 +32,17 @@ def test_what_a_killed_program_left_is_removed_and_no_living_ones(tmp_path: Path
     )
     assert program.stdout
     program.stdout.readline()
-    assert clear_unfinished(tmp_path) == 0
+    assert delete_temporary_files(tmp_path) == 0
     program.kill()
     program.wait()
     program.stdout.close()
     assert len(list(tmp_path.iterdir())) == 1
-    assert clear_unfinished(tmp_path) == 1
+    assert delete_temporary_files(tmp_path) == 1
     assert not list(tmp_path.iterdir())
 
 
 def test_a_full_disk_is_named_by_the_file_that_was_written(tmp_path: Path) -> None:
-    with pytest.raises(OSError, match="No space") as error, in_the_making(tmp_path / "a.backup"):
+    with pytest.raises(OSError, match="No space") as error, atomic_file(tmp_path / "a.backup"):
         raise OSError(28, "No space left on device")
     assert error.value.filename == str(tmp_path / "a.backup")
 
@@ -55,7 +60,7 @@ def test_a_file_is_on_the_disk_before_it_gets_its_name_and_the_name_after_it(
         flush(handle)
 
     monkeypatch.setattr(os, "fsync", note)
-    write_whole(path, b"whole")
+    write_atomically(path, b"whole")
     assert seen == [(b"whole", False), ("folder", True)]
 
 
@@ -70,8 +75,8 @@ def test_a_photograph_that_is_cut_off_on_its_way_leaves_the_one_that_was_there(
             raise OSError(28, "No space left on device")
 
     photo = tmp_path / "a.jpg"
-    copy_whole(BytesIO(b"whole"), photo)
+    copy_atomically(BytesIO(b"whole"), photo)
     with pytest.raises(OSError, match="No space"):
-        copy_whole(Cut(b"whole"), photo)
+        copy_atomically(Cut(b"whole"), photo)
     assert photo.read_bytes() == b"whole"
     assert list(tmp_path.iterdir()) == [photo]

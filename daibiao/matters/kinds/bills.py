@@ -13,6 +13,7 @@ from daibiao.people.models import Person
 from daibiao.people.queries import members_on
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Advice, Check, Level
 from daibiao.registers.standing import Row
@@ -90,15 +91,12 @@ def too_few_signers(row: Any, today: date) -> str:
 REGISTER = Register(
     code="G11",
     slug="bills",
-    twin="suggestions",
     state="decision",
     name="议案登记",
-    also=("议案登记表", "代表议案登记", "议案台账"),
     model=Bill,
     day="received_on",
     title="title",
-    identity=("received_on", "title", "standing"),
-    numbered=True,
+    auto_numbered=True,
     followed_by=("suggestions",),
     rules=(
         Check(
@@ -122,61 +120,64 @@ REGISTER = Register(
         Advice(
             code="too_few_signers",
             fields=("lead", "cosponsors", "kind", "received_on"),
-            says=too_few_signers,
+            warn=too_few_signers,
         ),
     ),
     columns=(
-        Column(field="number", heading="议案号", also=("议案编号",)),
+        Column(field="number", heading="议案号", aliases=("议案编号",)),
         Column(
             field="kind",
             heading="联名提出的是",
             kind=Kind.CHOICE,
             choices=BillKind,
-            also=("议案类别",),
+            aliases=("议案类别",),
         ),
         Column(
-            field="session", heading="提出会次", also=("提出会议",), help="例：第十八届第四次会议"
+            field="session",
+            heading="提出会次",
+            aliases=("提出会议",),
+            help="例：第十八届第四次会议",
         ),
         Column(
             field="received_on",
             heading="议案提出时间",
             kind=Kind.DATE,
-            also=("议案提出日期",),
+            aliases=("议案提出日期",),
             required=True,
         ),
         Column(
             field="title",
             heading="议案名称",
-            also=("议案标题", "议案案由"),
+            aliases=("议案标题", "议案案由"),
             required=True,
             example="关于加强水源地保护的议案",
         ),
         Column(
             field="grounds",
             heading="案据",
-            aside=True,
-            also=("议案案据",),
+            hidden_in_list=True,
+            aliases=("议案案据",),
             help="为什么提，有什么依据；质询案写问谁、问什么；罢免案写理由",
         ),
         Column(
             field="proposal",
             heading="方案",
-            aside=True,
-            also=("议案方案",),
+            hidden_in_list=True,
+            aliases=("议案方案",),
             help="要人代会作出什么决定",
         ),
         Column(
             field="lead",
             heading="议案领衔代表",
             kind=Kind.PERSON,
-            also=("领衔提案人",),
-            others_in="cosponsors",
+            aliases=("领衔提案人",),
+            import_hints=ColumnImportHints(overflow_field="cosponsors"),
         ),
         Column(
             field="cosponsors",
             heading="议案联名代表",
             kind=Kind.PERSONS,
-            also=("联名提案人",),
+            aliases=("联名提案人",),
             help="议案连领衔的在内要五人以上，质询案十人以上，罢免案五分之一以上",
         ),
         Column(
@@ -184,7 +185,7 @@ REGISTER = Register(
             heading="主席团决定",
             kind=Kind.CHOICE,
             choices=BillDecision,
-            also=("主席团处理意见",),
+            aliases=("主席团处理意见",),
         ),
         Column(field="decided_on", heading="主席团决定时间", kind=Kind.DATE),
         Column(
@@ -192,8 +193,13 @@ REGISTER = Register(
             heading="大会表决结果",
             kind=Kind.CHOICE,
             choices=BillResult,
-            also=("议案表决结果",),
+            aliases=("议案表决结果",),
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        similar_register="suggestions",
+        aliases=("议案登记表", "代表议案登记", "议案台账"),
+        identity=("received_on", "title", "standing"),
     ),
 )

@@ -12,8 +12,9 @@ from daibiao.matters.history import DatedField
 from daibiao.matters.rules import not_before
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
-from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
+from daibiao.registers.import_hints import ChoiceEvidence, ColumnImportHints, RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -171,90 +172,110 @@ REGISTER = Register(
     slug="disputes",
     state="outcome",
     name="矛盾纠纷排查化解台账",
-    also=("纠纷台账", "矛盾纠纷登记", "排查调处台账"),
     model=Dispute,
     day="found_on",
     title="village__name",
     subtitle="kind",
-    identity=("found_on", "parties", "facts", "standing"),
-    came_up=("started_on", "settled_on"),
     derive=Dispute.date_its_end,
     rules=(
         not_before("settled_before_found", "found_on", "settled_on", "化解时间不能早于排查时间"),
     ),
-    usual=(ImportDefault("settled_on", _infer_settled_on, "表里没有化解时间一栏，按排查时间登记"),),
     columns=(
         Column(
-            field="found_on", heading="排查时间", kind=Kind.DATE, also=("登记时间",), required=True
+            field="found_on",
+            heading="排查时间",
+            kind=Kind.DATE,
+            aliases=("登记时间",),
+            required=True,
         ),
         Column(
             field="kind",
-            proof=ChoiceEvidence(sorts="facts"),
             heading="纠纷类型",
             kind=Kind.CHOICE,
             choices=DisputeKind,
-            also=("纠纷类别",),
+            aliases=("纠纷类别",),
+            import_hints=ColumnImportHints(inference=ChoiceEvidence(classified_field="facts")),
         ),
-        Column(field="source", describes=True, heading="来源", kind=Kind.CHOICE, choices=Source),
         Column(
-            field="parties", heading="当事人", kind=Kind.NAMES, also=("纠纷双方",), restricted=True
+            field="source",
+            heading="来源",
+            kind=Kind.CHOICE,
+            choices=Source,
+            import_hints=ColumnImportHints(ignore_if_unreadable=True),
+        ),
+        Column(
+            field="parties",
+            heading="当事人",
+            kind=Kind.NAMES,
+            aliases=("纠纷双方",),
+            restricted=True,
         ),
         Column(
             field="facts",
             heading="主要事实",
-            also=("纠纷事由", "事由"),
+            aliases=("纠纷事由", "事由"),
             restricted=True,
             example="因地埂界线不清发生争执",
         ),
-        Column(field="village", heading="所在村", kind=Kind.VILLAGE, also=("发生地",)),
+        Column(field="village", heading="所在村", kind=Kind.VILLAGE, aliases=("发生地",)),
         Column(field="started_on", heading="开始调解", kind=Kind.DATE),
         Column(field="body", heading="调解组织", kind=Kind.CHOICE, choices=Body),
-        Column(field="mediators", heading="调解员", kind=Kind.NAMES, also=("调解人",)),
-        Column(field="deputies", heading="参与代表", kind=Kind.PERSONS, also=("参加调解代表",)),
+        Column(field="mediators", heading="调解员", kind=Kind.NAMES, aliases=("调解人",)),
+        Column(field="deputies", heading="参与代表", kind=Kind.PERSONS, aliases=("参加调解代表",)),
         Column(field="part", heading="代表作用", kind=Kind.CHOICE, choices=Part),
-        Column(field="amount", heading="涉及金额", kind=Kind.MONEY, also=("金额",), unit="元"),
+        Column(field="amount", heading="涉及金额", kind=Kind.MONEY, aliases=("金额",), unit="元"),
         Column(
             field="outcome",
-            proof=ChoiceEvidence(
-                over=("written", "oral"),
-                ended_on="settled_on",
-                usually="oral",
-                witnesses=("settled_on", "followed_up_on"),
-                undated=("open", "failed", "transferred", "withdrawn"),
-                needs_its_day=True,
-                paper=("agreement", "written", "oral"),
-            ),
             heading="调解结果",
             kind=Kind.CHOICE,
             choices=Outcome,
-            also=("调处结果", "化解情况"),
+            aliases=("调处结果", "化解情况"),
+            import_hints=ColumnImportHints(
+                inference=ChoiceEvidence(
+                    final_values=("written", "oral"),
+                    end_date_field="settled_on",
+                    likeliest_final="oral",
+                    indicating_fields=("settled_on", "followed_up_on"),
+                    undated_values=("open", "failed", "transferred", "withdrawn"),
+                    requires_end_date=True,
+                    signed_document=("agreement", "written", "oral"),
+                )
+            ),
         ),
         Column(
             field="settled_on",
             heading="化解时间",
             kind=Kind.DATE,
-            also=("调解成功日期", "协议时间"),
+            aliases=("调解成功日期", "协议时间"),
         ),
         Column(field="agreement", heading="协议内容", restricted=True),
         Column(field="perform_by", heading="履行期限", kind=Kind.DATE, timing=Timing.FUTURE),
         Column(field="confirmation", heading="司法确认", kind=Kind.CHOICE, choices=Confirmation),
-        Column(field="followed_up_on", heading="回访时间", kind=Kind.DATE, also=("回访日期",)),
+        Column(field="followed_up_on", heading="回访时间", kind=Kind.DATE, aliases=("回访日期",)),
         Column(field="performed", heading="履行情况", kind=Kind.CHOICE, choices=Performed),
         Column(
             field="returned_on",
             heading="收到移交结果时间",
             kind=Kind.DATE,
-            also=("移交反馈时间",),
-            aside=True,
+            aliases=("移交反馈时间",),
+            hidden_in_list=True,
         ),
         Column(
             field="returned",
             heading="移交结果",
-            also=("移交反馈情况",),
-            aside=True,
+            aliases=("移交反馈情况",),
+            hidden_in_list=True,
             restricted=True,
             help="接手的部门怎么处理的",
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("纠纷台账", "矛盾纠纷登记", "排查调处台账"),
+        identity=("found_on", "parties", "facts", "standing"),
+        fallback_dates=("started_on", "settled_on"),
+        defaults=(
+            ImportDefault("settled_on", _infer_settled_on, "表里没有化解时间一栏，按排查时间登记"),
+        ),
     ),
 )

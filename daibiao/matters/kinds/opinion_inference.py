@@ -6,22 +6,22 @@ from datetime import date
 
 from daibiao.lib.tidy import is_nothing
 from daibiao.matters.kinds.opinion_choices import Channel, Result, Route
-from daibiao.registers.columns import ChoiceEvidence
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
+from daibiao.registers.import_hints import ChoiceEvidence
 
 ROUTE_EVIDENCE = ChoiceEvidence(
-    witnesses=("unit", "result"),
-    settled_by="unit",
-    settles=tuple((level, level) for level in ("county", "township", "village")),
+    indicating_fields=("unit", "result"),
+    deciding_field="unit",
+    decided_values=tuple((level, level) for level in ("county", "township", "village")),
 )
 RESULT_EVIDENCE = ChoiceEvidence(
-    over=("answered", "closed", "cannot"),
-    ended_on="resulted_on",
-    usually="closed",
-    witnesses=("resulted_on", "told_on", "route", "satisfaction"),
-    undated=("open",),
-    settled_by="route",
-    settles=(
+    final_values=("answered", "closed", "cannot"),
+    end_date_field="resulted_on",
+    likeliest_final="closed",
+    indicating_fields=("resulted_on", "told_on", "route", "satisfaction"),
+    undated_values=("open",),
+    deciding_field="route",
+    decided_values=(
         ("petition", "referred"),
         ("suggestion", "referred"),
         ("topic", "referred"),
@@ -39,7 +39,7 @@ def _infer_feedback_date(line: ParsedLineView) -> date | None:
 
 def _infer_result(line: ParsedLineView) -> str | None:
     """Return a final result if the row has a result or feedback date but no result."""
-    written = line.words("result")
+    written = line.text("result")
     if line.value("result") or not (is_nothing(written) or not written):
         return None
     if not (line.value("resulted_on") or line.value("told_on")):
@@ -57,10 +57,10 @@ def _infer_route(line: ParsedLineView) -> str | None:
 
     村委会 means the village. The cell may also name a route: 代表当场答复, 转为代表建议.
     """
-    unit = line.words("unit")
+    unit = line.text("unit")
     if line.has("route") or is_nothing(unit):
         return None
-    if route := line.names(Route, "unit"):
+    if route := line.exact_choice(Route, "unit"):
         return route  # 报县里
     return line.level("unit") if unit and line.value("result") != Result.ANSWERED else None
 
@@ -69,7 +69,7 @@ def _infer_channel(line: ParsedLineView) -> str | None:
     """Return the channel named in the place cell: 走访时, or 接待日，双河口村代表之家."""
     if line.has("channel"):
         return None
-    return line.names(Channel, "home") or line.speaks_of(Channel, "home")
+    return line.exact_choice(Channel, "home") or line.mentioned_choice(Channel, "home")
 
 
 IMPORT_DEFAULTS = (
@@ -80,6 +80,6 @@ IMPORT_DEFAULTS = (
     ),
     ImportDefault("route", _infer_route, "没有写处理方式的，按办理单位认定"),
     ImportDefault(
-        "result", _infer_answered, "写了当场答复的，按当场答复登记", instead=Result.CANNOT
+        "result", _infer_answered, "写了当场答复的，按当场答复登记", replaces=Result.CANNOT
     ),
 )

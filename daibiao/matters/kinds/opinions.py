@@ -25,10 +25,11 @@ from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.rules import none_before
 from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.models import Home, Township, Village
-from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import ChoiceEvidence, ColumnImportHints, RegisterImportHints
 from daibiao.registers.masking import ANONYMOUS
 from daibiao.registers.register import Register
-from daibiao.registers.rules import Once
+from daibiao.registers.rules import UniqueRule
 from daibiao.registers.standing import Row, Standing
 
 SECRET = f"{ANONYMOUS}（要求保密）"
@@ -218,24 +219,20 @@ REGISTER = Register(
     code="G13",
     slug="opinions",
     state="result",
-    open_again=_keys_in_rework,
-    asked=("received_on", "deputy", "village", "speaker", "content"),
+    reopened_keys=_keys_in_rework,
+    primary_fields=("received_on", "deputy", "village", "speaker", "content"),
     name="群众意见登记簿",
-    also=("意见建议登记", "意见登记", "社情民意登记"),
     model=Opinion,
     day="received_on",
     title="content",
-    at_home="home",
-    identity=("received_on", "speaker", "content", "village", "deputy", "standing"),
-    came_up=("handed_over_on", "resulted_on"),
+    home_field="home",
     followed_by=("suggestions", "disputes"),
     derive=Opinion.keep_secret,
-    usual=IMPORT_DEFAULTS,
     rules=(
         *none_before(
             "反映时间", handed_over_on="交办时间", resulted_on="办结时间", told_on="反馈时间"
         ),
-        Once(
+        UniqueRule(
             code="told_twice",
             fields=("content", "received_on", "speaker"),
             same=("speaker", "received_on", "content"),
@@ -244,92 +241,110 @@ REGISTER = Register(
     ),
     columns=(
         Column(
-            field="received_on", heading="日期", kind=Kind.DATE, also=("反映时间",), required=True
+            field="received_on",
+            heading="日期",
+            kind=Kind.DATE,
+            aliases=("反映时间",),
+            required=True,
         ),
         Column(
             field="channel",
-            describes=True,
             heading="收集渠道",
             kind=Kind.CHOICE,
             choices=Channel,
-            also=("反映方式",),
+            aliases=("反映方式",),
+            import_hints=ColumnImportHints(ignore_if_unreadable=True),
         ),
-        Column(field="home", heading="代表之家", kind=Kind.HOME, also=("接待地点",)),
-        Column(field="deputy", heading="接待代表", kind=Kind.PERSON, also=("代表姓名",)),
+        Column(field="home", heading="代表之家", kind=Kind.HOME, aliases=("接待地点",)),
+        Column(field="deputy", heading="接待代表", kind=Kind.PERSON, aliases=("代表姓名",)),
         Column(
-            field="speaker", heading="反映人", kind=Kind.NAMES, also=("来访人",), restricted=True
+            field="speaker", heading="反映人", kind=Kind.NAMES, aliases=("来访人",), restricted=True
         ),
-        Column(field="phone", heading="联系电话", kind=Kind.PHONE, also=("电话",), restricted=True),
+        Column(
+            field="phone", heading="联系电话", kind=Kind.PHONE, aliases=("电话",), restricted=True
+        ),
         Column(
             field="secret",
             heading="要求保密",
-            aside=True,
+            hidden_in_list=True,
             kind=Kind.YES_NO,
             help="反映人和电话只有本镇人大干事能看到",
         ),
-        Column(field="village", heading="所在村", kind=Kind.VILLAGE, also=("村别",)),
+        Column(field="village", heading="所在村", kind=Kind.VILLAGE, aliases=("村别",)),
         Column(
             field="topic",
-            proof=ChoiceEvidence(sorts="content"),
             heading="意见类别",
             kind=Kind.CHOICE,
             choices=Topic,
-            also=("类别",),
+            aliases=("类别",),
+            import_hints=ColumnImportHints(inference=ChoiceEvidence(classified_field="content")),
         ),
         Column(
             field="content",
             heading="反映内容",
             kind=Kind.ITEMS,
-            also=("主要内容",),
+            aliases=("主要内容",),
             required=True,
             example="路灯有四盏不亮，学生放学走黑路",
-            reckon=lambda row: [row.content],  # one thing, even where it holds a semicolon
+            compute=lambda row: [row.content],  # one thing, even where it holds a semicolon
         ),
         Column(
             field="route",
-            proof=ROUTE_EVIDENCE,
             heading="处理方式",
             kind=Kind.CHOICE,
             choices=Route,
-            also=("拟办意见",),
+            aliases=("拟办意见",),
+            import_hints=ColumnImportHints(inference=ROUTE_EVIDENCE),
         ),
-        Column(field="unit", heading="办理单位", kind=Kind.UNIT, also=("承办单位",)),
-        Column(field="handed_over_on", heading="交办时间", kind=Kind.DATE, also=("交办",)),
+        Column(field="unit", heading="办理单位", kind=Kind.UNIT, aliases=("承办单位",)),
+        Column(field="handed_over_on", heading="交办时间", kind=Kind.DATE, aliases=("交办",)),
         Column(
             field="due_on",
             heading="要求办结时间",
-            aside=True,
+            hidden_in_list=True,
             kind=Kind.DATE,
             timing=Timing.FUTURE,
             runs_from="handed_over_on",
-            also=("办理期限", "限办"),
+            aliases=("办理期限", "限办"),
             help="办理单位要在这一天以前办结；延期由主席团同意",
         ),
         Column(
             field="result",
-            proof=RESULT_EVIDENCE,
             heading="办理结果",
             kind=Kind.CHOICE,
             choices=Result,
-            also=("结果",),
-            listed=current_result_label,
+            aliases=("结果",),
+            list_text=current_result_label,
+            import_hints=ColumnImportHints(inference=RESULT_EVIDENCE),
         ),
-        Column(field="resulted_on", heading="办结时间", kind=Kind.DATE, also=("办结",)),
+        Column(field="resulted_on", heading="办结时间", kind=Kind.DATE, aliases=("办结",)),
         Column(
             field="answer",
             heading="答复内容",
-            aside=True,
+            hidden_in_list=True,
             help="告诉反映人的话：怎么办的，办不了是为什么。本人查回执时看到的就是它",
         ),
-        Column(field="told_on", heading="反馈时间", kind=Kind.DATE, also=("反馈",)),
-        Column(field="told_by", describes=True, heading="反馈方式", kind=Kind.CHOICE, choices=Told),
+        Column(field="told_on", heading="反馈时间", kind=Kind.DATE, aliases=("反馈",)),
+        Column(
+            field="told_by",
+            heading="反馈方式",
+            kind=Kind.CHOICE,
+            choices=Told,
+            import_hints=ColumnImportHints(ignore_if_unreadable=True),
+        ),
         Column(
             field="satisfaction",
             heading="满意度",
             kind=Kind.CHOICE,
             choices=Satisfaction,
-            also=("群众满意度",),
+            aliases=("群众满意度",),
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("意见建议登记", "意见登记", "社情民意登记"),
+        identity=("received_on", "speaker", "content", "village", "deputy", "standing"),
+        fallback_dates=("handed_over_on", "resulted_on"),
+        defaults=IMPORT_DEFAULTS,
     ),
 )

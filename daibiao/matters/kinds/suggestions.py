@@ -14,8 +14,9 @@ from daibiao.matters.rules import none_before, warn_of_several_matters
 from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints
 from daibiao.registers.register import Register
-from daibiao.registers.rules import Advice, Once
+from daibiao.registers.rules import Advice, UniqueRule
 from daibiao.registers.standing import Row
 
 
@@ -139,17 +140,13 @@ REGISTER = Register(
     code="G12",
     slug="suggestions",
     state="result_class",
-    draft="草稿",
+    draft_label="草稿",
     name="代表建议办理台账",
-    also=("代表建议台账", "建议台账", "建议办理情况"),
     model=Suggestion,
     day="received_on",
     title="title",
-    by_name=True,
-    identity=("received_on", "title", "standing"),
-    came_up=("reviewed_on", "handed_over_on"),
-    signed_by="lead",
-    numbered=True,
+    listable_by_title=True,
+    auto_numbered=True,
     rules=(
         *none_before(
             "收到时间", handed_over_on="交办日期", replied_on="答复时间", concluded_on="办结日期"
@@ -157,9 +154,9 @@ REGISTER = Register(
         Advice(
             code="several_matters",
             fields=("title", "content"),
-            says=lambda row, _: warn_of_several_matters(row.title or "", row.content or ""),
+            warn=lambda row, _: warn_of_several_matters(row.title or "", row.content or ""),
         ),
-        Once(
+        UniqueRule(
             code="number_used_twice",
             fields=("number", "received_on", "title"),
             same=("number", "received_on__year", "in_session"),
@@ -168,7 +165,7 @@ REGISTER = Register(
             advice="两件都登记",
             evidence="两件的标题和内容不同",
         ),
-        Once(
+        UniqueRule(
             code="told_twice",
             fields=("title", "received_on"),
             same=("title", "received_on"),
@@ -176,60 +173,69 @@ REGISTER = Register(
         ),
     ),
     columns=(
-        Column(field="number", heading="建议号", also=("建议编号", "编号"), example="1"),
+        Column(field="number", heading="建议号", aliases=("建议编号", "编号"), example="1"),
         Column(
             field="received_on",
             heading="收到时间",
             kind=Kind.DATE,
-            also=("提出时间",),
+            aliases=("提出时间",),
             required=True,
         ),
         Column(
             field="in_session",
             heading="会上会下",
             kind=Kind.YES_NO,
-            also=("提出方式", "是否会议期间"),
-            words=(("会上", "yes"), ("会下", "no"), ("大会期间", "yes"), ("闭会期间", "no")),
+            aliases=("提出方式", "是否会议期间"),
+            value_aliases=(
+                ("会上", "yes"),
+                ("会下", "no"),
+                ("大会期间", "yes"),
+                ("闭会期间", "no"),
+            ),
         ),
         Column(
             field="title",
             heading="建议标题",
-            also=("建议内容", "标题", "案由"),
+            aliases=("建议内容", "标题", "案由"),
             required=True,
             example="关于硬化产业路的建议",
         ),
         Column(
             field="content",
             heading="建议正文",
-            aside=True,
-            also=("建议全文",),
+            hidden_in_list=True,
+            aliases=("建议全文",),
             help="一事一议：什么问题、在哪里、建议怎么办",
         ),
         Column(
             field="lead",
             heading="领衔代表",
             kind=Kind.PERSON,
-            also=("建议人", "提出代表"),
-            others_in="cosponsors",
+            aliases=("建议人", "提出代表"),
+            import_hints=ColumnImportHints(overflow_field="cosponsors"),
         ),
-        Column(field="cosponsors", heading="附议代表", kind=Kind.PERSONS, also=("联名代表",)),
-        Column(field="reviewed_on", heading="审核日期", kind=Kind.DATE, also=("审核时间",)),
+        Column(field="cosponsors", heading="附议代表", kind=Kind.PERSONS, aliases=("联名代表",)),
+        Column(field="reviewed_on", heading="审核日期", kind=Kind.DATE, aliases=("审核时间",)),
         Column(
-            field="lead_unit", heading="主办单位", kind=Kind.UNIT, also=("承办单位",), decided=True
+            field="lead_unit",
+            heading="主办单位",
+            kind=Kind.UNIT,
+            aliases=("承办单位",),
+            presidium_only=True,
         ),
         Column(
             field="assist_unit",
             heading="协办单位",
             kind=Kind.UNIT,
-            also=("会办单位",),
-            decided=True,
+            aliases=("会办单位",),
+            presidium_only=True,
         ),
         Column(
             field="handed_over_on",
             heading="交办日期",
             kind=Kind.DATE,
-            also=("交办时间", "交办"),
-            decided=True,
+            aliases=("交办时间", "交办"),
+            presidium_only=True,
         ),
         Column(
             field="due_on",
@@ -237,40 +243,56 @@ REGISTER = Register(
             kind=Kind.DATE,
             timing=Timing.FUTURE,
             runs_from="handed_over_on",
-            also=("办理期限", "限办"),
-            decided=True,
+            aliases=("办理期限", "限办"),
+            presidium_only=True,
         ),
-        Column(field="consulted_on", heading="面商时间", kind=Kind.DATE, also=("沟通时间", "面商")),
-        Column(field="replied_on", heading="答复时间", kind=Kind.DATE, also=("答复日期", "答复")),
+        Column(
+            field="consulted_on", heading="面商时间", kind=Kind.DATE, aliases=("沟通时间", "面商")
+        ),
+        Column(
+            field="replied_on", heading="答复时间", kind=Kind.DATE, aliases=("答复日期", "答复")
+        ),
         Column(
             field="result_class",
             heading="办理结果",
             kind=Kind.CHOICE,
             choices=ResultClass,
-            also=("答复类别", "结果类别"),
+            aliases=("答复类别", "结果类别"),
         ),
         Column(
             field="satisfaction",
             heading="代表评价",
             kind=Kind.CHOICE,
             choices=Satisfaction,
-            also=("满意情况", "满意度"),
+            aliases=("满意情况", "满意度"),
         ),
-        Column(field="concluded_on", heading="办结日期", kind=Kind.DATE, also=("办结时间", "办结")),
         Column(
-            field="is_key", heading="重点督办", aside=True, kind=Kind.YES_NO, also=("重点建议",)
+            field="concluded_on", heading="办结日期", kind=Kind.DATE, aliases=("办结时间", "办结")
         ),
-        Column(field="published_on", heading="答复公开日期", kind=Kind.DATE, also=("公开日期",)),
+        Column(
+            field="is_key",
+            heading="重点督办",
+            hidden_in_list=True,
+            kind=Kind.YES_NO,
+            aliases=("重点建议",),
+        ),
+        Column(field="published_on", heading="答复公开日期", kind=Kind.DATE, aliases=("公开日期",)),
         Column(field="fate", heading="立案情况", kind=Kind.CHOICE, choices=Fate),
         Column(
             field="topic",
             heading="领域",
             kind=Kind.CHOICE,
             choices=SuggestionTopic,
-            also=("所属领域", "建议领域", "涉及领域"),
-            aside=True,
-            describes=True,
+            aliases=("所属领域", "建议领域", "涉及领域"),
+            hidden_in_list=True,
+            import_hints=ColumnImportHints(ignore_if_unreadable=True),
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("代表建议台账", "建议台账", "建议办理情况"),
+        identity=("received_on", "title", "standing"),
+        fallback_dates=("reviewed_on", "handed_over_on"),
+        deputy_field="lead",
     ),
 )

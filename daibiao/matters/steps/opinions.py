@@ -59,11 +59,11 @@ def _referral_step(verb: str, name: str, route: str, result: str) -> Step:
     return Step(
         verb=verb,
         name=name,
-        who=Actor.OFFICE,
-        after=(OpinionState.RECEIVED, OpinionState.ROUTED),
-        to=(FINAL_STATE_BY_ROUTE[route],),
-        may=("remark",),
-        says={"route": route, "result": result},
+        actor=Actor.OFFICE,
+        sources=(OpinionState.RECEIVED, OpinionState.ROUTED),
+        targets=(FINAL_STATE_BY_ROUTE[route],),
+        optional_fields=("remark",),
+        sets={"route": route, "result": result},
     )
 
 
@@ -71,12 +71,12 @@ def _hand_over_step(verb: str, name: str, route: str, who: Actor, *asks: str) ->
     return Step(
         verb=verb,
         name=name,
-        who=who,
-        after=(OpinionState.RECEIVED, OpinionState.ROUTED),
-        to=(OpinionState.HANDLED,),
-        asks=("handed_over_on", *asks),
-        may=("due_on",),
-        says={"route": route},
+        actor=who,
+        sources=(OpinionState.RECEIVED, OpinionState.ROUTED),
+        targets=(OpinionState.HANDLED,),
+        required_fields=("handed_over_on", *asks),
+        optional_fields=("due_on",),
+        sets={"route": route},
     )
 
 
@@ -84,11 +84,11 @@ def _request_step(verb: str, name: str, *beside: str) -> Step:
     return Step(
         verb=verb,
         name=name,
-        who=Actor.UNIT,
-        after=(OpinionState.HANDLED,),
-        to=(OpinionState.ASKED,),
-        beside=("理由", *beside),
-        rare=(OpinionState.HANDLED,),
+        actor=Actor.UNIT,
+        sources=(OpinionState.HANDLED,),
+        targets=(OpinionState.ASKED,),
+        form_labels=("理由", *beside),
+        rare_in=(OpinionState.HANDLED,),
     )
 
 
@@ -97,18 +97,18 @@ def _decision_step(verb: str, name: str, *beside: str) -> Step:
     return Step(
         verb=verb,
         name=name,
-        who=Actor.PRESIDIUM,
-        decides=True,
-        after=IN_PROGRESS,
-        to=(OpinionState.HANDLED,),
-        beside=(*beside, "主席团决定日期"),
-        rare=(OpinionState.HANDLED,),
+        actor=Actor.PRESIDIUM,
+        presidium_only=True,
+        sources=IN_PROGRESS,
+        targets=(OpinionState.HANDLED,),
+        form_labels=(*beside, "主席团决定日期"),
+        rare_in=(OpinionState.HANDLED,),
     )
 
 
 WORKFLOW = Workflow(
-    begins=OpinionState.RECEIVED,
-    ends=frozenset(
+    initial_state=OpinionState.RECEIVED,
+    final_states=frozenset(
         {
             *FINAL_STATE_BY_ROUTE.values(),
             *STATE_AFTER_FEEDBACK.values(),
@@ -116,17 +116,17 @@ WORKFLOW = Workflow(
         }  # merged: handled with the other
     ),
     state_of=_state_with_requests,
-    marks=("received_on", "handed_over_on", "resulted_on", "told_on"),
+    timeline_fields=("received_on", "handed_over_on", "resulted_on", "told_on"),
     steps=(
         Step(
             verb="answer",
             name="当场答复",
-            who=Actor.DEPUTY,
-            after=(OpinionState.RECEIVED, OpinionState.ROUTED),
-            to=(OpinionState.ANSWERED,),
-            asks=("resulted_on",),
-            may=("answer", "satisfaction", "remark"),
-            says={"route": "on_spot", "result": "answered"},
+            actor=Actor.DEPUTY,
+            sources=(OpinionState.RECEIVED, OpinionState.ROUTED),
+            targets=(OpinionState.ANSWERED,),
+            required_fields=("resulted_on",),
+            optional_fields=("answer", "satisfaction", "remark"),
+            sets={"route": "on_spot", "result": "answered"},
         ),
         _hand_over_step("to-village", "交村组办理", "village", Actor.OFFICE),
         _hand_over_step("to-unit", "镇级交办", "township", Actor.PRESIDIUM, "unit"),
@@ -137,21 +137,21 @@ WORKFLOW = Workflow(
         Step(
             verb="close",
             name="登记办结",
-            who=Actor.UNIT,
-            after=IN_PROGRESS,
-            to=(OpinionState.RESULTED,),
-            asks=("resulted_on",),
-            may=("answer",),
-            says={"result": "closed"},
+            actor=Actor.UNIT,
+            sources=IN_PROGRESS,
+            targets=(OpinionState.RESULTED,),
+            required_fields=("resulted_on",),
+            optional_fields=("answer",),
+            sets={"result": "closed"},
         ),
         Step(
             verb="explain",
             name="办不了，解释说明",
-            who=Actor.UNIT,
-            after=IN_PROGRESS,
-            to=(OpinionState.RESULTED,),
-            asks=("resulted_on", "answer"),
-            says={"result": "cannot"},
+            actor=Actor.UNIT,
+            sources=IN_PROGRESS,
+            targets=(OpinionState.RESULTED,),
+            required_fields=("resulted_on", "answer"),
+            sets={"result": "cannot"},
         ),
         _request_step("ask-return", "申请退办"),
         _request_step("ask-longer", "申请延期", "延期至"),
@@ -160,20 +160,20 @@ WORKFLOW = Workflow(
         Step(
             verb="refuse",
             name="不同意单位的申请",
-            who=Actor.PRESIDIUM,
-            decides=True,
-            after=(OpinionState.ASKED,),
-            to=(OpinionState.HANDLED,),
-            beside=("说明", "主席团决定日期"),
+            actor=Actor.PRESIDIUM,
+            presidium_only=True,
+            sources=(OpinionState.ASKED,),
+            targets=(OpinionState.HANDLED,),
+            form_labels=("说明", "主席团决定日期"),
         ),
         Step(
             verb="tell",
             name="反馈本人",
-            who=Actor.DEPUTY,
-            after=(OpinionState.RESULTED,),
-            to=(OpinionState.CLOSED, OpinionState.EXPLAINED),
-            asks=("told_on", "told_by"),
-            may=("satisfaction",),
+            actor=Actor.DEPUTY,
+            sources=(OpinionState.RESULTED,),
+            targets=(OpinionState.CLOSED, OpinionState.EXPLAINED),
+            required_fields=("told_on", "told_by"),
+            optional_fields=("satisfaction",),
         ),
     ),
 )

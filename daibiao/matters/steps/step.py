@@ -7,11 +7,29 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
 
+from daibiao.lib.compat import with_old_names
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
 
+# The names of earlier releases, each with the name that it has now.
+_OLD_STEP_NAMES = {
+    "who": "actor",
+    "after": "sources",
+    "to": "targets",
+    "asks": "required_fields",
+    "may": "optional_fields",
+    "says": "sets",
+    "beside": "form_labels",
+    "rare": "rare_in",
+    "decides": "presidium_only",
+    "blanks": "fields",
+    "says_who": "actor_note",
+    "says_done": "success_message",
+    "must_be_taken_by": "check_permission",
+}
 
-class StepGone(Refused):
+
+class StepUnavailable(Refused):
     """这一步已经有人登记过了，或者这件事已经进入其他步骤。请看下面现在的情况。"""
 
 
@@ -26,63 +44,66 @@ class Actor(StrEnum):
     MEDIATOR = "调解员"
 
 
+@with_old_names(_OLD_STEP_NAMES)
 @dataclass(frozen=True, kw_only=True)
 class Step:
-    """A transition from one of the states `after` to one of `to`.
+    """A transition from one of the states `sources` to one of `targets`.
 
-    `asks` are its required fields, `may` its optional ones, and `says` the values that it sets.
-    `beside` lists the labels of its own form, if it writes more than the register's row. With
-    `decides`, only an author who acts for the presidium may take it. In the `rare` states its
-    button is collapsed.
+    Attributes:
+        required_fields, optional_fields: the fields of its form.
+        sets: the values that it writes by itself.
+        form_labels: the labels of its own form, if it writes more than the register's row.
+        presidium_only: only an author who acts for the presidium may take it.
+        rare_in: the states in which its button is collapsed.
     """
 
     verb: str
     name: str
-    who: Actor
-    after: tuple[StrEnum, ...]
-    to: tuple[StrEnum, ...]
-    asks: tuple[str, ...] = ()
-    may: tuple[str, ...] = ()
-    says: Mapping[str, str] = field(default_factory=dict)
+    actor: Actor
+    sources: tuple[StrEnum, ...]
+    targets: tuple[StrEnum, ...]
+    required_fields: tuple[str, ...] = ()
+    optional_fields: tuple[str, ...] = ()
+    sets: Mapping[str, str] = field(default_factory=dict)
     law: str = ""
-    beside: tuple[str, ...] = ()
-    rare: tuple[StrEnum, ...] = ()
+    form_labels: tuple[str, ...] = ()
+    rare_in: tuple[StrEnum, ...] = ()
     hint: str = ""
-    decides: bool = False
+    presidium_only: bool = False
 
     @property
-    def blanks(self) -> tuple[str, ...]:
-        return (*self.asks, *self.may)
+    def fields(self) -> tuple[str, ...]:
+        return (*self.required_fields, *self.optional_fields)
 
     @property
-    def says_who(self) -> str:
+    def actor_note(self) -> str:
         """A sentence that names the actor and the legal basis."""
         rule = f"（{self.law}）" if self.law else ""
-        whose = "决定" if self.decides else "办，人大办登记"
-        return f"由{self.who}{whose}{rule}。{self.hint}"
+        whose = "决定" if self.presidium_only else "办，人大办登记"
+        return f"由{self.actor}{whose}{rule}。{self.hint}"
 
     @property
-    def says_done(self) -> str:
+    def success_message(self) -> str:
         """The confirmation message."""
         return f"已{self.name}。" if self.name.startswith("登记") else f"已登记：{self.name}。"
 
-    def must_be_taken_by(self, by: Author, township: int) -> None:
+    def check_permission(self, by: Author, township: int) -> None:
         """Raises NotAllowed where the author may not take this step."""
         by.must_write(township)
-        if self.decides:
+        if self.presidium_only:
             by.must_decide(township)
 
 
 @dataclass(frozen=True, kw_only=True)
 class Workflow:
-    """The states and steps of one register; `marks` are the date fields of its timeline."""
+    """The states and steps of one register, and the date fields of its timeline."""
 
-    begins: StrEnum
-    ends: frozenset[StrEnum]
+    initial_state: StrEnum
+    final_states: frozenset[StrEnum]
     state_of: Callable[[Any], StrEnum]
-    marks: tuple[str, ...]
+    timeline_fields: tuple[str, ...]
     steps: Sequence[Step]
 
     def next_steps(self, row: Any) -> list[Step]:
         state = self.state_of(row)
-        return [step for step in self.steps if state in step.after]
+        return [step for step in self.steps if state in step.sources]

@@ -19,7 +19,7 @@ from daibiao.matters.assignments import (
 )
 from daibiao.matters.models import Suggestion, UnitRequest
 from daibiao.matters.selectors import load_handlings, suggestions_of_unit
-from daibiao.matters.steps.step import StepGone
+from daibiao.matters.steps.step import StepUnavailable
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.recording import record
@@ -81,7 +81,7 @@ def test_the_presidium_alone_hands_over(paper: Suggestion) -> None:
 
 def test_it_is_handed_over_once(paper: Suggestion) -> None:
     given(paper)
-    with pytest.raises(StepGone):
+    with pytest.raises(StepUnavailable):
         given(paper)
 
 
@@ -90,7 +90,7 @@ def test_a_unit_that_gives_it_back_waits_for_the_presidium(paper: Suggestion) ->
     asked = RequestDetails(reason="桥归交通部门管", on=date(2025, 9, 5))
     submit_unit_request(paper=paper, asked=asked, by=OPERATOR)
     assert state_of_suggestion(paper) is SuggestionState.ASKED
-    with pytest.raises(StepGone):
+    with pytest.raises(StepUnavailable):
         submit_unit_request(paper=paper, asked=asked, by=OPERATOR)
     moved = reassign(
         paper=paper, hands=hands(paper, "交通站", "水利站"), on=date(2025, 9, 8), by=OPERATOR
@@ -123,7 +123,7 @@ def test_what_was_refused_may_be_asked_again(paper: Suggestion) -> None:
     paper = given(paper)
     asked = RequestDetails(reason="等款", on=date(2025, 11, 1), until=date(2026, 1, 31))
     submit_unit_request(paper=paper, asked=asked, by=OPERATOR)
-    refuse(paper=paper, words="款已到位", on=date(2025, 11, 3), by=OPERATOR)
+    refuse(paper=paper, explanation="款已到位", on=date(2025, 11, 3), by=OPERATOR)
     submit_unit_request(paper=paper, asked=asked, by=OPERATOR)
     assert [request.answer for request in UnitRequest.objects.all()] == ["refused", ""]
     paper.refresh_from_db()

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from daibiao.matters.deadlines import STANDARD, TOLD_BACK_DAYS, days_after, reply_due
+from daibiao.matters.deadlines import FEEDBACK_DAYS_CODE, STANDARD, days_after, reply_due
 
 HANDED = date(2025, 8, 18)
 
@@ -29,5 +29,5 @@ def test_the_reply_is_due_by_the_book_but_never_later_than_the_law(
 
 
 def test_where_nobody_set_a_number_there_is_no_day() -> None:
-    assert TOLD_BACK_DAYS not in STANDARD
-    assert days_after(HANDED, TOLD_BACK_DAYS, STANDARD) is None
+    assert FEEDBACK_DAYS_CODE not in STANDARD
+    assert days_after(HANDED, FEEDBACK_DAYS_CODE, STANDARD) is None

@@ -10,7 +10,7 @@ import pytest
 from daibiao.demo.builders import OPERATOR, a_township, a_village
 from daibiao.matters.disputes_due import START_DAYS, confirmation_deadline
 from daibiao.matters.models import Dispute
-from daibiao.matters.status import Terms
+from daibiao.matters.status import DeadlineContext
 from daibiao.matters.steps.disputes import DisputeState, state_of_dispute
 from daibiao.places.models import Township
 from daibiao.places.queries import calendar
@@ -32,7 +32,7 @@ def town() -> Township:
 
 
 def cases(town: Township, today: date, limits: Limits) -> list[Due]:
-    statuses = open_in_town(town, Terms(today, limits, calendar()))
+    statuses = open_in_town(town, DeadlineContext(today, limits, calendar()))
     return [status.due for status in statuses if status.due and not status.due.is_default]
 
 

@@ -10,7 +10,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township, some_opinions
-from daibiao.matters.deadlines import HAND_OVER_DAYS, STANDARD, TOLD_BACK_DAYS
+from daibiao.matters.deadlines import FEEDBACK_DAYS_CODE, HAND_OVER_DAYS, STANDARD
 from daibiao.matters.kinds.disputes import Outcome
 from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.suggestions import Fate
@@ -24,7 +24,7 @@ pytestmark = pytest.mark.django_db
 
 TODAY = date(2025, 11, 20)
 ONE_DAY = timedelta(days=1)
-TOLD_IN_SEVEN: Limits = {**STANDARD, TOLD_BACK_DAYS: Limit(7, "县里的文件")}
+TOLD_IN_SEVEN: Limits = {**STANDARD, FEEDBACK_DAYS_CODE: Limit(7, "县里的文件")}
 
 
 @pytest.fixture

@@ -20,7 +20,7 @@ from daibiao.matters.queries import due
 from daibiao.messages.models import Notice
 from daibiao.people.models import Role
 from daibiao.places.limits import limits_of
-from daibiao.places.local import Wanted, set_parameter
+from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.registers.actions import save
 from daibiao.registers.due import Due, Urgency
 
@@ -74,7 +74,9 @@ def test_the_unit_is_told_that_it_is_asked_again(row: Opinion) -> None:
 
 
 def test_the_office_sets_its_own_number_of_days(row: Opinion) -> None:
-    wanted = Wanted(code="opinion.rework_days", value=30, source="青人发〔2025〕1号", since=MAY)
+    wanted = ParameterInput(
+        code="opinion.rework_days", value=30, source="青人发〔2025〕1号", since=MAY
+    )
     set_parameter(place=row.township, wanted=wanted, by=OPERATOR)
     assert reopen_opinion(opinion=row, why="又坏了", on=MAY, by=OPERATOR).due_on == date(
         2025, 5, 31

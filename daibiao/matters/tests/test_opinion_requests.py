@@ -13,7 +13,7 @@ from daibiao.matters.extensions import grant_extension
 from daibiao.matters.models import Opinion
 from daibiao.matters.opinion_requests import extend, reassign, refuse, submit_request
 from daibiao.matters.queries import due
-from daibiao.matters.steps.step import StepGone
+from daibiao.matters.steps.step import StepUnavailable
 from daibiao.people.models import HandlingUnit
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
@@ -70,9 +70,9 @@ def test_another_unit_takes_over_and_the_clock_goes_on(town: Township, opinion: 
 
 def test_a_refusal_has_its_reason_and_changes_nothing(opinion: Opinion) -> None:
     ask(opinion, LATER)
-    refuse(opinion=opinion, words="请按期办结", on=TODAY, by=OPERATOR)
+    refuse(opinion=opinion, explanation="请按期办结", on=TODAY, by=OPERATOR)
     assert opinion.requests.get().words == "请按期办结"
-    with pytest.raises(StepGone):
+    with pytest.raises(StepUnavailable):
         grant_extension(matter=opinion, on=TODAY, by=OPERATOR)
 
 

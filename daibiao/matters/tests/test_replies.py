@@ -15,8 +15,8 @@ from daibiao.matters.replies import (
     Promise,
     Reply,
     ReplyRating,
-    handle_again,
-    keep_promise,
+    fulfil_commitment,
+    open_next_round,
     rate_reply,
     record_reply,
 )
@@ -40,7 +40,7 @@ def paper() -> Suggestion:
 
 
 def answered(paper: Suggestion, on: date = REPLIED, letter: str = "A") -> Suggestion:
-    answer = Reply(on=on, met_on=on, result_class=letter, words=f"{on}答复", signer="周勇")
+    answer = Reply(on=on, met_on=on, result_class=letter, text=f"{on}答复", signer="周勇")
     return record_reply(paper=paper, reply=answer, by=OPERATOR)
 
 
@@ -66,7 +66,7 @@ def test_handled_anew_it_has_its_own_clock_and_the_first_reply_stays(paper: Sugg
     rate_reply(paper=paper, marks=DISSATISFIED, on=RATED, by=OPERATOR)
     (task,) = due(paper.township, RATED)
     assert (task.row, task.verb, task.step) == (paper.pk, "重新办理", "again")
-    again = handle_again(paper=paper, on=date(2025, 10, 31), by=OPERATOR)
+    again = open_next_round(paper=paper, on=date(2025, 10, 31), by=OPERATOR)
     assert (again.number, again.why) == (2, "路还是坏的")
     assert again.due_on == date(2025, 11, 30)
     paper.refresh_from_db()
@@ -105,5 +105,7 @@ def test_a_promise_is_followed_over_the_years_until_it_is_done(paper: Suggestion
 
     assert waits(date(2026, 12, 1)) == []
     assert waits(date(2027, 6, 15)) == waits(date(2028, 3, 1)) == ["西沟桥重建"]
-    keep_promise(commitment=promises_of(town)[0], on=date(2028, 3, 2), result="已通车", by=OPERATOR)
+    fulfil_commitment(
+        commitment=promises_of(town)[0], on=date(2028, 3, 2), result="已通车", by=OPERATOR
+    )
     assert waits(date(2028, 3, 3)) == []

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.entries.blanks import blanks_of
+from daibiao.entries.blanks import get_form_fields
 from daibiao.matters.steps import WORKFLOWS, step_of
 from daibiao.matters.steps.step import Step, Workflow
 
@@ -20,28 +20,30 @@ STEPS = [
 
 
 def states(course: Workflow) -> set[str]:
-    return set(type(course.begins))
+    return set(type(course.initial_state))
 
 
 @pytest.mark.parametrize(("slug", "course"), ALL)
 def test_every_state_is_reached_from_the_first(slug: str, course: Workflow) -> None:
-    reached, waiting = {course.begins}, [course.begins]
+    reached, waiting = {course.initial_state}, [course.initial_state]
     while waiting:
         state = waiting.pop()
-        new = {to for step in course.steps if state in step.after for to in step.to} - reached
+        new = {
+            to for step in course.steps if state in step.sources for to in step.targets
+        } - reached
         reached |= new
         waiting += new
     # chosen in a form: where a matter was routed but not handed over, where it joined another,
     # where it is a draft
     by_form = {"opinions": {"ROUTED", "MERGED"}, "suggestions": {"DRAFT"}}.get(slug, set())
-    assert {state.name for state in type(course.begins) if state not in reached} == by_form
+    assert {state.name for state in type(course.initial_state) if state not in reached} == by_form
 
 
 @pytest.mark.parametrize(("slug", "course"), ALL)
 def test_every_state_ends_or_goes_on(slug: str, course: Workflow) -> None:
-    goes_on = {state for step in course.steps for state in step.after}
-    assert goes_on | course.ends == states(course), slug
-    assert not goes_on & course.ends, slug
+    goes_on = {state for step in course.steps for state in step.sources}
+    assert goes_on | course.final_states == states(course), slug
+    assert not goes_on & course.final_states, slug
 
 
 @pytest.mark.parametrize(("slug", "course"), ALL)
@@ -53,10 +55,10 @@ def test_no_two_steps_are_called_alike(slug: str, course: Workflow) -> None:
 
 @pytest.mark.parametrize(("slug", "step"), STEPS)
 def test_a_step_writes_only_what_the_book_has(slug: str, step: Step) -> None:
-    blanks = {blank.name: blank for blank in blanks_of(slug)}
-    assert {*step.blanks, *step.says} <= blanks.keys()
-    assert not set(step.blanks) & set(step.says)
-    for name, code in step.says.items():
+    blanks = {blank.name: blank for blank in get_form_fields(slug)}
+    assert {*step.fields, *step.sets} <= blanks.keys()
+    assert not set(step.fields) & set(step.sets)
+    for name, code in step.sets.items():
         choices = blanks[name].column.choices
         assert choices is not None
         assert code in choices.values
@@ -66,7 +68,7 @@ def test_a_step_writes_only_what_the_book_has(slug: str, step: Step) -> None:
 def test_no_step_needs_personal_data(slug: str, step: Step) -> None:
     """It may be added; what stands there already is not shown, and stays where nothing is typed."""
     restricted = {column.field for column in BY_SLUG[slug].columns if column.restricted}
-    assert not restricted & set(step.asks)
+    assert not restricted & set(step.required_fields)
 
 
 def test_a_step_that_there_is_not_is_none() -> None:

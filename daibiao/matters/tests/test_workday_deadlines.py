@@ -10,7 +10,7 @@ import pytest
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.matters.deadlines import STANDARD
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.status import Terms
+from daibiao.matters.status import DeadlineContext
 from daibiao.matters.workday_deadlines import (
     CONSULT,
     FEEDBACK,
@@ -38,7 +38,7 @@ def town() -> Township:
 
 
 def waiting(town: Township, today: date, limits: Limits) -> list[Due]:
-    statuses = open_in_town(town, Terms(today, {**STANDARD, **limits}, calendar()))
+    statuses = open_in_town(town, DeadlineContext(today, {**STANDARD, **limits}, calendar()))
     return [status.due for status in statuses if status.due and status.due.workdays]
 
 

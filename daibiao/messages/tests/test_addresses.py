@@ -9,7 +9,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from pytest_django import Settings
 
-from daibiao.messages.actions import keep_channel
+from daibiao.messages.actions import save_channel
 from daibiao.messages.models import Channel, Means, State
 from daibiao.messages.tests.servers import KEY, Robots
 from daibiao.messages.tests.test_sending import a_channel, noon, sent, service, town
@@ -38,7 +38,7 @@ class TestInside:
         clerk = Author(user=None, townships=frozenset({town.pk}))
 
         def keep(leads_to: str) -> Channel:
-            return keep_channel(channel=channel, by=clerk, resolver=lambda host: [leads_to])
+            return save_channel(channel=channel, by=clerk, resolver=lambda host: [leads_to])
 
         with pytest.raises(ValidationError, match="在单位内部"):
             keep(address)
@@ -53,10 +53,10 @@ class TestInside:
         a_channel(town, Means.WECOM, f"{service.address}/wecom?key={KEY}")
         settings.CONFIGURATION = replace(settings.CONFIGURATION, inner_channels=())
         assert sent(town).state == State.SENT
-        [problem] = channels.problems()
+        [problem] = channels.check_channels()
         assert "企业微信群机器人" in problem
         settings.CONFIGURATION = replace(settings.CONFIGURATION, inner_channels=LOOPBACK)
-        assert list(channels.problems()) == []
+        assert list(channels.check_channels()) == []
 
     def test_a_name_that_leads_inside_later_is_not_followed(
         self, town: Township, service: Robots, settings: Settings

@@ -14,8 +14,8 @@ from django.utils import timezone
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.messages import sending
-from daibiao.messages.actions import keep_channel, send_again, send_out, try_out
-from daibiao.messages.error_codes import ROBOTS, describe_code
+from daibiao.messages.actions import save_channel, send_again, send_out, send_test_message
+from daibiao.messages.error_codes import ROBOT_ERRORS, describe_code
 from daibiao.messages.gateway_reply import is_accepted
 from daibiao.messages.models import Channel, Delivery, Means, Notice, State
 from daibiao.messages.tasks import send_waiting
@@ -48,7 +48,7 @@ def noon() -> Iterator[Any]:
 
 def a_channel(town: Township, means: Means, address: str, **fields: Any) -> Channel:
     values = {"name": means.label, "is_on": True} | fields
-    return keep_channel(
+    return save_channel(
         channel=Channel(township=town, means=means, address=address, **values), by=OPERATOR
     )
 
@@ -203,7 +203,7 @@ def test_a_letter_is_delivered_and_a_refused_one_is_not_called_sent(town: Townsh
     assert letter["To"] == "chair@example.cn, clerk@example.cn"
     with post(refuses=True) as office:
         channel.address = office.address
-        keep_channel(channel=channel, by=OPERATOR)
+        save_channel(channel=channel, by=OPERATOR)
         assert "chair@example.cn（收件邮箱不存在，或者对方拒收）" in sent(town).reason
 
 
@@ -216,7 +216,7 @@ def test_nothing_leaves_by_a_channel_that_nobody_turned_on(town: Township, servi
     channel = a_channel(town, Means.WECOM, f"{service.address}/wecom?key={KEY}", is_on=False)
     assert not Channel(township=town).is_on
     assert send_out(notice=Notice(township=town, words=WORDS)) == []
-    try_out(channel=channel, by=OPERATOR)
+    send_test_message(channel=channel, by=OPERATOR)
     assert "试发" in service.taken[0]
 
 
@@ -252,7 +252,7 @@ def test_it_is_tried_three_times_and_again_when_a_person_says_so(
         row.refresh_from_db()
     assert (row.state, row.tries) == (State.FAILED, 3)
     channel.address = f"{service.address}/wecom?key={KEY}"
-    keep_channel(channel=channel, by=OPERATOR)
+    save_channel(channel=channel, by=OPERATOR)
     send_again(delivery=row, by=OPERATOR)
     row.refresh_from_db()
     assert (row.state, row.reason) == (State.SENT, "")
@@ -312,4 +312,4 @@ def test_a_refusal_is_not_recorded_as_sent(town: Township, service: Robots, mark
 
 
 def test_a_robots_rate_limit_is_named() -> None:
-    assert "发得太频繁" in describe_code(ROBOTS, 130101)
+    assert "发得太频繁" in describe_code(ROBOT_ERRORS, 130101)

@@ -6,6 +6,7 @@ from django.db import models
 
 from daibiao.places.models import Home, Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -42,17 +43,15 @@ REGISTER = Register(
     code="G42",
     slug="budgets",
     name="活动经费预算",
-    also=("经费预算", "经费预算表", "代表活动经费预算"),
     model=BudgetLine,
     day="approved_on",
     title="purpose",
-    identity=("approved_on", "purpose", "home"),
     columns=(
         Column(
             field="approved_on",
             heading="批准时间",
             kind=Kind.DATE,
-            also=("批复时间",),
+            aliases=("批复时间",),
             help="预算归入这一天所在的年度",
             required=True,
         ),
@@ -65,7 +64,7 @@ REGISTER = Register(
         Column(
             field="purpose",
             heading="预算项目",
-            also=("预算事项",),
+            aliases=("预算事项",),
             required=True,
             example="代表之家活动经费",
         ),
@@ -73,11 +72,15 @@ REGISTER = Register(
             field="amount",
             heading="预算金额",
             kind=Kind.MONEY,
-            also=("安排金额",),
+            aliases=("安排金额",),
             unit="元",
             required=True,
         ),
         Column(field="basis", heading="预算依据", example="镇人代会批准的年度预算"),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("经费预算", "经费预算表", "代表活动经费预算"),
+        identity=("approved_on", "purpose", "home"),
     ),
 )

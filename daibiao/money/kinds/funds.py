@@ -11,6 +11,7 @@ from django.db.models.functions import Coalesce
 
 from daibiao.places.models import Home, Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row, Standing
 
@@ -90,46 +91,54 @@ REGISTER = Register(
     code="G32",
     slug="funds",
     name="活动经费台账",
-    also=("经费收支台账", "经费台账", "活动经费"),
     model=FundEntry,
     day="entered_on",
     title="text",
-    identity=("entered_on", "text", "income", "expense", "home", "voucher", "standing"),
     derive=FundEntry.settle,
     columns=(
-        Column(field="entered_on", heading="日期", kind=Kind.DATE, also=("时间",), required=True),
+        Column(
+            field="entered_on", heading="日期", kind=Kind.DATE, aliases=("时间",), required=True
+        ),
         Column(
             field="text",
             name_of="matter",
             heading="摘要",
-            also=("事项",),
+            aliases=("事项",),
             required=True,
             example="培训资料印刷费",
         ),
-        Column(field="income", heading="拨入金额", kind=Kind.MONEY, also=("收入",), unit="元"),
-        Column(field="expense", heading="支出金额", kind=Kind.MONEY, also=("支出",), unit="元"),
+        Column(field="income", heading="拨入金额", kind=Kind.MONEY, aliases=("收入",), unit="元"),
+        Column(field="expense", heading="支出金额", kind=Kind.MONEY, aliases=("支出",), unit="元"),
         Column(
             field="balance",
             heading="结余",
             kind=Kind.MONEY,
-            also=("余额",),
+            aliases=("余额",),
             unit="元",
-            counted=True,
-            running=BALANCE,
+            read_only=True,
+            running_total=BALANCE,
         ),
         Column(
-            field="home", named_in="text", heading="使用单位", kind=Kind.HOME, also=("代表之家",)
+            field="home",
+            heading="使用单位",
+            kind=Kind.HOME,
+            aliases=("代表之家",),
+            import_hints=ColumnImportHints(home_named_in="text"),
         ),
         Column(field="voucher", heading="凭证号"),
         Column(
             field="builds_home",
             heading="是否建家投入",
             kind=Kind.YES_NO,
-            also=("是否用于阵地建设",),
-            aside=True,
-            describes=True,
+            aliases=("是否用于阵地建设",),
+            hidden_in_list=True,
             help="新建、修缮、布置代表之家和添置设备的支出，选“是”",
+            import_hints=ColumnImportHints(ignore_if_unreadable=True),
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("经费收支台账", "经费台账", "活动经费"),
+        identity=("entered_on", "text", "income", "expense", "home", "voucher", "standing"),
     ),
 )

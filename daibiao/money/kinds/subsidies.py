@@ -12,8 +12,9 @@ from daibiao.events.models import Event
 from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
-from daibiao.registers.rules import Check, Level, Once
+from daibiao.registers.rules import Check, Level, UniqueRule
 from daibiao.registers.standing import Row
 
 
@@ -87,17 +88,12 @@ class Subsidy(Row):
 
 REGISTER = Register(
     code="G33",
-    product=("amount", "days", "rate"),
-    over=("returned",),
     slug="subsidies",
     name="误工补贴发放表",
-    also=("补贴发放表", "补贴花名册", "务工补贴发放表"),
     model=Subsidy,
     day="paid_on",
     title="deputy__name",
-    identity=("deputy", "paid_on", "occasion", "standing"),
-    signed_for="amount",
-    connect=Subsidy.find_event,
+    link_related=Subsidy.find_event,
     derive=Subsidy.reckon,
     rules=(
         Check(
@@ -110,7 +106,7 @@ REGISTER = Register(
             advice="照发放登记",
             evidence="代表名册：{row.deputy.name}有固定工资收入",
         ),
-        Once(
+        UniqueRule(
             code="told_twice",
             fields=("deputy", "paid_on", "occasion"),
             same=("deputy", "paid_on", "occasion"),
@@ -118,15 +114,30 @@ REGISTER = Register(
         ),
     ),
     columns=(
-        Column(field="deputy", heading="代表姓名", kind=Kind.PERSON, also=("姓名",), required=True),
-        Column(field="occasion", heading="补贴事由", also=("会议名称",), example="参加人代会"),
         Column(
-            field="paid_on", heading="发放时间", kind=Kind.DATE, also=("会议时间",), required=True
+            field="deputy", heading="代表姓名", kind=Kind.PERSON, aliases=("姓名",), required=True
         ),
-        Column(field="days", heading="误工天数", kind=Kind.NUMBER, also=("天数",), unit="天"),
-        Column(field="rate", heading="补贴标准", kind=Kind.MONEY, also=("标准",), unit="元"),
-        Column(field="amount", heading="金额", kind=Kind.MONEY, also=("实发金额",), unit="元"),
-        Column(field="bank_last4", heading="银行卡后四位", also=("账号后四位",), restricted=True),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="occasion", heading="补贴事由", aliases=("会议名称",), example="参加人代会"),
+        Column(
+            field="paid_on",
+            heading="发放时间",
+            kind=Kind.DATE,
+            aliases=("会议时间",),
+            required=True,
+        ),
+        Column(field="days", heading="误工天数", kind=Kind.NUMBER, aliases=("天数",), unit="天"),
+        Column(field="rate", heading="补贴标准", kind=Kind.MONEY, aliases=("标准",), unit="元"),
+        Column(field="amount", heading="金额", kind=Kind.MONEY, aliases=("实发金额",), unit="元"),
+        Column(
+            field="bank_last4", heading="银行卡后四位", aliases=("账号后四位",), restricted=True
+        ),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        product_fields=("amount", "days", "rate"),
+        excluding_facts=("returned",),
+        aliases=("补贴发放表", "补贴花名册", "务工补贴发放表"),
+        identity=("deputy", "paid_on", "occasion", "standing"),
+        signed_amount="amount",
     ),
 )

@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import IO
 
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import clear_unfinished, in_the_making
+from daibiao.lib.whole_file import atomic_file, delete_temporary_files
 
 KIND = "daibiao-backup"
 FORMAT = 1
@@ -86,19 +86,19 @@ class BackupWriter:
 
 
 @contextmanager
-def writing(path: Path, manifest: Manifest) -> Iterator[BackupWriter]:
+def open_writer(path: Path, manifest: Manifest) -> Iterator[BackupWriter]:
     """Yield a writer; the private file gets its name only after it has been verified.
 
     Removes leftovers of interrupted backups. Raises NotABackup if `path` is some other file.
     """
     if path.exists():
         read_manifest(path)  # only an older backup may be replaced
-    clear_unfinished(path.parent)
-    with in_the_making(path) as temporary:
+    delete_temporary_files(path.parent)
+    with atomic_file(path) as temporary:
         with zipfile.ZipFile(temporary, "w", zipfile.ZIP_DEFLATED, compresslevel=6) as zipped:
             yield BackupWriter(zipped, manifest)
             zipped.writestr(MANIFEST, json.dumps(asdict(manifest), ensure_ascii=False, indent=1))
-        with reading(temporary) as written:
+        with open_reader(temporary) as written:
             written.check()
 
 
@@ -138,14 +138,14 @@ class BackupReader:
 
 
 @contextmanager
-def reading(path: Path) -> Iterator[BackupReader]:
+def open_reader(path: Path) -> Iterator[BackupReader]:
     """Yield a reader. Raises NotABackup for an invalid file, OSError for an unreadable one."""
     with path.open("rb") as stream, _open_zip(stream, path) as zipped:
         yield BackupReader(zipped, _parse_manifest(zipped, path))
 
 
 def read_manifest(path: Path) -> Manifest:
-    with reading(path) as backup:
+    with open_reader(path) as backup:
         return backup.manifest
 
 

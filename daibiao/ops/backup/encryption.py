@@ -17,7 +17,7 @@ from django.conf import settings
 
 from daibiao.lib import recovery_code
 from daibiao.lib.refusal import Refused
-from daibiao.lib.sealing import CannotOpen, Key
+from daibiao.lib.sealing import DecryptionFailed, Key
 from daibiao.ops.backup.archive import ENCRYPTED_MAGIC as MAGIC
 from daibiao.ops.backup.archive import NotABackup
 from daibiao.registers.id_keys import reload_key_ring
@@ -46,7 +46,7 @@ def decrypt(source: IO[bytes], key: Key) -> Iterator[bytes]:
     try:
         for position, chunk in _chunks(source, CHUNK_BYTES + TAG_BYTES):
             yield key.open(chunk, header + position)
-    except CannotOpen as error:
+    except DecryptionFailed as error:
         raise NotABackup(DAMAGED) from error
 
 

@@ -16,9 +16,9 @@ from django.utils import timezone
 
 from daibiao import __version__
 from daibiao.configuration import Configuration
-from daibiao.ops.backup.archive import BackupWriter, Manifest, writing
-from daibiao.ops.backup.tables import lines_of, snapshot, tables
-from daibiao.ops.id_key import sealed_upload
+from daibiao.ops.backup.archive import BackupWriter, Manifest, open_writer
+from daibiao.ops.backup.tables import all_models, dump_rows, snapshot
+from daibiao.ops.id_key import encrypt_upload
 
 KEY = "key/secret_key"
 UPLOADS = "uploads"
@@ -27,7 +27,9 @@ MANY = 1000  # minimum row count for a progress line
 Progress = Callable[[str], None]
 
 
-def make(path: Path, progress: Progress = lambda _: None, *, state: Apps = apps) -> Manifest:
+def create_backup(
+    path: Path, progress: Progress = lambda _: None, *, state: Apps = apps
+) -> Manifest:
     """Write a backup to `path`. Pass historical models as `state` before an upgrade.
 
     Raises NotABackup if `path` is some other file, OSError for a full disk.
@@ -36,10 +38,10 @@ def make(path: Path, progress: Progress = lambda _: None, *, state: Apps = apps)
     manifest = Manifest(
         version=__version__, made_at=timezone.now().isoformat(), migrations=newest_migrations()
     )
-    with writing(path, manifest) as backup:
+    with open_writer(path, manifest) as backup:
         with snapshot():
-            for table in tables(state):
-                rows = backup.table(table._meta.db_table, lines_of(table))
+            for table in all_models(state):
+                rows = backup.table(table._meta.db_table, dump_rows(table))
                 if rows >= MANY:
                     progress(f"{table._meta.verbose_name}：{rows} 行")
         _add_uploads(backup, configuration.uploads)
@@ -65,6 +67,6 @@ def _add_uploads(backup: BackupWriter, folder: Path) -> None:
         except FileNotFoundError:
             continue  # deleted since the listing
         with stream:
-            sealed = sealed_upload(path)
+            sealed = encrypt_upload(path)
             member = f"{UPLOADS}/{path.relative_to(folder).as_posix()}"
             backup.file(member, stream if sealed is None else BytesIO(sealed))

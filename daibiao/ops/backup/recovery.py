@@ -15,16 +15,16 @@ from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
 from daibiao.lib.drives import drives
-from daibiao.lib.patience import patiently
+from daibiao.lib.patience import retry_if_locked
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import copy_whole
+from daibiao.lib.whole_file import copy_atomically
 from daibiao.ops.backup import replacing, second_copy
-from daibiao.ops.backup.archive import BackupReader, read_manifest, reading
+from daibiao.ops.backup.archive import BackupReader, open_reader, read_manifest
 from daibiao.ops.backup.encryption import decrypted
 from daibiao.ops.backup.make import KEY
-from daibiao.ops.backup.restore import fill, put_files
-from daibiao.ops.edition import demand_readable
-from daibiao.ops.id_key import settle
+from daibiao.ops.backup.restore import load_tables, restore_files
+from daibiao.ops.edition import require_compatible
+from daibiao.ops.id_key import select_key
 from daibiao.people.models import User
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -34,12 +34,12 @@ DATABASE_SUFFIXES = ("-wal", "-shm", "")
 
 
 @dataclass(frozen=True)
-class Candidate:
+class BackupCandidate:
     path: Path
     made: datetime
 
 
-def candidates() -> list[Candidate]:
+def find_backups() -> list[BackupCandidate]:
     """Return the backups on this computer and on attached drives, newest first."""
     folders: set[Path] = set()
     for root in drives():
@@ -48,26 +48,30 @@ def candidates() -> list[Candidate]:
     return _candidates(folders)
 
 
-def newest_sound() -> Candidate | None:
+def newest_valid_backup() -> BackupCandidate | None:
     """Return this installation's newest backup that reads without a fault."""
     for candidate in _candidates(set()):
-        with suppress(Refused, OSError), decrypted(candidate.path) as plain, reading(plain) as read:
+        with (
+            suppress(Refused, OSError),
+            decrypted(candidate.path) as plain,
+            open_reader(plain) as read,
+        ):
             _verify(read)
             return candidate
     return None
 
 
-def _candidates(folders: set[Path]) -> list[Candidate]:
+def _candidates(folders: set[Path]) -> list[BackupCandidate]:
     found = []
     local = replacing.folder()
     for path in (*local.glob("daibiao-*.backup"), *local.glob("before-upgrade-*.backup")):
         with suppress(Refused, OSError):
             manifest = read_manifest(path)
             if manifest.rows.get(User._meta.db_table):
-                found.append(Candidate(path, datetime.fromisoformat(manifest.made_at)))
+                found.append(BackupCandidate(path, datetime.fromisoformat(manifest.made_at)))
     for folder in filter(None, {*folders, second_copy.locate(second_copy.load())}):
         with suppress(OSError):
-            found += [Candidate(*copy) for copy in second_copy.copies_in(folder).items()]
+            found += [BackupCandidate(*copy) for copy in second_copy.copies_in(folder).items()]
     return sorted(found, key=lambda candidate: candidate.made, reverse=True)
 
 
@@ -76,56 +80,56 @@ def restore_new_computer(path: Path, code: str) -> datetime:
 
     Raises Refused or OSError.
     """
-    with decrypted(path, code) as plain, reading(plain) as backup:
+    with decrypted(path, code) as plain, open_reader(plain) as backup:
         _verify(backup)
         if Township.objects.exists():
-            replacing.make_now()
+            replacing.create_manual_backup()
         _install(backup, path)
         # Check-in codes, login slips and spare second-factor codes derive from this key.
         if KEY in backup.manifest.digests:
             with backup.zip.open(KEY) as key:
-                copy_whole(key, settings.CONFIGURATION.key_file)
+                copy_atomically(key, settings.CONFIGURATION.key_file)
         return datetime.fromisoformat(backup.manifest.made_at)
 
 
-def replace_damaged(candidate: Candidate | None) -> Path:
+def replace_damaged(candidate: BackupCandidate | None) -> Path:
     """Move the SQLite files into a new folder, which is returned, and restore `candidate`.
 
     Keys and uploads stay. Without a candidate no database is left, so the first page will ask for
     a backup. If restoring fails, the damaged files are put back. No server may be running.
     """
     database = Path(settings.CONFIGURATION.database["NAME"])
-    aside = Path(mkdtemp(prefix=f"damaged-{timezone.localdate()}-", dir=database.parent))
-    _move_database(database, aside)
+    damaged_folder = Path(mkdtemp(prefix=f"damaged-{timezone.localdate()}-", dir=database.parent))
+    _move_database(database, damaged_folder)
     try:
         if candidate:
-            with decrypted(candidate.path) as plain, reading(plain) as backup:
+            with decrypted(candidate.path) as plain, open_reader(plain) as backup:
                 _verify(backup)
                 _install(backup, candidate.path)
     except BaseException:
         connections.close_all()
         for suffix in DATABASE_SUFFIXES:
             Path(f"{database}{suffix}").unlink(missing_ok=True)
-        _move_database(aside / database.name, database.parent)
-        aside.rmdir()
+        _move_database(damaged_folder / database.name, database.parent)
+        damaged_folder.rmdir()
         raise
-    return aside
+    return damaged_folder
 
 
 def _move_database(database: Path, folder: Path) -> None:
     connections.close_all()
     for suffix in DATABASE_SUFFIXES:
         if (file := Path(f"{database}{suffix}")).exists():
-            patiently(partial(file.replace, folder / file.name))
+            retry_if_locked(partial(file.replace, folder / file.name))
 
 
 def _verify(backup: BackupReader) -> None:
     backup.check()
-    demand_readable("这份备份", backup.manifest.migrations.items(), MigrationLoader(None))
+    require_compatible("这份备份", backup.manifest.migrations.items(), MigrationLoader(None))
 
 
 def _install(backup: BackupReader, path: Path) -> None:
-    put_files(backup, settings.CONFIGURATION)
-    fill(backup)
-    settle()
+    restore_files(backup, settings.CONFIGURATION)
+    load_tables(backup)
+    select_key()
     replacing.log_use("restore", path, Author.operator())

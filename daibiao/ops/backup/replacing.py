@@ -14,24 +14,24 @@ from django.utils import timezone
 
 from daibiao.audit.actions import Note, note
 from daibiao.ops.backup import shelf
-from daibiao.ops.backup.archive import Manifest, reading
-from daibiao.ops.backup.make import make
-from daibiao.ops.backup.restore import fill, put_files
-from daibiao.ops.edition import demand_readable
-from daibiao.ops.id_key import settle
+from daibiao.ops.backup.archive import Manifest, open_reader
+from daibiao.ops.backup.make import create_backup
+from daibiao.ops.backup.restore import load_tables, restore_files
+from daibiao.ops.edition import require_compatible
+from daibiao.ops.id_key import select_key
 from daibiao.registers.author import Author
 
 FOLDER = "backups"
 MANUAL_NAME = "daibiao-{now:%Y-%m-%d-%H%M%S}.backup"
 # Names of uploaded backups that await confirmation.
-BROUGHT = "brought.backup"
-JOINING = "joining.backup"
+UPLOADED_NAME = "brought.backup"
+MERGE_NAME = "joining.backup"
 MOST = 20
 LOG_TABLE = "ops.Backup"
 
 
 @dataclass(frozen=True)
-class KeptAside:
+class StoredBackup:
     name: str
     made: datetime
     size: int
@@ -44,22 +44,22 @@ def folder() -> Path:
     return path
 
 
-def make_now() -> Path:
+def create_manual_backup() -> Path:
     """Make a manual backup and prune old manual ones. Nightly ones are pruned separately."""
     now = timezone.localtime()
     while (path := folder() / MANUAL_NAME.format(now=now)).exists():  # never overwrite
         now += timedelta(seconds=1)
-    make(path)
+    create_backup(path)
     manual = sorted(p for p in _files() if shelf.day_of(p) is None)
     for old in manual[:-MOST]:
         old.unlink(missing_ok=True)
     return path
 
 
-def kept() -> list[KeptAside]:
+def list_backups() -> list[StoredBackup]:
     """Return the local backups, newest first."""
     backups = [
-        KeptAside(
+        StoredBackup(
             path.name,
             timezone.localtime(datetime.fromtimestamp(path.stat().st_mtime, UTC)),
             path.stat().st_size,
@@ -69,7 +69,7 @@ def kept() -> list[KeptAside]:
     return sorted(backups, key=lambda backup: backup.made, reverse=True)
 
 
-def named(name: str) -> Path | None:
+def find_backup(name: str) -> Path | None:
     """Return the local backup of that name, or None. No other path can be reached."""
     return next((path for path in _files() if path.name == name), None)
 
@@ -83,19 +83,19 @@ def replace_with(path: Path) -> tuple[Manifest, Path]:
 
     Current uploads are kept. On NotABackup or OSError the data is unchanged.
     """
-    with reading(path) as backup:
+    with open_reader(path) as backup:
         backup.check()
-        demand_readable("这份备份", backup.manifest.migrations.items(), MigrationLoader(None))
-        before = make_now()
-        put_files(backup, settings.CONFIGURATION)
+        require_compatible("这份备份", backup.manifest.migrations.items(), MigrationLoader(None))
+        before = create_manual_backup()
+        restore_files(backup, settings.CONFIGURATION)
         try:
-            fill(backup)
+            load_tables(backup)
         finally:
-            settle()
+            select_key()
         return backup.manifest, before
 
 
-def bring(chunks: Iterator[bytes], name: str = BROUGHT) -> Path:
+def save_upload(chunks: Iterator[bytes], name: str = UPLOADED_NAME) -> Path:
     """Save an uploaded backup in the backup folder and return its path."""
     path = folder() / name
     with path.open("wb") as file:
@@ -104,7 +104,7 @@ def bring(chunks: Iterator[bytes], name: str = BROUGHT) -> Path:
     return path
 
 
-def room() -> int:
+def free_bytes() -> int:
     """Return the free bytes in the backup folder."""
     return shutil.disk_usage(folder()).free
 

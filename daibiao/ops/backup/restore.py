@@ -16,21 +16,21 @@ from django.db.migrations.loader import MigrationLoader
 from daibiao.audit.queries import first_broken, head_matches
 from daibiao.configuration import Configuration
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import copy_whole, in_the_making
-from daibiao.ops.backup.archive import BackupReader, Manifest, NotABackup, reading
+from daibiao.lib.whole_file import atomic_file, copy_atomically
+from daibiao.ops.backup.archive import BackupReader, Manifest, NotABackup, open_reader
 from daibiao.ops.backup.make import KEY, MANY, UPLOADS
-from daibiao.ops.backup.tables import Table, empty_all, load, set_counters, tables
+from daibiao.ops.backup.tables import Table, all_models, delete_all_rows, load, reset_sequences
 from daibiao.ops.backup.unfinished import (
     HALF_IN_POSTGRESQL,
-    Unfinished,
-    begin,
-    end,
+    RestoreInterrupted,
+    clear_marker,
     is_unfinished,
+    set_marker,
 )
-from daibiao.ops.edition import demand_readable
-from daibiao.ops.id_key import open_uploads, settle
+from daibiao.ops.edition import require_compatible
+from daibiao.ops.id_key import decrypt_uploads, select_key
 from daibiao.ops.tables import (
-    all_or_nothing,
+    atomic_schema_change,
     drop_tables,
     make_tables,
     make_tables_of,
@@ -52,29 +52,29 @@ class NotEmpty(Refused):
 def restore(path: Path, progress: Progress = lambda _: None) -> Manifest:
     """Restore the backup. On NotABackup, NotEmpty or OSError the data folder is unchanged."""
     configuration: Configuration = settings.CONFIGURATION
-    with reading(path) as backup:
+    with open_reader(path) as backup:
         progress("检查备份是否完整……")
         backup.check()
         steps = backup.manifest.migrations.items()
-        demand_readable("这份备份", steps, MigrationLoader(None))
+        require_compatible("这份备份", steps, MigrationLoader(None))
         if is_unfinished(configuration):
             _clear_interrupted(configuration)
-        demand_empty(configuration)
+        require_empty(configuration)
         database_existed = _database_file(configuration).exists()
-        begin(configuration)
+        set_marker(configuration)
         try:
-            fill(backup, progress)
-            put_files(backup, configuration)
-            settle()
+            load_tables(backup, progress)
+            restore_files(backup, configuration)
+            select_key()
         except BaseException:
             _clear(configuration, was_there=database_existed)
             raise
         finally:
-            end(configuration)
+            clear_marker(configuration)
     return backup.manifest
 
 
-def demand_empty(configuration: Configuration) -> None:
+def require_empty(configuration: Configuration) -> None:
     """Raise NotEmpty if there are uploads, townships or accounts."""
     if any(path.is_file() for path in configuration.uploads.rglob("*")):
         raise NotEmpty(f"{configuration.uploads} 里已经有文件。请恢复到一个空的 DAIBIAO_DATA。")
@@ -89,21 +89,21 @@ def demand_empty(configuration: Configuration) -> None:
             )
 
 
-def fill(backup: BackupReader, progress: Progress = lambda _: None) -> None:
+def load_tables(backup: BackupReader, progress: Progress = lambda _: None) -> None:
     """Atomically replace all tables with the backup's, then migrate them."""
     configuration: Configuration = settings.CONFIGURATION
     configuration.data.mkdir(parents=True, exist_ok=True, mode=0o700)
-    with all_or_nothing():
+    with atomic_schema_change():
         drop_tables()
         state = _create_backup_schema(backup.manifest)
         if not any(sealed_columns(state)):
             ensure_key()  # the migrations that follow seal the numbers of an older backup
-        models = tables(state)
-        empty_all(models)
+        models = all_models(state)
+        delete_all_rows(models)
         for table in models:
             if table._meta.db_table in backup.manifest.rows:
                 _load(backup, table, progress)
-        set_counters(models)
+        reset_sequences(models)
         if first_broken() is not None or not head_matches():
             raise NotABackup("备份里的操作记录接不上，可能被改动过，没有恢复任何内容。")
         migrate(_leaf_migrations())
@@ -137,7 +137,7 @@ def _leaf_migrations() -> list[tuple[str, str]]:
     return list(MigrationLoader(None).graph.leaf_nodes())
 
 
-def put_files(backup: BackupReader, configuration: Configuration) -> None:
+def restore_files(backup: BackupReader, configuration: Configuration) -> None:
     configuration.uploads.mkdir(parents=True, exist_ok=True, mode=0o700)
     for name in backup.files(UPLOADS):
         inside = PurePosixPath(name).relative_to(UPLOADS)
@@ -146,11 +146,11 @@ def put_files(backup: BackupReader, configuration: Configuration) -> None:
         target = configuration.uploads.joinpath(*inside.parts)
         target.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         with backup.zip.open(name) as source:
-            copy_whole(source, target)
-    open_uploads()
+            copy_atomically(source, target)
+    decrypt_uploads()
     # a key of the environment, or one that `init` has made, is kept
     if KEY in backup.manifest.digests and not configuration.key_file.exists():
-        with in_the_making(configuration.key_file) as made, backup.zip.open(KEY) as source:
+        with atomic_file(configuration.key_file) as made, backup.zip.open(KEY) as source:
             made.write_bytes(source.read())
 
 
@@ -161,7 +161,7 @@ def _database_file(configuration: Configuration) -> Path:
 def _clear_interrupted(configuration: Configuration) -> None:
     """Remove what a restore left behind that was killed; the folder was empty before it."""
     if connection.vendor != "sqlite" and connection.introspection.table_names():
-        raise Unfinished(HALF_IN_POSTGRESQL)
+        raise RestoreInterrupted(HALF_IN_POSTGRESQL)
     _clear(configuration, was_there=False)
 
 

@@ -14,15 +14,15 @@ from django.conf import settings
 from django.utils import timezone
 
 from daibiao.audit.actions import Note, note
-from daibiao.lib.alone import alone
+from daibiao.lib.alone import exclusive_lock
 from daibiao.lib.drives import drives, is_folder, on_same_disk
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sealing import Key
-from daibiao.lib.whole_file import clear_unfinished, in_the_making
+from daibiao.lib.whole_file import atomic_file, delete_temporary_files
 from daibiao.ops.backup import replacing, shelf
-from daibiao.ops.backup.archive import NotABackup, read_manifest, reading
+from daibiao.ops.backup.archive import NotABackup, open_reader, read_manifest
 from daibiao.ops.backup.encryption import decrypt, encrypt
-from daibiao.ops.sentences import sentence
+from daibiao.ops.sentences import describe_error
 from daibiao.ops.state_files import read_state, write_state
 from daibiao.people.models import User
 from daibiao.registers.author import Author
@@ -67,7 +67,7 @@ def off_disk_age() -> int | None:
     days = [timezone.localdate(state.made)] if state.made and not state.same_disk else []
     with suppress(OSError):
         if (nightly := shelf.folder()) and not on_same_disk(nightly, settings.CONFIGURATION.data):
-            days += shelf.shelved()
+            days += shelf.backups_by_day()
     return max(0, (timezone.localdate() - max(days)).days) if days else None
 
 
@@ -80,7 +80,7 @@ def suggested_places() -> list[Path]:
     return [root for root in drives() if not on_same_disk(root, settings.CONFIGURATION.data)]
 
 
-def choose(place: Path, by: Author) -> CopyState:
+def set_destination(place: Path, by: Author) -> CopyState:
     """Copy a fresh backup into `place`, and use it from now on if that works.
 
     Raises Refused or OSError; then the former place stays in use.
@@ -94,16 +94,16 @@ def choose(place: Path, by: Author) -> CopyState:
     # The key's mark keeps apart the offices that use one share.
     folder = parent / f"{FOLDER_PREFIX}{_key().mark}"
     folder.mkdir(exist_ok=True)
-    with alone(data / LOCK_FILE, LOCK_SECONDS):
-        state = _copy(replacing.make_now(), folder)
+    with exclusive_lock(data / LOCK_FILE, LOCK_SECONDS):
+        state = _copy(replacing.create_manual_backup(), folder)
         write_state(STATE_FILE, state)
     _log(state.folder, by)
     return state
 
 
-def stop(by: Author) -> None:
+def disable(by: Author) -> None:
     """Stop copying; the copies stay where they are."""
-    with alone(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS):
+    with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS):
         write_state(STATE_FILE, CopyState())
     _log("", by)
 
@@ -112,7 +112,7 @@ def synchronize() -> CopyState:
     """Copy the newest backup unless it is there. A failure is recorded, not raised."""
     if not load().folder:
         return CopyState()
-    with alone(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS) as is_mine:
+    with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS) as is_mine:
         state = load()
         if not is_mine:
             return replace(state, problem="上一份还在复制，这一份随后补存。")
@@ -122,7 +122,7 @@ def synchronize() -> CopyState:
             elif source := _newest_backup():
                 state = _copy(source, folder)
         except (Refused, OSError) as error:
-            state = replace(state, problem=sentence(error))
+            state = replace(state, problem=describe_error(error))
         if state != load():
             write_state(STATE_FILE, state)
         return state
@@ -155,7 +155,7 @@ def copies_in(folder: Path) -> dict[Path, datetime]:
 
 def _newest_backup() -> Path | None:
     """Skip those of an installation that waits to be restored: they would pass for the latest."""
-    paths = (replacing.folder() / backup.name for backup in replacing.kept())
+    paths = (replacing.folder() / backup.name for backup in replacing.list_backups())
     return next((p for p in paths if read_manifest(p).rows.get(User._meta.db_table)), None)
 
 
@@ -170,11 +170,11 @@ def _copy(source: Path, folder: Path) -> CopyState:
     target = folder / timezone.localtime(datetime.fromisoformat(made_at)).strftime(FILE_NAME)
     if not target.exists() or load().made_at != made_at:
         key = _key()
-        with reading(source) as backup:
+        with open_reader(source) as backup:
             backup.check()
-        clear_unfinished(folder)
+        delete_temporary_files(folder)
         _make_room(folder, source.stat().st_size + SPARE_BYTES)
-        with in_the_making(target) as partial:
+        with atomic_file(target) as partial:
             _write_and_verify(source, partial, key)
         _thin_out(folder, target)
     return CopyState(str(folder), made_at, on_same_disk(folder, settings.CONFIGURATION.data))
@@ -213,8 +213,12 @@ def _thin_out(folder: Path, newest: Path) -> None:
     """Keep the last copy of each day that the nightly backups would keep."""
     copies = copies_in(folder)
     by_day = {made.date(): path for path, made in reversed(copies.items())}
-    kept = {newest, *list(copies)[:MIN_COPIES], *(by_day[day] for day in shelf.kept(by_day))}
-    for path in copies.keys() - kept:
+    retained = {
+        newest,
+        *list(copies)[:MIN_COPIES],
+        *(by_day[day] for day in shelf.retained_days(by_day)),
+    }
+    for path in copies.keys() - retained:
         path.unlink(missing_ok=True)
 
 

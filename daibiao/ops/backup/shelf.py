@@ -11,7 +11,7 @@ from django.conf import settings
 from django.utils import timezone
 
 from daibiao.audit.queries import first_written
-from daibiao.ops.backup.make import LAST, make
+from daibiao.ops.backup.make import LAST, create_backup
 
 NAME = "daibiao-{day:%Y-%m-%d}.backup"
 # the last seven days, of the last five weeks one each, of the last twelve months one each
@@ -23,11 +23,11 @@ GRACE_PERIOD = timedelta(days=2)
 
 def folder() -> Path | None:
     """Return the folder, or None if nightly backups are off (DAIBIAO_BACKUPS=0)."""
-    shelf: Path | None = settings.CONFIGURATION.backups
-    return shelf
+    backup_folder: Path | None = settings.CONFIGURATION.backups
+    return backup_folder
 
 
-def shelved() -> dict[date, Path]:
+def backups_by_day() -> dict[date, Path]:
     """The nightly backups by their day, newest first."""
     where = folder()
     by_day = {
@@ -46,19 +46,21 @@ def day_of(path: Path) -> date | None:
 
 
 def newest() -> Path | None:
-    return next(iter(shelved().values()), None)
+    return next(iter(backups_by_day().values()), None)
 
 
 def last_made() -> datetime | None:
     """Return the time of the last good backup of any kind, or None."""
-    times = [datetime.fromtimestamp(path.stat().st_mtime, UTC) for path in shelved().values()]
+    times = [
+        datetime.fromtimestamp(path.stat().st_mtime, UTC) for path in backups_by_day().values()
+    ]
     with suppress(OSError, ValueError):
         noted = (settings.CONFIGURATION.data / LAST).read_text(encoding="utf-8").strip()
         times.append(datetime.fromisoformat(noted))
     return timezone.localtime(max(times)) if times else None
 
 
-def days_without() -> int:
+def days_since_backup() -> int:
     """Whole days since the last good backup, or since the first entry; 0 up to two days.
 
     An office that has switched nightly backups off sees to them itself.
@@ -70,27 +72,27 @@ def days_without() -> int:
     return age.days if age > GRACE_PERIOD else 0
 
 
-def shelve(day: date) -> Path | None:
+def create_daily_backup(day: date) -> Path | None:
     """Make the backup of that day unless it is there; None where it was not needed or wanted."""
     where = folder()
-    if where is None or day in shelved():
+    if where is None or day in backups_by_day():
         return None
     where.mkdir(parents=True, exist_ok=True, mode=0o700)
     path = where / NAME.format(day=day)
-    make(path)
+    create_backup(path)
     return path
 
 
-def thin_out() -> list[Path]:
+def prune() -> list[Path]:
     """Remove what is neither among the last days nor the first of a kept week or month."""
-    backups = shelved()
-    expired = [path for day, path in backups.items() if day not in kept(backups)]
+    backups = backups_by_day()
+    expired = [path for day, path in backups.items() if day not in retained_days(backups)]
     for path in expired:
         path.unlink(missing_ok=True)
     return expired
 
 
-def kept(days: Iterable[date]) -> set[date]:
+def retained_days(days: Iterable[date]) -> set[date]:
     """Return the days whose backups are retained, always including the newest."""
     newest_first = sorted(days, reverse=True)
     weeks = _first_of_each(newest_first, lambda day: day.isocalendar()[:2])

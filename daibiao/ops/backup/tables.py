@@ -27,7 +27,7 @@ BATCH_SIZE = 500
 Table = type[Model]
 
 
-def tables(state: Apps = apps) -> list[Table]:
+def all_models(state: Apps = apps) -> list[Table]:
     """Return all models, including link tables, sorted by table name. `state` may be historical."""
     known = {
         model._meta.db_table: model
@@ -61,7 +61,7 @@ def columns_of(table: Table) -> list[Field[Any, Any]]:
     return list(table._meta.concrete_fields)
 
 
-def lines_of(table: Table) -> Iterator[bytes]:
+def dump_rows(table: Table) -> Iterator[bytes]:
     """One JSON list per row; the first line names the columns. What is sealed stays sealed."""
     fields = columns_of(table)
     yield _line([field.column for field in fields])
@@ -129,14 +129,14 @@ def _decode_value(field: Field[Any, Any], value: Any) -> Any:
     return field.to_python(value)
 
 
-def empty_all(all_tables: Iterable[Table]) -> None:
+def delete_all_rows(all_tables: Iterable[Table]) -> None:
     """Delete the rows that migrations seeded; the backup has its own."""
     with connection.cursor() as cursor:
         for table in all_tables:
             cursor.execute(f"DELETE FROM {connection.ops.quote_name(table._meta.db_table)}")  # noqa: S608 - a name of our own
 
 
-def set_counters(all_tables: Iterable[Table]) -> None:
+def reset_sequences(all_tables: Iterable[Table]) -> None:
     """Advance each sequence past the restored primary keys."""
     if connection.vendor != "postgresql":
         return  # SQLite raises its counters with every insert

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from daibiao.configuration import Configuration
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import write_whole
+from daibiao.lib.whole_file import write_atomically
 
 MARK = "restoring"
 INTERRUPTED_MESSAGE = (
@@ -18,7 +18,7 @@ HALF_IN_POSTGRESQL = (
 )
 
 
-class Unfinished(Refused):
+class RestoreInterrupted(Refused):
     """The data is only partly restored."""
 
 
@@ -26,12 +26,12 @@ def _mark(configuration: Configuration) -> Path:
     return configuration.data / MARK
 
 
-def begin(configuration: Configuration) -> None:
+def set_marker(configuration: Configuration) -> None:
     configuration.data.mkdir(parents=True, exist_ok=True, mode=0o700)
-    write_whole(_mark(configuration), b"")
+    write_atomically(_mark(configuration), b"")
 
 
-def end(configuration: Configuration) -> None:
+def clear_marker(configuration: Configuration) -> None:
     _mark(configuration).unlink(missing_ok=True)
 
 
@@ -39,7 +39,7 @@ def is_unfinished(configuration: Configuration) -> bool:
     return _mark(configuration).exists()
 
 
-def demand_finished(configuration: Configuration) -> None:
+def require_finished(configuration: Configuration) -> None:
     """Raises Unfinished."""
     if is_unfinished(configuration):
-        raise Unfinished(INTERRUPTED_MESSAGE.format(data=configuration.data))
+        raise RestoreInterrupted(INTERRUPTED_MESSAGE.format(data=configuration.data))

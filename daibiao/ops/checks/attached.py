@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from daibiao.files.models import Attachment
-from daibiao.files.store import is_whole
+from daibiao.files.store import is_intact
 
 
-def problems() -> Iterator[str]:
+def check_attachments() -> Iterator[str]:
     checked: dict[str, bool] = {}
     rows = Attachment.objects.select_related("township").order_by("digest", "pk")
     for file in rows.iterator():
         if file.digest not in checked:
-            checked = {file.digest: is_whole(file.digest)}  # in order: only the last need be known
+            checked = {file.digest: is_intact(file.digest)}  # in order: only the last need be known
         if not checked[file.digest]:
             yield (
                 f"{file.township}的“{file.name}”丢失或损坏（{file.table} 第{file.row}号）。"

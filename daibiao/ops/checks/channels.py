@@ -8,7 +8,7 @@ from daibiao.messages.addresses import is_internal_address
 from daibiao.messages.models import Channel
 
 
-def problems() -> Iterator[str]:
+def check_channels() -> Iterator[str]:
     for channel in Channel.objects.filter(is_on=True).select_related("township"):
         if is_internal_address(channel.address):
             yield (

@@ -6,11 +6,11 @@ from collections.abc import Iterator
 
 from django.db import IntegrityError, connection
 
-from daibiao.ops.integrity import SOUND
+from daibiao.ops.integrity import INTEGRITY_OK
 from daibiao.ops.sentences import DAMAGED, one_line
 
 
-def problems() -> Iterator[str]:
+def check_integrity() -> Iterator[str]:
     if damage := _first_integrity_error():
         yield f"{DAMAGED}（{damage}）"
         return
@@ -27,4 +27,4 @@ def _first_integrity_error() -> str:
     with connection.cursor() as cursor:
         cursor.execute("PRAGMA integrity_check(1)")
         (answer,) = cursor.fetchone()
-    return "" if answer == SOUND else one_line(answer)
+    return "" if answer == INTEGRITY_OK else one_line(answer)

@@ -7,14 +7,14 @@ from collections.abc import Iterator
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.figure import Kind
-from daibiao.figures.rows import recount_rows, rows_behind
+from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.lib.periods import Period
 from daibiao.places.models import ReportYear, Township
 
 NUMERIC_FIGURES = tuple(figure for figure in FIGURES if figure.kind is not Kind.NAME)
 
 
-def problems() -> Iterator[str]:
+def check_figures() -> Iterator[str]:
     for year in ReportYear.objects.select_related("township").order_by("township", "year"):
         yield from _check_year(year)
 
@@ -25,7 +25,7 @@ def _check_year(year: ReportYear) -> Iterator[str]:
     counts = count(town, period, NUMERIC_FIGURES)
     for figure in NUMERIC_FIGURES:
         counted = counts[figure.code]
-        recounted = recount_rows(figure, rows_behind(figure, town, period))
+        recounted = recount_rows(figure, list_counted_rows(figure, town, period))
         number = counted.of_rows
         if recounted != number:
             yield f"{year}“{figure.name}”是 {number}，逐行加起来是 {recounted}。请告诉维护人员。"

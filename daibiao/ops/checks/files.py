@@ -20,7 +20,7 @@ GROUP_AND_OTHER_BITS = stat.S_IRWXG | stat.S_IRWXO
 HAS_MODES = os.name == "posix"  # elsewhere the bits say nothing of who may read
 
 
-def problems() -> Iterator[str]:
+def check_files() -> Iterator[str]:
     configuration: Configuration = settings.CONFIGURATION
     for folder in (configuration.data, configuration.uploads):
         yield from _check_folder(folder)
@@ -47,12 +47,12 @@ def _is_open_to_others(path: Path) -> bool:
 
 
 def _check_workbooks() -> Iterator[str]:
-    for book in BookBytes.objects.iterator(chunk_size=1):
-        if not book.content:
+    for workbook in BookBytes.objects.iterator(chunk_size=1):
+        if not workbook.content:
             continue  # the key is missing, which the `id_key` check reports
         try:
-            content = zlib.decompress(bytes(book.content))
+            content = zlib.decompress(bytes(workbook.content))
         except zlib.error:
             content = b""
-        if hashlib.sha256(content).hexdigest() != book.digest:
-            yield f"留存的台账 {book} 已经损坏。请把那本台账再导入一次。"
+        if hashlib.sha256(content).hexdigest() != workbook.digest:
+            yield f"留存的台账 {workbook} 已经损坏。请把那本台账再导入一次。"

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.ops.id_key import state
+from daibiao.ops.id_key import key_state
 
 WHERE = "在“设置—恢复码”里，或者运行 daibiao key"
 
 
-def problems() -> Iterator[str]:
-    key = state()
+def check_id_key() -> Iterator[str]:
+    key = key_state()
     if key.closed:
         yield f"{key.closed}个身份证号打不开。请录入恢复码：{WHERE} --enter。"
     elif not key.is_here:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from daibiao.exchange.importing.interrupted import describe_incomplete, incomplete_batches
 
 
-def problems() -> Iterator[str]:
+def check_interrupted_imports() -> Iterator[str]:
     """Yield one message for each batch that has to be imported again."""
     for batch in incomplete_batches():
         if message := describe_incomplete(batch):

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from daibiao.exchange.recovery.finding import find_overwrites
 
 
-def problems() -> Iterator[str]:
+def check_overwritten_records() -> Iterator[str]:
     """Yield one message for each overwritten record, with the commands that settle it."""
     for found in find_overwrites():
         note = found.note

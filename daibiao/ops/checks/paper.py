@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from daibiao.documents.pdf import NoChineseFont, available_families, system_fonts
 
 
-def problems() -> Iterator[str]:
+def check_pdf_font() -> Iterator[str]:
     try:
         available_families(system_fonts())
     except NoChineseFont as error:

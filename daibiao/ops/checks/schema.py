@@ -6,13 +6,13 @@ from collections.abc import Iterator
 
 from django.db import connection
 
-from daibiao.ops.backup.tables import columns_of, tables
+from daibiao.ops.backup.tables import all_models, columns_of
 
 
-def problems() -> Iterator[str]:
+def check_schema() -> Iterator[str]:
     with connection.cursor() as cursor:
         table_names = set(connection.introspection.table_names(cursor))
-        for table in tables():
+        for table in all_models():
             name = table._meta.db_table
             if name not in table_names:
                 yield f"缺少表 {name}。请从备份恢复。"

@@ -5,32 +5,32 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from daibiao.ops.backup import second_copy, shelf
-from daibiao.ops.backup.archive import NotABackup, reading
+from daibiao.ops.backup.archive import NotABackup, open_reader
 
 
-def unreadable() -> Iterator[str]:
+def check_newest_backup() -> Iterator[str]:
     """Yield a message if the newest nightly backup fails verification."""
     path = shelf.newest()
     if path is None:
         return
     try:
-        with reading(path) as backup:
+        with open_reader(path) as backup:
             backup.check()
     except (NotABackup, OSError):
         yield f"最近一份备份 {path} 已经损坏。请运行 daibiao backup 另做一份，并检查那块盘。"
 
 
-def problems() -> Iterator[str]:
+def check_backup_age() -> Iterator[str]:
     if shelf.folder() is None:
         return
     last = shelf.last_made()
     if last is None:
         yield "还没有备份。请把 daibiao tick 加进定时任务，或者运行 daibiao backup 文件名。"
-    elif shelf.days_without():
+    elif shelf.days_since_backup():
         yield f"最近一次备份在 {last:%Y-%m-%d}。请检查定时任务里的 daibiao tick。"
 
 
-def second_copy_problems() -> Iterator[str]:
+def check_second_copy() -> Iterator[str]:
     if shelf.folder() is None:
         return
     age = second_copy.off_disk_age()

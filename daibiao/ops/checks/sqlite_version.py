@@ -16,7 +16,7 @@ def is_affected(version: tuple[int, int, int]) -> bool:
     return version < FIXED_IN and not has_backport
 
 
-def problems() -> Iterator[str]:
+def check_sqlite_version() -> Iterator[str]:
     if connection.vendor == "sqlite" and is_affected(sqlite3.sqlite_version_info):
         yield (
             f"SQLite {sqlite3.sqlite_version} 在几个进程同时写入时，极少数情况下会损坏数据库"

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from daibiao.registers.search import compare
 
 
-def problems() -> Iterator[str]:
+def check_search_index() -> Iterator[str]:
     comparison = compare()
     if comparison.missing or comparison.surplus:
         yield (

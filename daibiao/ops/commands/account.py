@@ -8,10 +8,10 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from daibiao.lib.refusal import Refused
-from daibiao.ops.output import answer, say
-from daibiao.people.actions import demand_new_password, grant, open_account
+from daibiao.ops.output import print_json, print_line
+from daibiao.people.actions import grant, open_account, require_password_change
 from daibiao.people.models import Identity, Role, User
-from daibiao.people.passwords import first_password
+from daibiao.people.passwords import generate_password
 from daibiao.places.models import County, Township
 from daibiao.registers.author import Author
 
@@ -39,16 +39,16 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(args: argparse.Namespace) -> int:
     role = Role(args.role)
     identity = Identity(role=role, township=_find_town(args, role), county=_find_county(args, role))
-    password = first_password()
+    password = generate_password()
     identity.user = _create_user(args.login, password, args.name)
     grant(identity=identity, by=Author.operator())
-    demand_new_password(user=identity.user, by=Author.operator())
+    require_password_change(user=identity.user, by=Author.operator())
     if args.json:
-        answer({"login": args.login, "password": password, "role": role.value})
+        print_json({"login": args.login, "password": password, "role": role.value})
         return 0
-    say(f"已开通账号 {args.login}：{identity}。")
-    say(f"一次性密码：{password}")
-    say("密码只显示这一次，请当面交给本人，登录后改成自己的。")
+    print_line(f"已开通账号 {args.login}：{identity}。")
+    print_line(f"一次性密码：{password}")
+    print_line("密码只显示这一次，请当面交给本人，登录后改成自己的。")
     return 0
 
 
@@ -59,7 +59,7 @@ def _create_user(login: str, password: str, name: str) -> User:
         user = open_account(login=login, password=password, name=name, by=Author.operator())
     except ValidationError as error:
         raise NoAccount(f"账号“{login}”不能用：{error.messages[0]}") from error
-    return demand_new_password(user=user, by=Author.operator())
+    return require_password_change(user=user, by=Author.operator())
 
 
 def _find_town(args: argparse.Namespace, role: Role) -> Township | None:

@@ -10,10 +10,10 @@ from django.utils import timezone
 
 from daibiao.documents.boards import SIZES, write
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import write_whole
+from daibiao.lib.whole_file import write_atomically
 from daibiao.ops.network import Reach, reach_of, site_address
-from daibiao.ops.output import progress, say
-from daibiao.ops.town import town_of
+from daibiao.ops.output import print_line, progress
+from daibiao.ops.town import find_town
 from daibiao.registers.author import Author
 from daibiao.walls.actions import print_board
 from daibiao.walls.queries import home_named
@@ -29,7 +29,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    town = town_of(args.town)
+    town = find_town(args.town)
     home = home_named(town, args.home)
     if args.out.suffix.lower() != ".pdf":
         raise Refused(f"展板只能写成 PDF，请把 {args.out.name} 改成 .pdf 结尾。")
@@ -39,10 +39,10 @@ def run(args: argparse.Namespace) -> int:
     site = site_address()
     with transaction.atomic():  # roll back the print record if writing the file fails
         printed = print_board(home=home, on=day, site=site, by=Author.operator())
-        write_whole(args.out, write(printed.board, SIZES[args.size]))
+        write_atomically(args.out, write(printed.board, SIZES[args.size]))
     if not site:
         progress("手机打不开本系统，展板没有印二维码。请设“设置 › 访问范围”或 DAIBIAO_ADDRESS。")
     elif reach_of(site) is Reach.OFFICE:
         progress(f"二维码指向 {site}，只在办公室网络里能打开。")
-    say(f"已写好：{args.out}，{home}展板第{printed.row.edition}版。")
+    print_line(f"已写好：{args.out}，{home}展板第{printed.row.edition}版。")
     return 0

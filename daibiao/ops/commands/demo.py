@@ -6,39 +6,41 @@ import argparse
 
 from django.utils import timezone
 
-from daibiao.demo.county import MOST_TOWNS, MOST_YEARS, WishedCounty, tell
-from daibiao.demo.told import description, is_taken, is_told
+from daibiao.demo.county import MAX_TOWNS, MAX_YEARS, DemoOptions, generate_county
+from daibiao.demo.told import describe_demo, is_demo_installed, is_taken
 from daibiao.lib.refusal import Refused
-from daibiao.ops.output import answer, progress, say
-from daibiao.ops.town import day
+from daibiao.ops.output import print_json, print_line, progress
+from daibiao.ops.town import parse_day
 
 
-class Taken(Refused):
+class DemoConflict(Refused):
     """The story town's code is in use."""
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    defaults = WishedCounty()
+    defaults = DemoOptions()
     parser.add_argument("--towns", type=int, default=defaults.towns, metavar="N", help="几个乡镇")
     parser.add_argument("--years", type=int, default=defaults.years, metavar="Y", help="几年的台账")
     parser.add_argument("--seed", type=int, default=defaults.seed, metavar="S", help="随机数种子")
     parser.add_argument(
-        "--as-of", type=day, metavar="DATE", help="故事讲到哪一天，默认今天；如 2025-11-20"
+        "--as-of", type=parse_day, metavar="DATE", help="故事讲到哪一天，默认今天；如 2025-11-20"
     )
     parser.add_argument("--json", action="store_true", help="输出一个 JSON 文档")
 
 
 def run(args: argparse.Namespace) -> int:
-    _check_range("--towns", args.towns, MOST_TOWNS)
-    _check_range("--years", args.years, MOST_YEARS)
+    _check_range("--towns", args.towns, MAX_TOWNS)
+    _check_range("--years", args.years, MAX_YEARS)
     if is_taken():
-        raise Taken("代码 qingshan 已经是别的乡镇在用，演示县没有装入。请换一个 DAIBIAO_DATA。")
-    if is_told():
+        raise DemoConflict(
+            "代码 qingshan 已经是别的乡镇在用，演示县没有装入。请换一个 DAIBIAO_DATA。"
+        )
+    if is_demo_installed():
         progress("演示县已经装好，没有改动。")
     else:
         today = args.as_of or timezone.localdate()
-        tell(
-            WishedCounty(towns=args.towns, years=args.years, seed=args.seed, as_of=today), progress
+        generate_county(
+            DemoOptions(towns=args.towns, years=args.years, seed=args.seed, as_of=today), progress
         )
     _show(as_json=args.json)
     return 0
@@ -50,12 +52,12 @@ def _check_range(option: str, number: int, maximum: int) -> None:
 
 
 def _show(*, as_json: bool) -> None:
-    described = description()
+    described = describe_demo()
     if as_json:
-        answer(described)
+        print_json(described)
         return
-    say("演示账号（密码只用于演示）：")
+    print_line("演示账号（密码只用于演示）：")
     for account in described["accounts"]:
-        say(f"  {account['login']}  {account['password']}  {account['name']}")
-    say(f"页面：{'  '.join(described['addresses'].values())}")
-    say(f"青山镇各代表之家的门牌码：{'  '.join(described['tokens'])}")
+        print_line(f"  {account['login']}  {account['password']}  {account['name']}")
+    print_line(f"页面：{'  '.join(described['addresses'].values())}")
+    print_line(f"青山镇各代表之家的门牌码：{'  '.join(described['tokens'])}")

@@ -10,12 +10,12 @@ from django.db import DatabaseError
 from daibiao.exchange.recovery.finding import find_overwrites
 from daibiao.exchange.recovery.restoring import dismiss, restore
 from daibiao.ops.checks import CHECKS, Check
-from daibiao.ops.output import answer, progress, say
-from daibiao.ops.sentences import sentence
+from daibiao.ops.output import print_json, print_line, progress
+from daibiao.ops.sentences import describe_error
 from daibiao.registers import search
 from daibiao.registers.author import Author
 
-UNSOUND = 1
+EXIT_PROBLEMS = 1
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -44,18 +44,20 @@ def run(args: argparse.Namespace) -> int:
     results = []
     for check in CHECKS:
         progress(f"检查{check.name}……")
-        problems = list(problems_of(check))
+        problems = list(run_check(check))
         sound = not problems or check.advises
         results.append({"code": check.code, "name": check.name, "ok": sound, "problems": problems})
     is_sound = all(report["ok"] for report in results)
     if args.json:
-        answer({"ok": is_sound, "checks": results})
+        print_json({"ok": is_sound, "checks": results})
     else:
         for check, result in zip(CHECKS, results, strict=True):
-            say(f"{_mark(sound=bool(result['ok']), advises=bool(result['problems']))} {check.name}")
+            print_line(
+                f"{_mark(sound=bool(result['ok']), advises=bool(result['problems']))} {check.name}"
+            )
             for problem in result["problems"] if isinstance(result["problems"], list) else ():
-                say(f"    {problem}")
-    return 0 if is_sound else UNSOUND
+                print_line(f"    {problem}")
+    return 0 if is_sound else EXIT_PROBLEMS
 
 
 def _review_overwrites(to_restore: list[int] | None, to_dismiss: list[int] | None) -> None:
@@ -72,12 +74,12 @@ def _review_overwrites(to_restore: list[int] | None, to_dismiss: list[int] | Non
             progress("现记录可能沿用了原记录的电话、办理情况等内容，请核对。")
 
 
-def problems_of(check: Check) -> Iterator[str]:
+def run_check(check: Check) -> Iterator[str]:
     """Run a check, reporting a database or OS error as a problem so that the others still run."""
     try:
         yield from check.problems()
     except (DatabaseError, OSError) as error:
-        yield sentence(error)
+        yield describe_error(error)
 
 
 def _mark(*, sound: bool, advises: bool) -> str:

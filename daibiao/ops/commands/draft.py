@@ -11,8 +11,8 @@ from typing import Any
 from daibiao.exchange.importing.left_over import left_in
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands.figures import warn_of_unwritten
-from daibiao.ops.output import answer, progress, say
-from daibiao.ops.town import add_town_year, period, town_of
+from daibiao.ops.output import print_json, print_line, progress
+from daibiao.ops.town import add_town_year, find_town, period_from_args
 from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.reports.drafting import DraftedPaper, draft_paper
@@ -59,7 +59,7 @@ def run(args: argparse.Namespace) -> int:
     if args.form not in BY_SLUG:
         raise Refused(f"没有“{args.form}”这种文稿。请从中选一种：{'、'.join(BY_SLUG)}。")
     writer_for(args.out)
-    form, town = BY_SLUG[args.form], town_of(args.town)
+    form, town = BY_SLUG[args.form], find_town(args.town)
     drafted = draft_paper(form, _scope(form, town, args), Length[args.length.upper()])
     draft, scope = drafted.draft, drafted.facts.scope
     reviewed = review(draft, wanted_for_draft(draft, drafted.facts, scope.year))
@@ -77,7 +77,7 @@ def run(args: argparse.Namespace) -> int:
         "unwritten": left.as_json(),
     }
     if args.json:
-        answer(document)
+        print_json(document)
     else:
         _summarise(document)
         warn_of_unwritten(left)
@@ -85,7 +85,7 @@ def run(args: argparse.Namespace) -> int:
 
 
 def _scope(form: ReportForm, town: Township, args: argparse.Namespace) -> Scope:
-    days = period(town, args)
+    days = period_from_args(town, args)
     if (args.record and form.scope != "event") or (args.deputy and form.scope != "deputy"):
         raise Refused("--record 只用于 bulletin 和 inspection，--deputy 只用于 deputy，请去掉它。")
     if form.scope == "county":
@@ -94,10 +94,10 @@ def _scope(form: ReportForm, town: Township, args: argparse.Namespace) -> Scope:
         return Scope(town.county, days)
     if form.scope == "deputy":
         return Scope(town, days, DEPUTY, _deputy(town, args.deputy or ""))
-    book, _, key = (args.record or "").partition(":")
+    register_slug, _, key = (args.record or "").partition(":")
     if args.record and not _is_key(key):
         raise Refused("--record 请写成“台账:记录号”，如 inspections:12。")
-    return Scope(town, days, book, int(key) if key else None)
+    return Scope(town, days, register_slug, int(key) if key else None)
 
 
 def _is_key(text: str) -> bool:
@@ -125,7 +125,11 @@ def _sentences(drafted: DraftedPaper) -> Iterator[dict[str, Any]]:
             yield {
                 "text": plain_text(sentence),
                 "figures": [*dict.fromkeys(chip.code for chip in chips if not chip.cites_record)],
-                "rows": [{"register": book, "id": key} for book, key in rows if book],
+                "rows": [
+                    {"register": register_slug, "id": key}
+                    for register_slug, key in rows
+                    if register_slug
+                ],
                 "stated": [record.row.code for record in records if record.kind == STATED],
                 "proposed": bool(paragraph.recipe and paragraph.recipe.is_proposal),
             }
@@ -134,10 +138,10 @@ def _sentences(drafted: DraftedPaper) -> Iterator[dict[str, Any]]:
 def _summarise(document: dict[str, Any]) -> None:
     sentences = document["sentences"]
     rows = {(row["register"], row["id"]) for sentence in sentences for row in sentence["rows"]}
-    say(f"已写好：{document['out']}")
-    say(f"共{sum(len(sentence['text']) for sentence in sentences)}字，引用记录{len(rows)}条")
+    print_line(f"已写好：{document['out']}")
+    print_line(f"共{sum(len(sentence['text']) for sentence in sentences)}字，引用记录{len(rows)}条")
     if any(sentence["proposed"] for sentence in sentences):
-        say("不足和下一步的任务按逾期、未完成的事项拟出，请审定")
+        print_line("不足和下一步的任务按逾期、未完成的事项拟出，请审定")
     for place in document["open"]:
         progress(f"空着  {place['text']}  {place['why']}")
     for finding in document["findings"]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import argparse
 
-from daibiao.ops.output import answer, say
+from daibiao.ops.output import print_json, print_line
 from daibiao.reports.forms import FORMS
 
 
@@ -15,7 +15,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(args: argparse.Namespace) -> int:
     if args.json:
-        answer({"forms": [form.model_dump(include={"slug", "name", "about"}) for form in FORMS]})
+        print_json(
+            {"forms": [form.model_dump(include={"slug", "name", "about"}) for form in FORMS]}
+        )
     else:
-        say("\n".join(f"{form.slug:12}{form.name}：{form.about}" for form in FORMS))
+        print_line("\n".join(f"{form.slug:12}{form.name}：{form.about}" for form in FORMS))
     return 0

@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.elections.rules.days import Due, calendar, latest_birth
 from daibiao.lib.refusal import Refused
-from daibiao.ops.output import answer, say
+from daibiao.ops.output import print_json, print_line
 
 MAX_MARGIN_DAYS = 10
 
@@ -30,13 +30,15 @@ def run(args: argparse.Namespace) -> int:
         raise Refused(f"--margin 要在 0 到 {MAX_MARGIN_DAYS} 之间。")
     days = calendar(day, args.margin)
     if args.json:
-        answer({"born_until": str(latest_birth(day)), "steps": [_document(due) for due in days]})
+        print_json(
+            {"born_until": str(latest_birth(day)), "steps": [_document(due) for due in days]}
+        )
         return 0
-    say(f"{latest_birth(day)} 以前（含当日）出生的，选举日已满十八周岁")
+    print_line(f"{latest_birth(day)} 以前（含当日）出生的，选举日已满十八周岁")
     for due in days:
         last = f"最迟 {due.last}" if due.last else ""
         planned = str(due.planned or "").ljust(10)
-        say(f"{planned}\t{due.step.name}\t{due.step.who}\t{last}".rstrip())
+        print_line(f"{planned}\t{due.step.name}\t{due.step.who}\t{last}".rstrip())
     return 0
 
 

@@ -9,10 +9,10 @@ import argparse
 from pathlib import Path
 
 from daibiao.exports.blank import export_blank
-from daibiao.exports.noted import note_export
+from daibiao.exports.noted import log_export
 from daibiao.exports.sheet import export, register_named
-from daibiao.ops.output import say
-from daibiao.ops.town import town_of, year
+from daibiao.ops.output import print_line
+from daibiao.ops.town import find_town, parse_year
 from daibiao.registers.author import Author
 
 
@@ -21,7 +21,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "register", metavar="REGISTER", help="哪本台账：代码或编号，如 opinions、G13"
     )
     parser.add_argument("--town", required=True, metavar="CODE", help="乡镇代码")
-    parser.add_argument("--year", required=True, type=year, metavar="YYYY", help="年度")
+    parser.add_argument("--year", required=True, type=parse_year, metavar="YYYY", help="年度")
     parser.add_argument("--blank", action="store_true", help="只要空白表：表头、下拉选项、一行示例")
     parser.add_argument(
         "-o", "--out", type=Path, required=True, metavar="FILE.xlsx", help="写到哪里（.xlsx）"
@@ -30,12 +30,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(args: argparse.Namespace) -> int:
     register = register_named(args.register)
-    town = town_of(args.town)
+    town = find_town(args.town)
     if args.blank:
         export_blank(register, town, args.year, args.out)
-        say(f"已写好：{args.out}，{register.name}空白表。")
+        print_line(f"已写好：{args.out}，{register.name}空白表。")
         return 0
     count = export(register, town, args.year, args.out)
-    note_export(register, town, args.year, count, Author.operator())
-    say(f"已写好：{args.out}，{register.name}{count}行。")
+    log_export(register, town, args.year, count, Author.operator())
+    print_line(f"已写好：{args.out}，{register.name}{count}行。")
     return 0

@@ -9,14 +9,14 @@ from typing import Any
 
 from daibiao.exchange.importing.left_over import Left, left_in
 from daibiao.figures.catalogue import BY_CODE, FIGURES
-from daibiao.figures.count import Counted, Value, count
+from daibiao.figures.count import FigureResult, Value, count
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.unfilled import unfilled_warnings
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.ops.aligned import aligned
-from daibiao.ops.output import answer, say
-from daibiao.ops.town import add_town_year, period, town_of
+from daibiao.ops.aligned import align_columns
+from daibiao.ops.output import print_json, print_line
+from daibiao.ops.town import add_town_year, find_town, period_from_args
 from daibiao.places.models import Township
 
 NONE = "—"
@@ -37,15 +37,17 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    wanted = [figure_of(code) for code in args.code] or list(FIGURES)
-    town = town_of(args.town)
-    days = period(town, args)
+    wanted = [find_figure(code) for code in args.code] or list(FIGURES)
+    town = find_town(args.town)
+    days = period_from_args(town, args)
     towns = Township.objects.filter(pk=town.pk)
     counts = count(towns, days, wanted).values()
     empty = unfilled_warnings(counts, towns, days)
     unwritten = left_in(town, args.year)
     if args.json:
-        answer(document(town, args.year, days, counts, empty) | {"unwritten": unwritten.as_json()})
+        print_json(
+            document(town, args.year, days, counts, empty) | {"unwritten": unwritten.as_json()}
+        )
     else:
         print_figures(town, days, counts, empty)
         warn_of_unwritten(unwritten)
@@ -56,10 +58,10 @@ def run(args: argparse.Namespace) -> int:
 def warn_of_unwritten(unwritten: Left) -> None:
     """Print how many imported rows and sheets the figures lack; nothing if there are none."""
     if unwritten:
-        say(f"导入的台账还有 {unwritten.words}没有写入（{unwritten.files}），数字可能少了")
+        print_line(f"导入的台账还有 {unwritten.words}没有写入（{unwritten.files}），数字可能少了")
 
 
-def figure_of(code: str) -> Figure:
+def find_figure(code: str) -> Figure:
     """Return the figure, or raise UnknownFigure listing similar codes."""
     if code in BY_CODE:
         return BY_CODE[code]
@@ -69,7 +71,11 @@ def figure_of(code: str) -> Figure:
 
 
 def document(
-    town: Township, year: int, days: Period, counts: Iterable[Counted], empty: Mapping[str, str]
+    town: Township,
+    year: int,
+    days: Period,
+    counts: Iterable[FigureResult],
+    empty: Mapping[str, str],
 ) -> dict[str, Any]:
     return {
         "town": town.code,
@@ -82,7 +88,7 @@ def document(
     }
 
 
-def _entry(counted: Counted) -> dict[str, Any]:
+def _entry(counted: FigureResult) -> dict[str, Any]:
     figure = counted.figure
     return {
         "code": figure.code,
@@ -98,25 +104,25 @@ def _entry(counted: Counted) -> dict[str, Any]:
 
 
 def print_figures(
-    town: Township, days: Period, counts: Iterable[Counted], empty: Mapping[str, str]
+    town: Township, days: Period, counts: Iterable[FigureResult], empty: Mapping[str, str]
 ) -> None:
-    say(f"{town.name}  {days.first} 至 {days.last}")
+    print_line(f"{town.name}  {days.first} 至 {days.last}")
     rows = [(c.figure.code, c.figure.name, *_cells(c), _rule(c, empty)) for c in counts]
-    for line in aligned([HEADINGS, *rows], right=RIGHT):
-        say(line)
+    for line in align_columns([HEADINGS, *rows], right=RIGHT):
+        print_line(line)
 
 
-def _rule(counted: Counted, empty: Mapping[str, str]) -> str:
+def _rule(counted: FigureResult, empty: Mapping[str, str]) -> str:
     why = counted.why_none or empty.get(counted.figure.code)
     return f"{why}；{counted.figure.counts}" if why else counted.figure.counts
 
 
-def _cells(counted: Counted) -> tuple[str, str, str]:
+def _cells(counted: FigureResult) -> tuple[str, str, str]:
     unit = "" if counted.figure.kind is Kind.NAME else counted.figure.unit
-    return in_words(counted.value), unit, str(counted.rows)
+    return format_value(counted.value), unit, str(counted.rows)
 
 
-def in_words(value: Value) -> str:
+def format_value(value: Value) -> str:
     if value is None:
         return NONE
     return "、".join(value) if isinstance(value, list) else str(value)

@@ -14,8 +14,8 @@ from daibiao.exchange.examining.verdicts import SheetVerdict, Verdict
 from daibiao.exchange.importing.running import walk
 from daibiao.exchange.plan.files import read_plan_file, write_plan_file
 from daibiao.lib.refusal import Refused
-from daibiao.ops.output import answer, progress, say
-from daibiao.ops.town import town_of, year
+from daibiao.ops.output import print_json, print_line, progress
+from daibiao.ops.town import find_town, parse_year
 from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.lines import Severity
 from daibiao.registers.author import Author
@@ -38,7 +38,7 @@ class NoSuchPath(Refused):
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("paths", nargs="+", type=Path, metavar="PATH", help="台账文件或文件夹")
     parser.add_argument("--town", required=True, metavar="CODE", help="乡镇代码")
-    parser.add_argument("--year", required=True, type=year, metavar="YYYY", help="台账的年度")
+    parser.add_argument("--year", required=True, type=parse_year, metavar="YYYY", help="台账的年度")
     parser.add_argument("--commit", action="store_true", help="写入；不加只预览")
     parser.add_argument(
         "--accept-suggestions", action="store_true", help="有依据的建议全部采纳，没有依据的仍等人定"
@@ -59,9 +59,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(args: argparse.Namespace) -> int:
     request = ImportRequest(
-        township=town_of(args.town),
+        township=find_town(args.town),
         year=args.year,
-        files=files_in(args.paths),
+        files=find_workbooks(args.paths),
         accept=args.accept_suggestions,
         answers=read_answers(args.answers) if args.answers else {},
         progress=throttled_progress(),
@@ -81,13 +81,13 @@ def run(args: argparse.Namespace) -> int:
         write_questions(verdict, args.problems)
     if args.json:
         questions = [question.as_json() for question in group_questions(verdict)]
-        answer(verdict.as_json() | {"questions": questions})
+        print_json(verdict.as_json() | {"questions": questions})
     else:
         print_verdict(verdict)
     return 1 if verdict.to_look_at else 0
 
 
-def files_in(paths: list[Path]) -> list[tuple[str, Path]]:
+def find_workbooks(paths: list[Path]) -> list[tuple[str, Path]]:
     for path in paths:
         if not path.exists():
             raise NoSuchPath(f"没有 {path} 这个文件或文件夹，请核对路径。")
@@ -101,13 +101,13 @@ def throttled_progress() -> Callable[[str], None]:
     """Progress lines, at most one a second, once the work has taken more than two seconds."""
     due = time.monotonic() + QUIET_SECONDS
 
-    def say_progress(line: str) -> None:
+    def print_progress(line: str) -> None:
         nonlocal due
         if time.monotonic() >= due:
             progress(f"{line}…")
             due = time.monotonic() + 1
 
-    return say_progress
+    return print_progress
 
 
 def print_verdict(verdict: Verdict) -> None:
@@ -118,34 +118,34 @@ def print_verdict(verdict: Verdict) -> None:
                 f"{word}{sheet.counts[state]}" for state, word in STATES if sheet.counts[state]
             )
             what = "没有读入" if sheet.register is None else counts or "没有记录"
-            say(f"{file.path} · {sheet.sheet}{before}：{sheet.why}；{what}")
+            print_line(f"{file.path} · {sheet.sheet}{before}：{sheet.why}；{what}")
             _print_sheet_details(file.path, sheet)
     total = verdict.counts
-    say("合计：" + "，".join(f"{word}{total[state]}" for state, word in STATES))
+    print_line("合计：" + "，".join(f"{word}{total[state]}" for state, word in STATES))
     done = f"已写入，批号 {verdict.batch}。" if verdict.committed else "只是预览，没有写入。"
-    say(done)
+    print_line(done)
     if left := total["doubtful"] + total["wrong"]:
-        say(f"还有 {left} 行没有写入。")
-        say("用 --problems 疑问.xlsx 把疑问写成表，填好后用 --answers 交回。")
+        print_line(f"还有 {left} 行没有写入。")
+        print_line("用 --problems 疑问.xlsx 把疑问写成表，填好后用 --answers 交回。")
 
 
 def _print_sheet_details(file: str, sheet: SheetVerdict) -> None:
     """Print unread columns, uncounted and missing rows, and each question once."""
     if sheet.unread:
         columns = "、".join(f"{heading}（{cells}格）" for heading, cells in sheet.unread)
-        say(f"    没有读入的列：{columns}")
+        print_line(f"    没有读入的列：{columns}")
     if sheet.uncounted:
-        say(f"    {sheet.uncounted.rows}行已登记，但不计入任何数字：{sheet.uncounted.why}")
+        print_line(f"    {sheet.uncounted.rows}行已登记，但不计入任何数字：{sheet.uncounted.why}")
     for missing in sheet.missing:
-        say(f"    表里已经没有，{'作废' if missing.void else '仍保留'}：{missing.record}")
+        print_line(f"    表里已经没有，{'作废' if missing.void else '仍保留'}：{missing.record}")
     if sheet.doubt:
-        say("    确认的办法：用 --problems 写出疑问表，答复后用 --answers 交回。")
+        print_line("    确认的办法：用 --problems 写出疑问表，答复后用 --answers 交回。")
         return
     questions = GroupedQuestions()
     for problem in sheet.problems:
         questions.add(file, sheet.sheet, problem)
     for question in questions:
-        say(f"    {_format_question(question)}")
+        print_line(f"    {_format_question(question)}")
 
 
 def _format_question(question: GroupedQuestion) -> str:

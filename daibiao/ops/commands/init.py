@@ -10,10 +10,10 @@ from pathlib import Path
 from django.conf import settings
 
 from daibiao.configuration import Configuration
-from daibiao.ops.backup.unfinished import demand_finished
-from daibiao.ops.id_key import settle
+from daibiao.ops.backup.unfinished import require_finished
+from daibiao.ops.id_key import select_key
 from daibiao.ops.locks import exclusive
-from daibiao.ops.output import progress, say
+from daibiao.ops.output import print_line, progress
 from daibiao.ops.tables import make_tables
 from daibiao.ops.upgrade import upgrade
 from daibiao.places.calendars import fill_known_holidays
@@ -28,18 +28,18 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(args: argparse.Namespace) -> int:
     del args
     configuration: Configuration = settings.CONFIGURATION
-    demand_finished(configuration)
+    require_finished(configuration)
     make_folders(configuration)
     if configuration.secret_key is None:
         write_key(configuration.key_file)
         progress(f"密钥已生成：{configuration.key_file}（只有本用户能读，请一起备份）")
     with exclusive("setup"):  # several application servers may start at once
         indexed = 0 if make_tables() else upgrade(progress)
-        settle()
+        select_key()
         if indexed := indexed or build_if_lost():
             progress(f"检索索引已按现有的{indexed}行重建")
         fill_known_holidays(by=Author.operator())
-    say(f"数据库已就绪：{configuration.data}")
+    print_line(f"数据库已就绪：{configuration.data}")
     return 0
 
 

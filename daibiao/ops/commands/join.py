@@ -6,11 +6,11 @@ import argparse
 from pathlib import Path
 
 from daibiao.lib import recovery_code
-from daibiao.ops.commands.key import words_of
-from daibiao.ops.id_key import state, take
-from daibiao.ops.joining.join import join, preview
-from daibiao.ops.joining.telling import lines_of
-from daibiao.ops.output import answer, progress, say
+from daibiao.ops.commands.key import describe_key_state
+from daibiao.ops.id_key import add_recovery_code, key_state
+from daibiao.ops.joining.join import merge_backup, preview_merge
+from daibiao.ops.joining.telling import describe_plan
+from daibiao.ops.output import print_json, print_line, progress
 from daibiao.registers.author import Author
 
 
@@ -29,18 +29,21 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(args: argparse.Namespace) -> int:
     if args.code:
         recovery_code.read(args.code)  # report a typo before starting
-    meeting = (join if args.commit else preview)(args.file, args.county)
+    meeting = (merge_backup if args.commit else preview_merge)(args.file, args.county)
     if args.commit and args.code:
-        take(code=args.code, by=Author.operator())
+        add_recovery_code(code=args.code, by=Author.operator())
     if args.json:
-        answer({**meeting.as_json, "committed": args.commit})
+        print_json({**meeting.as_json, "committed": args.commit})
         return 0
-    for line in lines_of(meeting):
-        say(line)
+    for line in describe_plan(meeting):
+        print_line(line)
     if args.commit:
-        say(f"{meeting.town}已并入{meeting.county}，代码 {meeting.move.code}。")
-        if (key := state()).closed:
-            say(f"{words_of(key)}请找{meeting.town}的恢复码单，用 daibiao key --enter 录入。")
+        print_line(f"{meeting.town}已并入{meeting.county}，代码 {meeting.move.code}。")
+        if (key := key_state()).closed:
+            print_line(
+                f"{describe_key_state(key)}"
+                f"请找{meeting.town}的恢复码单，用 daibiao key --enter 录入。"
+            )
     else:
         progress("现在没有写入任何内容。看好了，加 --commit 再运行一次。")
     return 0

@@ -9,9 +9,10 @@ from pathlib import Path
 from daibiao.documents import docx, pdf
 from daibiao.documents.paper import Paper
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import in_the_making
-from daibiao.ops.id_key import KeyState, state, take
-from daibiao.ops.output import answer, say
+from daibiao.lib.whole_file import atomic_file
+from daibiao.ops.id_key import KeyState, add_recovery_code
+from daibiao.ops.id_key import key_state as state
+from daibiao.ops.output import print_json, print_line
 from daibiao.ops.recovery_sheet import recovery_sheet
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -36,12 +37,14 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(args: argparse.Namespace) -> int:
     by = Author.operator()
-    key_state = state() if args.enter is None else take(code=args.enter or typed(), by=by)
+    key_state = (
+        state() if args.enter is None else add_recovery_code(code=args.enter or read_code(), by=by)
+    )
     if args.out:
         if args.out.suffix.lower() not in WRITERS:
             raise Refused(f"恢复码单只能写成 .docx 或 .pdf：{args.out.name}。请换一个文件名。")
         content = WRITERS[args.out.suffix.lower()](_sheet(by))
-        with in_the_making(args.out) as temporary:
+        with atomic_file(args.out) as temporary:
             temporary.write_bytes(content)
         key_state = state()
     if args.json:
@@ -50,11 +53,13 @@ def run(args: argparse.Namespace) -> int:
             "closed": key_state.closed,
             "has_key": key_state.is_here,
         }
-        answer(summary | {"printed_at": key_state.printed_at and key_state.printed_at.isoformat()})
+        print_json(
+            summary | {"printed_at": key_state.printed_at and key_state.printed_at.isoformat()}
+        )
     else:
-        say(words_of(key_state))
+        print_line(describe_key_state(key_state))
         if args.out:
-            say(f"恢复码单已写到 {args.out}。请印两份放进保险柜，再把这个文件删掉。")
+            print_line(f"恢复码单已写到 {args.out}。请印两份放进保险柜，再把这个文件删掉。")
     return 0
 
 
@@ -63,7 +68,7 @@ def _sheet(by: Author) -> Paper:
     return recovery_sheet(office=towns[0] if len(towns) == 1 else "全部乡镇", by=by)
 
 
-def typed() -> str:
+def read_code() -> str:
     """Read the code from stdin, with a prompt on a terminal."""
     if sys.stdin.isatty():
         sys.stderr.write(PROMPT)
@@ -71,7 +76,7 @@ def typed() -> str:
     return sys.stdin.readline()
 
 
-def words_of(now: KeyState) -> str:
+def describe_key_state(now: KeyState) -> str:
     """Describe the key's state in one message."""
     if now.closed:
         return f"{now.numbers}个身份证号里有{now.closed}个打不开，录入恢复码以后才能显示。"

@@ -18,17 +18,17 @@ from django.db import DatabaseError, connections
 from django.utils.html import escape
 
 from daibiao import __version__
-from daibiao.lib.alone import alone
+from daibiao.lib.alone import exclusive_lock
 from daibiao.lib.refusal import Refused
 from daibiao.ops import network
 from daibiao.ops.commands import init
 from daibiao.ops.commands.serve import port
-from daibiao.ops.entrance import Entrance, is_empty, open_entrance
-from daibiao.ops.integrity import Damaged, is_sound
+from daibiao.ops.entrance import OneTimePage, is_empty, issue_url
+from daibiao.ops.integrity import DatabaseDamaged, is_intact
 from daibiao.ops.network import LOOPBACK_HOST, Listener
-from daibiao.ops.output import progress, say
-from daibiao.ops.running import Running, ask_to_stop, forget_dead, noted
-from daibiao.ops.sentences import DAMAGED, sentence
+from daibiao.ops.output import print_line, progress
+from daibiao.ops.running import RunningServer, ask_to_stop, clear_stale_record, recorded_server
+from daibiao.ops.sentences import DAMAGED, describe_error
 
 PORTS_TRIED = 20
 PORT_RELEASE_SECONDS = 2  # a server that has just stopped may still hold its port
@@ -65,8 +65,8 @@ def run(args: argparse.Namespace) -> int:
         return _open(args)
     except (Refused, OSError, DatabaseError) as error:
         # There is no window in which to read a sentence; damage has had its own page.
-        if args.icon and not isinstance(error, Damaged):
-            _show_error_page(sentence(error))
+        if args.icon and not isinstance(error, DatabaseDamaged):
+            _show_error_page(describe_error(error))
         raise
 
 
@@ -77,7 +77,7 @@ def _open(args: argparse.Namespace) -> int:
         _stop(running)
         running = None
     if args.stop:
-        say("已停止。")
+        print_line("已停止。")
         return 0
     if _is_damaged():
         from daibiao.ops.rescue import offer_restore  # noqa: PLC0415 - would slow every start
@@ -85,7 +85,7 @@ def _open(args: argparse.Namespace) -> int:
         show = partial(_browse, args, "数据库有损坏，请在这一页恢复")
         if args.icon and offer_restore(show, partial(_repair, args.port)):
             return 0
-        raise Damaged(DAMAGED)
+        raise DatabaseDamaged(DAMAGED)
     running = running or _start_once(args.port)
     page = _first_page(forgotten=args.forgotten)
     if page == "/" and (is_moving or network.needs_restart()):
@@ -95,33 +95,35 @@ def _open(args: argparse.Namespace) -> int:
 
 
 def _browse(args: argparse.Namespace, label: str, address: str) -> None:
-    say(f"{label}：{address}")
+    print_line(f"{label}：{address}")
     if not args.no_browser and not webbrowser.open(address):
         progress("没有找到浏览器，请自己打开上面的网址。")
 
 
 def _must_move() -> bool:
     """Whether a restart would bring the running server in line with the saved choice."""
-    return network.needs_restart() and network.is_port_usable(network.load().listener)
+    return network.needs_restart() and network.is_port_usable(network.load_setting().listener)
 
 
 def _is_damaged() -> bool:
     try:
-        return Path(settings.CONFIGURATION.database["NAME"]).is_file() and not is_sound()
+        return Path(settings.CONFIGURATION.database["NAME"]).is_file() and not is_intact()
     finally:
         connections.close_all()  # Windows moves no open file
 
 
 def _repair(wanted: int | None, replace_database: Callable[[], Path]) -> tuple[Path | None, str]:
     """Restore and start; return the folder with the damaged files and the URL to go on at."""
-    aside = None
-    with alone(settings.CONFIGURATION.data / START_LOCK_FILE, START_TIMEOUT):
+    damaged_folder = None
+    with exclusive_lock(settings.CONFIGURATION.data / START_LOCK_FILE, START_TIMEOUT):
         if _is_damaged():  # the offer of another click on the icon may have been accepted
             if running := _running():
                 _stop(running)
-            aside = replace_database()
+            damaged_folder = replace_database()
     address = _start_once(wanted).address
-    return aside, address + (f"{open_entrance(Entrance.BEGIN)}restore/" if is_empty() else "/")
+    return damaged_folder, address + (
+        f"{issue_url(OneTimePage.BEGIN)}restore/" if is_empty() else "/"
+    )
 
 
 def _show_error_page(text: str) -> None:
@@ -130,29 +132,29 @@ def _show_error_page(text: str) -> None:
     webbrowser.open(page.as_uri())
 
 
-def _running() -> Running | None:
-    known = noted()
+def _running() -> RunningServer | None:
+    known = recorded_server()
     return known if known and known.answers else None
 
 
 def _first_page(*, forgotten: bool) -> str:
     if is_empty():
-        return open_entrance(Entrance.BEGIN)
-    return open_entrance(Entrance.FORGOTTEN) if forgotten else "/"
+        return issue_url(OneTimePage.BEGIN)
+    return issue_url(OneTimePage.FORGOTTEN) if forgotten else "/"
 
 
-def _start_once(wanted: int | None) -> Running:
+def _start_once(wanted: int | None) -> RunningServer:
     """The running server, or a new one; a second call waits for the start that is under way."""
     init.make_folders(settings.CONFIGURATION)
-    with alone(settings.CONFIGURATION.data / START_LOCK_FILE, START_TIMEOUT):
+    with exclusive_lock(settings.CONFIGURATION.data / START_LOCK_FILE, START_TIMEOUT):
         return _running() or _start(wanted)
 
 
-def _start(wanted: int | None) -> Running:
+def _start(wanted: int | None) -> RunningServer:
     """Start the server and wait for it. Raises NotStarted with its last log line."""
     init.run(argparse.Namespace())
     connections.close_all()
-    forget_dead()
+    clear_stale_record()
     listener = _listener(wanted)
     log: Path = settings.CONFIGURATION.data / LOG
     with suppress(OSError):
@@ -187,7 +189,7 @@ def _listener(wanted: int | None) -> Listener:
     Printed codes carry the saved port, so phones are served there or not at all. If it is taken,
     the office still gets in on loopback, and the page says what happened.
     """
-    saved = network.load().listener
+    saved = network.load_setting().listener
     listener = Listener(saved.host, wanted or saved.port)
     deadline = time.monotonic() + PORT_RELEASE_SECONDS
     while not network.can_bind(listener.host, listener.port):
@@ -206,11 +208,11 @@ def _free_port(wanted: int) -> int:
     return free
 
 
-def _stop(running: Running) -> None:
+def _stop(running: RunningServer) -> None:
     """Stop the server gracefully. Raises NotStarted on timeout."""
     ask_to_stop()
     deadline = time.monotonic() + START_TIMEOUT
-    while running.answers or noted() == running:
+    while running.answers or recorded_server() == running:
         if time.monotonic() > deadline:
             raise NotStarted("正在运行的程序停不下来。请重新启动电脑，再打开一次。")
         time.sleep(0.2)

@@ -10,7 +10,7 @@ from pathlib import Path
 from daibiao.documents.parsed_document import ParsedDocument, describe_omissions
 from daibiao.documents.reading import parse_document
 from daibiao.lib.refusal import Refused
-from daibiao.ops.output import answer, progress, say
+from daibiao.ops.output import print_json, print_line, progress
 from daibiao.proofreading.facts import Facts, HouseStyle
 from daibiao.proofreading.language_model.proofreader import (
     CODE,
@@ -59,13 +59,15 @@ def check(document: ParsedDocument, facts: Facts, args: argparse.Namespace) -> i
         [*filter(None, (document.notice, reduced_notice()))],
     )
     if args.json:
-        answer({"findings": [*map(asdict, found)], "left_out": left_out, "notices": notices})
+        print_json({"findings": [*map(asdict, found)], "left_out": left_out, "notices": notices})
     else:
         _print(found, show_hints=args.hints)
         for thing in left_out:
-            say(f"没有校对：{thing}")
+            print_line(f"没有校对：{thing}")
         if not found:
-            say("读到的部分没有发现问题。" if left_out or document.notice else "没有发现问题。")
+            print_line(
+                "读到的部分没有发现问题。" if left_out or document.notice else "没有发现问题。"
+            )
         for notice in notices:
             progress(notice)
     return 1 if found or document.lacks_text else 0
@@ -113,6 +115,8 @@ def _progress(done: int, total: int) -> None:
 def _print(found: list[Finding], *, show_hints: bool) -> None:
     shown = [finding for finding in found if show_hints or finding.level != "hint"]
     for finding in shown:
-        say(f"{finding.start:>6}  {LEVELS[finding.level]}  {finding.message}（{finding.code}）")
+        print_line(
+            f"{finding.start:>6}  {LEVELS[finding.level]}  {finding.message}（{finding.code}）"
+        )
     if folded := len(found) - len(shown):
-        say(f"有 {folded} 条提示，仅供参考；加上 --hints 可以列出。")
+        print_line(f"有 {folded} 条提示，仅供参考；加上 --hints 可以列出。")

@@ -6,7 +6,7 @@ import argparse
 from typing import Any
 
 from daibiao.catalogue import REGISTERS
-from daibiao.ops.output import answer, say
+from daibiao.ops.output import print_json, print_line
 from daibiao.registers.columns import Column
 from daibiao.registers.register import Register
 
@@ -17,12 +17,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(args: argparse.Namespace) -> int:
     if args.json:
-        answer({"registers": [document(register) for register in REGISTERS]})
+        print_json({"registers": [document(register) for register in REGISTERS]})
         return 0
     width = max(len(register.slug) for register in REGISTERS)
     for register in REGISTERS:
         columns = "、".join(column.heading for column in register.columns)
-        say(f"{register.code}  {register.slug.ljust(width)}  {register.name}：{columns}")
+        print_line(f"{register.code}  {register.slug.ljust(width)}  {register.name}：{columns}")
     return 0
 
 
@@ -31,7 +31,7 @@ def document(register: Register) -> dict[str, Any]:
         "code": register.code,
         "slug": register.slug,
         "name": register.name,
-        "also": list(register.also),
+        "also": list(register.import_hints.aliases),
         "columns": [column_document(column) for column in register.columns],
     }
 
@@ -42,7 +42,7 @@ def column_document(column: Column) -> dict[str, Any]:
         "heading": column.heading,
         "kind": column.kind.value,
         "unit": column.unit,
-        "also": list(column.also),
+        "also": list(column.aliases),
         "required": column.required,
         "restricted": column.restricted,
         "choices": _choices(column),

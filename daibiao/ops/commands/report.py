@@ -13,9 +13,9 @@ from daibiao.events.columns import CAMPAIGN
 from daibiao.exchange.importing.left_over import left_in
 from daibiao.figures.narrowing import base_of, filters_of
 from daibiao.ops.commands.figures import warn_of_unwritten
-from daibiao.ops.output import answer, progress, say
-from daibiao.ops.town import add_town_year, period, town_of
-from daibiao.ops.warming import warm
+from daibiao.ops.output import print_json, print_line, progress
+from daibiao.ops.town import add_town_year, find_town, period_from_args
+from daibiao.ops.warming import preload_fonts
 from daibiao.proofreading.typos.bigrams import reduced_notice
 from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.review import open_places
@@ -50,18 +50,18 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(args: argparse.Namespace) -> int:
     writer_for(args.out)
     if args.out.suffix.lower() == ".pdf":
-        warm()  # reads the fonts while the figures are counted
-    town = town_of(args.town)
+        preload_fonts()  # reads the fonts while the figures are counted
+    town = find_town(args.town)
     past = read_uploaded_report(args.file)
     report, context = renew_text(
-        town, args.year, period(town, args), past.text, past.carried.pictures
+        town, args.year, period_from_args(town, args), past.text, past.carried.pictures
     )
-    export(paper(report, past), args.out)
+    export(build_document(report, past), args.out)
     notices = [*filter(None, (past.notice, reduced_notice()))]
     left = left_in(town, args.year)
     if args.json:
         more = {"unwritten": left.as_json(), "left_out": past.left_out, "notices": notices}
-        answer(document(report, context, args.out) | more)
+        print_json(document(report, context, args.out) | more)
     else:
         print_summary(report, context, args.out)
         for thing in past.left_out:
@@ -72,7 +72,7 @@ def run(args: argparse.Namespace) -> int:
     return 1 if report.open or report.findings or left or past.lacks_text else 0
 
 
-def paper(report: Composed, past: UploadedReport) -> Paper:
+def build_document(report: Composed, past: UploadedReport) -> Paper:
     """Build the same document as the web page does, with the past report's pictures and layout."""
     draft = draft_of(report, past.carried)
     opens = [(place.start, place.end) for place in open_places(draft)]
@@ -87,11 +87,13 @@ def document(report: Composed, context: ReportContext, out: Path) -> dict[str, A
         "out": str(out),
         "bound": [given(b.slot.start, b.slot.end) | _bound(b, context) for b in report.bound],
         "open": [
-            given(o.start, o.end) | {"text": o.text, "why": o.why, "beside": list(o.beside)}
+            given(o.start, o.end) | {"text": o.text, "why": o.why, "beside": list(o.alternatives)}
             for o in report.open
         ],
         "effects": [_effect(effect, context) for effect in find_effects(report.text)],
-        "sentences": [_sentence(sentence, context) for sentence in proofs(report, context)],
+        "sentences": [
+            _sentence(sentence, context) for sentence in sentence_evidence(report, context)
+        ],
         "findings": [asdict(f) | given(f.start, f.end) for f in report.findings],
         "tidied": report.tidy.done,
     }
@@ -103,7 +105,7 @@ def _effect(effect: Effect, context: ReportContext) -> dict[str, Any]:
     return {"start": effect.start, "end": effect.end, "quote": effect.quote, "near": near}
 
 
-def proofs(report: Composed, context: ReportContext) -> list[Sentence]:
+def sentence_evidence(report: Composed, context: ReportContext) -> list[Sentence]:
     """Each sentence of the new text with what the registers say of it."""
     placed = (
         (piece.start, piece.edit.figure)
@@ -134,14 +136,14 @@ def _bound(binding: Binding, context: ReportContext) -> dict[str, Any]:
         "figure": binding.figure,
         "value": as_json(counted.value),
         "unit": counted.unit if is_multiple else binding.slot.unit or counted.unit,
-        "sure": binding.sure,
-        "claim": binding.claim.in_words if binding.claim else "",
+        "sure": binding.confidence,
+        "claim": binding.claim.description if binding.claim else "",
         "filter": {
             condition.column.field: condition.value for condition in filters_of(str(binding.figure))
         },
         "beside": [
             {"figure": code, "value": as_json(context.values[code].value)}
-            for code in binding.beside
+            for code in binding.alternatives
             if code in context.values
         ],
     }
@@ -154,16 +156,18 @@ def _format_candidates(codes: tuple[str, ...], context: ReportContext) -> str:
 
 
 def print_summary(report: Composed, context: ReportContext, out: Path) -> None:
-    say(f"已写好：{out}")
-    say(f"取自台账的数字 {len(report.bound)} 处，还空着 {len(report.open)} 处")
-    say(f"要看的 {len(report.findings)} 处")
+    print_line(f"已写好：{out}")
+    print_line(f"取自台账的数字 {len(report.bound)} 处，还空着 {len(report.open)} 处")
+    print_line(f"要看的 {len(report.findings)} 处")
     if report.tidy.done:
-        say(f"原稿整理过：{'，'.join(report.tidy.done)}")
+        print_line(f"原稿整理过：{'，'.join(report.tidy.done)}")
     for place in report.open:
-        progress(f"空着  {place.text}  {place.why}{_format_candidates(place.beside, context)}")
-    proved = proofs(report, context)
+        progress(
+            f"空着  {place.text}  {place.why}{_format_candidates(place.alternatives, context)}"
+        )
+    proved = sentence_evidence(report, context)
     tally = Counter(sentence.ground for sentence in proved)
-    say("逐句对照：" + "，".join(f"{ground.label} {tally[ground]} 句" for ground in Ground))
+    print_line("逐句对照：" + "，".join(f"{ground.label} {tally[ground]} 句" for ground in Ground))
     for sentence in proved:
         numbers = (context.values[code] for code in sentence.figures)
         figures = "，".join(

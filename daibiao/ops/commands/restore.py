@@ -11,9 +11,9 @@ from django.utils import timezone
 
 from daibiao.ops.backup.encryption import decrypted
 from daibiao.ops.backup.restore import restore
-from daibiao.ops.commands.key import typed, words_of
-from daibiao.ops.id_key import state, take
-from daibiao.ops.output import answer, progress, say
+from daibiao.ops.commands.key import describe_key_state, read_code
+from daibiao.ops.id_key import add_recovery_code, key_state
+from daibiao.ops.output import print_json, print_line, progress
 from daibiao.registers.author import Author
 
 
@@ -31,18 +31,25 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(args: argparse.Namespace) -> int:
     with decrypted(args.file, args.code) as plain:
         manifest = restore(plain, progress)
-    rows, key = sum(manifest.rows.values()), state()
+    rows, key = sum(manifest.rows.values()), key_state()
     if args.code:
-        key = take(code=args.code, by=Author.operator())
+        key = add_recovery_code(code=args.code, by=Author.operator())
     elif key.closed and sys.stdin.isatty():
-        progress(f"{words_of(key)}手边没有恢复码单的，直接按回车，以后再录入。")
-        key = take(code=code, by=Author.operator()) if (code := typed().strip()) else key
+        progress(f"{describe_key_state(key)}手边没有恢复码单的，直接按回车，以后再录入。")
+        key = (
+            add_recovery_code(code=code, by=Author.operator())
+            if (code := read_code().strip())
+            else key
+        )
     if args.json:
         summary = {"file": str(args.file), "rows": rows, "made_at": manifest.made_at}
-        answer(summary | {"closed_id_numbers": key.closed})
+        print_json(summary | {"closed_id_numbers": key.closed})
     else:
         made = timezone.localtime(datetime.fromisoformat(manifest.made_at))
-        say(f"已恢复 {made:%Y-%m-%d %H:%M} 的备份，{rows} 行。大家要重新登录。")
+        print_line(f"已恢复 {made:%Y-%m-%d %H:%M} 的备份，{rows} 行。大家要重新登录。")
         if key.closed:
-            say(f"{words_of(key)}其他内容都能用。录入：daibiao key --enter，或者在“设置”里。")
+            print_line(
+                f"{describe_key_state(key)}其他内容都能用。"
+                "录入：daibiao key --enter，或者在“设置”里。"
+            )
     return 0

@@ -7,15 +7,15 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.count import Counted, count
+from daibiao.figures.count import FigureResult, count
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Aggregation
-from daibiao.figures.rows import RowBehind, counted_by, recount_rows, rows_behind
-from daibiao.ops.aligned import aligned
-from daibiao.ops.commands.figures import as_json, figure_of, in_words
-from daibiao.ops.origins import Origin, origins
-from daibiao.ops.output import answer, progress, say
-from daibiao.ops.town import add_town_year, period, town_of
+from daibiao.figures.rows import CountedRow, counted_by, list_counted_rows, recount_rows
+from daibiao.ops.aligned import align_columns
+from daibiao.ops.commands.figures import as_json, find_figure, format_value
+from daibiao.ops.origins import Origin, find_origins
+from daibiao.ops.output import print_json, print_line, progress
+from daibiao.ops.town import add_town_year, find_town, period_from_args
 from daibiao.places.models import Township
 
 HEADINGS = ("编号", "日期", "内容", "计入", "出处")
@@ -30,16 +30,16 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    figure = figure_of(args.figure)
-    town = town_of(args.town)
-    days = period(town, args)
+    figure = find_figure(args.figure)
+    town = find_town(args.town)
+    days = period_from_args(town, args)
     towns = Township.objects.filter(pk=town.pk)
-    rows = list(rows_behind(figure, towns, days))
+    rows = list(list_counted_rows(figure, towns, days))
     counted = count(towns, days, [figure])[figure.code]
-    proven = proves(counted, rows)
-    sources = origins(rows)
+    proven = recount_matches(counted, rows)
+    sources = find_origins(rows)
     if args.json:
-        answer(document(counted, rows, sources, proven=proven))
+        print_json(document(counted, rows, sources, proven=proven))
     else:
         print_rows(counted, rows, sources)
     if not proven:
@@ -47,7 +47,7 @@ def run(args: argparse.Namespace) -> int:
     return 0 if proven else EXIT_MISMATCH
 
 
-def proves(counted: Counted, rows: Sequence[RowBehind]) -> bool:
+def recount_matches(counted: FigureResult, rows: Sequence[CountedRow]) -> bool:
     """Whether recounting the rows gives the figure's value."""
     if counted.figure.kind is Kind.NAME:
         return len(rows) == counted.rows
@@ -55,7 +55,11 @@ def proves(counted: Counted, rows: Sequence[RowBehind]) -> bool:
 
 
 def document(
-    counted: Counted, rows: Sequence[RowBehind], sources: Mapping[int, Origin], *, proven: bool
+    counted: FigureResult,
+    rows: Sequence[CountedRow],
+    sources: Mapping[int, Origin],
+    *,
+    proven: bool,
 ) -> dict[str, Any]:
     figure = counted.figure
     return {
@@ -67,7 +71,7 @@ def document(
     }
 
 
-def _entry(row: RowBehind, figure: Figure, origin: Origin | None) -> dict[str, Any]:
+def _entry(row: CountedRow, figure: Figure, origin: Origin | None) -> dict[str, Any]:
     return {
         "id": row.id,
         "register": row.register or None,
@@ -78,28 +82,33 @@ def _entry(row: RowBehind, figure: Figure, origin: Origin | None) -> dict[str, A
     }
 
 
-def weight(row: RowBehind, figure: Figure) -> Any:
+def weight(row: CountedRow, figure: Figure) -> Any:
     """Return the row's contribution, or for a distinct count the value that is counted."""
     if counted_by(figure).measure.how is Aggregation.COUNT:
         return 1
     return as_json(row.gives)
 
 
-def print_rows(counted: Counted, rows: Sequence[RowBehind], sources: Mapping[int, Origin]) -> None:
+def print_rows(
+    counted: FigureResult, rows: Sequence[CountedRow], sources: Mapping[int, Origin]
+) -> None:
     figure = counted.figure
     unit = "" if figure.kind is Kind.NAME else figure.unit
-    say(f"{figure.name}：{counted.why_none or in_words(counted.value) + unit}（{figure.counts}）")
+    print_line(
+        f"{figure.name}：{counted.why_none or format_value(counted.value) + unit}"
+        f"（{figure.counts}）"
+    )
     if figure.kind is Kind.RATE:
         base = BY_CODE[figure.denominator].name
-        say(f"{counted_by(figure).name} {counted.numerator}，{base} {counted.denominator}")
+        print_line(f"{counted_by(figure).name} {counted.numerator}，{base} {counted.denominator}")
     if counted_by(figure).measure.how is Aggregation.DISTINCT:
-        say(f"共 {len(rows)} 行，“计入”相同的只算一次")
+        print_line(f"共 {len(rows)} 行，“计入”相同的只算一次")
     shown = [_line(row, figure, sources.get(row.id)) for row in rows]
-    for line in aligned([HEADINGS, *shown], right=RIGHT):
-        say(line)
+    for line in align_columns([HEADINGS, *shown], right=RIGHT):
+        print_line(line)
 
 
-def _line(row: RowBehind, figure: Figure, origin: Origin | None) -> tuple[str, ...]:
+def _line(row: CountedRow, figure: Figure, origin: Origin | None) -> tuple[str, ...]:
     place = f"{origin['file']} {origin['sheet']} 第{origin['row']}行" if origin else ""
     day = row.date.isoformat() if row.date else ""
     given = weight(row, figure)

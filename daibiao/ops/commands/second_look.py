@@ -5,8 +5,8 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from daibiao.ops.language_model import DOWNLOAD, SIZE, fetch, remove, take
-from daibiao.ops.output import answer, progress, say
+from daibiao.ops.language_model import DOWNLOAD, SIZE, fetch, install_from_path, remove
+from daibiao.ops.output import print_json, print_line, progress
 from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 from daibiao.settings import CONFIGURATION
 
@@ -37,14 +37,14 @@ def run(args: argparse.Namespace) -> int:
     if args.download:
         fetch(data, progress)
     elif args.path:
-        take(args.path, data)
+        install_from_path(args.path, data)
     elif args.remove:
         remove(data)
     ready, file = ModelProofreader(data).is_ready, data / MODEL_FILE
     if args.json:
-        answer({"ready": ready, "file": str(file) if file.is_file() else None})
+        print_json({"ready": ready, "file": str(file) if file.is_file() else None})
     elif ready:
-        say(f"{DESCRIPTION}\n已安装。把 {file} 复制到别的电脑，用 --from 安装，不用再下载。")
+        print_line(f"{DESCRIPTION}\n已安装。把 {file} 复制到别的电脑，用 --from 安装，不用再下载。")
     else:
-        say(f"{DESCRIPTION}\n{INSTALL_HELP}")
+        print_line(f"{DESCRIPTION}\n{INSTALL_HELP}")
     return 0

@@ -18,14 +18,14 @@ from granian.server import Server
 from daibiao.configuration import LOOPBACK, Configuration
 from daibiao.lib.refusal import Refused
 from daibiao.ops import network
-from daibiao.ops.entrance import Entrance, is_empty, open_entrance
-from daibiao.ops.integrity import demand_sound
-from daibiao.ops.keeper import Keeper
+from daibiao.ops.entrance import OneTimePage, is_empty, issue_url
+from daibiao.ops.integrity import require_intact
+from daibiao.ops.keeper import WorkerSupervisor
 from daibiao.ops.locks import exclusive
-from daibiao.ops.output import progress, say
+from daibiao.ops.output import print_line, progress
 from daibiao.ops.pending import has_pending_work
-from daibiao.ops.running import forget_running, note_running, when_asked_to_stop, when_it_answers
-from daibiao.ops.serving import lay_out
+from daibiao.ops.running import call_when_ready, clear_own_record, record_server, watch_stop_request
+from daibiao.ops.serving import collect_static
 from daibiao.places.calendars import fill_known_holidays
 from daibiao.registers.author import Author
 
@@ -38,7 +38,7 @@ PORT_RELEASE_SECONDS = 3  # seconds
 WILDCARD_HOSTS = ("0.0.0.0", "::")  # noqa: S104 - compared with, not bound to
 
 # on Windows SO_REUSEADDR takes even a port that somebody serves at
-ALONE: int = getattr(socket, "SO_EXCLUSIVEADDRUSE", 0)
+EXCLUSIVE_BIND: int = getattr(socket, "SO_EXCLUSIVEADDRUSE", 0)
 
 HINTS = {
     errno.EADDRINUSE: "已经有程序在用。请先停掉它，或者用 --port 换一个端口",
@@ -57,13 +57,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--host", default="127.0.0.1", metavar="地址", help="默认 127.0.0.1，只有本机能用"
     )
     parser.add_argument("--port", default=8000, type=port, metavar="端口", help="默认 8000")
-    parser.set_defaults(**vars(network.load().listener))  # the choice saved in the browser
+    parser.set_defaults(**vars(network.load_setting().listener))  # the choice saved in the browser
 
 
 def run(args: argparse.Namespace) -> int:
-    demand_sound()
-    demand_free(args.host, args.port)
-    allow(args.host)
+    require_intact()
+    require_free_port(args.host, args.port)
+    allow_host(args.host)
     network.record_listener(args.host, args.port)
     configuration: Configuration = settings.CONFIGURATION
     prepare()
@@ -85,19 +85,21 @@ def run(args: argparse.Namespace) -> int:
         log_level=LogLevels.error,  # its warnings are advice on tuning, in English
     )
     where = address(args.host, args.port)
-    keeper = Keeper(has_pending_work if configuration.is_office_pc else lambda _: True)
+    supervisor = WorkerSupervisor(
+        has_pending_work if configuration.is_office_pc else lambda _: True
+    )
 
     def begin() -> None:
-        keeper.start()  # only now, so that it does not slow the first page
+        supervisor.start()  # only now, so that it does not slow the first page
         announce(where)
 
-    server.on_startup(lambda: when_it_answers(where, begin))
-    when_asked_to_stop(server.signal_handler_interrupt)
+    server.on_startup(lambda: call_when_ready(where, begin))
+    watch_stop_request(server.signal_handler_interrupt)
     try:
         server.serve()
     finally:
-        keeper.end()
-        forget_running()
+        supervisor.end()
+        clear_own_record()
     progress("已停止。")
     return 0
 
@@ -106,16 +108,16 @@ def prepare() -> None:
     progress("正在准备页面，请稍等……")
     with exclusive("setup"):
         fill_known_holidays(by=Author.operator())  # a newer version may know a newer year
-        lay_out(settings.STATIC_ROOT, settings.STATIC_URL)
+        collect_static(settings.STATIC_ROOT, settings.STATIC_URL)
 
 
 def announce(url: str) -> None:
     """Record and print the address, and the setup link of an empty installation."""
-    setup_path = open_entrance(Entrance.BEGIN) if is_empty() else ""
-    note_running(url)  # after the code exists, because `daibiao open` then reads it
-    say(f"正在运行：{url}（按 Ctrl-C 停止）")
+    setup_path = issue_url(OneTimePage.BEGIN) if is_empty() else ""
+    record_server(url)  # after the code exists, because `daibiao open` then reads it
+    print_line(f"正在运行：{url}（按 Ctrl-C 停止）")
     if setup_path:
-        say(f"第一次使用，请打开：{url}{setup_path}")
+        print_line(f"第一次使用，请打开：{url}{setup_path}")
 
 
 def port(text: str) -> int:
@@ -124,13 +126,13 @@ def port(text: str) -> int:
     raise argparse.ArgumentTypeError(f"端口要写 1 到 {LAST_PORT} 之间的整数，“{text}”不是")
 
 
-def demand_free(host: str, number: int) -> None:
+def require_free_port(host: str, number: int) -> None:
     """Raise PortTaken if binding fails, where the server would only print tracebacks.
 
     Retries briefly, because the workers of a killed server hold the port for a moment.
     """
     deadline = time.monotonic() + PORT_RELEASE_SECONDS
-    while (error := why_not(host, number)) and time.monotonic() < deadline:
+    while (error := describe_bind_error(host, number)) and time.monotonic() < deadline:
         if error.errno != errno.EADDRINUSE:
             break
         time.sleep(0.1)
@@ -139,23 +141,23 @@ def demand_free(host: str, number: int) -> None:
         raise PortTaken(f"不能在 {host} 的端口 {number} 提供服务：{hint}。") from error
 
 
-def why_not(host: str, number: int) -> OSError | None:
+def describe_bind_error(host: str, number: int) -> OSError | None:
     family = socket.AF_INET6 if ":" in host else socket.AF_INET
     try:
         with socket.socket(family) as probe:
-            probe.setsockopt(socket.SOL_SOCKET, ALONE or socket.SO_REUSEADDR, 1)
+            probe.setsockopt(socket.SOL_SOCKET, EXCLUSIVE_BIND or socket.SO_REUSEADDR, 1)
             probe.bind((host, number))
     except OSError as error:
         return error
     return None
 
 
-def allow(host: str) -> None:
+def allow_host(host: str) -> None:
     """The address that is served is an allowed host; the workers read it from the environment."""
     configuration: Configuration = settings.CONFIGURATION
     named = configuration.allowed_hosts
     if host in WILDCARD_HOSTS:
-        if set(named) <= set(LOOPBACK) and not network.load().address:
+        if set(named) <= set(LOOPBACK) and not network.load_setting().address:
             progress(
                 "提示：别的电脑和手机还打不开。请把它们用的网址写进 DAIBIAO_ADDRESS，如 http://192.168.1.8:8000。"
             )

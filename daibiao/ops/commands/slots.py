@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from daibiao.documents.reading import read
-from daibiao.ops.output import answer, say
+from daibiao.ops.output import print_json, print_line
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.binding.original_text import bind_original
 
@@ -26,10 +26,10 @@ def run(args: argparse.Namespace) -> int:
     slots = [binding.slot for binding in bindings]
     figures = [binding.figure for binding in bindings]
     if args.json:
-        answer({"slots": documents(slots, figures)})
+        print_json({"slots": documents(slots, figures)})
         return 0
     for slot, figure in zip(slots, figures, strict=True):
-        say(f"{slot.start:>6}  {slot.text}\t{slot.verb} {slot.counted}\t{figure or '—'}")
+        print_line(f"{slot.start:>6}  {slot.text}\t{slot.verb} {slot.counted}\t{figure or '—'}")
     return 0
 
 

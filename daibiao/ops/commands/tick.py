@@ -5,8 +5,8 @@ from __future__ import annotations
 import argparse
 
 from daibiao.ops.nightly import DUTIES
-from daibiao.ops.nightly.doing import do_all
-from daibiao.ops.output import answer, say
+from daibiao.ops.nightly.doing import run_duties
+from daibiao.ops.output import print_json, print_line
 
 LOOK = 1
 
@@ -17,10 +17,10 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    done = do_all(DUTIES, once=args.once)
+    done = run_duties(DUTIES, once=args.once)
     if args.json:
-        answer({"done": done})
+        print_json({"done": done})
     else:
         for duty in done:
-            say(f"{duty['name']}：{duty['failed'] or duty['said'] or '没有要做的'}")
+            print_line(f"{duty['name']}：{duty['failed'] or duty['said'] or '没有要做的'}")
     return LOOK if any(duty["failed"] for duty in done) else 0

@@ -13,7 +13,7 @@ from django.db import transaction
 
 from daibiao.homes.actions import demand_equipment
 from daibiao.lib.refusal import Refused
-from daibiao.ops.output import answer, say
+from daibiao.ops.output import print_json, print_line
 from daibiao.people.actions import begin_term
 from daibiao.people.models import Term
 from daibiao.places.actions import TownshipPlan, create_township
@@ -54,9 +54,9 @@ def run(args: argparse.Namespace) -> int:
 
 def print_result(town: Township, *, as_json: bool) -> None:
     if as_json:
-        answer({"town": town.code, "name": town.name})
+        print_json({"town": town.code, "name": town.name})
     else:
-        say(f"已建立{town.name}，代码 {town.code}。")
+        print_line(f"已建立{town.name}，代码 {town.code}。")
 
 
 def build_plan(values: dict[str, Any], args: argparse.Namespace) -> TownshipPlan:

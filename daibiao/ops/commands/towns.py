@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import argparse
 
-from daibiao.ops.output import answer, say
+from daibiao.ops.output import print_json, print_line
 from daibiao.places.models import Township
 
 
@@ -15,8 +15,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(args: argparse.Namespace) -> int:
     towns = list(Township.objects.order_by("code").values("code", "name"))
     if args.json:
-        answer({"towns": towns})
+        print_json({"towns": towns})
         return 0
     for town in towns:
-        say(f"{town['code']}\t{town['name']}")
+        print_line(f"{town['code']}\t{town['name']}")
     return 0

@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 
 from daibiao.exchange.actions import undo
-from daibiao.ops.output import answer, say
+from daibiao.ops.output import print_json, print_line
 from daibiao.registers.author import Author
 
 
@@ -17,7 +17,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(args: argparse.Namespace) -> int:
     undone = undo(batch=args.batch, by=Author.operator())
     if args.json:
-        answer({"batch": undone.pk, "town": undone.township.code, "undone": True})
+        print_json({"batch": undone.pk, "town": undone.township.code, "undone": True})
     else:
-        say(f"第{undone.pk}批导入已整批撤销。")
+        print_line(f"第{undone.pk}批导入已整批撤销。")
     return 0

@@ -6,8 +6,8 @@ import argparse
 
 from daibiao.exchange.examining.shared_words import hand_down, meanings
 from daibiao.lib.refusal import Refused
-from daibiao.ops.output import answer, say
-from daibiao.ops.town import town_of
+from daibiao.ops.output import print_json, print_line
+from daibiao.ops.town import find_town
 from daibiao.registers.author import Author
 
 
@@ -18,18 +18,20 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    town = town_of(args.town)
-    words = list(meanings(town))
+    town = find_town(args.town)
+    wordings = list(meanings(town))
     if args.hand_down:
-        if town.county is None or not words:
+        if town.county is None or not wordings:
             raise Refused("这个乡镇还没有答复过写法，或者没有写明属于哪个县，没有可以共用的。")
-        hand_down(county=town.county, words=words, by=Author.operator())
+        hand_down(county=town.county, words=wordings, by=Author.operator())
     if args.json:
-        answer({"words": [word.in_words() for word in words], "handed_down": args.hand_down})
+        print_json({"words": [word.in_words() for word in wordings], "handed_down": args.hand_down})
         return 0
-    for word in words:
+    for word in wordings:
         meaning = word.in_words()
-        say(f"{meaning['register']} {meaning['column']}：“{word.written}”是{meaning['means']}")
+        print_line(
+            f"{meaning['register']} {meaning['column']}：“{word.written}”是{meaning['means']}"
+        )
     if args.hand_down:
-        say(f"已供{town.county}各乡镇共用，共{len(words)}个写法。")
+        print_line(f"已供{town.county}各乡镇共用，共{len(wordings)}个写法。")
     return 0

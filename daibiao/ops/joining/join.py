@@ -13,38 +13,38 @@ from django.db import DatabaseError
 
 from daibiao.audit.actions import Note, note
 from daibiao.audit.models import OlderEntry, OlderLog
-from daibiao.audit.queries import is_whole
+from daibiao.audit.queries import is_chain_intact
 from daibiao.exchange.models import BookBytes
 from daibiao.files import store
-from daibiao.lib.whole_file import copy_whole
-from daibiao.ops.backup.archive import BackupReader, NotABackup, reading
+from daibiao.lib.whole_file import copy_atomically
+from daibiao.ops.backup.archive import BackupReader, NotABackup, open_reader
 from daibiao.ops.backup.make import UPLOADS
-from daibiao.ops.backup.tables import load, set_counters
-from daibiao.ops.joining.meeting import Meeting, meet, rows_of
-from daibiao.ops.joining.moving import brought, moved_lines
-from daibiao.ops.tables import all_or_nothing
+from daibiao.ops.backup.tables import load, reset_sequences
+from daibiao.ops.joining.meeting import MergePlan, plan_merge, read_table
+from daibiao.ops.joining.moving import rewrite_lines, tables_to_copy
+from daibiao.ops.tables import atomic_schema_change
 from daibiao.places.actions import found_county
 from daibiao.places.models import County
 from daibiao.registers import search
 from daibiao.registers.author import Author
 
 
-def preview(path: Path, county: str = "") -> Meeting:
+def preview_merge(path: Path, county: str = "") -> MergePlan:
     """Return what a merge would do. Raises CannotJoin, NotABackup, OSError."""
-    with reading(path) as backup:
+    with open_reader(path) as backup:
         backup.check()
-        return meet(backup, county)
+        return plan_merge(backup, county)
 
 
-def join(path: Path, county: str = "", by: Author | None = None) -> Meeting:
+def merge_backup(path: Path, county: str = "", by: Author | None = None) -> MergePlan:
     """Merge the backup, logged as `by` or the operator.
 
     Raises CannotJoin, NotABackup or OSError, and then writes nothing.
     """
-    with reading(path) as backup:
+    with open_reader(path) as backup:
         backup.check()
-        with all_or_nothing():
-            meeting = meet(backup, county)
+        with atomic_schema_change():
+            meeting = plan_merge(backup, county)
             if meeting.is_new_county:
                 new = found_county(county=County(name=meeting.county), by=Author.operator())
                 meeting = replace(meeting, move=replace(meeting.move, county=new.pk))
@@ -58,32 +58,34 @@ def join(path: Path, county: str = "", by: Author | None = None) -> Meeting:
     return meeting
 
 
-def _copy_rows(backup: BackupReader, meeting: Meeting) -> None:
-    models = brought()
+def _copy_rows(backup: BackupReader, meeting: MergePlan) -> None:
+    models = tables_to_copy()
     for table in models:
         if table._meta.db_table in backup.manifest.rows:
             with backup.table(table._meta.db_table) as lines:
-                load(table, moved_lines(table, lines, meeting.move))
-    books = list(rows_of(backup, BookBytes._meta.db_table))
+                load(table, rewrite_lines(table, lines, meeting.move))
+    workbooks = list(read_table(backup, BookBytes._meta.db_table))
     known = set(BookBytes.objects.values_list("digest", flat=True))
-    new = [book for book in books if book["digest"] not in known]
+    new = [workbook for workbook in workbooks if workbook["digest"] not in known]
     if new:
-        rows = ([book["id"] + meeting.move.by, *list(book.values())[1:]] for book in new)
+        rows = (
+            [workbook["id"] + meeting.move.by, *list(workbook.values())[1:]] for workbook in new
+        )
         load(BookBytes, (json.dumps(row).encode() for row in chain([list(new[0])], rows)))
-    set_counters([*models, BookBytes])
+    reset_sequences([*models, BookBytes])
 
 
-def _copy_audit_log(backup: BackupReader, meeting: Meeting, by: Author) -> None:
+def _copy_audit_log(backup: BackupReader, meeting: MergePlan, by: Author) -> None:
     """Keep the town's audit log unchanged, as a separate hash chain."""
-    head = next(rows_of(backup, "audit_head"), None)
+    head = next(read_table(backup, "audit_head"), None)
     if head is None:
         return
     log = OlderLog.objects.create(name=meeting.town, moved=meeting.move.by, digest=head["digest"])
     newest = OlderEntry.objects.order_by("pk").values_list("pk", flat=True).last() or 0
     with backup.table("audit_entry") as lines:
         load(OlderEntry, _renumber_entries(lines, log, newest))
-    set_counters([OlderEntry])
-    if not is_whole(log):
+    reset_sequences([OlderEntry])
+    if not is_chain_intact(log):
         raise NotABackup("备份里的操作记录接不上，可能被改动过，没有并入任何内容。")
     change = {"moved": meeting.move.by, "name": meeting.town}
     joined = Note(
@@ -118,4 +120,4 @@ def _copy_attachments(backup: BackupReader) -> None:
             continue
         target.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         with backup.zip.open(name) as source:
-            copy_whole(source, target)
+            copy_atomically(source, target)

@@ -12,8 +12,8 @@ from django.db.migrations.loader import MigrationLoader
 
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup.archive import BackupReader
-from daibiao.ops.edition import Edition, demand_readable
-from daibiao.ops.joining.moving import TownMove, brought, greatest_key
+from daibiao.ops.edition import SchemaVersion, require_compatible
+from daibiao.ops.joining.moving import TownMove, greatest_key, tables_to_copy
 from daibiao.people.models import User
 from daibiao.places.models import County, Door, Township
 
@@ -23,12 +23,12 @@ OFFSET_STEP = 1_000_000
 UNIQUE_CODES = {"places_door": "token", "slips_slip": "code", "api_token": "digest"}
 
 
-class CannotJoin(Refused):
+class MergeConflict(Refused):
     """The backup cannot be merged; nothing was written."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class Meeting:
+class MergePlan:
     town: str
     county: str
     is_new_county: bool
@@ -53,17 +53,17 @@ class Meeting:
         }
 
 
-def meet(backup: BackupReader, county: str = "") -> Meeting:
+def plan_merge(backup: BackupReader, county: str = "") -> MergePlan:
     """Return the merge plan. `county` overrides the backup's. Raises CannotJoin, Refused."""
-    _demand_same_program(backup)
+    _require_same_version(backup)
     town = _only_town(backup)
     county_name = county or _county_of(backup, town)
     known = County.objects.filter(name=county_name).first()
     _check_no_conflicts(backup, town, known)
-    users = list(rows_of(backup, "people_user"))
+    users = list(read_table(backup, "people_user"))
     town_users = frozenset(
         identity["user_id"]
-        for identity in rows_of(backup, "people_identity")
+        for identity in read_table(backup, "people_identity")
         if identity["township_id"]
     )
     offset = (greatest_key() // OFFSET_STEP + 1) * OFFSET_STEP
@@ -76,11 +76,11 @@ def meet(backup: BackupReader, county: str = "") -> Meeting:
         names=_rename_logins(users, code),
         with_desk=town_users,
     )
-    return Meeting(
+    return MergePlan(
         town=town["name"],
         county=county_name,
         is_new_county=known is None,
-        rows=sum(backup.manifest.rows.get(table._meta.db_table, 0) for table in brought()),
+        rows=sum(backup.manifest.rows.get(table._meta.db_table, 0) for table in tables_to_copy()),
         codes_on_walls=backup.manifest.rows.get("places_door", 0),
         left_behind=sum(user["is_active"] and user["id"] not in town_users for user in users),
         imports_open=_open_imports(backup),
@@ -88,7 +88,7 @@ def meet(backup: BackupReader, county: str = "") -> Meeting:
     )
 
 
-def rows_of(backup: BackupReader, name: str) -> Iterator[StoredRow]:
+def read_table(backup: BackupReader, name: str) -> Iterator[StoredRow]:
     """The rows of one table by their columns."""
     if name not in backup.manifest.rows:
         return
@@ -98,37 +98,37 @@ def rows_of(backup: BackupReader, name: str) -> Iterator[StoredRow]:
             yield dict(zip(names, json.loads(line), strict=True))
 
 
-def _demand_same_program(backup: BackupReader) -> None:
+def _require_same_version(backup: BackupReader) -> None:
     steps = backup.manifest.migrations.items()
-    if demand_readable("这份备份", steps, MigrationLoader(None)) is Edition.OLDER:
-        raise CannotJoin(
+    if require_compatible("这份备份", steps, MigrationLoader(None)) is SchemaVersion.OLDER:
+        raise MergeConflict(
             "这份备份是旧版程序做的。请先在原来的电脑上升级到和这里一样的版本，再备份一次。"
         )
 
 
 def _only_town(backup: BackupReader) -> StoredRow:
-    towns = list(rows_of(backup, "places_township"))
+    towns = list(read_table(backup, "places_township"))
     if len(towns) != 1:
-        raise CannotJoin(f"这份备份里有{len(towns)}个乡镇。一次只能并入一个乡镇的备份。")
+        raise MergeConflict(f"这份备份里有{len(towns)}个乡镇。一次只能并入一个乡镇的备份。")
     return towns[0]
 
 
 def _county_of(backup: BackupReader, town: StoredRow) -> str:
-    counties = {county["id"]: county["name"] for county in rows_of(backup, "places_county")}
+    counties = {county["id"]: county["name"] for county in read_table(backup, "places_county")}
     if town["county_id"] not in counties:
-        raise CannotJoin("这份备份没有写是哪个县的。请用 --county 写明县名。")
+        raise MergeConflict("这份备份没有写是哪个县的。请用 --county 写明县名。")
     return str(counties[town["county_id"]])
 
 
 def _check_no_conflicts(backup: BackupReader, town: StoredRow, county: County | None) -> None:
     if county and Township.objects.filter(county=county, name=town["name"]).exists():
-        raise CannotJoin(f"{county}已经有{town['name']}了，不能再并入一个。")
+        raise MergeConflict(f"{county}已经有{town['name']}了，不能再并入一个。")
     for name, column in UNIQUE_CODES.items():
         table = next(t for t in apps.get_models() if t._meta.db_table == name)
-        theirs = [row[column] for row in rows_of(backup, name)]
+        theirs = [row[column] for row in read_table(backup, name)]
         if table._default_manager.filter(**{f"{column}__in": theirs}).exists():
             what = "门牌码" if table is Door else "编号"
-            raise CannotJoin(
+            raise MergeConflict(
                 f"这份备份里有的{what}这里已经在用，多半是并入过了。没有写入任何内容。"
             )
 
@@ -151,4 +151,4 @@ def _unique_name(wanted: str, taken: set[str]) -> str:
 
 def _open_imports(backup: BackupReader) -> int:
     ended = {"done", "cancelled", "failed"}
-    return sum(job["state"] not in ended for job in rows_of(backup, "exchange_importjob"))
+    return sum(job["state"] not in ended for job in read_table(backup, "exchange_importjob"))

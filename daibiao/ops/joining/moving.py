@@ -13,7 +13,7 @@ from typing import Any
 
 from django.db import models
 
-from daibiao.ops.backup.tables import Table, columns_of, tables
+from daibiao.ops.backup.tables import Table, all_models, columns_of
 
 StoredRow = dict[str, Any]  # one row by its columns
 THIRD_PARTY_PREFIXES = ("django_", "auth_", "axes_", "otp_static_")
@@ -64,11 +64,11 @@ class TownMove:
     with_desk: frozenset[int] = frozenset()  # old keys of accounts with a role in the town
 
 
-def brought() -> list[Table]:
+def tables_to_copy() -> list[Table]:
     """Return the tables that a merge copies."""
     return [
         table
-        for table in tables()
+        for table in all_models()
         if table._meta.db_table not in LEFT_OUT
         and not table._meta.db_table.startswith(THIRD_PARTY_PREFIXES)
     ]
@@ -76,12 +76,12 @@ def brought() -> list[Table]:
 
 def greatest_key() -> int:
     """Return the largest automatic primary key of any table."""
-    numbered = [t for t in tables() if isinstance(t._meta.pk, models.AutoField)]
+    numbered = [t for t in all_models() if isinstance(t._meta.pk, models.AutoField)]
     keys = (t._default_manager.aggregate(most=models.Max("pk"))["most"] for t in numbered)
     return max((key for key in keys if key), default=0)
 
 
-def moved_lines(table: Table, lines: Iterable[bytes], move: TownMove) -> Iterator[bytes]:
+def rewrite_lines(table: Table, lines: Iterable[bytes], move: TownMove) -> Iterator[bytes]:
     """Yield a table's backup lines with shifted keys, omitting rows that are not merged."""
     stream = iter(lines)
     names = json.loads(next(stream))

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from daibiao.ops.joining.meeting import Meeting
+from daibiao.ops.joining.meeting import MergePlan
 
 
-def lines_of(meeting: Meeting) -> list[str]:
+def describe_plan(meeting: MergePlan) -> list[str]:
     """Return one sentence per effect of the merge."""
     new = "（新建这个县）" if meeting.is_new_county else ""
     lines = [f"{meeting.town} → {meeting.county}{new}，{meeting.rows} 行"]

@@ -19,9 +19,9 @@ class NightlyDuty:
 
 
 DUTIES = (
-    NightlyDuty("backup", "备份", backups.do),
-    NightlyDuty("files", "清理没有人用的照片和附件", attached.do),
-    NightlyDuty("due", "说一说今天要办的", telling.do),
-    NightlyDuty("sessions", "清理过期的登录", sessions.do),
-    NightlyDuty("year", "开启新年度", years.do),
+    NightlyDuty("backup", "备份", backups.make_daily_backup),
+    NightlyDuty("files", "清理没有人用的照片和附件", attached.delete_unused_attachments),
+    NightlyDuty("due", "说一说今天要办的", telling.create_daily_digests),
+    NightlyDuty("sessions", "清理过期的登录", sessions.delete_expired_data),
+    NightlyDuty("year", "开启新年度", years.store_report_years),
 )

@@ -9,7 +9,7 @@ from daibiao.places.models import Township
 from daibiao.registers.author import Author
 
 
-def do(today: date) -> str:
+def delete_unused_attachments(today: date) -> str:
     del today
     if not Township.objects.exists():  # the files belong to a database that awaits its restore
         return ""

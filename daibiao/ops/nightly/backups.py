@@ -5,12 +5,12 @@ from __future__ import annotations
 from datetime import date
 
 from daibiao.ops.backup import second_copy
-from daibiao.ops.backup.shelf import shelve, thin_out
+from daibiao.ops.backup.shelf import create_daily_backup, prune
 
 
-def do(today: date) -> str:
-    backup = shelve(today)
-    removed = thin_out()
+def make_daily_backup(today: date) -> str:
+    backup = create_daily_backup(today)
+    removed = prune()
     parts = [f"已写 {backup.name}"] if backup else []
     if removed:
         parts.append(f"移走旧备份 {len(removed)} 份")

@@ -11,7 +11,7 @@ from django.db import DatabaseError
 from django.utils import timezone
 
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import write_whole
+from daibiao.lib.whole_file import write_atomically
 from daibiao.ops.locks import exclusive
 from daibiao.ops.nightly import NightlyDuty
 
@@ -19,18 +19,18 @@ LAST_RUN_FILE = "last_night"  # in the data folder: the day on which all this wa
 log = logging.getLogger(__name__)
 
 
-def do_all(duties: Iterable[NightlyDuty], *, once: bool = False) -> list[dict[str, str]]:
+def run_duties(duties: Iterable[NightlyDuty], *, once: bool = False) -> list[dict[str, str]]:
     """Return each duty's summary or error. With `once`, skip all if any server ran them today."""
     with exclusive("nightly"):
         today = timezone.localdate()
-        if once and last_done() >= today:
+        if once and last_run_date() >= today:
             return []
         results = [_run_duty(duty) for duty in duties]
-        write_whole(settings.CONFIGURATION.data / LAST_RUN_FILE, today.isoformat().encode())
+        write_atomically(settings.CONFIGURATION.data / LAST_RUN_FILE, today.isoformat().encode())
     return results
 
 
-def last_done() -> date:
+def last_run_date() -> date:
     try:
         text = (settings.CONFIGURATION.data / LAST_RUN_FILE).read_text(encoding="ascii")
         return date.fromisoformat(text.strip())

@@ -7,6 +7,6 @@ from datetime import date
 from daibiao.reminders.notifications import send_daily_digests
 
 
-def do(today: date) -> str:
+def create_daily_digests(today: date) -> str:
     towns = send_daily_digests(today)
     return f"告诉了 {towns} 个乡镇" if towns else ""

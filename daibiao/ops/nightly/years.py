@@ -12,7 +12,7 @@ from daibiao.places.queries import report_years
 from daibiao.registers.author import Author
 
 
-def do(today: date) -> str:
+def store_report_years(today: date) -> str:
     """Pages offer the year without this; storing it keeps its period once the year is over."""
     unopened = Township.objects.exclude(reportyear__year=today.year)
     towns = [town for town in unopened if _has_begun(town)]

@@ -13,7 +13,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.ops.backup.archive import Manifest, NotABackup, reading, writing
+from daibiao.ops.backup.archive import Manifest, NotABackup, open_reader, open_writer
 
 
 def a_manifest() -> Manifest:
@@ -22,14 +22,14 @@ def a_manifest() -> Manifest:
 
 def a_backup(folder: Path) -> Path:
     path = folder / "one.backup"
-    with writing(path, a_manifest()) as backup:
+    with open_writer(path, a_manifest()) as backup:
         assert backup.table("opinions", [b'["id"]\n', b"[1]\n", b"[2]\n"]) == 2
         backup.file("uploads/a.txt", BytesIO("路灯".encode()))
     return path
 
 
 def contents(path: Path) -> dict[str, bytes]:
-    with reading(path) as backup:
+    with open_reader(path) as backup:
         backup.check()
         return {name: backup.zip.read(name) for name in backup.zip.namelist()}
 
@@ -76,20 +76,20 @@ def test_a_member_that_was_put_in_or_taken_out_is_noticed(tmp_path: Path) -> Non
 def test_another_file_is_never_replaced(tmp_path: Path) -> None:
     letter = tmp_path / "信.docx"
     letter.write_bytes(b"not ours")
-    with pytest.raises(NotABackup), writing(letter, a_manifest()):
+    with pytest.raises(NotABackup), open_writer(letter, a_manifest()):
         pass
     assert letter.read_bytes() == b"not ours"
     workbook = tmp_path / "表.xlsx"
     with zipfile.ZipFile(workbook, "w") as zipped:
         zipped.writestr("[Content_Types].xml", "")
-    with pytest.raises(NotABackup), writing(workbook, a_manifest()):
+    with pytest.raises(NotABackup), open_writer(workbook, a_manifest()):
         pass
 
 
 def test_an_older_backup_is_replaced_only_by_a_whole_one(tmp_path: Path) -> None:
     path = a_backup(tmp_path)
     before = path.read_bytes()
-    with pytest.raises(RuntimeError), writing(path, a_manifest()):
+    with pytest.raises(RuntimeError), open_writer(path, a_manifest()):
         raise RuntimeError("the disk is full")
     assert path.read_bytes() == before
     assert [file.name for file in tmp_path.iterdir()] == ["one.backup"]
@@ -98,5 +98,5 @@ def test_an_older_backup_is_replaced_only_by_a_whole_one(tmp_path: Path) -> None
 def test_a_backup_of_a_later_format_is_not_read(tmp_path: Path) -> None:
     path = tmp_path / "later.backup"
     later = Manifest(version="9", made_at="", migrations={}, format=99)
-    with pytest.raises(NotABackup, match="更新的版本"), writing(path, later):
+    with pytest.raises(NotABackup, match="更新的版本"), open_writer(path, later):
         pass

@@ -12,7 +12,7 @@ import pytest
 from pytest_django import Settings
 
 from daibiao.demo.builders import OPERATOR, a_township, some_opinions
-from daibiao.files.actions import Brought, attach
+from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.tests.samples import a_photo
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands import archive
@@ -35,7 +35,7 @@ def office(settings: Settings, tmp_path: Path) -> None:
     town = a_township()
     first, *_ = some_opinions(town, 2, date(2024, 5, 6)) + some_opinions(town, 3, date(2025, 3, 5))
     first.refresh_from_db()
-    attach(row=first, township=town.pk, file=Brought("灯.jpg", a_photo()), by=OPERATOR)
+    attach(row=first, township=town.pk, file=IncomingFile("灯.jpg", a_photo()), by=OPERATOR)
 
 
 def test_what_is_in_it_is_what_its_list_says(tmp_path: Path) -> None:

@@ -10,8 +10,8 @@ import pytest
 
 from daibiao.lib.refusal import Refused
 from daibiao.ops import cli, commands
-from daibiao.ops.output import answer
-from daibiao.ops.parser import Parser, Usage, in_chinese
+from daibiao.ops.output import print_json
+from daibiao.ops.parser import Parser, UsageError, translate_error
 
 FILES = {path.stem for path in Path(commands.__file__).parent.glob("[a-z]*.py")}
 
@@ -75,7 +75,7 @@ def test_an_empty_line_shows_the_commands_and_is_not_done(
     ],
 )
 def test_an_error_becomes_a_sentence(error: Exception, expected: str) -> None:
-    assert expected in cli.sentence(error)
+    assert expected in cli.describe_error(error)
 
 
 @pytest.mark.parametrize(
@@ -88,7 +88,7 @@ def test_an_error_becomes_a_sentence(error: Exception, expected: str) -> None:
     ],
 )
 def test_complaints_are_chinese(english: str, chinese: str) -> None:
-    assert in_chinese(english) == chinese
+    assert translate_error(english) == chinese
 
 
 def test_a_line_that_holds_only_with_an_option_goes_first(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -97,14 +97,14 @@ def test_a_line_that_holds_only_with_an_option_goes_first(monkeypatch: pytest.Mo
         "read", "", commands.Needs.DATABASE, module="read_town", only_with="--town"
     )
     monkeypatch.setattr(cli, "COMMANDS", (with_town, plain))
-    assert cli.find("read", ["FILE"]) is plain
-    assert cli.find("read", ["FILE", "--town=qingshan"]) is with_town
-    with pytest.raises(Usage):
-        cli.find("write", [])
+    assert cli.find_command("read", ["FILE"]) is plain
+    assert cli.find_command("read", ["FILE", "--town=qingshan"]) is with_town
+    with pytest.raises(UsageError):
+        cli.find_command("write", [])
 
 
 def test_json_is_one_utf8_document(capsys: pytest.CaptureFixture[str]) -> None:
-    answer({"town": "青山镇"})
+    print_json({"town": "青山镇"})
     out = capsys.readouterr().out
     assert "青山镇" in out
     assert json.loads(out) == {"town": "青山镇"}

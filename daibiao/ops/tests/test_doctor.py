@@ -13,7 +13,7 @@ from daibiao.audit.models import Entry
 from daibiao.configuration import Configuration
 from daibiao.demo.builders import OPERATOR, a_county, a_township, some_opinions
 from daibiao.exchange.tests.test_overwritten import an_overwritten_opinion
-from daibiao.files.actions import Brought, attach
+from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.store import path_of
 from daibiao.matters.models import Opinion
 from daibiao.ops.checks import CHECKS, overwritten, schema
@@ -82,7 +82,7 @@ def test_a_lost_column_is_found(capsys: pytest.CaptureFixture[str]) -> None:
     with connection.cursor() as cursor:
         cursor.execute("ALTER TABLE matters_opinion RENAME COLUMN remark TO remarks")
     try:
-        assert any("remark" in problem for problem in schema.problems())
+        assert any("remark" in problem for problem in schema.check_schema())
     finally:
         with connection.cursor() as cursor:
             cursor.execute("ALTER TABLE matters_opinion RENAME COLUMN remarks TO remark")
@@ -90,7 +90,7 @@ def test_a_lost_column_is_found(capsys: pytest.CaptureFixture[str]) -> None:
 
 def test_a_lost_photo_is_said(capsys: pytest.CaptureFixture[str]) -> None:
     row = Opinion.objects.latest("pk")
-    file = Brought("会场.pdf", b"%PDF-1.7")
+    file = IncomingFile("会场.pdf", b"%PDF-1.7")
     attachment = attach(row=row, township=row.township_id, file=file, by=OPERATOR)
     assert unsound(capsys) == []
     path_of(attachment.digest).write_bytes(b"%PDF-1.8")
@@ -118,9 +118,9 @@ def test_an_overwritten_record_is_restored_unless_dismissed(
     Township.objects.update(code="other", name="别山镇")
     desk.office()
     number = an_overwritten_opinion(tmp_path)
-    (problem,) = overwritten.problems()
+    (problem,) = overwritten.check_overwritten_records()
     assert f"--restore-overwritten {number}" in problem
     options = ["--dismiss-overwritten", str(number)] if deliberate else []
     assert not {"audit", "figures"} & {*unsound(capsys, *options, "--restore-overwritten")}
-    assert not list(overwritten.problems())
+    assert not list(overwritten.check_overwritten_records())
     assert Opinion.objects.filter(speaker="高田").exists() is not deliberate

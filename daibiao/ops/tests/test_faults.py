@@ -14,9 +14,9 @@ from pytest_django import Settings
 
 from daibiao.ops import integrity
 from daibiao.ops.checks import Check, database
-from daibiao.ops.commands.doctor import problems_of
-from daibiao.ops.sentences import sentence
-from daibiao.web.health import Pages
+from daibiao.ops.commands.doctor import run_check
+from daibiao.ops.sentences import describe_error
+from daibiao.web.health import IntegrityCache
 
 pytestmark = pytest.mark.django_db
 
@@ -47,11 +47,11 @@ def test_a_damaged_page_is_found_before_anything_is_served(
 ) -> None:
     monkeypatch.setattr(database, "connection", other)
     monkeypatch.setattr(integrity, "connection", other)
-    integrity.demand_sound()
+    integrity.require_intact()
     damage(other)
-    with pytest.raises(integrity.Damaged, match="有损坏，请从备份恢复"):
-        integrity.demand_sound()
-    [problem] = database.problems()
+    with pytest.raises(integrity.DatabaseDamaged, match="有损坏，请从备份恢复"):
+        integrity.require_intact()
+    [problem] = database.check_integrity()
     assert "有损坏，请从备份恢复" in problem
 
 
@@ -61,8 +61,8 @@ def test_who_watches_is_told_of_a_damaged_page(
     settings.MEDIA_ROOT = tmp_path
     damage(other)
     monkeypatch.setattr(integrity, "connection", other)
-    monkeypatch.setattr(Pages, "read_at", float("-inf"))
-    monkeypatch.setattr(Pages, "whole", True)
+    monkeypatch.setattr(IntegrityCache, "read_at", float("-inf"))
+    monkeypatch.setattr(IntegrityCache, "whole", True)
     answer = Client().get("/healthz")
     assert (answer.status_code, answer.json()) == (503, {"ok": False, "broken": ["database"]})
 
@@ -74,7 +74,7 @@ def test_the_doctor_says_what_kept_a_check_from_looking(other: DatabaseWrapper) 
         with other.cursor() as cursor:
             yield str(cursor.execute("SELECT said FROM words").fetchall())
 
-    [problem] = problems_of(Check("words", "", problems))
+    [problem] = run_check(Check("words", "", problems))
     assert "有损坏，请从备份恢复" in problem
 
 
@@ -88,7 +88,7 @@ def test_a_full_disk_and_a_read_only_one_are_told_apart(
         cursor.execute("PRAGMA query_only = ON")
         with pytest.raises(DatabaseError) as unwritable:
             cursor.execute("DELETE FROM words")
-    assert sentence(full.value).startswith("磁盘已满")
-    assert "不能写。请检查文件夹的权限" in sentence(unwritable.value)
+    assert describe_error(full.value).startswith("磁盘已满")
+    assert "不能写。请检查文件夹的权限" in describe_error(unwritable.value)
     on_a_disk = OSError(errno.ENOSPC, "No space left on device", str(tmp_path / "a.backup"))
-    assert f"磁盘已满，{tmp_path} 只剩" in sentence(on_a_disk)
+    assert f"磁盘已满，{tmp_path} 只剩" in describe_error(on_a_disk)

@@ -16,7 +16,7 @@ from daibiao.figures.tests.office import Office, an_office
 from daibiao.lib.refusal import Refused
 from daibiao.matters.models import Opinion
 from daibiao.ops.commands import figures, rows
-from daibiao.ops.parser import Parser, Usage
+from daibiao.ops.parser import Parser, UsageError
 from daibiao.places.models import ReportYear
 
 Says = pytest.CaptureFixture[str]
@@ -122,7 +122,7 @@ def test_an_unknown_figure_is_refused_with_those_like_it(office: Office, module:
     ],
 )
 def test_a_wrong_town_year_or_day_is_refused(office: Office, wrong: tuple[str, ...]) -> None:
-    with pytest.raises((Refused, Usage)):
+    with pytest.raises((Refused, UsageError)):
         run(figures, *wrong)
 
 

@@ -17,13 +17,13 @@ from pytest_django import Settings
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_county, a_township, an_account
 from daibiao.exchange.models import BookBytes, ImportBatch, ImportedRow
-from daibiao.lib.recovery_code import written
-from daibiao.money.actions import keep_card
+from daibiao.lib.recovery_code import format_code
+from daibiao.money.actions import save_card
 from daibiao.money.models import BankCard
-from daibiao.ops.backup.make import make
+from daibiao.ops.backup.make import create_backup
 from daibiao.ops.backup.recovery import restore_new_computer
-from daibiao.ops.checks.id_key import problems
-from daibiao.ops.id_key import OtherKey, begin_anew, settle, state, take
+from daibiao.ops.checks.id_key import check_id_key
+from daibiao.ops.id_key import WrongKey, add_recovery_code, key_state, reset_key, select_key
 from daibiao.ops.recovery_sheet import recovery_sheet
 from daibiao.people.models import Person, Role
 from daibiao.places.models import Township
@@ -41,7 +41,7 @@ def here(settings: Settings, tmp_path: Path) -> Path:
     """An office whose key is its own."""
     there = replace(ours.CONFIGURATION, data=tmp_path, backups=tmp_path / "shelf", id_key=None)
     settings.CONFIGURATION, settings.MEDIA_ROOT = there, there.uploads
-    settle()
+    select_key()
     return there.id_key_file
 
 
@@ -100,15 +100,15 @@ def test_elsewhere_all_else_works_and_the_code_opens_the_numbers(
     town: Township, here: Path, client: Client
 ) -> None:
     person = a_person(town)
-    assert "还没有打印过" in "".join(problems())
+    assert "还没有打印过" in "".join(check_id_key())
     code = recovery_sheet("青山镇", OPERATOR).blocks[0].text[6:]
     key = get_key_ring().current
     assert key is not None
-    assert written(key.secret).startswith(code.replace("　", " "))
-    assert list(problems()) == []
+    assert format_code(key.secret).startswith(code.replace("　", " "))
+    assert list(check_id_key()) == []
 
     here.unlink()
-    settle()
+    select_key()
     person.refresh_from_db()
     assert str(person.id_number) == ENCRYPTED_LABEL
     person.post = "支部书记"
@@ -116,55 +116,55 @@ def test_elsewhere_all_else_works_and_the_code_opens_the_numbers(
     with pytest.raises(ValidationError, match="请先录入恢复码"):
         a_person(town, "62270119790101001X", "李四")
     a_person(town, "", "赵六")
-    with pytest.raises(OtherKey):
-        take(code=written(bytes(16)), by=OPERATOR)
+    with pytest.raises(WrongKey):
+        add_recovery_code(code=format_code(bytes(16)), by=OPERATOR)
 
     client.force_login(an_account(Role.CLERK, town))
     assert "银行卡号里有1个打不开" in client.get("/settings/id-key/").content.decode()
     assert client.post("/settings/id-key/", {"code": code}).status_code == 422
-    client.post("/settings/id-key/", {"code": written(key.secret)})
+    client.post("/settings/id-key/", {"code": format_code(key.secret)})
     person.refresh_from_db()
-    assert (person.id_number, person.post, state().closed) == (NUMBER, "支部书记", 0)
+    assert (person.id_number, person.post, key_state().closed) == (NUMBER, "支部书记", 0)
 
 
 def test_who_lost_the_sheet_goes_on_with_a_new_key(town: Township, here: Path) -> None:
     person = a_person(town)
     here.unlink()
-    settle()
-    assert (state().closed, state().is_here) == (1, False)
-    assert begin_anew(by=OPERATOR) == 1
+    select_key()
+    assert (key_state().closed, key_state().is_here) == (1, False)
+    assert reset_key(by=OPERATOR) == 1
     person.refresh_from_db()
     assert person.id_number == ""
     a_person(town, NUMBER, "李四")
-    assert state().closed == 0
+    assert key_state().closed == 0
 
 
 def test_a_backup_with_open_card_numbers_is_sealed_under_the_sheets_key(
     town: Township, here: Path, tmp_path: Path
 ) -> None:
     card, code = "6228480000000000017", here.read_text().splitlines()[1]
-    keep_card(person=a_person(town), number=card, by=OPERATOR)
-    make(tmp_path / "new.backup")
+    save_card(person=a_person(town), number=card, by=OPERATOR)
+    create_backup(tmp_path / "new.backup")
     with ZipFile(tmp_path / "new.backup") as backup:
         assert not any(card.encode() in backup.read(name) for name in backup.namelist())
     older = MigrationExecutor(connection).migrate([("money", "0006_deduction")])
     assert card in stored("money_bankcard", "number")
-    make(tmp_path / "old.backup", state=older.apps)
+    create_backup(tmp_path / "old.backup", state=older.apps)
 
     here.unlink()
     restore_new_computer(tmp_path / "old.backup", "")
     assert card not in stored("money_bankcard", "number")
-    take(code=code, by=OPERATOR)
+    add_recovery_code(code=code, by=OPERATOR)
 
     here.unlink()
-    settle()
-    assert take(code=code, by=OPERATOR).closed == 0
+    select_key()
+    assert add_recovery_code(code=code, by=OPERATOR).closed == 0
     assert BankCard.objects.get().number == card
 
 
 def test_a_card_that_nobody_can_open_goes_with_its_key(town: Township, here: Path) -> None:
-    keep_card(person=a_person(town), number="6" * 19, by=OPERATOR)
+    save_card(person=a_person(town), number="6" * 19, by=OPERATOR)
     here.unlink()
-    settle()
-    assert begin_anew(by=OPERATOR) == 2
+    select_key()
+    assert reset_key(by=OPERATOR) == 2
     assert not BankCard.objects.exists()

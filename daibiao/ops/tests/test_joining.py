@@ -13,7 +13,7 @@ from django.test import Client
 from pytest_django import Settings
 
 from daibiao.audit.models import OlderEntry, OlderLog
-from daibiao.audit.queries import first_broken, head_matches, history_of, is_whole
+from daibiao.audit.queries import first_broken, head_matches, history_of, is_chain_intact
 from daibiao.demo.builders import (
     OPERATOR,
     a_deputy,
@@ -26,11 +26,11 @@ from daibiao.demo.builders import (
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
-from daibiao.ops.backup.make import make
-from daibiao.ops.joining.join import join, preview
-from daibiao.ops.joining.meeting import CannotJoin
+from daibiao.ops.backup.make import create_backup
+from daibiao.ops.joining.join import merge_backup, preview_merge
+from daibiao.ops.joining.meeting import MergeConflict
 from daibiao.people.models import Role, User
-from daibiao.places.actions import hang_code
+from daibiao.places.actions import create_wall_code
 from daibiao.places.models import County, Township
 from daibiao.reports.models import Report
 from daibiao.reports.queries import review_of
@@ -54,12 +54,12 @@ def an_office(file: Path) -> dict[str, object]:
         some_opinions(town, 3)
         a_training(town)
         drafted(town, "bulletin")
-        hang_code(home=home, token="onthewall", by=OPERATOR)  # noqa: S106 - printed on a wall
+        create_wall_code(home=home, token="onthewall", by=OPERATOR)  # noqa: S106 - printed on a wall
         an_account(Role.CLERK, town)
         an_account(Role.SYSTEM)
         facts["figures"] = figures(town)
         facts["login"] = User.objects.get(identities__role=Role.CLERK).username
-        make(file)
+        create_backup(file)
     drop(mine)
     return facts
 
@@ -93,7 +93,7 @@ def test_a_town_joins_a_county_that_has_others(
     clerk = an_account(Role.CLERK, there)
     User.objects.filter(pk=clerk.pk).update(username=before["login"])
 
-    previewed = preview(file)
+    previewed = preview_merge(file)
     assert previewed.is_new_county
     assert (previewed.codes_on_walls, previewed.left_behind) == (1, 1)
     assert previewed.move.names == {before["login"]: f"{before['login']}.qingshan2"}
@@ -107,14 +107,14 @@ def test_a_town_joins_a_county_that_has_others(
     assert User.objects.filter(identities__role=Role.SYSTEM).count() == 1
     the_log_is_whole(town)
     the_report_still_cites_its_record(town)
-    with pytest.raises(CannotJoin, match="已经有青山镇"):
-        join(file)
+    with pytest.raises(MergeConflict, match="已经有青山镇"):
+        merge_backup(file)
 
 
 def the_log_is_whole(town: Township) -> None:
     """Its own chain as it came, ours with one entry more; a row tells what was done before."""
     log = OlderLog.objects.get()
-    assert is_whole(log)
+    assert is_chain_intact(log)
     assert first_broken() is None
     assert head_matches()
     opinion = Opinion.objects.filter(township=town).first()
@@ -122,7 +122,7 @@ def the_log_is_whole(town: Township) -> None:
     assert [entry.verb for entry in history_of([("matters.Opinion", opinion.pk)])] == ["add"]
     assert some_opinions(town, 1)[0].pk > opinion.pk
     OlderEntry.objects.filter(log=log).update(actor_name="别人")
-    assert not is_whole(log)
+    assert not is_chain_intact(log)
 
 
 def the_report_still_cites_its_record(town: Township) -> None:

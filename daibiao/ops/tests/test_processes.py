@@ -16,7 +16,7 @@ from django.test.utils import CaptureQueriesContext
 from pytest_django import Settings
 
 from daibiao.demo.builders import a_township
-from daibiao.ops.backup.tables import set_counters
+from daibiao.ops.backup.tables import reset_sequences
 from daibiao.ops.checks import sqlite_version
 from daibiao.ops.idle import Activity
 from daibiao.ops.locks import exclusive
@@ -132,7 +132,7 @@ def test_counters_are_set_without_reading_a_table_in_the_same_statement() -> Non
     town.pk, town.code, town.name = town.pk + 500, "restored", "恢复镇"
     Township.objects.bulk_create([town])
     with CaptureQueriesContext(connection) as queries:
-        set_counters([Township])
+        reset_sequences([Township])
     assert not [query for query in queries if "setval" in query["sql"] and "FROM" in query["sql"]]
     restored = town.pk
     town.pk, town.code, town.name = None, "next", "新建镇"

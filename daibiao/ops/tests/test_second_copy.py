@@ -15,14 +15,14 @@ from django.utils import timezone
 from pytest_django import Settings
 
 from daibiao.demo.builders import OPERATOR, a_township, an_account
-from daibiao.lib.recovery_code import written
+from daibiao.lib.recovery_code import format_code
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sealing import Key
 from daibiao.ops.backup import encryption, recovery, replacing, second_copy
 from daibiao.ops.backup.archive import NotABackup
 from daibiao.ops.backup.encryption import NeedsCode, decrypt, decrypted, encrypt
-from daibiao.ops.checks.shelf import second_copy_problems
-from daibiao.ops.id_key import current, settle
+from daibiao.ops.checks.shelf import check_second_copy
+from daibiao.ops.id_key import key_for_printing, select_key
 from daibiao.ops.nightly import backups
 from daibiao.ops.state_files import write_state
 from daibiao.people.models import Role
@@ -37,9 +37,9 @@ def stick(db: None, settings: Settings, tmp_path: Path) -> Path:
     settings.CONFIGURATION = replace(
         settings.CONFIGURATION, data=data, backups=data / "backups", id_key=None
     )
-    settle()
+    select_key()
     an_account(Role.CLERK, a_township())
-    second_copy.choose(place, OPERATOR)
+    second_copy.set_destination(place, OPERATOR)
     return place
 
 
@@ -55,10 +55,10 @@ def test_cut_reordered_or_altered_chunks_do_not_open(monkeypatch: pytest.MonkeyP
 
 def test_elsewhere_only_the_sheet_opens_the_copy(stick: Path, settings: Settings) -> None:
     (copy,), (original,) = stick.glob("*/*"), replacing.folder().iterdir()
-    code = written(current(by=OPERATOR).secret)
+    code = format_code(key_for_printing(by=OPERATOR).secret)
     settings.CONFIGURATION.id_key_file.unlink()
     assert not is_zipfile(copy)
-    for wrong in ("", written(Key.new().secret)):
+    for wrong in ("", format_code(Key.new().secret)):
         with pytest.raises(NeedsCode), decrypted(copy, wrong):
             pass
     with decrypted(copy, code) as plain:
@@ -71,7 +71,7 @@ def test_an_absent_stick_is_caught_up_under_another_drive_letter(
 ) -> None:
     before, elsewhere = second_copy.load().made_at, stick.rename(stick.with_name("F"))
     stick.mkdir()  # the empty mount point
-    assert second_copy.ABSENT in backups.do(timezone.localdate())
+    assert second_copy.ABSENT in backups.make_daily_backup(timezone.localdate())
     assert (second_copy.load().made_at, list(stick.iterdir())) == (before, [])
     monkeypatch.setattr(second_copy, "drives", lambda: [elsewhere])
     state = second_copy.synchronize()
@@ -86,7 +86,7 @@ def test_a_copy_that_reads_back_wrong_does_not_count(
         return (chunk[:-1] for chunk in encrypt(source, key))
 
     before = (second_copy.load().made_at, list(stick.glob("*/*")))
-    replacing.make_now()
+    replacing.create_manual_backup()
     monkeypatch.setattr(second_copy, "encrypt", losing_bytes)
     state = second_copy.synchronize()
     assert "读回来不一样" in state.problem
@@ -98,7 +98,7 @@ def test_only_a_copy_on_another_disk_has_an_age() -> None:
     assert second_copy.off_disk_age() is None
     old = (timezone.now() - timedelta(days=9)).isoformat()
     write_state(second_copy.STATE_FILE, replace(second_copy.load(), same_disk=False, made_at=old))
-    age, sheet = second_copy_problems()
+    age, sheet = check_second_copy()
     assert "9天前" in age
     assert "还没有打印" in sheet
 
@@ -109,7 +109,7 @@ def test_old_copies_are_thinned_and_other_files_stay(stick: Path) -> None:
         moment = timezone.localtime() - timedelta(days=day)
         (folder / moment.strftime(second_copy.FILE_NAME)).touch()
     (foreign := folder / "daibiao-2020-01-01.backup").touch()
-    backups.do(timezone.localdate())
+    backups.make_daily_backup(timezone.localdate())
     assert 7 < len(second_copy.copies_in(folder)) < 17
     assert foreign.exists()
 
@@ -118,7 +118,7 @@ def test_an_unusable_place_leaves_the_former(stick: Path) -> None:
     before = second_copy.load()
     for place in (Path("relative"), stick / "missing", replacing.folder()):
         with pytest.raises(Refused):
-            second_copy.choose(place, OPERATOR)
+            second_copy.set_destination(place, OPERATOR)
     assert second_copy.load() == before
 
 
@@ -126,6 +126,6 @@ def test_a_damaged_local_backup_gives_way_to_the_copy(stick: Path) -> None:
     (local,) = replacing.folder().iterdir()
     with local.open("r+b") as file:
         file.write(bytes(200))
-    offered = recovery.newest_sound()
+    offered = recovery.newest_valid_backup()
     assert offered is not None
     assert offered.path.is_relative_to(stick)

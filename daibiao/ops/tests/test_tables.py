@@ -21,7 +21,7 @@ import pytest
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
-from daibiao.ops.tables import all_or_nothing, make_tables, migrate
+from daibiao.ops.tables import atomic_schema_change, make_tables, migrate
 from daibiao.ops.tests.test_backup import Installation
 from tests.support.data_folders import told_office
 
@@ -48,7 +48,7 @@ RULES = """SELECT conrelid::regclass::text, conname, pg_get_constraintdef(oid) F
 
 def walk() -> None:
     """Through all migrations, as an upgrade does."""
-    with all_or_nothing():
+    with atomic_schema_change():
         migrate(MigrationLoader(None).graph.leaf_nodes())
 
 

@@ -18,7 +18,7 @@ from daibiao.demo.builders import a_township, an_account
 from daibiao.exchange.tasks import look
 from daibiao.ops import nightly
 from daibiao.ops.backup.archive import read_manifest
-from daibiao.ops.backup.make import LAST, make
+from daibiao.ops.backup.make import LAST, create_backup
 from daibiao.ops.commands import tick
 from daibiao.ops.commands.tick import run
 from daibiao.people.models import Role
@@ -39,7 +39,7 @@ def test_a_backup_leaves_the_queue_out(settings: Settings, data: Path) -> None:
     settings.TASKS = QUEUE
     look.enqueue(1)
     assert DBTaskResult.objects.count() == 1
-    manifest = make(data / "one.backup")
+    manifest = create_backup(data / "one.backup")
     assert DBTaskResult._meta.db_table not in read_manifest(data / "one.backup").rows
     assert (data / LAST).read_text() == manifest.made_at
 

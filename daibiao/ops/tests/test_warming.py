@@ -15,10 +15,10 @@ def wait() -> None:
 
 
 def test_the_fonts_are_there_before_anybody_asks_for_a_paper() -> None:
-    pdf.found_fonts.cache_clear()
-    warming.warm()
+    pdf.scan_fonts.cache_clear()
+    warming.preload_fonts()
     wait()
-    assert pdf.found_fonts.cache_info().currsize == 1
+    assert pdf.scan_fonts.cache_info().currsize == 1
 
 
 def test_a_machine_without_chinese_fonts_serves_all_the_same(
@@ -28,4 +28,4 @@ def test_a_machine_without_chinese_fonts_serves_all_the_same(
         raise pdf.NoChineseFont
 
     monkeypatch.setattr(warming, "write", without)
-    warming._set_one_paper()
+    warming._typeset_sample()

@@ -14,11 +14,11 @@ from pathlib import Path
 import pytest
 
 from daibiao.lib import patience, whole_file
-from daibiao.lib.alone import alone
-from daibiao.lib.user_folder import data_of_installed, folder_of_user
+from daibiao.lib.alone import exclusive_lock
+from daibiao.lib.user_folder import find_data_folder, user_data_folder
 from daibiao.ops.checks import files
 from daibiao.ops.commands import serve
-from daibiao.ops.keeper import _end_when_told
+from daibiao.ops.keeper import _exit_on_request
 
 
 def test_a_taken_port_is_asked_for_alone(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -29,9 +29,9 @@ def test_a_taken_port_is_asked_for_alone(monkeypatch: pytest.MonkeyPatch) -> Non
         def setsockopt(self, level: int, option: int, value: int) -> None:  # type: ignore[override]
             asked.append(option)
 
-    monkeypatch.setattr(serve, "ALONE", -5)
+    monkeypatch.setattr(serve, "EXCLUSIVE_BIND", -5)
     monkeypatch.setattr(serve.socket, "socket", Probe)
-    serve.why_not("127.0.0.1", 0)
+    serve.describe_bind_error("127.0.0.1", 0)
     assert asked == [-5]
 
 
@@ -47,11 +47,11 @@ def test_bits_that_say_nothing_are_not_judged(
 def test_data_lie_with_the_user_wherever_the_program_is_started(tmp_path: Path) -> None:
     home, here = tmp_path / "home", tmp_path / "here"
     (here / "var").mkdir(parents=True)
-    assert data_of_installed({}, here, home) == home / ".local/share/daibiao"
+    assert find_data_folder({}, here, home) == home / ".local/share/daibiao"
     (here / "var/secret_key").touch()
-    assert data_of_installed({}, here, home) == here / "var"
+    assert find_data_folder({}, here, home) == here / "var"
     local = {"LOCALAPPDATA": str(home / "Local")}
-    assert folder_of_user(local, home, "win32") == home / "Local/daibiao"
+    assert user_data_folder(local, home, "win32") == home / "Local/daibiao"
 
 
 def test_what_was_left_half_written_goes_where_nothing_is_locked(
@@ -59,9 +59,9 @@ def test_what_was_left_half_written_goes_where_nothing_is_locked(
 ) -> None:
     """There the system itself keeps a file that somebody writes."""
     monkeypatch.setattr(whole_file, "NEEDS_LOCK", False)
-    whole_file.write_whole(tmp_path / "whole", b"whole")
-    (tmp_path / f".a.backup.1{whole_file.ENDING}").touch()
-    assert whole_file.clear_unfinished(tmp_path) == 1
+    whole_file.write_atomically(tmp_path / "whole", b"whole")
+    (tmp_path / f".a.backup.1{whole_file.TEMP_SUFFIX}").touch()
+    assert whole_file.delete_temporary_files(tmp_path) == 1
     assert [path.name for path in tmp_path.iterdir()] == ["whole"]
 
 
@@ -73,16 +73,19 @@ def test_a_file_that_a_scanner_looks_at_is_waited_for(monkeypatch: pytest.Monkey
             raise refusals.pop()
 
     with pytest.raises(PermissionError):
-        patience.patiently(remove)
-    monkeypatch.setattr(patience, "SOON", 60)
-    patience.patiently(remove)
+        patience.retry_if_locked(remove)
+    monkeypatch.setattr(patience, "RETRY_TIMEOUT", 60)
+    patience.retry_if_locked(remove)
     assert not refusals
 
 
 def test_a_second_click_waits_for_the_first(tmp_path: Path) -> None:
-    with alone(tmp_path / "starting", 0) as first, alone(tmp_path / "starting", 0) as second:
+    with (
+        exclusive_lock(tmp_path / "starting", 0) as first,
+        exclusive_lock(tmp_path / "starting", 0) as second,
+    ):
         assert (first, second) == (True, False)
-    with alone(tmp_path / "starting", 0) as third:
+    with exclusive_lock(tmp_path / "starting", 0) as third:
         assert third
 
 
@@ -131,7 +134,7 @@ def test_the_worker_hears_that_it_should_end_without_a_signal() -> None:
     try:
         ending = multiprocessing.get_context("spawn").Event()
         ending.set()
-        _end_when_told(ending)
+        _exit_on_request(ending)
         time.sleep(0.01)
     finally:
         signal.signal(signal.SIGTERM, before)

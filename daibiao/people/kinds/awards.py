@@ -7,6 +7,7 @@ from django.db import models
 from daibiao.people.kinds.mandates import Person
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -39,22 +40,23 @@ REGISTER = Register(
     code="G39",
     slug="awards",
     name="表彰奖励",
-    also=("代表表彰", "代表获奖情况", "代表荣誉"),
     model=Award,
     day="awarded_on",
     title="title",
-    identity=("deputy", "awarded_on", "title"),
     columns=(
         Column(
             field="deputy",
             heading="获奖代表",
             kind=Kind.PERSON,
-            also=("受表彰代表",),
+            aliases=("受表彰代表",),
             required=True,
         ),
-        Column(field="awarded_on", heading="表彰时间", kind=Kind.DATE, also=("获奖时间",)),
-        Column(field="title", heading="荣誉名称", also=("荣誉称号", "奖项"), required=True),
-        Column(field="body", heading="授予单位", also=("表彰单位",)),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="awarded_on", heading="表彰时间", kind=Kind.DATE, aliases=("获奖时间",)),
+        Column(field="title", heading="荣誉名称", aliases=("荣誉称号", "奖项"), required=True),
+        Column(field="body", heading="授予单位", aliases=("表彰单位",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("代表表彰", "代表获奖情况", "代表荣誉"), identity=("deputy", "awarded_on", "title")
     ),
 )

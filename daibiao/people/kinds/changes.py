@@ -16,8 +16,9 @@ from django.db.models import F, Q
 from daibiao.people.kinds.mandates import EndReason, Level, Mandate, Person
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.register import Register, Stage
-from daibiao.registers.rules import Once
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints, Stage
+from daibiao.registers.register import Register
+from daibiao.registers.rules import UniqueRule
 from daibiao.registers.standing import Row, Standing
 
 LAW_AMENDED_ON = date(2025, 3, 12)  # the deputies' law in its wording of 2025 is in force
@@ -146,18 +147,14 @@ def ground_of(row: MandateChange) -> str:
 
 REGISTER = Register(
     code="G03",
-    keeps_state=True,
     slug="mandate-changes",
     name="代表变动登记",
-    also=("代表变动", "代表变动登记表", "代表资格变动", "代表出缺补选"),
     model=MandateChange,
     day="happened_on",
     title="deputy__name",
     subtitle="reason",
-    identity=("deputy", "level", "happened_on"),
-    stage=Stage.WHO,
     rules=(
-        Once(
+        UniqueRule(
             code="ended_twice",
             message="{row.deputy}的变动已经登记过，日期不同，请核对是哪一天",
             fields=("deputy", "level", "happened_on"),
@@ -170,7 +167,7 @@ REGISTER = Register(
             field="happened_on",
             heading="变动时间",
             kind=Kind.DATE,
-            also=("变动日期", "资格终止时间"),
+            aliases=("变动日期", "资格终止时间"),
             help="名册里的资格到这一天为止",
             required=True,
         ),
@@ -178,52 +175,58 @@ REGISTER = Register(
             field="deputy",
             heading="变动代表",
             kind=Kind.PERSON,
-            also=("变动代表姓名", "出缺代表"),
-            may_have_left=True,
+            aliases=("变动代表姓名", "出缺代表"),
             required=True,
+            import_hints=ColumnImportHints(allows_former_deputy=True),
         ),
         Column(
             field="level",
             heading="代表层级",
             kind=Kind.CHOICE,
             choices=Level,
-            also=("变动代表层级",),
+            aliases=("变动代表层级",),
         ),
         Column(
             field="reason",
             heading="变动原因",
             kind=Kind.CHOICE,
             choices=EndReason,
-            also=("变动情况", "变动类型", "终止原因", "出缺原因"),
+            aliases=("变动情况", "变动类型", "终止原因", "出缺原因"),
         ),
         Column(
             field="ground",
             heading="法律依据",
             help="按变动原因和时间写出，不用填",
-            reckon=ground_of,
-            counted=True,
+            compute=ground_of,
+            read_only=True,
         ),
         Column(
             field="reported_on",
             heading="资格审查报告时间",
             kind=Kind.DATE,
-            also=("资格审查时间",),
+            aliases=("资格审查时间",),
         ),
-        Column(field="announced_on", heading="大会公告时间", kind=Kind.DATE, also=("公告时间",)),
+        Column(field="announced_on", heading="大会公告时间", kind=Kind.DATE, aliases=("公告时间",)),
         Column(
             field="successor",
             heading="补选代表",
             kind=Kind.PERSON,
-            also=("补选代表姓名", "递补代表"),
+            aliases=("补选代表姓名", "递补代表"),
             help="先在名册里登记这个人；还没有补选就空着",
         ),
         Column(
             field="elected_on",
             heading="补选时间",
             kind=Kind.DATE,
-            also=("补选日期",),
+            aliases=("补选日期",),
             help="名册里的资格从这一天算起",
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        ignore_other_remarks=True,
+        aliases=("代表变动", "代表变动登记表", "代表资格变动", "代表出缺补选"),
+        identity=("deputy", "level", "happened_on"),
+        stage=Stage.PEOPLE_AND_PLACES,
     ),
 )

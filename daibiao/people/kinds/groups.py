@@ -13,9 +13,10 @@ from django.utils import timezone
 from daibiao.people.kinds.mandates import Level, Person
 from daibiao.places.models import Home, Township, Village
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints, Stage
 from daibiao.registers.joined import FormerMember, JoinedFields, WriteContext, as_list
 from daibiao.registers.linking import relink, save_if_changed
-from daibiao.registers.register import Register, Stage
+from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
 
@@ -150,114 +151,116 @@ def _persons_with_role(roles: Iterable[GroupRole], part: GroupPart) -> list[Pers
 ROLE_LOOKUPS = ("roles__person",)
 REGISTER = Register(
     code="G06",
-    over=("ended", "dissolved"),
     slug="groups",
     name="代表小组",
-    also=("代表小组设置", "小组名册", "小组花名册"),
     model=Group,
     title="name",
-    by_name=True,
-    related=("roles",),
-    joined=JoinedFields((*PARTS, "area"), read_roles, write_roles),
-    stage=Stage.WHO,
+    listable_by_title=True,
+    select_related=("roles",),
+    joined_fields=JoinedFields((*PARTS, "area"), read_roles, write_roles),
     columns=(
         Column(
             field="name",
-            over_rows=True,
             heading="小组名称",
-            also=("代表小组", "小组"),
+            aliases=("代表小组", "小组"),
             required=True,
             example="第一代表小组",
+            import_hints=ColumnImportHints(from_section_title=True),
         ),
         Column(
             field="area",
             heading="活动范围",
             kind=Kind.VILLAGES,
-            also=("所辖村",),
+            aliases=("所辖村",),
             example="东坡村、西坪村",
-            reckon=area_of,
-            reads=("villages",),
+            compute=area_of,
+            prefetch=("villages",),
         ),
         Column(
             field="leader",
-            several=True,
             heading="组长",
             kind=Kind.PERSON,
-            reckon=make_role_reader(GroupPart.LEADER),
-            reads=ROLE_LOOKUPS,
+            compute=make_role_reader(GroupPart.LEADER),
+            prefetch=ROLE_LOOKUPS,
+            import_hints=ColumnImportHints(allows_several=True),
         ),
         Column(
             field="vice",
             heading="副组长",
             kind=Kind.PERSONS,
-            reckon=make_role_reader(GroupPart.VICE),
-            reads=ROLE_LOOKUPS,
+            compute=make_role_reader(GroupPart.VICE),
+            prefetch=ROLE_LOOKUPS,
         ),
         Column(
             field="members",
             heading="组员",
             kind=Kind.PERSONS,
-            also=("成员",),
-            reckon=make_role_reader(GroupPart.MEMBER),
-            reads=ROLE_LOOKUPS,
+            aliases=("成员",),
+            compute=make_role_reader(GroupPart.MEMBER),
+            prefetch=ROLE_LOOKUPS,
         ),
         Column(
-            field="member", heading="代表姓名", kind=Kind.PERSON, also=("姓名",), other_layout=True
+            field="member",
+            heading="代表姓名",
+            kind=Kind.PERSON,
+            aliases=("姓名",),
+            import_hints=ColumnImportHints(import_only=True),
         ),
         Column(
             field="part",
             heading="组内职务",
             kind=Kind.CHOICE,
             choices=GroupPart,
-            also=("职务",),
-            other_layout=True,
+            aliases=("职务",),
+            import_hints=ColumnImportHints(import_only=True),
         ),
         Column(
             field="member_since",
             heading="入组时间",
             kind=Kind.DATE,
-            also=("加入时间", "进组时间"),
-            other_layout=True,
+            aliases=("加入时间", "进组时间"),
+            import_hints=ColumnImportHints(import_only=True),
         ),
         Column(
             field="member_until",
             heading="离组时间",
             kind=Kind.DATE,
-            also=("退出时间", "退组时间"),
-            other_layout=True,
+            aliases=("退出时间", "退组时间"),
+            import_hints=ColumnImportHints(import_only=True),
         ),
         Column(
             field="member_phone",
             heading="电话",
             kind=Kind.PHONE,
             restricted=True,
-            other_layout=True,
+            import_hints=ColumnImportHints(import_only=True),
         ),
         Column(
             field="member_village",
-            of_person=True,
             heading="所在村",
             kind=Kind.VILLAGE,
-            also=("选区",),
-            other_layout=True,
+            aliases=("选区",),
+            import_hints=ColumnImportHints(from_person=True, import_only=True),
         ),
         Column(
             field="member_level",
             heading="代表层级",
             kind=Kind.CHOICES,
             choices=Level,
-            other_layout=True,
+            import_hints=ColumnImportHints(import_only=True),
         ),
-        Column(field="home", heading="活动场所", kind=Kind.HOME, also=("所属代表之家", "代表之家")),
+        Column(
+            field="home", heading="活动场所", kind=Kind.HOME, aliases=("所属代表之家", "代表之家")
+        ),
         Column(
             field="count",
             heading="人数",
             kind=Kind.NUMBER,
-            also=("代表人数",),
-            counted=True,
-            aside=True,
-            reckon=count_members,
-            reads=ROLE_LOOKUPS,
+            aliases=("代表人数",),
+            read_only=True,
+            hidden_in_list=True,
+            compute=count_members,
+            prefetch=ROLE_LOOKUPS,
         ),
         Column(field="founded_on", heading="成立时间", kind=Kind.DATE),
         Column(
@@ -266,6 +269,11 @@ REGISTER = Register(
             kind=Kind.DATE,
             help="小组从这一天起不再计入；以前各年照旧",
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        excluding_facts=("ended", "dissolved"),
+        aliases=("代表小组设置", "小组名册", "小组花名册"),
+        stage=Stage.PEOPLE_AND_PLACES,
     ),
 )

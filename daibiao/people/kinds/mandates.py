@@ -12,9 +12,10 @@ from django.utils import timezone
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import District, Township, Village
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints, Stage
 from daibiao.registers.joined import JoinedFields, WriteContext, by_key
 from daibiao.registers.linking import save_if_changed
-from daibiao.registers.register import Register, Stage
+from daibiao.registers.register import Register
 from daibiao.registers.sealed import SealedText
 from daibiao.registers.standing import Row
 
@@ -207,93 +208,100 @@ def write_groups(mandate: Mandate, values: dict[str, Any], writing: WriteContext
 
 REGISTER = Register(
     code="G01",
-    over=("ended",),
-    keeps_state=True,
     slug="deputies",
     name="代表名册",
-    also=("人大代表花名册", "代表基本情况", "代表登记表"),
     model=Mandate,
     township="person__township",
     title="person__name",
-    by_name=True,
-    identity=("person", "level", "started_on"),
-    joined=JoinedFields(("group",), read_groups, write_groups),
-    stage=Stage.WHO,
+    listable_by_title=True,
+    joined_fields=JoinedFields(("group",), read_groups, write_groups),
     columns=(
         Column(
             field="person__name",
             heading="姓名",
             kind=Kind.PERSON,
-            also=("代表姓名", "名字"),
+            aliases=("代表姓名", "名字"),
             required=True,
             example="张三",
         ),
-        Column(field="person__sex", describes=True, heading="性别", kind=Kind.CHOICE, choices=Sex),
-        Column(field="person__birth", heading="出生年月", kind=Kind.MONTH, also=("出生日期",)),
+        Column(
+            field="person__sex",
+            heading="性别",
+            kind=Kind.CHOICE,
+            choices=Sex,
+            import_hints=ColumnImportHints(ignore_if_unreadable=True),
+        ),
+        Column(field="person__birth", heading="出生年月", kind=Kind.MONTH, aliases=("出生日期",)),
         Column(field="person__ethnicity", heading="民族", name_of="nation"),
-        Column(field="person__education", heading="文化程度", also=("学历",), name_of="schooling"),
+        Column(
+            field="person__education", heading="文化程度", aliases=("学历",), name_of="schooling"
+        ),
         Column(
             field="person__post",
             heading="工作单位及职务",
-            also=("职务", "职业"),
+            aliases=("职务", "职业"),
             example="东坡村党支部书记",
         ),
         Column(
             field="person__has_fixed_wage",
             heading="有无固定工资收入",
             kind=Kind.YES_NO,
-            also=("固定工资", "是否有固定收入"),
-            words=(("有", "yes"), ("无", "no")),
+            aliases=("固定工资", "是否有固定收入"),
+            value_aliases=(("有", "yes"), ("无", "no")),
         ),
         Column(
             field="person__category",
-            describes=True,
             heading="代表类别",
             kind=Kind.CHOICE,
             choices=Category,
-            also=("身份类别", "代表结构"),
+            aliases=("身份类别", "代表结构"),
+            import_hints=ColumnImportHints(ignore_if_unreadable=True),
         ),
         Column(
             field="person__party",
-            describes=True,
             heading="政治面貌",
             kind=Kind.CHOICE,
             choices=Party,
-            also=("党派",),
+            aliases=("党派",),
+            import_hints=ColumnImportHints(ignore_if_unreadable=True),
         ),
-        Column(field="person__village", heading="所在村", kind=Kind.VILLAGE, also=("选区", "村别")),
+        Column(
+            field="person__village", heading="所在村", kind=Kind.VILLAGE, aliases=("选区", "村别")
+        ),
         Column(
             field="person__id_number",
             heading="身份证号",
             kind=Kind.ID_NUMBER,
-            also=("身份证号码",),
+            aliases=("身份证号码",),
             restricted=True,
         ),
         Column(
             field="person__phone",
             heading="电话",
             kind=Kind.PHONE,
-            also=("手机号码", "联系电话"),
+            aliases=("手机号码", "联系电话"),
             restricted=True,
         ),
         Column(
             field="level",
-            suggested=("township", "乡镇人大的名册，没有写层级的是本级代表"),
-            one_of=True,
+            single_choice=True,
             heading="代表层级",
             kind=Kind.CHOICES,
             choices=Level,
-            also=("代表级别",),
+            aliases=("代表级别",),
             example="镇、县",
             required=True,
+            import_hints=ColumnImportHints(
+                suggested=("township", "乡镇人大的名册，没有写层级的是本级代表")
+            ),
         ),
         Column(
             field="group",
             heading="所在小组",
-            also=("代表小组",),
-            aside=True,
-            reckon=groups_of,
-            reads=("person__group_roles__group",),
+            aliases=("代表小组",),
+            hidden_in_list=True,
+            compute=groups_of,
+            prefetch=("person__group_roles__group",),
         ),
         Column(field="card_no", heading="代表证号"),
         Column(
@@ -301,8 +309,15 @@ REGISTER = Register(
             heading="任职时间",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("当选时间",),
+            aliases=("当选时间",),
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        excluding_facts=("ended",),
+        ignore_other_remarks=True,
+        aliases=("人大代表花名册", "代表基本情况", "代表登记表"),
+        identity=("person", "level", "started_on"),
+        stage=Stage.PEOPLE_AND_PLACES,
     ),
 )

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, PASSWORD, a_county, a_township, an_account
 from daibiao.people.actions import close_account, grant, open_account, revoke
-from daibiao.people.keeping import accounts_of, keeper_of
+from daibiao.people.keeping import accounts_of, get_account_manager
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import author_of, scope_of
 from daibiao.registers.author import Author, NotAllowed
@@ -131,7 +131,7 @@ def test_an_account_with_two_identities_is_shown_once() -> None:
     clerk = an_account(Role.CLERK, town)
     chair = an_account(Role.PRESIDIUM, town)
     grant(identity=Identity(user=chair, role=Role.CLERK, township=town), by=OPERATOR)
-    keeper = keeper_of(author_of(clerk))
+    keeper = get_account_manager(author_of(clerk))
     assert keeper
     shown = [user.pk for user in accounts_of(keeper)]
     assert sorted(shown) == sorted({*shown})

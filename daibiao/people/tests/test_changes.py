@@ -12,7 +12,7 @@ from daibiao.people.models import Mandate, MandateChange, Person
 from daibiao.places.models import Township
 from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
-from daibiao.registers.rules import Doubtful
+from daibiao.registers.rules import ConfirmationNeeded
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 
@@ -76,7 +76,7 @@ def test_a_second_line_that_says_the_same_keeps_the_end(change: MandateChange) -
 def test_an_end_on_another_day_is_asked_about(change: MandateChange) -> None:
     again = MandateChange(township=change.township, deputy=change.deputy, happened_on=ELECTED)
     clerk = Author(townships=frozenset({change.township_id}))
-    with pytest.raises(Doubtful, match="王建国的变动已经登记过"):
+    with pytest.raises(ConfirmationNeeded, match="王建国的变动已经登记过"):
         save(row=again, township=change.township_id, by=clerk)
     assert ended() == (GONE, "moved")
 

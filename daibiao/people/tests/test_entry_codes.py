@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township, an_account
-from daibiao.people.actions import close_account, grant, hand_out_code, hand_out_codes, use_code
+from daibiao.people.actions import close_account, grant, issue_code, issue_codes, use_code
 from daibiao.people.entry_codes import account_of
 from daibiao.people.models import EntryCode, Identity, Role, User
 from daibiao.people.queries import author_of
@@ -30,13 +30,13 @@ def use(code: str) -> User | None:
 
 
 def test_a_code_opens_once(deputy: User) -> None:
-    code = hand_out_code(user=deputy, by=OPERATOR)
+    code = issue_code(user=deputy, by=OPERATOR)
     assert use(code) == deputy
     assert use(code) is None
 
 
 def test_a_wrong_code_opens_nothing_and_uses_nothing_up(deputy: User) -> None:
-    code = hand_out_code(user=deputy, by=OPERATOR)
+    code = issue_code(user=deputy, by=OPERATOR)
     assert use("0" * 12) is None
     assert use("") is None
     assert use(code) == deputy
@@ -44,7 +44,7 @@ def test_a_wrong_code_opens_nothing_and_uses_nothing_up(deputy: User) -> None:
 
 def test_it_is_good_through_the_third_day_after(deputy: User) -> None:
     with time_machine.travel("2026-03-02T09:00:00+08:00", tick=False):
-        first = hand_out_code(user=deputy, by=OPERATOR)
+        first = issue_code(user=deputy, by=OPERATOR)
     with time_machine.travel("2026-03-06T00:00:00+08:00", tick=False):
         assert use(first) is None
     with time_machine.travel("2026-03-05T23:59:00+08:00", tick=False):
@@ -52,29 +52,29 @@ def test_it_is_good_through_the_third_day_after(deputy: User) -> None:
 
 
 def test_a_new_code_ends_the_one_before(deputy: User) -> None:
-    before = hand_out_code(user=deputy, by=OPERATOR)
-    now = hand_out_code(user=deputy, by=OPERATOR)
+    before = issue_code(user=deputy, by=OPERATOR)
+    now = issue_code(user=deputy, by=OPERATOR)
     assert use(before) is None
     assert use(now) == deputy
 
 
 def test_only_the_digest_is_kept(deputy: User) -> None:
-    code = hand_out_code(user=deputy, by=OPERATOR)
+    code = issue_code(user=deputy, by=OPERATOR)
     kept = str(EntryCode.objects.values_list().get()) + str(list(Entry.objects.values_list()))
     assert code not in kept
 
 
 def test_who_also_keeps_the_books_needs_a_password(deputy: User) -> None:
-    code = hand_out_code(user=deputy, by=OPERATOR)
+    code = issue_code(user=deputy, by=OPERATOR)
     town = deputy.identities.get().township
     grant(identity=Identity(user=deputy, role=Role.CLERK, township=town), by=OPERATOR)
     assert use(code) is None
     with pytest.raises(ValidationError, match="用密码登录"):
-        hand_out_code(user=deputy, by=OPERATOR)
+        issue_code(user=deputy, by=OPERATOR)
 
 
 def test_a_closed_account_stays_closed(deputy: User) -> None:
-    code = hand_out_code(user=deputy, by=OPERATOR)
+    code = issue_code(user=deputy, by=OPERATOR)
     close_account(user=deputy, by=OPERATOR)
     assert use(code) is None
 
@@ -85,12 +85,12 @@ def test_all_get_one_and_who_had_no_account_gets_an_account() -> None:
     known_as = known.identities.get().person
     assert known_as is not None
     new = a_deputy(town, "新来的")
-    given = hand_out_codes(persons=[known_as, new], by=author_of(clerk))
+    given = issue_codes(persons=[known_as, new], by=author_of(clerk))
     assert [use(code) for _, code in given] == [known, account_of(new)]
     opened = account_of(new)
     assert opened is not None
     assert not opened.has_usable_password()
-    again = hand_out_codes(persons=[new], by=author_of(clerk))
+    again = issue_codes(persons=[new], by=author_of(clerk))
     assert [use(code) for _, code in again] == [opened]
 
 
@@ -100,14 +100,14 @@ def test_the_clerk_of_others_gives_none(deputy: User) -> None:
     assert person is not None
     for refused in (deputy, other):
         with pytest.raises(NotAllowed):
-            hand_out_code(user=deputy, by=author_of(refused))
+            issue_code(user=deputy, by=author_of(refused))
     with pytest.raises(NotAllowed):
-        hand_out_codes(persons=[a_deputy(person.township, "新来的")], by=author_of(other))
+        issue_codes(persons=[a_deputy(person.township, "新来的")], by=author_of(other))
     assert not EntryCode.objects.exists()
 
 
 def test_giving_and_using_stand_in_the_log(deputy: User) -> None:
-    use(hand_out_code(user=deputy, by=OPERATOR))
+    use(issue_code(user=deputy, by=OPERATOR))
     mine = Entry.objects.filter(table="people.User", row=deputy.pk).order_by("pk")
     assert list(mine.values_list("verb", flat=True))[-2:] == ["entry_code", "enter_by_code"]
     assert mine.last() is not None
@@ -117,8 +117,6 @@ def test_giving_and_using_stand_in_the_log(deputy: User) -> None:
 def test_a_deputy_with_a_closed_account_is_skipped() -> None:
     town = a_township()
     first, second = a_deputy(town, "王建国"), a_deputy(town, "李春梅")
-    hand_out_codes(persons=[first], by=OPERATOR)
+    issue_codes(persons=[first], by=OPERATOR)
     close_account(user=account_of(first), by=OPERATOR)
-    assert [person for person, _ in hand_out_codes(persons=[first, second], by=OPERATOR)] == [
-        second
-    ]
+    assert [person for person, _ in issue_codes(persons=[first, second], by=OPERATOR)] == [second]

@@ -8,7 +8,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township
-from daibiao.people.group_days import keep_days, members_of
+from daibiao.people.group_days import members_of, save_membership_dates
 from daibiao.people.models import Group, GroupRole
 from daibiao.registers.recording import record
 
@@ -26,13 +26,13 @@ def test_who_left_on_a_day_stands_below_and_may_come_back() -> None:
         by=OPERATOR,
     )
     first, second = (role.pk for role in members_of(group))
-    keep_days(group=group, days={first: (CAME, LEFT)}, by=OPERATOR)
+    save_membership_dates(group=group, days={first: (CAME, LEFT)}, by=OPERATOR)
     assert [(r.pk, r.left, r.until) for r in members_of(group)] == [
         (second, False, None),
         (first, True, LEFT),
     ]
     with pytest.raises(ValidationError, match="不能早于"):
-        keep_days(group=group, days={first: (LEFT, CAME)}, by=OPERATOR)
+        save_membership_dates(group=group, days={first: (LEFT, CAME)}, by=OPERATOR)
     GroupRole.objects.create(group=group, person=persons[0], part="leader")
     with pytest.raises(ValidationError, match="王建国现在就在组内"):
-        keep_days(group=group, days={first: (CAME, None)}, by=OPERATOR)
+        save_membership_dates(group=group, days={first: (CAME, None)}, by=OPERATOR)

@@ -12,7 +12,7 @@ from pytest_django import Settings
 from daibiao import settings as product
 from daibiao.demo.builders import PASSWORD, a_township, an_account
 from daibiao.people.models import Role, User
-from daibiao.people.passwords import Argon2, first_password
+from daibiao.people.passwords import Argon2, generate_password
 
 DRAWINGS = 2_000
 
@@ -20,11 +20,11 @@ DRAWINGS = 2_000
 def test_every_password_that_is_drawn_keeps_the_rules() -> None:
     user = User(username="jia", name="马小云")
     for _ in range(DRAWINGS):
-        validate_password(first_password(), user)
+        validate_password(generate_password(), user)
 
 
 def test_no_two_drawn_passwords_are_the_same() -> None:
-    assert len({first_password() for _ in range(DRAWINGS)}) == DRAWINGS
+    assert len({generate_password() for _ in range(DRAWINGS)}) == DRAWINGS
 
 
 @pytest.fixture

@@ -9,9 +9,10 @@ from django.db import models
 from django.db.models import Q
 
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints, Stage
 from daibiao.registers.joined import JoinedFields, WriteContext, by_key
 from daibiao.registers.linking import save_if_changed
-from daibiao.registers.register import Register, Stage
+from daibiao.registers.register import Register
 from daibiao.registers.standing import Row, Standing
 
 
@@ -121,19 +122,16 @@ REGISTER = Register(
     code="G02",
     slug="districts",
     name="选区登记",
-    also=("选区划分", "选区名额分配", "选区登记表"),
     model=District,
     title="number",
-    identity=("term", "number"),
     derive=set_default_term,
-    joined=JoinedFields(("elected",), read_elected, write_elected),
-    stage=Stage.WHO,
+    joined_fields=JoinedFields(("elected",), read_elected, write_elected),
     columns=(
         Column(
             field="number",
             heading="选区号",
             kind=Kind.NUMBER,
-            also=("选区编号",),
+            aliases=("选区编号",),
             help="只写数字，第3选区写 3",
             required=True,
             example="3",
@@ -143,23 +141,25 @@ REGISTER = Register(
             heading="所属届次",
             kind=Kind.NUMBER,
             unit="届",
-            aside=True,
+            hidden_in_list=True,
             help="不填就是现在这一届的选区",
         ),
-        Column(field="villages", heading="选区范围", kind=Kind.VILLAGES, also=("选区所辖村",)),
+        Column(field="villages", heading="选区范围", kind=Kind.VILLAGES, aliases=("选区所辖村",)),
         Column(
             field="population",
             heading="选区人口",
             kind=Kind.NUMBER,
-            also=("选区人口数",),
+            aliases=("选区人口数",),
             unit="人",
         ),
-        Column(field="voters", heading="选民数", kind=Kind.NUMBER, also=("登记选民数",), unit="人"),
+        Column(
+            field="voters", heading="选民数", kind=Kind.NUMBER, aliases=("登记选民数",), unit="人"
+        ),
         Column(
             field="seats",
             heading="应选名额",
             kind=Kind.NUMBER,
-            also=("应选代表名额",),
+            aliases=("应选代表名额",),
             unit="名",
             help="每个选区选1至3名（选举法第二十五条）",
             required=True,
@@ -168,22 +168,27 @@ REGISTER = Register(
             field="elected",
             heading="当选代表",
             kind=Kind.PERSONS,
-            also=("选出代表",),
+            aliases=("选出代表",),
             help="名册里在任的本级代表",
-            reckon=deputies_of,
-            reads=("mandate_set__person",),
+            compute=deputies_of,
+            prefetch=("mandate_set__person",),
         ),
         Column(
             field="vacant",
             heading="缺额",
             kind=Kind.NUMBER,
-            also=("空缺名额",),
+            aliases=("空缺名额",),
             unit="名",
             help="应选名额减去在任代表，不用填",
-            counted=True,
-            reckon=count_vacancies,
-            reads=("mandate_set__person",),
+            read_only=True,
+            compute=count_vacancies,
+            prefetch=("mandate_set__person",),
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("选区划分", "选区名额分配", "选区登记表"),
+        identity=("term", "number"),
+        stage=Stage.PEOPLE_AND_PLACES,
     ),
 )

@@ -11,7 +11,7 @@ from daibiao.places.parameters import (
     suggestions,
     work,
 )
-from daibiao.places.parameters.parameter import Basis, Elsewhere, Parameter, Unit
+from daibiao.places.parameters.parameter import Basis, OtherRegionRule, Parameter, Unit
 
 PARAMETERS: tuple[Parameter, ...] = (
     *suggestions.PARAMETERS,
@@ -24,4 +24,4 @@ PARAMETERS: tuple[Parameter, ...] = (
 )
 BY_CODE = {parameter.code: parameter for parameter in PARAMETERS}
 
-__all__ = ["BY_CODE", "PARAMETERS", "Basis", "Elsewhere", "Parameter", "Unit"]
+__all__ = ["BY_CODE", "PARAMETERS", "Basis", "OtherRegionRule", "Parameter", "Unit"]

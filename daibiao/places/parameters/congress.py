@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.places.parameters.parameter import Basis, Elsewhere, Parameter, Unit
+from daibiao.places.parameters.parameter import Basis, OtherRegionRule, Parameter, Unit
 
 SESSIONS = "人代会"
 PRESIDIUM = "主席团"
@@ -34,9 +34,9 @@ PARAMETERS = (
         high=90,
         help="开会前多少天把日期和议程通知代表。",
         elsewhere=(
-            Elsewhere(words="7日", source=ZHEJIANG),
-            Elsewhere(words="10日", source=CHONGQING),
-            Elsewhere(words="7日，附主要文件草案", source=GUANGDONG),
+            OtherRegionRule(words="7日", source=ZHEJIANG),
+            OtherRegionRule(words="10日", source=CHONGQING),
+            OtherRegionRule(words="7日，附主要文件草案", source=GUANGDONG),
         ),
     ),
     Parameter(
@@ -46,7 +46,7 @@ PARAMETERS = (
         unit=Unit.DAYS,
         high=60,
         help="开会前多少天把文件送到代表手上。",
-        elsewhere=(Elsewhere(words="至少1日", source=ZHEJIANG),),
+        elsewhere=(OtherRegionRule(words="至少1日", source=ZHEJIANG),),
     ),
     Parameter(
         code="session.days",
@@ -56,9 +56,9 @@ PARAMETERS = (
         high=30,
         help="每次人代会至少开几天。",
         elsewhere=(
-            Elsewhere(words="至少1天", source=ZHEJIANG),
-            Elsewhere(words="至少1天", source=CHONGQING),
-            Elsewhere(words="至少1天", source=HENAN),
+            OtherRegionRule(words="至少1天", source=ZHEJIANG),
+            OtherRegionRule(words="至少1天", source=CHONGQING),
+            OtherRegionRule(words="至少1天", source=HENAN),
         ),
     ),
     Parameter(
@@ -69,9 +69,9 @@ PARAMETERS = (
         high=60,
         help="闭会期间主席团一年至少开几次会。",
         elsewhere=(
-            Elsewhere(words="每三个月至少1次", source=ZHEJIANG),
-            Elsewhere(words="每季度至少1次", source=CHONGQING),
-            Elsewhere(words="每三个月至少1次", source=HENAN),
+            OtherRegionRule(words="每三个月至少1次", source=ZHEJIANG),
+            OtherRegionRule(words="每季度至少1次", source=CHONGQING),
+            OtherRegionRule(words="每三个月至少1次", source=HENAN),
         ),
     ),
     Parameter(
@@ -82,11 +82,11 @@ PARAMETERS = (
         high=160,
         help="国家法律没有规定主席团的人数，由省级法规规定。",
         elsewhere=(
-            Elsewhere(words="7至13人", source=ZHEJIANG),
-            Elsewhere(words="7至11人", source=CHONGQING),
-            Elsewhere(words="7至13人", source=HENAN),
-            Elsewhere(words="7至11人", source=SHANDONG),
-            Elsewhere(words="5至9人", source=BEIJING),
+            OtherRegionRule(words="7至13人", source=ZHEJIANG),
+            OtherRegionRule(words="7至11人", source=CHONGQING),
+            OtherRegionRule(words="7至13人", source=HENAN),
+            OtherRegionRule(words="7至11人", source=SHANDONG),
+            OtherRegionRule(words="5至9人", source=BEIJING),
         ),
     ),
     Parameter(
@@ -97,11 +97,11 @@ PARAMETERS = (
         high=160,
         help="国家法律没有规定主席团的人数，由省级法规规定。",
         elsewhere=(
-            Elsewhere(words="13人，人口多的不超过17人", source=ZHEJIANG),
-            Elsewhere(words="11人，九万人以上的不超过13人", source=CHONGQING),
-            Elsewhere(words="11人，代表九十名以上的不超过13人", source=SHANDONG),
-            Elsewhere(words="13人，最多不超过15人", source=HENAN),
-            Elsewhere(words="9人", source=BEIJING),
+            OtherRegionRule(words="13人，人口多的不超过17人", source=ZHEJIANG),
+            OtherRegionRule(words="11人，九万人以上的不超过13人", source=CHONGQING),
+            OtherRegionRule(words="11人，代表九十名以上的不超过13人", source=SHANDONG),
+            OtherRegionRule(words="13人，最多不超过15人", source=HENAN),
+            OtherRegionRule(words="9人", source=BEIJING),
         ),
     ),
     Parameter(

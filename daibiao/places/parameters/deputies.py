@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.places.parameters.parameter import Basis, Elsewhere, Parameter, Unit
+from daibiao.places.parameters.parameter import Basis, OtherRegionRule, Parameter, Unit
 
 DEPUTIES = "代表履职"
 MONEY = "经费与补贴"
@@ -16,7 +16,7 @@ PARAMETERS = (
         unit=Unit.TIMES_A_YEAR,
         high=366,
         help="每名代表一年至少走访、联系选民几次。",
-        elsewhere=(Elsewhere(words="每年10次以上", source="一地代表联系选民制度"),),
+        elsewhere=(OtherRegionRule(words="每年10次以上", source="一地代表联系选民制度"),),
     ),
     Parameter(
         code="deputy.contact_households",
@@ -26,8 +26,8 @@ PARAMETERS = (
         high=200,
         help="每名代表固定联系几户（几名）选民。",
         elsewhere=(
-            Elsewhere(words="10户（名）以上", source="河南一地联系选民办法"),
-            Elsewhere(words="5名", source="一县联系选民办法"),
+            OtherRegionRule(words="10户（名）以上", source="河南一地联系选民办法"),
+            OtherRegionRule(words="5名", source="一县联系选民办法"),
         ),
     ),
     Parameter(
@@ -38,8 +38,8 @@ PARAMETERS = (
         high=60,
         help="代表法第五十八条要求定期组织代表向选民述职，没有规定次数。",
         elsewhere=(
-            Elsewhere(words="每届1次", source="东山镇代表述职制度"),
-            Elsewhere(words="每年1次以上", source="一地代表述职制度"),
+            OtherRegionRule(words="每届1次", source="东山镇代表述职制度"),
+            OtherRegionRule(words="每年1次以上", source="一地代表述职制度"),
         ),
     ),
     Parameter(
@@ -49,7 +49,7 @@ PARAMETERS = (
         unit=Unit.PERSONS,
         high=5000,
         help="述职会至少要有多少名选民（选民代表）到会。",
-        elsewhere=(Elsewhere(words="50名以上", source="东山镇代表述职制度"),),
+        elsewhere=(OtherRegionRule(words="50名以上", source="东山镇代表述职制度"),),
     ),
     Parameter(
         code="deputy.work_days",
@@ -58,8 +58,8 @@ PARAMETERS = (
         unit=Unit.DAYS_A_YEAR,
         help="一年至少保证代表多少天执行职务；所在单位按正常出勤对待（代表法第四十一条）。",
         elsewhere=(
-            Elsewhere(words="每年7天以上", source="浙江省实施代表法办法（2016年）"),
-            Elsewhere(words="一般为每年15天", source="山东省实施代表法办法（2015年）"),
+            OtherRegionRule(words="每年7天以上", source="浙江省实施代表法办法（2016年）"),
+            OtherRegionRule(words="一般为每年15天", source="山东省实施代表法办法（2015年）"),
         ),
     ),
     Parameter(
@@ -78,10 +78,10 @@ PARAMETERS = (
         high=60,
         help="每个代表小组一年至少活动几次。",
         elsewhere=(
-            Elsewhere(words="3次以上", source="浙江省实施代表法办法（2016年）"),
-            Elsewhere(words="每季度1次", source="重庆市实施代表法办法（2016年）"),
-            Elsewhere(words="4次以上", source="山东省实施代表法办法（2015年）"),
-            Elsewhere(words="2次以上", source="北京市实施代表法办法（2014年）"),
+            OtherRegionRule(words="3次以上", source="浙江省实施代表法办法（2016年）"),
+            OtherRegionRule(words="每季度1次", source="重庆市实施代表法办法（2016年）"),
+            OtherRegionRule(words="4次以上", source="山东省实施代表法办法（2015年）"),
+            OtherRegionRule(words="2次以上", source="北京市实施代表法办法（2014年）"),
         ),
     ),
     Parameter(
@@ -99,7 +99,7 @@ PARAMETERS = (
         unit=Unit.YUAN_A_MONTH,
         high=20_000,
         help="按月计发的填这里；按天计发的填上一项。兼任几级代表的只领高的一份。",
-        elsewhere=(Elsewhere(words="乡镇代表每月300元", source=ZHOUQU),),
+        elsewhere=(OtherRegionRule(words="乡镇代表每月300元", source=ZHOUQU),),
     ),
     Parameter(
         code="subsidy.whom",
@@ -112,7 +112,7 @@ PARAMETERS = (
         help="出席的代表都发的，要写明本地的规定。",
         choices=("只发给无固定工资收入的代表", "出席的代表都发"),
         elsewhere=(
-            Elsewhere(
+            OtherRegionRule(
                 words="出席会议的代表都有补助",
                 source="重庆市乡镇人民代表大会工作条例（2016年）",
             ),
@@ -133,6 +133,6 @@ PARAMETERS = (
         unit=Unit.YUAN_A_YEAR,
         high=100_000_000,
         help="列入本级预算、专款专用的代表活动经费（代表法第四十二条）。",
-        elsewhere=(Elsewhere(words="每个乡镇每年4万元", source=ZHOUQU),),
+        elsewhere=(OtherRegionRule(words="每个乡镇每年4万元", source=ZHOUQU),),
     ),
 )

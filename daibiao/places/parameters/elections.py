@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.places.parameters.parameter import Elsewhere, Parameter, Unit
+from daibiao.places.parameters.parameter import OtherRegionRule, Parameter, Unit
 
 SUBJECT = "换届选举"
 ZHEJIANG = "浙江省县、乡两级人大代表选举实施细则（2021年）"
@@ -11,7 +11,7 @@ BEIJING = "北京市区、乡、民族乡、镇人大代表选举实施细则（
 SHANDONG = "山东省县乡两级人大选举实施细则（2015年）"
 
 
-def elsewhere(**rules: str) -> tuple[Elsewhere, ...]:
+def elsewhere(**rules: str) -> tuple[OtherRegionRule, ...]:
     """Return the rules of up to four reference provinces, each with its source."""
     sources = {
         "zhejiang": ZHEJIANG,
@@ -19,7 +19,9 @@ def elsewhere(**rules: str) -> tuple[Elsewhere, ...]:
         "beijing": BEIJING,
         "shandong": SHANDONG,
     }
-    return tuple(Elsewhere(words=text, source=sources[place]) for place, text in rules.items())
+    return tuple(
+        OtherRegionRule(words=text, source=sources[place]) for place, text in rules.items()
+    )
 
 
 PARAMETERS = (

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.places.parameters.parameter import Basis, Elsewhere, Parameter, Unit
+from daibiao.places.parameters.parameter import Basis, OtherRegionRule, Parameter, Unit
 
 OPINIONS = "群众意见"
 RECEPTIONS = "接待日"
@@ -71,7 +71,7 @@ PARAMETERS = (
         basis=Basis.PRACTICE,
         high=60,
         help="接待日之前多少天把公告贴出去。",
-        elsewhere=(Elsewhere(words="2天", source="代表联络站建设规范"),),
+        elsewhere=(OtherRegionRule(words="2天", source="代表联络站建设规范"),),
     ),
     Parameter(
         code="reception.days_per_deputy",
@@ -81,8 +81,8 @@ PARAMETERS = (
         high=52,
         help="每名代表一年至少参加几次接待日。",
         elsewhere=(
-            Elsewhere(words="每年2次", source="北京市的规定"),
-            Elsewhere(words="镇代表每月1次", source="佛山市“六有”标准（2022年）"),
+            OtherRegionRule(words="每年2次", source="北京市的规定"),
+            OtherRegionRule(words="镇代表每月1次", source="佛山市“六有”标准（2022年）"),
         ),
     ),
     Parameter(
@@ -92,7 +92,7 @@ PARAMETERS = (
         unit=Unit.DAYS,
         high=60,
         help="受理后多久内开始调解。",
-        elsewhere=(Elsewhere(words="3日", source="一地人民调解工作制度"),),
+        elsewhere=(OtherRegionRule(words="3日", source="一地人民调解工作制度"),),
     ),
     Parameter(
         code="dispute.start_days_complex",
@@ -101,7 +101,7 @@ PARAMETERS = (
         unit=Unit.DAYS,
         high=60,
         help="情况复杂的，受理后多久内开始调解。",
-        elsewhere=(Elsewhere(words="7日", source="一地人民调解工作制度"),),
+        elsewhere=(OtherRegionRule(words="7日", source="一地人民调解工作制度"),),
     ),
     Parameter(
         code="dispute.finish_months",
@@ -110,6 +110,6 @@ PARAMETERS = (
         unit=Unit.MONTHS,
         high=12,
         help="一般多久内调结；到期没有调结的会提醒。",
-        elsewhere=(Elsewhere(words="1个月", source="一地早年的人民调解规定"),),
+        elsewhere=(OtherRegionRule(words="1个月", source="一地早年的人民调解规定"),),
     ),
 )

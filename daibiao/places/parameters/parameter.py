@@ -33,7 +33,7 @@ class Basis(StrEnum):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Elsewhere:
+class OtherRegionRule:
     """Another place's rule, shown for comparison and never used in calculations."""
 
     words: str
@@ -58,7 +58,7 @@ class Parameter:
     low: int = 1
     high: int = 366
     bound: str = ""
-    elsewhere: tuple[Elsewhere, ...] = ()
+    elsewhere: tuple[OtherRegionRule, ...] = ()
     choices: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
@@ -87,3 +87,7 @@ class Parameter:
             return f"{self.name}要从列出的{len(self.choices)}种里选。"
         message = f"{self.name}要在 {self.low:,} 到 {self.high:,} {self.unit}之间"
         return f"{message}：{self.bound}。" if self.bound else f"{message}，请核对。"
+
+
+# Names of earlier releases.
+Elsewhere = OtherRegionRule

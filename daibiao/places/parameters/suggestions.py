@@ -4,7 +4,7 @@ default.
 
 from __future__ import annotations
 
-from daibiao.places.parameters.parameter import Basis, Elsewhere, Parameter, Unit
+from daibiao.places.parameters.parameter import Basis, OtherRegionRule, Parameter, Unit
 
 SUBJECT = "代表建议"
 ZHEJIANG = "浙江省关于办理代表建议的规定（2016年）"
@@ -26,8 +26,8 @@ PARAMETERS = (
         bound="法律规定三个月内答复，本地只能规定得更短",
         help="从交办之日算起，承办单位要在这个期限内书面答复。",
         elsewhere=(
-            Elsewhere(words="2个月", source=CHONGQING_TOWNS),
-            Elsewhere(words="2个月", source=SHANDONG_TOWNS),
+            OtherRegionRule(words="2个月", source=CHONGQING_TOWNS),
+            OtherRegionRule(words="2个月", source=SHANDONG_TOWNS),
         ),
     ),
     Parameter(
@@ -42,8 +42,8 @@ PARAMETERS = (
         bound="法律规定涉及面广、处理难度大的至迟六个月答复",
         help="涉及面广、处理难度大的建议，从交办之日算起最长多久答复。",
         elsewhere=(
-            Elsewhere(words="4个月", source=CHONGQING_TOWNS),
-            Elsewhere(words="4个月", source=SHANDONG_TOWNS),
+            OtherRegionRule(words="4个月", source=CHONGQING_TOWNS),
+            OtherRegionRule(words="4个月", source=SHANDONG_TOWNS),
         ),
     ),
     Parameter(
@@ -62,9 +62,9 @@ PARAMETERS = (
         high=60,
         help="承办单位认为交错了的，收到后多久内提出退办。",
         elsewhere=(
-            Elsewhere(words="10个工作日", source=HENAN),
-            Elsewhere(words="10个工作日", source=CHONGQING),
-            Elsewhere(words="10日", source=ZHEJIANG),
+            OtherRegionRule(words="10个工作日", source=HENAN),
+            OtherRegionRule(words="10个工作日", source=CHONGQING),
+            OtherRegionRule(words="10日", source=ZHEJIANG),
         ),
     ),
     Parameter(
@@ -84,9 +84,9 @@ PARAMETERS = (
         bound="协办意见不能晚于答复期限",
         help="协办单位多久内把意见交给主办单位。",
         elsewhere=(
-            Elsewhere(words="2个月", source=ZHEJIANG),
-            Elsewhere(words="2个月", source=HENAN),
-            Elsewhere(words="30个工作日", source=CHONGQING),
+            OtherRegionRule(words="2个月", source=ZHEJIANG),
+            OtherRegionRule(words="2个月", source=HENAN),
+            OtherRegionRule(words="30个工作日", source=CHONGQING),
         ),
     ),
     Parameter(
@@ -96,7 +96,7 @@ PARAMETERS = (
         unit=Unit.WORKDAYS,
         high=120,
         help="承办单位收到后多久内同代表当面沟通一次。法律要求沟通，没有规定天数。",
-        elsewhere=(Elsewhere(words="20个工作日", source=CHONGQING),),
+        elsewhere=(OtherRegionRule(words="20个工作日", source=CHONGQING),),
     ),
     Parameter(
         code="suggestion.feedback_workdays",
@@ -106,8 +106,8 @@ PARAMETERS = (
         high=120,
         help="代表收到答复后多久内交回征询意见表；逾期的经提醒后不计入满意率。",
         elsewhere=(
-            Elsewhere(words="10个工作日", source=HENAN),
-            Elsewhere(words="20个工作日", source=CHONGQING),
+            OtherRegionRule(words="10个工作日", source=HENAN),
+            OtherRegionRule(words="20个工作日", source=CHONGQING),
         ),
     ),
     Parameter(
@@ -121,8 +121,8 @@ PARAMETERS = (
         high=6,
         help="代表不满意的，承办单位多久内重新办理并再次答复。",
         elsewhere=(
-            Elsewhere(words="1个月", source=HENAN),
-            Elsewhere(words="2个月", source=CHONGQING),
+            OtherRegionRule(words="1个月", source=HENAN),
+            OtherRegionRule(words="2个月", source=CHONGQING),
         ),
     ),
 )

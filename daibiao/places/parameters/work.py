@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.places.parameters.parameter import Basis, Elsewhere, Parameter, Unit
+from daibiao.places.parameters.parameter import Basis, OtherRegionRule, Parameter, Unit
 
 ACTIVITIES = "代表活动"
 SUPERVISION = "监督"
@@ -52,7 +52,7 @@ PARAMETERS = (
         unit=Unit.DAYS,
         high=90,
         help="听取报告之前多少天，报告单位把文本送来。",
-        elsewhere=(Elsewhere(words="会前10日送修改后的报告", source=STANDING_COMMITTEES),),
+        elsewhere=(OtherRegionRule(words="会前10日送修改后的报告", source=STANDING_COMMITTEES),),
     ),
     Parameter(
         code="report.sent_days",
@@ -61,7 +61,7 @@ PARAMETERS = (
         unit=Unit.DAYS,
         high=60,
         help="听取报告之前多少天，把文本发给主席团成员。",
-        elsewhere=(Elsewhere(words="会前7日", source=STANDING_COMMITTEES),),
+        elsewhere=(OtherRegionRule(words="会前7日", source=STANDING_COMMITTEES),),
     ),
     Parameter(
         code="report.follow_up_months",
@@ -70,7 +70,7 @@ PARAMETERS = (
         unit=Unit.MONTHS,
         high=12,
         help="审议意见交给政府后多久内报告研究处理情况。",
-        elsewhere=(Elsewhere(words="延期最长6个月", source="一地讨论意见督办办法"),),
+        elsewhere=(OtherRegionRule(words="延期最长6个月", source="一地讨论意见督办办法"),),
     ),
     Parameter(
         code="project.collection_month",
@@ -79,7 +79,7 @@ PARAMETERS = (
         unit=Unit.MONTH,
         high=12,
         help="每年从哪个月开始征集下一年的民生实事项目。",
-        elsewhere=(Elsewhere(words="9月", source="宁海县人大常委会决定"),),
+        elsewhere=(OtherRegionRule(words="9月", source="宁海县人大常委会决定"),),
     ),
     Parameter(
         code="home.receptions_per_year",
@@ -87,7 +87,7 @@ PARAMETERS = (
         name="每个代表之家接待日",
         unit=Unit.TIMES_A_YEAR,
         help="每个代表之家一年至少安排几次接待日。",
-        elsewhere=(Elsewhere(words="每周至少1次", source="代表联络站建设规范"),),
+        elsewhere=(OtherRegionRule(words="每周至少1次", source="代表联络站建设规范"),),
     ),
     Parameter(
         code="home.idle_months",

@@ -8,10 +8,10 @@ from django.core.exceptions import ValidationError
 from daibiao.audit.queries import first_broken
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.places.calendars import (
+    apply_holiday_notice,
+    delete_holiday,
     fill_known_holidays,
-    forget_holiday,
     set_holiday,
-    take_notice,
 )
 from daibiao.places.models import Holiday
 from daibiao.places.queries import calendar, year_without_holidays
@@ -52,21 +52,21 @@ def test_a_weekday_on_duty_says_nothing_new() -> None:
 
 def test_a_day_forgotten_is_ordinary_again() -> None:
     row = set_holiday(holiday=a_day(MONDAY, is_off=True), by=OPERATOR)
-    forget_holiday(holiday=row, by=OPERATOR)
+    delete_holiday(holiday=row, by=OPERATOR)
     assert not Holiday.objects.exists()
 
 
 def test_a_notice_twice_changes_nothing_and_a_corrected_one_only_what_differs() -> None:
     days = [(date(2027, 10, 1), "国庆节", True), (SATURDAY, "元旦", False)]
-    assert take_notice(days=days, source="通知", by=OPERATOR) == 2
-    assert take_notice(days=days, source="通知", by=OPERATOR) == 0
-    assert take_notice(days=[(SATURDAY, "元旦", True)], source="更正", by=OPERATOR) == 1
+    assert apply_holiday_notice(days=days, source="通知", by=OPERATOR) == 2
+    assert apply_holiday_notice(days=days, source="通知", by=OPERATOR) == 0
+    assert apply_holiday_notice(days=[(SATURDAY, "元旦", True)], source="更正", by=OPERATOR) == 1
     assert Holiday.objects.get(day=SATURDAY).source == "更正"
 
 
 def test_a_notice_needs_its_name() -> None:
     with pytest.raises(ValidationError, match="哪份通知"):
-        take_notice(days=[], source=" ", by=OPERATOR)
+        apply_holiday_notice(days=[], source=" ", by=OPERATOR)
 
 
 def test_who_writes_nowhere_keeps_no_calendar() -> None:
@@ -80,7 +80,7 @@ def test_who_writes_nowhere_keeps_no_calendar() -> None:
 
 def test_at_each_start_only_missing_years_are_added() -> None:
     fill_known_holidays(by=OPERATOR)
-    forget_holiday(holiday=Holiday.objects.get(day=date(2026, 1, 2)), by=OPERATOR)
+    delete_holiday(holiday=Holiday.objects.get(day=date(2026, 1, 2)), by=OPERATOR)
     Holiday.objects.filter(day__year=2025).delete()
     assert fill_known_holidays(by=OPERATOR) > 20
     assert calendar().knows(2025)

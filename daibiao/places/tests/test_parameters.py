@@ -9,7 +9,7 @@ from pytest_django import DjangoAssertNumQueries
 
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_county, a_township
-from daibiao.places.local import Wanted, set_parameter, withdraw_parameter
+from daibiao.places.local import ParameterInput, set_parameter, withdraw_parameter
 from daibiao.places.models import LocalValue, Township
 from daibiao.places.parameters import BY_CODE, PARAMETERS, Basis, Parameter, Unit
 from daibiao.places.queries import parameter, parameters
@@ -20,8 +20,10 @@ TOLD, REPLY = "opinion.told_back_days", "suggestion.reply_months"
 NEW_YEAR, MAY, JUNE = date(2025, 1, 1), date(2025, 5, 1), date(2025, 6, 1)
 
 
-def wanted(value: int, since: date = NEW_YEAR, code: str = TOLD, source: str = "") -> Wanted:
-    return Wanted(code=code, value=value, source=source or "青人发〔2025〕1号", since=since)
+def wanted(
+    value: int, since: date = NEW_YEAR, code: str = TOLD, source: str = ""
+) -> ParameterInput:
+    return ParameterInput(code=code, value=value, source=source or "青人发〔2025〕1号", since=since)
 
 
 def a_town_of_a_county() -> Township:

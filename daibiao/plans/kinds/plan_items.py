@@ -12,8 +12,9 @@ from daibiao.events.models import Event
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Group
 from daibiao.places.models import Home, Township
-from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
+from daibiao.registers.import_hints import ChoiceEvidence, ColumnImportHints, RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -92,52 +93,58 @@ def _infer_state(line: ParsedLineView) -> PlanState | None:
 
 REGISTER = Register(
     code="G07",
-    drafted=True,
     slug="plan-items",
     state="state",
     name="年度工作计划",
-    also=("工作计划表", "计划台账", "年度计划"),
     model=PlanItem,
     title="content",
-    identity=("year", "due", "content", "place", "participants"),
-    usual=(
-        ImportDefault("done_on", _infer_done_on, "写明已完成、没有写完成时间的，按计划时间登记"),
-        ImportDefault("state", _infer_state, "写了完成时间的，按已完成登记"),
-    ),
     columns=(
         Column(
             field="due",
             heading="时间",
             kind=Kind.MONTH,
             timing=Timing.EITHER,
-            also=("计划时间",),
+            aliases=("计划时间",),
             example="3月",
         ),
         Column(
             field="content",
             heading="工作内容",
-            also=("工作任务",),
+            aliases=("工作任务",),
             required=True,
             example="组织代表视察春耕备耕",
         ),
-        Column(field="participants", heading="参加人员", also=("参加对象",), example="全体代表"),
-        Column(field="place", heading="地点", also=("活动地点",)),
-        Column(field="person_in_charge", heading="责任人", also=("负责人",)),
+        Column(field="participants", heading="参加人员", aliases=("参加对象",), example="全体代表"),
+        Column(field="place", heading="地点", aliases=("活动地点",)),
+        Column(field="person_in_charge", heading="责任人", aliases=("负责人",)),
         Column(
             field="state",
-            proof=ChoiceEvidence(
-                over=("done",),
-                ended_on="done_on",
-                usually="done",
-                witnesses=("done_on",),
-                undated=("open", "cancelled"),
-            ),
             heading="完成情况",
             kind=Kind.CHOICE,
             choices=PlanState,
-            also=("状态",),
+            aliases=("状态",),
+            import_hints=ColumnImportHints(
+                inference=ChoiceEvidence(
+                    final_values=("done",),
+                    end_date_field="done_on",
+                    likeliest_final="done",
+                    indicating_fields=("done_on",),
+                    undated_values=("open", "cancelled"),
+                )
+            ),
         ),
-        Column(field="done_on", heading="完成时间", kind=Kind.DATE, also=("开展时间",)),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="done_on", heading="完成时间", kind=Kind.DATE, aliases=("开展时间",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        exclude_drafts=True,
+        aliases=("工作计划表", "计划台账", "年度计划"),
+        identity=("year", "due", "content", "place", "participants"),
+        defaults=(
+            ImportDefault(
+                "done_on", _infer_done_on, "写明已完成、没有写完成时间的，按计划时间登记"
+            ),
+            ImportDefault("state", _infer_state, "写了完成时间的，按已完成登记"),
+        ),
     ),
 )

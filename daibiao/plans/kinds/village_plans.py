@@ -7,6 +7,7 @@ from django.db import models
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -44,33 +45,34 @@ REGISTER = Register(
     code="G26",
     slug="village-plans",
     name="联系村规划",
-    also=("联系村发展规划", "村级发展规划"),
     model=VillagePlan,
     day="revised_on",
     title="village__name",
-    identity=("village", "period", "goals"),
     columns=(
         Column(
-            field="village", heading="联系村", kind=Kind.VILLAGE, also=("规划村",), required=True
+            field="village", heading="联系村", kind=Kind.VILLAGE, aliases=("规划村",), required=True
         ),
-        Column(field="period", heading="规划年限", also=("规划期限",)),
-        Column(field="goals", heading="发展目标", also=("规划目标",), required=True),
-        Column(field="projects", heading="重点项目", also=("规划项目",)),
-        Column(field="deputy", heading="联系代表", kind=Kind.PERSON, also=("联村代表",)),
-        Column(field="revised_on", heading="完善时间", kind=Kind.DATE, also=("修订时间",)),
+        Column(field="period", heading="规划年限", aliases=("规划期限",)),
+        Column(field="goals", heading="发展目标", aliases=("规划目标",), required=True),
+        Column(field="projects", heading="重点项目", aliases=("规划项目",)),
+        Column(field="deputy", heading="联系代表", kind=Kind.PERSON, aliases=("联村代表",)),
+        Column(field="revised_on", heading="完善时间", kind=Kind.DATE, aliases=("修订时间",)),
         Column(
             field="aligned_with",
             heading="衔接镇规划",
-            also=("与镇规划衔接",),
+            aliases=("与镇规划衔接",),
             help="写镇规划里的哪一章、哪一项",
         ),
         Column(
             field="industry",
             heading="涉及产业",
-            also=("产业",),
-            aside=True,
-            recalled="industries",
+            aliases=("产业",),
+            hidden_in_list=True,
+            suggestion_group="industries",
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("联系村发展规划", "村级发展规划"), identity=("village", "period", "goals")
     ),
 )

@@ -10,9 +10,9 @@ from daibiao.demo.builders import OPERATOR, a_township, a_training
 from daibiao.people.models import Group
 from daibiao.places.models import Township
 from daibiao.plans.actions import fulfil, plan_year, reopen
-from daibiao.plans.fitting import beside, deed_of, deeds
+from daibiao.plans.fitting import as_candidate_row, candidate_rows, find_related_items
 from daibiao.plans.models import PlanItem
-from daibiao.plans.queries import Progress, again, not_yet, year_plan
+from daibiao.plans.queries import Progress, copy_previous_items, find_missing_items, year_plan
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 
@@ -48,7 +48,7 @@ def test_the_training_of_that_month_with_those_words_comes_first() -> None:
     late = a_training(town, date(2025, 5, 20), "果树修剪")
     right = a_training(town, date(2025, 4, 9), "果树修剪")
     other = a_training(town, date(2025, 4, 2), "代表法")
-    rows = [deed.row for deed in deeds(item, [REGISTER])]
+    rows = [deed.row for deed in candidate_rows(item, [REGISTER])]
     assert rows == [right.pk, other.pk, late.pk]
     assert far.pk not in rows
 
@@ -56,26 +56,31 @@ def test_the_training_of_that_month_with_those_words_comes_first() -> None:
 def test_a_row_is_matched_once_and_asked_about_no_more() -> None:
     town = a_township()
     first, second = planned(town, "春季培训"), planned(town, "农技培训")
-    deed = deed_of(a_training(town), REGISTER)
-    assert set(beside(deed, town.pk, match_register).may_fulfil) == {first, second}
+    deed = as_candidate_row(a_training(town), REGISTER)
+    assert set(find_related_items(deed, town.pk, match_register).may_fulfil) == {first, second}
     fulfil(item=first, deed=deed, by=OPERATOR)
-    matched = beside(deed, town.pk, match_register)
+    matched = find_related_items(deed, town.pk, match_register)
     assert (matched.fulfilled, matched.may_fulfil) == ((first,), ())
-    assert deeds(second, [REGISTER]) == []
+    assert candidate_rows(second, [REGISTER]) == []
 
 
 def test_the_item_of_another_group_is_not_asked_about() -> None:
     town = a_township()
     group = Group.objects.create(township=town, name="果业组")
     planned(town, "小组培训", group=group)
-    assert beside(deed_of(a_training(town), REGISTER), town.pk, match_register).may_fulfil == ()
+    assert (
+        find_related_items(
+            as_candidate_row(a_training(town), REGISTER), town.pk, match_register
+        ).may_fulfil
+        == ()
+    )
 
 
 def test_an_item_is_open_again_when_its_happening_is_made_void() -> None:
     town = a_township()
     item = planned(town, "培训")
     training = a_training(town)
-    fulfil(item=item, deed=deed_of(training, REGISTER), by=OPERATOR)
+    fulfil(item=item, deed=as_candidate_row(training, REGISTER), by=OPERATOR)
     assert [entry.progress for entry in year_plan(town, TODAY)] == [Progress.DONE]
     void = StandingChange(Standing.VOID, "void", "重复")
     set_standing(row=training.event, move=void, township=town.pk, by=OPERATOR)
@@ -85,16 +90,16 @@ def test_an_item_is_open_again_when_its_happening_is_made_void() -> None:
 def test_what_was_matched_by_mistake_is_open_again() -> None:
     town = a_township()
     item = planned(town, "培训")
-    deed = deed_of(a_training(town), REGISTER)
+    deed = as_candidate_row(a_training(town), REGISTER)
     reopen(item=fulfil(item=item, deed=deed, by=OPERATOR), by=OPERATOR)
-    assert beside(deed, town.pk, match_register).may_fulfil == (item,)
+    assert find_related_items(deed, town.pk, match_register).may_fulfil == (item,)
 
 
 def test_last_years_plan_is_a_start_and_is_not_taken_twice() -> None:
     town = a_township()
     item = planned(town, "2025年视察", "2025-04")
-    fulfil(item=item, deed=deed_of(a_training(town), REGISTER), by=OPERATOR)
-    (new,) = again(town, 2026)
+    fulfil(item=item, deed=as_candidate_row(a_training(town), REGISTER), by=OPERATOR)
+    (new,) = copy_previous_items(town, 2026)
     assert (new.content, new.due, new.state, new.row) == ("2026年视察", "2026-04", "open", None)
     plan_year(items=[new], township=town.pk, by=OPERATOR)
-    assert not_yet(again(town, 2026), year_plan(town, TODAY, 2026)) == []
+    assert find_missing_items(copy_previous_items(town, 2026), year_plan(town, TODAY, 2026)) == []

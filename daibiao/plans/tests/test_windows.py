@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from daibiao.lib.periods import Period
-from daibiao.plans.windows import window
+from daibiao.plans.windows import parse_time_window
 
 
 @pytest.mark.parametrize(
@@ -26,9 +26,9 @@ from daibiao.plans.windows import window
 def test_the_words_of_a_plan_name_a_time(
     words: str, first: tuple[int, int], last: tuple[int, int]
 ) -> None:
-    assert window(words, 2025) == Period(date(2025, *first), date(2025, *last))
+    assert parse_time_window(words, 2025) == Period(date(2025, *first), date(2025, *last))
 
 
 @pytest.mark.parametrize("words", ["", "每月15日", "适时", "2月30日", "2024年3月"])
 def test_words_that_name_no_time_of_the_year_are_left_alone(words: str) -> None:
-    assert window(words, 2025) is None
+    assert parse_time_window(words, 2025) is None

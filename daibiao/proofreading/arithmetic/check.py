@@ -51,9 +51,9 @@ def broken_relations(document: Document) -> tuple[Relation, ...]:
     for calculations in tables.rate_columns(document):
         # The calculation that most rows follow is the one that is meant.
         failures = ([r for r in column if not holds(r)] for column in calculations)
-        fewest = min(failures, key=len, default=[])
-        if fewest and 3 * len(fewest) <= len(calculations[0]):
-            broken += fewest
+        shortest = min(failures, key=len, default=[])
+        if shortest and 3 * len(shortest) <= len(calculations[0]):
+            broken += shortest
     return tuple(broken)
 
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import in_the_making
+from daibiao.lib.whole_file import atomic_file
 from daibiao.proofreading.language_model.tokenizer import SPECIAL_TOKENS, Tokenizer, is_retained
 
 WEIGHTS_FILE = "model.safetensors"
@@ -36,7 +36,7 @@ def convert_model(folder: Path, path: Path) -> None:
             json.loads((folder / TOKENIZER_FILE).read_text("utf-8"))
         )
         tensors = _map_tensors(folder / WEIGHTS_FILE)
-        with in_the_making(path) as temporary, temporary.open("wb") as stream:
+        with atomic_file(path) as temporary, temporary.open("wb") as stream:
             words = json.dumps([tokenizer.words, tokenizer.likelihoods], ensure_ascii=False)
             vocabulary = np.frombuffer(words.encode(), np.uint8)
             np.savez(stream, words=vocabulary, **dict(_quantize(_rearrange_tensors(tensors, rows))))

@@ -72,8 +72,8 @@ def find_miscounted_parallel_items(page: Page) -> Iterator[CountMismatch]:
             )
             is_two = is_two and abs(len(ends[0]) - len(ends[1])) <= _LENGTH_TOLERANCE
             hidden = sum(len(_AND.findall(item)) for item in items)
-            fewest, most = len(items) + 1 + bool(is_two), len(items) + len(ends) + hidden
-            if not fewest <= int(to_number(match["n"]) or 0) <= most:
+            minimum, maximum = len(items) + 1 + bool(is_two), len(items) + len(ends) + hidden
+            if not minimum <= int(to_number(match["n"]) or 0) <= maximum:
                 yield from _compare_count(match, len(items) + len(ends))
 
 

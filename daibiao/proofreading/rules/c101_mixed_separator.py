@@ -139,12 +139,14 @@ def _suggest(quote: str) -> str:
 def _check_slashes(page: Page, start: int, end: int) -> Iterator[Hit]:
     """Report a slash, bar or dot in a list that also uses 、."""
     for match in _SLASH_OR_DOT.finditer(page.text, start, end):
-        beside = page.text[max(start, match.start() - 1)] + page.text[match.end() : match.end() + 1]
+        neighbours = (
+            page.text[max(start, match.start() - 1)] + page.text[match.end() : match.end() + 1]
+        )
         dots = (n for n in range(*match.span()) if page.text[n] in "·•")
         is_a_unit = page.text[match.start() - 1 : match.start()].isdigit()  # 30微克/立方米
         if is_a_unit or _crosses_cells(page, *match.span()):
             continue
-        if "、" in beside and not any(is_name_dot(page.text, n) for n in dots):
+        if "、" in neighbours and not any(is_name_dot(page.text, n) for n in dots):
             yield _hit(match)
 
 

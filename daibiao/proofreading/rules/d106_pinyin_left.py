@@ -18,10 +18,10 @@ _ENGLISH_WORDS = frozenset({"china", "panda", "python", "manage", "banana"})
 
 def check(page: Page) -> Iterator[Hit]:
     for match in _LETTERS.finditer(page.text):
-        beside = page.text[match.start() - 1] + page.text[match.end()]
+        neighbours = page.text[match.start() - 1] + page.text[match.end()]
         characters = _characters_by_sound().get(match[0], "")
         is_candidate = len(match[0]) >= _MIN_LENGTH and match[0] not in _ENGLISH_WORDS
-        if any(character in characters for character in beside) or (
+        if any(character in characters for character in neighbours) or (
             is_candidate and _is_pinyin(match[0])
         ):
             yield Hit(*match.span(), {"quote": match[0]})

@@ -99,8 +99,8 @@ def _is_alike(one: str, other: str) -> bool:
 
 
 def _is_listed(text: str, one: str, other: str) -> bool:
-    beside = "[村、和与及][^，。；]*"
-    return bool(re.search(f"{one}{beside}{other}|{other}{beside}{one}", text))
+    joiner = "[村、和与及][^，。；]*"
+    return bool(re.search(f"{one}{joiner}{other}|{other}{joiner}{one}", text))
 
 
 def _check_line(line: Span) -> Iterator[Hit]:

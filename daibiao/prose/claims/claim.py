@@ -10,35 +10,36 @@ from daibiao.prose.lexicon.times import format_months
 from daibiao.prose.quantities.slots import Slot
 
 WHOLE = ClaimScope()
-UNCLEAR = "？"  # stands in `earlier` where words of it were left over
+UNCLEAR = "？"  # stands in `earlier_topics` where words of it were left over
 
 
 @dataclass(frozen=True, kw_only=True)
 class Claim:
     """One number and what the text asserts about it.
 
-    `meanings` identify what is counted, and `content` is the same words as written. `near` holds
-    meanings later in the clause, and `earlier` previous topics, nearest first (for a part, its
-    whole). `hints` are neutral words that may still be evidence (有, 累计, 全镇). `names` own the
-    number, and `left` lists words that were not understood.
+    `meanings` identify what is counted, and `content` is the same words as written.
+    `later_meanings` holds meanings later in the clause, and `earlier_topics` previous topics,
+    nearest first (for a part, its whole). `hints` are neutral words that may still be evidence (有,
+    累计, 全镇). `names` own the number, and `unknown_words` lists words that were not understood.
 
-    `picked` are acts that select a subset (有3个代表之家接待群众). `is_part` marks a part (其中) of
-    the previous number. `passed` are words that are ignored beside an act but may be the act if
-    there is no other (回应, 签收). `subject` is a lead-in that may restrict the number (秸秆禁烧).
+    `subset_verbs` are acts that select a subset (有3个代表之家接待群众). `is_part` marks a part
+    (其中) of the previous number. `skipped_verbs` are words that are ignored beside an act but may
+    be the act if there is no other (回应, 签收). `subject` is a lead-in that may restrict the
+    number (秸秆禁烧).
     """
 
     slot: Slot
     meanings: frozenset[str]
-    near: frozenset[str] = frozenset()
+    later_meanings: frozenset[str] = frozenset()
     hints: frozenset[str] = frozenset()
-    earlier: tuple[frozenset[str], ...] = ()
+    earlier_topics: tuple[frozenset[str], ...] = ()
     names: tuple[str, ...] = ()
     scope: ClaimScope = WHOLE
-    left: tuple[str, ...] = ()
+    unknown_words: tuple[str, ...] = ()
     content: str = ""
-    picked: frozenset[str] = frozenset()
+    subset_verbs: frozenset[str] = frozenset()
     is_part: bool = False
-    passed: tuple[str, ...] = ()
+    skipped_verbs: tuple[str, ...] = ()
     subject: Subject | None = None
 
     @property
@@ -50,21 +51,25 @@ class Claim:
             Mood.DONE,
             Against.NOTHING,
         )
-        return is_whole and scope.is_time_clear and not (self.names or scope.body or self.left)
+        return (
+            is_whole
+            and scope.is_time_clear
+            and not (self.names or scope.body or self.unknown_words)
+        )
 
     @property
-    def in_words(self) -> str:
+    def description(self) -> str:
         """The claim as people read it: 柳湾村代表之家 · 上半年 · 接待选民 · 人次."""
         scope = self.scope
         when = format_months(scope.months) if scope.time is Time.PART else scope.time.value
         how = scope.mood.value if scope.mood is not Mood.DONE else ""
         whose = "、".join(self.names) or scope.body or "全镇"
         # With words left over, the content is only fragments of the clause.
-        content = "" if self.left else self.content
+        content = "" if self.unknown_words else self.content
         parts = (whose, when, how, scope.against.value, content, self.slot.unit)
         return " · ".join(word for word in parts if word)
 
 
 def heading_claim(slot: Slot) -> Claim:
     """Return an uninterpreted claim for a number in a heading."""
-    return Claim(slot=slot, meanings=frozenset(), left=("标题里的数",))
+    return Claim(slot=slot, meanings=frozenset(), unknown_words=("标题里的数",))

@@ -252,27 +252,27 @@ class LineReader:
             parallel := self._find_parallel(part) or adjacent_claim(self.text, self.last, part.slot)
         ):
             meanings = parallel.meanings - {parallel.scope.body} | frozenset(
-                [UNCLEAR] * bool(parallel.left)
+                [UNCLEAR] * bool(parallel.unknown_words)
             )
             hints, content = hints | parallel.hints, parallel.content
         claim = Claim(
             slot=part.slot,
             meanings=meanings | self.occasion | things_classified_by(names, self.names),
-            near=meanings_of(part.near),
+            later_meanings=meanings_of(part.near),
             hints=hints,
-            earlier=self._earlier(part),
+            earlier_topics=self._earlier(part),
             names=names,
             scope=scope,
-            left=(
+            unknown_words=(
                 *self.frame,
                 *unknown_words(part.own),
                 *(() if self.is_distributed else clause.left),
                 *universal_quantifiers(self.text, part),
             ),
             content=content,
-            picked=selecting_acts(self.text, part),
+            subset_verbs=selecting_acts(self.text, part),
             is_part=part.is_part,
-            passed=meaningful_fillers(self.text, part),
+            skipped_verbs=meaningful_fillers(self.text, part),
         )
         self._carry_forward(claim, part)
         return claim
@@ -290,7 +290,9 @@ class LineReader:
         )
         self._remember(
             claim.meanings,
-            () if is_category else {*claim.left} - {*universal_quantifiers(self.text, part)},
+            ()
+            if is_category
+            else {*claim.unknown_words} - {*universal_quantifiers(self.text, part)},
         )
 
     def _ends_single_matter(self, part: ClausePart, scope: ClaimScope) -> bool:

@@ -1,7 +1,7 @@
 """Read quantities as claims: what is counted, whose, when, on what basis, and done or planned.
 
-Every word near a number fills one of these roles or is filler. Any other goes into `Claim.left`,
-and the user must be asked before the number is compared with a register.
+Every word near a number fills one of these roles or is filler. Any other goes into
+`Claim.unknown_words`, and the user must be asked before the number is compared with a register.
 """
 
 from __future__ import annotations

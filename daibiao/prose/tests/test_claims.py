@@ -20,7 +20,9 @@ FILES = ("things", "acts", "bodies", "town", "times", "against", "mood", "idle")
 
 
 def in_words_of(claim: Claim) -> str:
-    return claim.in_words + (f" ？{'、'.join(claim.left)}" if claim.left else "")
+    return claim.description + (
+        f" ？{'、'.join(claim.unknown_words)}" if claim.unknown_words else ""
+    )
 
 
 def test_each_example_gives_its_expected_claims() -> None:
@@ -44,7 +46,7 @@ def test_only_a_fully_understood_claim_is_an_annual_total() -> None:
 
 def test_headings_and_plans_set_the_scope_of_later_lines() -> None:
     text = "一、上半年工作\n收到建议6件。\n二、下一步打算\n收到建议8件。"
-    assert [claim.in_words for claim in read_claims(text)] == [
+    assert [claim.description for claim in read_claims(text)] == [
         "全镇 · 上半年 · 收到建议 · 件",
         "全镇 · 全年 · 打算 · 收到建议 · 件",
     ]

@@ -20,7 +20,7 @@ _SPACED = re.compile(
     rf"(?:(?<=[{HAN}，。；：、（“）”—]){_SPACE})?(?<![\d.])\d+(?:[.,]\d+)*"
     rf"(?:(?P<share>{_SPACE}?[%％](?:{_SPACE}(?=[{HAN}，。；、）]))?)|{_SPACE}(?={_UNIT}))"
 )
-_BESIDE_A_NUMBER = re.compile(rf"{_SPACE}(?:\d|(?<=[\d%％].))")
+_SPACE_AT_NUMBER = re.compile(rf"{_SPACE}(?:\d|(?<=[\d%％].))")
 _SENTENCE = re.compile("[，。；]")
 _FINAL_UNIT = re.compile(r"\S{1,2}(?: |$)|[个次件条名]")  # a measure word, and no next column
 # before 年 they may be a year that was left out
@@ -58,8 +58,8 @@ def remove_indents(text: str) -> Iterator[Change]:
 def remove_number_spaces(text: str) -> Iterator[Change]:
     """Remove the spaces around a number that is separated from its measure word."""
     at = 0
-    for line in text.split("\n") if _BESIDE_A_NUMBER.search(text) else ():
-        if "\t" not in line and _BESIDE_A_NUMBER.search(line):
+    for line in text.split("\n") if _SPACE_AT_NUMBER.search(text) else ():
+        if "\t" not in line and _SPACE_AT_NUMBER.search(line):
             yield from _number_spaces_in(line, at)
         at += len(line) + 1
 

@@ -27,7 +27,7 @@ def test_namesakes_are_qualified_by_village_name() -> None:
     codes.learn("代表码", "姓名", {"D01": "李椿", "D03": "李椿"})
     codes.learn("代表码", "姓名", {"D01": "李椿（01）", "D03": "李椿（02）"})
     codes.learn("村码", "村", {"01": "松坪村", "02": "槐崖村"})
-    codes.tell_apart()
+    codes.qualify_namesakes()
     names = {"D01": "李椿（松坪村）", "D03": "李椿（槐崖村）"}
     assert codes.by_heading["代表码"] == names
     assert codes.anywhere == names

@@ -8,7 +8,7 @@ import pytest
 from django.db.models import ProtectedError
 
 from daibiao.audit.models import Entry
-from daibiao.audit.queries import first_broken, one_by_one
+from daibiao.audit.queries import first_broken, split_bulk_entries
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author, NotAllowed
@@ -32,7 +32,7 @@ def test_they_are_gone_and_the_log_still_knows_them(town: Any) -> None:
     save_new(rows=rows, township=town.pk, by=OPERATOR)
     delete(rows=rows[:2], township=town.pk, by=OPERATOR)
     assert opinions() == 1
-    undone = list(one_by_one(Entry.objects.filter(verb="undo").order_by("pk")))
+    undone = list(split_bulk_entries(Entry.objects.filter(verb="undo").order_by("pk")))
     assert [entry.change["content"] for entry in undone] == ["甲", "乙"]
     assert None not in [entry.row for entry in undone]
     assert first_broken() is None

@@ -10,7 +10,7 @@ from django.apps import apps
 from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
-from daibiao.audit.queries import first_broken, one_by_one
+from daibiao.audit.queries import first_broken, split_bulk_entries
 from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.actions import save_new
@@ -73,7 +73,7 @@ def test_many_rows_are_written_at_once_and_each_is_noted() -> None:
     save_new(rows=rows, township=here.pk, by=Author.operator())
     assert Village.objects.count() == 1200
     assert {row.pk for row in rows} == set(Village.objects.values_list("pk", flat=True))
-    noted = one_by_one(Entry.objects.filter(table="places.Village", verb="add"))
+    noted = split_bulk_entries(Entry.objects.filter(table="places.Village", verb="add"))
     assert {entry.row for entry in noted} == {row.pk for row in rows}
     assert first_broken() is None
 

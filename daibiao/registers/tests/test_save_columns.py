@@ -9,7 +9,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
-from daibiao.audit.queries import first_broken, one_by_one
+from daibiao.audit.queries import first_broken, split_bulk_entries
 from daibiao.registers.actions import save_columns, save_new, values_of
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.newrows import NewRows
@@ -37,7 +37,9 @@ def test_both_ways_store_and_note_the_same(town: Any, count: int) -> None:
     assert [row.pk for row in stored] == [*(row.pk for row in rows), *keys]
     values = [values_of(row) for row in stored]
     assert values[:count] == values[count:] == [values_of(row) for row in rows]
-    noted = [(entry.verb, entry.change) for entry in one_by_one(Entry.objects.order_by("pk"))]
+    noted = [
+        (entry.verb, entry.change) for entry in split_bulk_entries(Entry.objects.order_by("pk"))
+    ]
     assert noted[:count] == noted[count:]
     assert first_broken() is None
     assert compare().is_true

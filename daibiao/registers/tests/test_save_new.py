@@ -9,7 +9,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
-from daibiao.audit.queries import first_broken, head_matches, one_by_one
+from daibiao.audit.queries import first_broken, head_matches, split_bulk_entries
 from daibiao.registers.actions import DELETE_BATCH_SIZE, save_new, values_of
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.bulk_insert import MIN_ROWS_TO_INLINE
@@ -35,7 +35,7 @@ def test_every_row_has_its_key_and_its_note(town: Any, count: int) -> None:
     rows = some(town, count)
     save_new(rows=rows, township=town.pk, by=clerk_of(town))
     assert opinions() == count
-    noted = one_by_one(Entry.objects.order_by("pk"))
+    noted = split_bulk_entries(Entry.objects.order_by("pk"))
     entries = [(entry.row, entry.verb, entry.change["content"]) for entry in noted]
     assert entries == [(row.pk, "add", row.content) for row in rows]
     assert first_broken() is None

@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
-from daibiao.audit.queries import first_broken, head_matches, one_by_one
+from daibiao.audit.queries import first_broken, head_matches, split_bulk_entries
 from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township, some_opinions
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Mandate
@@ -97,7 +97,7 @@ def test_every_row_is_noted_and_the_chain_is_whole() -> None:
     town = a_township()
     rows = some_opinions(town, 3)
     noted = Entry.objects.filter(table="matters.Opinion", verb="add")
-    assert [entry.row for entry in one_by_one(noted)] == [row.pk for row in rows]
+    assert [entry.row for entry in split_bulk_entries(noted)] == [row.pk for row in rows]
     assert first_broken() is None
     assert head_matches()
 

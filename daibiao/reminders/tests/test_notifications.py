@@ -11,7 +11,7 @@ import time_machine
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township, an_account
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.messages.actions import keep_channel
+from daibiao.messages.actions import save_channel
 from daibiao.messages.models import Channel, Means, Notice
 from daibiao.messages.queries import inbox
 from daibiao.messages.tests.servers import KEY, robots
@@ -67,7 +67,7 @@ def test_the_same_words_leave_by_the_channels_and_name_nobody(town: Township) ->
         channel = Channel(
             township=town, means=Means.WECOM, name="工作群", address=address, is_on=True
         )
-        keep_channel(channel=channel, by=OPERATOR)
+        save_channel(channel=channel, by=OPERATOR)
         send_daily_digests(THURSDAY)
     (message,) = service.taken
     assert "第2026-12号建议还有3天到期" in message

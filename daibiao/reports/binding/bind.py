@@ -132,7 +132,7 @@ def _bind_in_order(text: str, claims: Sequence[Claim], names: Names) -> Iterator
             or (last and depends_on_previous(text, claim, last, binding.figure))
         ):
             objection = OF_THAT
-            binding = binding.rejected(objection, beside=(binding.figure,))
+            binding = binding.rejected(objection, alternatives=(binding.figure,))
         binding = bind_by_pattern(text, binding, names)
         before, last = binding if binding.figure else before, binding
         yield binding
@@ -161,14 +161,14 @@ def _narrow_to_earlier_kind(
         return binding
     if is_course and len({other.slot.unit for other in same_register}) < len(same_register):
         objection = Evidence(Reason.NARROWED_EARLIER, "前面说了几类培训，没有说清是哪几类的")
-        return binding.rejected(objection, beside=(binding.figure or "",))
+        return binding.rejected(objection, alternatives=(binding.figure or "",))
     narrowed = bind_claim(replace(claim, meanings=claim.meanings | kinds), names, same_register[-1])
     if narrowed.figure or is_same:
         return narrowed if narrowed.figure else binding
     objection = Evidence(
         Reason.NARROWED_EARLIER, f"前面说的是{'、'.join(sorted(kinds))}，没有说清是不是只数这些"
     )
-    return replace(narrowed, objection=objection, beside=(binding.figure or "",))
+    return replace(narrowed, objection=objection, alternatives=(binding.figure or "",))
 
 
 def _has_own_scope(claim: Claim) -> bool:
@@ -218,7 +218,7 @@ def _drop_following_step(text: str, claim: Claim, following: Claim | None) -> Cl
     done = following.meanings - THINGS - claim.meanings
     if not done or _CLAUSE_END.search(text, claim.slot.end, following.slot.start):
         return claim
-    return replace(claim, earlier=tuple(words - done for words in claim.earlier))
+    return replace(claim, earlier_topics=tuple(words - done for words in claim.earlier_topics))
 
 
 def suggest_for_slots(
@@ -245,13 +245,13 @@ def _reject_conflicting_repeats(text: str, bindings: Sequence[Binding]) -> Itera
             values.setdefault(key, set()).add(str(binding.slot.value))
         elif _is_additional_count(binding):
             # 集中视察3次，另有持证视察2次: the three were not all
-            values.setdefault((key[0], binding.beside[0]), set()).add("")
+            values.setdefault((key[0], binding.alternatives[0]), set()).add("")
     for key, binding in zip(keys, bindings, strict=True):
         if binding.figure and len(values.get(key, ())) > 1:
             objection = Evidence(
                 Reason.CONFLICTING_NUMBERS, "同一段里有两个不同的数都像这个指标，请选定"
             )
-            yield binding.rejected(objection, beside=(binding.figure,))
+            yield binding.rejected(objection, alternatives=(binding.figure,))
         else:
             yield binding
 
@@ -259,9 +259,13 @@ def _reject_conflicting_repeats(text: str, bindings: Sequence[Binding]) -> Itera
 def _is_additional_count(binding: Binding) -> bool:
     """Whether the number reports further completed items of the same thing."""
     claim = binding.claim
-    if claim is None or not binding.beside or claim.scope.mood is not Mood.DONE:
+    if claim is None or not binding.alternatives or claim.scope.mood is not Mood.DONE:
         return False
-    return claim.scope.against is Against.REST and bool(claim.meanings & THINGS) and not claim.left
+    return (
+        claim.scope.against is Against.REST
+        and bool(claim.meanings & THINGS)
+        and not claim.unknown_words
+    )
 
 
 def _reject_after_campaign(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
@@ -275,6 +279,6 @@ def _reject_after_campaign(text: str, bindings: Iterable[Binding]) -> Iterator[B
             objection = Evidence(
                 Reason.NARROWED_EARLIER, "前面那项活动台账里没有单独的数，这可能只是那项活动的"
             )
-            yield binding.rejected(objection, beside=(binding.figure,))
+            yield binding.rejected(objection, alternatives=(binding.figure,))
             continue
         yield binding

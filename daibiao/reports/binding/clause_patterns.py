@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
 
-from daibiao.figures.narrowing import filter_columns, filtered_code, the_figure
+from daibiao.figures.narrowing import filter_columns, filtered_code, require_figure
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.document import MAX_LOOKBACK
 from daibiao.prose.lexicon.vocabulary import Names
@@ -43,7 +43,7 @@ def clause_patterns() -> tuple[ClausePattern, ...]:
 
 
 def _parse(code: str, pattern: str) -> ClausePattern:
-    columns = {column.field: column for column in filter_columns(the_figure(code))}
+    columns = {column.field: column for column in filter_columns(require_figure(code))}
     field = _COLUMN.search(pattern)
     expression = re.compile(_LEAD + _COLUMN.sub("(?P<value>[^，、：]+?)", pattern) + "$")
     return ClausePattern(code, expression, columns[field[1]] if field else None)
@@ -61,8 +61,12 @@ def bind_by_pattern(text: str, binding: Binding, names: Names) -> Binding:
     words = _EDITOR_MARK.sub("", f"{before}N{slot.unit}{rest[0]}")
     for code, clause in _matches(words, names):
         if _is_of_town_and_year(claim, clause):
-            understood = replace(claim, left=(), subject=None, content=the_figure(code).name)
-            return Binding(slot=slot, figure=code, sure=1.0, claim=understood, is_by_pattern=True)
+            understood = replace(
+                claim, unknown_words=(), subject=None, content=require_figure(code).name
+            )
+            return Binding(
+                slot=slot, figure=code, confidence=1.0, claim=understood, is_by_pattern=True
+            )
     return binding
 
 
@@ -97,4 +101,6 @@ def _is_of_town_and_year(claim: Claim, clause: str) -> bool:
     """Whether nothing outside the clause narrows the number to a name, subject or time."""
     outside = tuple(name for name in claim.names if name not in clause)
     has_subject = claim.subject is not None and claim.subject.words not in clause
-    return not has_subject and replace(claim, names=outside, left=()).is_of_the_town_and_year
+    return (
+        not has_subject and replace(claim, names=outside, unknown_words=()).is_of_the_town_and_year
+    )

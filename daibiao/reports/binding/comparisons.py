@@ -93,7 +93,7 @@ def comparison_problem(binding: Binding, values: Values) -> str:
     before = values.get(f"{figure}{AGAINST}{LAST_YEAR}")
     if before is None or not before.value:
         return "上年的台账里没有这一项，比不出来"
-    old_slot = binding.beside_it
+    old_slot = binding.compared_slot
     definition = figure_of(figure)
     if (
         definition is not None
@@ -112,7 +112,7 @@ def comparison_problem(binding: Binding, values: Values) -> str:
 def past_report_value(binding: Binding, values: Values) -> str:
     """Return the past report's own number if last year has no records, otherwise ""."""
     figure, _, other = (binding.figure or "").partition(AGAINST)
-    old_slot, before = binding.beside_it, values.get(f"{figure}{AGAINST}{LAST_YEAR}")
+    old_slot, before = binding.compared_slot, values.get(f"{figure}{AGAINST}{LAST_YEAR}")
     has_records = before is not None and before.value
     if other != LAST_YEAR or has_records or old_slot is None or old_slot.is_placeholder:
         return ""
@@ -157,7 +157,7 @@ def _bind_change(
     comparison = (
         (GROWTH if in_percent else MORE) if match["more"] else (DROP if in_percent else FEWER)
     )
-    if claim.meanings or claim.near:
+    if claim.meanings or claim.later_meanings:
         base = bind_one(_claim_with_scope(binding, against=Against.NOTHING))
         if in_percent and not base.figure:
             base = _bind_implied_count(binding, bind_one)
@@ -186,7 +186,7 @@ def _bind_percent_change(binding: Binding, words: str, other: Binding) -> Bindin
     ):
         return None
     bound = _with_comparison(binding, figure, DROP if match["drop"] else GROWTH, None)
-    return replace(bound, beside_it=other.beside_it) if bound else None
+    return replace(bound, compared_slot=other.compared_slot) if bound else None
 
 
 def _bind_implied_count(binding: Binding, bind_one: ClaimBinder) -> Binding:
@@ -229,13 +229,20 @@ def _averages() -> tuple[tuple[re.Pattern[str], list[str], list[str]], ...]:
 
 
 def _with_comparison(
-    binding: Binding, figure: str, other: str, beside: Binding | None
+    binding: Binding, figure: str, other: str, neighbour: Binding | None
 ) -> Binding | None:
     code = f"{figure}{AGAINST}{other}"
     if AGAINST in figure or figure_of(code) is None:
         return None
-    slot = beside.slot if beside else None
-    return replace(binding, figure=code, objection=None, sure=CONFIDENCE, beside=(), beside_it=slot)
+    slot = neighbour.slot if neighbour else None
+    return replace(
+        binding,
+        figure=code,
+        objection=None,
+        confidence=CONFIDENCE,
+        alternatives=(),
+        compared_slot=slot,
+    )
 
 
 def _claim_with_scope(binding: Binding, **scope: object) -> Claim:

@@ -28,17 +28,19 @@ _TARGET_MOODS = frozenset({Mood.RULE, Mood.AIM, Mood.PLAN})
 def bind_all_done(text: str, binding: Binding, names: Names, before: Binding | None) -> Binding:
     """Bind the total, with the figure of the completed step as the one that it must equal."""
     claim, match = binding.claim, _ALL.match(text, binding.slot.end)
-    match = match or (_ALREADY.match(text, binding.slot.end) if claim and claim.left else None)
-    if claim is None or match is None or not _ALL_WORDS.issuperset(claim.left):
+    match = match or (
+        _ALREADY.match(text, binding.slot.end) if claim and claim.unknown_words else None
+    )
+    if claim is None or match is None or not _ALL_WORDS.issuperset(claim.unknown_words):
         return binding
     acts = meanings_of(words_of(text, *match.span("done"), names)) - THINGS
-    plain = replace(claim, left=())
+    plain = replace(claim, unknown_words=())
     whole = bind_claim(replace(plain, meanings=claim.meanings - acts), names, before)
     done = bind_claim(replace(plain, meanings=claim.meanings & THINGS | acts), names, before)
     codes = whole.figure or "", done.figure or ""
     registers = {code.partition(".")[0] for code in codes}
     if all(codes) and codes[0] != codes[1] and len(registers) == 1 and "@" not in "".join(codes):
-        return replace(whole, either=codes[1], beside=codes[1:], is_all_done=True)
+        return replace(whole, second_reading=codes[1], alternatives=codes[1:], is_all_done=True)
     return (
         replace(binding, objection=NOT_VERIFIABLE)
         if binding.reason is Reason.UNKNOWN_WORDS
@@ -52,4 +54,8 @@ def inherit_target_terms(claim: Claim, last: Binding | None) -> Claim:
     if target is None or claim.meanings != _DONE or target.slot.unit != claim.slot.unit:
         return claim
     is_target = target.scope.mood in _TARGET_MOODS or target.scope.against is Against.LEAST
-    return replace(claim, meanings=target.meanings) if is_target and not target.left else claim
+    return (
+        replace(claim, meanings=target.meanings)
+        if is_target and not target.unknown_words
+        else claim
+    )

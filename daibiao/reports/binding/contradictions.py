@@ -57,15 +57,15 @@ def reject_contradicted(text: str, bindings: Sequence[Binding]) -> Iterator[Bind
         code = binding.figure or ""
         if before and _exceeds_part(text, binding, before):
             whole = code.partition("@")[0]
-            yield binding.rejected(PART_OR_WHOLE, beside=(whole, code))
+            yield binding.rejected(PART_OR_WHOLE, alternatives=(whole, code))
         elif code in _PART_CODES and any(
             _is_greater_part(other, binding) for other in by_paragraph[place].values()
         ):
             doubted = (code.partition(".")[0], sentence_boundary(text, binding.slot))
-            yield binding.rejected(SMALLER_THAN_PART, beside=(code,))
+            yield binding.rejected(SMALLER_THAN_PART, alternatives=(code,))
         elif code and (code.partition(".")[0], sentence_boundary(text, binding.slot)) == doubted:
             # 举办代表培训班3期，培训代表210人次: of those three
-            yield binding.rejected(OF_THAT, beside=(code,))
+            yield binding.rejected(OF_THAT, alternatives=(code,))
         else:
             yield binding
 
@@ -121,14 +121,14 @@ def reject_foreign_parts(text: str, bindings: Iterable[Binding]) -> Iterator[Bin
             )
         ):
             objection = Evidence(Reason.PART_ONLY, "是前一个数的一部分，台账里分不出来")
-            yield binding.rejected(objection, beside=(binding.figure,))
+            yield binding.rejected(objection, alternatives=(binding.figure,))
             continue
         yield binding
 
 
 def _can_be_part_of(code: str, whole: Binding) -> bool:
     if whole.figure is None:
-        return not (whole.claim and whole.claim.left)
+        return not (whole.claim and whole.claim.unknown_words)
     is_narrower = whole.figure.endswith(_WITH_DEPUTIES) and not code.endswith(_WITH_DEPUTIES)
     return not is_narrower and code.partition(".")[0] == whole.figure.partition(".")[0]
 
@@ -143,7 +143,7 @@ def reject_foreign_totals(text: str, bindings: Sequence[Binding]) -> Iterator[Bi
             if part.reason is Reason.PART_ONLY
             and sentence_boundary(text, part.slot) < total.slot.start
         ]
-        codes = {"".join(part.beside[:1]) for part in parts}
+        codes = {"".join(part.alternatives[:1]) for part in parts}
         meant = next(
             (whole for whole, own in _PART_CODES.items() if codes and codes <= {*own}), None
         )
@@ -157,6 +157,6 @@ def reject_foreign_totals(text: str, bindings: Sequence[Binding]) -> Iterator[Bi
             objection = Evidence(
                 Reason.CONFLICTING_NUMBERS, "从后面的分项看，说的是另一本台账的数，请选定"
             )
-            yield total.rejected(objection, beside=(meant, total.figure))
+            yield total.rejected(objection, alternatives=(meant, total.figure))
         else:
             yield total

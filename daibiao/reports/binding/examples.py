@@ -31,7 +31,7 @@ def without_examples(text: str, claim: Claim) -> Claim:
     examples = _find_examples(text, claim.slot.start, claim.slot.end)
     if examples is None:
         return claim
-    claimed_kinds = KINDS & (claim.meanings | claim.near)
+    claimed_kinds = KINDS & (claim.meanings | claim.later_meanings)
     kinds = claimed_kinds & {word.meaning for word in words_of(text, *examples.span())}
     kinds -= {word.meaning for word in words_of(text, examples.end(), claim.slot.start)}
     if not kinds or kinds != claimed_kinds:
@@ -39,8 +39,12 @@ def without_examples(text: str, claim: Claim) -> Claim:
     is_alone = examples.re is _AND_OTHERS and not _AND.search(examples[0])
     is_alone &= examples.end() != claim.slot.start  # 农技站等3个站所 says how many there are
     if claim.is_part or is_alone:
-        return replace(claim, left=(*claim.left, "等" if examples[0][-1] == "等" else "其他"))
-    return replace(claim, meanings=claim.meanings - kinds, near=claim.near - kinds)
+        return replace(
+            claim, unknown_words=(*claim.unknown_words, "等" if examples[0][-1] == "等" else "其他")
+        )
+    return replace(
+        claim, meanings=claim.meanings - kinds, later_meanings=claim.later_meanings - kinds
+    )
 
 
 def _find_examples(text: str, start: int, end: int) -> re.Match[str] | None:

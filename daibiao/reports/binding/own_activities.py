@@ -38,7 +38,7 @@ def bind_own_activities(text: str, bindings: Iterable[Binding]) -> Iterator[Bind
             yield replace(binding, figure=own)
         else:
             objection = qualifier_objection(words)
-            yield binding.rejected(objection, beside=(own, figure))
+            yield binding.rejected(objection, alternatives=(own, figure))
 
 
 def _find_exclusion(text: str, binding: Binding) -> tuple[str, bool]:

@@ -94,7 +94,7 @@ def reject_qualified(text: str, bindings: Iterable[Binding], names: Names) -> It
         if binding.figure and (
             objection := _find_objection(text, binding.slot, binding.figure, names)
         ):
-            yield binding.rejected(objection, beside=(binding.figure,))
+            yield binding.rejected(objection, alternatives=(binding.figure,))
         else:
             yield binding
 

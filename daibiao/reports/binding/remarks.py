@@ -85,8 +85,8 @@ def find_remark(after: str, names: Names, *, includes_carried: bool, has_time_fi
     words = [word for word in words if not (has_time_filter and word.role is Role.WHEN)]
     if _LIMITS.search(remark) or any(word.role in NARROWING for word in words):
         return remark
-    says_more = any(word.role is not Role.TOWN for word in words)
-    return remark if says_more and not (match["thing"] or _NEUTRAL_REMARK.search(remark)) else ""
+    has_content = any(word.role is not Role.TOWN for word in words)
+    return remark if has_content and not (match["thing"] or _NEUTRAL_REMARK.search(remark)) else ""
 
 
 def find_note(text: str, at: int) -> str:

@@ -10,7 +10,7 @@ from itertools import pairwise
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.listing import DAYS, NAMES, forms_of
-from daibiao.figures.narrowing import AS, filter_columns, filtered_code, the_figure
+from daibiao.figures.narrowing import AS, filter_columns, filtered_code, require_figure
 from daibiao.figures.subperiods import TIME, Stretch
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.document import parse
@@ -48,7 +48,7 @@ def search_figures(words: str, names: Names | None = None) -> list[Figure]:
         for figure in figures
         for code in (_filtered_code(figure, filters, stretch), figure.code)
     )
-    wanted = [the_figure(code) for code in parts]
+    wanted = [require_figure(code) for code in parts]
     return [*_list_figures(wanted, forms), *wanted][:MAX_RESULTS]
 
 
@@ -59,7 +59,9 @@ def _list_figures(figures: Sequence[Figure], forms: set[str]) -> list[Figure]:
         figure for figure in FIGURES if same_register and figure.source == same_register[0].source
     ]
     able = [(f, form) for f in (*same_register, *whole[:1]) for form in sorted(forms_of(f) & forms)]
-    return [the_figure(code) for code in dict.fromkeys(f"{f.code}{AS}{form}" for f, form in able)]
+    return [
+        require_figure(code) for code in dict.fromkeys(f"{f.code}{AS}{form}" for f, form in able)
+    ]
 
 
 def _extract_list_forms(words: str) -> tuple[str, set[str]]:

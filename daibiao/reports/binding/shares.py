@@ -32,7 +32,7 @@ def bind_shares(text: str, bindings: Iterable[Binding]) -> list[Binding]:
         elif not binding.figure and _OTHER_TOPICS.fullmatch(gap):
             code = _remainder([b for b in paragraph if b.slot.unit == binding.slot.unit])
         bound = (
-            replace(binding, figure=code, objection=None, sure=CONFIDENCE, beside=())
+            replace(binding, figure=code, objection=None, confidence=CONFIDENCE, alternatives=())
             if code
             else binding
         )

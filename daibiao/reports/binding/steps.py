@@ -36,8 +36,8 @@ def reject_unclear_steps(text: str, bindings: Sequence[Binding]) -> Iterator[Bin
         objection = _find_objection(
             text, binding, [other for other in earlier if other.slot.start > line]
         )
-        beside = (binding.figure or "",)
-        yield binding.rejected(objection, beside=beside) if objection else binding
+        alternatives = (binding.figure or "",)
+        yield binding.rejected(objection, alternatives=alternatives) if objection else binding
 
 
 def _find_objection(text: str, step: Binding, earlier: Sequence[Binding]) -> Evidence | None:
@@ -65,14 +65,14 @@ def _find_objection(text: str, step: Binding, earlier: Sequence[Binding]) -> Evi
 
 def _is_rate_of_ambiguous(text: str, whole: Binding, step: Binding) -> bool:
     """意见建议23件，办结20件，办结率87%: the rate is as open as the first of them."""
-    registers = {*map(_register_of, whole.beside)}
+    registers = {*map(_register_of, whole.alternatives)}
     is_near = sentence_boundary(text, whole.slot) == sentence_boundary(text, step.slot)
     is_open = not whole.figure and len(registers) > 1 and _register_of(step.figure) in registers
     return step.slot.unit == "%" and is_near and is_open
 
 
 def _objection_after_open(text: str, step: Binding, whole: Binding) -> Evidence | None:
-    is_ambiguous = len({*map(_register_of, whole.beside)}) > 1
+    is_ambiguous = len({*map(_register_of, whole.alternatives)}) > 1
     if _matches_after(step, whole) and not is_ambiguous:
         return None
     is_near = sentence_boundary(text, whole.slot) == sentence_boundary(text, step.slot)
@@ -111,9 +111,11 @@ def _is_step_of(step: Binding, part: Binding) -> bool:
 
 def _objection_after_unknown(text: str, step: Binding, last: Binding) -> Evidence | None:
     """第六次会议应到69名，实到64名: what narrows the one narrows the other."""
-    is_strange = not last.figure and last.claim and last.claim.left and not last.claim.is_part
+    is_strange = (
+        not last.figure and last.claim and last.claim.unknown_words and not last.claim.is_part
+    )
     is_near = sentence_boundary(text, last.slot) == sentence_boundary(text, step.slot)
-    is_alike = any(_register_of(code) == _register_of(step.figure) for code in last.beside)
+    is_alike = any(_register_of(code) == _register_of(step.figure) for code in last.alternatives)
     is_own = step.claim and step.claim.hints & TOTAL_HINTS
     is_step = is_strange and is_near and is_alike and not is_own and _may_contain(last, step)
     return OF_THAT if is_step else None
@@ -122,7 +124,7 @@ def _objection_after_unknown(text: str, step: Binding, last: Binding) -> Evidenc
 def _matches_after(step: Binding, whole: Binding | None) -> bool:
     """Whether the step matches the same register with `whole` as its only context."""
     earlier = (whole.claim.meanings,) if whole and whole.claim else ()
-    fits = candidates(replace(step.claim, earlier=earlier), None) if step.claim else []
+    fits = candidates(replace(step.claim, earlier_topics=earlier), None) if step.claim else []
     return any(_register_of(fit.code) == _register_of(step.figure) for fit in fits)
 
 

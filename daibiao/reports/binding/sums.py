@@ -25,7 +25,7 @@ def bind_sums(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
         is_sum = binding.figure is None and _TOGETHER.match(text[before : binding.slot.start])
         code = _sum_code(text, bindings[:index], binding) if is_sum else ""
         yield (
-            replace(binding, figure=code, objection=None, sure=CONFIDENCE, beside=())
+            replace(binding, figure=code, objection=None, confidence=CONFIDENCE, alternatives=())
             if code
             else binding
         )

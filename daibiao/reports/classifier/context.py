@@ -118,5 +118,5 @@ def register_prefix(code: str) -> str:
 
 def rule_figure(binding: Binding) -> str:
     """Return the unfiltered figure that the rules found or suggested; NO_FIGURE for a sum."""
-    code = binding.figure or "".join(binding.beside[:1])
+    code = binding.figure or "".join(binding.alternatives[:1])
     return NO_FIGURE if "+" in code else base_code(code)

@@ -21,7 +21,7 @@ from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.binding.qualifiers import reject_qualified
 from daibiao.reports.binding.shares import bind_shares
 from daibiao.reports.classifier.context import NO_FIGURE, register_prefix
-from daibiao.reports.classifier.figure_features import SAYS, is_base_figure
+from daibiao.reports.classifier.figure_features import STATED, is_base_figure
 from daibiao.reports.classifier.odds import Odds, odds_of
 from daibiao.reports.classifier.weights import load_weights
 from daibiao.reports.matching.antecedents import sentence_boundary
@@ -107,12 +107,12 @@ def _propose(text: str, rivalled: Container[int], binding: Binding, odds: Odds) 
     return replace(
         binding,
         figure=odds.code,
-        sure=round(odds.is_whole, 3),
+        confidence=round(odds.is_whole, 3),
         objection=None,
-        beside=(either,) if either else (),
+        alternatives=(either,) if either else (),
         claim=replace(claim, names=(), scope=WHOLE, subject=None),
-        either=either,
-        is_weighed=True,
+        second_reading=either,
+        is_by_classifier=True,
     )
 
 
@@ -127,7 +127,7 @@ def _doubt(slot: Slot, odds: Odds) -> Evidence:
 
 def _is_doubtful(binding: Binding, odds: Odds) -> bool:
     """Parts and sums were not learnt, and where two figures fit, their values decide."""
-    is_learnt = is_base_figure(binding.figure or "") and not is_base_figure(binding.either)
+    is_learnt = is_base_figure(binding.figure or "") and not is_base_figure(binding.second_reading)
     is_learnt &= _is_in_training_range(binding)
     return (
         is_learnt and odds.is_whole < DOUBT_THRESHOLD and binding.slot.start >= _MIN_PRECEDING_CHARS
@@ -164,18 +164,20 @@ def _is_a_plain_count(claim: Claim) -> bool:
     is_of_months = scope.is_time_clear and scope.time not in {Time.YEAR, Time.OUTSET}
     is_done = scope.mood is Mood.DONE and scope.against is Against.NOTHING
     is_of_some = _ONE_OFFICE in claim.meanings  # 选举副乡长1名: others may have been elected, too
-    return is_done and not (claim.left or scope.body or is_of_one or is_of_months or is_of_some)
+    return is_done and not (
+        claim.unknown_words or scope.body or is_of_one or is_of_months or is_of_some
+    )
 
 
 def _has_other_words(claim: Claim, code: str) -> bool:
     """Whether a word near the number is neither the figure's own nor learnt to speak for it."""
     fit = max((fit for fit in fits_of(claim) if fit.code == code), default=None)
     words = (
-        (claim.meanings | claim.near).intersection(fit.unexpected)
+        (claim.meanings | claim.later_meanings).intersection(fit.unexpected)
         if fit
-        else claim.meanings | claim.near
+        else claim.meanings | claim.later_meanings
     )
-    return any(load_weights().which[SAYS + word].get(code, 0) <= 0 for word in words - {UNCLEAR})
+    return any(load_weights().which[STATED + word].get(code, 0) <= 0 for word in words - {UNCLEAR})
 
 
 def _is_a_list(text: str, claim: Claim) -> bool:
@@ -186,11 +188,13 @@ def _is_a_list(text: str, claim: Claim) -> bool:
 def _offers(binding: Binding, odds: Odds) -> tuple[str, ...]:
     """Return the figures to suggest, first the rules' filtered ones and sums."""
     if binding.claim and binding.claim.scope.against in _NO_COUNT:
-        return binding.beside
+        return binding.alternatives
     is_shown_by_numbers = binding.reason is Reason.CONFLICTING_NUMBERS
-    parts = (code for code in binding.beside if is_shown_by_numbers or not is_base_figure(code))
+    parts = (
+        code for code in binding.alternatives if is_shown_by_numbers or not is_base_figure(code)
+    )
     likely = (c for c, p in odds.figures.items() if p > OFFER_THRESHOLD and c != NO_FIGURE)
-    return tuple(dict.fromkeys((*parts, *likely, *binding.beside)))
+    return tuple(dict.fromkeys((*parts, *likely, *binding.alternatives)))
 
 
 def propagate_doubts(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:

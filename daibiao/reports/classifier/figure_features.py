@@ -26,7 +26,7 @@ from daibiao.reports.matching.figure_words import wordings_for_unit
 from daibiao.reports.matching.scoring import fits_of
 
 UNIT = "u"
-SAYS = "s"
+STATED = "s"
 # Features that count only for a register, and those that also count for a suffix.
 REGISTER_FEATURES = frozenset("SHRTqN2")
 SUFFIX_FEATURES = frozenset("bsaeEf")
@@ -53,7 +53,7 @@ def extract_features(context: NumberContext, before: str, following: str) -> lis
         *ngram_features("c", context.clause.removesuffix(own)[-20:], 2),
         *ngram_features("v", context.clause_before[-20:], 2),
         *("p" + before, "P" + register_prefix(before) + context.link, "n" + following),
-        *("F" + base_code(binding.figure), "B" + base_code("".join(binding.beside[:1]))),
+        *("F" + base_code(binding.figure), "B" + base_code("".join(binding.alternatives[:1]))),
         *ngram_features("S", context.sentence[-60:], 2),
         *ngram_features("H", f"{context.heading}|{context.opening}", 2),
         *ngram_features("R", context.rest, 2),
@@ -61,11 +61,11 @@ def extract_features(context: NumberContext, before: str, following: str) -> lis
         *("q" + register_prefix(before), "N" + register_prefix(following)),
     ]
     if claim:
-        features += [f"L{bool(claim.left)}", f"Q{claim.is_part}"]
-        features += sorted(SAYS + word for word in claim.meanings | claim.near)
+        features += [f"L{bool(claim.unknown_words)}", f"Q{claim.is_part}"]
+        features += sorted(STATED + word for word in claim.meanings | claim.later_meanings)
         features += sorted("h" + word for word in claim.hints)
-        features += sorted("1" + word for words in claim.earlier[:1] for word in words)
-        features += sorted("2" + word for words in claim.earlier[:5] for word in words)
+        features += sorted("1" + word for words in claim.earlier_topics[:1] for word in words)
+        features += sorted("2" + word for words in claim.earlier_topics[:5] for word in words)
     return [*dict.fromkeys(features)]
 
 
@@ -99,7 +99,7 @@ class Likeness:
         measure, words = figures_for_unit(binding.slot.unit).get(code, (0.0, frozenset()))
         characters, bigrams = _name_ngrams(code)
         is_same_register = register_prefix(code) == register_prefix(self.before)
-        alternatives = [*map(base_code, binding.beside)]
+        alternatives = [*map(base_code, binding.alternatives)]
         return (
             measure / 3,
             len(words & self.meanings),

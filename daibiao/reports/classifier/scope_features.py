@@ -113,7 +113,7 @@ class ScopeFeatures:
             reason_code(context.binding),
         )
         cues = _cues(context)
-        is_part = "@" in (binding.figure or "".join(binding.beside[:1]))
+        is_part = "@" in (binding.figure or "".join(binding.alternatives[:1]))
         features = [
             *("=", "R" + doubt, "c" + code, "B" + register, f"D{doubt}{register}"),
             f"p{min(12, int(-2 * log(1 - probability + 1e-9)))}",
@@ -121,7 +121,7 @@ class ScopeFeatures:
             f"u{binding.slot.unit}{code}",
             f"X{min(3, len(self.text) // CONTEXT_CHARS)}",
             *_wording_features(context),
-            *(f"C{cue}{beside}" for cue in cues for beside in ("", doubt)),
+            *(f"C{cue}{cues}" for cue in cues for cues in ("", doubt)),
             *self._distance_features(binding, register),
             *(_claim_features(binding.claim, code) if binding.claim else ()),
             *self._size_features(index),
@@ -135,8 +135,8 @@ class ScopeFeatures:
     def behind(self, index: int, *, is_whole: bool) -> list[str]:
         """Return the features that depend on whether the previous number was a total."""
         context, link = self.contexts[index], self._link(index)
-        beside = ["", reason_code(context.binding), *_CUE.findall(context.clause)]
-        return [f"Z{link}{suffix}{is_whole}" for suffix in dict.fromkeys(beside) if link]
+        cues = ["", reason_code(context.binding), *_CUE.findall(context.clause)]
+        return [f"Z{link}{suffix}{is_whole}" for suffix in dict.fromkeys(cues) if link]
 
     def _link(self, index: int) -> str:
         if not index:
@@ -240,7 +240,7 @@ def _claim_features(claim: Claim, code: str) -> Iterator[str]:
         f"A{scope.against.name}",
         f"N{bool(claim.names)}{scope.is_owner_clear}",
         f"D{bool(scope.body)}",
-        f"L{min(3, len(claim.left))}",
+        f"L{min(3, len(claim.unknown_words))}",
         f"Q{claim.is_part}",
     ):
         yield from ("z" + feature, f"z{feature}{register_prefix(code)}")

@@ -12,8 +12,8 @@ from django.db.models import QuerySet
 from daibiao.audit.actions import Note
 from daibiao.audit.actions import note as note_in_audit
 from daibiao.figures.count import count
-from daibiao.figures.narrowing import figure_of, the_figure
-from daibiao.files.actions import Brought, attach
+from daibiao.figures.narrowing import figure_of, require_figure
+from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.queries import content_of, files_of
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
@@ -55,7 +55,7 @@ def count_cells(table: CountyTable, period: Period) -> dict[CellAddress, FilledC
     """Every bound cell, counted in one pass."""
     cells = bound_cells(table)
     towns = Township.objects.filter(pk=table.township_id)
-    counted = count(towns, period, [the_figure(code) for code in dict.fromkeys(cells.values())])
+    counted = count(towns, period, [require_figure(code) for code in dict.fromkeys(cells.values())])
     values = {code: result.value for code, result in counted.items()}
     return {
         address: FilledCell(
@@ -99,7 +99,7 @@ def create_table(*, township: Township, name: str, data: bytes, by: Author) -> C
         township=township, name=name, cells=_suggest_bindings(workbook, township.name)
     )
     save(row=table, township=township.pk, by=by)
-    attach(row=table, township=township.pk, file=Brought(f"{name}.xlsx", data), by=by)
+    attach(row=table, township=township.pk, file=IncomingFile(f"{name}.xlsx", data), by=by)
     return table
 
 

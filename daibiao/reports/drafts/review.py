@@ -244,14 +244,16 @@ def _open_and_loose_places(
         why = objection.message if objection else usable if binding.figure else _UNCHECKED
         first = () if binding.doubt else (binding.figure,)
         codes = [
-            code for code in (*first, *binding.offers, binding.figure, *binding.beside) if code
+            code
+            for code in (*first, *binding.offers, binding.figure, *binding.alternatives)
+            if code
         ]
         place = _slot_place(draft, slot, why, codes, meant.get(phrases[number], {}))
-        reading = binding.claim.in_words if binding.claim else ""
+        reading = binding.claim.description if binding.claim else ""
         (blanks if is_open else loose).append(replace(place, claim=reading))
     for cell in cells:
         why = cell.why or ("可以用台账里的数" if cell.figure else _UNCHECKED)
-        codes = [code for code in (cell.figure, *cell.beside) if code]
+        codes = [code for code in (cell.figure, *cell.alternatives) if code]
         blanks.append(replace(_slot_place(draft, cell.slot, why, codes, {}), per=cell.per))
     marked = {place.end for place in blanks}
     blanks += [

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from difflib import SequenceMatcher
 from typing import Any
 
-from daibiao.documents.outline import heading
+from daibiao.documents.outline import classify_heading
 from daibiao.lib.refusal import Refused
 from daibiao.reports.drafts.draft import (
     BODY,
@@ -101,7 +101,7 @@ def from_lines(text: str, known: Draft) -> Draft:
 def _with_known_kinds(lines: Sequence[str], known: Draft) -> list[SentLine]:
     before = [paragraph.tokens for paragraph in known.paragraphs]
     sent: list[SentLine] = [
-        (heading(line.strip(_WHITESPACE))[0].value, line, None) for line in lines
+        (classify_heading(line.strip(_WHITESPACE))[0].value, line, None) for line in lines
     ]
     matched = SequenceMatcher(None, before, lines, autojunk=False).get_opcodes()
     for tag, a, b, c, d in matched:

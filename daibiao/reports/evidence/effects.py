@@ -19,7 +19,7 @@ OUTLOOK = re.compile(
     r"^[一二三四五六七八九十]、[^。\n]{0,20}(?:下一步|明年|打算|下一年)", re.MULTILINE
 )
 # what is wished for is no claim
-_WISHED = re.compile(r"(?:下一步|今后|明年|将|要|力争|确保|争取|计划|打算|仍需|需要|努力|为了)")
+_INTENTION = re.compile(r"(?:下一步|今后|明年|将|要|力争|确保|争取|计划|打算|仍需|需要|努力|为了)")
 
 
 @dataclass(frozen=True)
@@ -45,7 +45,7 @@ def find_effects(text: str) -> Iterator[Effect]:
     for sentence in STATEMENT.finditer(text, 0, outlook.start() if outlook else len(text)):
         quote = sentence[0]
         claim = _CLAIMS.search(quote)
-        if claim is None or _WISHED.search(quote[: claim.start()]):
+        if claim is None or _INTENTION.search(quote[: claim.start()]):
             continue
         near = next((codes for words, codes in _subjects() if words.search(quote)), ())
         yield Effect(sentence.start(), sentence.end(), quote.strip(), near)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.figures.narrowing import filter_columns, filtered_code, the_figure
+from daibiao.figures.narrowing import filter_columns, filtered_code, require_figure
 from daibiao.prose.lexicon.vocabulary import Names
 from daibiao.reports.binding.clause_patterns import column_values
 
@@ -25,7 +25,7 @@ def named_parts(code: str, text: str, names: Names) -> list[str]:
     """Return the codes of the parts of a figure that the text names."""
     if code not in NARROWED_BY:
         return []
-    column = next(c for c in filter_columns(the_figure(code)) if c.field == NARROWED_BY[code])
+    column = next(c for c in filter_columns(require_figure(code)) if c.field == NARROWED_BY[code])
     values = (value for words, value in column_values(column, names).items() if words in text)
     return [filtered_code(code, {column.field: value}) for value in dict.fromkeys(values)]
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from daibiao.congress.kinds.fiscal import budget_of
 from daibiao.events.models import Presence
-from daibiao.figures.narrowing import the_figure
+from daibiao.figures.narrowing import require_figure
 from daibiao.figures.rounding import scale_amount
 from daibiao.registers.standing import Standing
 from daibiao.reports.facts import phrases
@@ -91,7 +91,7 @@ def counted_in(path: str, words: dict[str, str]) -> Detail:
 
     def write(row: Any, scope: Scope) -> str:
         for code, word in words.items():
-            if the_figure(code).rows(scope.towns, scope.period).filter(pk=row.pk).exists():
+            if require_figure(code).rows(scope.towns, scope.period).filter(pk=row.pk).exists():
                 return word
         return ""
 

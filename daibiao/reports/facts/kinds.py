@@ -13,7 +13,7 @@ from functools import partial
 
 from django.db.models import Q
 
-from daibiao.dossier.books import went
+from daibiao.dossier.books import visited_by
 from daibiao.events.models import Presence
 from daibiao.lib.numerals import in_chinese
 from daibiao.people.models import Person
@@ -42,7 +42,7 @@ from daibiao.reports.facts.scope import Scope
 
 @dataclass(frozen=True)
 class RecordKind:
-    """A set of records of the register `book`.
+    """A set of records of the register `register_slug`.
 
     `order` puts the weightiest first; `varied` are the details in which chosen cases should differ.
     `parent` leads from a row of a child table to the register's row. `of_deputy` narrows the set in
@@ -50,7 +50,7 @@ class RecordKind:
     """
 
     label: str
-    book: str
+    register_slug: str
     rows: Callable[[Scope], Rows]
     details: Mapping[str, Detail] = field(default_factory=dict)
     order: tuple[str, ...] = ()
@@ -367,7 +367,7 @@ KINDS: dict[str, RecordKind] = {
             "village": text("village__name"),
             "deputy": person("deputy__name"),
         },
-        of_deputy=lambda key: went(Person(pk=key)),
+        of_deputy=lambda key: visited_by(Person(pk=key)),
     ),
     "dispute": RecordKind(
         "代表参与化解的纠纷", "disputes",

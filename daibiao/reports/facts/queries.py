@@ -13,7 +13,7 @@ from daibiao.congress.models import ElectionResult, Session, Tenure
 from daibiao.congress.queries import office_holders
 from daibiao.dossier.reached import Way, reached
 from daibiao.events.models import Attendance, Event, Presence
-from daibiao.figures.narrowing import the_figure
+from daibiao.figures.narrowing import require_figure
 from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.mandates import Level
@@ -32,7 +32,7 @@ CHAIR = r"人大(主席团)?主席($|[^团])"
 
 
 def counted(code: str, scope: Scope) -> Rows:
-    return the_figure(code).rows(scope.towns, scope.period)
+    return require_figure(code).rows(scope.towns, scope.period)
 
 
 def confirmed(slug: str, scope: Scope) -> Rows:

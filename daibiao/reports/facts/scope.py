@@ -18,11 +18,11 @@ DEPUTY = "deputies"
 
 @dataclass(frozen=True)
 class Scope:
-    """`book` and `row` narrow it to one event; with the book DEPUTY, `row` is a person's key."""
+    """`register_slug` and `row` narrow it to one event; with DEPUTY, `row` is a person's key."""
 
     place: Township | County
     period: Period
-    book: str = ""
+    register_slug: str = ""
     row: int | None = None
 
     @classmethod
@@ -62,7 +62,9 @@ class Scope:
     @property
     def takes_statements(self) -> bool:
         """Stated facts are of a town's year or half-year; they cannot be split or added up."""
-        return self.town is not None and not self.book and (self.is_year or self.is_half_year)
+        return (
+            self.town is not None and not self.register_slug and (self.is_year or self.is_half_year)
+        )
 
     @property
     def key_origin(self) -> int:

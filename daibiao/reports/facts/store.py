@@ -12,7 +12,7 @@ from django.db.models import F
 
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import Counts
-from daibiao.figures.narrowing import figure_of, the_figure
+from daibiao.figures.narrowing import figure_of, require_figure
 from daibiao.figures.unfilled import unfilled_warnings
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Chip, chip
@@ -41,7 +41,7 @@ class Record:
         if self.kind == NOTE:
             return self.row.book, self.row.row
         kind = KINDS[self.kind]
-        return kind.book, getattr(self.row, kind.parent)
+        return kind.register_slug, getattr(self.row, kind.parent)
 
 
 def valid_citation(code: str) -> Citation | None:
@@ -84,7 +84,7 @@ class Facts:
 
     def count_figures(self, codes: Iterable[str]) -> None:
         """Count these together: one query for each table instead of one for each figure."""
-        figures = [the_figure(code) for code in sorted(set(codes) - self._counts.keys())]
+        figures = [require_figure(code) for code in sorted(set(codes) - self._counts.keys())]
         if figures:
             self._counts |= counts_of(self.scope.place, self.scope.period, figures)
 
@@ -118,10 +118,10 @@ class Facts:
     def _query(self, name: str) -> Rows:
         kind, scope = KINDS[name], self.scope
         rows = kind.rows(scope)
-        if scope.book == DEPUTY and scope.row:
+        if scope.register_slug == DEPUTY and scope.row:
             rows = rows.filter(kind.of_deputy(scope.row)) if kind.of_deputy else rows
-        elif scope.book and kind.book:
-            is_own = kind.book == scope.book
+        elif scope.register_slug and kind.register_slug:
+            is_own = kind.register_slug == scope.register_slug
             rows = rows.filter(**{kind.parent: scope.row}) if is_own else rows.none()
         links = {detail.path.rpartition("__")[0] for detail in kind.details.values()} - {""}
         order = (
@@ -135,7 +135,9 @@ class Facts:
         if name not in self._candidates:
             kind, rows = KINDS[name], [*self.rows(name)[:MAX_CANDIDATES]]
             if len(rows) == MAX_CANDIDATES:
-                noted = [row for book, row in self.notes if book == kind.book]
+                noted = [
+                    row for register_slug, row in self.notes if register_slug == kind.register_slug
+                ]
                 rows += self.rows(name).filter(**{f"{kind.parent}__in": noted})
             self._candidates[name] = [Record(name, row) for row in dict.fromkeys(rows)]
         return self._candidates[name]

@@ -46,7 +46,7 @@ _INDEPENDENT_PREFIXES = ("homes.", "groups.")
 
 def is_of_an_event(text: str, claim: Claim) -> bool:
     """Whether the number is of a campaign whose name was not understood."""
-    context = claim.earlier[0] if claim.earlier else frozenset[str]()
+    context = claim.earlier_topics[0] if claim.earlier_topics else frozenset[str]()
     is_year = claim.hints & {"今年", "累计", "合计"}
     if not _EVENT.search(text, sentence_boundary(text, claim.slot) + 1, claim.slot.start):
         return False
@@ -83,7 +83,7 @@ def depends_on_previous(text: str, claim: Claim, last: Binding, code: str) -> bo
     if claim.names or last.reason not in {Reason.NO_FIGURE, Reason.NEAR_FIGURE, Reason.OF_THAT}:
         return _is_a_step_of(last, claim)
     units = {unit for wording in WORDINGS if wording.code == code for unit in wording.units}
-    alone = candidates(replace(claim, earlier=()), None)
+    alone = candidates(replace(claim, earlier_topics=()), None)
     has_own_subject = claim.meanings & THINGS or last.slot.unit != claim.slot.unit
     is_alone = any(code.startswith(fit.code.partition(".")[0]) for fit in alone)
     return not (has_own_subject and is_alone and unit_score(claim.slot.unit, tuple(units)))
@@ -92,7 +92,12 @@ def depends_on_previous(text: str, claim: Claim, last: Binding, code: str) -> bo
 def _is_a_step_of(last: Binding, claim: Claim) -> bool:
     """Whether the claim is an outcome of an unrecognised number: 发放问卷240份，收回226份."""
     previous_value, value, previous = last.slot.value, claim.slot.value, last.claim
-    if previous is None or not previous.left or previous.is_part or claim.hints & TOTAL_HINTS:
+    if (
+        previous is None
+        or not previous.unknown_words
+        or previous.is_part
+        or claim.hints & TOTAL_HINTS
+    ):
         return False
     is_less = (
         isinstance(previous_value, int | float)
@@ -107,7 +112,7 @@ def _is_rate_of_all(last: Binding, claim: Claim, code: str) -> bool:
     """Whether a rate is of all that was counted before it: 办理代表建议31件，办结率93%."""
     last_claim = last.claim
     is_all = last_claim is not None and not (
-        last_claim.left or last_claim.names or last_claim.is_part
+        last_claim.unknown_words or last_claim.names or last_claim.is_part
     )
     is_same = (
         last_claim is not None
@@ -120,7 +125,9 @@ def _is_rate_of_all(last: Binding, claim: Claim, code: str) -> bool:
 def _is_of_unknown_place(last: Binding, claim: Claim) -> bool:
     """Whether the previous number is of a place that no register has: 上滩村民意站."""
     last_claim = last.claim
-    is_there = last_claim is not None and last_claim.left and last_claim.names == claim.names
+    is_there = (
+        last_claim is not None and last_claim.unknown_words and last_claim.names == claim.names
+    )
     return bool(is_there and not last.figure and claim.names[-1:] and claim.names[-1][-1] == "村")
 
 
@@ -143,9 +150,13 @@ def _is_neutral(text: str, last: Binding) -> bool:
     """Whether the last number narrows nothing: 上年结转纠纷6起; 调研报告4篇; 全镇55名代表."""
     if _ALL_DEPUTIES.match(text, max(0, last.slot.start - len("全镇"))):
         return True
-    says = last.claim.meanings if last.claim else frozenset[str]()
-    is_carried = CARRIED_OVER in says or "席位" in says or says == {"正在办理"}
-    is_apart = last.claim is not None and _GOOD_DEEDS in last.claim.meanings and not last.claim.left
+    meanings = last.claim.meanings if last.claim else frozenset[str]()
+    is_carried = CARRIED_OVER in meanings or "席位" in meanings or meanings == {"正在办理"}
+    is_apart = (
+        last.claim is not None
+        and _GOOD_DEEDS in last.claim.meanings
+        and not last.claim.unknown_words
+    )
     return is_carried or is_apart or not wordings_for_unit(last.slot.unit)
 
 

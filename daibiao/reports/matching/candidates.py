@@ -44,7 +44,11 @@ def candidates(claim: Claim, before: Binding | None) -> list[Fit]:
 
 def _without_weak_verbs(claim: Claim, before: Binding | None) -> list[Fit]:
     """Match again without verbs that only lead up to the main one: 研究确定后交办21件."""
-    plain = replace(claim, meanings=claim.meanings - WEAK_VERBS, near=claim.near - WEAK_VERBS)
+    plain = replace(
+        claim,
+        meanings=claim.meanings - WEAK_VERBS,
+        later_meanings=claim.later_meanings - WEAK_VERBS,
+    )
     has_other_verb = plain != claim and plain.meanings - THINGS and UNCLEAR not in claim.meanings
     return _candidates(plain, before) if has_other_verb else []
 
@@ -60,7 +64,7 @@ def _candidates(claim: Claim, before: Binding | None) -> list[Fit]:
         if fits:
             return fits
         # 有代表146人次参加 may be of courses or of inspections: no other word decides it
-        context = claim.earlier[0] if claim.earlier else frozenset[str]()
+        context = claim.earlier_topics[0] if claim.earlier_topics else frozenset[str]()
         is_clear = not matches_several_registers(claim) or any(
             word in claim.meanings and synonym in context for word, synonym in SYNONYMS
         )
@@ -91,7 +95,8 @@ def _candidates(claim: Claim, before: Binding | None) -> list[Fit]:
 
 def _is_at_a_session(claim: Claim) -> bool:
     return bool(
-        claim.meanings.union(claim.hints, *claim.earlier[:RECENT_CONTEXTS]) & {"人代会", "会上"}
+        claim.meanings.union(claim.hints, *claim.earlier_topics[:RECENT_CONTEXTS])
+        & {"人代会", "会上"}
     )
 
 
@@ -135,7 +140,7 @@ def _synonym_fits(
         for word, synonym in SYNONYMS
         if word in words and synonym not in claim.meanings
     ]
-    context = claim.earlier[0] if claim.earlier else frozenset[str]()
+    context = claim.earlier_topics[0] if claim.earlier_topics else frozenset[str]()
     if UNCLEAR in context:
         return []
     synonyms = [both for both in synonyms if both[1] in context] or synonyms
@@ -143,7 +148,7 @@ def _synonym_fits(
         replace(claim, meanings=claim.meanings - {word} | {synonym}) for word, synonym in synonyms
     )
     fits = {fit.code: fit for other in others for fit in find_fits(other)[:1]}
-    is_taught = _COURSES & claim.meanings.union(*claim.earlier[:RECENT_CONTEXTS])
+    is_taught = _COURSES & claim.meanings.union(*claim.earlier_topics[:RECENT_CONTEXTS])
     is_guessed = not is_taught and any(code.startswith("training.") for code in fits)
     return list(fits.values()) if len(fits) == 1 and not is_guessed else []
 
@@ -151,7 +156,7 @@ def _synonym_fits(
 def _fits_in_previous_register(claim: Claim, before: Binding) -> list[Fit]:
     claim_before = before.claim
     things = (
-        claim_before.meanings.union(*claim_before.earlier[:RECENT_CONTEXTS]) & THINGS
+        claim_before.meanings.union(*claim_before.earlier_topics[:RECENT_CONTEXTS]) & THINGS
         if claim_before
         else frozenset[str]()
     )

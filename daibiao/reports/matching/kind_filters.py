@@ -12,7 +12,7 @@ from dataclasses import replace
 from functools import lru_cache
 from itertools import takewhile
 
-from daibiao.figures.narrowing import figure_of, filter_columns, filtered_code, the_figure
+from daibiao.figures.narrowing import figure_of, filter_columns, filtered_code, require_figure
 from daibiao.prose.claims.claim import UNCLEAR, Claim
 from daibiao.prose.claims.scope import Against
 from daibiao.prose.lexicon.vocabulary import KNOWN, THINGS, Names, Role
@@ -42,12 +42,12 @@ CACHE_SIZE = 2000
 
 def kinds_of(claim: Claim) -> Words:
     """Return the claim's terms that name a value of a choice column."""
-    return (claim.meanings | claim.near) & _KIND_TERMS
+    return (claim.meanings | claim.later_meanings) & _KIND_TERMS
 
 
 def is_of_another_kind(claim: Claim) -> bool:
     """Whether the claim names a kind not mentioned recently: 另举办法律法规培训3场."""
-    recent = Words().union(*claim.earlier[:RECENT_CONTEXTS])
+    recent = Words().union(*claim.earlier_topics[:RECENT_CONTEXTS])
     kinds = claim.meanings & (_KIND_TERMS | APART)
     return bool(kinds) and not kinds & recent
 
@@ -66,7 +66,9 @@ def expand_deputy_category(text: str, claim: Claim, before: Binding | None) -> C
     role, means = KNOWN.get(_AROUND.sub("", words_before) + "代表", (None, ""))
     if role is not Role.THING or means not in _KIND_TERMS:
         return claim
-    return replace(claim, meanings=frozenset({means}), left=(), scope=replace(claim.scope, body=""))
+    return replace(
+        claim, meanings=frozenset({means}), unknown_words=(), scope=replace(claim.scope, body="")
+    )
 
 
 def has_trait(claim: Claim, names: Names) -> bool:
@@ -77,14 +79,16 @@ def has_trait(claim: Claim, names: Names) -> bool:
 
 def drop_inherited_traits(text: str, claim: Claim, names: Names) -> Claim:
     """The claim without traits named before it: 女同志15名，少数民族代表3名 are of all deputies."""
-    context = claim.earlier[0] if claim.earlier else Words()
+    context = claim.earlier_topics[0] if claim.earlier_topics else Words()
     comma = text.rfind("，", 0, claim.slot.start) + 1
     is_theirs = _OF_THOSE.match(text, comma) or _OF_WOMEN.search(text, comma, claim.slot.start)
     if has_trait(claim, names) and not is_theirs:
         claim = replace(claim, meanings=claim.meanings - TRAITS)
     if not context & TRAITS or _OF_THOSE.match(text, comma):
         return claim
-    return replace(claim, earlier=tuple(words for words in claim.earlier if not words & TRAITS))
+    return replace(
+        claim, earlier_topics=tuple(words for words in claim.earlier_topics if not words & TRAITS)
+    )
 
 
 def fits_by_kind(claim: Claim, find_fits: Callable[[Claim], Iterable[Fit]]) -> list[Fit]:
@@ -92,9 +96,11 @@ def fits_by_kind(claim: Claim, find_fits: Callable[[Claim], Iterable[Fit]]) -> l
     kinds = kinds_of(claim)
     if not kinds:
         return []
-    plain = replace(claim, meanings=claim.meanings - kinds, near=claim.near - kinds)
+    plain = replace(
+        claim, meanings=claim.meanings - kinds, later_meanings=claim.later_meanings - kinds
+    )
     if not plain.meanings:  # 群众反映问题：打电话的7条 says of the whole list what was done
-        subjects = (words - _KIND_TERMS - TRAITS for words in claim.earlier)
+        subjects = (words - _KIND_TERMS - TRAITS for words in claim.earlier_topics)
         before = next(filter(None, subjects), Words())
         if not before or UNCLEAR in before:
             return []
@@ -119,7 +125,7 @@ def total_fits(claim: Claim) -> list[Fit]:
 def filter_by_kinds(code: str, kinds: Words) -> str:
     """Return the filtered code, or "" if the register has no such filter."""
     base, _, filters = code.partition("@")
-    columns = {column.field: column for column in filter_columns(the_figure(base))}
+    columns = {column.field: column for column in filter_columns(require_figure(base))}
     fields = dict(pair.split("=") for pair in filters.split("@") if pair)
     for kind in kinds:
         choices = [
@@ -173,9 +179,15 @@ def resolve_kind_reference(text: str, claim: Claim) -> Claim:
     reference = _SUCH.search(text, max(0, claim.slot.start - _MAX_LOOKBACK), claim.slot.start)
     if reference is None:
         return claim
-    kinds = next((words & _KIND_TERMS for words in claim.earlier if words & _KIND_TERMS), Words())
+    kinds = next(
+        (words & _KIND_TERMS for words in claim.earlier_topics if words & _KIND_TERMS), Words()
+    )
     if len(kinds) != 1:
         is_explicit = reference[0].startswith(_THAT)  # 群众盼的就是路。这方面意见19条
-        return replace(claim, left=(*claim.left, reference[0][:2])) if is_explicit else claim
+        return (
+            replace(claim, unknown_words=(*claim.unknown_words, reference[0][:2]))
+            if is_explicit
+            else claim
+        )
     scope = replace(claim.scope, against=Against.NOTHING)
     return replace(claim, meanings=claim.meanings | kinds, scope=scope)

@@ -41,7 +41,9 @@ def bind_claim(claim: Claim, names: Names, before: Binding | None = None) -> Bin
     objection = claim_objection(claim)
     if not (objection or fits) and (both := figures_of_two_verbs(claim)):
         objection = Evidence(Reason.TWO_IN_ONE, "说的是两个数，台账里分开数，请选定")
-        return Binding(slot=claim.slot, figure=None, objection=objection, beside=both, claim=claim)
+        return Binding(
+            slot=claim.slot, figure=None, objection=objection, alternatives=both, claim=claim
+        )
     if objection or not fits:
         alternatives = tuple(
             apply_filters(fit.code, claim, names)[0] or fit.code for fit in fits[:1]
@@ -50,7 +52,7 @@ def bind_claim(claim: Claim, names: Names, before: Binding | None = None) -> Bin
             slot=claim.slot,
             figure=None,
             objection=objection or _mismatch_objection(claim),
-            beside=alternatives,
+            alternatives=alternatives,
             claim=claim,
         )
     best = fits[0]
@@ -64,16 +66,24 @@ def bind_claim(claim: Claim, names: Names, before: Binding | None = None) -> Bin
             Evidence(Reason.SEVERAL_FIGURES, "有几个指标都说得通，请选定"),
             (best.code, *close),
         )
-        return Binding(slot=claim.slot, figure=None, objection=objection, beside=both, claim=claim)
+        return Binding(
+            slot=claim.slot, figure=None, objection=objection, alternatives=both, claim=claim
+        )
     code, objection = apply_filters(best.code, claim, names)
     if objection := objection or subject_objection(claim, code):
         alternatives = (code or best.code,)
         return Binding(
-            slot=claim.slot, figure=None, objection=objection, beside=alternatives, claim=claim
+            slot=claim.slot,
+            figure=None,
+            objection=objection,
+            alternatives=alternatives,
+            claim=claim,
         )
     alternatives = RELATED_FIGURES.get(code, ())
     confidence = round(min(1.0, best.score / FULL_CONFIDENCE_SCORE), 3)
-    return Binding(slot=claim.slot, figure=code, sure=confidence, beside=alternatives, claim=claim)
+    return Binding(
+        slot=claim.slot, figure=code, confidence=confidence, alternatives=alternatives, claim=claim
+    )
 
 
 def as_town_wide(claim: Claim) -> Claim:

@@ -15,7 +15,7 @@ from daibiao.figures.narrowing import (
     filter_columns,
     filtered_code,
     name_kind_of,
-    the_figure,
+    require_figure,
 )
 from daibiao.figures.subperiods import TIME, Stretch
 from daibiao.prose.claims.claim import Claim
@@ -66,7 +66,7 @@ def apply_filters(code: str, claim: Claim, names: Names) -> tuple[str, Evidence 
 def _expand_filters(code: str, claim: Claim, names: Names) -> Iterator[tuple[str, Evidence | None]]:
     """Yield a filtered code per value of a name (大专以上文化程度) or month (九月、十月)."""
     first, _, last = claim.scope.months.partition("-")
-    is_flow = the_figure(code.partition("@")[0]).kind is Kind.FLOW
+    is_flow = require_figure(code.partition("@")[0]).kind is Kind.FLOW
     is_custom_range = claim.scope.time is Time.PART and claim.scope.months not in Stretch.values
     if last and is_flow and is_custom_range:
         for month in range(int(first), int(last) + 1):
@@ -88,7 +88,7 @@ def _expand_filters(code: str, claim: Claim, names: Names) -> Iterator[tuple[str
 
 
 def _filter_figure(code: str, claim: Claim, names: Names) -> tuple[str, Evidence | None]:
-    figure = the_figure(code.partition("@")[0])
+    figure = require_figure(code.partition("@")[0])
     filters = dict(pair.split("=") for pair in code.split("@")[1:])
     if claim.scope.time is Time.PART:
         if TIME not in filter_columns(figure) or claim.scope.months not in Stretch.values:
@@ -131,7 +131,7 @@ def prefer_filterable(fits: Sequence[Fit], claim: Claim, names: Names) -> Sequen
 
 def drop_joint_body(claim: Claim, code: str) -> Claim:
     """Remove the claim's other body if it acted together with the presidium."""
-    body, word_sets = claim.scope.body, (claim.meanings, *claim.earlier)
+    body, word_sets = claim.scope.body, (claim.meanings, *claim.earlier_topics)
     is_ours = code.startswith("findings.") and any(
         {_PRESIDIUM, body} <= words for words in word_sets
     )

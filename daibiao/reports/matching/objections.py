@@ -61,4 +61,4 @@ def claim_objection(claim: Claim) -> Evidence | None:
         return Evidence(Reason.PART_ONLY, "说的是一位代表自己的数，没有说是谁")
     if scope.body and scope.body not in claim.meanings:
         return Evidence(Reason.OTHER_BODY, f"做这件事的是{body_label(scope.body)}，不是本镇人大")
-    return UNKNOWN_WORDS if claim.left else None
+    return UNKNOWN_WORDS if claim.unknown_words else None

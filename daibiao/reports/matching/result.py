@@ -13,28 +13,28 @@ from daibiao.reports.matching.reasons import Evidence, Reason
 class Binding:
     """A number with its `figure`, or with None and the `objection` that keeps it open.
 
-    `sure` is the confidence, from 0 to 1, and `beside` lists alternative figures. `either` is a
-    second reading of the words; the clerk is asked if the two values differ. With `is_all_done` the
-    text claims that they are equal. `beside_it` is the old number against which a comparison is
-    checked. `per` is a 万 stated only in the column's heading.
+    `confidence` runs from 0 to 1, and `alternatives` lists other figures that may fit.
+    `second_reading` is a second reading of the words; the clerk is asked if the two values differ.
+    With `is_all_done` the text claims that they are equal. `compared_slot` is the old number
+    against which a comparison is checked. `per` is a 万 stated only in the column's heading.
 
-    The figure may come from an earlier report (`is_settled`), the classifier (`is_weighed`) or a
-    clause pattern, which the classifier has not learnt (`is_by_pattern`). `doubt` is the
+    The figure may come from an earlier report (`is_settled`), the classifier (`is_by_classifier`)
+    or a clause pattern, which the classifier has not learnt (`is_by_pattern`). `doubt` is the
     classifier's objection, and `offers` are its likeliest figures.
     """
 
     slot: Slot
     figure: str | None
-    sure: float = 0.0
+    confidence: float = 0.0
     objection: Evidence | None = None
-    beside: tuple[str, ...] = ()
+    alternatives: tuple[str, ...] = ()
     claim: Claim | None = None
-    beside_it: Slot | None = None
-    either: str = ""
+    compared_slot: Slot | None = None
+    second_reading: str = ""
     is_all_done: bool = False
     is_settled: bool = False
     per: str = ""
-    is_weighed: bool = False
+    is_by_classifier: bool = False
     is_by_pattern: bool = False
     doubt: Evidence | None = None
     offers: tuple[str, ...] = ()
@@ -48,6 +48,8 @@ class Binding:
         """The objection in words, for display only."""
         return self.objection.message if self.objection else ""
 
-    def rejected(self, objection: Evidence, beside: tuple[str, ...]) -> Binding:
-        """Return the binding without its figure; `beside` are the figures to offer instead."""
-        return replace(self, figure=None, sure=0.0, objection=objection, beside=beside)
+    def rejected(self, objection: Evidence, alternatives: tuple[str, ...]) -> Binding:
+        """Return the binding without its figure; `alternatives` are offered instead."""
+        return replace(
+            self, figure=None, confidence=0.0, objection=objection, alternatives=alternatives
+        )

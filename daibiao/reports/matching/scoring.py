@@ -164,7 +164,9 @@ def fits_in_register(claim: Claim, register: str, context: Words) -> list[Fit]:
 
 
 def _words_of(claim: Claim) -> ClaimWords:
-    return ClaimWords(claim.meanings, claim.near, claim.hints, claim.earlier, claim.picked)
+    return ClaimWords(
+        claim.meanings, claim.later_meanings, claim.hints, claim.earlier_topics, claim.subset_verbs
+    )
 
 
 @lru_cache(CACHE_SIZE)

@@ -52,7 +52,10 @@ def _overrides_subject(claim: Claim, subject: Subject) -> bool:
     """Whether the number names its own kind, or the subject only describes its place or time."""
     if subject.kind == TIMES and claim.scope.time is Time.PART:
         return True  # 第二季度正值农忙，代表仍走访群众33户次
-    if subject.words in _MARKET_DAYS and claim.meanings.union(*claim.earlier[:2]) & _RECEIVING:
+    if (
+        subject.words in _MARKET_DAYS
+        and claim.meanings.union(*claim.earlier_topics[:2]) & _RECEIVING
+    ):
         return bool(claim.hints & {"今年"}) or claim.scope.subject != subject
     if subject.kind in {PLACES, BODIES} and claim.names:
         return True  # 沙坝村代表之家设在村文化大院。今年开展接待日6次

@@ -8,7 +8,7 @@ from pathlib import Path
 from daibiao.documents import docx, html, pdf, txt
 from daibiao.documents.paper import Paper
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import write_whole
+from daibiao.lib.whole_file import write_atomically
 
 WRITERS: dict[str, Callable[[Paper], bytes]] = {
     ".docx": docx.write,
@@ -32,4 +32,4 @@ def writer_for(path: Path) -> Callable[[Paper], bytes]:
 
 def export(paper: Paper, path: Path) -> None:
     """Write the file atomically. Raises UnknownFormat, OSError or NoChineseFont."""
-    write_whole(path, writer_for(path)(paper))
+    write_atomically(path, writer_for(path)(paper))

@@ -8,7 +8,7 @@ from itertools import groupby, pairwise
 
 from daibiao.documents.assembly import assemble_paper
 from daibiao.documents.grid import grid_of
-from daibiao.documents.outline import heading
+from daibiao.documents.outline import classify_heading
 from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, cells_of, split_line
 from daibiao.documents.widths import choose_orientation, column_shares
 from daibiao.reports.drafts.draft import (
@@ -129,6 +129,6 @@ def _block(paragraph: Paragraph, line: Line) -> Block:
 def heading_length(paragraph: Paragraph) -> int:
     """How many characters of a heading's paragraph are the heading; the rest is plain text."""
     text = paragraph.text
-    length = heading(text)[1]
+    length = classify_heading(text)[1]
     stop = text.find("。") + 1
     return length or stop or len(text)

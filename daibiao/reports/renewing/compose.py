@@ -54,13 +54,13 @@ from daibiao.reports.renewing.years import (
 
 @dataclass(frozen=True)
 class UnfilledPlace:
-    """A place of the template that nothing could fill; `beside` are figures that might fit."""
+    """A place of the template that nothing could fill; `alternatives` might fit it."""
 
     start: int
     end: int
     text: str
     why: str
-    beside: tuple[str, ...] = ()
+    alternatives: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -222,7 +222,9 @@ def _year_findings(template: str, unmoved: Iterable[OtherYear]) -> Iterator[Find
 
 
 def _unfilled_places(edited: Edited, bindings: Sequence[Binding]) -> Iterator[UnfilledPlace]:
-    alternatives = {b.slot.start: tuple(dict.fromkeys((*b.beside, *b.offers))) for b in bindings}
+    alternatives = {
+        b.slot.start: tuple(dict.fromkeys((*b.alternatives, *b.offers))) for b in bindings
+    }
     for edit in _edits(edited):
         if edit.is_open:
             text = edit.text.removesuffix(UNCHECKED)

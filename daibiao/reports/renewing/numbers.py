@@ -34,7 +34,7 @@ _ONE_MONTH = re.compile(r"@in=\d{1,2}(?![\d-])")
 
 def ambiguity_message(binding: Binding, values: Values) -> str:
     """Return a question if the number stands for two figures that differ, otherwise ""."""
-    counted, other = values.get(binding.figure or ""), values.get(binding.either)
+    counted, other = values.get(binding.figure or ""), values.get(binding.second_reading)
     if counted is None or other is None:
         return NOT_VERIFIABLE.message if counted and binding.is_all_done else ""
     if counted.value == other.value:
@@ -70,9 +70,9 @@ def _reject_doubted(
     doubts = {**find_doubts(template, bindings, context), **_incomplete_sums(bindings, context)}
     for binding in bindings:
         why = doubts.get(binding.slot.start)
-        alternatives = tuple(filter(None, (binding.figure, *binding.beside)))
+        alternatives = tuple(filter(None, (binding.figure, *binding.alternatives)))
         yield (
-            binding.rejected(Evidence(Reason.AGAINST_REGISTERS, why), beside=alternatives)
+            binding.rejected(Evidence(Reason.AGAINST_REGISTERS, why), alternatives=alternatives)
             if why
             else binding
         )

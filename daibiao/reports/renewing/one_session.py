@@ -97,6 +97,8 @@ def _narrowed(binding: Binding, month: int | None, context: ReportContext) -> Bi
     # a suggestion of a session may be entered with a day of the month after it
     adds_up = is_rate or sum(counted.get(part, 0) for part in parts) == counted.get(code)
     if own and adds_up and counted.get(own):
-        return replace(binding, figure=own, doubt=doubt, beside=(code,))
+        return replace(binding, figure=own, doubt=doubt, alternatives=(code,))
     offers = tuple(dict.fromkeys(filter(None, (own, *parts, *binding.offers))))
-    return replace(binding, doubt=WHICH_SESSION, offers=offers, beside=(*parts, *binding.beside))
+    return replace(
+        binding, doubt=WHICH_SESSION, offers=offers, alternatives=(*parts, *binding.alternatives)
+    )

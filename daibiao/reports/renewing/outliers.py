@@ -54,8 +54,8 @@ def find_outliers(text: str, bindings: Sequence[Binding], values: Values) -> Map
     outliers = [pair for pair in pairs if pair.is_off(OUTLIER_RATIO)]
     similar = sum(pair.was >= MIN_DIFFERENCE and not pair.is_off(SIMILAR_RATIO) for pair in pairs)
     if similar < max(MIN_SIMILAR, SIMILAR_PER_OUTLIER * len(outliers)):
-        pairs = [pair for pair in pairs if pair.binding.is_weighed]
-        outliers = [pair for pair in outliers if pair.binding.is_weighed]
+        pairs = [pair for pair in pairs if pair.binding.is_by_classifier]
+        outliers = [pair for pair in outliers if pair.binding.is_by_classifier]
     directions = {_sentence_and_direction(text, pair) for pair in outliers}
     doubted = [
         pair

@@ -104,7 +104,7 @@ def _is_its_number(text: str, chosen: ChosenFigure, slot: Slot) -> bool:
 def _reject_typed(binding: Binding) -> Binding:
     if binding.figure is None:
         return binding
-    return binding.rejected(Evidence(Reason.EARLIER_CHOICE, TYPED), beside=(binding.figure,))
+    return binding.rejected(Evidence(Reason.EARLIER_CHOICE, TYPED), alternatives=(binding.figure,))
 
 
 def _rebind(text: str, binding: Binding, chosen: ChosenFigure) -> Binding:
@@ -112,15 +112,17 @@ def _rebind(text: str, binding: Binding, chosen: ChosenFigure) -> Binding:
     if binding.figure == chosen.code and binding.is_all_done:
         return binding
     if _OF_ALL.match(text, binding.slot.end):
-        return binding.rejected(NOT_VERIFIABLE, beside=(chosen.code,))
+        return binding.rejected(NOT_VERIFIABLE, alternatives=(chosen.code,))
     if binding.figure == chosen.code and not (chosen.per or binding.per):
-        return replace(binding, sure=1.0, either="", is_settled=True, is_weighed=False)
+        return replace(
+            binding, confidence=1.0, second_reading="", is_settled=True, is_by_classifier=False
+        )
     return replace(_prior_binding(binding.slot, chosen), claim=binding.claim)
 
 
 def _prior_binding(slot: Slot, chosen: ChosenFigure) -> Binding:
     per = chosen.per if factor_of(slot) == 1 else ""
-    return Binding(slot=slot, figure=chosen.code, sure=1.0, is_settled=True, per=per)
+    return Binding(slot=slot, figure=chosen.code, confidence=1.0, is_settled=True, per=per)
 
 
 def _slot(text: str, chosen: ChosenFigure) -> Slot:

@@ -18,9 +18,9 @@ def pair_with_counts(bindings: Iterable[Binding], values: Values) -> Iterator[Bo
     """
     for binding in bindings:
         code, slot = binding.figure or "", binding.slot
-        if binding.is_weighed or slot.is_placeholder or AGAINST in code:
+        if binding.is_by_classifier or slot.is_placeholder or AGAINST in code:
             continue
-        other = values.get(binding.either)
+        other = values.get(binding.second_reading)
         is_the_other = other and other.value == slot.value and not binding.is_all_done
         counted = other if is_the_other else values.get(code)
         if counted and counted.value is not None:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from daibiao.documents.outline import heading
+from daibiao.documents.outline import classify_heading
 from daibiao.reports.drafts.draft import (
     Chip,
     Draft,
@@ -63,7 +63,7 @@ class Revision:
         linked = merge_text([*pieces, text[at:]])
         if self.old:
             return replace(self.old, pieces=linked)
-        return Paragraph("row" if "\t" in text else heading(text)[0].value, linked)
+        return Paragraph("row" if "\t" in text else classify_heading(text)[0].value, linked)
 
     @property
     def new_numbers(self) -> list[str]:
@@ -133,8 +133,8 @@ def _link_unmoved(revision: Revision, old: Paragraph) -> Iterator[tuple[_Fact, l
         is_touched = any(e.start < fact.end and fact.start < e.end for e in edits)
         # The same digits before another measure word are another fact.
         unit = fact.after[: _is_number(fact)]
-        is_beside = text.startswith(fact.piece.text + unit, at) or text[:at].endswith(fact.before)
-        if isinstance(fact.piece, Inset) or (not is_touched and is_beside):
+        is_adjacent = text.startswith(fact.piece.text + unit, at) or text[:at].endswith(fact.before)
+        if isinstance(fact.piece, Inset) or (not is_touched and is_adjacent):
             revision.links.append((at, fact.piece))
         else:
             yield fact, edits

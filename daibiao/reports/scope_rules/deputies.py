@@ -31,12 +31,12 @@ def resolve_deputy_level(place: NumberInPlace) -> Binding | None:
     )
     if township_code and before and follows_township and not _is_one_of_the_levels(place, before):
         return replace(
-            place.binding, figure=township_code, beside=(figure,)
+            place.binding, figure=township_code, alternatives=(figure,)
         )  # 47名，里面妇女有12名
     if figure not in OF_TOWNSHIP or _AMONG.search(place.lead) or _is_township_counted(place):
         return None
     rejected = place.reject(Evidence(Reason.AMBIGUOUS, "没有说清是镇人大代表还是各级代表"))
-    return replace(rejected, beside=(OF_TOWNSHIP[figure], figure))
+    return replace(rejected, alternatives=(OF_TOWNSHIP[figure], figure))
 
 
 def reject_trait_of_subset(place: NumberInPlace) -> Binding | None:

@@ -38,11 +38,11 @@ def flag_duty_courses(text: str, bindings: Iterable[Binding]) -> Iterator[Bindin
 
 
 def may_be_duty_courses(binding: Binding) -> bool:
-    return f"@category={_KIND}" in binding.either
+    return f"@category={_KIND}" in binding.second_reading
 
 
 def _add_duty_alternative(binding: Binding) -> Binding:
     code = binding.figure or ""
     filters = {only.column.field: only.value for only in filters_of(code)}
     part = filtered_code(code, filters | {"category": _KIND})
-    return replace(binding, either=part, beside=(part,))
+    return replace(binding, second_reading=part, alternatives=(part,))

@@ -36,12 +36,12 @@ _OTHERS_BEFORE = lazy_re(rf"(?:{_A_HOME}{_SOME}|{_SOME}{_WORDS}{_A_HOME})[、和
 def resolve_homes_or_villages(place: NumberInPlace) -> Binding | None:
     binding = place.binding
     if binding.figure == WITH_A_HOME and _HOMES_BEFORE.search(place.lead):
-        built = replace(binding, figure=BUILT, beside=(WITH_A_HOME,))
-        return _reject_beside_other_homes(place) or built
+        built = replace(binding, figure=BUILT, alternatives=(WITH_A_HOME,))
+        return _reject_near_other_homes(place) or built
     if binding.figure != BUILT or not _HAS_THEM.match(place.text, binding.slot.end):
         return None
-    if binding.claim and any(VILLAGES in words for words in binding.claim.earlier[:2]):
-        return replace(binding, figure=WITH_A_HOME, beside=(BUILT,))
+    if binding.claim and any(VILLAGES in words for words in binding.claim.earlier_topics[:2]):
+        return replace(binding, figure=WITH_A_HOME, alternatives=(BUILT,))
     return place.reject(Evidence(Reason.DIFFERENT_MEASURE, "数的是有代表之家的地方"))
 
 
@@ -59,10 +59,10 @@ def reject_split_counts(place: NumberInPlace) -> Binding | None:
     if binding.figure == ALL_VILLAGES and (is_second or _COMMUNITIES.match(place.rest)):
         objection = Evidence(Reason.DIFFERENT_MEASURE, "村和社区分开写了，台账里是合在一起数的")
         return place.reject(objection)
-    return _reject_beside_other_homes(place) if binding.figure == BUILT else None
+    return _reject_near_other_homes(place) if binding.figure == BUILT else None
 
 
-def _reject_beside_other_homes(place: NumberInPlace) -> Binding | None:
+def _reject_near_other_homes(place: NumberInPlace) -> Binding | None:
     if not (_OTHERS_BEHIND.match(place.rest) or _OTHERS_BEFORE.search(place.lead)):
         return None
     objection = Evidence(Reason.DIFFERENT_MEASURE, "分开写了几种站点，台账里是合在一起数的")

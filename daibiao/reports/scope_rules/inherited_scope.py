@@ -46,7 +46,7 @@ def reject_shared_place(place: NumberInPlace) -> Binding | None:
         return None
     where = _WHERE.search(place.text, place.sentence, before.slot.start)
     is_listed = _NEXT_ITEM.fullmatch(place.text, before.slot.end, place.binding.slot.start)
-    unknown = (*before.claim.left, *before.claim.names)
+    unknown = (*before.claim.unknown_words, *before.claim.names)
     if not (where and is_listed) or claim.names or not any(w in where[1] for w in unknown):
         return None
     return place.reject(
@@ -70,11 +70,15 @@ def reject_after_doubt(place: NumberInPlace) -> Binding | None:
     if before.reason is not Reason.OF_THAT and not _has_a_name(place, before):
         return None
     prefix = place.base.partition(".")[0] + "."
-    return place.reject(OF_THAT) if any(code.startswith(prefix) for code in before.beside) else None
+    return (
+        place.reject(OF_THAT)
+        if any(code.startswith(prefix) for code in before.alternatives)
+        else None
+    )
 
 
 def _has_a_name(place: NumberInPlace, before: Binding) -> bool:
     """Whether it is open for a word in its name: 开展“屋场接待日”6次."""
     name = _NAME.search(place.text, place.sentence, before.slot.start)
-    left = before.claim.left if before.claim and not before.figure else ()
+    left = before.claim.unknown_words if before.claim and not before.figure else ()
     return bool(name) and any(word in name[1] for word in left if name)

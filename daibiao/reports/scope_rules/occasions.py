@@ -42,11 +42,11 @@ _OTHER_MEETINGS = frozenset(
 def reject_other_meeting(place: NumberInPlace) -> Binding | None:
     """Reject suggestions made 会上 if the meeting just mentioned is not the congress."""
     binding, claim = place.binding, place.binding.claim
-    if binding.figure != _IN_SESSION or claim is None or not claim.earlier:
+    if binding.figure != _IN_SESSION or claim is None or not claim.earlier_topics:
         return None
-    if _THERE not in claim.meanings or claim.earlier[0] & _SITTINGS:
+    if _THERE not in claim.meanings or claim.earlier_topics[0] & _SITTINGS:
         return None
-    return _reject(binding, "") if claim.earlier[0] & _OTHER_MEETINGS else None
+    return _reject(binding, "") if claim.earlier_topics[0] & _OTHER_MEETINGS else None
 
 
 def rebind_inspection_kind(place: NumberInPlace) -> Binding | None:
@@ -58,7 +58,7 @@ def rebind_inspection_kind(place: NumberInPlace) -> Binding | None:
     if any(word in place.rest for word in _KINDS if word not in before):
         return None
     narrowed = "+".join(f"{figure}@kind={kind}" for kind in kinds[0])
-    return replace(place.binding, figure=narrowed, beside=(figure,))
+    return replace(place.binding, figure=narrowed, alternatives=(figure,))
 
 
 def resolve_after_occasion(place: NumberInPlace) -> Binding | None:
@@ -72,7 +72,7 @@ def resolve_after_occasion(place: NumberInPlace) -> Binding | None:
         if figure.startswith(_OCCASIONS) and figure != _AT_INSPECTIONS:
             # 视察3次，群众反映问题115条
             if _is_put_forward(binding, figure) and not is_by_people:
-                return replace(binding, figure=_AT_INSPECTIONS, beside=(_RECEIVED,))
+                return replace(binding, figure=_AT_INSPECTIONS, alternatives=(_RECEIVED,))
             is_free = is_by_people and not figure.startswith(_MEETINGS)
             return None if is_free else _reject(binding, figure)
         is_open = not figure and other.slot.unit == _OPINION_UNIT and not _is_of_all(claim)
@@ -94,7 +94,7 @@ def reject_after_uncounted_occasion(place: NumberInPlace) -> Binding | None:
     if binding.figure != _RECEIVED or claim is None or place.previous:
         return None
     is_there = not _is_gathered(binding) and any(
-        words & _OCCASION_TERMS for words in claim.earlier[:2]
+        words & _OCCASION_TERMS for words in claim.earlier_topics[:2]
     )
     applies = is_there or _OCCASION_CLAUSE.search(place.lead)
     return _reject(binding, "") if applies and not _is_of_all(binding.claim) else None
@@ -117,7 +117,7 @@ def _reject(binding: Binding, figure: str) -> Binding:
     )
     alternatives = [_AT_INSPECTIONS] if figure.startswith("inspections.") else []
     codes = (*alternatives, binding.figure or "")
-    return binding.rejected(objection, beside=codes)
+    return binding.rejected(objection, alternatives=codes)
 
 
 def _antecedents(place: NumberInPlace) -> Iterator[Binding]:

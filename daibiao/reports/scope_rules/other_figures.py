@@ -64,7 +64,7 @@ def rebind_chosen_projects(place: NumberInPlace) -> Binding | None:
     binding = place.binding
     context = place.lead + re.split(r"[，；\d]", place.rest)[0]
     applies = binding.figure == CANDIDATES and _DECIDED.search(context)
-    return replace(binding, figure=CHOSEN, beside=(CANDIDATES,)) if applies else None
+    return replace(binding, figure=CHOSEN, alternatives=(CANDIDATES,)) if applies else None
 
 
 def rebind_project_proposals(place: NumberInPlace) -> Binding | None:
@@ -72,10 +72,10 @@ def rebind_project_proposals(place: NumberInPlace) -> Binding | None:
     claim = place.binding.claim
     if place.binding.figure != OPINIONS or claim is None or not claim.meanings & _ASKED_FOR:
         return None
-    context = frozenset[str]().union(*claim.earlier[:1])
+    context = frozenset[str]().union(*claim.earlier_topics[:1])
     if not (context & _PROJECTS or _IS_CHOSEN.search(place.rest)):
         return None
-    return replace(place.binding, figure=COLLECTED, beside=(OPINIONS,))
+    return replace(place.binding, figure=COLLECTED, alternatives=(OPINIONS,))
 
 
 def reject_possible_suggestions(place: NumberInPlace) -> Binding | None:
@@ -94,7 +94,7 @@ def reject_possible_suggestions(place: NumberInPlace) -> Binding | None:
         return None
     alternatives = (f"suggestions.{_AS_A_SUGGESTION[step]}", binding.figure or "")
     objection = Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是群众意见，请选定")
-    return binding.rejected(objection, beside=alternatives)
+    return binding.rejected(objection, alternatives=alternatives)
 
 
 def rebind_deputy_suggestions(place: NumberInPlace) -> Binding | None:
@@ -102,8 +102,10 @@ def rebind_deputy_suggestions(place: NumberInPlace) -> Binding | None:
     binding, claim = place.binding, place.binding.claim
     if binding.figure != OPINIONS or claim is None or claim.meanings != {"建议", "收到"}:
         return None
-    is_theirs = any("代表建议" in words and "群众" not in words for words in claim.earlier[:1])
-    return replace(binding, figure=RECEIVED, beside=(OPINIONS,)) if is_theirs else None
+    is_theirs = any(
+        "代表建议" in words and "群众" not in words for words in claim.earlier_topics[:1]
+    )
+    return replace(binding, figure=RECEIVED, alternatives=(OPINIONS,)) if is_theirs else None
 
 
 def reject_month_to_date(place: NumberInPlace) -> Binding | None:
@@ -115,7 +117,7 @@ def reject_month_to_date(place: NumberInPlace) -> Binding | None:
         Evidence(Reason.AMBIGUOUS, "没有说清是那个月的，还是到那时为止的"),
         (binding.figure or "").partition("@in=")[0],
     )
-    return binding.rejected(objection, beside=(whole, binding.figure or ""))
+    return binding.rejected(objection, alternatives=(whole, binding.figure or ""))
 
 
 def reject_deputy_rating(place: NumberInPlace) -> Binding | None:
@@ -155,8 +157,8 @@ def rebind_unit_assignments(place: NumberInPlace) -> Binding | None:
         return None
     assigned, whole = f"{ASSIGNED}{sign}{unit}", binding.figure or ""
     if _REPLIED.match(place.rest):  # replies are counted of what was handed to it
-        return replace(binding, figure=assigned, beside=(whole,))
-    return replace(binding, beside=(assigned,), either=assigned)
+        return replace(binding, figure=assigned, alternatives=(whole,))
+    return replace(binding, alternatives=(assigned,), second_reading=assigned)
 
 
 def rebind_assigned(place: NumberInPlace) -> Binding | None:
@@ -164,7 +166,7 @@ def rebind_assigned(place: NumberInPlace) -> Binding | None:
     applies = _GIVEN_OUT.match(place.rest) and not _COME_IN.search(place.lead)
     if place.binding.figure != RECEIVED or not applies:
         return None
-    return replace(place.binding, figure=ASSIGNED, beside=(RECEIVED,))
+    return replace(place.binding, figure=ASSIGNED, alternatives=(RECEIVED,))
 
 
 def rebind_deputy_attendance(place: NumberInPlace) -> Binding | None:
@@ -174,4 +176,4 @@ def rebind_deputy_attendance(place: NumberInPlace) -> Binding | None:
     before = place.sentence_before if is_begun else ""
     if binding.figure != TRAINED or not _FOR_DEPUTIES.search(before + place.lead):
         return None
-    return replace(binding, figure=f"{TRAINED}_deputies", beside=(TRAINED,))
+    return replace(binding, figure=f"{TRAINED}_deputies", alternatives=(TRAINED,))

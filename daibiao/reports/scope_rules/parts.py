@@ -57,7 +57,7 @@ def reject_deputy_participation(place: NumberInPlace) -> Binding | None:
         )
     if place.base == SETTLED and _DEPUTIES_TAKE_PART.search(place.lead):
         rejected = place.reject(Evidence(Reason.AMBIGUOUS, "没有说清是代表参与的，还是全镇的"))
-        return replace(rejected, beside=(SETTLED + "_with_deputies", *rejected.beside))
+        return replace(rejected, alternatives=(SETTLED + "_with_deputies", *rejected.alternatives))
     follows_deputies &= not (binding.claim and "全镇" in binding.claim.hints)
     objection = Evidence(Reason.NARROWED_EARLIER, "前面说的是代表参与的，这个率可能只是那一部分的")
     return place.reject(objection) if follows_deputies and place.base == SETTLEMENT_RATE else None
@@ -118,7 +118,7 @@ def reject_after_topic(place: NumberInPlace) -> Binding | None:
     ]
     if claim is None or "+" in code or any(other.meanings & TOPICS for other in claims):
         return None
-    topics = frozenset[str]().union(*claim.earlier[len(claims) - 1 : len(claims)]) & TOPICS
+    topics = frozenset[str]().union(*claim.earlier_topics[len(claims) - 1 : len(claims)]) & TOPICS
     kinds = frozenset(kind for kind in topics if _is_mentioned(kind, place.lead))
     part = filter_by_kinds(code, kinds) if kinds else ""
     rejected = place.reject(
@@ -127,7 +127,7 @@ def reject_after_topic(place: NumberInPlace) -> Binding | None:
             f"前面说的是{'、'.join(sorted(kinds))}，没有说清是不是只数这一类",
         )
     )
-    return replace(rejected, beside=(part, code)) if part and part != code else None
+    return replace(rejected, alternatives=(part, code)) if part and part != code else None
 
 
 def _is_mentioned(kind: str, words: str) -> bool:

@@ -53,4 +53,4 @@ class NumberInPlace:
     def reject(self, objection: Evidence) -> Binding:
         """Return the binding rejected, with its figure as an alternative."""
         figure = self.binding.figure or ""
-        return self.binding.rejected(objection, beside=(figure,))
+        return self.binding.rejected(objection, alternatives=(figure,))

@@ -35,7 +35,7 @@ def resolve_reception_opinions(place: NumberInPlace) -> Binding | None:
         # 接待日收集意见110条，当场答复52条: of those, or of the year's
         return _reject(binding, code, code.removesuffix(_RECEPTION_FILTER))
     if code == OPINIONS and _DURING.search(last_words):
-        return replace(binding, figure=AT_RECEPTION, beside=(OPINIONS,))
+        return replace(binding, figure=AT_RECEPTION, alternatives=(OPINIONS,))
     if code.partition("@")[0] != OPINIONS or before is None:
         return None
     is_part = before.claim is not None and before.claim.scope.time is Time.PART
@@ -49,8 +49,8 @@ def resolve_reception_opinions(place: NumberInPlace) -> Binding | None:
     if is_whole or not is_there:
         return None
     # 开展接待日62场，接待群众357人次，收集意见267条: asked where the two differ
-    return replace(binding, either=AT_RECEPTION, beside=(AT_RECEPTION,))
+    return replace(binding, second_reading=AT_RECEPTION, alternatives=(AT_RECEPTION,))
 
 
 def _reject(binding: Binding, *codes: str) -> Binding:
-    return binding.rejected(RECEPTION_OR_YEAR, beside=codes)
+    return binding.rejected(RECEPTION_OR_YEAR, alternatives=codes)

@@ -111,7 +111,7 @@ def _resolve_carried_over(place: NumberInPlace) -> Binding | None:
     if not _CARRIED_OVER.search(place.lead):
         return None
     if place.base == SETTLED:
-        return replace(place.binding, figure=SETTLED_LATE, beside=(SETTLED,))
+        return replace(place.binding, figure=SETTLED_LATE, alternatives=(SETTLED,))
     is_step = _STEPS.search(place.lead)
     objection = Evidence(Reason.NARROWED_EARLIER, "前面说的是上年留下的，这个数可能只是那一部分的")
     return place.reject(objection) if is_step else None
@@ -130,7 +130,7 @@ def _reject_closing_summary(place: NumberInPlace) -> Binding | None:
         return None
     return replace(
         place.reject(Evidence(Reason.AMBIGUOUS, f"没有说清是{'、'.join(names)}的，还是全镇的")),
-        beside=(place.base, place.binding.figure or ""),
+        alternatives=(place.base, place.binding.figure or ""),
     )
 
 
@@ -153,10 +153,10 @@ def _reject_opinions_in_jian(place: NumberInPlace) -> Binding | None:
     is_opinions = base == OPINIONS or base.startswith("opinions.category.")
     if not is_counted_in_jian or claim is None or not (is_opinions or base == AT_INSPECTIONS):
         return None
-    if is_opinions and PEOPLE in claim.meanings.union(*claim.earlier[:2]):
+    if is_opinions and PEOPLE in claim.meanings.union(*claim.earlier_topics[:2]):
         return None
     rejected = place.reject(Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是其他意见"))
-    return replace(rejected, beside=(RECEIVED, base))
+    return replace(rejected, alternatives=(RECEIVED, base))
 
 
 _RULES: tuple[Callable[[NumberInPlace], Binding | None], ...] = (
@@ -205,7 +205,7 @@ _RULES: tuple[Callable[[NumberInPlace], Binding | None], ...] = (
 
 def _leader(code: str, claim: Claim) -> str:
     """Who did the same in the clause before: 镇党委书记带头接待选民，全年接待12人次."""
-    before = claim.earlier[0] if claim.earlier else frozenset[str]()
+    before = claim.earlier_topics[0] if claim.earlier_topics else frozenset[str]()
     known = frozenset[str]().union(
         *(wording.allowed for wording in WORDINGS if wording.code == code.partition("@")[0])
     )

@@ -37,7 +37,7 @@ def resolve_in_session(place: NumberInPlace) -> Binding | None:
     if not (is_in_session or is_its_report):
         return None
     if binding.figure == RECEIVED:
-        return replace(binding, figure=IN_SESSION, beside=(RECEIVED,))
+        return replace(binding, figure=IN_SESSION, alternatives=(RECEIVED,))
     objection = Evidence(Reason.DIFFERENT_MEASURE, "人代会上的报告，不是主席团听取的专项工作报告")
     return place.reject(objection)
 
@@ -49,7 +49,7 @@ def rebind_intersession(place: NumberInPlace) -> Binding | None:
     is_between = _BETWEEN.search(place.lead) and not _INCLUDED.search(place.lead)
     if binding.figure != RECEIVED or is_already_counted or not is_between:
         return None
-    return replace(binding, figure=INTERSESSION, beside=(RECEIVED,))
+    return replace(binding, figure=INTERSESSION, alternatives=(RECEIVED,))
 
 
 def resolve_including_intersession(place: NumberInPlace) -> Binding | None:
@@ -57,11 +57,11 @@ def resolve_including_intersession(place: NumberInPlace) -> Binding | None:
     if place.binding.figure != INTERSESSION:
         return None
     if _INCLUDED.search(place.lead):
-        return replace(place.binding, figure=RECEIVED, beside=(INTERSESSION,))
+        return replace(place.binding, figure=RECEIVED, alternatives=(INTERSESSION,))
     if not _IN_ALL.search(place.lead):
         return None
     rejected = place.reject(Evidence(Reason.AMBIGUOUS, "没有说清是闭会期间的，还是连同会上的"))
-    return replace(rejected, beside=(RECEIVED, INTERSESSION))
+    return replace(rejected, alternatives=(RECEIVED, INTERSESSION))
 
 
 def resolve_single_session(place: NumberInPlace) -> Binding | None:
@@ -69,5 +69,5 @@ def resolve_single_session(place: NumberInPlace) -> Binding | None:
     if place.binding.figure == IN_SESSION and _ANOTHER_SITTING.match(place.rest):
         return place.reject(Evidence(Reason.PART_ONLY, "说的是其中一次会议的"))
     if place.binding.figure == RECEIVED and _BOTH_SITTINGS.search(place.lead):
-        return replace(place.binding, figure=IN_SESSION, beside=(RECEIVED,))
+        return replace(place.binding, figure=IN_SESSION, alternatives=(RECEIVED,))
     return None

@@ -188,7 +188,7 @@ def _is_bare(binding: Binding) -> bool:
 
 def _ignored_words(binding: Binding) -> tuple[str, ...]:
     """Return the ignored words of a bare total: 回应群众意见30条 are not all those received."""
-    return binding.claim.passed if binding.claim and _is_bare(binding) else ()
+    return binding.claim.skipped_verbs if binding.claim and _is_bare(binding) else ()
 
 
 def _has_its_own_name(before: str) -> bool:

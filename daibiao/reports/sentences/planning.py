@@ -78,7 +78,7 @@ class _Planner:
         for turn, record in enumerate(sorted(chosen, key=lambda r: (day_of(r), r.row.pk))):
             self.cited.add(record.address)
             yield Sentence(slots[record], self._render(pattern, record, turn), record)
-            if self.facts.scope.book in {"", DEPUTY}:  # a paper on one event ends with it
+            if self.facts.scope.register_slug in {"", DEPUTY}:  # a paper on one event ends with it
                 yield from self._outcome(name.partition(".")[0], record.address)
         self.declined |= {r.address for r, slot in slots.items() if slot in self.recipe.skipped}
 
@@ -108,7 +108,9 @@ class _Planner:
 
     def _clerks_additions(self, subject: str) -> Iterator[Sentence]:
         """Her line on a starred record that no pattern tells, and the events that she stated."""
-        notes = self.facts.notes if self.facts.scope.town and not self.facts.scope.book else {}
+        notes = (
+            self.facts.notes if self.facts.scope.town and not self.facts.scope.register_slug else {}
+        )
         for address, note in notes.items():
             is_here = note.is_starred and subject_of_register(note.book) == subject
             if is_here and address not in self.cited and address not in self.declined:

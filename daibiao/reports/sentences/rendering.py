@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any, ClassVar
 
-from daibiao.figures.narrowing import filter_columns, filtered_code, the_figure
+from daibiao.figures.narrowing import filter_columns, filtered_code, require_figure
 from daibiao.figures.rounding import scale_amount
 from daibiao.figures.share import share_code
 from daibiao.reports.drafts.draft import Chip, Piece, chip, merge_text
@@ -83,7 +83,7 @@ class Renderer:
     def _operand(self, name: str) -> Any:
         if name.endswith(f":{COUNT}"):
             return self.facts.total(name.partition(":")[0])
-        return int(name) if name.isdecimal() else self.facts.number(the_figure(name).code)
+        return int(name) if name.isdecimal() else self.facts.number(require_figure(name).code)
 
     def _condition(self, sign: str, name: str) -> Filled:
         return [] if (self.placeholder(name) is None) == (sign == "!") else None
@@ -100,7 +100,7 @@ class Renderer:
 
     def _figure(self, code: str) -> Filled:
         """Zero is never written: an empty register looks the same. Money brings its own 万."""
-        unit, value = the_figure(code).unit, self.facts.number(code)
+        unit, value = require_figure(code).unit, self.facts.number(code)
         if not value:
             return None
         if code in self.facts.stated:
@@ -113,7 +113,7 @@ class Renderer:
         """A figure in a table: zero is written if its register is kept at all."""
         if code in self.facts.stated:
             return self._stated("value", code)
-        value, register = self.facts.number(code), the_figure(code).source.register
+        value, register = self.facts.number(code), require_figure(code).source.register
         if value == 0 and register:
             ever = {f"{register.township}__in": self.facts.scope.towns}
             value = value if register.model._default_manager.filter(**ever).exists() else None
@@ -128,7 +128,7 @@ class Renderer:
         return self._figure(part) if part != code else None
 
     def _largest_groups(self, code: str, field: str) -> Filled:
-        figure, total = the_figure(code), self.facts.number(code)
+        figure, total = require_figure(code), self.facts.number(code)
         column = next(column for column in filter_columns(figure) if column.field == field)
         values = column.choices.values if column.choices else []
         parts = {filtered_code(code, {field: value}): value for value in values}
@@ -179,7 +179,7 @@ class Renderer:
 
     def _note(self, detail: str) -> Filled:
         scope = self.facts.scope
-        note = self.facts.notes.get((scope.book, scope.row or 0))
+        note = self.facts.notes.get((scope.register_slug, scope.row or 0))
         return self._cite(Record(NOTE, note) if note else None, detail)
 
     def _detail(self, detail: str) -> Filled:

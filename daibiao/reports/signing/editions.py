@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any
 
-from daibiao.figures.narrowing import figure_of, the_figure
-from daibiao.figures.rows import rows_behind
+from daibiao.figures.narrowing import figure_of, require_figure
+from daibiao.figures.rows import list_counted_rows
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
 from daibiao.reports.counting import counts_of
@@ -74,7 +74,7 @@ def editions_of(report: Report) -> list[Edition]:
 def freeze_figures(draft: Draft, place: Township | County, period: Period) -> list[FrozenFigure]:
     """Every figure that the text names, once, with its rows."""
     codes = dict.fromkeys(p.chip.code for p in draft.chips if figure_of(p.chip.code))
-    figures = [the_figure(code) for code in codes]
+    figures = [require_figure(code) for code in codes]
     counted, towns = counts_of(place, period, figures), towns_of(place)
     return [
         freeze_figure(
@@ -82,7 +82,7 @@ def freeze_figures(draft: Draft, place: Township | County, period: Period) -> li
             name=figure.name,
             unit=figure.unit,
             value=format_value(counted[figure.code].value),
-            contributions={row.id: row.gives for row in rows_behind(figure, towns, period)},
+            contributions={row.id: row.gives for row in list_counted_rows(figure, towns, period)},
         )
         for figure in figures
     ]
@@ -97,7 +97,7 @@ def find_drifts(edition: Edition) -> list[Drift]:
     figures = [figure for figure in frozen_figures_of(edition) if figure_of(figure.code)]
     period = Period(edition.first, edition.last)
     counted = counts_of(
-        edition.report.place, period, [the_figure(figure.code) for figure in figures]
+        edition.report.place, period, [require_figure(figure.code) for figure in figures]
     )
     now = {code: format_value(count.value) for code, count in counted.items()}
     return [
@@ -109,7 +109,9 @@ def rows_since(edition: Edition, figure: FrozenFigure) -> FrozenRows:
     """Return the rows added and removed or, if there are none, whether one was corrected."""
     towns = edition.report.towns
     period = Period(edition.first, edition.last)
-    gives = {row.id: row.gives for row in rows_behind(the_figure(figure.code), towns, period)}
+    gives = {
+        row.id: row.gives for row in list_counted_rows(require_figure(figure.code), towns, period)
+    }
     keys = figure.keys
     added, removed = set(gives) - keys, keys - set(gives)
     now = freeze_figure(code=figure.code, name="", unit="", value="", contributions=gives)

@@ -53,7 +53,7 @@ def test_a_month_does_not_reach_over_a_sentence_that_has_gone_on() -> None:
     assert "碰头开会8次，" in report.text
     (binding,) = report.bound
     assert binding.claim
-    assert binding.claim.in_words.startswith("全镇 · 全年")
+    assert binding.claim.description.startswith("全镇 · 全年")
 
 
 def test_classifier_bindings_are_always_checked_for_outliers() -> None:
@@ -85,7 +85,7 @@ def test_unknown_word_plan_time_or_office_vetoes_the_classifier(words: str) -> N
     "words", ["已建成代表之家1个、代表联络站6个。", "代表之家去年5月挂牌，至此已接待选民300人次。"]
 )
 def test_rival_number_or_earlier_year_vetoes_the_classifier(words: str) -> None:
-    assert not any(binding.is_weighed for binding in read(words))
+    assert not any(binding.is_by_classifier for binding in read(words))
 
 
 def test_doubted_number_is_open_with_its_figure_offered() -> None:
@@ -107,7 +107,7 @@ def test_classifier_fills_no_part_with_the_total(rest: str) -> None:
         b
         for text in texts
         for b in decision.apply_classifier(text, bind_original(text))
-        if b.is_weighed
+        if b.is_by_classifier
     ]
     assert parts
     assert {binding.figure for binding in filled} <= {"suggestions.intersession"}

@@ -8,7 +8,7 @@ import pytest
 
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_township, a_training
-from daibiao.demo.reports import ASKED, county_book
+from daibiao.demo.reports import ASKED, build_county_workbook
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import Sheet, read_bytes
 from daibiao.places.models import Township
@@ -86,7 +86,7 @@ def town() -> Township:
 
 @pytest.fixture
 def table(town: Township) -> CountyTable:
-    return create_table(township=town, name="县统计表", data=county_book(), by=OPERATOR)
+    return create_table(township=town, name="县统计表", data=build_county_workbook(), by=OPERATOR)
 
 
 @pytest.mark.django_db

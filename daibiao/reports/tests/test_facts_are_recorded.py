@@ -17,7 +17,7 @@ from hypothesis import strategies as st
 from daibiao.demo.builders import OPERATOR
 from daibiao.events.models import Event
 from daibiao.figures.count import count
-from daibiao.figures.narrowing import the_figure
+from daibiao.figures.narrowing import require_figure
 from daibiao.households.models import Household
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Suggestion
@@ -138,7 +138,7 @@ def test_every_fact_is_in_the_records_it_cites(
 def assert_all_is_backed(draft: Any, scope: Scope) -> None:
     chips = {placed.chip for placed in draft.chips}
     numbers = [chip for chip in chips if chip.is_number and not chip.cites_record]
-    counts = count(scope.towns, scope.period, [the_figure(chip.code) for chip in numbers])
+    counts = count(scope.towns, scope.period, [require_figure(chip.code) for chip in numbers])
     for chip in numbers:
         exact = Decimal(counts[chip.code].value) / (10_000 if chip.per else 1)
         assert abs(Decimal(chip.text) - exact) <= Decimal("0.005")

@@ -144,13 +144,15 @@ def test_the_review_of_a_term_says_from_when_there_are_records(scope: Scope) -> 
 
 
 def test_a_bulletin_is_about_its_one_event(scope: Scope) -> None:
-    events = {event.book: event for event in events_for(BY_SLUG["bulletin"], scope)}
+    events = {event.register_slug: event for event in events_for(BY_SLUG["bulletin"], scope)}
     assert events.keys() == set(BY_SLUG["bulletin"].books)
     for event in events.values():
-        paper = draft_paper(BY_SLUG["bulletin"], replace(scope, book=event.book, row=event.row))
+        paper = draft_paper(
+            BY_SLUG["bulletin"], replace(scope, register_slug=event.register_slug, row=event.row)
+        )
         citations = filter(None, (Citation.parse(placed.chip.code) for placed in paper.draft.chips))
         assert {r.address for c in citations for r in paper.facts.cited_records(c)} == {
-            (event.book, event.row)
+            (event.register_slug, event.row)
         }
         assert "工作简报" not in paper.draft.title
         assert not BROKEN.search(paper.draft.text)

@@ -49,7 +49,7 @@ def test_a_number_of_one_place_does_not_become_the_towns() -> None:
     assert left_open(report) == ["45人次", "31条"]
     assert "45人次" in report.open[0].why
     assert "296人次" in report.open[0].why
-    assert report.open[0].beside[0] == "reception.visitors"
+    assert report.open[0].alternatives[0] == "reception.visitors"
     assert "收到代表建议20件" in report.text
     assert "4.5万元" in report.text
 

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from daibiao.demo.builders import OPERATOR, a_report, a_township, a_training
 from daibiao.lib.periods import Period
-from daibiao.places.local import Wanted, set_parameter
+from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.places.models import Township
 from daibiao.proofreading.run import proofread
 from daibiao.registers.author import Author, NotAllowed
@@ -136,7 +136,7 @@ def test_a_typed_number_needs_a_word_of_where_it_comes_from(report: Report) -> N
 
 
 def test_where_two_must_sign_the_last_editor_cannot(report: Report, town: Township) -> None:
-    two = Wanted(code=SIGNERS_LIMIT, value=2, source="主席团决定", since=date(2025, 1, 1))
+    two = ParameterInput(code=SIGNERS_LIMIT, value=2, source="主席团决定", since=date(2025, 1, 1))
     set_parameter(place=town, wanted=two, by=OPERATOR)
     rewrite(report, "现场观摩7次", "现场观摩8次")
     with pytest.raises(NeedsAnother):

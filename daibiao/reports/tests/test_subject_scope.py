@@ -45,7 +45,7 @@ def test_the_subject_is_shown_and_the_whole_figure_offered(passage: str, words: 
     (binding,) = bound(passage)
     assert binding.figure is None
     assert f"“{words}”" in binding.why
-    assert binding.beside
+    assert binding.alternatives
 
 
 @pytest.mark.parametrize(
@@ -95,4 +95,4 @@ def test_the_numbers_of_all_are_filled() -> None:
 
 def test_an_unknown_kind_of_reception_stays_open_with_the_whole_figure_offered() -> None:
     (binding,) = bound("夜间接待选民45人次。")
-    assert (binding.figure, binding.beside) == (None, ("reception.visitors",))
+    assert (binding.figure, binding.alternatives) == (None, ("reception.visitors",))

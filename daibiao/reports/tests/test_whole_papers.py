@@ -22,7 +22,7 @@ def tally(paper: Labelled) -> Iterator[str]:
     for binding in apply_classifier(paper.text, bind_original(paper.text)):
         label = paper.at(binding.slot)
         if label and binding.figure and not binding.doubt:
-            is_right = label.allows(binding.figure) or label.allows(binding.either)
+            is_right = label.allows(binding.figure) or label.allows(binding.second_reading)
             yield "right" if is_right else "part" if "@" in binding.figure else "other"
         elif label and label.is_whole:
             offers = [code.partition("@")[0] for code in binding.offers]

@@ -14,8 +14,8 @@ from daibiao.documents.parsed_document import describe_omissions
 from daibiao.documents.reading import parse_document
 from daibiao.documents.reading_docx import read_picture_part
 from daibiao.documents.reading_insets import EmbeddedPicture, Omission
-from daibiao.files.pictures import Picture, of_a_paper
-from daibiao.files.rules import MOST_IN_A_ROW, NotTaken
+from daibiao.files.pictures import Picture, convert_document_picture
+from daibiao.files.rules import MAX_FILES_PER_ROW, FileRejected
 from daibiao.reports.uploads.structure import SourceInset, SourceStructure
 
 MAX_ENTRY_CHARS = 200  # characters of a line, with its dots
@@ -116,10 +116,10 @@ def _collect_picture(data: bytes, picture: EmbeddedPicture, pictures: dict[str, 
     content = read_picture_part(data, picture.part)
     digest = sha256(content + repr(picture.cut).encode() * any(picture.cut)).hexdigest()
     if digest not in pictures:
-        if not content or len(pictures) >= MOST_IN_A_ROW:
+        if not content or len(pictures) >= MAX_FILES_PER_ROW:
             return ""
         try:
-            pictures[digest] = of_a_paper(content, picture.cut)
-        except NotTaken:
+            pictures[digest] = convert_document_picture(content, picture.cut)
+        except FileRejected:
             return ""
     return digest

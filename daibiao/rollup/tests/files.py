@@ -9,19 +9,24 @@ from datetime import date
 from daibiao.demo.builders import OPERATOR
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
-from daibiao.rollup.actions import HandingUp, accept_key, hand_up, take_in
+from daibiao.rollup.actions import (
+    SubmissionRequest,
+    accept_key,
+    create_submission,
+    receive_submission,
+)
 from daibiao.rollup.models import HandedUp, TakenIn
 
 YEAR = Period(date(2025, 1, 1), date(2025, 12, 31))
 
 
 def a_handed_up(town: Township, *, with_rows: bool = True) -> HandedUp:
-    wish = HandingUp(year=2025, period=YEAR, with_rows=with_rows)
-    return hand_up(township=town, wish=wish, by=OPERATOR)
+    wish = SubmissionRequest(year=2025, period=YEAR, with_rows=with_rows)
+    return create_submission(township=town, wish=wish, by=OPERATOR)
 
 
 def taken(county: County, file: HandedUp) -> TakenIn:
-    return take_in(county=county, data=bytes(file.content), by=OPERATOR)
+    return receive_submission(county=county, data=bytes(file.content), by=OPERATOR)
 
 
 def trusted(county: County, file: HandedUp) -> TakenIn:

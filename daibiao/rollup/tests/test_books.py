@@ -10,7 +10,7 @@ from daibiao.demo.builders import a_township
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.plans.kinds.plan_items import REGISTER, PlanItem
-from daibiao.rollup.books import books_kept
+from daibiao.rollup.books import count_register_rows
 
 
 @pytest.mark.django_db
@@ -18,4 +18,4 @@ def test_a_january_cut_off_still_selects_the_reporting_year() -> None:
     town = a_township()
     PlanItem.objects.create(township=town, year=2025, content="视察")
     period = Period(date(2025, 1, 1), date(2026, 1, 10))
-    assert REGISTER.slug in books_kept(Township.objects.all(), period, [REGISTER])[town.pk]
+    assert REGISTER.slug in count_register_rows(Township.objects.all(), period, [REGISTER])[town.pk]

@@ -16,7 +16,7 @@ from daibiao.people.models import Role
 from daibiao.people.queries import author_of
 from daibiao.places.models import County, Township
 from daibiao.registers.author import NotAllowed
-from daibiao.rollup.circulars import confirm_read, note_told, remind, send_circular
+from daibiao.rollup.circulars import confirm_read, record_offline_receipt, remind, send_circular
 from daibiao.rollup.models import Circular, Receipt
 from daibiao.rollup.queries import can_read_here, circulars_of, circulars_to, unread_by
 
@@ -78,7 +78,7 @@ def test_only_the_town_says_that_it_has_read_and_only_the_county_sends(
     with pytest.raises(NotAllowed):
         confirm_read(receipt=of(towns[0]), by=author_of(officer))
     with pytest.raises(NotAllowed):
-        note_told(receipt=of(towns[0]), heard="马晓芸", by=author_of(clerk))
+        record_offline_receipt(receipt=of(towns[0]), heard="马晓芸", by=author_of(clerk))
     with pytest.raises(NotAllowed):
         remind(circular=circular, by=author_of(clerk))
     with pytest.raises(NotAllowed):
@@ -120,10 +120,10 @@ def test_what_was_told_on_the_telephone_names_who_heard_it(
 ) -> None:
     sent(county, towns)
     with pytest.raises(ValidationError, match="请填写告知对象"):
-        note_told(receipt=of(towns[1]), heard=" ", by=OPERATOR)
+        record_offline_receipt(receipt=of(towns[1]), heard=" ", by=OPERATOR)
     with pytest.raises(ValidationError, match="60个字以内"):
-        note_told(receipt=of(towns[1]), heard="长" * 61, by=OPERATOR)
-    receipt = note_told(receipt=of(towns[1]), heard="赵主席（电话）", by=OPERATOR)
+        record_offline_receipt(receipt=of(towns[1]), heard="长" * 61, by=OPERATOR)
+    receipt = record_offline_receipt(receipt=of(towns[1]), heard="赵主席（电话）", by=OPERATOR)
     assert (receipt.reader, receipt.noted_by) == ("赵主席（电话）", OPERATOR.name)
 
 

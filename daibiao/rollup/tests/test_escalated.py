@@ -23,12 +23,12 @@ from daibiao.people.models import Identity, Role
 from daibiao.people.queries import author_of
 from daibiao.places.models import Township
 from daibiao.registers.author import NotAllowed
-from daibiao.rollup.answer_sheets import NotAnAnswer, sheet_for, take_answers
+from daibiao.rollup.answer_sheets import InvalidAnswerSheet, build_answer_sheet, import_answers
 from daibiao.rollup.escalated import Reply, answer, escalated_to
 from tests.permissions.county import a_taken_file
 
 pytestmark = pytest.mark.django_db
-REPLY = Reply(verb="explain", on="2025年12月1日", words="已列入明年养护计划")
+REPLY = Reply(verb="explain", on="2025年12月1日", text="已列入明年养护计划")
 
 
 @pytest.fixture
@@ -51,13 +51,13 @@ def test_the_town_and_its_deputy_hear_the_countys_answer(town: Township) -> None
         answer(opinion=first, reply=REPLY, by=author_of(clerk))
     answer(opinion=first, reply=REPLY, by=author_of(an_account(Role.COUNTY, town)))
     first.refresh_from_db()
-    assert (first.result, first.answer) == ("cannot", REPLY.words)
+    assert (first.result, first.answer) == ("cannot", REPLY.text)
     assert "“第1盏路灯不亮”：有结果，待反馈本人" in inbox(clerk)[0].words
     assert inbox(deputy)[0].link == f"/m/words/{first.pk}/"
 
 
 def test_a_sheet_carries_the_answers_home(town: Township) -> None:
-    book = openpyxl.load_workbook(BytesIO(sheet_for(a_taken_file(town))))
+    book = openpyxl.load_workbook(BytesIO(build_answer_sheet(a_taken_file(town))))
     sheet = book.active
     heads = {cell.value: cell.column for row in sheet.iter_rows(max_row=3) for cell in row}
     last = sheet.max_row
@@ -70,12 +70,12 @@ def test_a_sheet_carries_the_answers_home(town: Township) -> None:
             sheet.cell(row, heads[name]).value = value
     data = BytesIO()
     book.save(data)
-    heard = take_answers(town=town, data=data.getvalue(), by=OPERATOR)
+    heard = import_answers(town=town, data=data.getvalue(), by=OPERATOR)
     assert heard.written == 1
     assert [line.partition("：")[0] for line in heard.wrong] == [f"第{last}行"]
     assert Opinion.objects.get(result="closed").answer == "已修好"
-    with pytest.raises(NotAnAnswer):
-        take_answers(town=town, data="姓名,电话\n甲,1\n".encode(), by=OPERATOR)
+    with pytest.raises(InvalidAnswerSheet):
+        import_answers(town=town, data="姓名,电话\n甲,1\n".encode(), by=OPERATOR)
 
 
 def test_a_reopened_matter_is_on_the_sheet_with_the_objection(town: Township) -> None:
@@ -83,7 +83,7 @@ def test_a_reopened_matter_is_on_the_sheet_with_the_objection(town: Township) ->
     for opinion in (first, second):
         answer(opinion=opinion, reply=REPLY, by=OPERATOR)
     reopen_opinion(opinion=first, why="等不到明年13912345678", on=date(2025, 12, 2), by=OPERATOR)
-    book = openpyxl.load_workbook(BytesIO(sheet_for(a_taken_file(town))))
+    book = openpyxl.load_workbook(BytesIO(build_answer_sheet(a_taken_file(town))))
     [row] = [row for row in book.active.rows if str(row[0].value).isdecimal()]
     *_, result, day, words, objection = row
     assert objection.value.startswith("等不到明年")
@@ -91,5 +91,5 @@ def test_a_reopened_matter_is_on_the_sheet_with_the_objection(town: Township) ->
     result.value, day.value, words.value = "办结", "2025.12.9", "已提前修好"
     data = BytesIO()
     book.save(data)
-    assert take_answers(town=town, data=data.getvalue(), by=OPERATOR).written == 1
+    assert import_answers(town=town, data=data.getvalue(), by=OPERATOR).written == 1
     assert first.reworks.get().answer == "已提前修好"

@@ -28,13 +28,13 @@ from daibiao.places.models import County, Township
 from daibiao.registers.author import NotAllowed
 from daibiao.registers.voiding import void_all
 from daibiao.reports.counting import counts_of, values_by_town
-from daibiao.rollup.actions import accept_key, forget_key, send_back, take_in
-from daibiao.rollup.comparing import figures_beside, rows_since
+from daibiao.rollup.actions import accept_key, forget_key, receive_submission, send_back
+from daibiao.rollup.comparing import compare_figures, compare_rows
 from daibiao.rollup.models import Sender, TakenIn, TownKey
 from daibiao.rollup.queries import before, content_of, newest_of, sent_by
-from daibiao.rollup.reported import reported
-from daibiao.rollup.sealed import NotTaken
-from daibiao.rollup.table import table_of
+from daibiao.rollup.reported import load_submitted_figures
+from daibiao.rollup.sealed import SubmissionRejected
+from daibiao.rollup.table import build_county_table
 from daibiao.rollup.tests.files import YEAR, a_handed_up, members_of, taken, trusted
 
 pytestmark = pytest.mark.django_db
@@ -97,7 +97,7 @@ def test_the_same_file_twice_changes_nothing(county: County, town: Township) -> 
     file = a_handed_up(town)
     trusted(county, file)
     noted = Entry.objects.count()
-    with pytest.raises(NotTaken, match="已经收过，没有重复收"):
+    with pytest.raises(SubmissionRejected, match="已经收过，没有重复收"):
         taken(county, file)
     assert (TakenIn.objects.count(), Entry.objects.count()) == (1, noted)
 
@@ -105,7 +105,7 @@ def test_the_same_file_twice_changes_nothing(county: County, town: Township) -> 
 def test_an_older_file_is_refused(county: County, town: Township) -> None:
     old, new = a_handed_up(town), a_handed_up(town)
     trusted(county, new)
-    with pytest.raises(NotTaken, match="第1份，已经收过更新的第2份"):
+    with pytest.raises(SubmissionRejected, match="第1份，已经收过更新的第2份"):
         taken(county, old)
 
 
@@ -132,7 +132,7 @@ def test_another_key_is_refused_until_the_county_forgets_the_old(
     first = trusted(county, a_handed_up(town))
     TownKey.objects.all().delete()
     new = a_handed_up(town)
-    with pytest.raises(NotTaken, match="不是用青山镇的密钥签的"):
+    with pytest.raises(SubmissionRejected, match="不是用青山镇的密钥签的"):
         taken(county, new)
     forget_key(sender=first.sender, by=OPERATOR)
     assert not taken(county, new).trusted
@@ -140,7 +140,7 @@ def test_another_key_is_refused_until_the_county_forgets_the_old(
 
 
 def test_a_file_of_another_county_is_refused(town: Township) -> None:
-    with pytest.raises(NotTaken, match="这是云川县青山镇的文件"):
+    with pytest.raises(SubmissionRejected, match="这是云川县青山镇的文件"):
         taken(a_county("别县"), a_handed_up(town))
     assert not Sender.objects.exists()
 
@@ -157,12 +157,12 @@ def test_what_changed_since_the_last_file(county: County, town: Township) -> Non
     old = before(newer)
     assert old is not None
     now, then = content_of(newer), content_of(old)
-    figures = {compared.now.code: compared for compared in figures_beside(now, then)}
+    figures = {compared.now.code: compared for compared in compare_figures(now, then)}
     sessions = figures["training.sessions"]
     assert sessions.before is not None
     assert (sessions.before.value, sessions.now.value, sessions.differs) == (2, 3, True)
     assert not figures["opinions.received"].differs
-    books = rows_since(now, then)
+    books = compare_rows(now, then)
     assert books is not None
     book = next(book for book in books if book.name == "学习培训登记簿")
     assert [len(part) for part in (book.added, book.changed, book.gone)] == [2, 1, 1]
@@ -185,8 +185,8 @@ def test_only_the_town_signs_and_only_the_county_takes(county: County, town: Tow
     clerk, officer = (author_of(an_account(role, town)) for role in (Role.CLERK, Role.COUNTY))
     file = a_handed_up(town)
     with pytest.raises(NotAllowed):
-        take_in(county=county, data=bytes(file.content), by=clerk)
-    taken_in = take_in(county=county, data=bytes(file.content), by=officer)
+        receive_submission(county=county, data=bytes(file.content), by=clerk)
+    taken_in = receive_submission(county=county, data=bytes(file.content), by=officer)
     for verb in (
         lambda: accept_key(sender=taken_in.sender, heard=taken_in.sender.fingerprint, by=clerk),
         lambda: forget_key(sender=taken_in.sender, by=clerk),
@@ -212,8 +212,8 @@ def test_a_town_without_an_account_here_is_told_by_its_file(county: County, town
     some_opinions(town, 3)
     file = trusted(county, a_handed_up(town))
     Opinion.objects.all().delete()  # its books are on its own computer
-    from_file = reported(county, YEAR)[town.pk]
-    table = table_of(
+    from_file = load_submitted_figures(county, YEAR)[town.pk]
+    table = build_county_table(
         Township.objects.all(), YEAR, [BY_CODE["opinions.received"]], {town.pk: from_file}
     )
     cell = table.column("opinions.received")[0]
@@ -223,19 +223,19 @@ def test_a_town_without_an_account_here_is_told_by_its_file(county: County, town
 
 def test_a_file_speaks_only_of_its_own_days(county: County, town: Township) -> None:
     trusted(county, a_handed_up(town))
-    assert reported(county, Period(YEAR.first, YEAR.last - timedelta(days=1))) == {}
+    assert load_submitted_figures(county, Period(YEAR.first, YEAR.last - timedelta(days=1))) == {}
 
 
 def test_a_file_whose_key_nobody_compared_does_not_count(county: County, town: Township) -> None:
     taken(county, a_handed_up(town))
-    assert reported(county, YEAR) == {}
+    assert load_submitted_figures(county, YEAR) == {}
 
 
 def test_who_works_here_is_counted_from_the_books(county: County, town: Township) -> None:
     trusted(county, a_handed_up(town))
-    assert set(reported(county, YEAR)) == {town.pk}
+    assert set(load_submitted_figures(county, YEAR)) == {town.pk}
     an_account(Role.CLERK, town)
-    assert reported(county, YEAR) == {}
+    assert load_submitted_figures(county, YEAR) == {}
 
 
 def test_a_report_of_the_county_counts_a_town_by_its_file(county: County, town: Township) -> None:

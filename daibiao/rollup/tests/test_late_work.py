@@ -10,7 +10,7 @@ from daibiao.figures.tests.office import YEAR, Office, an_office
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.places.models import Township
-from daibiao.rollup.behind import COUNTED, Behind, behind
+from daibiao.rollup.behind import COUNTED, TownBacklog, find_backlogs
 
 SPRING = Period(YEAR.first, date(2023, 4, 30))
 
@@ -20,8 +20,8 @@ def here(db: None) -> Office:
     return an_office("here")
 
 
-def of(office: Office, period: Period = YEAR) -> Behind:
-    rows, _ = behind(Township.objects.all(), period)
+def of(office: Office, period: Period = YEAR) -> TownBacklog:
+    rows, _ = find_backlogs(Township.objects.all(), period)
     return next(row for row in rows if row.town == office.township)
 
 
@@ -49,7 +49,7 @@ def test_only_what_is_past_its_day_is_late(here: Office) -> None:
             handed_over_on=date(2023, 1, 30),
             due_on=due_on,
         )
-    rows, totals = behind(Township.objects.all(), SPRING)
+    rows, totals = find_backlogs(Township.objects.all(), SPRING)
     late = {row.town: {cell.counted.figure.name: cell.value for cell in row.late} for row in rows}
     assert late[here.township] == {"尚未交办": 0, "逾期未答复": 1, "逾期未整改": None}
     assert set(late[there.township].values()) == {None}

@@ -17,7 +17,15 @@ from hypothesis import strategies as st
 
 from daibiao.lib.signing import new_key, public_of, sign
 from daibiao.rollup import sealed
-from daibiao.rollup.sealed import Content, FileHead, NotTaken, SentBook, SentFigure, read, write
+from daibiao.rollup.sealed import (
+    FileHead,
+    SubmissionContent,
+    SubmissionRejected,
+    SubmittedFigure,
+    SubmittedRegister,
+    read,
+    write,
+)
 from daibiao.rollup.tests.files import members_of, packed
 
 SECRET = new_key()
@@ -32,7 +40,7 @@ HEAD = FileHead(
     made_at=datetime(2025, 12, 1, 9, tzinfo=UTC),
     made_with="代表之家",
 )
-TRAININGS = SentFigure(
+TRAININGS = SubmittedFigure(
     code="training.sessions",
     name="举办培训",
     unit="场次",
@@ -44,8 +52,10 @@ TRAININGS = SentFigure(
     rule="期内举办的培训",
     book="trainings",
 )
-BOOK = SentBook(slug="trainings", name="学习培训登记簿", columns=["主题"], rows={7: ["果树修剪"]})
-CONTENT = Content(head=HEAD, figures=[TRAININGS], books=[BOOK])
+BOOK = SubmittedRegister(
+    slug="trainings", name="学习培训登记簿", columns=["主题"], rows={7: ["果树修剪"]}
+)
+CONTENT = SubmissionContent(head=HEAD, figures=[TRAININGS], books=[BOOK])
 FILE = write(CONTENT, SECRET)
 
 
@@ -57,7 +67,7 @@ def test_what_was_written_is_read_again() -> None:
 
 
 def test_a_town_may_keep_its_rows() -> None:
-    file = write(Content(head=HEAD, figures=[TRAININGS]), SECRET)
+    file = write(SubmissionContent(head=HEAD, figures=[TRAININGS]), SECRET)
     assert read(file).content.books is None
     assert sealed.ROWS not in members_of(file)
 
@@ -96,7 +106,7 @@ def without(name: str) -> bytes:
 
 def bomb() -> bytes:
     """60 KB that unpack to 64 MB of blanks."""
-    return packed({sealed.MANIFEST: b" " * (sealed.UNPACKED + 5_000_000)})
+    return packed({sealed.MANIFEST: b" " * (sealed.MAX_UNPACKED_BYTES + 5_000_000)})
 
 
 def twice() -> bytes:
@@ -143,7 +153,7 @@ REFUSED: dict[str, tuple[Callable[[], bytes], str]] = {
     ),
     "no key": (lambda: signed_anew(lambda fields: fields.pop("key")), sealed.DAMAGED),
     "a bomb": (bomb, sealed.HUGE),
-    "a huge one": (lambda: b"PK" + bytes(sealed.LARGEST), sealed.HUGE),
+    "a huge one": (lambda: b"PK" + bytes(sealed.MAX_FILE_BYTES), sealed.HUGE),
     "figures twice": (twice, sealed.DAMAGED),
 }
 
@@ -151,7 +161,7 @@ REFUSED: dict[str, tuple[Callable[[], bytes], str]] = {
 @pytest.mark.parametrize("what", REFUSED)
 def test_any_other_file_is_refused_with_a_sentence(what: str) -> None:
     make, sentence = REFUSED[what]
-    with pytest.raises(NotTaken) as refused:
+    with pytest.raises(SubmissionRejected) as refused:
         read(make())
     assert str(refused.value) == sentence
 
@@ -163,7 +173,7 @@ def test_a_bit_that_fell_over_never_changes_a_figure(at: int, bit: int) -> None:
     hurt[at] ^= 1 << bit
     try:
         opened = read(bytes(hurt))
-    except NotTaken:
+    except SubmissionRejected:
         return
     assert (opened.content.figures, opened.content.books) == ([TRAININGS], [BOOK])
     assert opened.content.head.made_at == HEAD.made_at

@@ -17,8 +17,8 @@ from daibiao.figures.tests.office import YEAR, Office, an_office
 from daibiao.figures.tests.test_properties import Fact, books, written
 from daibiao.matters.models import Dispute, Opinion
 from daibiao.places.models import County, Township
-from daibiao.rollup.books import books_kept
-from daibiao.rollup.table import CountyTable, TownCell, table_of
+from daibiao.rollup.books import count_register_rows
+from daibiao.rollup.table import CountyTable, TownCell, build_county_table
 
 NUMBERS = [figure for figure in FIGURES if figure.kind is not Kind.NAME]
 
@@ -34,7 +34,7 @@ def there(here: Office) -> Office:
 
 
 def table(*codes: str) -> CountyTable:
-    return table_of(Township.objects.all(), YEAR, [BY_CODE[code] for code in codes])
+    return build_county_table(Township.objects.all(), YEAR, [BY_CODE[code] for code in codes])
 
 
 def cell(code: str, office: Office) -> TownCell:
@@ -103,7 +103,7 @@ def test_townships_stand_in_their_official_order(here: Office, there: Office) ->
 
 
 def test_a_table_is_cut_into_parts_that_leave_nothing_out(here: Office) -> None:
-    whole = table_of(Township.objects.all(), YEAR, NUMBERS)
+    whole = build_county_table(Township.objects.all(), YEAR, NUMBERS)
     parts = whole.split(12)
     assert [figure for part in parts for figure in part.figures] == NUMBERS
     assert max(len(part.figures) for part in parts) <= 12
@@ -115,14 +115,14 @@ def test_a_table_takes_as_many_queries_for_six_towns_as_for_one(db: None, towns:
     for number in range(towns):
         an_office(f"town-{number}")
     with CaptureQueriesContext(connection) as asked:
-        table_of(Township.objects.all(), YEAR, NUMBERS)
+        build_county_table(Township.objects.all(), YEAR, NUMBERS)
     assert len(asked) == 49  # a source each, the books, the townships by key and by name
 
 
 def test_which_books_are_kept_and_since_when(here: Office) -> None:
     for day in (date(2022, 5, 1), date(2023, 3, 1), date(2023, 12, 1)):
         Opinion.objects.create(township=here.township, content="话", received_on=day)
-    kept = books_kept(here.alone, YEAR)[here.township.pk]
+    kept = count_register_rows(here.alone, YEAR)[here.township.pk]
     assert (kept["opinions"].rows, kept["opinions"].latest) == (1, date(2023, 3, 1))
     assert "disputes" not in kept
     assert (kept["homes"].rows, kept["homes"].latest) == (1, None)
@@ -137,7 +137,7 @@ class TestWhateverStandsInTheBooks(TestCase):
         county = County.objects.create(name="云川县")
         offices = [written("here", here), written("there", there)]
         Township.objects.update(county=county)
-        table = table_of(Township.objects.filter(county=county), YEAR, NUMBERS)
+        table = build_county_table(Township.objects.filter(county=county), YEAR, NUMBERS)
         own = [count(office.alone, YEAR) for office in offices]
         together = count(Township.objects.filter(county=county), YEAR)
         for figure, total in zip(table.figures, table.totals, strict=True):

@@ -14,7 +14,7 @@ from daibiao.demo.builders import (
 )
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
-from daibiao.rollup.asking_tables import Added, Brought, added_up, send_back
+from daibiao.rollup.asking_tables import SummedTables, UploadedTable, send_back, sum_returned_tables
 from daibiao.rollup.circulars import send_circular
 from daibiao.rollup.models import Circular
 
@@ -23,7 +23,7 @@ Rows = list[list[Any]]
 HEAD = ["序号", "乡镇", "镇人大代表", "收集群众意见", "办结", "办结率", "填表人", "联系电话"]
 
 
-def workbook(rows: Rows) -> Brought:
+def workbook(rows: Rows) -> UploadedTable:
     width = max(map(len, rows))
     head, *body = ([*row, *[""] * (width - len(row))] for row in rows)
     table = SheetTable(
@@ -32,10 +32,10 @@ def workbook(rows: Rows) -> Brought:
         columns=tuple(SheetColumn(heading=name) for name in head),
         rows=[SheetRow(cells=row) for row in body],
     )
-    return Brought("统计表.xlsx", write(table))
+    return UploadedTable("统计表.xlsx", write(table))
 
 
-def add(form: Rows, *answers: Rows) -> tuple[Rows, Added]:
+def add(form: Rows, *answers: Rows) -> tuple[Rows, SummedTables]:
     county = a_county()
     towns = [a_township(county=county), a_township("shuiyuan", "水源镇", county)]
     circular = send_circular(
@@ -46,7 +46,7 @@ def add(form: Rows, *answers: Rows) -> tuple[Rows, Added]:
     )
     for town, rows in zip(towns, answers, strict=True):
         send_back(receipt=circular.receipts.get(township=town), file=workbook(rows), by=OPERATOR)
-    added = added_up(circular)
+    added = sum_returned_tables(circular)
     return [
         [cell for cell in row if cell != ""]
         for row in read_bytes(added.content).sheets[0].rows[-3:]

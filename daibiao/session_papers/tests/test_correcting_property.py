@@ -19,7 +19,7 @@ from hypothesis.stateful import (
 
 from daibiao.congress.actions import (
     CountedVote,
-    Moment,
+    Headcount,
     close_meeting,
     correct_vote,
     open_meeting,
@@ -27,18 +27,22 @@ from daibiao.congress.actions import (
     withdraw_vote,
 )
 from daibiao.congress.models import AgendaItem, Session
-from daibiao.congress.preparing import keep_item, save_candidate
+from daibiao.congress.preparing import save_candidate, save_item
 from daibiao.congress.queries import office_holders
 from daibiao.congress.results import result_of
 from daibiao.demo.builders import OPERATOR, a_session, a_township
-from daibiao.entries.meeting_books import rename_project, updating_books, write_books
-from daibiao.session_papers.decisions import announcement
-from daibiao.session_papers.facts import facts_of
+from daibiao.entries.meeting_books import (
+    rename_project,
+    updating_meeting_results,
+    write_meeting_results,
+)
+from daibiao.session_papers.decisions import build_announcement
+from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.session_papers.minutes import generated_minutes
 from daibiao.supervision.models import LivelihoodProject
 
 AT = datetime.fromisoformat("2026-01-20T09:00:00+08:00")
-THERE = Moment(deputies=9, present=9)
+THERE = Headcount(deputies=9, present=9)
 ITEMS = {
     "question": {"decision": "关于预算的决议"},
     "election": {"post": "副镇长", "places": 2},
@@ -56,7 +60,7 @@ class Office:
         self.town = a_township(code)
         self.event = a_session(self.town).event
         self.items = {
-            kind: keep_item(
+            kind: save_item(
                 item=AgendaItem(event=self.event, title=kind, deciding=kind, way="paper", **fields),
                 names="\n".join(names[kind]),
                 by=OPERATOR,
@@ -96,10 +100,10 @@ class Office:
             self.enter(kind, numbers)
             self.run_off(kind)
         close_meeting(event=self.event, at=AT, by=OPERATOR)
-        write_books(event=self.event, by=OPERATOR)
+        write_meeting_results(event=self.event, by=OPERATOR)
 
     def outcome(self) -> list[object]:
-        facts, session = facts_of(self.event), Session.objects.get(event=self.event)
+        facts, session = load_meeting_facts(self.event), Session.objects.get(event=self.event)
         registers = (
             session.resolutions.all(),
             session.elected.all(),
@@ -110,7 +114,7 @@ class Office:
         )
         return [
             generated_minutes(facts),
-            announcement(facts),
+            build_announcement(facts),
             *(sorted(map(str, rows)) for rows in registers),
         ]
 
@@ -129,7 +133,7 @@ class Corrections(RuleBasedStateMachine):
     @rule(kind=KINDS, votes=VOTES)
     def correct(self, kind: str, votes: tuple[int, ...]) -> None:
         office, self.votes[kind] = self.office, votes
-        with updating_books(office.event, OPERATOR):
+        with updating_meeting_results(office.event, OPERATOR):
             correct_vote(
                 vote=result_of(office.items[kind]).votes[0],
                 counted=office.count(kind, votes),
@@ -142,9 +146,9 @@ class Corrections(RuleBasedStateMachine):
     @rule(kind=KINDS, votes=VOTES)
     def void_and_enter_again(self, kind: str, votes: tuple[int, ...]) -> None:
         office, self.votes[kind] = self.office, votes
-        with updating_books(office.event, OPERATOR):
+        with updating_meeting_results(office.event, OPERATOR):
             withdraw_vote(vote=result_of(office.items[kind]).votes[0], reason="录错", by=OPERATOR)
-        with updating_books(office.event, OPERATOR):
+        with updating_meeting_results(office.event, OPERATOR):
             office.enter(kind, votes)
             office.run_off(kind)
 
@@ -153,7 +157,7 @@ class Corrections(RuleBasedStateMachine):
         row = self.office.items[kind].candidates.all()[index]
         old = row.name
         row.name = self.names[kind][index] = f"{old}昇"
-        with updating_books(self.office.event, OPERATOR):
+        with updating_meeting_results(self.office.event, OPERATOR):
             save_candidate(candidate=row, reason="写错", by=OPERATOR)
             rename_project(candidate=row, old=old, by=OPERATOR)
 

@@ -9,22 +9,28 @@ import pytest
 from pytest_django import Settings
 
 from daibiao.demo.builders import a_home, a_township
-from daibiao.files.actions import Brought
+from daibiao.files.actions import IncomingFile
 from daibiao.files.queries import files_of
-from daibiao.files.rules import NotTaken
+from daibiao.files.rules import FileRejected
 from daibiao.files.tests.samples import A_PDF, A_VOICE, a_photo
 from daibiao.matters.kinds.opinion_choices import Channel
 from daibiao.matters.models import Opinion
 from daibiao.places.models import County, Home, ReportYear, Township
-from daibiao.places.queries import STORY_COUNTY
+from daibiao.places.queries import DEMO_COUNTY
 from daibiao.slips import queries
-from daibiao.slips.actions import NothingSaid, Sending, SpokenWord, TooMuch, say
+from daibiao.slips.actions import (
+    InvalidSubmission,
+    RateLimitReached,
+    RequestInfo,
+    Submission,
+    store_submission,
+)
 from daibiao.slips.models import Slip
 from daibiao.slips.rules import RateLimit
 
 pytestmark = pytest.mark.django_db
 NOW = datetime(2026, 12, 17, 6, 0, tzinfo=UTC)
-LAMP = SpokenWord(words="2社到学校的路灯有四盏不亮", phone="0900-555-0123")
+LAMP = Submission(words="2社到学校的路灯有四盏不亮", phone="0900-555-0123")
 VILLAGE = "203.0.113.7"
 
 
@@ -34,12 +40,12 @@ def home(settings: Settings, tmp_path: Path) -> Home:
     return a_home(a_township())
 
 
-def sent(form: str = "", address: str = VILLAGE, **fields: object) -> Sending:
-    return Sending(**({"at": NOW, "form": form, "address": address} | fields))  # type: ignore[arg-type]
+def sent(form: str = "", address: str = VILLAGE, **fields: object) -> RequestInfo:
+    return RequestInfo(**({"at": NOW, "form": form, "address": address} | fields))  # type: ignore[arg-type]
 
 
 def test_words_are_a_row_of_the_book_at_once(home: Home) -> None:
-    slip = say(home=home, word=LAMP, sending=sent())
+    slip = store_submission(home=home, word=LAMP, sending=sent())
     opinion = Opinion.objects.get()
     assert slip.opinion == opinion
     assert (opinion.content, opinion.channel, opinion.home) == (LAMP.words, Channel.SCAN, home)
@@ -49,8 +55,8 @@ def test_words_are_a_row_of_the_book_at_once(home: Home) -> None:
 @pytest.mark.parametrize(
     ("county", "cut_off", "day"),
     [
-        (STORY_COUNTY, date(2026, 11, 20), date(2027, 1, 5)),  # the new year's books come later
-        (STORY_COUNTY, date(2025, 11, 20), date(2027, 1, 5)),  # an old demo follows the clock too
+        (DEMO_COUNTY, date(2026, 11, 20), date(2027, 1, 5)),  # the new year's books come later
+        (DEMO_COUNTY, date(2025, 11, 20), date(2027, 1, 5)),  # an old demo follows the clock too
         ("虚岭县", date(2023, 12, 31), date(2027, 1, 5)),  # an office began with old books
     ],
 )
@@ -60,77 +66,81 @@ def test_words_bear_the_day_on_which_they_came(
     town, first = home.township, date(cut_off.year, 1, 1)
     Township.objects.update(county=County.objects.create(name=county))
     ReportYear.objects.create(township=town, year=cut_off.year, first=first, cut_off=cut_off)
-    slip = say(home=home, word=LAMP, sending=sent(at=datetime(2027, 1, 5, 6, tzinfo=UTC)))
+    slip = store_submission(
+        home=home, word=LAMP, sending=sent(at=datetime(2027, 1, 5, 6, tzinfo=UTC))
+    )
     assert slip.opinion.received_on == day
 
 
 def test_a_second_click_gives_the_same_slip(home: Home) -> None:
-    first = say(home=home, word=LAMP, sending=sent("one"))
-    assert say(home=home, word=LAMP, sending=sent("one", address="198.51.100.2")) == first
+    first = store_submission(home=home, word=LAMP, sending=sent("one"))
+    assert (
+        store_submission(home=home, word=LAMP, sending=sent("one", address="198.51.100.2")) == first
+    )
     assert Opinion.objects.count() == 1
 
 
 def test_a_program_that_sends_again_gives_the_same_slip(home: Home) -> None:
-    first = say(home=home, word=LAMP, sending=sent())
+    first = store_submission(home=home, word=LAMP, sending=sent())
     later = sent(at=NOW + timedelta(minutes=5))
-    assert say(home=home, word=LAMP, sending=later) == first
+    assert store_submission(home=home, word=LAMP, sending=later) == first
 
 
 def test_two_people_who_say_the_same_are_two(home: Home) -> None:
-    say(home=home, word=LAMP, sending=sent("one"))
-    say(home=home, word=LAMP, sending=sent("two"))
-    say(home=home, word=LAMP, sending=sent(address="198.51.100.2"))
+    store_submission(home=home, word=LAMP, sending=sent("one"))
+    store_submission(home=home, word=LAMP, sending=sent("two"))
+    store_submission(home=home, word=LAMP, sending=sent(address="198.51.100.2"))
     assert Opinion.objects.count() == 3
 
 
 def test_other_words_from_the_same_form_are_not_lost(home: Home) -> None:
     """The page before is still open: its form has the number of what was sent."""
-    say(home=home, word=LAMP, sending=sent("one"))
-    say(home=home, word=SpokenWord(words="桥也坏了"), sending=sent("one"))
+    store_submission(home=home, word=LAMP, sending=sent("one"))
+    store_submission(home=home, word=Submission(words="桥也坏了"), sending=sent("one"))
     assert Opinion.objects.count() == 2
 
 
 def test_photo_and_voice_hang_on_the_row_once(home: Home) -> None:
-    files = (Brought("路灯.jpg", a_photo()), Brought("说话.m4a", A_VOICE))
-    word = SpokenWord(words="", files=files)
+    files = (IncomingFile("路灯.jpg", a_photo()), IncomingFile("说话.m4a", A_VOICE))
+    word = Submission(words="", files=files)
     for _ in range(2):
-        slip = say(home=home, word=word, sending=sent("one"))
+        slip = store_submission(home=home, word=word, sending=sent("one"))
     assert [file.name for file in files_of(slip.opinion)] == ["路灯.jpg", "说话.m4a"]
     assert "听录音" in slip.opinion.content
 
 
 def test_what_cannot_be_kept_leaves_nothing_behind(home: Home) -> None:
-    broken = Brought("坏的.jpg", a_photo(900, 900)[:2000])
+    broken = IncomingFile("坏的.jpg", a_photo(900, 900)[:2000])
     for word, why in (
-        (SpokenWord(words=""), NothingSaid),
-        (SpokenWord(words="长" * 2001), NothingSaid),
-        (SpokenWord(words="有图", files=(broken,)), NotTaken),
-        (SpokenWord(words="有文件", files=(Brought("a.pdf", A_PDF),)), NotTaken),
+        (Submission(words=""), InvalidSubmission),
+        (Submission(words="长" * 2001), InvalidSubmission),
+        (Submission(words="有图", files=(broken,)), FileRejected),
+        (Submission(words="有文件", files=(IncomingFile("a.pdf", A_PDF),)), FileRejected),
     ):
         with pytest.raises(why):
-            say(home=home, word=word, sending=sent())
+            store_submission(home=home, word=word, sending=sent())
     assert not Opinion.objects.exists()
 
 
 def test_one_address_does_not_fill_the_desk(home: Home, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=2, town=4, with_files=1))
     for number in range(2):
-        say(home=home, word=SpokenWord(words=f"第{number}句"), sending=sent())
-    with pytest.raises(TooMuch, match="稍后再试"):
-        say(home=home, word=LAMP, sending=sent())
-    say(home=home, word=LAMP, sending=sent(at=NOW + timedelta(hours=2)))
-    say(home=home, word=LAMP, sending=sent(address="198.51.100.2"))
-    with pytest.raises(TooMuch, match="明天"):
-        say(home=home, word=LAMP, sending=sent(address="198.51.100.3"))
+        store_submission(home=home, word=Submission(words=f"第{number}句"), sending=sent())
+    with pytest.raises(RateLimitReached, match="稍后再试"):
+        store_submission(home=home, word=LAMP, sending=sent())
+    store_submission(home=home, word=LAMP, sending=sent(at=NOW + timedelta(hours=2)))
+    store_submission(home=home, word=LAMP, sending=sent(address="198.51.100.2"))
+    with pytest.raises(RateLimitReached, match="明天"):
+        store_submission(home=home, word=LAMP, sending=sent(address="198.51.100.3"))
 
 
 def test_who_calculated_is_heard_when_a_flood_is_not(
     home: Home, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=0, town=0, with_files=0))
-    say(home=home, word=LAMP, sending=sent(proof="solved"))
-    with pytest.raises(TooMuch):  # one task counts once
-        say(home=home, word=SpokenWord(words="再来一句"), sending=sent(proof="solved"))
+    store_submission(home=home, word=LAMP, sending=sent(proof="solved"))
+    with pytest.raises(RateLimitReached):  # one task counts once
+        store_submission(home=home, word=Submission(words="再来一句"), sending=sent(proof="solved"))
 
 
 def test_behind_a_proxy_of_this_machine_nobody_is_taken_for_another(
@@ -138,7 +148,9 @@ def test_behind_a_proxy_of_this_machine_nobody_is_taken_for_another(
 ) -> None:
     monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=1, town=9, with_files=1))
     for number in range(3):
-        say(home=home, word=SpokenWord(words=f"第{number}句"), sending=sent(address="127.0.0.1"))
+        store_submission(
+            home=home, word=Submission(words=f"第{number}句"), sending=sent(address="127.0.0.1")
+        )
     assert Slip.objects.filter(origin="").count() == 3
 
 
@@ -146,6 +158,10 @@ def test_too_many_pictures_leave_room_for_words(
     home: Home, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=9, town=9, with_files=0))
-    with pytest.raises(TooMuch, match="先只写字"):
-        say(home=home, word=SpokenWord(words="", files=(Brought("a", A_VOICE),)), sending=sent())
-    say(home=home, word=LAMP, sending=sent())
+    with pytest.raises(RateLimitReached, match="先只写字"):
+        store_submission(
+            home=home,
+            word=Submission(words="", files=(IncomingFile("a", A_VOICE),)),
+            sending=sent(),
+        )
+    store_submission(home=home, word=LAMP, sending=sent())

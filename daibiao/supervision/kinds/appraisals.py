@@ -8,6 +8,7 @@ from django.db.models import F, Q
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Sum
 from daibiao.registers.standing import Row
@@ -66,26 +67,16 @@ def _infer_valid_ballots(line: ParsedLineView) -> int | None:
 REGISTER = Register(
     code="G19",
     slug="appraisals",
-    mixed=True,
     name="评议测评记录",
-    also=("工作评议", "评议测评", "满意度测评"),
     model=Appraisal,
     day="held_on",
     title="unit",
-    by_name=True,
-    identity=("held_on", "unit"),
-    usual=(
-        ImportDefault(
-            "valid",
-            _infer_valid_ballots,
-            "没有写有效票的，按收回票减去无效票登记，也没有收回票的按各项票数之和",
-        ),
-    ),
+    listable_by_title=True,
     rules=(
         Sum(
             total="returned",
             parts=("valid", "void_ballots"),
-            mends="void_ballots",
+            adjustable="void_ballots",
             at_most="issued",
             message="收回票数应等于有效票与无效票之和",
         ),
@@ -107,38 +98,68 @@ REGISTER = Register(
             field="unit",
             name_of="unit",
             heading="被评议单位",
-            also=("评议对象",),
+            aliases=("评议对象",),
             required=True,
             example="水利站",
         ),
         Column(
-            field="held_on", heading="测评时间", kind=Kind.DATE, also=("评议时间",), required=True
+            field="held_on",
+            heading="测评时间",
+            kind=Kind.DATE,
+            aliases=("评议时间",),
+            required=True,
         ),
-        Column(field="issued", heading="发出", kind=Kind.NUMBER, also=("发出票数",), unit="张"),
-        Column(field="returned", heading="收回", kind=Kind.NUMBER, also=("收回票数",), unit="张"),
-        Column(field="valid", heading="有效", kind=Kind.NUMBER, also=("有效票数",), unit="张"),
+        Column(field="issued", heading="发出", kind=Kind.NUMBER, aliases=("发出票数",), unit="张"),
         Column(
-            field="void_ballots", heading="无效", kind=Kind.NUMBER, also=("无效票数",), unit="张"
+            field="returned", heading="收回", kind=Kind.NUMBER, aliases=("收回票数",), unit="张"
         ),
-        Column(field="satisfied", heading="满意", kind=Kind.NUMBER, also=("满意票",), unit="张"),
+        Column(field="valid", heading="有效", kind=Kind.NUMBER, aliases=("有效票数",), unit="张"),
         Column(
-            field="basically", heading="基本满意", kind=Kind.NUMBER, also=("基本满意票",), unit="张"
+            field="void_ballots", heading="无效", kind=Kind.NUMBER, aliases=("无效票数",), unit="张"
+        ),
+        Column(field="satisfied", heading="满意", kind=Kind.NUMBER, aliases=("满意票",), unit="张"),
+        Column(
+            field="basically",
+            heading="基本满意",
+            kind=Kind.NUMBER,
+            aliases=("基本满意票",),
+            unit="张",
         ),
         Column(
             field="dissatisfied",
             heading="不满意",
             kind=Kind.NUMBER,
-            also=("不满意票数",),
+            aliases=("不满意票数",),
             unit="张",
         ),
-        Column(field="excellent", heading="优秀", kind=Kind.NUMBER, also=("优秀票",), unit="张"),
-        Column(field="competent", heading="称职", kind=Kind.NUMBER, also=("称职票",), unit="张"),
+        Column(field="excellent", heading="优秀", kind=Kind.NUMBER, aliases=("优秀票",), unit="张"),
+        Column(field="competent", heading="称职", kind=Kind.NUMBER, aliases=("称职票",), unit="张"),
         Column(
-            field="adequate", heading="基本称职", kind=Kind.NUMBER, also=("基本称职票",), unit="张"
+            field="adequate",
+            heading="基本称职",
+            kind=Kind.NUMBER,
+            aliases=("基本称职票",),
+            unit="张",
         ),
         Column(
-            field="incompetent", heading="不称职", kind=Kind.NUMBER, also=("不称职票",), unit="张"
+            field="incompetent",
+            heading="不称职",
+            kind=Kind.NUMBER,
+            aliases=("不称职票",),
+            unit="张",
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        shares_sheet=True,
+        aliases=("工作评议", "评议测评", "满意度测评"),
+        identity=("held_on", "unit"),
+        defaults=(
+            ImportDefault(
+                "valid",
+                _infer_valid_ballots,
+                "没有写有效票的，按收回票减去无效票登记，也没有收回票的按各项票数之和",
+            ),
+        ),
     ),
 )

@@ -9,8 +9,9 @@ from django.db.models import TextChoices
 
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Township
-from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
+from daibiao.registers.import_hints import ChoiceEvidence, ColumnImportHints, RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -57,55 +58,65 @@ REGISTER = Register(
     slug="findings",
     state="state",
     name="查摆问题整改台账",
-    also=("整改台账", "问题清单", "查摆整改"),
     model=Finding,
     day="found_on",
     title="problem",
-    identity=("found_on", "problem", "campaign"),
-    usual=(
-        ImportDefault(
-            "closed_on", _infer_closed_on, "写明已整改、没有销号时间一栏的，按整改时限登记"
-        ),
-    ),
     columns=(
         Column(
-            field="found_on", heading="查摆时间", kind=Kind.DATE, also=("查找时间",), required=True
+            field="found_on",
+            heading="查摆时间",
+            kind=Kind.DATE,
+            aliases=("查找时间",),
+            required=True,
         ),
         Column(
             field="campaign",
             name_of="campaign",
             heading="所属活动",
-            also=("活动名称",),
-            recalled="campaigns",
+            aliases=("活动名称",),
+            suggestion_group="campaigns",
         ),
         Column(
             field="problem",
             heading="存在问题",
-            also=("查摆的问题",),
+            aliases=("查摆的问题",),
             required=True,
             example="意见反馈不够及时",
         ),
-        Column(field="source", heading="问题来源", also=("来源",), name_of="origin"),
-        Column(field="measure", heading="整改措施", also=("措施",), example="明确专人，按月检查"),
-        Column(field="body", heading="责任单位", also=("责任主体",)),
+        Column(field="source", heading="问题来源", aliases=("来源",), name_of="origin"),
+        Column(
+            field="measure", heading="整改措施", aliases=("措施",), example="明确专人，按月检查"
+        ),
+        Column(field="body", heading="责任单位", aliases=("责任主体",)),
         Column(field="due_on", heading="整改时限", kind=Kind.DATE, timing=Timing.FUTURE),
         Column(
             field="state",
-            proof=ChoiceEvidence(
-                over=("done",),
-                ended_on="closed_on",
-                usually="done",
-                witnesses=("closed_on",),
-                undated=("open",),
-                needs_its_day=True,
-            ),
             heading="整改情况",
             kind=Kind.CHOICE,
             choices=FindingState,
-            also=("进展情况",),
+            aliases=("进展情况",),
+            import_hints=ColumnImportHints(
+                inference=ChoiceEvidence(
+                    final_values=("done",),
+                    end_date_field="closed_on",
+                    likeliest_final="done",
+                    indicating_fields=("closed_on",),
+                    undated_values=("open",),
+                    requires_end_date=True,
+                )
+            ),
         ),
-        Column(field="closed_on", heading="销号时间", kind=Kind.DATE, also=("完成时间",)),
+        Column(field="closed_on", heading="销号时间", kind=Kind.DATE, aliases=("完成时间",)),
         Column(field="checker", heading="验收人"),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("整改台账", "问题清单", "查摆整改"),
+        identity=("found_on", "problem", "campaign"),
+        defaults=(
+            ImportDefault(
+                "closed_on", _infer_closed_on, "写明已整改、没有销号时间一栏的，按整改时限登记"
+            ),
+        ),
     ),
 )

@@ -10,7 +10,8 @@ from daibiao.events.models import Event
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
-from daibiao.registers.register import GeneralRegister, Register, Stage
+from daibiao.registers.import_hints import RegisterImportHints, Stage
+from daibiao.registers.register import GeneralRegister, Register
 from daibiao.supervision.areas import Area
 
 
@@ -48,32 +49,29 @@ class Inspection(models.Model):
 
 def _infer_kind(line: ParsedLineView) -> str:
     """Infer the kind from the title (关于养老服务的调研, 调研山楂产业发展); default to a tour."""
-    named = line.names(InspectionKind, "event__title")
-    return named or line.speaks_of(InspectionKind, "event__title") or InspectionKind.TOUR
+    named = line.exact_choice(InspectionKind, "event__title")
+    return named or line.mentioned_choice(InspectionKind, "event__title") or InspectionKind.TOUR
 
 
 def _infer_title(line: ParsedLineView) -> str | None:
     """Use the place (灌渠 under 视察点) as the title if the table has none."""
-    return None if line.has("event__title") else line.words("event__place") or None
+    return None if line.has("event__title") else line.text("event__place") or None
 
 
 REGISTER = Register(
     code="G17",
     slug="inspections",
-    mixed=True,
     name="视察调研登记簿",
-    also=("监督活动登记", "视察调研台账", "监督活动"),
     model=Inspection,
     township="event__township",
     standing="event__standing",
     day="event__held_on",
     title="event__title",
-    at_home="event__home",
-    by_name=True,
-    happening="inspection",
-    stage=Stage.HAPPENING,
-    roll=(("deputies", "present"),),
-    second=GeneralRegister(
+    home_field="event__home",
+    listable_by_title=True,
+    event_kind="inspection",
+    attendance_fields=(("deputies", "present"),),
+    general_register=GeneralRegister(
         slug="activities",
         kind="inspection",
         numbers=(("deputies", "present"), ("opinions", "opinions")),
@@ -86,19 +84,14 @@ REGISTER = Register(
         "materials",
         "bulletins",
     ),
-    leans_on="homes",
-    planned=("视察", "调研", "执法检查"),
-    usual=(
-        ImportDefault("event__title", _infer_title, "没有写视察内容的，按视察地点登记"),
-        ImportDefault("kind", _infer_kind, "没有写方式的，按内容认定，内容里没有的按视察登记"),
-    ),
+    plan_keywords=("视察", "调研", "执法检查"),
     columns=(
         Column(
             field="event__held_on",
             heading="视察时间",
             kind=Kind.DATE,
             timing=Timing.EITHER,
-            also=("时间",),
+            aliases=("时间",),
             required=True,
         ),
         Column(
@@ -106,43 +99,53 @@ REGISTER = Register(
             heading="方式",
             kind=Kind.CHOICE,
             choices=InspectionKind,
-            also=("活动形式",),
+            aliases=("活动形式",),
         ),
         Column(
             field="event__title",
             name_of="matter",
             heading="视察内容",
-            also=("主题",),
+            aliases=("主题",),
             required=True,
             example="农村饮水安全工程",
         ),
         HOURS,
-        Column(field="event__place", heading="视察地点", also=("地点",)),
-        Column(field="leader", heading="带队人", kind=Kind.NAMES, also=("带队领导",)),
+        Column(field="event__place", heading="视察地点", aliases=("地点",)),
+        Column(field="leader", heading="带队人", kind=Kind.NAMES, aliases=("带队领导",)),
         Column(
-            field="deputies", heading="参加人数", kind=Kind.NUMBER, also=("参加代表",), unit="人"
+            field="deputies", heading="参加人数", kind=Kind.NUMBER, aliases=("参加代表",), unit="人"
         ),
         Column(field="problems", heading="问题个数", kind=Kind.NUMBER, unit="个"),
         Column(
             field="opinions",
             heading="意见建议条数",
             kind=Kind.NUMBER,
-            also=("提出意见",),
+            aliases=("提出意见",),
             unit="条",
         ),
         Column(field="has_report", heading="是否形成报告", kind=Kind.YES_NO),
-        Column(field="forwarded_on", heading="转交时间", kind=Kind.DATE, also=("交办时间",)),
-        Column(field="fed_back_on", heading="反馈时间", kind=Kind.DATE, also=("办理反馈",)),
+        Column(field="forwarded_on", heading="转交时间", kind=Kind.DATE, aliases=("交办时间",)),
+        Column(field="fed_back_on", heading="反馈时间", kind=Kind.DATE, aliases=("办理反馈",)),
         Column(
             field="area",
             heading="监督领域",
             kind=Kind.CHOICE,
             choices=Area,
-            also=("领域",),
-            aside=True,
+            aliases=("领域",),
+            hidden_in_list=True,
         ),
         CAMPAIGN,
         INDUSTRY,
         REMARK,
+    ),
+    import_hints=RegisterImportHints(
+        shares_sheet=True,
+        aliases=("监督活动登记", "视察调研台账", "监督活动"),
+        stage=Stage.EVENTS,
+        depends_on="homes",
+        defaults=(
+            ImportDefault("event__title", _infer_title, "没有写视察内容的，按视察地点登记"),
+            ImportDefault("kind", _infer_kind, "没有写方式的，按内容认定，内容里没有的按视察登记"),
+        ),
     ),
 )

@@ -11,8 +11,9 @@ from django.db.models import Q
 
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
-from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
+from daibiao.registers.import_hints import ChoiceEvidence, ColumnImportHints, RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Check, Level
 from daibiao.registers.standing import Row
@@ -98,7 +99,7 @@ def _infer_from_progress(line: ParsedLineView) -> bool | None:
     is_under_way = any(map(line.has, ("progress", "completed_on")))
     if line.has("votes"):  # of those that were voted on only the chosen ones go on
         is_under_way = any(line.value(field) is not None for field in ("progress", "completed_on"))
-        is_under_way |= any(_UNDER_WAY.search(cell) for cell in line.beside)
+        is_under_way |= any(_UNDER_WAY.search(cell) for cell in line.unmapped_cells)
     return True if is_under_way and not voted else None
 
 
@@ -116,7 +117,7 @@ _ONLY_COLLECTED = re.compile(
 
 def _stage(line: ParsedLineView) -> str:
     """Return the stage in a note such as 到哪一步：候选，没票决上, or ""."""
-    for text in (cell.partition("：")[2] for cell in line.beside):
+    for text in (cell.partition("：")[2] for cell in line.unmapped_cells):
         if _ONLY_COLLECTED.match(text):
             return "collected"
         if _CHOSEN.search(text):
@@ -149,12 +150,10 @@ REGISTER = Register(
     code="G21",
     slug="livelihood-projects",
     name="民生实事项目",
-    also=("民生实事票决", "民生实事台账", "民生项目"),
     model=LivelihoodProject,
     day="collected_on",
     title="name",
-    by_name=True,
-    identity=("name", "village", "collected_on"),
+    listable_by_title=True,
     rules=(
         Check(
             level=Level.REFUSE,
@@ -164,85 +163,96 @@ REGISTER = Register(
             message="{row.name}没有列为候选，不能票决确定",
         ),
     ),
-    of_its_year=True,
-    usual=(
-        ImportDefault("chosen", _chosen_from_stage, "是否票决确定，按写明的进展登记"),
-        ImportDefault("candidate", _candidate_from_stage, "是否候选，按写明的进展登记"),
-        ImportDefault("candidate", _was_chosen, "票决确定的项目，按列为候选登记"),
-        ImportDefault("candidate", _voted_on, "写了得票数的，按列为候选登记"),
-        ImportDefault("chosen", _infer_from_progress, "实施进展表里的项目，按票决确定登记"),
-        ImportDefault("candidate", _infer_from_progress, "实施进展表里的项目，按列为候选登记"),
-        ImportDefault(
-            "completed_on", _infer_completed_on, "写明已完工、没有写哪一天的，按截止日登记"
-        ),
-    ),
     columns=(
         Column(
             field="name",
             name_of="matter",
             heading="项目名称",
-            also=("征集项目",),
+            aliases=("征集项目",),
             required=True,
             example="村道硬化",
         ),
-        Column(field="collected_on", heading="征集时间", kind=Kind.DATE, also=("征集日期",)),
+        Column(field="collected_on", heading="征集时间", kind=Kind.DATE, aliases=("征集日期",)),
         Column(
             field="candidate",
             heading="列为候选",
             kind=Kind.YES_NO,
-            empty_is_no=True,
-            also=("是否候选",),
+            aliases=("是否候选",),
             implied_by=("chosen", "votes"),
+            import_hints=ColumnImportHints(empty_is_no=True),
         ),
-        Column(field="votes", heading="得票数", kind=Kind.NUMBER, also=("票数",), unit="票"),
+        Column(field="votes", heading="得票数", kind=Kind.NUMBER, aliases=("票数",), unit="票"),
         Column(
             field="chosen",
             heading="是否票决确定",
             kind=Kind.YES_NO,
-            empty_is_no=True,
-            also=("票决结果",),
+            aliases=("票决结果",),
+            import_hints=ColumnImportHints(empty_is_no=True),
         ),
-        Column(field="budget", heading="计划投资", kind=Kind.MONEY, also=("投资",), unit="元"),
-        Column(field="village", heading="实施地点", kind=Kind.VILLAGE, also=("所在村",)),
-        Column(field="unit", in_words=True, heading="实施单位", kind=Kind.UNIT, also=("责任单位",)),
+        Column(field="budget", heading="计划投资", kind=Kind.MONEY, aliases=("投资",), unit="元"),
+        Column(field="village", heading="实施地点", kind=Kind.VILLAGE, aliases=("所在村",)),
+        Column(
+            field="unit",
+            heading="实施单位",
+            kind=Kind.UNIT,
+            aliases=("责任单位",),
+            import_hints=ColumnImportHints(stored_as_text=True),
+        ),
         Column(
             field="progress",
-            proof=ChoiceEvidence(over=(_COMPLETE,), ended_on="completed_on"),
             heading="工程进度",
             kind=Kind.NUMBER,
-            also=("进度",),
+            aliases=("进度",),
             unit="%",
+            import_hints=ColumnImportHints(
+                inference=ChoiceEvidence(final_values=(_COMPLETE,), end_date_field="completed_on")
+            ),
         ),
-        Column(field="completed_on", heading="竣工时间", kind=Kind.DATE, also=("完成时间",)),
+        Column(field="completed_on", heading="竣工时间", kind=Kind.DATE, aliases=("完成时间",)),
         Column(
             field="supervisors",
             heading="跟踪监督代表",
             kind=Kind.PERSONS,
-            aside=True,
-            needs_heading=True,
+            hidden_in_list=True,
+            import_hints=ColumnImportHints(needs_heading=True),
         ),
         Column(
             field="appraised_on",
             heading="年终测评日期",
             kind=Kind.DATE,
-            aside=True,
-            needs_heading=True,
+            hidden_in_list=True,
+            import_hints=ColumnImportHints(needs_heading=True),
         ),
         Column(
             field="rating",
             heading="年终测评结果",
-            needs_heading=True,
             kind=Kind.CHOICE,
             choices=ProjectRating,
-            describes=True,
+            import_hints=ColumnImportHints(needs_heading=True, ignore_if_unreadable=True),
         ),
         Column(
             field="origin",
             heading="征集出处",
-            aside=True,
-            needs_heading=True,
+            hidden_in_list=True,
             help="从群众意见接着登记的，自动填写",
+            import_hints=ColumnImportHints(needs_heading=True),
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("民生实事票决", "民生实事台账", "民生项目"),
+        identity=("name", "village", "collected_on"),
+        use_workbook_year=True,
+        defaults=(
+            ImportDefault("chosen", _chosen_from_stage, "是否票决确定，按写明的进展登记"),
+            ImportDefault("candidate", _candidate_from_stage, "是否候选，按写明的进展登记"),
+            ImportDefault("candidate", _was_chosen, "票决确定的项目，按列为候选登记"),
+            ImportDefault("candidate", _voted_on, "写了得票数的，按列为候选登记"),
+            ImportDefault("chosen", _infer_from_progress, "实施进展表里的项目，按票决确定登记"),
+            ImportDefault("candidate", _infer_from_progress, "实施进展表里的项目，按列为候选登记"),
+            ImportDefault(
+                "completed_on", _infer_completed_on, "写明已完工、没有写哪一天的，按截止日登记"
+            ),
+        ),
     ),
 )

@@ -7,6 +7,7 @@ from django.db.models import TextChoices
 
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -49,45 +50,47 @@ REGISTER = Register(
     code="G35",
     slug="supervised-projects",
     name="重点项目监督",
-    also=("重点项目监督台账", "项目监督登记", "重点项目监督登记"),
     model=SupervisedProject,
     day="supervised_on",
     title="name",
-    identity=("supervised_on", "name", "village"),
     columns=(
         Column(
             field="supervised_on",
             heading="监督时间",
             kind=Kind.DATE,
-            also=("首次监督时间",),
+            aliases=("首次监督时间",),
             help="每去一次登记一条；一条写几次的，把次数填在监督次数里",
             required=True,
         ),
         Column(
             field="name",
-            over_rows=True,
             name_of="matter",
             heading="监督项目",
-            also=("监督项目名称",),
+            aliases=("监督项目名称",),
             required=True,
-            recalled="projects",
+            suggestion_group="projects",
             example="灌渠清淤工程",
+            import_hints=ColumnImportHints(from_section_title=True),
         ),
         Column(
             field="kind",
             heading="项目类型",
             kind=Kind.CHOICE,
             choices=ProjectKind,
-            also=("工程类型",),
+            aliases=("工程类型",),
         ),
         Column(
-            field="owner", heading="业主单位", also=("项目业主", "施工单位"), example="镇水利站"
+            field="owner", heading="业主单位", aliases=("项目业主", "施工单位"), example="镇水利站"
         ),
-        Column(field="village", heading="工程地点", kind=Kind.VILLAGE, also=("工程所在村",)),
+        Column(field="village", heading="工程地点", kind=Kind.VILLAGE, aliases=("工程所在村",)),
         Column(field="visits", heading="监督次数", kind=Kind.NUMBER, unit="次"),
-        Column(field="problems", heading="监督发现的问题", also=("监督发现问题",)),
-        Column(field="feedback", heading="整改反馈情况", also=("问题反馈情况",)),
+        Column(field="problems", heading="监督发现的问题", aliases=("监督发现问题",)),
+        Column(field="feedback", heading="整改反馈情况", aliases=("问题反馈情况",)),
         Column(field="fed_back_on", heading="整改反馈时间", kind=Kind.DATE),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        aliases=("重点项目监督台账", "项目监督登记", "重点项目监督登记"),
+        identity=("supervised_on", "name", "village"),
     ),
 )

@@ -7,6 +7,7 @@ from django.db import models
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 from daibiao.supervision.areas import Area
@@ -38,33 +39,34 @@ class SpecialReport(Row):
 REGISTER = Register(
     code="G18",
     slug="special-reports",
-    mixed=True,
     name="专项工作报告台账",
-    also=("听取专项工作报告", "专项报告", "听取报告"),
     model=SpecialReport,
     day="heard_on",
     title="topic",
-    by_name=True,
-    identity=("heard_on", "topic"),
-    planned=("专项工作报告",),
+    listable_by_title=True,
+    plan_keywords=("专项工作报告",),
     columns=(
         Column(
             field="topic",
             name_of="matter",
             heading="报告题目",
-            also=("报告内容",),
+            aliases=("报告内容",),
             required=True,
             example="义务教育均衡发展情况",
         ),
         Column(field="body", heading="报告单位", example="镇人民政府"),
         Column(
-            field="heard_on", heading="听取时间", kind=Kind.DATE, also=("审议时间",), required=True
+            field="heard_on",
+            heading="听取时间",
+            kind=Kind.DATE,
+            aliases=("审议时间",),
+            required=True,
         ),
         Column(
             field="opinions",
             heading="审议意见条数",
             kind=Kind.NUMBER,
-            also=("审议意见",),
+            aliases=("审议意见",),
             unit="条",
         ),
         Column(field="forwarded_on", heading="转交时间", kind=Kind.DATE),
@@ -79,7 +81,7 @@ REGISTER = Register(
             field="followed_up_on",
             heading="落实情况报告时间",
             kind=Kind.DATE,
-            also=("研究处理报告时间",),
+            aliases=("研究处理报告时间",),
         ),
         Column(field="vote", heading="表决结果"),
         Column(
@@ -87,9 +89,14 @@ REGISTER = Register(
             heading="监督领域",
             kind=Kind.CHOICE,
             choices=Area,
-            also=("领域",),
-            aside=True,
+            aliases=("领域",),
+            hidden_in_list=True,
         ),
-        Column(field="remark", heading="备注", also=("说明",)),
+        Column(field="remark", heading="备注", aliases=("说明",)),
+    ),
+    import_hints=RegisterImportHints(
+        shares_sheet=True,
+        aliases=("听取专项工作报告", "专项报告", "听取报告"),
+        identity=("heard_on", "topic"),
     ),
 )

@@ -9,7 +9,7 @@ import pytest
 from daibiao.demo.builders import a_township, a_training, some_opinions
 from daibiao.documents.posters import PosterSize, write_poster
 from daibiao.lib.periods import Period
-from daibiao.walls.year import poster_of
+from daibiao.walls.year import build_poster
 
 pytestmark = pytest.mark.django_db
 YEAR = Period(date(2025, 1, 1), date(2025, 11, 20))
@@ -19,7 +19,7 @@ def test_the_numbers_are_the_registers_own() -> None:
     town = a_township()
     a_training(town)
     some_opinions(town, 7)
-    poster = poster_of(town, YEAR, "https://rd.example.cn")
+    poster = build_poster(town, YEAR, "https://rd.example.cn")
     numbers = {tile.words: f"{tile.number}{tile.unit}" for tile in poster.tiles}
     assert numbers["大家说的话，记下"] == "7条"
     assert numbers["办班教技术、讲政策"] == "1场次"
@@ -28,7 +28,7 @@ def test_the_numbers_are_the_registers_own() -> None:
 
 
 def test_a_town_without_rows_has_a_sheet_too() -> None:
-    poster = poster_of(a_township(), YEAR, "")
+    poster = build_poster(a_township(), YEAR, "")
     assert poster.tiles == ()
     assert poster.address == ""
     assert write_poster(poster, PosterSize.A2).startswith(b"%PDF")

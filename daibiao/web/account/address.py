@@ -24,7 +24,7 @@ def client_address(request: HttpRequest) -> str:
     return _parse_address(forwarded, direct)
 
 
-def counted_address(request: HttpRequest) -> str:
+def rate_limit_key(request: HttpRequest) -> str:
     """Return the rate-limit key. IPv6 is keyed by /64, as one subscriber can use all of it."""
     address = ip_address(client_address(request))
     if isinstance(address, IPv4Address):

@@ -15,19 +15,19 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.numerals import to_number
 from daibiao.lib.refusal import Refused
-from daibiao.ops.entrance import Entrance, close_entrance, is_empty, opens
-from daibiao.ops.founding import NewOffice, NotEmpty, found_office
-from daibiao.people.rules import SHORTEST
+from daibiao.ops.entrance import OneTimePage, is_empty, is_valid_code, revoke_code
+from daibiao.ops.founding import NewOffice, NotEmpty, create_first_office
+from daibiao.people.rules import MIN_PASSWORD_LENGTH
 from daibiao.places.actions import TownshipPlan
 from daibiao.places.models import Township
-from daibiao.places.pasted import villages_in
-from daibiao.web.account.door import Knock
+from daibiao.places.pasted import parse_village_names
+from daibiao.web.account.door import LoginAttempt
 from daibiao.web.account.sessions import Device
-from daibiao.web.account.views import let_in
+from daibiao.web.account.views import complete_login
 
 GONE = 404
 MAX_TERM = 99
-PASSWORD = f"至少{SHORTEST}个字符，大写字母、小写字母、数字、符号里要有三种"
+PASSWORD = f"至少{MIN_PASSWORD_LENGTH}个字符，大写字母、小写字母、数字、符号里要有三种"
 
 
 class ClerkForm(forms.Form):
@@ -67,7 +67,7 @@ class PlaceForm(ClerkForm):
     field_order = ("county", "town", "villages", "term", "name", "password")
 
     def clean_villages(self) -> list[str]:
-        return villages_in(self.cleaned_data["villages"])
+        return parse_village_names(self.cleaned_data["villages"])
 
     def clean_term(self) -> int:
         term = self.cleaned_data["term"].strip().removeprefix("第").removesuffix("届")
@@ -87,17 +87,17 @@ class TownForm(ClerkForm):
 @sensitive_post_parameters("password")
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def begin(request: HttpRequest, code: str) -> HttpResponse:
+def set_up_office(request: HttpRequest, code: str) -> HttpResponse:
     """Set up the first office. The one-time code stays valid until that succeeds."""
     if not is_empty():
-        close_entrance(Entrance.BEGIN)
+        revoke_code(OneTimePage.BEGIN)
         return redirect("login")
-    if not opens(Entrance.BEGIN, code):
+    if not is_valid_code(OneTimePage.BEGIN, code):
         return render(request, "web/closed_entrance.html", status=GONE)
     form = _form(request)
     if request.method == "POST" and form.is_valid():
         try:
-            user = found_office(_office(form))
+            user = create_first_office(_office(form))
         except NotEmpty:
             return redirect("login")
         except Refused as error:
@@ -105,8 +105,8 @@ def begin(request: HttpRequest, code: str) -> HttpResponse:
         except ValidationError as error:
             _add_errors(form, error)
         else:
-            close_entrance(Entrance.BEGIN)
-            return let_in(request, user, Knock(target="/import/"), Device.SHARED)
+            revoke_code(OneTimePage.BEGIN)
+            return complete_login(request, user, LoginAttempt(target="/import/"), Device.SHARED)
     return render(request, "web/begin.html", {"form": form, "entrance": code})
 
 

@@ -10,15 +10,15 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
 from daibiao.people.actions import use_code
-from daibiao.people.lockout import may_try_codes, note_wrong_code
-from daibiao.people.logins import note_failure
+from daibiao.people.lockout import may_try_codes, record_wrong_code
+from daibiao.people.logins import record_failure
 from daibiao.slips.rules import format_code, normalize_code
 from daibiao.web.account.address import client_address
-from daibiao.web.account.door import Knock
+from daibiao.web.account.door import LoginAttempt
 from daibiao.web.account.sessions import Device
-from daibiao.web.account.views import let_in
+from daibiao.web.account.views import complete_login
 
-WRONG_CODE = (
+WRONG_SLIP_CODE = (
     "这个登录码不对，或者已经用过、过期了。一张小条只能用一次，三天内有效。"
     "请镇人大干事再给一张，马上就好。"
 )
@@ -30,7 +30,7 @@ HTTP_TOO_MANY_REQUESTS = 429
 @sensitive_post_parameters("code")
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def come_in(request: HttpRequest, code: str = "") -> HttpResponse:
+def log_in_by_code(request: HttpRequest, code: str = "") -> HttpResponse:
     """Log in by code. Only POST consumes it, because chat apps prefetch the links they show."""
     if request.method != "POST":
         return _page(request, code)
@@ -41,11 +41,11 @@ def come_in(request: HttpRequest, code: str = "") -> HttpResponse:
     if user is None:
         if _is_logged_in(request):
             return redirect("/m/")
-        note_wrong_code(request)
+        record_wrong_code(request)
         agent = request.headers.get("User-Agent", "")
-        note_failure(login="", address=client_address(request), agent=agent)
-        return _page(request, "", WRONG_CODE, HTTP_UNPROCESSABLE)
-    return let_in(request, user, Knock.of(request), Device.TELEPHONE)
+        record_failure(login="", address=client_address(request), agent=agent)
+        return _page(request, "", WRONG_SLIP_CODE, HTTP_UNPROCESSABLE)
+    return complete_login(request, user, LoginAttempt.from_request(request), Device.PHONE)
 
 
 def _is_logged_in(request: HttpRequest) -> bool:

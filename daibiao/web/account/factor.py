@@ -14,8 +14,9 @@ from daibiao.lib import qr
 from daibiao.people import factors
 from daibiao.people.actions import confirm_second_factor, new_recovery_codes, stop_second_factor
 from daibiao.people.models import User
-from daibiao.web.account.visitor import holder_of, surroundings
-from daibiao.web.entering import scope_in
+from daibiao.web.account.visitor import base_context as surroundings
+from daibiao.web.account.visitor import require_user
+from daibiao.web.entering import get_user_scope
 
 WRONG_CODE = "口令不对。请核对手机时间，等下一组数字再试。"
 WRONG_PASSWORD = "密码不对，没有改动。"  # noqa: S105 - a sentence
@@ -24,12 +25,12 @@ NOT_ON = "动态口令没有开，没有改动。"
 
 @never_cache
 @require_http_methods(["GET", "POST"])
-def set_up(request: HttpRequest) -> HttpResponse:
+def set_up_second_factor(request: HttpRequest) -> HttpResponse:
     """Show the key as a QR code, and enable it once the user enters a valid six-digit code."""
-    scope_in(request)
+    get_user_scope(request)
     base_context = surroundings(request)
     user, error = base_context["holder"], ""
-    if factors.is_on(user):
+    if factors.is_enabled(user):
         messages.info(request, "动态口令已经开了。换手机请先停用，再重新开。")
         return redirect("account")
     if request.method == "POST":
@@ -46,7 +47,7 @@ def set_up(request: HttpRequest) -> HttpResponse:
 @sensitive_post_parameters("password")
 @never_cache
 @require_POST
-def codes(request: HttpRequest) -> HttpResponse:
+def renew_recovery_codes(request: HttpRequest) -> HttpResponse:
     """Replace the recovery codes with ten new ones."""
     holder = _reauthenticate(request)
     if holder is None:
@@ -57,7 +58,7 @@ def codes(request: HttpRequest) -> HttpResponse:
 @sensitive_post_parameters("password")
 @never_cache
 @require_POST
-def stop(request: HttpRequest) -> HttpResponse:
+def disable_second_factor(request: HttpRequest) -> HttpResponse:
     holder = _reauthenticate(request)
     if holder is not None:
         stop_second_factor(user=holder)
@@ -67,11 +68,11 @@ def stop(request: HttpRequest) -> HttpResponse:
 
 def _reauthenticate(request: HttpRequest) -> User | None:
     """Return the user if the password is right and the factor is on; else report why not."""
-    user = holder_of(request)
+    user = require_user(request)
     if not user.check_password(request.POST.get("password", "")):
         messages.error(request, WRONG_PASSWORD)
         return None
-    if not factors.is_on(user):
+    if not factors.is_enabled(user):
         messages.error(request, NOT_ON)
         return None
     return user

@@ -10,8 +10,8 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
-from daibiao.ops.entrance import Entrance, close_entrance, opens
-from daibiao.people.actions import replace_forgotten
+from daibiao.ops.entrance import OneTimePage, is_valid_code, revoke_code
+from daibiao.people.actions import reset_forgotten_password
 from daibiao.people.models import Role, User
 from daibiao.registers.author import Author
 from daibiao.web.account.beginning import GONE, PASSWORD
@@ -19,7 +19,7 @@ from daibiao.web.account.beginning import GONE, PASSWORD
 DESK_ROLES = (Role.CLERK, Role.PRESIDIUM, Role.SYSTEM, Role.COUNTY)
 
 
-class NewPassword(forms.Form):
+class NewPasswordForm(forms.Form):
     account = forms.ModelChoiceField(
         User.objects.filter(is_active=True, identities__role__in=DESK_ROLES)
         .distinct()
@@ -38,17 +38,17 @@ class NewPassword(forms.Form):
 @sensitive_post_parameters("password")
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def forgotten(request: HttpRequest, code: str) -> HttpResponse:
-    if not opens(Entrance.FORGOTTEN, code):
+def reset_password(request: HttpRequest, code: str) -> HttpResponse:
+    if not is_valid_code(OneTimePage.FORGOTTEN, code):
         return render(request, "web/closed_entrance.html", {"forgotten": True}, status=GONE)
-    form = NewPassword(request.POST if request.method == "POST" else None)
+    form = NewPasswordForm(request.POST if request.method == "POST" else None)
     if request.method == "POST" and form.is_valid():
         user, password = form.cleaned_data["account"], form.cleaned_data["password"]
         try:
-            replace_forgotten(user=user, password=password, by=Author.operator())
+            reset_forgotten_password(user=user, password=password, by=Author.operator())
         except ValidationError as error:
             form.add_error("password", error)
         else:
-            close_entrance(Entrance.FORGOTTEN)
+            revoke_code(OneTimePage.FORGOTTEN)
             return render(request, "web/forgotten.html", {"user_of": user})
     return render(request, "web/forgotten.html", {"form": form})

@@ -8,18 +8,18 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.messages.actions import mark_read
 from daibiao.messages.queries import MAX_DELIVERIES, inbox, unread
-from daibiao.web.account.visitor import holder_of, surroundings
+from daibiao.web.account.visitor import base_context, require_user
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def notices(request: HttpRequest) -> HttpResponse:
+def show_inbox(request: HttpRequest) -> HttpResponse:
     """The inbox; POST marks everything as read."""
-    holder = holder_of(request)
+    holder = require_user(request)
     if request.method == "POST":
         mark_read(user=holder)
         return redirect("notices")
     context = {
-        **surroundings(request),
+        **base_context(request),
         "notices": inbox(holder)[:MAX_DELIVERIES],
         "unread": unread(holder),
     }

@@ -12,13 +12,13 @@ from django.conf import settings
 from django.contrib.sessions.backends.db import SessionStore
 from django.http import HttpRequest, HttpResponse
 
-from daibiao.web.account.sessions import STAMP, Device, limits
+from daibiao.web.account.sessions import STAMP, Device, session_limits
 
 LEGACY_COOKIE_NAME = "sessionid"
 View = Callable[[HttpRequest], HttpResponse]
 
 
-def take_over(get_response: View) -> View:
+def migrate_session_cookie(get_response: View) -> View:
     """Middleware that migrates the cookie; it must run before the session is read."""
 
     def with_cookie(request: HttpRequest) -> HttpResponse:
@@ -29,12 +29,12 @@ def take_over(get_response: View) -> View:
         if cookie_name == LEGACY_COOKIE_NAME or legacy_key is None:
             return get_response(request)
         stamp = None if cookie_name in request.COOKIES else SessionStore(legacy_key).get(STAMP)
-        is_telephone = stamp is not None and stamp[2] == Device.TELEPHONE
-        if is_telephone:
+        is_phone = stamp is not None and stamp[2] == Device.PHONE
+        if is_phone:
             request.COOKIES[cookie_name] = legacy_key
         response = get_response(request)
         response.delete_cookie(LEGACY_COOKIE_NAME)
-        if is_telephone and cookie_name not in response.cookies:
+        if is_phone and cookie_name not in response.cookies:
             _set_session_cookie(response, cookie_name, legacy_key)
         return response
 
@@ -42,5 +42,5 @@ def take_over(get_response: View) -> View:
 
 
 def _set_session_cookie(response: HttpResponse, name: str, key: str) -> None:
-    max_age = limits(Device.TELEPHONE).longest
+    max_age = session_limits(Device.PHONE).longest
     response.set_cookie(name, key, max_age=max_age, secure=True, httponly=True, samesite="Lax")

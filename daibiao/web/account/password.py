@@ -13,15 +13,15 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
 from daibiao.people.actions import change_password
-from daibiao.people.logins import end_logins, note_new_key
+from daibiao.people.logins import end_logins, update_session_key
 from daibiao.people.models import User
 from daibiao.people.queries import must_change_password
-from daibiao.people.rules import CLASSES, NOT_AGAIN, SHORTEST
-from daibiao.web.account.visitor import surroundings
+from daibiao.people.rules import MIN_CHARACTER_CLASSES, MIN_PASSWORD_LENGTH, PASSWORD_HISTORY_SIZE
+from daibiao.web.account.visitor import base_context as surroundings
 
 RULES = (
-    f"至少{SHORTEST}个字符；大写字母、小写字母、数字、符号里有{CLASSES}种；"
-    f"不是常见的密码，不含账号和姓名，和最近{NOT_AGAIN}次用过的不同。"
+    f"至少{MIN_PASSWORD_LENGTH}个字符；大写字母、小写字母、数字、符号里有{MIN_CHARACTER_CLASSES}种；"
+    f"不是常见的密码，不含账号和姓名，和最近{PASSWORD_HISTORY_SIZE}次用过的不同。"
 )
 
 
@@ -60,7 +60,7 @@ class PasswordForm(forms.Form):
 @sensitive_post_parameters()
 @never_cache
 @require_http_methods(["GET", "POST"])
-def own_password(request: HttpRequest) -> HttpResponse:
+def change_own_password(request: HttpRequest) -> HttpResponse:
     base_context = surroundings(request)
     holder = base_context["holder"]
     form = PasswordForm(holder, request.POST or None)
@@ -87,5 +87,5 @@ def _end_other_logins(request: HttpRequest, holder: User) -> None:
     old_key = request.session.session_key or ""
     update_session_auth_hash(request, holder)
     new_key = request.session.session_key or ""
-    note_new_key(before=old_key, now=new_key)
+    update_session_key(before=old_key, now=new_key)
     end_logins(user=holder, but=new_key)

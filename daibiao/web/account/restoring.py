@@ -15,12 +15,12 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
-from daibiao.lib.alone import alone
+from daibiao.lib.alone import exclusive_lock
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup import recovery, replacing
-from daibiao.ops.entrance import Entrance, close_entrance, is_empty, opens
+from daibiao.ops.entrance import OneTimePage, is_empty, is_valid_code, revoke_code
 from daibiao.ops.id_key import try_code
-from daibiao.ops.sentences import sentence
+from daibiao.ops.sentences import describe_error
 from daibiao.registers.author import Author
 
 LOCK_FILE = "first_restore.lock"
@@ -47,7 +47,7 @@ class RestoreForm(forms.Form):
         self.fields["code"].one_of_two = True  # type: ignore[attr-defined]
         choices = [
             (str(one.path), f"{timezone.localtime(one.made):%Y-%m-%d %H:%M}（{one.path.parent}）")
-            for one in recovery.candidates()
+            for one in recovery.find_backups()
         ]
         if choices:
             self.fields["found"] = forms.ChoiceField(label="找到的备份", choices=choices)
@@ -60,22 +60,22 @@ class RestoreForm(forms.Form):
 @sensitive_post_parameters("code")
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def restore(request: HttpRequest, code: str) -> HttpResponse:
+def restore_from_backup(request: HttpRequest, code: str) -> HttpResponse:
     if not is_empty():
         return redirect("login")
-    if not opens(Entrance.BEGIN, code):
+    if not is_valid_code(OneTimePage.BEGIN, code):
         return render(request, "web/closed_entrance.html", status=404)
     form = RestoreForm(request.POST, request.FILES) if request.method == "POST" else RestoreForm()
     if form.is_valid():
-        with alone(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS) as has_lock:
+        with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS) as has_lock:
             if not has_lock or not is_empty():  # the button was pressed twice
                 return redirect("login")
             try:
                 backup_time = _restore(form.cleaned_data)
             except (Refused, OSError) as error:
-                form.add_error(None, sentence(error))
+                form.add_error(None, describe_error(error))
             else:
-                close_entrance(Entrance.BEGIN)
+                revoke_code(OneTimePage.BEGIN)
                 closed, wrong = try_code(form.cleaned_data["code"], Author.operator())
                 context = {"made": backup_time, "closed": closed, "wrong": wrong}
                 return render(request, "desk/settings/restored.html", context)
@@ -86,7 +86,7 @@ def restore(request: HttpRequest, code: str) -> HttpResponse:
 
 
 def _restore(data: dict[str, Any]) -> datetime:
-    path = replacing.bring(data["file"].chunks()) if data["file"] else Path(data["found"])
+    path = replacing.save_upload(data["file"].chunks()) if data["file"] else Path(data["found"])
     try:
         return recovery.restore_new_computer(path, data["code"])
     finally:

@@ -12,7 +12,7 @@ from django.conf import settings
 from django.contrib.auth import logout
 from django.http import HttpRequest, HttpResponse
 
-from daibiao.people.logins import note_ended, note_seen
+from daibiao.people.logins import record_activity, record_logout
 
 View = Callable[[HttpRequest], HttpResponse]
 STAMP = "stamp"  # session key of [start time, last use, device]
@@ -26,36 +26,36 @@ class Device(IntEnum):
 
     SHARED = 0
     OWN = 1
-    TELEPHONE = 2  # a deputy's, let in by a code of the clerk
+    PHONE = 2  # a deputy's, let in by a code of the clerk
 
 
 @dataclass(frozen=True)
-class Limits:
+class SessionLimits:
     """Timeouts in seconds. GB/T 22239-2019 7.1.4.1 b) requires an idle one but sets no value."""
 
     idle: int
     longest: int
 
 
-def limits(device: int) -> Limits:
+def session_limits(device: int) -> SessionLimits:
     """A shared computer: the minutes of the setting, a working day at most. One's own: a week.
 
     A deputy's telephone: a year, while it is used at least every half year.
     """
-    if device == Device.TELEPHONE:
-        return Limits(183 * DAY, 366 * DAY)
+    if device == Device.PHONE:
+        return SessionLimits(183 * DAY, 366 * DAY)
     if device == Device.OWN:
-        return Limits(7 * DAY, 7 * DAY)
-    return Limits(settings.CONFIGURATION.idle_minutes * 60, 12 * HOUR)
+        return SessionLimits(7 * DAY, 7 * DAY)
+    return SessionLimits(settings.CONFIGURATION.idle_minutes * 60, 12 * HOUR)
 
 
-def begin(request: HttpRequest, device: Device) -> None:
+def start_session(request: HttpRequest, device: Device) -> None:
     now = int(time())
     request.session[STAMP] = [now, now, int(device)]
-    request.session.set_expiry(limits(device).longest)
+    request.session.set_expiry(session_limits(device).longest)
 
 
-def end_sessions(get_response: View) -> View:
+def expire_sessions(get_response: View) -> View:
     """Middleware: ends a login that was idle too long, before any view runs."""
 
     def with_limits(request: HttpRequest) -> HttpResponse:
@@ -69,11 +69,11 @@ def end_sessions(get_response: View) -> View:
 
 
 def _expire_or_touch(request: HttpRequest, begun: int, seen: int, device: int) -> None:
-    now, allowed = int(time()), limits(device)
+    now, allowed = int(time()), session_limits(device)
     key = request.session.session_key or ""
     if now - seen >= allowed.idle or now - begun >= allowed.longest:
-        note_ended(session=key)
+        record_logout(session=key)
         logout(request)
     elif now - seen >= TOUCH_INTERVAL:
         request.session[STAMP] = [begun, now, device]
-        note_seen(session=key, at=datetime.fromtimestamp(now, UTC))
+        record_activity(session=key, at=datetime.fromtimestamp(now, UTC))

@@ -7,12 +7,12 @@ from django.urls import path
 from daibiao.web.account import factor, notices, pages, password
 
 urlpatterns = [
-    path("", pages.account, name="account"),
-    path("notices/", notices.notices, name="notices"),
-    path("identity/", pages.switch, name="identity"),
+    path("", pages.show_account, name="account"),
+    path("notices/", notices.show_inbox, name="notices"),
+    path("identity/", pages.switch_identity, name="identity"),
     path("logins/end/", pages.end_login, name="end-login"),
-    path("password/", password.own_password, name="own-password"),
-    path("factor/", factor.set_up, name="factor"),
-    path("factor/codes/", factor.codes, name="factor-codes"),
-    path("factor/stop/", factor.stop, name="factor-stop"),
+    path("password/", password.change_own_password, name="own-password"),
+    path("factor/", factor.set_up_second_factor, name="factor"),
+    path("factor/codes/", factor.renew_recovery_codes, name="factor-codes"),
+    path("factor/stop/", factor.disable_second_factor, name="factor-stop"),
 ]

@@ -17,13 +17,13 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.people import factors
 from daibiao.people.lockout import is_slowed, locked_until, tries_left
-from daibiao.people.logins import login_before, note_ended, note_failure, note_login
+from daibiao.people.logins import login_before, record_failure, record_login, record_logout
 from daibiao.people.models import Login, User
 from daibiao.web import kept
 from daibiao.web.account import sessions
 from daibiao.web.account.address import client_address
-from daibiao.web.account.door import Knock, show_door
-from daibiao.web.entering import BY_CODE, first_page
+from daibiao.web.account.door import LoginAttempt, render_login_page
+from daibiao.web.entering import BY_CODE, start_page_url
 
 PENDING = "pending"  # session key of a login that awaits its second factor
 PENDING_SECONDS = 5 * 60
@@ -46,59 +46,61 @@ WAIT = "刚才输错了，请等{seconds}秒再试。"
 @require_http_methods(["GET", "POST"])
 def log_in(request: HttpRequest) -> HttpResponse:
     """Check the password, subject to lockouts. A GET redirects users who are logged in."""
-    knock = Knock.of(request)
+    attempt = LoginAttempt.from_request(request)
     if request.method == "GET":
         is_logged_in = request.user.is_authenticated
-        return redirect(knock.target) if is_logged_in else show_door(request, knock)
-    if knock.is_odd:
-        return show_door(request, knock.refused(wrong=MALFORMED_LOGIN), status=422)
-    until = locked_until(request, knock.login)
-    if until is None and is_slowed(request, knock.login):
-        return show_door(request, knock.refused(locked=SLOWED), status=429)
+        return redirect(attempt.target) if is_logged_in else render_login_page(request, attempt)
+    if attempt.is_malformed:
+        return render_login_page(request, attempt.with_error(wrong=MALFORMED_LOGIN), status=422)
+    until = locked_until(request, attempt.login)
+    if until is None and is_slowed(request, attempt.login):
+        return render_login_page(request, attempt.with_error(locked=SLOWED), status=429)
     if until is None:
-        credentials = {"username": knock.login, "password": request.POST.get("password", "")}
+        credentials = {"username": attempt.login, "password": request.POST.get("password", "")}
         user = authenticate(request, **credentials)
         if isinstance(user, User):
-            return _second_step(request, user, knock)
-        _note_failure(request, knock.login)
-        until = locked_until(request, knock.login)
+            return _second_step(request, user, attempt)
+        _note_failure(request, attempt.login)
+        until = locked_until(request, attempt.login)
     if until is not None:
         message = LOCKED.format(until=f"{timezone.localtime(until):%H:%M}")
-        return show_door(request, knock.refused(locked=message), status=429)
-    wrong = WRONG_LOGIN.format(left=tries_left(request, knock.login))
-    return show_door(request, knock.refused(wrong=wrong))
+        return render_login_page(request, attempt.with_error(locked=message), status=429)
+    wrong = WRONG_LOGIN.format(left=tries_left(request, attempt.login))
+    return render_login_page(request, attempt.with_error(wrong=wrong))
 
 
 def _note_failure(request: HttpRequest, login: str) -> None:
     agent = request.headers.get("User-Agent", "")
-    note_failure(login=login, address=client_address(request), agent=agent)
+    record_failure(login=login, address=client_address(request), agent=agent)
 
 
-def _second_step(request: HttpRequest, user: User, knock: Knock) -> HttpResponse:
-    if not factors.is_on(user):
-        return _finish_login(request, user, knock)
+def _second_step(request: HttpRequest, user: User, attempt: LoginAttempt) -> HttpResponse:
+    if not factors.is_enabled(user):
+        return _finish_login(request, user, attempt)
     request.session.cycle_key()
     request.session[PENDING] = [user.pk, user.get_session_auth_hash(), int(time())]
-    return _show_code_page(request, knock)
+    return _show_code_page(request, attempt)
 
 
 @sensitive_post_parameters("otp")
 @never_cache
 @require_http_methods(["GET", "POST"])
-def second_factor(request: HttpRequest) -> HttpResponse:
+def verify_second_factor(request: HttpRequest) -> HttpResponse:
     """Six digits or a recovery code, within five minutes of the password."""
-    knock, user = Knock.of(request), _pending_user(request)
+    attempt, user = LoginAttempt.from_request(request), _pending_user(request)
     if user is None:
-        return show_door(request, knock) if request.method == "POST" else redirect("login")
+        return (
+            render_login_page(request, attempt) if request.method == "POST" else redirect("login")
+        )
     if request.method == "GET":
-        return _show_code_page(request, knock)
-    seconds = factors.wait(user)
+        return _show_code_page(request, attempt)
+    seconds = factors.seconds_until_retry(user)
     if seconds:
-        return _show_code_page(request, knock.refused(wrong=WAIT.format(seconds=seconds)))
-    if not factors.is_right(user, request.POST.get("otp", "")):
+        return _show_code_page(request, attempt.with_error(wrong=WAIT.format(seconds=seconds)))
+    if not factors.verify_code(user, request.POST.get("otp", "")):
         _note_failure(request, user.username)
-        return _show_code_page(request, knock.refused(wrong=WRONG_CODE))
-    return _finish_login(request, user, knock)
+        return _show_code_page(request, attempt.with_error(wrong=WRONG_CODE))
+    return _finish_login(request, user, attempt)
 
 
 def _pending_user(request: HttpRequest) -> User | None:
@@ -111,37 +113,39 @@ def _pending_user(request: HttpRequest) -> User | None:
     return user if same else None
 
 
-def _show_code_page(request: HttpRequest, knock: Knock) -> HttpResponse:
-    response = render(request, "web/second_factor.html", {"knock": knock})
+def _show_code_page(request: HttpRequest, attempt: LoginAttempt) -> HttpResponse:
+    response = render(request, "web/second_factor.html", {"knock": attempt})
     add_never_cache_headers(response)
     return response
 
 
-def _finish_login(request: HttpRequest, user: User, knock: Knock) -> HttpResponse:
-    device = sessions.Device.OWN if knock.mine else sessions.Device.SHARED
-    return let_in(request, user, knock, device)
+def _finish_login(request: HttpRequest, user: User, attempt: LoginAttempt) -> HttpResponse:
+    device = sessions.Device.OWN if attempt.is_private_device else sessions.Device.SHARED
+    return complete_login(request, user, attempt, device)
 
 
-def let_in(request: HttpRequest, user: User, knock: Knock, device: sessions.Device) -> HttpResponse:
+def complete_login(
+    request: HttpRequest, user: User, attempt: LoginAttempt, device: sessions.Device
+) -> HttpResponse:
     """Log the user in and redirect, restoring any input from before the session expired."""
     request.session.pop(PENDING, None)
     login(request, user, backend="django.contrib.auth.backends.ModelBackend")
-    sessions.begin(request, device)
+    sessions.start_session(request, device)
     request.session.pop(BY_CODE, None)
-    if device == sessions.Device.TELEPHONE:
+    if device == sessions.Device.PHONE:
         request.session[BY_CODE] = True
-    login_record = note_login(
+    login_record = record_login(
         user=user,
         session=request.session.session_key or "",
         address=client_address(request),
         agent=request.headers.get("User-Agent", ""),
-        by_code=device == sessions.Device.TELEPHONE,
+        by_code=device == sessions.Device.PHONE,
     )
     _report_previous_login(request, login_record)
-    unsaved = kept.unsigned(knock.kept) if knock.kept else None
-    target = first_page(request) if knock.target == "/" else knock.target
-    response = redirect(kept.hold(request, unsaved) if unsaved else target)
-    kept.remember_whose(request, response, user.pk)
+    unsaved = kept.decode_input(attempt.signed_input) if attempt.signed_input else None
+    target = start_page_url(request) if attempt.target == "/" else attempt.target
+    response = redirect(kept.store_input(request, unsaved) if unsaved else target)
+    kept.set_owner_cookie(request, response, user.pk)
     return response
 
 
@@ -158,16 +162,16 @@ def _report_previous_login(request: HttpRequest, now: Login) -> None:
 
 
 @require_POST
-def take_back(request: HttpRequest) -> HttpResponse:
+def restore_saved_input(request: HttpRequest) -> HttpResponse:
     """Return to a form that was opened before the last login, with its input restored."""
-    unsaved = kept.unsigned(request.POST.get(kept.FIELD, ""))
+    unsaved = kept.decode_input(request.POST.get(kept.FIELD, ""))
     if not request.user.is_authenticated or unsaved is None:
         return redirect("/")
-    return redirect(kept.hold(request, unsaved))
+    return redirect(kept.store_input(request, unsaved))
 
 
 @require_POST
 def log_out(request: HttpRequest) -> HttpResponse:
-    note_ended(session=request.session.session_key or "")
+    record_logout(session=request.session.session_key or "")
     logout(request)
     return redirect("/login/")

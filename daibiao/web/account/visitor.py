@@ -9,21 +9,21 @@ from django.http import HttpRequest
 
 from daibiao.people.models import User
 from daibiao.people.queries import scope_of
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.entering import NotLoggedIn, act_as_chosen
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.entering import NotLoggedIn, apply_chosen_identity
 
 
-def holder_of(request: HttpRequest) -> User:
+def require_user(request: HttpRequest) -> User:
     """Return the logged-in user. Raises NotLoggedIn."""
     if not isinstance(request.user, User):
         raise NotLoggedIn
     return request.user
 
 
-def surroundings(request: HttpRequest) -> dict[str, Any]:
+def base_context(request: HttpRequest) -> dict[str, Any]:
     """Return the base context: the desk layout if the user has a desk, else a bare one."""
-    user = holder_of(request)
-    act_as_chosen(request, user)
+    user = require_user(request)
+    apply_chosen_identity(request, user)
     desk = _desk_or_none(request)
     return {
         "desk": desk,
@@ -35,7 +35,7 @@ def surroundings(request: HttpRequest) -> dict[str, Any]:
 
 def _desk_or_none(request: HttpRequest) -> Desk | None:
     try:
-        return desk_of(request)
+        return get_desk(request)
     except NotLoggedIn:
         raise
     except PermissionDenied:

@@ -17,7 +17,7 @@ from daibiao.places.models import County, Township
 from daibiao.places.queries import years_of
 from daibiao.registers.author import Author
 from daibiao.reports.season import most_reported_year
-from daibiao.web.entering import NoDesk, scope_in
+from daibiao.web.entering import NoDesk, get_user_scope
 
 NO_COUNTY = "这里是县人大看各乡镇的地方，您现在的身份不是县人大。"
 CUT_OFF_OUT_OF_RANGE = "截至日要在{first}到{last}之间，现在仍按{now}算。"
@@ -25,7 +25,7 @@ UNTIL = "county_until"  # where the session holds the chosen cut-off day
 
 
 @dataclass(frozen=True, kw_only=True)
-class CountyOffice:
+class CountyContext:
     """The context of a county request. `towns` are all its townships, in official order.
 
     All are counted over the same `period`, so that they compare. `wrong` explains a rejected
@@ -52,9 +52,9 @@ class CountyOffice:
         return Township.objects.filter(county=self.county)
 
 
-def county_of(request: HttpRequest) -> CountyOffice:
+def get_county_context(request: HttpRequest) -> CountyContext:
     """Raises NotLoggedIn or another PermissionDenied. `?year=` and `?until=` are remembered."""
-    user, scope = scope_in(request)
+    user, scope = get_user_scope(request)
     identity = scope.identity
     if identity is None or identity.role != Role.COUNTY or identity.county is None:
         raise (PermissionDenied if scope.reads else NoDesk)(NO_COUNTY)
@@ -63,7 +63,7 @@ def county_of(request: HttpRequest) -> CountyOffice:
     year = _chosen_year(request, years) or most_reported_year(identity.county, today)
     default_period = years[year]
     period, error = _chosen_period(request, default_period)
-    return CountyOffice(
+    return CountyContext(
         user=user,
         scope=scope,
         identity=identity,

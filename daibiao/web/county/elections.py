@@ -9,12 +9,12 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from daibiao.elections.numbers import Numbers
+from daibiao.elections.numbers import ElectionStatistics
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.sheets.table import Cell, SheetColumn, SheetRow, SheetTable, write
 from daibiao.people.kinds.mandates import Level
 from daibiao.rollup.elections import ElectionProgress, elections_in, total_of
-from daibiao.web.county.access import county_of
+from daibiao.web.county.access import get_county_context
 
 LEVELS = {"": Level.TOWNSHIP, "county": Level.COUNTY}
 COUNTED = (
@@ -40,9 +40,9 @@ COUNTED = (
 
 
 @require_safe
-def page(request: HttpRequest) -> HttpResponse:
+def list_elections(request: HttpRequest) -> HttpResponse:
     """`?of=county` shows how the townships elect the county's deputies."""
-    office, today = county_of(request), timezone.localdate()
+    office, today = get_county_context(request), timezone.localdate()
     level_key = request.GET.get("of", "")
     level = LEVELS.get(level_key, Level.TOWNSHIP)
     rows = elections_in(office.townships, today, level)
@@ -58,8 +58,8 @@ def page(request: HttpRequest) -> HttpResponse:
 
 
 @require_safe
-def export(request: HttpRequest) -> FileResponse:
-    office = county_of(request)
+def export_elections(request: HttpRequest) -> FileResponse:
+    office = get_county_context(request)
     level = LEVELS.get(request.GET.get("of", ""), Level.TOWNSHIP)
     rows = elections_in(office.townships, timezone.localdate(), level)
     headings = ("乡镇", "选举日", *(heading for heading, _ in COUNTED), "参选率（%）")
@@ -83,6 +83,6 @@ def _line(row: ElectionProgress) -> SheetRow:
     return SheetRow(cells=[str(row.town), day, *(_cells(row.numbers) if row.election else empty)])
 
 
-def _cells(numbers: Numbers) -> list[Cell]:
+def _cells(numbers: ElectionStatistics) -> list[Cell]:
     counted: list[Cell] = [getattr(numbers, name) for _, name in COUNTED]
     return [*counted, numbers.turnout]

@@ -41,6 +41,6 @@ GROUPS = (
 )
 
 
-def group_of(slug: str) -> FigureGroup:
+def find_group(slug: str) -> FigureGroup:
     """Return the group with this slug, by default the main figures."""
     return next((group for group in GROUPS if group.slug == slug), GROUPS[0])

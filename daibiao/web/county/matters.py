@@ -9,15 +9,15 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.entries.actions import ChangedMeanwhile, NotRight
+from daibiao.entries.actions import EditConflict, InvalidForm
 from daibiao.exports.showing import spelled
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
 from daibiao.registers.status import Party
 from daibiao.rollup.escalated import Reply, answer, escalated_to, with_status
-from daibiao.web.county.access import county_of
+from daibiao.web.county.access import get_county_context
 from daibiao.web.days import DayField
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.kept import posted_or_saved
 from daibiao.web.paging import Page
 
 PAGE_SIZE = 30
@@ -36,8 +36,8 @@ class AnswerForm(forms.Form):
 
 
 @require_safe
-def matters(request: HttpRequest) -> HttpResponse:
-    office = county_of(request)
+def list_escalated(request: HttpRequest) -> HttpResponse:
+    office = get_county_context(request)
     escalated = escalated_to(office.county)
     page = Page.asked(request, escalated.count(), PAGE_SIZE)
     lines = with_status(escalated[page.stretch])
@@ -46,23 +46,23 @@ def matters(request: HttpRequest) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def matter(request: HttpRequest, pk: int) -> HttpResponse:
+def answer_escalated(request: HttpRequest, pk: int) -> HttpResponse:
     """Show or answer an opinion. Its speaker is hidden; the town passes the answer on."""
-    office = county_of(request)
+    office = get_county_context(request)
     opinion = get_object_or_404(escalated_to(office.county), pk=pk)
-    form = AnswerForm(sent_or_typed(request), initial={"result": "close"})
+    form = AnswerForm(posted_or_saved(request), initial={"result": "close"})
     if request.method == "POST" and form.is_valid():
         cleaned = form.cleaned_data
         day = spelled(cleaned["resulted_on"])
-        reply = Reply(verb=cleaned["result"], on=day, words=cleaned["answer"])
+        reply = Reply(verb=cleaned["result"], on=day, text=cleaned["answer"])
         try:
             answer(opinion=opinion, reply=reply, by=office.author)
-        except NotRight as error:
+        except InvalidForm as error:
             for name, wrong in error.typed.wrong.items():
                 form.add_error(name if name in form.fields else None, wrong.message)
             for question in error.typed.questions:
                 form.add_error(None, f"{question.message}，请与镇人大核对")
-        except (Refused, ChangedMeanwhile) as error:
+        except (Refused, EditConflict) as error:
             form.add_error(None, str(error))
         else:
             messages.success(request, f"已答复{opinion.township}，由镇人大反馈反映人。")

@@ -10,15 +10,15 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.places.changing import order_townships
 from daibiao.places.models import Township
-from daibiao.web.county.access import CountyOffice, county_of
+from daibiao.web.county.access import CountyContext, get_county_context
 
 HTTP_UNPROCESSABLE = 422
 NO_NUMBER = "{town}的序号“{said}”不是数字，请写 1、2、3 这样的数。"
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def order(request: HttpRequest) -> HttpResponse:
-    office = county_of(request)
+def edit_town_order(request: HttpRequest) -> HttpResponse:
+    office = get_county_context(request)
     numbers = {town.pk: request.POST.get(f"at-{town.pk}", "").strip() for town in office.towns}
     error_message = ""
     if request.method == "POST":
@@ -42,7 +42,7 @@ def order(request: HttpRequest) -> HttpResponse:
     )
 
 
-def _sort_towns(office: CountyOffice, positions: dict[int, str]) -> list[Township]:
+def _sort_towns(office: CountyContext, positions: dict[int, str]) -> list[Township]:
     """Sort stably by the typed positions. Raises ValidationError if one is not a number."""
     for town in office.towns:
         if not (positions[town.pk].isascii() and positions[town.pk].isdecimal()):

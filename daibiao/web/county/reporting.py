@@ -20,9 +20,9 @@ from daibiao.reports.queries import reports_of, reports_of_other_years
 from daibiao.reports.starting import Start, start_report
 from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
 from daibiao.reports.uploads.structure import SourceStructure
-from daibiao.web.county.access import CountyOffice, county_of
+from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.days import DayField, fix_year
-from daibiao.web.past_report import tell_of_the_past
+from daibiao.web.past_report import add_past_report_messages
 
 TOO_LARGE = "文件太大，请删去图片后再上传。"
 HTTP_UNPROCESSABLE = 422
@@ -32,7 +32,7 @@ USUAL = "usual"
 BLANK = "blank"
 
 
-class NewReport(forms.Form):
+class NewReportForm(forms.Form):
     """`source` is a file, the usual form, a blank page, or a report of the county by its key."""
 
     source = forms.CharField(required=False)
@@ -41,13 +41,13 @@ class NewReport(forms.Form):
     first = DayField(label="从")
     last = DayField(label="到", help_text="数字统计到这一天，可写 1120、昨天")
 
-    def __init__(self, *args: Any, here: CountyOffice, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, here: CountyContext, **kwargs: Any) -> None:
         kwargs["initial"] = {"first": here.period.first, "last": here.period.last}
         super().__init__(*args, **kwargs)
         self.here, self.past = here, UploadedReport("")
         self.earlier: Report | None = None
         self.form = ""
-        self.brought: Mapping[str, Picture] = {}
+        self.uploaded: Mapping[str, Picture] = {}
         fix_year(self.fields.values(), here.year)
 
     def clean(self) -> dict[str, Any]:
@@ -70,7 +70,7 @@ class NewReport(forms.Form):
             if len(data) > MAX_FILE_BYTES:
                 raise Refused(TOO_LARGE)
             old_report = read_uploaded_report(data)
-            self.past, self.brought = old_report, old_report.pictures
+            self.past, self.uploaded = old_report, old_report.pictures
             return old_report.text, old_report.carried
         if source == FILE:
             raise Refused("请选择以前的报告（Word、WPS、PDF 或文本文件），或者改选其他起点。")
@@ -95,21 +95,21 @@ class NewReport(forms.Form):
             name=cleaned["name"],
             earlier=self.earlier,
             form=self.form,
-            brought=self.brought,
+            brought=self.uploaded,
         )
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def report(request: HttpRequest) -> HttpResponse:
-    office = county_of(request)
-    form = NewReport(request.POST or None, request.FILES or None, here=office)
+def list_reports(request: HttpRequest) -> HttpResponse:
+    office = get_county_context(request)
+    form = NewReportForm(request.POST or None, request.FILES or None, here=office)
     if request.method == "POST" and form.is_valid():
         start = form.start()
         created = start_report(start=start, by=office.author)
         messages.success(
             request, f"已起草《{created.name}》，数字为各乡镇合计；没有记录的乡镇列在左栏。"
         )
-        tell_of_the_past(request, start, form.past)
+        add_past_report_messages(request, start, form.past)
         return redirect("report-page", created.pk)
     context = {
         "here": office,

@@ -10,14 +10,14 @@ from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, Sh
 from daibiao.places.models import County
 from daibiao.rollup.table import CountyTable
 from daibiao.web.subjects import subject_of
-from daibiao.web.wording import chinese_day
+from daibiao.web.wording import format_chinese_day
 
 NOT_REPORTED = "未报"
 
 
-def sheet_of(county: County, period: Period, table: CountyTable) -> SheetTable:
+def build_sheet(county: County, period: Period, table: CountyTable) -> SheetTable:
     """Build the sheet, townships in official order; unreported values read 未报, never 0."""
-    days = f"{chinese_day(period.first)}—{chinese_day(period.last)}"
+    days = f"{format_chinese_day(period.first)}—{format_chinese_day(period.last)}"
     return SheetTable(
         tab="各乡镇数字",
         title=f"{county}{period.last.year}年各乡镇人大工作数字",
@@ -27,11 +27,11 @@ def sheet_of(county: County, period: Period, table: CountyTable) -> SheetTable:
             SheetColumn(heading="名称", width=24),
             SheetColumn(heading="单位", width=6),
             *(
-                SheetColumn(heading=str(town), look=CellFormat.NUMBER, width=9)
+                SheetColumn(heading=str(town), cell_format=CellFormat.NUMBER, width=9)
                 for town, _ in table.rows
             ),
-            SheetColumn(heading="全县", look=CellFormat.NUMBER, width=10),
-            SheetColumn(heading="已报乡镇", look=CellFormat.NUMBER, width=8),
+            SheetColumn(heading="全县", cell_format=CellFormat.NUMBER, width=10),
+            SheetColumn(heading="已报乡镇", cell_format=CellFormat.NUMBER, width=8),
             SheetColumn(heading="怎么数", width=48),
         ),
         rows=_lines(table),

@@ -14,14 +14,14 @@ from daibiao.figures.figure import Kind
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets.table import write
-from daibiao.rollup.behind import behind
+from daibiao.rollup.behind import find_backlogs
 from daibiao.rollup.escalated import held_by, with_status
-from daibiao.rollup.reported import Reported, reported
-from daibiao.rollup.table import table_of
-from daibiao.web.county.access import CountyOffice, county_of
-from daibiao.web.county.groups import GROUPS, NUMBERS, group_of
-from daibiao.web.county.sheet import sheet_of
-from daibiao.web.subjects import KIND_WORDS, subject_of
+from daibiao.rollup.reported import SubmittedFigures, load_submitted_figures
+from daibiao.rollup.table import build_county_table
+from daibiao.web.county.access import CountyContext, get_county_context
+from daibiao.web.county.groups import GROUPS, NUMBERS, find_group
+from daibiao.web.county.sheet import build_sheet
+from daibiao.web.subjects import KIND_LABELS, subject_of
 
 MAX_TABLE_COLUMNS = 12  # as many figures as fit a desktop window or an A4 sheet
 MONTHS_PER_YEAR = 12
@@ -30,10 +30,12 @@ WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 
 @require_safe
-def towns(request: HttpRequest) -> HttpResponse:
-    office = county_of(request)
-    group = group_of(request.GET.get("of", ""))
-    table = table_of(office.townships, office.period, group.figures, _offline_reports(office))
+def compare_towns(request: HttpRequest) -> HttpResponse:
+    office = get_county_context(request)
+    group = find_group(request.GET.get("of", ""))
+    table = build_county_table(
+        office.townships, office.period, group.figures, _offline_reports(office)
+    )
     context = {
         "here": office,
         "held": with_status(held_by(office.county)[:MAX_HELD]),
@@ -47,32 +49,34 @@ def towns(request: HttpRequest) -> HttpResponse:
 
 
 @require_safe
-def export(request: HttpRequest) -> FileResponse:
+def export_figures(request: HttpRequest) -> FileResponse:
     """Download all numeric figures, whichever group is on screen."""
-    office = county_of(request)
-    table = table_of(office.townships, office.period, NUMBERS, _offline_reports(office))
-    workbook = BytesIO(write(sheet_of(office.county, office.period, table)))
+    office = get_county_context(request)
+    table = build_county_table(office.townships, office.period, NUMBERS, _offline_reports(office))
+    workbook = BytesIO(write(build_sheet(office.county, office.period, table)))
     name = f"{office.county}{office.year}年各乡镇数字.xlsx"
     return FileResponse(workbook, as_attachment=True, filename=name, content_type=WORKBOOK)
 
 
 @require_safe
-def figure(request: HttpRequest, code: str) -> HttpResponse:
+def show_figure(request: HttpRequest, code: str) -> HttpResponse:
     """What one figure counts, and every township's value beside that of a year before."""
-    office, shown = county_of(request), BY_CODE.get(code)
+    office, shown = get_county_context(request), BY_CODE.get(code)
     if shown is None or shown.kind is Kind.NAME:
         raise Http404
     before = Period(
         *(months_after(day, -MONTHS_PER_YEAR) for day in (office.period.first, office.period.last))
     )
     now, last = (
-        table_of(office.townships, days, [shown], reported(office.county, days))
+        build_county_table(
+            office.townships, days, [shown], load_submitted_figures(office.county, days)
+        )
         for days in (office.period, before)
     )
     context = {
         "here": office,
         "figure": shown,
-        "kind": KIND_WORDS[shown.kind],
+        "kind": KIND_LABELS[shown.kind],
         "subject": subject_of(shown),
         "parts": [BY_CODE[part] for part in (shown.numerator, shown.denominator) if part],
         "rows": list(zip(now.column(code), last.column(code), strict=True)),
@@ -85,21 +89,21 @@ def figure(request: HttpRequest, code: str) -> HttpResponse:
 
 
 @require_safe
-def missing(request: HttpRequest) -> HttpResponse:
+def list_missing_data(request: HttpRequest) -> HttpResponse:
     """Show each township's overdue items and empty registers."""
-    office = county_of(request)
-    rows, late = behind(office.townships, office.period, _offline_reports(office))
+    office = get_county_context(request)
+    rows, late = find_backlogs(office.townships, office.period, _offline_reports(office))
     heads = [(total, subject_of(total.figure)) for total in late]
     context = {"here": office, "rows": rows, "late": heads, "days": _period_query(office)}
     return render(request, "county/missing.html", context)
 
 
-def _offline_reports(office: CountyOffice) -> dict[int, Reported]:
+def _offline_reports(office: CountyContext) -> dict[int, SubmittedFigures]:
     """Return what offline townships reported for the period."""
-    return reported(office.county, office.period)
+    return load_submitted_figures(office.county, office.period)
 
 
-def _period_query(office: CountyOffice) -> str:
+def _period_query(office: CountyContext) -> str:
     """Return the query string that makes a township's page count the same period."""
     return urlencode(
         {"year": office.year, "from": office.period.first, "until": office.period.last}

@@ -18,8 +18,8 @@ from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import ReportYear, Township
 from daibiao.places.queries import report_years
 from daibiao.registers.author import Author
-from daibiao.web.entering import NoDesk, scope_in
-from daibiao.web.only_reading import only_reads
+from daibiao.web.entering import NoDesk, get_user_scope
+from daibiao.web.only_reading import mark_read_only
 
 NO_DESK = "您的账号没有乡镇工作台。需要的话请找系统管理员开通。"
 EMPTY_OFFICE = (
@@ -55,7 +55,7 @@ class Desk:
         return "desk/base.html"
 
     @property
-    def shelf(self) -> str:
+    def reports_url(self) -> str:
         """The address of the list of reports."""
         return reverse("report")
 
@@ -80,9 +80,9 @@ class Desk:
         last = same_days_last_year(self.period).last
         return Period(before.first, last) if before and before.first <= last else None
 
-    def takes(self, step: Step) -> bool:
+    def may_take_step(self, step: Step) -> bool:
         """Return whether the user may take this workflow step."""
-        return self.may_write and (self.decides or not step.decides)
+        return self.may_write and (self.decides or not step.presidium_only)
 
     @property
     def author(self) -> Author:
@@ -94,9 +94,9 @@ class Desk:
         return _period(year, self.years)
 
 
-def desk_of(request: HttpRequest) -> Desk:
+def get_desk(request: HttpRequest) -> Desk:
     """Raises NotLoggedIn or another PermissionDenied. `?town=` and `?year=` are remembered."""
-    user, scope = scope_in(request)
+    user, scope = get_user_scope(request)
     towns = _readable_towns(scope)
     if not towns or scope.identity is None:
         raise NoDesk(NO_DESK if Township.objects.exists() else EMPTY_OFFICE)
@@ -104,7 +104,7 @@ def desk_of(request: HttpRequest) -> Desk:
     years = report_years(town, timezone.localdate())
     year = _selected_year(request, years)
     if town.pk not in scope.writes:
-        only_reads(request)
+        mark_read_only(request)
     return Desk(
         user=user,
         scope=scope,
@@ -151,7 +151,7 @@ def _period(year: int, years: tuple[ReportYear, ...]) -> Period:
     return Period(date(year, 1, 1), date(year, 12, 31))
 
 
-def keeps_backups(desk: Desk) -> bool:
+def may_manage_backups(desk: Desk) -> bool:
     """Return whether the user may manage backups: an administrator, or the only town's clerk.
 
     A backup contains the whole database.
@@ -159,3 +159,7 @@ def keeps_backups(desk: Desk) -> bool:
     if desk.identity.role == Role.CLERK:
         return Township.objects.count() == 1
     return desk.identity.role == Role.SYSTEM
+
+
+# Names of earlier releases.
+desk_of = get_desk

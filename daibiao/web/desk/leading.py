@@ -7,17 +7,17 @@ from django.urls import NoReverseMatch, reverse
 from daibiao.registers.due import ActionPage, Due
 
 
-def address_of(due: Due) -> str:
+def due_item_url(due: Due) -> str:
     """Return the URL that resolves a due item: its step, or its form at the empty field."""
     row = "" if due.row is None else str(due.row)
     if not due.has_book:
         return reverse(due.address_of.value, args=[due.project] if due.project else None)
     if due.step:
         return reverse("row-step", args=[due.register, row, due.step])
-    return address(due.address_of, due.register, row) + (f"?at={due.blank}" if due.blank else "")
+    return row_url(due.address_of, due.register, row) + (f"?at={due.blank}" if due.blank else "")
 
 
-def address(act: ActionPage, register: str, row: str) -> str:
+def row_url(act: ActionPage, register: str, row: str) -> str:
     """Return the action's URL, falling back to the register's list."""
     try:
         return reverse(act.value, args=[register, row] if row else [register])

@@ -11,16 +11,16 @@ from django.urls import NoReverseMatch, reverse
 
 from daibiao.places.models import Township
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.first_day.steps import progress_of
+from daibiao.web.desk.first_day.steps import get_progress
 
-A_WHILE = 60  # seconds
+CACHE_SECONDS = 60  # seconds
 
 
 @dataclass(frozen=True)
 class MenuPart:
     """One page of the menu; `view` is its URL name and arguments."""
 
-    words: str
+    label: str
     view: tuple[str, ...]
     only_for: str = ""
 
@@ -43,14 +43,14 @@ def _address(view: tuple[str, ...]) -> str:
 class MenuSection:
     """`around` lists the URL prefixes of pages that belong here but have no menu line."""
 
-    words: str
+    label: str
     icon: str
     parts: tuple[MenuPart, ...]
     around: tuple[str, ...] = ()
 
 
-def part(words: str, *view: str, only_for: str = "") -> MenuPart:
-    return MenuPart(words, view, only_for)
+def part(label: str, *view: str, only_for: str = "") -> MenuPart:
+    return MenuPart(label, view, only_for)
 
 
 def _register_prefixes(*slugs: str) -> tuple[str, ...]:
@@ -152,30 +152,30 @@ MENU = (
 
 
 @dataclass(frozen=True)
-class MenuEntry:
+class MenuLink:
     """A part as it is shown; `current` is what `aria-current` says of it."""
 
-    words: str
+    label: str
     address: str
     current: str
 
 
 @dataclass(frozen=True)
-class Opened:
-    words: str
+class OpenMenuSection:
+    label: str
     icon: str
-    lines: tuple[MenuEntry, ...]
+    lines: tuple[MenuLink, ...]
     is_here: bool
 
 
-def menu_of(desk: Desk, request: HttpRequest) -> tuple[Opened, ...]:
+def build_menu(desk: Desk, request: HttpRequest) -> tuple[OpenMenuSection, ...]:
     """Return the user's menu, with the current page's section open."""
     groups = _audiences_of(desk)
     shown = [(entry, [part for part in entry.parts if part.only_for in groups]) for entry in MENU]
     current_prefix = _longest_prefix(request.path)
     return tuple(
-        Opened(
-            entry.words,
+        OpenMenuSection(
+            entry.label,
             entry.icon,
             tuple(_line(part, current_prefix, request.path) for part in parts if part.address),
             is_here=any(current_prefix == start for start in _url_prefixes(entry)),
@@ -198,10 +198,10 @@ def _longest_prefix(path: str) -> str:
     return max(matching, key=len, default="")
 
 
-def _line(menu_part: MenuPart, current_prefix: str, path: str) -> MenuEntry:
+def _line(menu_part: MenuPart, current_prefix: str, path: str) -> MenuLink:
     inside = menu_part.address == current_prefix
     current = "page" if menu_part.address == path else "true" if inside else ""
-    return MenuEntry(menu_part.words, menu_part.address, current)
+    return MenuLink(menu_part.label, menu_part.address, current)
 
 
 def _audiences_of(desk: Desk) -> set[str]:
@@ -213,5 +213,5 @@ def _audiences_of(desk: Desk) -> set[str]:
 def _is_set_up(town: Township) -> bool:
     """Return whether onboarding is finished; cached briefly, as every page needs it."""
     return bool(
-        cache.get_or_set(f"set-up:{town.pk}", lambda: progress_of(town).is_finished, A_WHILE)
+        cache.get_or_set(f"set-up:{town.pk}", lambda: get_progress(town).is_finished, CACHE_SECONDS)
     )

@@ -8,7 +8,7 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from daibiao.entries.known import Known, Unknown
+from daibiao.entries.known import TownLookups, UnknownName
 from daibiao.people.models import HandlingUnit
 from daibiao.people.queries import members_on
 
@@ -18,7 +18,7 @@ UNITS_DATALIST = "known-units"
 class UnitField(forms.CharField):
     """One unit by its name; a new name is a new unit."""
 
-    def __init__(self, *, known: Known, **kwargs: Any) -> None:
+    def __init__(self, *, known: TownLookups, **kwargs: Any) -> None:
         kwargs.setdefault(
             "widget", forms.TextInput(attrs={"list": UNITS_DATALIST, "autocomplete": "off"})
         )
@@ -39,10 +39,10 @@ class UnitsField(UnitField):
         return [_unit(self.known, name.strip()) for name in names if name.strip()]
 
 
-def _unit(known: Known, name: str) -> HandlingUnit:
+def _unit(known: TownLookups, name: str) -> HandlingUnit:
     try:
         return known.unit(name)
-    except Unknown as error:
+    except UnknownName as error:
         near = f"：{'、'.join(error.near)}" if error.near else ""
         raise ValidationError(f"{error.message}{near}。") from error
 
@@ -50,7 +50,7 @@ def _unit(known: Known, name: str) -> HandlingUnit:
 class PersonsField(forms.MultipleChoiceField):
     """Deputies of the town's own congress, ticked."""
 
-    def __init__(self, *, known: Known, on: date, but: int | None, **kwargs: Any) -> None:
+    def __init__(self, *, known: TownLookups, on: date, but: int | None, **kwargs: Any) -> None:
         members = members_on(on, known.township).select_related("village")
         self.persons = {str(person.pk): person for person in members if person.pk != but}
         choices = [(key, known.called(person)) for key, person in self.persons.items()]

@@ -8,7 +8,7 @@ from typing import Any
 
 from django import forms
 
-from daibiao.entries.known import Known
+from daibiao.entries.known import TownLookups
 from daibiao.lib.typed_dates import Timing
 from daibiao.matters import assignments, drafts
 from daibiao.matters.kinds.handlings import Wish
@@ -26,8 +26,8 @@ DECIDED = "主席团决定的日期"
 class StepContext:
     """The context of a step; `unit` is the acting unit, or None if the office acts."""
 
-    paper: Suggestion
-    known: Known
+    suggestion: Suggestion
+    known: TownLookups
     today: date
     unit: HandlingUnit | None = None
     like: str = ""
@@ -41,7 +41,7 @@ class StepForm(forms.Form):
         self.here = here
         if "on" in self.fields:
             self.fields["on"].initial = here.today
-        set_start(self.fields.values(), here.paper.received_on)
+        set_start(self.fields.values(), here.suggestion.received_on)
 
     def act(self, by: Author) -> object:
         raise NotImplementedError
@@ -57,14 +57,14 @@ class CosignForm(StepForm):
 
     def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
         super().__init__(*args, here=here, **kwargs)
-        self.fields["until"].initial = here.paper.cosign_until
+        self.fields["until"].initial = here.suggestion.cosign_until
         self.fields["persons"] = PersonsField(
             known=here.known,
             on=here.today,
-            but=here.paper.lead_id,
+            but=here.suggestion.lead_id,
             label="附议的代表",
             required=False,
-            initial=[str(person.pk) for person in here.paper.cosponsors.all()],
+            initial=[str(person.pk) for person in here.suggestion.cosponsors.all()],
             help_text="看过全文、愿意附议的在任代表。去掉勾就是撤回附议。",
         )
         self.order_fields(["persons"])
@@ -72,7 +72,7 @@ class CosignForm(StepForm):
     def act(self, by: Author) -> object:
         cleaned, here = self.cleaned_data, self.here
         return drafts.cosign(
-            paper=here.paper,
+            paper=here.suggestion,
             persons=cleaned["persons"],
             until=cleaned["until"],
             on=here.today,
@@ -85,7 +85,7 @@ class SubmitForm(StepForm):
     signed = forms.BooleanField(label="代表本人看过（听过）全文，并签了名")
 
     def act(self, by: Author) -> object:
-        return drafts.submit(paper=self.here.paper, on=self.cleaned_data["on"], by=by)
+        return drafts.submit(paper=self.here.suggestion, on=self.cleaned_data["on"], by=by)
 
 
 class AssignmentForm(StepForm):
@@ -93,7 +93,7 @@ class AssignmentForm(StepForm):
 
     def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
         super().__init__(*args, here=here, **kwargs)
-        paper = here.paper
+        paper = here.suggestion
         self.fields["lead"] = UnitField(
             known=here.known, label="主办单位", initial=str(paper.lead_unit or "")
         )
@@ -123,7 +123,7 @@ class HandOverForm(AssignmentForm):
     def act(self, by: Author) -> object:
         cleaned = self.cleaned_data
         return assignments.assign_units(
-            paper=self.here.paper,
+            paper=self.here.suggestion,
             hands=self.hands(),
             on=cleaned["on"],
             is_difficult=cleaned["term"] == "difficult",
@@ -136,7 +136,7 @@ class ReassignForm(AssignmentForm):
 
     def act(self, by: Author) -> object:
         on = self.cleaned_data["on"]
-        return assignments.reassign(paper=self.here.paper, hands=self.hands(), on=on, by=by)
+        return assignments.reassign(paper=self.here.suggestion, hands=self.hands(), on=on, by=by)
 
 
 class ExtendForm(StepForm):
@@ -145,13 +145,13 @@ class ExtendForm(StepForm):
 
     def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
         super().__init__(*args, here=here, **kwargs)
-        pending = open_requests(here.paper).filter(wish=Wish.LONGER).last()
+        pending = open_requests(here.suggestion).filter(wish=Wish.LONGER).last()
         self.fields["until"].initial = pending.until if pending else None
 
     def act(self, by: Author) -> object:
         cleaned = self.cleaned_data
         return assignments.extend(
-            paper=self.here.paper, until=cleaned["until"], on=cleaned["on"], by=by
+            paper=self.here.suggestion, until=cleaned["until"], on=cleaned["on"], by=by
         )
 
 
@@ -164,5 +164,5 @@ class RefuseForm(StepForm):
     def act(self, by: Author) -> object:
         cleaned = self.cleaned_data
         return assignments.refuse(
-            paper=self.here.paper, words=cleaned["words"], on=cleaned["on"], by=by
+            paper=self.here.suggestion, explanation=cleaned["words"], on=cleaned["on"], by=by
         )

@@ -18,14 +18,14 @@ from daibiao.matters.selectors import assisting_units
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.places.limits import limits_of
 from daibiao.registers.due import Limits
-from daibiao.web.wording import chinese_day
+from daibiao.web.wording import format_chinese_day
 
 Write = Callable[[Suggestion, date, Limits], Paper]
 
 
-def letter_of(paper: Suggestion, kind: str, today: date) -> FileResponse:
+def build_letter(paper: Suggestion, kind: str, today: date) -> FileResponse:
     """Return the Word file, with placeholders for what is not recorded. Raises Http404."""
-    if kind not in dict(letters_of(paper)):
+    if kind not in dict(required_letters(paper)):
         raise Http404
     name, make = LETTERS[kind]
     content = write(make(paper, today, limits_of(paper.township, today)))
@@ -35,7 +35,7 @@ def letter_of(paper: Suggestion, kind: str, today: date) -> FileResponse:
     )
 
 
-def letters_of(paper: Suggestion) -> Iterator[tuple[str, str]]:
+def required_letters(paper: Suggestion) -> Iterator[tuple[str, str]]:
     """Yield (code, name) of each letter needed in the suggestion's current state."""
     for kind in (*LETTERS_BY_STATE.get(state_of_suggestion(paper), ()), "text"):
         yield kind, LETTERS[kind][0]
@@ -53,8 +53,8 @@ def _citation(paper: Suggestion) -> str:
     return f"{who}提出的《{paper.title}》（{_number(paper)}）"
 
 
-def _body(*words: str | Run) -> Block:
-    return Block(Kind.BODY, tuple(w if isinstance(w, Run) else Run(w) for w in words))
+def _body(*parts: str | Run) -> Block:
+    return Block(Kind.BODY, tuple(w if isinstance(w, Run) else Run(w) for w in parts))
 
 
 def _placeholder(label: str) -> Run:
@@ -67,7 +67,7 @@ def _presidium_letter(paper: Suggestion, title: str, blocks: tuple[Block, ...], 
         addressee=_unit(paper),
         blocks=blocks,
         issuer=line(f"{paper.township}人民代表大会主席团"),
-        issued_on=line(chinese_day(on)),
+        issued_on=line(format_chinese_day(on)),
     )
 
 
@@ -89,7 +89,7 @@ def _hand_over(paper: Suggestion, today: date, limits: Limits) -> Paper:
             _body(f"{_citation(paper)}，经镇人大主席团研究，交由你单位办理{more}。"),
             _body(
                 f"请确定专人负责，办理中同代表当面沟通、听取意见，"
-                f"于{chinese_day(ends)}前书面答复代表，并将答复抄送镇人大主席团（{law}）。"
+                f"于{format_chinese_day(ends)}前书面答复代表，并将答复抄送镇人大主席团（{law}）。"
             ),
             _body("联系人：", _placeholder("姓名、电话")),
         ),
@@ -110,8 +110,8 @@ def _urge(paper: Suggestion, today: date, limits: Limits) -> Paper:
         "关于催办代表建议的函",
         (
             _body(
-                f"{_citation(paper)}，已于{chinese_day(handed)}交你单位办理，"
-                f"应于{chinese_day(ends)}前答复代表（{law}）。截至今日{time_status}，尚未收到答复。"
+                f"{_citation(paper)}，已于{format_chinese_day(handed)}交你单位办理，"
+                f"应于{format_chinese_day(ends)}前答复代表（{law}）。截至今日{time_status}，尚未收到答复。"
             ),
             _body("请抓紧办理，尽快书面答复代表；暂时不能办结的，请说明办理进展和预计办结时间。"),
         ),
@@ -147,7 +147,7 @@ def _reply(paper: Suggestion, today: date, limits: Limits) -> Paper:
             _body(f"抄送：{_copies(paper)}"),
         ),
         issuer=line(str(paper.lead_unit)) if paper.lead_unit else (_placeholder("承办单位"),),
-        issued_on=line(chinese_day(replied or today)),
+        issued_on=line(format_chinese_day(replied or today)),
         is_sealed=True,
     )
 
@@ -162,7 +162,9 @@ def _results(paper: Suggestion) -> Iterator[Block]:
     if paper.result_class:
         yield _body(f"办理结果：{ResultClass(paper.result_class).label}。")
     for commitment in paper.commitments.filter(done_on=None):
-        yield _body(f"承诺事项：{commitment.content}，{chinese_day(commitment.due_on)}前办成。")
+        yield _body(
+            f"承诺事项：{commitment.content}，{format_chinese_day(commitment.due_on)}前办成。"
+        )
 
 
 def _feedback(paper: Suggestion, today: date, limits: Limits) -> Paper:
@@ -180,14 +182,14 @@ def _feedback(paper: Suggestion, today: date, limits: Limits) -> Paper:
             _body("代表签名：", _placeholder("签名、日期")),
         ),
         issuer=line(f"{paper.township}人民代表大会主席团"),
-        issued_on=line(chinese_day(today)),
+        issued_on=line(format_chinese_day(today)),
     )
 
 
 def _rework_notice(paper: Suggestion, today: date, limits: Limits) -> Paper:
     last = paper.last_round()
     why = last.why if last else ""
-    due = chinese_day(last.due_on) if last else ""
+    due = format_chinese_day(last.due_on) if last else ""
     return _presidium_letter(
         paper,
         "关于重新办理代表建议的通知",
@@ -212,7 +214,7 @@ def _text(paper: Suggestion, today: date, limits: Limits) -> Paper:
             *([_body(f"附议代表：{others}")] if others else []),
         ),
         issuer=line(f"领衔代表：{paper.lead or ''}"),
-        issued_on=line(chinese_day(paper.received_on or today)),
+        issued_on=line(format_chinese_day(paper.received_on or today)),
     )
 
 

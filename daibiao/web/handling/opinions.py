@@ -8,7 +8,7 @@ from typing import Any
 
 from django import forms
 
-from daibiao.entries.known import Known
+from daibiao.entries.known import TownLookups
 from daibiao.lib.typed_dates import Timing
 from daibiao.matters import opinion_requests
 from daibiao.matters.assignments import RequestDetails
@@ -25,11 +25,11 @@ LINES = forms.Textarea(attrs={"rows": 3})
 
 
 @dataclass(frozen=True, kw_only=True)
-class HeldOpinion:
+class OpinionStepContext:
     """The context of a step; `unit` is the acting unit, or None if the office records it."""
 
     opinion: Opinion
-    known: Known
+    known: TownLookups
     today: date
     unit: HandlingUnit | None = None
 
@@ -37,7 +37,7 @@ class HeldOpinion:
 class OpinionForm(forms.Form):
     """A workflow step. `act` performs it, raising ValidationError keyed by field name."""
 
-    def __init__(self, *args: Any, here: HeldOpinion, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, here: OpinionStepContext, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.here = here
         self.fields["on"].initial = here.today
@@ -69,7 +69,7 @@ class ReturnForm(OpinionForm):
         )
 
 
-class LongerForm(ReturnForm):
+class ExtensionRequestForm(ReturnForm):
     reason = forms.CharField(label="延期理由", max_length=500, widget=LINES)
     until = DayField(
         label="延期至", timing=Timing.FUTURE, help_text="主席团同意以前，原来的期限不变"
@@ -81,7 +81,7 @@ class ExtendForm(OpinionForm):
     until = DayField(label="延期至", timing=Timing.FUTURE)
     on = DayField(label=DECIDED)
 
-    def __init__(self, *args: Any, here: HeldOpinion, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, here: OpinionStepContext, **kwargs: Any) -> None:
         super().__init__(*args, here=here, **kwargs)
         pending = open_opinion_requests(here.opinion).filter(wish=Wish.LONGER).last()
         self.fields["until"].initial = pending.until if pending else None
@@ -96,7 +96,7 @@ class ExtendForm(OpinionForm):
 class ReassignForm(OpinionForm):
     on = DayField(label=DECIDED, help_text="办理期限不变，仍从第一次交办算起")
 
-    def __init__(self, *args: Any, here: HeldOpinion, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, here: OpinionStepContext, **kwargs: Any) -> None:
         super().__init__(*args, here=here, **kwargs)
         self.fields["unit"] = UnitField(known=here.known, label="办理单位")
         self.order_fields(["unit"])
@@ -115,13 +115,13 @@ class RefuseForm(OpinionForm):
     def act(self, by: Author) -> object:
         cleaned = self.cleaned_data
         return opinion_requests.refuse(
-            opinion=self.here.opinion, words=cleaned["words"], on=cleaned["on"], by=by
+            opinion=self.here.opinion, explanation=cleaned["words"], on=cleaned["on"], by=by
         )
 
 
 FORMS: dict[str, type[OpinionForm]] = {
     "ask-return": ReturnForm,
-    "ask-longer": LongerForm,
+    "ask-longer": ExtensionRequestForm,
     "extend": ExtendForm,
     "reassign": ReassignForm,
     "refuse": RefuseForm,

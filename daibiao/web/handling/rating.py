@@ -35,10 +35,10 @@ class RateForm(StepForm):
         rating = replies.ReplyRating(
             result=cleaned["result"], attitude=cleaned["attitude"], reason=cleaned["reason"]
         )
-        return replies.rate_reply(paper=self.here.paper, marks=rating, on=cleaned["on"], by=by)
+        return replies.rate_reply(paper=self.here.suggestion, marks=rating, on=cleaned["on"], by=by)
 
 
-class AgainForm(StepForm):
+class ReworkForm(StepForm):
     on = DayField(label=DECIDED, help_text="重新办理的期限从这一天算起")
     due = DayField(
         label="应再次答复时间",
@@ -49,6 +49,6 @@ class AgainForm(StepForm):
 
     def act(self, by: Author) -> Any:
         cleaned = self.cleaned_data
-        return replies.handle_again(
-            paper=self.here.paper, on=cleaned["on"], due=cleaned["due"], by=by
+        return replies.open_next_round(
+            paper=self.here.suggestion, on=cleaned["on"], due=cleaned["due"], by=by
         )

@@ -11,7 +11,7 @@ from daibiao.registers.author import Author
 from daibiao.web.handling import forms, rating, units
 from daibiao.web.handling.forms import StepContext, StepForm
 from daibiao.web.handling.opinions import OpinionForm
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.kept import posted_or_saved
 
 FORMS: Mapping[str, type[StepForm]] = {
     "cosign": forms.CosignForm,
@@ -22,20 +22,20 @@ FORMS: Mapping[str, type[StepForm]] = {
     "refuse": forms.RefuseForm,
     "accept": units.AcceptForm,
     "ask-return": units.ReturnForm,
-    "ask-longer": units.LongerForm,
+    "ask-longer": units.ExtensionRequestForm,
     "consult": units.ConsultForm,
     "assist": units.AssistForm,
     "reply": units.ReplyForm,
     "rate": rating.RateForm,
-    "again": rating.AgainForm,
+    "again": rating.ReworkForm,
 }
 
 
-def form_for(request: HttpRequest, verb: str, here: StepContext) -> StepForm:
-    return FORMS[verb](sent_or_typed(request), here=here)
+def build_step_form(request: HttpRequest, verb: str, here: StepContext) -> StepForm:
+    return FORMS[verb](posted_or_saved(request), here=here)
 
 
-def is_taken(request: HttpRequest, form: StepForm | OpinionForm, by: Author) -> bool:
+def try_step(request: HttpRequest, form: StepForm | OpinionForm, by: Author) -> bool:
     """Run a posted step; return False if it is not posted or has errors, left on the form.
 
     Raises StepGone, NotAllowed.

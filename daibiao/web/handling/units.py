@@ -34,7 +34,11 @@ class AcceptForm(StepForm):
     def act(self, by: Author) -> object:
         here, cleaned = self.here, self.cleaned_data
         return assignments.accept(
-            paper=here.paper, unit=here.unit, on=cleaned["on"], handler=cleaned["handler"], by=by
+            paper=here.suggestion,
+            unit=here.unit,
+            on=cleaned["on"],
+            handler=cleaned["handler"],
+            by=by,
         )
 
 
@@ -53,11 +57,11 @@ class ReturnForm(StepForm):
             reason=cleaned["reason"], on=cleaned["on"], until=cleaned.get("until")
         )
         return assignments.submit_unit_request(
-            paper=here.paper, unit=here.unit, asked=details, by=by
+            paper=here.suggestion, unit=here.unit, asked=details, by=by
         )
 
 
-class LongerForm(ReturnForm):
+class ExtensionRequestForm(ReturnForm):
     reason = forms.CharField(label="延期理由", max_length=500, widget=LINES)
     until = DayField(label="延期至", timing=Timing.FUTURE, help_text="最晚到交办后六个月")
 
@@ -71,7 +75,7 @@ class ConsultForm(StepForm):
     def act(self, by: Author) -> object:
         here, on = self.here, self.cleaned_data["on"]
         return replies.consult(
-            paper=here.paper, unit=here.unit, on=on, notes=self.cleaned_data["notes"], by=by
+            paper=here.suggestion, unit=here.unit, on=on, notes=self.cleaned_data["notes"], by=by
         )
 
 
@@ -83,7 +87,7 @@ class AssistForm(StepForm):
     def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
         super().__init__(*args, here=here, **kwargs)
         if here.unit is None:
-            self.units = {str(unit.pk): unit for unit in assisting_units(here.paper)}
+            self.units = {str(unit.pk): unit for unit in assisting_units(here.suggestion)}
             choices = [(key, unit.name) for key, unit in self.units.items()]
             self.fields["unit"] = forms.ChoiceField(label="协办单位", choices=choices)
             self.order_fields(["unit"])
@@ -91,7 +95,7 @@ class AssistForm(StepForm):
     def act(self, by: Author) -> object:
         here, cleaned = self.here, self.cleaned_data
         return replies.record_assisting_reply(
-            paper=here.paper,
+            paper=here.suggestion,
             unit=here.unit or self.units[cleaned["unit"]],
             on=cleaned["on"],
             words=cleaned["words"],
@@ -125,7 +129,7 @@ class ReplyForm(StepForm):
 
     def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
         super().__init__(*args, here=here, **kwargs)
-        current_round = here.paper.last_round() or here.paper
+        current_round = here.suggestion.last_round() or here.suggestion
         self.fields["met_on"].initial = current_round.consulted_on
         if here.like in PATTERNS:
             self.fields["words"].initial = PATTERNS[here.like]
@@ -158,7 +162,7 @@ class ReplyForm(StepForm):
             on=cleaned["on"],
             met_on=cleaned["met_on"],
             result_class=cleaned["result_class"],
-            words=cleaned["words"],
+            text=cleaned["words"],
             signer=cleaned["signer"],
             contact=cleaned["contact"],
             promise=promise,
@@ -166,4 +170,4 @@ class ReplyForm(StepForm):
             obstacle=cleaned["obstacle"],
         )
         here = self.here
-        return replies.record_reply(paper=here.paper, unit=here.unit, reply=letter, by=by)
+        return replies.record_reply(paper=here.suggestion, unit=here.unit, reply=letter, by=by)

@@ -10,18 +10,18 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest
 from django.utils import timezone
 
-from daibiao.matters.status import Terms
+from daibiao.matters.status import DeadlineContext
 from daibiao.people.models import Person, Role, User
 from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
-from daibiao.web.entering import NoDesk, scope_in
+from daibiao.web.entering import NoDesk, get_user_scope
 
 NO_SEAT = "这里是代表本人用的，您现在的身份不是代表。"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Seat:
+class DeputyContext:
     """`person` is the deputy who is logged in."""
 
     user: User
@@ -31,8 +31,8 @@ class Seat:
     today: date
 
     @cached_property
-    def terms(self) -> Terms:
-        return Terms.load(self.town, self.today)
+    def terms(self) -> DeadlineContext:
+        return DeadlineContext.load(self.town, self.today)
 
     @property
     def author(self) -> Author:
@@ -40,12 +40,12 @@ class Seat:
         return replace(author_in(self.user, self.scope), townships=frozenset({self.town.pk}))
 
 
-def seat_of(request: HttpRequest) -> Seat:
+def get_deputy_context(request: HttpRequest) -> DeputyContext:
     """Raises NotLoggedIn or another PermissionDenied."""
-    user, scope = scope_in(request)
+    user, scope = get_user_scope(request)
     identity = scope.identity
     if identity is None or identity.role != Role.DEPUTY or identity.person is None:
         raise (PermissionDenied if scope.reads else NoDesk)(NO_SEAT)
     town = identity.person.township
     today = timezone.localdate()
-    return Seat(user=user, scope=scope, person=identity.person, town=town, today=today)
+    return DeputyContext(user=user, scope=scope, person=identity.person, town=town, today=today)

@@ -17,8 +17,8 @@ from daibiao.registers.actions import save
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.web.days import DayField
-from daibiao.web.kept import sent_or_typed
-from daibiao.web.phone.access import seat_of
+from daibiao.web.kept import posted_or_saved
+from daibiao.web.phone.access import get_deputy_context
 
 # The date comes first.
 FIELDS = {
@@ -29,8 +29,8 @@ FIELDS = {
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def entry(request: HttpRequest, pk: int) -> HttpResponse:
-    seat = seat_of(request)
+def correct_entry(request: HttpRequest, pk: int) -> HttpResponse:
+    seat = get_deputy_context(request)
     row = own_entries(seat.person, seat.today.year).get(pk)
     if row is None:
         raise Http404
@@ -44,7 +44,7 @@ def entry(request: HttpRequest, pk: int) -> HttpResponse:
         messages.success(request, "已撤回，不再计入统计。")
         return redirect("my-facts")
     fields = FIELDS[type(row)]
-    form = forms.modelform_factory(type(row), fields=fields)(sent_or_typed(request), instance=row)
+    form = forms.modelform_factory(type(row), fields=fields)(posted_or_saved(request), instance=row)
     form.fields[fields[0]] = DayField(label="日期")
     if request.method == "POST" and form.is_valid():
         try:

@@ -10,17 +10,17 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.dossier.models import Acknowledgement
-from daibiao.entries.roll_call import NoLeaveNow, ask_leave
+from daibiao.entries.roll_call import LeaveNotPossible, request_leave
 from daibiao.entries.upcoming import upcoming_for
 from daibiao.events.actions import Mark
 from daibiao.events.models import Event, Presence
 from daibiao.matters.selectors import opinions_of_deputy, suggestions_for_deputy
 from daibiao.messages.queries import unread
-from daibiao.web.phone.access import Seat, seat_of
-from daibiao.web.phone.me import counts_of, year_of
-from daibiao.web.phone.papers import asked_of, line_of
+from daibiao.web.phone.access import DeputyContext, get_deputy_context
+from daibiao.web.phone.me import year_counts, year_period
+from daibiao.web.phone.papers import build_row, drafts_to_cosign
 from daibiao.web.phone.voting import open_polls
-from daibiao.web.phone.words import word_of
+from daibiao.web.phone.words import build_heard_opinion
 
 MAX_RECENT = 3
 # Button code: (presence, reason)
@@ -37,15 +37,15 @@ MAX_HEARD = 10
 
 
 @require_safe
-def home(request: HttpRequest) -> HttpResponse:
-    seat = seat_of(request)
+def show_home(request: HttpRequest) -> HttpResponse:
+    seat = get_deputy_context(request)
     upcoming = upcoming_for(seat.person, seat.today)
-    lines = [line_of(seat, paper) for paper in suggestions_for_deputy(seat.person, seat.today)]
-    to_cosign = asked_of(seat, lines)
+    lines = [build_row(seat, paper) for paper in suggestions_for_deputy(seat.person, seat.today)]
+    to_cosign = drafts_to_cosign(seat, lines)
     own = [line for line in lines if line not in to_cosign]  # led, or signed with its first deputy
     opinions = list(opinions_of_deputy(seat.person))
-    words = [word_of(seat, opinion) for opinion in opinions]
-    letters = [word for word in words if word.is_mine]
+    heard_opinions = [build_heard_opinion(seat, opinion) for opinion in opinions]
+    letters = [word for word in heard_opinions if word.is_mine]
     waiting = [line for line in own if line.verb]
     notices = (
         Acknowledgement.objects.filter(deputy=seat.person, response="")
@@ -56,9 +56,9 @@ def home(request: HttpRequest) -> HttpResponse:
         "seat": seat,
         "polls": open_polls(seat),
         "next": next(iter(upcoming), None),
-        "day": _day_in_words(seat, upcoming[0].event) if upcoming else "",
+        "day": _format_day(seat, upcoming[0].event) if upcoming else "",
         "later": upcoming[1:MAX_UPCOMING],
-        "reasons": [(code, words) for code, (_, words) in REASONS.items()],
+        "reasons": [(code, heard_opinions) for code, (_, heard_opinions) in REASONS.items()],
         "papers": sorted(
             (line for line in own if not line.verb), key=lambda line: not line.status.is_late
         )[:MAX_RECENT],
@@ -70,15 +70,15 @@ def home(request: HttpRequest) -> HttpResponse:
         "unread": unread(seat.user),
         "heard": [
             word
-            for at, word in enumerate(words)
+            for at, word in enumerate(heard_opinions)
             if not word.is_mine and (at < MAX_RECENT or word.status.is_late)
         ][:MAX_HEARD],
-        "counts": counts_of(seat, year_of(seat), opinions),
+        "counts": year_counts(seat, year_period(seat), opinions),
     }
     return render(request, "phone/home.html", context)
 
 
-def _day_in_words(seat: Seat, event: Event) -> str:
+def _format_day(seat: DeputyContext, event: Event) -> str:
     """今天, 明天, 后天, else how many days are left."""
     days = (event.held_on - seat.today).days if event.held_on else 0
     near = {0: "今天要去", 1: "明天要去", 2: "后天要去"}
@@ -86,19 +86,21 @@ def _day_in_words(seat: Seat, event: Event) -> str:
 
 
 @require_POST
-def leave(request: HttpRequest, event: int) -> HttpResponse:
+def submit_leave_request(request: HttpRequest, event: int) -> HttpResponse:
     """Request leave with the tapped reason; an empty reason cancels the request."""
-    seat = seat_of(request)
-    happening = get_object_or_404(Event, pk=event, township=seat.town)
+    seat = get_deputy_context(request)
+    event_row = get_object_or_404(Event, pk=event, township=seat.town)
     presence, why = REASONS.get(request.POST.get("why", ""), (None, ""))
     mark = Mark(presence=presence, reason=why) if presence else None
     try:
-        ask_leave(event=happening, person=seat.person, leave=mark, on=seat.today, by=seat.author)
-    except NoLeaveNow as refused:
+        request_leave(
+            event=event_row, person=seat.person, leave=mark, on=seat.today, by=seat.author
+        )
+    except LeaveNotPossible as refused:
         messages.error(request, str(refused))
     else:
         messages.success(
             request,
-            (LEAVE_REQUESTED if mark else LEAVE_CANCELLED).format(event=happening.title, why=why),
+            (LEAVE_REQUESTED if mark else LEAVE_CANCELLED).format(event=event_row.title, why=why),
         )
     return redirect("my-home")

@@ -11,15 +11,15 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.files.actions import Brought
-from daibiao.jottings.actions import Noted, take_down
+from daibiao.files.actions import IncomingFile
+from daibiao.jottings.actions import JottingInput, save_jotting
 from daibiao.lib.refusal import Refused
-from daibiao.registers.rules import Doubtful, Question
-from daibiao.web.kept import sent_or_typed
-from daibiao.web.phone.access import seat_of
-from daibiao.web.phone.jotting_forms import ActivityForm, HeardForm, VisitForm, WrittenForm
+from daibiao.registers.rules import ConfirmationNeeded, Question
+from daibiao.web.kept import posted_or_saved
+from daibiao.web.phone.access import get_deputy_context
+from daibiao.web.phone.jotting_forms import ActivityForm, EntryForm, OpinionEntryForm, VisitForm
 
-MOST_PHOTOS = 3
+MAX_PHOTOS = 3
 HTTP_UNPROCESSABLE = 422
 HTTP_BAD_REQUEST = 400
 INCOMPLETE_UPLOAD = "没有收全，请再送一次。"
@@ -27,33 +27,33 @@ OTHER_DEPUTY = "这一条是另一位代表在这部手机上记的，要他登�
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def visit(request: HttpRequest) -> HttpResponse:
-    seat = seat_of(request)
-    return _page(request, VisitForm(seat, sent_or_typed(request)), "记一次走访")
+def record_visit(request: HttpRequest) -> HttpResponse:
+    seat = get_deputy_context(request)
+    return _page(request, VisitForm(seat, posted_or_saved(request)), "记一次走访")
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def activity(request: HttpRequest) -> HttpResponse:
+def record_activity(request: HttpRequest) -> HttpResponse:
     """Record an activity; it counts only after the clerk has reviewed it."""
-    seat = seat_of(request)
-    return _page(request, ActivityForm(seat, sent_or_typed(request)), "记一次活动")
+    seat = get_deputy_context(request)
+    return _page(request, ActivityForm(seat, posted_or_saved(request)), "记一次活动")
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def heard(request: HttpRequest) -> HttpResponse:
+def record_opinion(request: HttpRequest) -> HttpResponse:
     """Record an opinion in the office's register; the clerk routes it."""
-    seat = seat_of(request)
-    return _page(request, HeardForm(seat, sent_or_typed(request)), "记一条群众意见")
+    seat = get_deputy_context(request)
+    return _page(request, OpinionEntryForm(seat, posted_or_saved(request)), "记一条群众意见")
 
 
-def _page(request: HttpRequest, form: WrittenForm, title: str) -> HttpResponse:
+def _page(request: HttpRequest, form: EntryForm, title: str) -> HttpResponse:
     """Show or save the form; the phone's script gets JSON."""
     wrong, status = "", 200
     questions: tuple[Question, ...] = ()
     if request.method == "POST":
         try:
             wrong, status = _save(request, form)
-        except Doubtful as error:
+        except ConfirmationNeeded as error:
             wrong, status, questions = (
                 "；".join(error.messages),
                 HTTP_UNPROCESSABLE,
@@ -74,12 +74,12 @@ def _page(request: HttpRequest, form: WrittenForm, title: str) -> HttpResponse:
         "questions": questions,
         "confirmed": request.POST.getlist("confirmed"),
         "key": request.POST.get("key") or secrets.token_hex(16),
-        "most": MOST_PHOTOS,
+        "most": MAX_PHOTOS,
     }
     return render(request, "phone/jot.html", context, status=status)
 
 
-def _save(request: HttpRequest, form: WrittenForm) -> tuple[str, int]:
+def _save(request: HttpRequest, form: EntryForm) -> tuple[str, int]:
     """Save the form, and return (error message or "", HTTP status). Raises Doubtful.
 
     `end` is every form's last field: without it the upload was cut and a photo may be partial.
@@ -93,10 +93,12 @@ def _save(request: HttpRequest, form: WrittenForm) -> tuple[str, int]:
             str(message) for messages in form.errors.values() for message in messages
         ), HTTP_UNPROCESSABLE
     key = request.POST.get("key", "")[:64] or secrets.token_hex(16)
-    noted = Noted(person=form.seat.person, key=key, files=tuple(_files(request)), **form.noted())
+    noted = JottingInput(
+        person=form.seat.person, key=key, files=tuple(_files(request)), **form.noted()
+    )
     try:
-        take_down(noted=noted, by=form.seat.author.confirming(request.POST.getlist("confirmed")))
-    except Doubtful:
+        save_jotting(noted=noted, by=form.seat.author.confirming(request.POST.getlist("confirmed")))
+    except ConfirmationNeeded:
         raise
     except ValidationError as error:
         return "；".join(error.messages), HTTP_UNPROCESSABLE
@@ -105,10 +107,10 @@ def _save(request: HttpRequest, form: WrittenForm) -> tuple[str, int]:
     return "", 200
 
 
-def _files(request: HttpRequest) -> Iterator[Brought]:
-    for file in request.FILES.getlist("photo")[:MOST_PHOTOS] + request.FILES.getlist("voice")[:1]:
+def _files(request: HttpRequest) -> Iterator[IncomingFile]:
+    for file in request.FILES.getlist("photo")[:MAX_PHOTOS] + request.FILES.getlist("voice")[:1]:
         if file.size:
-            yield Brought(file.name or "", file.read())
+            yield IncomingFile(file.name or "", file.read())
 
 
 def _wants_json(request: HttpRequest) -> bool:

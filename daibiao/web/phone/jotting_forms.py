@@ -18,7 +18,7 @@ from daibiao.people.models import GroupRole, Person
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Village
 from daibiao.registers.standing import Standing
-from daibiao.web.phone.access import Seat
+from daibiao.web.phone.access import DeputyContext
 
 MAX_TEXT_LENGTH = 200
 TODAY = "today"
@@ -39,13 +39,13 @@ class HouseholdField(forms.ChoiceField):
     one_of_two = True
 
 
-class WrittenForm(forms.Form):
+class EntryForm(forms.Form):
     """`written_on` is the phone's date, so 今天 stays right for an entry queued offline."""
 
     on = ""  # the kind of entry: visit, activity or opinion
     written_on = forms.DateField(required=False, widget=forms.HiddenInput)
 
-    def __init__(self, seat: Seat, data: Any = None) -> None:
+    def __init__(self, seat: DeputyContext, data: Any = None) -> None:
         super().__init__(data)
         self.seat = seat
 
@@ -58,7 +58,7 @@ class WrittenForm(forms.Form):
         raise NotImplementedError
 
 
-class DoneForm(WrittenForm):
+class DatedEntryForm(EntryForm):
     """What was done on a day, alone or with other deputies."""
 
     when = forms.ChoiceField(label="哪天", choices=WHEN, widget=forms.RadioSelect, initial=TODAY)
@@ -96,7 +96,7 @@ class DoneForm(WrittenForm):
         return tuple(self.cleaned_data.get("companions", ()))
 
 
-class VisitForm(DoneForm):
+class VisitForm(DatedEntryForm):
     on = "visit"
     head = HeadField(label="其他户的户主姓名", max_length=40, required=False)
     matter = forms.CharField(
@@ -108,7 +108,7 @@ class VisitForm(DoneForm):
     )
     to_do = forms.BooleanField(label="有要办的事，转成群众意见", required=False)
 
-    def __init__(self, seat: Seat, data: Any = None) -> None:
+    def __init__(self, seat: DeputyContext, data: Any = None) -> None:
         super().__init__(seat, data)
         self.name_companions(_neighbours(seat), "一次走访由一位代表记，其他几位不用再记")
         pairings = Pairing.objects.filter(deputy=seat.person, until=None).select_related(
@@ -171,7 +171,7 @@ class VisitForm(DoneForm):
         }
 
 
-class ActivityForm(DoneForm):
+class ActivityForm(DatedEntryForm):
     """It counts as soon as the office has checked it: others may have written it down, too."""
 
     on = "activity"
@@ -183,7 +183,7 @@ class ActivityForm(DoneForm):
     )
     place = forms.CharField(label="在哪里", max_length=100, required=False)
 
-    def __init__(self, seat: Seat, data: Any = None) -> None:
+    def __init__(self, seat: DeputyContext, data: Any = None) -> None:
         super().__init__(seat, data)
         self.name_companions(_fellows(seat), "一次活动由一位代表记，其他几位不用再记")
         self.order_fields(["written_on", "matter"])
@@ -201,18 +201,18 @@ class ActivityForm(DoneForm):
         return {"activity": activity, "companions": self.companions}
 
 
-def _in_office(seat: Seat) -> QuerySet[Person]:
+def _in_office(seat: DeputyContext) -> QuerySet[Person]:
     """All other deputies of the town."""
     sitting = mandates_in_office(seat.today).filter(person__township=seat.town).values("person")
     return Person.objects.filter(pk__in=sitting).exclude(pk=seat.person.pk).order_by("pk")
 
 
-def _neighbours(seat: Seat) -> QuerySet[Person]:
+def _neighbours(seat: DeputyContext) -> QuerySet[Person]:
     """The other deputies of the same village."""
     return _in_office(seat).filter(village__isnull=False, village=seat.person.village_id)
 
 
-def _fellows(seat: Seat) -> QuerySet[Person]:
+def _fellows(seat: DeputyContext) -> QuerySet[Person]:
     """Those of the same village or group; all where there are none."""
     own_groups = GroupRole.objects.filter(person=seat.person, left=False).values("group")
     grouped = GroupRole.objects.filter(group__in=own_groups, left=False).values("person")
@@ -221,7 +221,7 @@ def _fellows(seat: Seat) -> QuerySet[Person]:
     return others.filter(near) or others
 
 
-class HeardForm(WrittenForm):
+class OpinionEntryForm(EntryForm):
     on = "opinion"
     content = forms.CharField(
         label="群众说了什么", widget=forms.Textarea({"rows": 4}), help_text="照原话记，一次记一件"
@@ -235,7 +235,7 @@ class HeardForm(WrittenForm):
     )
     secret = forms.BooleanField(label="本人要求保密", required=False)
 
-    def __init__(self, seat: Seat, data: Any = None) -> None:
+    def __init__(self, seat: DeputyContext, data: Any = None) -> None:
         super().__init__(seat, data)
         self.fields["village"] = forms.ModelChoiceField(
             Village.objects.filter(township=seat.town),

@@ -15,7 +15,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.dossier.actions import object_to
 from daibiao.dossier.models import Objection
-from daibiao.dossier.parts import Basics, Deed, Dossier
+from daibiao.dossier.parts import Basics, Dossier, DossierRecord
 from daibiao.dossier.queries import dossier_of, mandates_of, objections_of
 from daibiao.households.models import Visit
 from daibiao.jottings.correcting import own_entries
@@ -24,9 +24,9 @@ from daibiao.matters.models import Opinion
 from daibiao.matters.selectors import opinions_of_deputy
 from daibiao.people.logins import open_logins
 from daibiao.registers.due import shorten
-from daibiao.web.kept import sent_or_typed
-from daibiao.web.phone.access import Seat, seat_of
-from daibiao.web.phone.words import word_of
+from daibiao.web.kept import posted_or_saved
+from daibiao.web.phone.access import DeputyContext, get_deputy_context
+from daibiao.web.phone.words import build_heard_opinion
 
 HTTP_UNPROCESSABLE = 422
 
@@ -40,7 +40,7 @@ class ObjectionForm(forms.Form):
     )
 
 
-def year_of(seat: Seat) -> Dossier:
+def year_period(seat: DeputyContext) -> Dossier:
     period = Period(date(seat.today.year, 1, 1), seat.today)
     return dossier_of(seat.person, period, mandates_of(seat.person, seat.today))
 
@@ -49,17 +49,19 @@ def year_of(seat: Seat) -> Dossier:
 class CountedRows:
     """A count with the rows behind it; `of` is the URL parameter that lists them."""
 
-    words: str
+    label: str
     unit: str
     of: str
-    deeds: tuple[Deed, ...]
+    deeds: tuple[DossierRecord, ...]
 
     @property
     def number(self) -> int:
         return len(self.deeds)
 
 
-def counts_of(seat: Seat, dossier: Dossier, heard: Iterable[Opinion]) -> list[CountedRows]:
+def year_counts(
+    seat: DeputyContext, dossier: Dossier, heard: Iterable[Opinion]
+) -> list[CountedRows]:
     """Return the year's counts; `heard` are all opinions that the deputy passed on."""
     done = dossier.activities.deeds
     return [
@@ -72,11 +74,11 @@ def counts_of(seat: Seat, dossier: Dossier, heard: Iterable[Opinion]) -> list[Co
     ]
 
 
-def _attended(deeds: Iterable[Deed]) -> tuple[Deed, ...]:
+def _attended(deeds: Iterable[DossierRecord]) -> tuple[DossierRecord, ...]:
     return tuple(deed for deed in deeds if deed.was_there)
 
 
-def _visits(deeds: Iterable[Deed]) -> tuple[Deed, ...]:
+def _visits(deeds: Iterable[DossierRecord]) -> tuple[DossierRecord, ...]:
     """Return the visits with household names unmasked, as they are the deputy's own notes."""
     visits = [deed for deed in deeds if deed.register == "visits"]
     rows = Visit.objects.select_related("village").in_bulk([deed.row for deed in visits])
@@ -88,13 +90,15 @@ def _visit_title(row: Visit) -> str:
     return f"{household}：{shorten(row.matter, 30)}" if row.matter else household
 
 
-def _opinion_deeds(seat: Seat, opinions: Iterable[Opinion], dossier: Dossier) -> tuple[Deed, ...]:
+def _opinion_deeds(
+    seat: DeputyContext, opinions: Iterable[Opinion], dossier: Dossier
+) -> tuple[DossierRecord, ...]:
     first, last = dossier.period.first, dossier.period.last
     rows = (row for row in opinions if row.received_on and first <= row.received_on <= last)
     return tuple(
-        Deed(
+        DossierRecord(
             day=row.received_on,
-            kind=word_of(seat, row).status.state,
+            kind=build_heard_opinion(seat, row).status.state,
             title=shorten(row.content),
             register="opinions",
             row=row.pk,
@@ -104,11 +108,11 @@ def _opinion_deeds(seat: Seat, opinions: Iterable[Opinion], dossier: Dossier) ->
 
 
 @require_safe
-def facts(request: HttpRequest) -> HttpResponse:
+def show_my_record(request: HttpRequest) -> HttpResponse:
     """Show this year's records, with the answers to any objections."""
-    seat = seat_of(request)
-    dossier = year_of(seat)
-    counts = counts_of(seat, dossier, opinions_of_deputy(seat.person))
+    seat = get_deputy_context(request)
+    dossier = year_period(seat)
+    counts = year_counts(seat, dossier, opinions_of_deputy(seat.person))
     if chosen := next((counted for counted in counts if counted.of == request.GET.get("of")), None):
         return render(request, "phone/counted.html", {"seat": seat, "counted": chosen})
     named = {
@@ -135,13 +139,13 @@ def facts(request: HttpRequest) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def objection(request: HttpRequest, slug: str, row: int) -> HttpResponse:
+def create_objection(request: HttpRequest, slug: str, row: int) -> HttpResponse:
     """Object to a row. Raises Http404 if it is not in the deputy's own dossier."""
-    seat = seat_of(request)
-    deed = next((deed for deed in year_of(seat).deeds if deed.key == (slug, row)), None)
+    seat = get_deputy_context(request)
+    deed = next((deed for deed in year_period(seat).deeds if deed.key == (slug, row)), None)
     if deed is None:
         raise Http404
-    form = ObjectionForm(sent_or_typed(request))
+    form = ObjectionForm(posted_or_saved(request))
     if request.method == "POST" and form.is_valid() and _try_object(seat, deed, form):
         messages.success(request, "已告诉镇人大干事。核实以后，答复写在那一条下面。")
         return redirect("my-facts")
@@ -150,7 +154,7 @@ def objection(request: HttpRequest, slug: str, row: int) -> HttpResponse:
     return render(request, "phone/objection.html", context, status=status)
 
 
-def _try_object(seat: Seat, deed: Deed, form: ObjectionForm) -> bool:
+def _try_object(seat: DeputyContext, deed: DossierRecord, form: ObjectionForm) -> bool:
     slug, row = deed.key
     objection = Objection(
         township=seat.town,

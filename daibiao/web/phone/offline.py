@@ -10,8 +10,8 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from daibiao.web.phone.access import seat_of
-from daibiao.web.worker import Keeps, worker_for
+from daibiao.web.phone.access import get_deputy_context
+from daibiao.web.worker import CacheManifest, service_worker_response
 
 # Every file that PAGES load; a test checks this list.
 FILES = (
@@ -34,31 +34,31 @@ PAGES = (
 
 
 @require_safe
-def worker(request: HttpRequest) -> HttpResponse:
+def serve_service_worker(request: HttpRequest) -> HttpResponse:
     """Serve the service worker, which caches visited pages and prefetches PAGES."""
     del request
-    config = Keeps(
+    config = CacheManifest(
         under=reverse("my-home"),
         store="",
         files=FILES,
         pages=[reverse(name) for name in PAGES],
         otherwise=reverse("my-waiting"),
     )
-    return worker_for(config)
+    return service_worker_response(config)
 
 
 @never_cache
 @require_safe
-def sending(request: HttpRequest) -> HttpResponse:
+def check_outbox_session(request: HttpRequest) -> HttpResponse:
     """Return the deputy and a CSRF token for queued posts, or 401."""
     try:
-        seat = seat_of(request)
+        seat = get_deputy_context(request)
     except PermissionDenied:
         return JsonResponse({"who": None}, status=401)
     return JsonResponse({"who": seat.person.pk, "token": get_token(request)})
 
 
 @require_safe
-def waiting(request: HttpRequest) -> HttpResponse:
+def show_outbox(request: HttpRequest) -> HttpResponse:
     """Show the outbox; the phone's script fills in the list."""
-    return render(request, "phone/waiting.html", {"seat": seat_of(request)})
+    return render(request, "phone/waiting.html", {"seat": get_deputy_context(request)})

@@ -14,14 +14,14 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.entries.known import Known
+from daibiao.entries.known import TownLookups
 from daibiao.matters.drafts import save_draft, toggle_signature
 from daibiao.matters.kinds.opinion_choices import Topic
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.rules import warn_of_several_matters
 from daibiao.matters.selectors import load_rounds, opinions_of_deputy, suggestions_for_deputy
 from daibiao.matters.status import status_of
-from daibiao.matters.steps.step import StepGone
+from daibiao.matters.steps.step import StepUnavailable
 from daibiao.matters.steps.suggestions import (
     DISSATISFIED_STATES,
     SuggestionState,
@@ -30,11 +30,11 @@ from daibiao.matters.steps.suggestions import (
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status
 from daibiao.web.handling.forms import StepContext
-from daibiao.web.handling.steps import is_taken
-from daibiao.web.kept import sent_or_typed
-from daibiao.web.phone.access import Seat, seat_of
+from daibiao.web.handling.steps import try_step
+from daibiao.web.kept import posted_or_saved
+from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.phone.paper_forms import OWN_FORMS, DraftForm
-from daibiao.web.phone.words import word_of
+from daibiao.web.phone.words import build_heard_opinion
 
 HTTP_UNPROCESSABLE = 422
 MAX_OPINIONS_EXPANDED = 10
@@ -51,32 +51,32 @@ WAITING_LABELS = {"submit": "草稿，等您签名提出", "rate": "已有答复
 
 
 @dataclass(frozen=True)
-class PaperLine:
-    paper: Suggestion
+class SuggestionRow:
+    suggestion: Suggestion
     state: SuggestionState
     verb: str  # the step awaiting this deputy, or ""
-    words: str  # the status text
+    status_text: str  # the status text
     status: Status
 
 
-def line_of(seat: Seat, paper: Suggestion) -> PaperLine:
+def build_row(seat: DeputyContext, paper: Suggestion) -> SuggestionRow:
     state, is_mine = state_of_suggestion(paper), paper.lead_id == seat.person.pk
     waits = {SuggestionState.DRAFT: "submit", SuggestionState.REPLIED: "rate"}
     verb = waits.get(state, "") if is_mine else ""
     status = status_of(paper, seat.terms)
     words = "，".join(filter(None, (WAITING_LABELS.get(verb, status.state), status.time_left)))
-    return PaperLine(paper, state, verb, words, status)
+    return SuggestionRow(paper, state, verb, words, status)
 
 
-def asked_of(seat: Seat, lines: Iterable[PaperLine]) -> list[PaperLine]:
+def drafts_to_cosign(seat: DeputyContext, lines: Iterable[SuggestionRow]) -> list[SuggestionRow]:
     """Return other deputies' drafts that this one has not cosigned."""
     drafts = [line for line in lines if line.state is SuggestionState.DRAFT]
-    others = [line for line in drafts if line.paper.lead_id != seat.person.pk]
+    others = [line for line in drafts if line.suggestion.lead_id != seat.person.pk]
     signed = set(seat.person.cosponsored.values_list("pk", flat=True)) if others else set()
-    return [line for line in others if line.paper.pk not in signed]
+    return [line for line in others if line.suggestion.pk not in signed]
 
 
-def _topic_clues(seat: Seat) -> list[tuple[str, int]]:
+def _topic_clues(seat: DeputyContext) -> list[tuple[str, int]]:
     """Return the subjects that residents raised most in the past year, with their counts."""
     rows = Opinion.objects.filter(
         township=seat.town,
@@ -88,11 +88,11 @@ def _topic_clues(seat: Seat) -> list[tuple[str, int]]:
 
 
 @require_safe
-def papers(request: HttpRequest) -> HttpResponse:
-    seat = seat_of(request)
-    lines = [line_of(seat, paper) for paper in suggestions_for_deputy(seat.person, seat.today)]
-    others = asked_of(seat, lines)
-    heard = [word_of(seat, opinion) for opinion in opinions_of_deputy(seat.person)]
+def list_suggestions(request: HttpRequest) -> HttpResponse:
+    seat = get_deputy_context(request)
+    lines = [build_row(seat, paper) for paper in suggestions_for_deputy(seat.person, seat.today)]
+    others = drafts_to_cosign(seat, lines)
+    heard = [build_heard_opinion(seat, opinion) for opinion in opinions_of_deputy(seat.person)]
     context = {
         "seat": seat,
         "here": seat,
@@ -107,15 +107,15 @@ def papers(request: HttpRequest) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def write(request: HttpRequest, pk: int | None = None) -> HttpResponse:
+def edit_draft(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     """Create a draft, or edit one's own while it has no cosigners."""
-    seat = seat_of(request)
+    seat = get_deputy_context(request)
     row = Suggestion(township=seat.town, lead=seat.person, in_session=False)
     if pk is not None:
-        row = paper_of(seat, pk)
+        row = get_suggestion(seat, pk)
         if not may_change(seat, row):
             raise Http404
-    form = DraftForm(sent_or_typed(request), instance=row)
+    form = DraftForm(posted_or_saved(request), instance=row)
     if request.method == "POST" and form.is_valid():
         paper = save_draft(paper=form.instance, on=seat.today, by=seat.author)
         messages.success(request, "草稿已记下。看一遍，签名以后才算提出。")
@@ -130,31 +130,31 @@ def write(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     return render(request, "phone/write.html", context, status=status)
 
 
-def _draft_storage_key(seat: Seat, which: int | str) -> str:
+def _draft_storage_key(seat: DeputyContext, which: int | str) -> str:
     """Return the key under which the phone stores unsaved input."""
     return f"{seat.user.pk}:paper:{which}"
 
 
-def may_change(seat: Seat, row: Suggestion) -> bool:
+def may_change(seat: DeputyContext, row: Suggestion) -> bool:
     is_draft = state_of_suggestion(row) is SuggestionState.DRAFT
     return is_draft and row.lead_id == seat.person.pk and not row.cosponsors.exists()
 
 
-def may_be_signed(seat: Seat, row: Suggestion) -> bool:
+def may_be_signed(seat: DeputyContext, row: Suggestion) -> bool:
     """Return whether the cosigning deadline is still open."""
     return row.cosign_until is not None and row.cosign_until >= seat.today
 
 
-def paper_of(seat: Seat, pk: int) -> Suggestion:
+def get_suggestion(seat: DeputyContext, pk: int) -> Suggestion:
     """Raises Http404 for one that is not theirs to see."""
     return get_object_or_404(suggestions_for_deputy(seat.person, seat.today), pk=pk)
 
 
 @require_safe
-def paper(request: HttpRequest, pk: int) -> HttpResponse:
-    seat = seat_of(request)
-    paper = paper_of(seat, pk)
-    line, is_mine = line_of(seat, paper), paper.lead_id == seat.person.pk
+def show_suggestion(request: HttpRequest, pk: int) -> HttpResponse:
+    seat = get_deputy_context(request)
+    paper = get_suggestion(seat, pk)
+    line, is_mine = build_row(seat, paper), paper.lead_id == seat.person.pk
     state = line.state
     names = list(paper.cosponsors.all())
     is_open = state is SuggestionState.DRAFT and may_be_signed(seat, paper)
@@ -181,14 +181,14 @@ def paper(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_POST
-def cosign(request: HttpRequest, pk: int) -> HttpResponse:
-    seat = seat_of(request)
-    paper = paper_of(seat, pk)
+def cosign_suggestion(request: HttpRequest, pk: int) -> HttpResponse:
+    seat = get_deputy_context(request)
+    paper = get_suggestion(seat, pk)
     try:
         signed = toggle_signature(paper=paper, person=seat.person, on=seat.today, by=seat.author)
     except ValidationError as error:
         messages.error(request, error.messages[0])
-    except StepGone as error:
+    except StepUnavailable as error:
         messages.error(request, str(error))
     else:
         messages.success(request, "已附议。" if signed else "已撤回附议。")
@@ -196,25 +196,25 @@ def cosign(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
+def run_step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
     """Submit or rate a suggestion; only its lead deputy may."""
-    seat = seat_of(request)
-    paper = paper_of(seat, pk)
+    seat = get_deputy_context(request)
+    paper = get_suggestion(seat, pk)
     if verb not in LEAD_STEPS or paper.lead_id != seat.person.pk:
         raise Http404
     back = redirect("my-paper", pk=pk)
     if state_of_suggestion(paper) not in LEAD_STEPS[verb]:
-        messages.info(request, StepGone.__doc__ or "")
+        messages.info(request, StepUnavailable.__doc__ or "")
         return back
     step_context = StepContext(
-        paper=paper, known=Known(seat.town, seat.today.year), today=seat.today
+        suggestion=paper, known=TownLookups(seat.town, seat.today.year), today=seat.today
     )
-    form = OWN_FORMS[verb](sent_or_typed(request), here=step_context)
+    form = OWN_FORMS[verb](posted_or_saved(request), here=step_context)
     try:
-        if is_taken(request, form, seat.author):
+        if try_step(request, form, seat.author):
             messages.success(request, SUCCESS_MESSAGES[verb])
             return back
-    except StepGone as error:
+    except StepUnavailable as error:
         messages.error(request, str(error))
         return back
     context = {"seat": seat, "here": seat, "paper": paper, "name": STEP_NAMES[verb], "form": form}

@@ -19,10 +19,10 @@ from daibiao.lib.laws import ARTICLES
 from daibiao.registers.actions import save
 from daibiao.session_papers.catalogue import Section
 from daibiao.session_papers.drafts import Draft
-from daibiao.session_papers.facts import facts_of
+from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.session_papers.versions import PaperState, paper_states
-from daibiao.web.attached import with_file
-from daibiao.web.phone.access import seat_of
+from daibiao.web.attached import attachment_response
+from daibiao.web.phone.access import get_deputy_context
 
 MAX_SESSIONS = 3
 MAX_NOTICES = 10
@@ -30,15 +30,15 @@ MAX_SEARCH_WORDS = 6
 
 
 @require_safe
-def library(request: HttpRequest) -> HttpResponse:
-    seat = seat_of(request)
-    words = request.GET.get("q", "").replace("\0", "").split()[:MAX_SEARCH_WORDS]
-    matches = [Q(title__icontains=word) | Q(text__icontains=word) for word in words]
+def show_library(request: HttpRequest) -> HttpResponse:
+    seat = get_deputy_context(request)
+    terms = request.GET.get("q", "").replace("\0", "").split()[:MAX_SEARCH_WORDS]
+    matches = [Q(title__icontains=word) | Q(text__icontains=word) for word in terms]
     sessions = Event.objects.filter(township=seat.town, kind=EventKind.SESSION, standing__in=CALLED)
     notices = Acknowledgement.objects.filter(deputy=seat.person).select_related("announcement")
     context = {
         "seat": seat,
-        "query": " ".join(words),
+        "query": " ".join(terms),
         "handouts": Handout.objects.filter(*matches, township=seat.town).defer("text"),
         "sessions": sessions.exclude(held_on=None).order_by("-held_on")[:MAX_SESSIONS],
         "notices": notices.reverse()[:MAX_NOTICES],
@@ -46,27 +46,29 @@ def library(request: HttpRequest) -> HttpResponse:
             article
             for article in ARTICLES
             if article.holds_on(seat.today)
-            and all(word in f"{article}{article.words}" for word in words)
+            and all(word in f"{article}{article.words}" for word in terms)
         ],
     }
     return render(request, "phone/library.html", context)
 
 
 @require_safe
-def handout(request: HttpRequest, pk: int) -> HttpResponse:
+def show_handout(request: HttpRequest, pk: int) -> HttpResponse:
     """Show the text; with `?original`, send the file itself."""
-    seat = seat_of(request)
+    seat = get_deputy_context(request)
     row = get_object_or_404(Handout, township=seat.town, pk=pk)
     if "original" in request.GET:
-        return with_file(request, get_object_or_404(Attachment, table=row._meta.label, row=pk))
+        return attachment_response(
+            request, get_object_or_404(Attachment, table=row._meta.label, row=pk)
+        )
     return render(
         request, "phone/handout.html", {"seat": seat, "handout": row, "files": files_of(row)}
     )
 
 
 @require_safe
-def session(request: HttpRequest, pk: int) -> HttpResponse:
-    seat = seat_of(request)
+def show_session(request: HttpRequest, pk: int) -> HttpResponse:
+    seat = get_deputy_context(request)
     event = get_object_or_404(
         Event, township=seat.town, kind=EventKind.SESSION, standing__in=CALLED, pk=pk
     )
@@ -91,7 +93,7 @@ def _issued_papers(event: Event) -> dict[str, PaperState]:
         return {}
     return {
         key: state
-        for key, state in paper_states(facts_of(event)).items()
+        for key, state in paper_states(load_meeting_facts(event)).items()
         if state.versions and (state.section is not Section.RESULTS or key == "announcement")
     }
 
@@ -113,9 +115,9 @@ def _paper_context(state: PaperState) -> dict[str, object]:
 
 
 @require_POST
-def acknowledge(request: HttpRequest, pk: int) -> HttpResponse:
+def acknowledge_notice(request: HttpRequest, pk: int) -> HttpResponse:
     """Store the deputy's response to a notice; a later one replaces it."""
-    seat = seat_of(request)
+    seat = get_deputy_context(request)
     row = get_object_or_404(Acknowledgement, deputy=seat.person, pk=pk)
     row.response = request.POST.get("response") or "received"
     try:

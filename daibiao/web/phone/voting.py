@@ -18,10 +18,10 @@ from daibiao.congress.vote_text import CHOICES
 from daibiao.entries.meeting import members_of, present_for
 from daibiao.lib.refusal import Refused
 from daibiao.web.kept import SECRET_PREFIX
-from daibiao.web.phone.access import Seat, seat_of
+from daibiao.web.phone.access import DeputyContext, get_deputy_context
 
 
-def open_polls(seat: Seat) -> list[PhonePoll]:
+def open_polls(seat: DeputyContext) -> list[PhonePoll]:
     """The open polls of meetings to which the deputy belongs."""
     polls = PhonePoll.objects.filter(item__event__township=seat.town, closed_at=None)
     return [poll for poll in polls if seat.person.pk in members_of(poll.item.event)]
@@ -30,8 +30,8 @@ def open_polls(seat: Seat) -> list[PhonePoll]:
 @sensitive_post_parameters()
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest) -> HttpResponse:
-    seat, error_message = seat_of(request), ""
+def show_ballot(request: HttpRequest) -> HttpResponse:
+    seat, error_message = get_deputy_context(request), ""
     polls = open_polls(seat)
     if request.method == "POST":
         try:
@@ -46,7 +46,7 @@ def page(request: HttpRequest) -> HttpResponse:
     return render(request, "phone/vote.html", context, status=422 if error_message else 200)
 
 
-def _cast(seat: Seat, polls: list[PhonePoll], posted: QueryDict) -> None:
+def _cast(seat: DeputyContext, polls: list[PhonePoll], posted: QueryDict) -> None:
     poll = next((poll for poll in polls if str(poll.pk) == posted.get("poll")), None)
     if poll is None:
         raise Refused(ENDED)
@@ -55,7 +55,7 @@ def _cast(seat: Seat, polls: list[PhonePoll], posted: QueryDict) -> None:
     cast_ballot(poll=poll, person=seat.person.pk, choices=choices, present=present)
 
 
-def _ballot(seat: Seat, poll: PhonePoll, posted: QueryDict) -> dict[str, Any]:
+def _ballot(seat: DeputyContext, poll: PhonePoll, posted: QueryDict) -> dict[str, Any]:
     rows = poll.totals.select_related("candidate")
     fields = {f"{SECRET_PREFIX}{row.pk}": row.candidate for row in rows}
     return {

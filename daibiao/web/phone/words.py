@@ -17,8 +17,8 @@ from daibiao.matters.models import Opinion
 from daibiao.matters.selectors import opinions_of_deputy
 from daibiao.matters.status import status_of
 from daibiao.registers.status import Party, Status
-from daibiao.web.attached import with_file
-from daibiao.web.phone.access import Seat, seat_of
+from daibiao.web.attached import attachment_response
+from daibiao.web.phone.access import DeputyContext, get_deputy_context
 
 
 @dataclass(frozen=True)
@@ -32,14 +32,14 @@ class HeardOpinion:
         return self.status.is_with(Party.DEPUTY, self.opinion.deputy_id)
 
 
-def word_of(seat: Seat, opinion: Opinion) -> HeardOpinion:
+def build_heard_opinion(seat: DeputyContext, opinion: Opinion) -> HeardOpinion:
     return HeardOpinion(opinion, status_of(opinion, seat.terms))
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def word(request: HttpRequest, pk: int) -> HttpResponse:
+def show_opinion(request: HttpRequest, pk: int) -> HttpResponse:
     """Show, answer or pass on an opinion. Raises Http404 for another deputy's."""
-    seat = seat_of(request)
+    seat = get_deputy_context(request)
     opinion = get_object_or_404(opinions_of_deputy(seat.person), pk=pk)
     answer = request.POST.get("answer", "").replace("\0", "").strip()
     if request.method == "POST":
@@ -57,16 +57,16 @@ def word(request: HttpRequest, pk: int) -> HttpResponse:
         "latest": opinion.latest_round(),
         "seat": seat,
         "here": seat,
-        "word": word_of(seat, opinion),
+        "word": build_heard_opinion(seat, opinion),
         "files": files_of(opinion),
     }
     return render(request, "phone/word.html", context)
 
 
 @require_safe
-def file(request: HttpRequest, pk: int, file: int) -> HttpResponse:
+def serve_attachment(request: HttpRequest, pk: int, file: int) -> HttpResponse:
     """Serve an attachment of this opinion. Raises Http404 for any other."""
-    seat = seat_of(request)
+    seat = get_deputy_context(request)
     opinion = get_object_or_404(opinions_of_deputy(seat.person), pk=pk)
     attachments = Attachment.objects.filter(table=opinion._meta.label, row=opinion.pk)
-    return with_file(request, get_object_or_404(attachments, pk=file))
+    return attachment_response(request, get_object_or_404(attachments, pk=file))

@@ -7,7 +7,7 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.entries.known import Known
+from daibiao.entries.known import TownLookups
 from daibiao.entries.roll import Roll, RollPerson, roll_of
 from daibiao.entries.roll_call import sign_in
 from daibiao.events.actions import CheckInClosed
@@ -26,7 +26,7 @@ def check_in(request: HttpRequest, code: str) -> HttpResponse:
     now = timezone.now()
     if not may_check_in(event, now):
         return render(request, "public/closed.html", {"event": event}, status=403)
-    roll = roll_of(event, Known(event.township, timezone.localdate().year))
+    roll = roll_of(event, TownLookups(event.township, timezone.localdate().year))
     if request.method == "POST":
         return _submit(request, event, _find_seat(roll, request.POST.get("person", "")))
     me = _find_seat(roll, request.GET.get(ME, ""))
@@ -35,7 +35,7 @@ def check_in(request: HttpRequest, code: str) -> HttpResponse:
         "event": event,
         "me": me if me in present else None,
         "there": present,
-        "groups": [(b.name, [s for s in b.seats if s not in present]) for b in roll.benches],
+        "groups": [(b.name, [s for s in b.seats if s not in present]) for b in roll.groups],
     }
     return render(request, "public/check_in.html", context)
 

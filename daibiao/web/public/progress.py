@@ -44,7 +44,7 @@ class ProgressStep:
     name: str
     kind: str
     on: date | None = None
-    words: str = ""
+    text: str = ""
 
 
 @dataclass(frozen=True)
@@ -53,14 +53,16 @@ class SlipProgress:
     is_waiting: bool
     marks: tuple[ProgressStep, ...]
     may_rate: bool
-    words: str  # the opinion's text; empty until the office has read it
+    status_text: str  # the opinion's text; empty until the office has read it
     added: tuple[tuple[str, str], ...] = ()  # later additions: (date, text)
 
 
 def build_progress(opinion: Opinion, status: Status) -> SlipProgress:
     """Return the state, timeline and masked text that the slip page shows."""
     if opinion.standing != Standing.CONFIRMED:
-        return SlipProgress(WITHDRAWN_LABEL, is_waiting=False, marks=(), may_rate=False, words="")
+        return SlipProgress(
+            WITHDRAWN_LABEL, is_waiting=False, marks=(), may_rate=False, status_text=""
+        )
     state, reworks = state_of_opinion(opinion), list(opinion.reworks.all())
     last = reworks[-1] if reworks else opinion
     was_read = state is not OpinionState.RECEIVED
@@ -72,7 +74,7 @@ def build_progress(opinion: Opinion, status: Status) -> SlipProgress:
         is_waiting=is_open or state in WAITING,
         marks=(*_first_round_steps(opinion, state), *_rework_steps(opinion)),
         may_rate=state in STATES_WITH_RESULT and not is_open and not last.satisfaction,
-        words=_mask_personal_data(opinion, opinion.content) if was_read else "",
+        status_text=_mask_personal_data(opinion, opinion.content) if was_read else "",
         added=tuple(
             (on, _mask_personal_data(opinion, w) if was_read else "")
             for on, w in parse_additions(opinion)

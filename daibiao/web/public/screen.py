@@ -19,14 +19,14 @@ from django.views.decorators.http import require_safe
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.figure import Figure
 from daibiao.figures.measure import Number, normalize_number
-from daibiao.figures.series import Point, by_months, by_part
+from daibiao.figures.series import MonthValue, by_months, by_part
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.opinions import REGISTER as OPINIONS
 from daibiao.matters.selectors import published_suggestions, suggestions_awaiting_reply
 from daibiao.places.models import Township, Village
 from daibiao.places.queries import year_so_far
-from daibiao.plans.agenda import Dated, happenings
+from daibiao.plans.agenda import DatedEvent, list_events
 from daibiao.registers.due import describe_days_left
 from daibiao.web import drawing
 from daibiao.web.public.qr_codes import resolve_code
@@ -131,7 +131,7 @@ def show_screen(request: HttpRequest, token: str) -> HttpResponse:
     return render(request, "public/screen.html", context)
 
 
-Months = Sequence[dict[str, list[Point]]]
+Months = Sequence[dict[str, list[MonthValue]]]
 
 
 def _count_by_month(towns: QuerySet[Township], period: Period) -> Months:
@@ -167,8 +167,8 @@ def _build_village_bars(towns: QuerySet[Township], period: Period) -> list[Villa
             name=name,
             concluded=done,
             others=total - done,
-            width=drawing.share(float(total), largest),
-            done=drawing.share(float(done), largest),
+            width=drawing.percent_of(float(total), largest),
+            done=drawing.percent_of(float(done), largest),
         )
         for name, done, total in counted
     ]
@@ -178,11 +178,13 @@ def _sum(numbers: Mapping[object, Number], keys: Sequence[int]) -> Number:
     return normalize_number(sum(numbers.get(key, 0) for key in keys))
 
 
-def _max_value(*points: Sequence[Point]) -> float:
+def _max_value(*points: Sequence[MonthValue]) -> float:
     return float(max((point.value for series in points for point in series), default=0) or 1)
 
 
-def _build_month_bars(now: Sequence[Point], last_year: Sequence[Point]) -> list[MonthColumn]:
+def _build_month_bars(
+    now: Sequence[MonthValue], last_year: Sequence[MonthValue]
+) -> list[MonthColumn]:
     return [
         MonthColumn(
             f"{point.month.month}月",
@@ -194,7 +196,7 @@ def _build_month_bars(now: Sequence[Point], last_year: Sequence[Point]) -> list[
 
 
 def _to_coordinates(
-    index: int, value: Number, now: Sequence[Point], last_year: Sequence[Point]
+    index: int, value: Number, now: Sequence[MonthValue], last_year: Sequence[MonthValue]
 ) -> tuple[int, int]:
     """Return the (x, y) of a month's value in the chart."""
     across, up = (
@@ -204,7 +206,7 @@ def _to_coordinates(
     return round((index + 0.5) * across), round(HEIGHT - BOTTOM_MARGIN - float(value) * up)
 
 
-def _build_last_year_line(now: Sequence[Point], last_year: Sequence[Point]) -> str:
+def _build_last_year_line(now: Sequence[MonthValue], last_year: Sequence[MonthValue]) -> str:
     """Return the SVG points of last year's line, or "" if all its values are zero."""
     if not any(point.value for point in last_year):
         return ""
@@ -215,9 +217,9 @@ def _build_last_year_line(now: Sequence[Point], last_year: Sequence[Point]) -> s
     return " ".join(f"{x},{y}" for x, y in places)
 
 
-def _find_upcoming_events(town: Township, today: date) -> list[Dated]:
-    ahead = happenings(town, Period(today, today + UPCOMING_PERIOD))
+def _find_upcoming_events(town: Township, today: date) -> list[DatedEvent]:
+    ahead = list_events(town, Period(today, today + UPCOMING_PERIOD))
     return sorted(
-        (happening for happening in ahead if happening.is_planned),
-        key=lambda happening: happening.first,
+        (event for event in ahead if event.is_planned),
+        key=lambda event: event.first,
     )[:MAX_LIST_ITEMS]

@@ -14,13 +14,13 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.consents.queries import consents_of
-from daibiao.files.actions import Brought
+from daibiao.files.actions import IncomingFile
 from daibiao.files.models import Attachment
 from daibiao.lib.qr import svg
 from daibiao.lib.refusal import Refused
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Opinion
-from daibiao.matters.status import Terms, status_of
+from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.matters.steps.opinions import state_of_opinion
 from daibiao.registers.standing import Standing
 from daibiao.slips.holder_actions import (
@@ -34,10 +34,10 @@ from daibiao.slips.holder_actions import (
 from daibiao.slips.models import Slip
 from daibiao.slips.queries import slip_of
 from daibiao.slips.rules import MAX_ADDITION_LENGTH, MAX_VOICE_BYTES, find_referral, normalize_code
-from daibiao.web.attached import with_file
+from daibiao.web.attached import attachment_response
 from daibiao.web.public.progress import build_progress
 from daibiao.web.public.qr_codes import public_phone_of
-from daibiao.web.site import link_to
+from daibiao.web.site import public_url
 
 RATING_ICONS = {
     Satisfaction.SATISFIED: "smile",
@@ -70,7 +70,7 @@ def show_slip(request: HttpRequest, code: str) -> HttpResponse:
     if slip is None:
         return render(request, "public/find.html", {"typed": code}, status=404)
     if (photo := request.GET.get("photo", "")).isalnum():
-        return with_file(
+        return attachment_response(
             request, get_object_or_404(_result_photos(slip.opinion).filter(digest=photo)[:1])
         )
     if request.method != "POST":
@@ -100,7 +100,7 @@ def _result_photos(opinion: Opinion) -> QuerySet[Attachment]:
 def _rate(slip: Slip, request: HttpRequest) -> None:
     why = request.POST.get("why", "").replace("\0", "")
     file = request.FILES.get("voice")
-    voice = Brought("评价录音", file.read(MAX_VOICE_BYTES + 1)) if file and file.size else None
+    voice = IncomingFile("评价录音", file.read(MAX_VOICE_BYTES + 1)) if file and file.size else None
     rate_result(
         slip=slip,
         voice=voice,
@@ -112,7 +112,7 @@ def _rate(slip: Slip, request: HttpRequest) -> None:
 
 def _add(slip: Slip, request: HttpRequest) -> None:
     add_details(
-        slip=slip, words=request.POST.get("words", "").replace("\0", ""), on=timezone.localdate()
+        slip=slip, addition=request.POST.get("words", "").replace("\0", ""), on=timezone.localdate()
     )
 
 
@@ -139,9 +139,9 @@ def _render_slip(
 ) -> HttpResponse:
     opinion = slip.opinion
     opinion.refresh_from_db()
-    opinion_status = status_of(opinion, Terms.load(slip.township, timezone.localdate()))
+    opinion_status = status_of(opinion, DeadlineContext.load(slip.township, timezone.localdate()))
     progress, state = build_progress(opinion, opinion_status), state_of_opinion(opinion)
-    url = link_to(request, reverse("slip", args=[slip.code]))
+    url = public_url(request, reverse("slip", args=[slip.code]))
     context = {
         "slip": slip,
         "town": slip.township,

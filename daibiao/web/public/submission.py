@@ -15,13 +15,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
-from daibiao.files.actions import Brought
+from daibiao.files.actions import IncomingFile
 from daibiao.lib.refusal import Refused
 from daibiao.places.models import Home, Village
-from daibiao.slips.actions import Sending, SpokenWord, TooMuch, say
+from daibiao.slips.actions import RateLimitReached, RequestInfo, Submission, store_submission
 from daibiao.slips.proof import create_challenge, verify_solution
 from daibiao.slips.rules import MAX_NAME_LENGTH, MAX_PHONE_LENGTH, MAX_TEXT_LENGTH
-from daibiao.web.account.address import counted_address
+from daibiao.web.account.address import rate_limit_key
 from daibiao.web.public.qr_codes import CodeTarget, is_closed, public_phone_of, resolve_code
 
 MAX_REQUEST_BYTES = 25_000_000
@@ -37,7 +37,7 @@ class TooBig(Refused):
     """照片和录音加起来太大了，请少选一张，或者录短一点。"""
 
 
-STATUS_BY_ERROR: dict[type[Refused], int] = {TooBig: BIG, TooMuch: BUSY}
+STATUS_BY_ERROR: dict[type[Refused], int] = {TooBig: BIG, RateLimitReached: BUSY}
 
 
 @csrf_exempt  # there is no login whose rights a forged form could use
@@ -53,7 +53,7 @@ def submit_opinion(request: HttpRequest, token: str) -> HttpResponse:
     try:
         _check_request_size(request)
         home = target.home or Home(township=target.town)
-        slip = say(
+        slip = store_submission(
             home=home, word=_parse_submission(request, target), sending=_describe_request(request)
         )
     except Refused as error:
@@ -70,8 +70,8 @@ def _check_request_size(request: HttpRequest) -> None:
         raise TooBig(TooBig.__doc__)
 
 
-def _parse_submission(request: HttpRequest, target: CodeTarget) -> SpokenWord:
-    return SpokenWord(
+def _parse_submission(request: HttpRequest, target: CodeTarget) -> Submission:
+    return Submission(
         words=_read_field(request, "words"),
         speaker=_read_field(request, "name"),
         phone=_read_field(request, "phone"),
@@ -93,18 +93,18 @@ def _find_village(request: HttpRequest, target: CodeTarget) -> Village | None:
     return Village.objects.filter(township=target.town, name=name).first() if name else None
 
 
-def _read_files(request: HttpRequest) -> Iterator[Brought]:
+def _read_files(request: HttpRequest) -> Iterator[IncomingFile]:
     sent = request.FILES.getlist("photo")[:MAX_PHOTOS] + request.FILES.getlist("voice")[:1]
     for file in sent:
         if file.size:
-            yield Brought(file.name or "", file.read())
+            yield IncomingFile(file.name or "", file.read())
 
 
-def _describe_request(request: HttpRequest) -> Sending:
+def _describe_request(request: HttpRequest) -> RequestInfo:
     """Return the request's time, client address, form identifier and verified proof of work."""
-    return Sending(
+    return RequestInfo(
         at=timezone.now(),
-        address=counted_address(request),
+        address=rate_limit_key(request),
         form=request.POST.get("form", ""),
         proof=verify_solution(request.POST.get("proof", "")),
     )

@@ -29,9 +29,9 @@ from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.models import Publication
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.signing.publishing import published_reports
-from daibiao.slips.publication import published_words
+from daibiao.slips.publication import list_published_opinions
 from daibiao.walls.queries import boards_of
-from daibiao.web.attached import with_file
+from daibiao.web.attached import attachment_response
 from daibiao.web.public.qr_codes import is_closed, public_phone_of, resolve_code
 from daibiao.web.public.summary import summarize_opinions
 
@@ -54,7 +54,7 @@ def show_landing_page(request: HttpRequest, token: str) -> HttpResponse:
         shown = _deputy_context(token, target.person, today) | _consented_context(
             target.person, public
         )
-        shown["published"] = published_words(Q(deputy=target.person), today, public)
+        shown["published"] = list_published_opinions(Q(deputy=target.person), today, public)
         return _limit_caching(render(request, "public/deputy.html", shown), public)
     home: Any = target.home
     public = shown_in(home.township)
@@ -66,7 +66,7 @@ def show_landing_page(request: HttpRequest, token: str) -> HttpResponse:
         "next": next(iter(coming_days(home, today)), None),
         "phone": public_phone_of(home),
         "came": summarize_opinions(home.township, today, public),
-        "published": published_words(Q(home=home) | Q(home=None), today, public),
+        "published": list_published_opinions(Q(home=home) | Q(home=None), today, public),
         "residents": _other_residents(home, today),
         "photos": _find_public_photos(home, public),
         "reports": published_reports(home.township, today)[:MAX_REPORTS],
@@ -115,7 +115,7 @@ def serve_photo(request: HttpRequest, token: str, digest: str) -> HttpResponse:
     town = resolve_code(token).town
     keys = shown_in(town).keys(Part.PICTURE, Attachment)
     rows = Attachment.objects.filter(pk__in=keys, township=town, digest=digest)
-    response = with_file(request, get_object_or_404(rows[:1]))
+    response = attachment_response(request, get_object_or_404(rows[:1]))
     response.headers["Cache-Control"] = "no-store"
     return response
 

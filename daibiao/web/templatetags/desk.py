@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from django import template
 
-from daibiao.web.wording import chinese_day, written
+from daibiao.web.wording import format_chinese_day, format_value
 
 register = template.Library()
-register.filter(written)
-register.filter(chinese_day)
+register.filter(format_value)
+register.filter(format_chinese_day)

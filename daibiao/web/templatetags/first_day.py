@@ -16,8 +16,8 @@ from daibiao.ops.entrance import is_empty
 from daibiao.reports.models import Report
 from daibiao.reports.season import awaiting_session
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.first_day.steps import progress_of
-from daibiao.web.desk.first_day.views import AWAY
+from daibiao.web.desk.first_day.steps import get_progress
+from daibiao.web.desk.first_day.views import HIDDEN_COOKIE
 
 register = template.Library()
 
@@ -26,9 +26,9 @@ register = template.Library()
 def first_day_note(context: Context) -> dict[str, Any]:
     """Show the onboarding hint, unless finished, dismissed or the user is read-only."""
     desk, request = context["desk"], context["request"]
-    if not desk.may_write or request.COOKIES.get(AWAY) == desk.town.code:
+    if not desk.may_write or request.COOKIES.get(HIDDEN_COOKIE) == desk.town.code:
         return {"progress": None}
-    progress = progress_of(desk.town)
+    progress = get_progress(desk.town)
     return {
         "progress": None if progress.is_finished else progress,
         "csrf_token": context.get("csrf_token"),

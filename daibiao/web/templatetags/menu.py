@@ -5,11 +5,11 @@ from __future__ import annotations
 from django import template
 from django.template.context import Context
 
-from daibiao.web.desk.menu import Opened, menu_of
+from daibiao.web.desk.menu import OpenMenuSection, build_menu
 
 register = template.Library()
 
 
 @register.simple_tag(takes_context=True)
-def entries_of_the_menu(context: Context) -> tuple[Opened, ...]:
-    return menu_of(context["desk"], context["request"])
+def entries_of_the_menu(context: Context) -> tuple[OpenMenuSection, ...]:
+    return build_menu(context["desk"], context["request"])

@@ -6,7 +6,7 @@ from django import template
 from django.template.context import Context
 
 from daibiao.ops import network
-from daibiao.web.site import site_of
+from daibiao.web.site import site_url
 
 register = template.Library()
 
@@ -14,8 +14,8 @@ register = template.Library()
 @register.inclusion_tag("parts/reach.html", takes_context=True)
 def reach_note(context: Context, *, when_printable: bool = False) -> dict[str, object]:
     """With `when_printable`, say nothing while printing would be refused anyway."""
-    site = site_of(context["request"])
+    site = site_url(context["request"])
     if when_printable and not site:
         return {}
-    reach = (site and network.load().reach) or network.reach_of(site)
+    reach = (site and network.load_setting().reach) or network.reach_of(site)
     return {"reach": reach, "needs_restart": network.needs_restart()}

@@ -13,7 +13,7 @@ from django.urls import NoReverseMatch, reverse
 from django.utils.safestring import SafeString
 
 from daibiao.web import drawing
-from daibiao.web.draw_once import draw_once
+from daibiao.web.draw_once import render_cached
 from daibiao.web.drawing import Lane, Scale
 from daibiao.web.states import STATES
 
@@ -57,7 +57,7 @@ def message_icon(level: str) -> str:
 
 @register.filter
 def percent(value: float | None) -> float:
-    return drawing.share(float(value or 0), 100)
+    return drawing.percent_of(float(value or 0), 100)
 
 
 @register.filter
@@ -105,7 +105,7 @@ def inline(which: str, **given: Any) -> str:
 def law_clock(began: date, ends: date, today: date, left: str = "", right: str = "") -> Any:
     """The clock of a duty: how much of its time is over, late when the day has passed."""
     return {
-        "percent": drawing.gone(began, ends, today),
+        "percent": drawing.elapsed_percent(began, ends, today),
         "kind": drawing.urgency(ends, today),
         "months": drawing.months_between(began, ends),
         "left": left or f"{began.month}月{began.day}日",
@@ -125,7 +125,7 @@ def threshold(
         "says": says,
         "segments": drawing.segments(parts, total),
         "marks": [
-            {"x": drawing.share(at, total), "top": top, "low": low} for at, top, low in marks
+            {"x": drawing.percent_of(at, total), "top": top, "low": low} for at, top, low in marks
         ],
     }
 
@@ -133,9 +133,9 @@ def threshold(
 @register.inclusion_tag("parts/lanes.html")
 def lanes(first: date, last: date, today: date, rows: Sequence[Lane]) -> Any:
     return {
-        "axis": drawing.month_words(first, last),
-        "today": drawing.gone(first, last, today),
-        "rows": [drawing.placed(row, first, last, today) for row in rows],
+        "axis": drawing.month_labels(first, last),
+        "today": drawing.elapsed_percent(first, last, today),
+        "rows": [drawing.place_lane(row, first, last, today) for row in rows],
     }
 
 
@@ -160,7 +160,7 @@ def spark(
 @register.simple_tag(name="once")
 def drawn_once(part: str, **values: Hashable) -> str:
     """Include a template with only these values, cached across pages."""
-    return draw_once(part, tuple(values.values()), **values)
+    return render_cached(part, tuple(values.values()), **values)
 
 
 @register.simple_tag(takes_context=True)

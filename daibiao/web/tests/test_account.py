@@ -115,7 +115,7 @@ def test_an_account_guessed_from_everywhere_is_slowed_but_for_its_holder(
         assert knock(Client(REMOTE_ADDR="10.0.0.9"), PASSWORD) == "/"
 
 
-@pytest.mark.parametrize(("device", "stays"), [(Device.TELEPHONE, True), (Device.OWN, False)])
+@pytest.mark.parametrize(("device", "stays"), [(Device.PHONE, True), (Device.OWN, False)])
 def test_a_telephone_stays_logged_in_when_the_cookie_gets_its_new_name(
     clerk: str, settings: Settings, device: Device, *, stays: bool
 ) -> None:

@@ -9,11 +9,11 @@ from daibiao.activities.models import Campaign
 from daibiao.demo.builders import a_deputy, a_township, a_training, an_account
 from daibiao.events.models import Attendance, Event
 from daibiao.figures.count import count
-from daibiao.figures.narrowing import the_figure
+from daibiao.figures.narrowing import require_figure
 from daibiao.lib.periods import Period
 from daibiao.people.models import Role
 from daibiao.places.models import Township
-from daibiao.web.desk.report.narrowing import narrows_of
+from daibiao.web.desk.report.narrowing import build_filters
 
 
 @pytest.mark.django_db
@@ -24,10 +24,10 @@ def test_participation_in_a_campaign_is_of_all_deputies(client: Client) -> None:
         event = a_training(town, title=title).event
         Attendance.objects.create(event=event, person=a_deputy(town, deputy), presence="present")
     Event.objects.filter(title="巡河须知").update(campaign=campaign.name)
-    rate = the_figure(f"attendance.participation@event__campaign={campaign.name}")
+    rate = require_figure(f"attendance.participation@event__campaign={campaign.name}")
     towns, year = Township.objects.all(), Period.year(2025)
     assert count(towns, year, [rate])[rate.code].value == 50
-    assert "所属专项" in [column.heading for column in narrows_of(rate, towns, year)]
+    assert "所属专项" in [column.heading for column in build_filters(rate, towns, year)]
 
     client.force_login(an_account(Role.CLERK, town))
     figure, *events = client.get(f"/registers/campaigns/{campaign.pk}/").context["kin"]

@@ -11,12 +11,12 @@ from django.utils import timezone
 from pytest_django import Settings
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township, an_account
-from daibiao.files.actions import Brought, attach
+from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.tests.samples import a_photo
 from daibiao.households.models import IncomeSurvey
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Mandate, Role
-from daibiao.places.actions import hang_code
+from daibiao.places.actions import create_wall_code
 from daibiao.places.models import Township, Village
 from daibiao.registers.actions import save
 from daibiao.slips.models import Slip
@@ -29,7 +29,7 @@ PHONE = "13800001234"
 def town(settings: Settings, tmp_path: Path) -> Township:
     settings.MEDIA_ROOT = tmp_path
     town = a_township()
-    hang_code(home=a_home(town), token="wall", by=OPERATOR)  # noqa: S106 - printed on a wall
+    create_wall_code(home=a_home(town), token="wall", by=OPERATOR)  # noqa: S106 - printed on a wall
     return town
 
 
@@ -50,7 +50,9 @@ def test_a_deputys_face_and_number_hang_out_as_long_as_they_agree(
     person = a_deputy(town)
     person.phone = PHONE
     save(row=person, township=town.pk, by=OPERATOR)
-    photo = attach(row=person, township=town.pk, file=Brought("像.jpg", a_photo()), by=OPERATOR)
+    photo = attach(
+        row=person, township=town.pk, file=IncomingFile("像.jpg", a_photo()), by=OPERATOR
+    )
     page = f"/registers/deputies/{Mandate.objects.get(person=person).pk}/public/"
     shown = f"/d/wall/photos/{photo.digest}/"
     assert PHONE not in wall()

@@ -8,7 +8,7 @@ import pytest
 import time_machine
 from django.test import Client
 
-from daibiao.congress.dividing import divided
+from daibiao.congress.dividing import load_delegations
 from daibiao.congress.models import PresidiumMeeting, PresidiumTopic
 from daibiao.demo.builders import OPERATOR, a_deputy, a_session, a_township, an_account
 from daibiao.events.models import Event, EventKind, Invitation
@@ -45,10 +45,13 @@ def test_a_session_is_called_delegation_by_delegation(town: Township, clerk: Cli
     event = a_session(town).event
     here = f"/meetings/{event.pk}/"
     assert "柳湾村代表团：王建国、李玉梅" in page(clerk, f"{here}called/")  # proposed, not stored
-    assert divided(event) == {}
+    assert load_delegations(event) == {}
     text = "1. 东片代表团：王建国（团长）、李玉梅\n西片代表团：马占林（副团长）"
     clerk.post(f"{here}called/", {"names": text})
-    assert [list(posts.values()) for posts in divided(event).values()] == [["团长", ""], ["副团长"]]
+    assert [list(posts.values()) for posts in load_delegations(event).values()] == [
+        ["团长", ""],
+        ["副团长"],
+    ]
     assert "未编入 1 人：赵金锁" in page(clerk, f"{here}called/")
     assert "未编入代表团" in page(clerk, here)  # the seats of the day stand by delegation
     clerk.post(f"{here}notice/told/", {"told": "party:0"})
@@ -70,7 +73,7 @@ def test_names_that_cannot_be_placed_are_said_at_once(town: Township, clerk: Cli
     for wrong in ("名册中没有“李玉海”", "是不是李玉梅", "马占林写了两次，东片里已经有了"):
         assert wrong in page_text
     assert "李玉海、马占林" in page_text  # nothing typed is lost
-    assert divided(event) == {}
+    assert load_delegations(event) == {}
 
 
 def a_presidium_meeting(town: Township) -> Event:

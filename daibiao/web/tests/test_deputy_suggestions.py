@@ -87,7 +87,7 @@ def test_what_others_gave_in_is_not_shown(town: Township, deputy: Client) -> Non
 def test_a_deputy_rates_the_answer_past_the_unit(town: Township, deputy: Client) -> None:
     paper = Suggestion.objects.create(township=town, title="清淤", lead=me(town), received_on=DAY)
     assign_units(paper=paper, hands=hands(paper), on=DAY, by=OPERATOR)
-    letter = Reply(on=DAY, met_on=DAY, result_class="D", words="今年没有钱")
+    letter = Reply(on=DAY, met_on=DAY, result_class="D", text="今年没有钱")
     record_reply(paper=paper, reply=letter, by=OPERATOR)
     assert "有 1 件待您办理" in deputy.get("/m/papers/").content.decode()
     here = f"/m/suggestions/{paper.pk}/"

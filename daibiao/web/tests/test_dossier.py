@@ -11,7 +11,7 @@ from daibiao.dossier.models import Objection
 from daibiao.events.models import Attendance, Presence
 from daibiao.people.models import Person, Role
 from daibiao.places.actions import set_report_year
-from daibiao.places.local import Wanted, set_parameter
+from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.places.models import ReportYear, Township
 from daibiao.plans.models import PlanItem
 from daibiao.registers.recording import record_all
@@ -103,7 +103,7 @@ def test_nothing_speaks_of_points_until_the_presidium_wants_them(
     closed = ("/dossier/rules/", f"/dossier/{deputy.pk}/score/")
     assert all("评分" not in text(clerk, page) for page in pages)
     assert all(clerk.get(page).status_code == 404 for page in closed)
-    wanted = Wanted(
+    wanted = ParameterInput(
         code="deputy.score_total", value=100, source="主席团〔2025〕1号", since=date(2025, 1, 1)
     )
     set_parameter(place=town, wanted=wanted, by=OPERATOR)
@@ -111,7 +111,7 @@ def test_nothing_speaks_of_points_until_the_presidium_wants_them(
 
 
 def test_rules_are_written_and_give_points(clerk: Client, town: Township, deputy: Person) -> None:
-    wanted = Wanted(
+    wanted = ParameterInput(
         code="deputy.score_total", value=100, source="主席团〔2025〕1号", since=date(2025, 1, 1)
     )
     set_parameter(place=town, wanted=wanted, by=OPERATOR)

@@ -12,13 +12,13 @@ from django.test import Client
 from daibiao.congress.models import ElectionResult
 from daibiao.demo.an_election import DAY, a_first_round, an_election, counted, declared
 from daibiao.demo.builders import OPERATOR, a_township, an_account
-from daibiao.election_papers.forms_voting import count_sheets
-from daibiao.election_papers.template import Occasion
-from daibiao.elections.book import ElectionBook
+from daibiao.election_papers.forms_voting import build_count_sheets
+from daibiao.election_papers.template import PaperContext
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import Candidate, Election, Poll, Voter
 from daibiao.elections.queries import done_day
-from daibiao.elections.registering import add_voters, strike
-from daibiao.elections.results import in_words
+from daibiao.elections.registering import add_voters, remove_voter
+from daibiao.elections.results import describe_result
 from daibiao.elections.tests.test_an_election import all_confirmed, voted
 from daibiao.events.models import Event
 from daibiao.people.models import Person, Role
@@ -34,8 +34,8 @@ class Clerk:
         self.client.force_login(an_account(Role.CLERK, self.election.township))
 
     @property
-    def book(self) -> ElectionBook:
-        return ElectionBook(Election.objects.get(pk=self.election.pk))
+    def book(self) -> ElectionRecords:
+        return ElectionRecords(Election.objects.get(pk=self.election.pk))
 
     def get(self, path: str) -> str:
         return self.client.get(f"/elections/{self.election.pk}/{path}").content.decode()
@@ -87,7 +87,8 @@ def test_an_agreed_sheet_is_replaced_and_the_tie_voted_on(clerk: Clerk) -> None:
     clerk.post(f"districts/{poll.contest_id}/begin/", held_on="2027-01-21", candidate=tied)
     counted(Poll.objects.get(number=2), (750, 0, 750, 0), {"王建国": 360, "李春梅": 380})
     assert (
-        in_words(clerk.book.results[poll.contest_id][1]) == "选举有效，得票多的当选。李春梅当选。"
+        describe_result(clerk.book.results[poll.contest_id][1])
+        == "选举有效，得票多的当选。李春梅当选。"
     )
 
 
@@ -153,7 +154,9 @@ def test_a_published_notice_shows_its_own_days(clerk: Clerk) -> None:
 
 
 def test_the_tally_grid_holds_every_voter(clerk: Clerk) -> None:
-    pages = count_sheets(Occasion(book=clerk.book, on=DAY, contest=clerk.book.contests[0]))
+    pages = build_count_sheets(
+        PaperContext(records=clerk.book, on=DAY, contest=clerk.book.contests[0])
+    )
     rows = [row.cells for page in pages for row in page.rows if "丁大山" in row.cells[0].text]
     assert sum(cells[1].text.count("□") for cells in rows) * 5 >= 1240
 
@@ -169,7 +172,7 @@ def test_a_county_district_joins_township_districts_and_shares_their_voters(cler
     assert "第3选区划入县第几选区" in clerk.get("")
     clerk.post("beside/", **dict.fromkeys("123", 1))
     assert [(row.listed, row.stations.count()) for row in clerk.book.contests] == [(3, 3)]
-    strike(voter=Voter.objects.get(name="李四"), reason="moved", by=OPERATOR)
+    remove_voter(voter=Voter.objects.get(name="李四"), reason="moved", by=OPERATOR)
     assert clerk.book.contests[0].on_the_day == 2
     assert [name in clerk.paper("list") for name in ("张三", "李四", "王五")] == [True, False, True]
     script, clerk.election = clerk.paper("script"), town

@@ -15,7 +15,7 @@ from pytest_django import Settings
 
 from daibiao.demo.an_election import a_first_round, an_election
 from daibiao.demo.builders import OPERATOR, a_township, an_account
-from daibiao.election_papers.candidate_lists import blank
+from daibiao.election_papers.candidate_lists import build_candidate_template
 from daibiao.elections.models import Candidate, Election, Tally
 from daibiao.exchange.importing.jobfiles import new_name, store_upload
 from daibiao.exchange.models import ImportJob, JobState
@@ -38,7 +38,7 @@ def test_the_import_of_books_hands_a_list_of_candidates_over() -> None:
     town = a_township()
     election, client = an_election(town), Client()
     client.force_login(an_account(Role.CLERK, town))
-    place, table = new_name(), blank(election)
+    place, table = new_name(), build_candidate_template(election)
     cells = ["王䶮", "第2选区", *[""] * (len(table.columns) - 2)]
     data = write(type(table)(**{**vars(table), "rows": [SheetRow(cells=cells)], "room": 0}))
     files = [["候选人.xlsx", *store_upload(place, [data])]]

@@ -17,24 +17,24 @@ from pytest_django import Settings
 from daibiao.demo.builders import PASSWORD, a_township, an_account
 from daibiao.people.models import Role, User
 from daibiao.web import kept
-from daibiao.web.desk.access import desk_of
-from daibiao.web.kept import typed_before
+from daibiao.web.desk.access import get_desk
+from daibiao.web.kept import pop_saved_input
 
 pytestmark = pytest.mark.django_db
 SAVED: list[dict[str, list[str]]] = []
 
 
 def form(request: HttpRequest) -> HttpResponse:
-    desk_of(request)
+    get_desk(request)
     if request.method == "POST":
         SAVED.append({name: request.POST.getlist(name) for name in request.POST})
-    before = typed_before(request)
+    before = pop_saved_input(request)
     return JsonResponse({"before": None if before is None else dict(before.lists())})
 
 
 def page(request: HttpRequest) -> HttpResponse:
-    desk_of(request)
-    before = typed_before(request, "/form/7/void/")
+    get_desk(request)
+    before = pop_saved_input(request, "/form/7/void/")
     return JsonResponse({"before": None if before is None else dict(before.lists())})
 
 
@@ -44,7 +44,7 @@ urlpatterns = [
     path("form/7/void/", form),
     path("", include("daibiao.urls")),
 ]
-handler403 = "daibiao.web.errors.refused"
+handler403 = "daibiao.web.errors.permission_denied"
 TYPED = {"content": "第一行\n第二行 & “路灯”", "villages": ["柳湾村", "上堡村"], "postcode": "7432"}
 
 
@@ -173,7 +173,7 @@ def test_passwords_are_not_carried_and_files_are_to_be_chosen_again() -> None:
 
 @pytest.mark.usefixtures("clerk")
 def test_what_is_too_long_is_said_to_be_too_long(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(kept, "LONGEST", 10)
+    monkeypatch.setattr(kept, "MAX_SIGNED_LENGTH", 10)
     answer = expired(inside(), TYPED)
     assert "太长" in answer.content.decode()
     assert 'name="kept"' not in answer.content.decode()

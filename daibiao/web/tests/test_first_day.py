@@ -9,7 +9,7 @@ from daibiao.exchange.models import ImportBatch
 from daibiao.people.actions import begin_term
 from daibiao.people.models import Role, Term
 from daibiao.places.models import Township, Village
-from daibiao.web.desk.first_day.steps import STEPS, progress_of
+from daibiao.web.desk.first_day.steps import STEPS, get_progress
 
 pytestmark = pytest.mark.django_db
 
@@ -21,13 +21,13 @@ def clerk_of(town: Township) -> Client:
 
 
 def states(town: Township) -> str:
-    return "".join(stage.state[0] for stage in progress_of(town).stages)
+    return "".join(stage.state[0] for stage in get_progress(town).stages)
 
 
 def test_a_new_office_begins_with_its_town() -> None:
     town = a_township()
     assert states(town) == "nnnnn"
-    now = progress_of(town).now
+    now = get_progress(town).now
     assert now
     assert now.step.code == "town"
 
@@ -38,35 +38,35 @@ def test_each_step_is_seen_from_the_data() -> None:
     assert states(town)[0] == "d"
     a_deputy(town)
     a_home(town)
-    assert progress_of(town).done == 3
+    assert get_progress(town).done == 3
     ImportBatch.objects.create(township=town, year=2025)
-    assert progress_of(town).done == 3
+    assert get_progress(town).done == 3
     some_opinions(town, 1)
-    assert progress_of(town).done == 4
+    assert get_progress(town).done == 4
 
 
 def test_what_is_done_out_of_turn_counts() -> None:
     town = a_township()
     a_home(town)
-    stages = progress_of(town).stages
+    stages = get_progress(town).stages
     assert [stage.state for stage in stages] == ["now", "next", "done", "next", "next"]
 
 
 def test_another_towns_rows_count_for_nothing() -> None:
     town, other = a_township(), a_township("bieshan", "别山镇")
     a_home(other)
-    assert progress_of(town).done == 0
+    assert get_progress(town).done == 0
 
 
 def test_it_is_one_query(django_assert_num_queries: DjangoAssertNumQueries) -> None:
     town = a_township()
     with django_assert_num_queries(1):
-        progress_of(town)
+        get_progress(town)
 
 
 def test_each_step_says_two_sentences() -> None:
     for step in STEPS:
-        assert step.words.count("。") == 2
+        assert step.description.count("。") == 2
 
 
 def test_the_note_is_put_away_and_brought_back() -> None:

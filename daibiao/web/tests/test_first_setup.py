@@ -18,7 +18,7 @@ from daibiao.demo.builders import a_home, an_account
 from daibiao.figures.count import count
 from daibiao.homes.models import Equipment
 from daibiao.lib.periods import Period
-from daibiao.ops.entrance import Entrance, open_entrance
+from daibiao.ops.entrance import OneTimePage, issue_url
 from daibiao.people.models import Role, Term, User
 from daibiao.places.models import ReportYear, Township, Village
 from daibiao.registers.author import Author
@@ -41,13 +41,13 @@ def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     folder = settings.CONFIGURATION.data
     folder.mkdir(parents=True, exist_ok=True)
     yield folder
-    for entrance in Entrance:
+    for entrance in OneTimePage:
         (folder / f"{entrance.value}.code").unlink(missing_ok=True)
 
 
 def test_one_page_founds_the_office_and_leads_to_the_import(data: Path) -> None:
-    address, client = open_entrance(Entrance.BEGIN), Client()
-    assert open_entrance(Entrance.BEGIN) == address  # after a restart it is still the same
+    address, client = issue_url(OneTimePage.BEGIN), Client()
+    assert issue_url(OneTimePage.BEGIN) == address  # after a restart it is still the same
     assert stat.S_IMODE((data / "begin.code").stat().st_mode) == 0o600
     assert client.get("/begin/guessed/").status_code == 404
     assert client.post("/begin/guessed/", SAID).status_code == 404
@@ -72,14 +72,14 @@ def test_one_page_founds_the_office_and_leads_to_the_import(data: Path) -> None:
 
 def test_whatever_is_wrong_on_the_first_page_is_said_at_once() -> None:
     wrong = {"password": "aaaaaaaaaaaa", "term": "去年", "villages": "柳湾村上堡村下滩村"}
-    page = Client().post(open_entrance(Entrance.BEGIN), {**SAID, **wrong}).content.decode()
+    page = Client().post(issue_url(OneTimePage.BEGIN), {**SAID, **wrong}).content.decode()
     assert [words in page for words in ("至少3种", "请填写数字", "几个村连在一起")] == [True] * 3
     assert not Township.objects.exists()
 
 
 def test_a_town_made_at_the_machine_is_chosen_and_not_made_again() -> None:
     town = Township.objects.create(code="qingshan", name="青山镇")
-    address = open_entrance(Entrance.BEGIN)
+    address = issue_url(OneTimePage.BEGIN)
     form = {"town": town.pk, "name": "马晓芸", "password": OWN}
     assert Client().post(address, form).status_code == 302
     assert User.objects.get().identities.get().township == town
@@ -88,7 +88,7 @@ def test_a_town_made_at_the_machine_is_chosen_and_not_made_again() -> None:
 
 def test_a_forgotten_password_is_replaced_once_and_within_the_hour(data: Path) -> None:
     user = an_account(Role.CLERK, Township.objects.create(code="qingshan", name="青山镇"))
-    address, client = open_entrance(Entrance.FORGOTTEN), Client()
+    address, client = issue_url(OneTimePage.FORGOTTEN), Client()
     form = {"account": user.pk, "password": OWN}
     assert client.post("/forgotten/guessed/", form).status_code == 404
     assert "账号是" in client.post(address, form).content.decode()
@@ -96,7 +96,7 @@ def test_a_forgotten_password_is_replaced_once_and_within_the_hour(data: Path) -
     user.refresh_from_db()
     assert user.check_password(OWN)
 
-    late = open_entrance(Entrance.FORGOTTEN)
+    late = issue_url(OneTimePage.FORGOTTEN)
     long_ago = time.time() - 2 * 60 * 60
     os.utime(data / "forgotten.code", (long_ago, long_ago))
     assert client.get(late).status_code == 404
@@ -104,7 +104,7 @@ def test_a_forgotten_password_is_replaced_once_and_within_the_hour(data: Path) -
 
 def test_what_was_wrong_on_the_first_page_is_corrected_in_the_settings() -> None:
     client = Client()
-    client.post(open_entrance(Entrance.BEGIN), SAID)
+    client.post(issue_url(OneTimePage.BEGIN), SAID)
     town = Township.objects.get()
     form = {"name": "青山镇", "kind": "town", "seen": "0"}
 
@@ -126,7 +126,7 @@ def test_what_was_wrong_on_the_first_page_is_corrected_in_the_settings() -> None
 
 def test_what_all_homes_have_is_proposed_as_the_standard() -> None:
     client = Client()
-    client.post(open_entrance(Entrance.BEGIN), SAID)
+    client.post(issue_url(OneTimePage.BEGIN), SAID)
     town = Township.objects.get()
     assert "就按这些算" not in client.get("/report/new/").content.decode()
     homes = [a_home(town, name=f"{name}代表之家") for name in ("柳湾村", "上堡村", "下滩村")]
@@ -146,7 +146,7 @@ def test_in_january_the_report_of_last_year_is_offered() -> None:
     whole, offered = Period.year(2026), "2026年的工作报告"
     with time_machine.travel("2027-01-08 09:00+08:00"):
         client = Client()
-        client.post(open_entrance(Entrance.BEGIN), SAID)
+        client.post(issue_url(OneTimePage.BEGIN), SAID)
         town = Township.objects.get()
         assert offered not in client.get("/").content.decode()
         ReportYear.objects.create(township=town, year=2026, first=whole.first, cut_off=whole.last)
@@ -158,6 +158,6 @@ def test_in_january_the_report_of_last_year_is_offered() -> None:
 
 def test_a_refused_restore_asks_for_the_file_again() -> None:
     data = {"file": SimpleUploadedFile("a.backup", b"damaged"), "code": "353969"}
-    page = Client().post(open_entrance(Entrance.BEGIN) + "restore/", data).content.decode()
+    page = Client().post(issue_url(OneTimePage.BEGIN) + "restore/", data).content.decode()
     assert "请重新选择备份文件" in page
     assert 'value="353969"' in page

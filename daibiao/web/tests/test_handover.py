@@ -22,10 +22,10 @@ from daibiao.demo.builders import (
     some_opinions,
 )
 from daibiao.documents.reading import read
-from daibiao.files.actions import Brought, attach
+from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.queries import content_of
 from daibiao.files.tests.samples import a_photo
-from daibiao.ops.packing import pack, packing_of
+from daibiao.ops.packing import archive_status, pack
 from daibiao.people.models import Mandate, Role, Term
 from daibiao.places.models import Township
 
@@ -91,7 +91,7 @@ def test_the_archive_takes_photographs_along_where_they_are_wanted(
     settings.MEDIA_ROOT = tmp_path
     row = some_opinions(town, 1, date(2025, 3, 5))[0]
     row.refresh_from_db()
-    photo = attach(row=row, township=town.pk, file=Brought("灯.jpg", a_photo()), by=OPERATOR)
+    photo = attach(row=row, township=town.pk, file=IncomingFile("灯.jpg", a_photo()), by=OPERATOR)
     answer = clerk.post("/handover/archive/", {"files": "yes"})
     archive = ZipFile(io.BytesIO(sent(answer)))
     name = f"照片和附件/群众意见登记簿/{row.pk}-{photo.pk}-灯.jpg"
@@ -119,7 +119,7 @@ def test_all_is_packed_in_the_background_and_can_be_stopped(
     assert "正在排队" in clerk.get("/handover/pack/").content.decode()
     clerk.post("/handover/pack/end/")
     pack.func(town.pk, [2025], with_files=False, user=None, name="")
-    assert packing_of(town) is None
+    assert archive_status(town) is None
 
 
 def test_years_without_books_are_said(clerk: Client, town: Township) -> None:

@@ -9,7 +9,7 @@ from pytest_django import Settings
 from daibiao.demo.builders import a_township, an_account
 from daibiao.people.models import Role
 from daibiao.web.headers import CONTENT_SECURITY_POLICY
-from daibiao.web.logged import LogLine
+from daibiao.web.logged import RequestLogFormatter
 
 
 def test_every_answer_forbids_scripts_and_styles_inside_a_page(client: Client) -> None:
@@ -49,7 +49,7 @@ def test_an_error_leaves_a_line_with_its_address_and_who_asked() -> None:
     request = RequestFactory(REMOTE_ADDR="10.0.0.7").post("/rows/?q=赵金锁")
     record = logging.LogRecord("django.request", logging.ERROR, "", 0, "failed", None, None)
     record.request = request
-    line = LogLine().format(record)
+    line = RequestLogFormatter().format(record)
     assert line.endswith("ERROR django.request: failed [POST '/rows/' from 10.0.0.7]")
     assert line[:2] == "20"
 

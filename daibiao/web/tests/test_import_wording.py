@@ -6,7 +6,7 @@ import pytest
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.exchange.models import JobQuestion
-from daibiao.web.desk.imports.wording import in_their_words
+from daibiao.web.desk.imports.wording import format_question
 
 FEW = "“接待人次”写的是“未统计”，不是数字"
 
@@ -23,4 +23,4 @@ def test_one_column_has_one_name(heading: str, message: str, words: str) -> None
     told = {"field": "visitors", "message": message}
     register = BY_SLUG["receptions"].code
     question = JobQuestion(register=register, heading=heading, told=told)
-    assert in_their_words(question) == words
+    assert format_question(question) == words

@@ -12,7 +12,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from daibiao.demo.builders import a_report, an_account
-from daibiao.ops.second_looks import read_some
+from daibiao.ops.second_looks import process_batch
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.proofreading.language_model import proofreader
@@ -82,8 +82,8 @@ def test_what_the_worker_has_read_stands_beside_the_report(
         proofreader, "find_typos", lambda _, some: [slips.get(line, ()) for line in some]
     )
     second = ModelProofreader(data)
-    assert read_some(second)
-    assert not read_some(second)
+    assert process_batch(second)
+    assert not process_batch(second)
     page = shown(clerk, side)
     assert "“回报”疑为“汇报”" in page
     assert "语义校对正在进行" not in page

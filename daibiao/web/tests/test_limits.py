@@ -10,21 +10,21 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client, RequestFactory
 
 from daibiao.demo.builders import a_home, a_township, an_account, some_opinions
-from daibiao.documents.reading import MAX_TEXT_CHARS, Unreadable, read
+from daibiao.documents.reading import MAX_TEXT_CHARS, UnreadableDocument, read
 from daibiao.files import pictures
-from daibiao.files.actions import Brought, kept
-from daibiao.files.rules import LARGEST, NotTaken
+from daibiao.files.actions import IncomingFile, store_file
+from daibiao.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
 from daibiao.files.tests.samples import A_VOICE, a_photo
 from daibiao.lib.sheets import UnreadableFile, read_bytes, zipped
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role
 from daibiao.places.models import Home
-from daibiao.slips.actions import NothingSaid, SpokenWord, say
+from daibiao.slips.actions import InvalidSubmission, Submission, store_submission
 from daibiao.slips.rules import MAX_TEXT_LENGTH, MAX_VOICE_BYTES
 from daibiao.slips.tests.test_submission import sent
 from daibiao.web.desk.registers import handing, printing
-from daibiao.web.limits import page
+from daibiao.web.limits import build_limits_page
 from daibiao.web.phone import jotting
 
 PROJECT = Path(__file__).parents[3]
@@ -66,7 +66,7 @@ TRIED = {
 
 
 def test_every_line_of_the_table_is_tried() -> None:
-    lines = [line.split("|")[1].strip() for line in page().splitlines()[2:]]
+    lines = [line.split("|")[1].strip() for line in build_limits_page().splitlines()[2:]]
     assert lines == list(TRIED)
     for path, name in TRIED.values():
         assert re.search(rf"^def test_\w*{name}", (PROJECT / path).read_text("utf-8"), re.MULTILINE)
@@ -87,32 +87,34 @@ def test_a_workbook_of_too_many_cells_is_refused(monkeypatch: pytest.MonkeyPatch
 
 
 def test_a_text_of_a_whole_shelf_is_refused() -> None:
-    with pytest.raises(Unreadable, match="最多100000个"):
+    with pytest.raises(UnreadableDocument, match="最多100000个"):
         read(("话" * (MAX_TEXT_CHARS + 1)).encode())
 
 
 def test_a_file_that_is_too_large_is_refused() -> None:
-    with pytest.raises(NotTaken, match="超过 30 MB"):
-        kept(Brought("纪要.pdf", b"%PDF" + bytes(LARGEST)))
+    with pytest.raises(FileRejected, match="超过 30 MB"):
+        store_file(IncomingFile("纪要.pdf", b"%PDF" + bytes(MAX_ATTACHMENT_BYTES)))
 
 
 def test_a_camera_has_a_limit_too(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(pictures, "MOST_BY_A_CAMERA", 800 * 600 - 1)
-    with pytest.raises(NotTaken, match="有 800×600 点，太大"):
-        pictures.kept(a_photo(800, 600))
+    monkeypatch.setattr(pictures, "MAX_CAMERA_PIXELS", 800 * 600 - 1)
+    with pytest.raises(FileRejected, match="有 800×600 点，太大"):
+        pictures.normalize_picture(a_photo(800, 600))
 
 
 @pytest.mark.django_db
 def test_more_than_one_sentence_is_said_in_several() -> None:
-    with pytest.raises(NothingSaid, match="写了 2001 个字，最多 2000 个"):
-        say(
+    with pytest.raises(InvalidSubmission, match="写了 2001 个字，最多 2000 个"):
+        store_submission(
             home=a_home(a_township()),
-            word=SpokenWord(words="话" * (MAX_TEXT_LENGTH + 1)),
+            word=Submission(words="话" * (MAX_TEXT_LENGTH + 1)),
             sending=sent(),
         )
-    voice = Brought("话.m4a", A_VOICE + bytes(MAX_VOICE_BYTES))
-    with pytest.raises(NotTaken, match="录音太长"):
-        say(home=Home.objects.get(), word=SpokenWord(words="", files=(voice,)), sending=sent())
+    voice = IncomingFile("话.m4a", A_VOICE + bytes(MAX_VOICE_BYTES))
+    with pytest.raises(FileRejected, match="录音太长"):
+        store_submission(
+            home=Home.objects.get(), word=Submission(words="", files=(voice,)), sending=sent()
+        )
 
 
 @pytest.mark.django_db
@@ -122,8 +124,8 @@ def test_more_rows_than_anybody_reads_are_neither_printed_nor_taken_back(
     town, client = a_township(), Client()
     client.force_login(an_account(Role.CLERK, town))
     some_opinions(town, 2)
-    monkeypatch.setattr(printing, "MOST", 1)
-    monkeypatch.setattr(handing, "MOST_VOID", 1)
+    monkeypatch.setattr(printing, "MAX_PRINTED_ROWS", 1)
+    monkeypatch.setattr(handing, "MAX_VOID_ROWS", 1)
     here = "/registers/opinions/{}/?all=1"
     printed = client.post(here.format("print"), {"as": "pdf"}).content.decode()
     assert "一次最多打印 1 条" in printed

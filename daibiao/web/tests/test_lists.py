@@ -19,8 +19,8 @@ from daibiao.places.models import ReportYear, Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.web.desk.registers import listing
-from daibiao.web.desk.registers.asking import KEPT
-from daibiao.web.desk.registers.facets import facets_of
+from daibiao.web.desk.registers.asking import RESERVED_PARAMS
+from daibiao.web.desk.registers.facets import build_facets
 
 pytestmark = pytest.mark.django_db
 LIST = "/registers/opinions/"
@@ -184,9 +184,9 @@ def test_nothing_ticked_says_what_to_do(clerk: Client) -> None:
 
 
 def test_no_facet_has_a_name_that_an_address_uses_otherwise() -> None:
-    taken = {*KEPT, "page", "town", "year"}
+    taken = {*RESERVED_PARAMS, "page", "town", "year"}
     for register in REGISTERS:
-        names = [facet.name for facet in facets_of(register)]
+        names = [facet.name for facet in build_facets(register)]
         assert len(set(names)) == len(names)
         assert not taken & set(names)
 

@@ -11,7 +11,7 @@ import pytest
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.ops.entrance import Entrance, open_entrance
+from daibiao.ops.entrance import OneTimePage, issue_url
 from daibiao.web.loading import is_loading
 
 pytestmark = pytest.mark.django_db
@@ -33,7 +33,7 @@ def answer(path: str) -> tuple[object, ...]:
 
 
 def test_early_pages_equal_the_usual_ones(settings: Settings) -> None:
-    paths = ["/", "/login/?next=/", "/healthz", open_entrance(Entrance.BEGIN), "/begin/wrong/"]
+    paths = ["/", "/login/?next=/", "/healthz", issue_url(OneTimePage.BEGIN), "/begin/wrong/"]
     usual = [answer(path) for path in paths]
     is_loading.set()
     settings.ROOT_URLCONF = "not_loaded_yet"

@@ -10,9 +10,9 @@ from django.test import Client
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township, an_end, some_opinions
 from daibiao.households.models import Household, Pairing
 from daibiao.matters.models import Opinion
-from daibiao.money.actions import keep_card
+from daibiao.money.actions import save_card
 from daibiao.money.models import BankCard
-from daibiao.places.local import Wanted, set_parameter
+from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.places.models import Township
 
 pytestmark = pytest.mark.django_db
@@ -20,7 +20,7 @@ RETENTION = "/settings/retention/"
 
 
 def keep_for_two_years(town: Township, kind: str) -> None:
-    wanted = Wanted(
+    wanted = ParameterInput(
         code=f"retention.{kind}_years", value=2, source="保管期限表", since=date(2025, 1, 1)
     )
     set_parameter(place=town, wanted=wanted, by=OPERATOR)
@@ -50,7 +50,7 @@ def test_only_what_is_due_and_selected_is_erased(clerk: Client, town: Township) 
 def test_the_card_of_a_deputy_in_office_is_never_due(clerk: Client, town: Township) -> None:
     former, serving = a_deputy(town), a_deputy(town, "李二梅")
     an_end(former.mandates.get(), date(2022, 6, 1))
-    cards = [keep_card(person=p, number="6" * 19, by=OPERATOR).pk for p in (former, serving)]
+    cards = [save_card(person=p, number="6" * 19, by=OPERATOR).pk for p in (former, serving)]
     keep_for_two_years(town, "cards")
     erase(clerk, "cards", cards)
     assert BankCard.objects.get().person == serving

@@ -12,7 +12,7 @@ from django.test import Client
 from django.utils import timezone
 
 from daibiao.demo.builders import OPERATOR, a_township, an_account
-from daibiao.people.actions import demand_new_password, grant, hand_out_code
+from daibiao.people.actions import grant, issue_code, require_password_change
 from daibiao.people.models import Identity, Login, Role, User
 from daibiao.people.rules import WRONG_CODES
 
@@ -30,7 +30,7 @@ def enter(client: Client, code: str) -> Any:
 
 def phone_of(deputy: User) -> Client:
     phone = Client()
-    assert enter(phone, hand_out_code(user=deputy, by=OPERATOR)).url == "/m/"
+    assert enter(phone, issue_code(user=deputy, by=OPERATOR)).url == "/m/"
     return phone
 
 
@@ -39,7 +39,7 @@ def text_of(answer: Any) -> str:
 
 
 def test_a_preview_in_a_chat_uses_nothing_up(deputy: User) -> None:
-    code = hand_out_code(user=deputy, by=OPERATOR)
+    code = issue_code(user=deputy, by=OPERATOR)
     for _ in range(3):
         assert "点一下就进去" in text_of(Client().get(f"/in/{code}/"))
         assert Client().head(f"/in/{code}/").status_code == 200
@@ -47,7 +47,7 @@ def test_a_preview_in_a_chat_uses_nothing_up(deputy: User) -> None:
 
 
 def test_the_page_tells_nobody_whether_a_code_is_good(deputy: User) -> None:
-    code = hand_out_code(user=deputy, by=OPERATOR)
+    code = issue_code(user=deputy, by=OPERATOR)
     masked = [
         re.sub(r'value="[^"]*"|登录码 [\d ]+', "", text_of(Client().get(f"/in/{tried}/")))
         for tried in (code, "0" * 12)
@@ -56,13 +56,13 @@ def test_the_page_tells_nobody_whether_a_code_is_good(deputy: User) -> None:
 
 
 def test_copied_with_spaces_and_wide_digits(deputy: User) -> None:
-    code = hand_out_code(user=deputy, by=OPERATOR)
+    code = issue_code(user=deputy, by=OPERATOR)
     wide = code[:4] + " " + code[4:8].translate({48 + n: 0xFF10 + n for n in range(10)})
     assert enter(Client(), f"{wide}-{code[8:]}").status_code == 302
 
 
 def test_the_second_slip_of_a_used_code_says_what_to_do(deputy: User) -> None:
-    code = hand_out_code(user=deputy, by=OPERATOR)
+    code = issue_code(user=deputy, by=OPERATOR)
     phone = Client()
     enter(phone, code)
     answer = enter(Client(), code)
@@ -81,7 +81,7 @@ def test_the_phone_stays_in_for_months_and_not_for_ever(deputy: User) -> None:
 
 
 def test_no_password_is_asked_of_who_never_had_one(deputy: User) -> None:
-    demand_new_password(user=deputy, by=OPERATOR)
+    require_password_change(user=deputy, by=OPERATOR)
     deputy.set_unusable_password()
     deputy.save()
     phone = phone_of(deputy)
@@ -91,7 +91,7 @@ def test_no_password_is_asked_of_who_never_had_one(deputy: User) -> None:
 
 
 def test_guessing_ends_soon_and_begins_anew_after_a_while(deputy: User) -> None:
-    code, client = hand_out_code(user=deputy, by=OPERATOR), Client()
+    code, client = issue_code(user=deputy, by=OPERATOR), Client()
     for _ in range(WRONG_CODES):
         assert enter(client, "1" * 12).status_code == 422
     assert enter(client, code).status_code == 429

@@ -17,7 +17,7 @@ from daibiao.congress.models import AgendaItem, Candidate, Session, Sitting, Voi
 from daibiao.congress.results import result_of
 from daibiao.demo.builders import OPERATOR, a_session, a_township, an_account
 from daibiao.entries.roll import presences
-from daibiao.entries.roll_call import Call, call
+from daibiao.entries.roll_call import SubmittedRoll, save_roll
 from daibiao.events.actions import Mark
 from daibiao.events.models import Outing, Presence, Way
 from daibiao.figures.catalogue import BY_CODE
@@ -26,7 +26,7 @@ from daibiao.lib.periods import Period
 from daibiao.matters.models import Bill
 from daibiao.money.models import BudgetLine, Subsidy
 from daibiao.people.models import Mandate, Person, Role
-from daibiao.places.local import Wanted, set_parameter
+from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
 from daibiao.session_papers.folder import meetings_held
@@ -68,7 +68,11 @@ class Day:
         """The first so many of the roster sign in on paper, all at once."""
         here = Mark(presence=Presence.PRESENT, way=Way.PAPER)
         marks = {person.pk: here for person in self.persons[:count]}
-        call(event=self.event, roll=Call(marks=marks, seen=presences(self.event)), by=OPERATOR)
+        save_roll(
+            event=self.event,
+            roll=SubmittedRoll(marks=marks, seen=presences(self.event)),
+            by=OPERATOR,
+        )
 
     def item(self, **fields: object) -> AgendaItem:
         place = self.event.agenda.count() + 1
@@ -172,7 +176,9 @@ def must_be_counted(day: Day) -> None:
     reasons = [Presence.LEAVE] * 5 + [Presence.ABSENT] * 2
     away = dict(zip((person.pk for person in day.persons[58:]), reasons, strict=True))
     marks = {person: Mark(presence=presence) for person, presence in away.items()}
-    call(event=day.event, roll=Call(marks=marks, seen=presences(day.event)), by=OPERATOR)
+    save_roll(
+        event=day.event, roll=SubmittedRoll(marks=marks, seen=presences(day.event)), by=OPERATOR
+    )
     figures = ("due", "present", "leave", "absent", "resolutions", "elected")
     asked = [BY_CODE[f"sessions.{name}"] for name in figures]
     period = Period(date(2026, 1, 1), date(2026, 12, 31))
@@ -199,7 +205,9 @@ def whole(answer: object) -> bytes:
 
 def test_who_came_without_a_wage_is_paid_once(day: Day) -> None:
     since = MORNING.date().replace(month=1, day=1)
-    wanted = Wanted(code="subsidy.per_day", value=80, source="主席团〔2025〕2号", since=since)
+    wanted = ParameterInput(
+        code="subsidy.per_day", value=80, source="主席团〔2025〕2号", since=since
+    )
     set_parameter(place=day.town, wanted=wanted, by=OPERATOR)
     Mandate.objects.create(person=day.persons[1], level="county", started_on=since)
     BudgetLine.objects.create(

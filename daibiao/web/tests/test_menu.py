@@ -46,7 +46,7 @@ def test_each_page_stands_under_its_entry_and_the_entry_is_open() -> None:
 
 
 def test_every_line_has_an_address() -> None:
-    assert [part.words for entry in MENU for part in entry.parts if not part.address] == []
+    assert [part.label for entry in MENU for part in entry.parts if not part.address] == []
 
 
 def test_the_beginning_leaves_the_menu_when_it_is_done(monkeypatch: pytest.MonkeyPatch) -> None:

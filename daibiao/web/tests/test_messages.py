@@ -14,7 +14,7 @@ from pytest_django import Settings
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township, an_account
 from daibiao.matters.models import Suggestion
 from daibiao.messages import addresses
-from daibiao.messages.actions import tell
+from daibiao.messages.actions import notify_users
 from daibiao.messages.models import Channel, Notice
 from daibiao.messages.tests.servers import KEY, robots
 from daibiao.people.models import HandlingUnit, Role
@@ -100,7 +100,7 @@ def test_mail_needs_somebody_who_receives_it(clerk: Client) -> None:
 def test_news_are_counted_in_the_menu_until_they_are_read(town: Township) -> None:
     user, client = an_account(Role.PRESIDIUM, town), Client()
     client.force_login(user)
-    tell(users=[user], notice=Notice(township=town, words="第12号建议还有3天到期"))
+    notify_users(users=[user], notice=Notice(township=town, words="第12号建议还有3天到期"))
     assert client.get("/late/").json()["/account/notices/"] == "1 新"
     assert "第12号建议" in client.get("/account/notices/").content.decode()
     client.post("/account/notices/")

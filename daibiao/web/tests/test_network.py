@@ -20,7 +20,7 @@ from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from daibiao.walls.actions import print_board
 from daibiao.walls.queries import stale_boards
-from daibiao.walls.year import poster_of
+from daibiao.walls.year import build_poster
 
 pytestmark = pytest.mark.django_db
 PAGE = "/settings/network/"
@@ -54,7 +54,7 @@ def test_no_code_for_this_computer_is_printed(clerk: Client, town: Township) -> 
     assert slip.picture == ""
     site = network.site_address("http://127.0.0.1:8000")
     assert print_board(home=home, on=TODAY, site=site, by=OPERATOR).board.address == ""
-    assert poster_of(town, period_of(town, 2025), site).address == ""
+    assert build_poster(town, period_of(town, 2025), site).address == ""
     assert stale_boards(town, TODAY, site) == []
 
 
@@ -133,7 +133,7 @@ def test_what_cannot_work_is_not_saved(clerk: Client) -> None:
         assert choose(clerk, "public", address=address).status_code == 422
     with socket.create_server(("127.0.0.1", 0)) as other:
         assert "别的程序在用" in choose(clerk, "computer", port=other.getsockname()[1]).text
-    assert network.load().reach == ""
+    assert network.load_setting().reach == ""
 
 
 def test_a_missing_font_is_explained(
@@ -144,5 +144,5 @@ def test_a_missing_font_is_explained(
 
     a_home(town)
     choose(clerk, "public")
-    monkeypatch.setattr("daibiao.web.desk.homes.boards.codes_of", without_font)
+    monkeypatch.setattr("daibiao.web.desk.homes.boards.build_home_labels", without_font)
     assert "中文字体" in clerk.post("/homes/codes/", follow=True).text

@@ -15,9 +15,9 @@ from daibiao.api.models import Scope
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.demo import builders
 from daibiao.demo.builders import OPERATOR, an_account, some_opinions
-from daibiao.entries.blanks import How, blanks_of
-from daibiao.entries.cleaning import clean
-from daibiao.entries.known import Known
+from daibiao.entries.blanks import InputType, get_form_fields
+from daibiao.entries.cleaning import parse_form
+from daibiao.entries.known import TownLookups
 from daibiao.events.models import Event
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
@@ -26,7 +26,7 @@ from daibiao.matters.models import Opinion
 from daibiao.ops.nightly import years
 from daibiao.people.models import Role
 from daibiao.places.models import ReportYear, Township
-from daibiao.places.queries import STORY_COUNTY, period_of
+from daibiao.places.queries import DEMO_COUNTY, period_of
 from daibiao.plans.models import PlanItem
 from daibiao.registers.recording import record
 from daibiao.rollup.models import Circular
@@ -44,7 +44,7 @@ def store_year(town: Township, year: int) -> None:
 
 @pytest.fixture
 def town() -> Township:
-    town = builders.a_township(county=builders.a_county(STORY_COUNTY))
+    town = builders.a_township(county=builders.a_county(DEMO_COUNTY))
     store_year(town, 2026)
     return town
 
@@ -79,8 +79,8 @@ def test_the_new_year_keeps_the_offices_cut_off_day_and_is_stored_once(town: Tow
     ReportYear.objects.update(cut_off=date(2026, 11, 20))
     usual = Period(date(2027, 1, 1), date(2027, 11, 20))
     assert period_of(town, 2027) == usual
-    assert years.do(TODAY)
-    assert not years.do(TODAY)
+    assert years.store_report_years(TODAY)
+    assert not years.store_report_years(TODAY)
     with time_machine.travel("2029-03-01"):
         assert period_of(town, 2027) == usual
 
@@ -127,24 +127,25 @@ def test_in_last_years_books_the_form_asks(clerk: Client) -> None:
 
 
 def test_every_register_reads_its_own_date_by_the_same_rule(town: Township) -> None:
-    known = Known(town, 2027)
+    known = TownLookups(town, 2027)
     for book in (book for book in REGISTERS if book.day and not book.is_roll):
         for text, day in (("1月4日", TODAY), ("12月30日", date(2026, 12, 30))):
-            assert clean(book.slug, {book.day: text}, known, TODAY).values[book.day] == day
-        ahead = clean(book.slug, {book.day: "2027-06-02"}, known, TODAY)
-        assert ahead.is_right == bool(book.happening), book.slug
+            assert parse_form(book.slug, {book.day: text}, known, TODAY).values[book.day] == day
+        ahead = parse_form(book.slug, {book.day: "2027-06-02"}, known, TODAY)
+        assert ahead.is_right == bool(book.event_kind), book.slug
 
 
 def test_every_deadline_column_takes_the_next_such_day(town: Township) -> None:
     deadlines = [
         (slug, blank.name)
         for slug in BY_SLUG
-        for blank in blanks_of(slug)
-        if blank.how is How.DAY and re.search("期限|时限|^应(?!询)|^要求", blank.column.heading)
+        for blank in get_form_fields(slug)
+        if blank.how is InputType.DAY
+        and re.search("期限|时限|^应(?!询)|^要求", blank.column.heading)
     ]
     assert len(deadlines) >= 5
     for slug, name in deadlines:
-        typed = clean(slug, {name: "1月20日"}, Known(town, 2026), date(2026, 12, 29))
+        typed = parse_form(slug, {name: "1月20日"}, TownLookups(town, 2026), date(2026, 12, 29))
         assert str(typed.values[name]) == "2027-01-20", slug
 
 
@@ -158,7 +159,7 @@ def test_every_deadline_column_takes_the_next_such_day(town: Township) -> None:
     ],
 )
 def test_months_and_spans_follow_the_rule(town: Township, text: str, value: object) -> None:
-    typed = clean("trainings", {"event__held_on": text}, Known(town, 2027), TODAY)
+    typed = parse_form("trainings", {"event__held_on": text}, TownLookups(town, 2027), TODAY)
     assert typed.values["event__held_on"] == value
 
 
@@ -233,7 +234,7 @@ def test_the_county_opens_on_the_year_that_most_towns_report(officer, town) -> N
     others = [builders.a_township(code, f"{code}镇", town.county) for code in ("dong", "xi")]
     for other in others:
         store_year(other, 2026)
-    years.do(date(2027, 2, 20))
+    years.store_report_years(date(2027, 2, 20))
     hold_session(town, date(2027, 1, 20))
     assert officer.get("/county/").context["here"].year == 2026
     hold_session(others[0], date(2027, 2, 18))
@@ -259,5 +260,5 @@ def test_plan_items_keep_their_year_and_stay_due_after_it(clerk: Client, town: T
 
 def test_an_empty_office_is_given_no_year_at_night() -> None:
     builders.a_township()
-    years.do(TODAY)
+    years.store_report_years(TODAY)
     assert not ReportYear.objects.exists()

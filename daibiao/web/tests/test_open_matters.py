@@ -15,7 +15,7 @@ from django.urls import reverse
 from django.utils.html import strip_tags
 
 from daibiao.congress.models import DeputyReport, IssuedPaper
-from daibiao.consents.actions import let_show
+from daibiao.consents.actions import grant_consent
 from daibiao.consents.models import Consent
 from daibiao.demo.builders import (
     OPERATOR,
@@ -36,7 +36,7 @@ from daibiao.households.models import Household, Visit
 from daibiao.jottings.models import Jotting
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Commitment, Contact, Dispute, Opinion
-from daibiao.matters.status import Terms
+from daibiao.matters.status import DeadlineContext
 from daibiao.messages.models import Notice
 from daibiao.people.models import Term
 from daibiao.places.models import Door, Township
@@ -44,7 +44,7 @@ from daibiao.registers.recording import record
 from daibiao.reminders.notifications import send_digest
 from daibiao.reminders.worklists import open_in_town
 from daibiao.session_papers.actions import issue_paper
-from daibiao.session_papers.facts import facts_of
+from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.supervision.models import LivelihoodProject, SpecialReport
 from tests.support.five_roles import Roles, read, submit
 
@@ -189,7 +189,7 @@ def test_every_kind_of_old_matter_is_settled_in_bulk(roles: Roles, outcome: str)
     form = {"matter": [*keys], "reason": "逐件核实"}
     assert "请选择调解结果" in submit(roles.clerk, "/due/settled/", **form)
     assert "办结6件" in submit(roles.clerk, "/due/settled/", **form, outcome=outcome)
-    assert open_in_town(roles.town, Terms.load(roles.town, TODAY)) == []
+    assert open_in_town(roles.town, DeadlineContext.load(roles.town, TODAY)) == []
     assert Dispute.objects.get().outcome == outcome
     assert (count(towns, Period.year(2023), FIGURES), Notice.objects.count()) == (before, notices)
 
@@ -337,7 +337,7 @@ def test_the_dossier_knows_withdrawals_and_mediation(roles: Roles) -> None:
 def test_the_public_page_names_referrals_and_published_letters(roles: Roles) -> None:
     opinion = roles.letter().opinion
     step(roles, opinion.pk, "refer")
-    let_show(
+    grant_consent(
         consent=Consent(township=roles.town, part="words", given_on=TODAY, read_on=TODAY),
         row=opinion,
         by=OPERATOR,
@@ -450,7 +450,7 @@ def test_a_deputy_reads_a_sessions_papers_as_they_were_issued(roles: Roles) -> N
     page = f"/m/sessions/{event.pk}/"
     notice = f"{page}?paper=notice"
     assert roles.deputy.get(notice).status_code == 404
-    issue_paper(facts=facts_of(event), key="notice", on=TODAY, by=OPERATOR)
+    issue_paper(facts=load_meeting_facts(event), key="notice", on=TODAY, by=OPERATOR)
     assert "?paper=notice" in read(roles.deputy, page)
     assert "内容有变动" not in read(roles.deputy, notice)
     event.place = "文化站礼堂"
@@ -458,7 +458,7 @@ def test_a_deputy_reads_a_sessions_papers_as_they_were_issued(roles: Roles) -> N
     stale = read(roles.deputy, notice)
     assert "内容有变动" in stale
     assert event.place not in stale
-    issue_paper(facts=facts_of(event), key="notice", on=TODAY, by=OPERATOR)
+    issue_paper(facts=load_meeting_facts(event), key="notice", on=TODAY, by=OPERATOR)
     assert event.place in read(roles.deputy, notice)
     IssuedPaper.objects.update(kind="subsidies")
     assert roles.deputy.get(f"{page}?paper=subsidies").status_code == 404

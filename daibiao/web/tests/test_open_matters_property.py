@@ -27,7 +27,7 @@ from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Dispute
 from daibiao.matters.notifications import LINKS, link_for
-from daibiao.matters.status import REOPENED, Terms, status_of
+from daibiao.matters.status import REOPENED, DeadlineContext, status_of
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
@@ -92,7 +92,7 @@ class Handling(RuleBasedStateMachine):
 
     def status(self) -> Status:
         self.row.refresh_from_db()
-        return status_of(self.row, Terms.load(self.roles.town, timezone.localdate()))
+        return status_of(self.row, DeadlineContext.load(self.roles.town, timezone.localdate()))
 
     @rule(data=st.data(), rating=RATINGS)
     def step(self, data: st.DataObject, rating: str) -> None:
@@ -147,7 +147,7 @@ class Handling(RuleBasedStateMachine):
 
     @invariant()
     def figures_agree_with_the_states(self) -> None:
-        terms = Terms.load(self.roles.town, timezone.localdate())
+        terms = DeadlineContext.load(self.roles.town, timezone.localdate())
         states = [status_of(row, terms).state for row in type(self.row).objects.all()]
         codes = [code for code in COUNTED_STATES if code.startswith(self.book)]
         counts = count(
@@ -164,7 +164,7 @@ class Handling(RuleBasedStateMachine):
         assert (status.holder is None) == (status.due is None)
         listed = [
             other
-            for other in open_in_town(roles.town, Terms.load(roles.town, status.today))
+            for other in open_in_town(roles.town, DeadlineContext.load(roles.town, status.today))
             if other.due and other.due.row == self.row.pk
         ]
         assert listed == ([status] if status.due else [])

@@ -9,7 +9,7 @@ from django.test import Client
 
 from daibiao.demo.builders import OPERATOR
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.status import Terms, status_of
+from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
 from daibiao.web.public.progress import build_progress
@@ -39,5 +39,7 @@ def test_an_opinion_is_raised_with_its_words_and_followed_to_the_answer(
     page = clerk.get(f"/registers/opinions/{opinion.pk}/").content.decode()
     assert "写成了代表建议" in page
     assert paper.title in page
-    way = build_progress(opinion, status_of(opinion, Terms.load(town, opinion.received_on)))
+    way = build_progress(
+        opinion, status_of(opinion, DeadlineContext.load(town, opinion.received_on))
+    )
     assert [mark.name for mark in way.marks][-2:] == ["代表写成了正式建议", "政府答复"]

@@ -10,13 +10,13 @@ from django.db import connection
 from django.test import Client, RequestFactory
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.congress.actions import NotYet
+from daibiao.congress.actions import WrongMeetingState
 from daibiao.congress.models import Candidate, PhonePoll, PollTotal, PollVoter, Vote
-from daibiao.congress.preparing import drop_item, keep_item
+from daibiao.congress.preparing import delete_item, save_item
 from daibiao.congress.results import result_of
 from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.people.models import Identity, Role, User
-from daibiao.web.kept import typed_in
+from daibiao.web.kept import capture_input
 from daibiao.web.tests.test_meeting import MORNING, Day
 
 pytestmark = pytest.mark.django_db
@@ -135,7 +135,7 @@ def test_a_ballot_writes_only_the_voter_and_the_total(hall: Hall) -> None:
         phone.post("/m/vote/", form)
     writes = [row["sql"] for row in queries if row["sql"].startswith(("INSERT", "UPDATE"))]
     assert [sql.split('"')[1] for sql in writes] == ["congress_pollvoter", "congress_polltotal"]
-    carried_over_login = typed_in(RequestFactory().post("/m/vote/", form))
+    carried_over_login = capture_input(RequestFactory().post("/m/vote/", form))
     assert carried_over_login is not None
     assert carried_over_login.data == f"poll={hall.poll}"
 
@@ -171,10 +171,10 @@ def test_an_open_poll_holds_its_item_until_it_is_cancelled(hall: Hall) -> None:
     stale = hall.form("no")
     assert "正在用手机投票" in hall.vote(hall.motion, yes=60)
     assert "正在用手机投票" in hall.say("close/")
-    with pytest.raises(NotYet):
-        drop_item(item=hall.motion, by=OPERATOR)
-    with pytest.raises(NotYet):
-        keep_item(item=hall.motion, names="", by=OPERATOR)
+    with pytest.raises(WrongMeetingState):
+        delete_item(item=hall.motion, by=OPERATOR)
+    with pytest.raises(WrongMeetingState):
+        save_item(item=hall.motion, names="", by=OPERATOR)
     assert "未保存" in hall.press(cancel=1)
     hall.press(cancel=1, reason="断网")
     hall.press(open=1)

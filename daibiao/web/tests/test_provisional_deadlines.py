@@ -14,8 +14,8 @@ from daibiao.matters.models import Opinion
 from daibiao.matters.workday_deadlines import SCREEN
 from daibiao.messages.models import Notice
 from daibiao.people.models import Role
-from daibiao.places.calendars import take_notice
-from daibiao.places.local import Wanted, set_parameter
+from daibiao.places.calendars import apply_holiday_notice
+from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.registers.recording import record
 from daibiao.reminders.digest import build_message, build_sheet
 from daibiao.reminders.notifications import notify_deputies
@@ -29,7 +29,7 @@ def opinion(db: None, client: Client) -> Iterator[Opinion]:
     """Received on 4 January with five working days to screen it; the clerk is logged in."""
     with time_machine.travel("2027-02-20 09:00+08:00", tick=False):
         town = a_township()
-        wanted = Wanted(code=SCREEN, value=5, source="县里的文件", since=date(2021, 1, 1))
+        wanted = ParameterInput(code=SCREEN, value=5, source="县里的文件", since=date(2021, 1, 1))
         set_parameter(place=town, wanted=wanted, by=OPERATOR)
         client.force_login(an_account(Role.CLERK, town))
         deputy = an_account(Role.DEPUTY, town).identities.get().person
@@ -54,7 +54,7 @@ def test_it_is_overdue_and_marked_and_then_follows_the_notice(
 ) -> None:
     assert provisional in client.get(address.format(opinion.pk)).text
     days = [(date(2027, 1, 5), "元旦", True), (date(2027, 10, 1), "国庆节", True)]
-    take_notice(days=days, source="测试通知", by=OPERATOR)
+    apply_holiday_notice(days=days, source="测试通知", by=OPERATOR)
     page = client.get(address.format(opinion.pk)).text
     assert final in page
     assert "暂定" not in page

@@ -18,7 +18,7 @@ from daibiao.demo.builders import a_township, an_account
 from daibiao.documents.docx import write as as_word
 from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, line
 from daibiao.documents.reading import parse_document
-from daibiao.ops.archive import papers
+from daibiao.ops.archive import iter_documents
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -107,7 +107,7 @@ def test_whoever_sees_the_report_sees_them_and_nobody_else(
     public = parse_document(clerk.get(f"/report/{report.pk}/export/docx/?copy=public").content)
     assert "（图略）" in public.text
     assert not any(inset.picture for inset in public.insets)
-    named = {paper.name: paper for paper in papers(town, [2025], Author.operator())}
+    named = {paper.name: paper for paper in iter_documents(town, [2025], Author.operator())}
     word = next(paper for name, paper in named.items() if "/报告/" in name)
     with ZipFile(BytesIO(word.content)) as parts:
         assert sum(name.startswith("word/media/") for name in parts.namelist()) == 3

@@ -10,7 +10,7 @@ from django.test import Client
 
 from daibiao.demo.builders import OPERATOR, a_home, a_township
 from daibiao.matters.models import Opinion
-from daibiao.places.actions import hang_code
+from daibiao.places.actions import create_wall_code
 from daibiao.places.models import Home, Township, Village
 from daibiao.registers.actions import save_new
 from daibiao.registers.recording import record
@@ -27,7 +27,7 @@ def home() -> Home:
 
 
 def shown(home: Home) -> str:
-    hang_code(home=home, token=CODE, by=OPERATOR)
+    create_wall_code(home=home, token=CODE, by=OPERATOR)
     with time_machine.travel("2026-06-30 09:00+08:00", tick=False):
         answer = Client().get(f"/d/{CODE}/screen/")
     assert answer.status_code == 200

@@ -16,7 +16,7 @@ from daibiao.demo.builders import (
     some_visits,
 )
 from daibiao.events.models import Event
-from daibiao.files.actions import Brought, attach, describe
+from daibiao.files.actions import IncomingFile, attach, describe
 from daibiao.files.tests.samples import A_PDF, a_photo
 from daibiao.matters.models import Bill
 from daibiao.people.models import Mandate, Role
@@ -64,7 +64,7 @@ def test_a_file_leads_to_the_row_on_which_it_hangs(clerk: Client, town: Township
     mandate = Mandate.objects.get(person=person)
     event = Event.objects.get(pk=training.event_id)
     for row, name in ((opinion, "塌方现场"), (event, "签到册"), (person, "当选证书")):
-        attach(row=row, township=town.pk, file=Brought(f"{name}.pdf", A_PDF), by=BY)
+        attach(row=row, township=town.pk, file=IncomingFile(f"{name}.pdf", A_PDF), by=BY)
     assert f"/registers/opinions/{opinion.pk}/" in search_page(clerk, "塌方")
     assert f"/registers/trainings/{training.pk}/" in search_page(clerk, "签到册")
     assert f"/registers/deputies/{mandate.pk}/" in search_page(clerk, "当选证书")
@@ -75,7 +75,7 @@ def test_a_file_leads_to_the_row_on_which_it_hangs(clerk: Client, town: Township
 
 def test_a_file_is_found_by_what_was_said_of_it(clerk: Client, town: Township) -> None:
     row = some_opinions(town, 1)[0]
-    photo = attach(row=row, township=town.pk, file=Brought("IMG_0042.jpg", a_photo()), by=BY)
+    photo = attach(row=row, township=town.pk, file=IncomingFile("IMG_0042.jpg", a_photo()), by=BY)
     describe(attachment=photo, words="修好的护栏", by=BY)
     assert "IMG_0042.jpg" in search_page(clerk, "护栏")
     assert "修好的护栏" in search_page(clerk, "img_0042")
@@ -83,5 +83,5 @@ def test_a_file_is_found_by_what_was_said_of_it(clerk: Client, town: Township) -
 
 def test_a_file_of_a_masked_household_is_not_told(clerk: Client, town: Township) -> None:
     row = some_visits(town, 1)[0]
-    attach(row=row, township=town.pk, file=Brought("赵金锁身份证.jpg", a_photo()), by=BY)
+    attach(row=row, township=town.pk, file=IncomingFile("赵金锁身份证.jpg", a_photo()), by=BY)
     assert "没有找到" in search_page(clerk, "金锁")

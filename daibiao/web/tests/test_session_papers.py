@@ -10,7 +10,7 @@ from django.test import Client
 
 from daibiao.congress.models import AgendaItem
 from daibiao.demo.builders import OPERATOR, a_deputy, a_session, a_township, a_unit, an_account
-from daibiao.entries.meeting_books import write_books
+from daibiao.entries.meeting_books import write_meeting_results
 from daibiao.events.models import Event
 from daibiao.matters.drafts import save_draft, submit
 from daibiao.matters.models import Bill, Suggestion
@@ -50,7 +50,7 @@ def test_suggestions_of_the_day_are_of_the_session(town: Township, session: Even
     a_paper(town, "前一天", on=date(2026, 1, 19))
     by_phone = Suggestion(township=town, title="路灯", lead=a_deputy(town), in_session=False)
     submit(paper=save_draft(paper=by_phone, on=DAY, by=OPERATOR), on=DAY, by=OPERATOR)
-    write_books(event=session, by=OPERATOR)
+    write_meeting_results(event=session, by=OPERATOR)
     by_title = dict(Suggestion.objects.values_list("title", "in_session"))
     assert by_title == {"修路": True, "那天会下提的": False, "前一天": None, "路灯": True}
 
@@ -93,7 +93,7 @@ def test_the_presidium_takes_a_suggestion_upon_itself(town: Township, session: E
     item.save()
     vote = {"key": "k", "deputies": 9, "present": 7, "yes": 5, "no": 1, "abstain": 1}
     item.votes.create(**vote, voted_at="2026-01-20T09:00:00+08:00")
-    write_books(event=session, by=OPERATOR)
+    write_meeting_results(event=session, by=OPERATOR)
     paper.refresh_from_db()
     assert paper.is_key
 

@@ -10,7 +10,7 @@ from daibiao.demo.builders import OPERATOR, a_county, a_township, an_account
 from daibiao.homes.kinds.standards import HomeStandard
 from daibiao.people.models import HandlingUnit, Role, Term
 from daibiao.places.calendars import fill_known_holidays
-from daibiao.places.local import Wanted, set_parameter
+from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.places.models import District, Holiday, LocalValue, ReportYear, Township, Village
 from daibiao.places.queries import parameter
 from daibiao.web.desk.settings.sections import SECTIONS
@@ -174,7 +174,9 @@ def test_a_number_out_of_range_is_refused_with_the_reason(clerk: Client) -> None
 def test_a_number_set_by_somebody_else_meanwhile_is_shown_first(
     clerk: Client, town: Township
 ) -> None:
-    wanted = Wanted(code="opinion.told_back_days", value=5, source="另一份", since=date(2025, 1, 1))
+    wanted = ParameterInput(
+        code="opinion.told_back_days", value=5, source="另一份", since=date(2025, 1, 1)
+    )
     set_parameter(place=town, wanted=wanted, by=OPERATOR)
     form = {"value": "7", "source": "文件", "since": "2025-01-01", "place": "town", "seen": ""}
     assert "别人刚改过这一项" in text_of(clerk.post(TOLD, form))
@@ -182,7 +184,9 @@ def test_a_number_set_by_somebody_else_meanwhile_is_shown_first(
 
 
 def test_a_number_is_taken_back(clerk: Client, town: Township) -> None:
-    wanted = Wanted(code="opinion.told_back_days", value=5, source="文", since=date(2025, 1, 1))
+    wanted = ParameterInput(
+        code="opinion.told_back_days", value=5, source="文", since=date(2025, 1, 1)
+    )
     row = set_parameter(place=town, wanted=wanted, by=OPERATOR)
     clerk.post(TOLD, {"withdraw": str(row.pk), "seen": seen_in(clerk, TOLD)})
     row.refresh_from_db()

@@ -12,7 +12,7 @@ from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from daibiao.documents.reading import read
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.people.actions import keep_unit
+from daibiao.people.actions import save_unit
 from daibiao.people.models import HandlingUnit, Role
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
@@ -125,7 +125,7 @@ def test_the_clerk_reads_who_hands_over_and_types_no_hand_over(
 def test_the_clerk_records_what_was_decided_on_paper(clerk: Client, town: Township) -> None:
     row = Suggestion(township=town, title="修桥", lead=a_deputy(town), received_on=date(2025, 8, 1))
     paper = record(row=row, by=OPERATOR)
-    keep_unit(unit=HandlingUnit(township=town, name="村镇建设办"), by=OPERATOR)
+    save_unit(unit=HandlingUnit(township=town, name="村镇建设办"), by=OPERATOR)
     there = address(paper, "hand-over")
     form = {"lead": "村镇建设办", "on": "2025-08-20", "term": "usual"}
     assert clerk.post(there, form).status_code == 403

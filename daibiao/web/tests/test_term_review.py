@@ -12,7 +12,7 @@ from daibiao.plans.actions import plan_year
 from daibiao.plans.models import PlanItem
 from daibiao.registers.actions import save
 from daibiao.supervision.models import Finding
-from daibiao.web.desk.numbers.term import lines_of
+from daibiao.web.desk.numbers.term import count_term
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 TERM = Period(date(2022, 1, 10), date(2026, 12, 20))
@@ -27,7 +27,7 @@ def test_a_number_stands_beside_its_years_and_says_where_they_do_not_add_up() ->
     finding = Finding(township=town, found_on=date(2024, 3, 1), problem="资料不全", state="done")
     finding.closed_on = date(2025, 5, 1)
     save(row=finding, township=town.pk, by=OPERATOR)
-    lines = {line.whole.figure.code: line for line in lines_of(town, TERM)}
+    lines = {line.whole.figure.code: line for line in count_term(town, TERM)}
     done, closed = lines["plan.done"], lines["findings.closed"]
     assert (done.whole.value, [figure.value for figure in done.years]) == (3, [1, 0, 1, 0, 1])
     assert done.adds_up

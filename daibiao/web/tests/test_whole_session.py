@@ -33,9 +33,9 @@ from daibiao.demo.first_session import hold_session, prepare_session
 from daibiao.entries.meeting_subsidies import days_attended
 from daibiao.lib.sheets import read_bytes
 from daibiao.matters.models import Bill
-from daibiao.money.actions import draw_up
+from daibiao.money.actions import create_payment_list
 from daibiao.money.models import Subsidy
-from daibiao.places.local import Wanted, set_parameter
+from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.supervision.models import LivelihoodProject
 from daibiao.web.tests.test_meeting import MORNING, Day, whole
 
@@ -272,7 +272,9 @@ def test_papers_and_registers_carry_the_day_of_the_vote(two_days: Clerk) -> None
         ("道路硬化（柳湾村）", 60, True),
         ("道路硬化（上堡村）", 59, True),
     ]
-    draw_up(event=clerk.event, days=days_attended(clerk.event), rate=Decimal(80), by=OPERATOR)
+    create_payment_list(
+        event=clerk.event, days=days_attended(clerk.event), rate=Decimal(80), by=OPERATOR
+    )
     names = " ".join(
         ZipFile(
             BytesIO(whole(clerk.client.get(f"/meetings/{clerk.event.pk}/after/folder/")))
@@ -366,7 +368,7 @@ def test_subsidies_follow_the_roll_and_can_be_corrected(two_days: Clerk) -> None
     clerk = two_days
     hold_session(clerk.event)
     usual, by_hand = (person.pk for person in clerk.persons[:2])
-    draw_up(
+    create_payment_list(
         event=clerk.event,
         days={usual: Decimal("1.5"), by_hand: Decimal(2)},
         rate=Decimal(80),
@@ -390,7 +392,7 @@ def test_subsidies_follow_the_roll_and_can_be_corrected(two_days: Clerk) -> None
 def test_the_bank_list_names_missing_and_shared_cards(clerk: Clerk) -> None:
     clerk.come(5)
     paid = {clerk.persons[at].pk: Decimal(1) for at in (0, 1, 3)}
-    draw_up(event=clerk.event, days=paid, rate=Decimal(80), by=OPERATOR)
+    create_payment_list(event=clerk.event, days=paid, rate=Decimal(80), by=OPERATOR)
     Subsidy.objects.create(
         township=clerk.town,
         deputy=clerk.persons[4],
@@ -438,7 +440,7 @@ def test_machine_and_paper_votes_are_one_count(clerk: Clerk) -> None:
 
 
 def test_only_the_difference_to_the_countys_payment_is_paid(clerk: Clerk) -> None:
-    wanted = Wanted(code="subsidy.per_day", value=80, source="主席团决定", since=FIRST)
+    wanted = ParameterInput(code="subsidy.per_day", value=80, source="主席团决定", since=FIRST)
     set_parameter(place=clerk.town, wanted=wanted, by=OPERATOR)
     clerk.come(1)
     key = clerk.persons[0].pk

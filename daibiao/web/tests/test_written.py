@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 
 from daibiao.figures.count import Value
-from daibiao.web.wording import chinese_day, written
+from daibiao.web.wording import format_chinese_day, format_value
 
 
 @pytest.mark.parametrize(
@@ -25,9 +25,9 @@ from daibiao.web.wording import chinese_day, written
     ],
 )
 def test_a_value_is_written_as_people_write_it(value: Value, words: str) -> None:
-    assert written(value) == words
+    assert format_value(value) == words
 
 
 def test_a_day_is_written_in_chinese() -> None:
-    assert chinese_day(date(2025, 3, 5)) == "2025年3月5日"
-    assert chinese_day(None) == "—"
+    assert format_chinese_day(date(2025, 3, 5)) == "2025年3月5日"
+    assert format_chinese_day(None) == "—"

@@ -13,13 +13,13 @@ from daibiao.people.models import HandlingUnit, Role, User
 from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
-from daibiao.web.entering import NoDesk, scope_in
+from daibiao.web.entering import NoDesk, get_user_scope
 
 NO_UNIT = "这里是承办单位办理交办事项的地方，您现在的身份不是承办单位。"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Bench:
+class UnitContext:
     """The context of a unit's request; a unit sees only the matters assigned to it."""
 
     user: User
@@ -34,12 +34,12 @@ class Bench:
         return replace(author_in(self.user, self.scope), townships=frozenset({self.town.pk}))
 
 
-def bench_of(request: HttpRequest) -> Bench:
+def get_unit_context(request: HttpRequest) -> UnitContext:
     """Raises NotLoggedIn or another PermissionDenied."""
-    user, scope = scope_in(request)
+    user, scope = get_user_scope(request)
     identity = scope.identity
     if identity is None or identity.role != Role.UNIT or identity.unit is None:
         raise (PermissionDenied if scope.reads else NoDesk)(NO_UNIT)
     town = identity.unit.township
     today = timezone.localdate()
-    return Bench(user=user, scope=scope, unit=identity.unit, town=town, today=today)
+    return UnitContext(user=user, scope=scope, unit=identity.unit, town=town, today=today)

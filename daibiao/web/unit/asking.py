@@ -15,11 +15,11 @@ from daibiao.lib.typed_dates import Timing
 from daibiao.matters.assignments import RequestDetails
 from daibiao.matters.models import Opinion
 from daibiao.matters.opinion_requests import submit_request
-from daibiao.matters.steps.step import StepGone
+from daibiao.matters.steps.step import StepUnavailable
 from daibiao.web.days import DayField
-from daibiao.web.kept import sent_or_typed
-from daibiao.web.unit.access import Bench, bench_of
-from daibiao.web.unit.opinions import opinion_here
+from daibiao.web.kept import posted_or_saved
+from daibiao.web.unit.access import UnitContext, get_unit_context
+from daibiao.web.unit.opinions import get_assigned_opinion
 
 HTTP_UNPROCESSABLE = 422
 NAME = "申请退回或延期"
@@ -27,7 +27,7 @@ RETURN = "return"
 LONGER = "longer"
 
 
-class AskForm(forms.Form):
+class UnitRequestForm(forms.Form):
     wish = forms.ChoiceField(
         label="申请",
         choices=((RETURN, "退回，改交其他单位"), (LONGER, "延期")),
@@ -43,22 +43,22 @@ class AskForm(forms.Form):
         return cleaned
 
 
-def _ask(bench: Bench, opinion: Opinion, values: dict[str, Any]) -> None:
+def _ask(unit_context: UnitContext, opinion: Opinion, values: dict[str, Any]) -> None:
     until = values["until"] if values["wish"] == LONGER else None
-    details = RequestDetails(reason=values["reason"], on=bench.today, until=until)
-    submit_request(opinion=opinion, unit=bench.unit, asked=details, by=bench.author)
+    details = RequestDetails(reason=values["reason"], on=unit_context.today, until=until)
+    submit_request(opinion=opinion, unit=unit_context.unit, asked=details, by=unit_context.author)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def ask(request: HttpRequest, pk: int) -> HttpResponse:
+def send_request(request: HttpRequest, pk: int) -> HttpResponse:
     """Send the request to the presidium; the unit continues until it is answered."""
-    bench = bench_of(request)
-    opinion = opinion_here(bench, pk)
-    form = AskForm(sent_or_typed(request))
+    unit_context = get_unit_context(request)
+    opinion = get_assigned_opinion(unit_context, pk)
+    form = UnitRequestForm(posted_or_saved(request))
     if request.method == "POST" and form.is_valid():
         try:
-            _ask(bench, opinion, form.cleaned_data)
-        except StepGone as gone:
+            _ask(unit_context, opinion, form.cleaned_data)
+        except StepUnavailable as gone:
             messages.info(request, str(gone))
             return redirect("unit-opinion", pk=pk)
         except ValidationError as error:
@@ -67,8 +67,8 @@ def ask(request: HttpRequest, pk: int) -> HttpResponse:
             messages.success(request, "已报主席团。答复以前，请照常办理。")
             return redirect("unit-opinion", pk=pk)
     context = {
-        "bench": bench,
-        "here": bench,
+        "bench": unit_context,
+        "here": unit_context,
         "opinion": opinion,
         "name": NAME,
         "form": form,

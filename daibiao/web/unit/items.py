@@ -15,9 +15,9 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.matters.models import Commitment
 from daibiao.matters.notifications import link_for
-from daibiao.matters.replies import keep_promise
+from daibiao.matters.replies import fulfil_commitment
 from daibiao.matters.selectors import promises_of
-from daibiao.messages.actions import tell
+from daibiao.messages.actions import notify_users
 from daibiao.messages.models import Notice
 from daibiao.registers.actions import save
 from daibiao.registers.due import Due, shorten
@@ -28,8 +28,8 @@ from daibiao.supervision.actions import close
 from daibiao.supervision.models import FollowUp, LivelihoodProject
 from daibiao.supervision.status import FOLLOW_UP, PROJECT
 from daibiao.web.days import DayField
-from daibiao.web.kept import sent_or_typed
-from daibiao.web.unit.access import Bench, bench_of
+from daibiao.web.kept import posted_or_saved
+from daibiao.web.unit.access import UnitContext, get_unit_context
 
 Item = FollowUp | Commitment | LivelihoodProject
 SLUGS = {FOLLOW_UP: "follow-up", "suggestion.promise": "promise", PROJECT: "project"}
@@ -40,7 +40,7 @@ class OutcomeForm(forms.Form):
     on = DayField(label="完成日期")
 
 
-def link_to(due: Due, item: int | None) -> str:
+def item_url(due: Due, item: int | None) -> str:
     """Return the unit's page for one line of its work list."""
     if item is None:
         return link_for(Party.UNIT, due.register, due.row)
@@ -48,34 +48,34 @@ def link_to(due: Due, item: int | None) -> str:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
+def report_outcome(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
     """Take the outcome; sent again, it corrects the earlier one."""
-    bench = bench_of(request)
-    row, outcome, on = _find(bench, kind, pk)
+    unit_context = get_unit_context(request)
+    row, outcome, on = _find(unit_context, kind, pk)
     form = OutcomeForm(
-        sent_or_typed(request), initial={"outcome": outcome, "on": on or bench.today}
+        posted_or_saved(request), initial={"outcome": outcome, "on": on or unit_context.today}
     )
     if request.method == "POST" and form.is_valid():
         try:
-            _complete(bench, row, **form.cleaned_data)
+            _complete(unit_context, row, **form.cleaned_data)
         except ValidationError as error:
             form.add_error(None, error.messages)
         else:
             messages.success(request, "落实情况已报镇人大。")
             return redirect("unit")
-    context = {"bench": bench, "here": bench, "row": row, "form": form}
+    context = {"bench": unit_context, "here": unit_context, "row": row, "form": form}
     return render(request, "unit/item.html", context, status=422 if form.errors else 200)
 
 
-def _find(bench: Bench, kind: str, pk: int) -> tuple[Item, str, date | None]:
+def _find(unit_context: UnitContext, kind: str, pk: int) -> tuple[Item, str, date | None]:
     """Return the unit's own item with its outcome and date so far. Raises Http404."""
-    filters = {"pk": pk, "township": bench.town, "unit": bench.unit.name}
+    filters = {"pk": pk, "township": unit_context.town, "unit": unit_context.unit.name}
     if kind == "follow-up":
         follow_up = get_object_or_404(FollowUp, **filters)
         return follow_up, follow_up.outcome, follow_up.closed_on
     if kind == "promise":
         promise = get_object_or_404(
-            promises_of(bench.town), pk=pk, suggestion__lead_unit=bench.unit
+            promises_of(unit_context.town), pk=pk, suggestion__lead_unit=unit_context.unit
         )
         return promise, promise.result, promise.done_on
     if kind == "project":
@@ -87,19 +87,19 @@ def _find(bench: Bench, kind: str, pk: int) -> tuple[Item, str, date | None]:
 
 
 @transaction.atomic
-def _complete(bench: Bench, row: Item, outcome: str, on: date) -> None:
+def _complete(unit_context: UnitContext, row: Item, outcome: str, on: date) -> None:
     if isinstance(row, FollowUp):
-        close(follow_up=row, outcome=outcome, on=on, by=bench.author)
+        close(follow_up=row, outcome=outcome, on=on, by=unit_context.author)
         link = reverse("follow-ups", args=[row.book, row.row])
     elif isinstance(row, Commitment):
-        keep_promise(commitment=row, on=on, result=outcome, by=bench.author)
+        fulfil_commitment(commitment=row, on=on, result=outcome, by=unit_context.author)
         link = reverse("row", args=["suggestions", row.suggestion_id])
     else:
         row.completed_on, row.progress = on, 100
-        save(row=row, township=bench.town.pk, by=bench.author, why=outcome)
+        save(row=row, township=unit_context.town.pk, by=unit_context.author, why=outcome)
         link = reverse("row", args=["livelihood-projects", row.pk])
-    message = f"{bench.unit}已落实“{shorten(str(row))}”：{outcome}"
-    tell(
-        users=find_office_users(bench.town),
-        notice=Notice(township=bench.town, words=message, link=link),
+    message = f"{unit_context.unit}已落实“{shorten(str(row))}”：{outcome}"
+    notify_users(
+        users=find_office_users(unit_context.town),
+        notice=Notice(township=unit_context.town, words=message, link=link),
     )

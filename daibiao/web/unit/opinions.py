@@ -13,12 +13,12 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.entries.actions import ChangedMeanwhile, NotRight, SentForm, load
-from daibiao.entries.blanks import How, blank_of
-from daibiao.entries.known import Known
-from daibiao.entries.showing import texts_of
-from daibiao.entries.stepping import take
-from daibiao.entries.versions import seal
+from daibiao.entries.actions import EditConflict, InvalidForm, SubmittedForm, load
+from daibiao.entries.blanks import InputType, get_form_field
+from daibiao.entries.known import TownLookups
+from daibiao.entries.showing import build_form_texts
+from daibiao.entries.stepping import apply_step
+from daibiao.entries.versions import digest_fields
 from daibiao.exports.showing import spelled
 from daibiao.files.models import Attachment
 from daibiao.files.queries import files_of
@@ -28,16 +28,16 @@ from daibiao.matters.anonymization import anonymize_text
 from daibiao.matters.feedback import ANSWERS, finish_rework
 from daibiao.matters.models import Opinion, Rework
 from daibiao.matters.selectors import opinions_of_unit
-from daibiao.matters.status import Terms, status_of
+from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.matters.steps import WORKFLOWS
-from daibiao.matters.steps.step import Actor, Step, StepGone
+from daibiao.matters.steps.step import Actor, Step, StepUnavailable
 from daibiao.registers.status import Party
 from daibiao.slips.holder_actions import parse_additions
-from daibiao.web.attached import with_file
+from daibiao.web.attached import attachment_response
 from daibiao.web.days import DayField
-from daibiao.web.kept import sent_or_typed
-from daibiao.web.unit.access import Bench, bench_of
-from daibiao.web.unit.photos import MOST_PHOTOS, add_photos
+from daibiao.web.kept import posted_or_saved
+from daibiao.web.unit.access import UnitContext, get_unit_context
+from daibiao.web.unit.photos import MAX_PHOTOS, add_photos
 
 HTTP_UNPROCESSABLE = 422
 OPINIONS = "opinions"
@@ -49,14 +49,14 @@ class ResultForm(forms.Form):
 
     def __init__(self, *args: Any, step: Step, today: date, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        for name in step.blanks:
-            blank = blank_of(OPINIONS, name)
+        for name in step.fields:
+            blank = get_form_field(OPINIONS, name)
             texts: dict[str, Any] = {
                 "label": blank.column.heading,
-                "required": name in step.asks,
+                "required": name in step.required_fields,
                 "help_text": blank.column.help,
             }
-            if blank.how is How.DAY:
+            if blank.how is InputType.DAY:
                 self.fields[name] = DayField(**texts, timing=blank.column.timing, initial=today)
             else:
                 self.fields[name] = forms.CharField(**texts, max_length=500, widget=LINES)
@@ -72,22 +72,22 @@ class ReworkResultForm(forms.Form):
     on = DayField(label="办结日期")
 
 
-def opinion_here(bench: Bench, pk: int) -> Opinion:
+def get_assigned_opinion(unit_context: UnitContext, pk: int) -> Opinion:
     """Return an opinion assigned to this unit. Raises Http404."""
-    return get_object_or_404(opinions_of_unit(bench.unit), pk=pk)
+    return get_object_or_404(opinions_of_unit(unit_context.unit), pk=pk)
 
 
 @require_safe
-def opinion(request: HttpRequest, pk: int) -> HttpResponse:
-    bench = bench_of(request)
-    opinion = opinion_here(bench, pk)
-    status = status_of(opinion, Terms.load(bench.town, bench.today))
+def show_opinion(request: HttpRequest, pk: int) -> HttpResponse:
+    unit_context = get_unit_context(request)
+    opinion = get_assigned_opinion(unit_context, pk)
+    status = status_of(opinion, DeadlineContext.load(unit_context.town, unit_context.today))
     context = {
-        "bench": bench,
-        "here": bench,
+        "bench": unit_context,
+        "here": unit_context,
         "opinion": opinion,
-        "due": status.due if status.is_with(Party.UNIT, bench.unit.pk) else None,
-        "steps": steps_for(opinion),
+        "due": status.due if status.is_with(Party.UNIT, unit_context.unit.pk) else None,
+        "steps": available_steps(opinion),
         "anew": _open_rework(opinion),
         "files": files_of(opinion),
         "added": [(day, mask_phones(text)) for day, text in parse_additions(opinion)],
@@ -97,23 +97,23 @@ def opinion(request: HttpRequest, pk: int) -> HttpResponse:
         ],
         "latest": opinion.latest_round(),
         "status": status,
-        "requests": opinion.requests.filter(unit=bench.unit),
+        "requests": opinion.requests.filter(unit=unit_context.unit),
     }
     return render(request, "unit/opinion.html", context)
 
 
 @require_safe
-def file(request: HttpRequest, pk: int, file: int) -> HttpResponse:
+def serve_attachment(request: HttpRequest, pk: int, file: int) -> HttpResponse:
     """Serve the opinion's photo or recording. Raises Http404 for any other file."""
-    opinion = opinion_here(bench_of(request), pk)
+    opinion = get_assigned_opinion(get_unit_context(request), pk)
     attachments = Attachment.objects.filter(table=opinion._meta.label, row=opinion.pk)
-    return with_file(request, get_object_or_404(attachments, pk=file))
+    return attachment_response(request, get_object_or_404(attachments, pk=file))
 
 
-def steps_for(opinion: Opinion) -> list[Step]:
+def available_steps(opinion: Opinion) -> list[Step]:
     """Return the steps that conclude the opinion; requests have their own page."""
     steps = WORKFLOWS[OPINIONS].next_steps(opinion)
-    return [step for step in steps if step.who is Actor.UNIT and not step.beside]
+    return [step for step in steps if step.actor is Actor.UNIT and not step.form_labels]
 
 
 def _open_rework(opinion: Opinion) -> Rework | None:
@@ -121,41 +121,46 @@ def _open_rework(opinion: Opinion) -> Rework | None:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
-    bench = bench_of(request)
-    opinion = opinion_here(bench, pk)
+def run_step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
+    unit_context = get_unit_context(request)
+    opinion = get_assigned_opinion(unit_context, pk)
     step = next((s for s in WORKFLOWS[OPINIONS].steps if s.verb == verb), None)
-    if step is None or step.who is not Actor.UNIT or step.beside:
+    if step is None or step.actor is not Actor.UNIT or step.form_labels:
         raise Http404
-    if step not in steps_for(opinion):
-        messages.info(request, StepGone.__doc__ or "")
+    if step not in available_steps(opinion):
+        messages.info(request, StepUnavailable.__doc__ or "")
         return redirect("unit-opinion", pk=pk)
-    form = ResultForm(sent_or_typed(request), step=step, today=bench.today)
+    form = ResultForm(posted_or_saved(request), step=step, today=unit_context.today)
     return _handle_result_form(
-        request, bench, opinion, step.name, form, lambda: _take(bench, opinion, step, form)
+        request,
+        unit_context,
+        opinion,
+        step.name,
+        form,
+        lambda: _take(unit_context, opinion, step, form),
     )
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def anew(request: HttpRequest, pk: int) -> HttpResponse:
+def record_rework_result(request: HttpRequest, pk: int) -> HttpResponse:
     """Record the result of a rework after the speaker was dissatisfied."""
-    bench = bench_of(request)
-    opinion = opinion_here(bench, pk)
+    unit_context = get_unit_context(request)
+    opinion = get_assigned_opinion(unit_context, pk)
     rework = _open_rework(opinion)
     if rework is None:
-        messages.info(request, StepGone.__doc__ or "")
+        messages.info(request, StepUnavailable.__doc__ or "")
         return redirect("unit-opinion", pk=pk)
-    form = ReworkResultForm(sent_or_typed(request), initial={"on": bench.today})
+    form = ReworkResultForm(posted_or_saved(request), initial={"on": unit_context.today})
 
     def write() -> None:
-        finish_rework(rework=rework, by=bench.author, **form.cleaned_data)
+        finish_rework(rework=rework, by=unit_context.author, **form.cleaned_data)
 
-    return _handle_result_form(request, bench, opinion, "重新办理的结果", form, write)
+    return _handle_result_form(request, unit_context, opinion, "重新办理的结果", form, write)
 
 
 def _handle_result_form(
     request: HttpRequest,
-    bench: Bench,
+    unit_context: UnitContext,
     opinion: Opinion,
     name: str,
     form: forms.Form,
@@ -166,31 +171,40 @@ def _handle_result_form(
         try:
             with transaction.atomic():
                 write()
-                add_photos(request, bench, opinion)
-        except NotRight as error:
+                add_photos(request, unit_context, opinion)
+        except InvalidForm as error:
             for blank, wrong in error.typed.wrong.items():
                 form.add_error(blank if blank in form.fields else None, wrong.message)
             for question in error.typed.questions:
                 form.add_error(None, f"{question.message}，请与人大办核对")
-        except (Refused, ChangedMeanwhile) as error:
+        except (Refused, EditConflict) as error:
             form.add_error(None, str(error))
         else:
             messages.success(request, "已登记办理结果，由人大办反馈反映人。")
             return redirect("unit-opinion", pk=opinion.pk)
-    context = {"bench": bench, "here": bench, "opinion": opinion, "name": name, "form": form}
-    context["most"] = MOST_PHOTOS
+    context = {
+        "bench": unit_context,
+        "here": unit_context,
+        "opinion": opinion,
+        "name": name,
+        "form": form,
+    }
+    context["most"] = MAX_PHOTOS
     status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     return render(request, "unit/opinion_step.html", context, status=status)
 
 
-def _take(bench: Bench, opinion: Opinion, step: Step, form: ResultForm) -> None:
-    known = Known(bench.town, bench.today.year)
+def _take(unit_context: UnitContext, opinion: Opinion, step: Step, form: ResultForm) -> None:
+    known = TownLookups(unit_context.town, unit_context.today.year)
     entry = load(OPINIONS, opinion.pk, known)
-    texts = {name: as_text(form.cleaned_data[name]) for name in step.blanks}
-    filled = SentForm(
-        slug=OPINIONS, texts=texts, today=bench.today, seen=seal(texts_of(entry, known))
+    texts = {name: as_text(form.cleaned_data[name]) for name in step.fields}
+    filled = SubmittedForm(
+        slug=OPINIONS,
+        texts=texts,
+        today=unit_context.today,
+        seen=digest_fields(build_form_texts(entry, known)),
     )
-    take(entry=entry, step=step, form=filled, known=known, by=bench.author)
+    apply_step(entry=entry, step=step, form=filled, known=known, by=unit_context.author)
 
 
 def as_text(value: object) -> str:

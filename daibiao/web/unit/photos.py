@@ -5,23 +5,25 @@ from __future__ import annotations
 from django.db.models import Model
 from django.http import HttpRequest
 
-from daibiao.files.actions import Brought, hang, kept
+from daibiao.files.actions import IncomingFile, link_attachment, store_file
 from daibiao.files.pictures import PHONE_SIDE
-from daibiao.files.rules import FileKind, NotTaken, kind_of
-from daibiao.web.unit.access import Bench
+from daibiao.files.rules import FileKind, FileRejected, kind_of
+from daibiao.web.unit.access import UnitContext
 
-MOST_PHOTOS = 5
+MAX_PHOTOS = 5
 
 
-def add_photos(request: HttpRequest, bench: Bench, row: Model) -> None:
+def add_photos(request: HttpRequest, unit_context: UnitContext, row: Model) -> None:
     """Attach the posted photos.
 
     Raises NotTaken for another kind of file; call it in a transaction.
     """
-    for file in request.FILES.getlist("photo")[:MOST_PHOTOS]:
-        upload = Brought(file.name or "", file.read())
+    for file in request.FILES.getlist("photo")[:MAX_PHOTOS]:
+        upload = IncomingFile(file.name or "", file.read())
         if kind_of(upload.content) is not FileKind.PICTURE:
-            raise NotTaken(f"“{upload.name}”不是照片，请重新选择。")
-        photo = kept(upload, PHONE_SIDE)
+            raise FileRejected(f"“{upload.name}”不是照片，请重新选择。")
+        photo = store_file(upload, PHONE_SIDE)
         photo.shows_result = True
-        hang(attachment=photo, row=row, township=bench.town.pk, by=bench.author)
+        link_attachment(
+            attachment=photo, row=row, township=unit_context.town.pk, by=unit_context.author
+        )

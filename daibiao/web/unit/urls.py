@@ -7,15 +7,17 @@ from django.urls import path
 from daibiao.web.unit import asking, items, opinions, views
 
 urlpatterns = [
-    path("", views.tasks, name="unit"),
-    path("items/<slug:kind>/<int:pk>/", items.page, name="unit-item"),
-    path("suggestions/<int:pk>/", views.paper, name="unit-paper"),
-    path("suggestions/<int:pk>/letter/", views.letter, name="unit-letter"),
-    path("suggestions/<int:pk>/<slug:verb>/", views.step, name="unit-step"),
-    path("opinions/<int:pk>/", opinions.opinion, name="unit-opinion"),
-    path("opinions/<int:pk>/files/<int:file>/", opinions.file, name="unit-opinion-file"),
-    path("suggestions/<int:pk>/files/<int:file>/", views.file, name="unit-paper-file"),
-    path("opinions/<int:pk>/ask/", asking.ask, name="unit-opinion-ask"),
-    path("opinions/<int:pk>/anew/", opinions.anew, name="unit-opinion-anew"),
-    path("opinions/<int:pk>/<slug:verb>/", opinions.step, name="unit-opinion-step"),
+    path("", views.list_tasks, name="unit"),
+    path("items/<slug:kind>/<int:pk>/", items.report_outcome, name="unit-item"),
+    path("suggestions/<int:pk>/", views.show_suggestion, name="unit-paper"),
+    path("suggestions/<int:pk>/letter/", views.download_reply_letter, name="unit-letter"),
+    path("suggestions/<int:pk>/<slug:verb>/", views.run_step, name="unit-step"),
+    path("opinions/<int:pk>/", opinions.show_opinion, name="unit-opinion"),
+    path(
+        "opinions/<int:pk>/files/<int:file>/", opinions.serve_attachment, name="unit-opinion-file"
+    ),
+    path("suggestions/<int:pk>/files/<int:file>/", views.serve_attachment, name="unit-paper-file"),
+    path("opinions/<int:pk>/ask/", asking.send_request, name="unit-opinion-ask"),
+    path("opinions/<int:pk>/anew/", opinions.record_rework_result, name="unit-opinion-anew"),
+    path("opinions/<int:pk>/<slug:verb>/", opinions.run_step, name="unit-opinion-step"),
 ]

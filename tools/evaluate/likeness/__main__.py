@@ -15,7 +15,7 @@ from pathlib import Path
 
 from rapidfuzz import fuzz
 
-from daibiao.lib.likeness import ALIKE, scores
+from daibiao.lib.likeness import SIMILARITY_THRESHOLD, score_similarity
 
 Scorer = Callable[[str, Sequence[str]], list[float]]
 KNOWN = Path(__file__).with_name("matters.txt")
@@ -25,7 +25,7 @@ WAYS: dict[str, tuple[Scorer, float]] = {
     "difflib": (lambda text, all_: [SequenceMatcher(None, text, o).ratio() for o in all_], 0.23),
     "rapidfuzz ratio": (lambda text, all_: [fuzz.ratio(text, o) / 100 for o in all_], 0.22),
     "rapidfuzz token": (lambda text, all_: [fuzz.token_ratio(text, o) / 100 for o in all_], 0.22),
-    "daibiao": (scores, ALIKE),
+    "daibiao": (score_similarity, SIMILARITY_THRESHOLD),
 }
 
 

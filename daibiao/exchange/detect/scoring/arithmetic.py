@@ -32,7 +32,7 @@ def assign_by_arithmetic(match: Match, rows: Sequence[Row]) -> None:
         return
     if match.kind.field("balance") is not None:
         _assign_by_balance(match, numbers, rows)
-    if BY_CODE[match.kind.code].product:
+    if BY_CODE[match.kind.code].import_hints.product_fields:
         _assign_by_product(match, numbers, rows)
     sums = [rule for rule in BY_CODE[match.kind.code].rules if isinstance(rule, Sum)]
     for rule in sums:
@@ -60,7 +60,7 @@ def _fix_income_and_expense(match: Match, rows: Sequence[Row]) -> None:
 
 def fix_rate_and_total(match: Match, rows: Sequence[Row]) -> None:
     """Swap the daily rate and the total if the number of days requires it."""
-    names = BY_CODE[match.kind.code].product
+    names = BY_CODE[match.kind.code].import_hints.product_fields
     if not names or not all(name in match.columns for name in names):
         return
     total, _, rate = names
@@ -117,7 +117,7 @@ def _assign_by_sum(match: Match, numbers: list[Heading], rows: Sequence[Row], ru
 
 def _assign_by_product(match: Match, numbers: list[Heading], rows: Sequence[Row]) -> None:
     """Assign the total that gives a constant daily rate; the days may span several columns."""
-    total, times, _ = BY_CODE[match.kind.code].product
+    total, times, _ = BY_CODE[match.kind.code].import_hints.product_fields
     field, counted = match.kind.field(total), match.headings.get(times)
     if field is None or counted is None or field not in match.open:
         return

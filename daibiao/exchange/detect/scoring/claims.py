@@ -132,12 +132,14 @@ def unassign_tick_columns(match: Match, cells: dict[int, Samples]) -> None:
 
 def _unassign_first_option(match: Match, cells: dict[int, Samples]) -> None:
     """Take the first of several ticked columns from its choice: 满意 beside 基本满意."""
-    beside = [h for h in match.rest if _are_ticks(cells[h.column].cells)]
-    for field in match.kind.fields if beside else ():
+    tick_columns = [h for h in match.rest if _are_ticks(cells[h.column].cells)]
+    for field in match.kind.fields if tick_columns else ():
         current = match.headings.get(field.name)
         if current is None or field.kind is not Kind.CHOICE:
             continue
-        answers = [match_choice_codes(field.choices, h.spellings[-1]) for h in (current, *beside)]
+        answers = [
+            match_choice_codes(field.choices, h.spellings[-1]) for h in (current, *tick_columns)
+        ]
         if answers[0] and len(set(answers) - {()}) > 1 and _are_ticks(cells[current.column].cells):
             match.free(field.name)
 

@@ -8,7 +8,7 @@ from collections import Counter
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.lib import dates
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import remove_spaces
 from daibiao.reading.headings import Heading
 from daibiao.reading.schemas import Field
 from daibiao.reading.similarity import is_due
@@ -43,7 +43,7 @@ def assign_step_dates(match: Match, cells: dict[int, Samples], unknown: list[Hea
 
 def _step_word(sample: Samples) -> str:
     """Return the word that nearly all cells hold, some with a date, or ""."""
-    texts = [squeezed(cell) for cell in sample.cells if isinstance(cell, str)]
+    texts = [remove_spaces(cell) for cell in sample.cells if isinstance(cell, str)]
     texts = [text for text in texts if not _NOT_YET.match(text)] or texts
     dated = sum(bool((m := _DAY.search(text)) and dates.read_text(m[0]).days) for text in texts)
     words = Counter(
@@ -62,7 +62,7 @@ def _step_words_of(field: Field) -> frozenset[str]:
 def assign_submission_date(match: Match, cells: dict[int, Samples]) -> None:
     """Use an export's 提交时间 as the row's date if the only other date is a later step."""
     day = match.kind.field(match.kind.day)
-    sent = next((h for h in match.rest if _SUBMITTED.fullmatch(squeezed(h.text))), None)
+    sent = next((h for h in match.rest if _SUBMITTED.fullmatch(remove_spaces(h.text))), None)
     current = match.headings.get(match.kind.day)
     if (
         day is None
@@ -71,7 +71,7 @@ def assign_submission_date(match: Match, cells: dict[int, Samples]) -> None:
         or cells[sent.column].fit(day) < MIN_MATCHING_SHARE
     ):
         return
-    if current is not None and not _HANDED_ON.match(squeezed(current.text)):
+    if current is not None and not _HANDED_ON.match(remove_spaces(current.text)):
         return
     if current is not None:
         match.free(day.name)

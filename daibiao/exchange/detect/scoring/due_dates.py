@@ -66,8 +66,13 @@ def assign_end_date(match: Match, cells: dict[int, Samples], unknown: Sequence[H
     Beside an outcome column, no other date is given for only some rows.
     """
     columns = BY_CODE[match.kind.code].columns
-    proofs = [column.proof for column in columns if column.field in match.columns]
-    ends = {name for proof in proofs for name in (proof.ended_on, *proof.witnesses[:1]) if name}
+    proofs = [column.import_hints.inference for column in columns if column.field in match.columns]
+    ends = {
+        name
+        for proof in proofs
+        for name in (proof.end_date_field, *proof.indicating_fields[:1])
+        if name
+    }
     wanted = [f for f in match.open if f.name in ends and f.kind is Kind.DATE]
     for field in wanted if len(wanted) == 1 else ():
         days = [h for h in unknown if h in match.rest and cells[h.column].cells]
@@ -84,7 +89,14 @@ def fix_due_and_done(match: Match, cells: dict[int, Samples]) -> None:
     Every row has a deadline, but only finished matters have an end date.
     """
     columns = BY_CODE[match.kind.code].columns
-    end = next((c.proof.ended_on for c in columns if c.proof.ended_on), "")
+    end = next(
+        (
+            c.import_hints.inference.end_date_field
+            for c in columns
+            if c.import_hints.inference.end_date_field
+        ),
+        "",
+    )
     due = next((f.name for f in match.kind.fields if _is_day_due(f) and f.name != end), "")
     if end not in match.columns or due not in match.columns:
         return

@@ -25,7 +25,9 @@ MIN_EARLIEST_SHARE = 0.85
 
 def assign_first_date(match: Match, rows: Sequence[Row]) -> None:
     """Use the leftmost, earliest date column as the row's date if no heading names one."""
-    day_field = match.kind.day or next(iter(BY_CODE[match.kind.code].in_order), "")
+    day_field = match.kind.day or next(
+        iter(BY_CODE[match.kind.code].import_hints.ordered_dates), ""
+    )
     day = next((f for f in match.open if f.name == day_field), None)
     if day is None or day.kind is not Kind.DATE or is_historic_field(day.name):
         return

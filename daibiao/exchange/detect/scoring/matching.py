@@ -196,7 +196,7 @@ def choose(
         key=lambda m: -m.score,
     )
     candidates = tried[:SHORTLIST_SIZE] + [
-        m for m in tried[SHORTLIST_SIZE:] if BY_CODE[m.kind.code].crossed
+        m for m in tried[SHORTLIST_SIZE:] if BY_CODE[m.kind.code].import_hints.matrix_field
     ]
     subjects = count_subjects(heading.spellings[-1] for heading in headings)
     for candidate in candidates:
@@ -220,7 +220,10 @@ def choose(
 def _infer_presidium(ranked: Sequence[Match], name: str, cells: dict[int, Samples]) -> str:
     """Return 主席团 if only their frequency separates the meetings from sessions, else ""."""
     first, second = (match.kind.slug for match in ranked[:2])
-    is_either = second == BY_SLUG[first].twin or first == BY_SLUG[second].twin
+    is_either = (
+        second == BY_SLUG[first].import_hints.similar_register
+        or first == BY_SLUG[second].import_hints.similar_register
+    )
     return (
         PRESIDIUM
         if is_either and not registers_named_by(name) and meets_often(cells.values())

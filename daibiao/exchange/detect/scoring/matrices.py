@@ -38,24 +38,24 @@ def detect_matrix(match: Match, cells: dict[int, Samples]) -> str:
         and not _SUM.match(plain(h.parent))
     ]
     register = BY_CODE[match.kind.code]
-    if not register.crossed:
+    if not register.import_hints.matrix_field:
         return ""
-    entries += _unassign_board_columns(match, register.crossed)
-    current = match.headings.get(register.crossed)
+    entries += _unassign_board_columns(match, register.import_hints.matrix_field)
+    current = match.headings.get(register.import_hints.matrix_field)
     if (
         current
         and entries
         and _SUM.match(current.spellings[-1])
         and _is_numeric(cells[current.column])
     ):
-        match.free(register.crossed)  # 缺席 at the end of a roll says how often
-    if register.crossed in match.columns:
+        match.free(register.import_hints.matrix_field)  # 缺席 at the end of a roll says how often
+    if register.import_hints.matrix_field in match.columns:
         return ""
     entries = sorted(
         [*entries, *_unassign_mark_columns(match, entries, cells)],
         key=lambda heading: heading.column,
     )
-    of_days = register.column(register.crossed).kind is Kind.DATE
+    of_days = register.column(register.import_hints.matrix_field).kind is Kind.DATE
     read = (
         _detect_attendance_matrix
         if register.is_roll
@@ -77,7 +77,7 @@ def _unassign_mark_columns(
     match: Match, entries: list[Heading], cells: dict[int, Samples]
 ) -> list[Heading]:
     """Take a column of marks from a field of text: 七次会议 over 出席 is no name of a meeting."""
-    crossed = match.kind.field(BY_CODE[match.kind.code].crossed)
+    crossed = match.kind.field(BY_CODE[match.kind.code].import_hints.matrix_field)
     if (
         crossed is None
         or crossed.kind is not Kind.CHOICE
@@ -97,7 +97,7 @@ def _detect_attendance_matrix(
     match: Match, entries: list[Heading], cells: dict[int, Samples]
 ) -> str:
     """Detect events across and deputies down, or the reverse."""
-    crossed = match.kind.field(BY_CODE[match.kind.code].crossed)
+    crossed = match.kind.field(BY_CODE[match.kind.code].import_hints.matrix_field)
     answers = choice_words(crossed.choices) if crossed and crossed.choices else {}
     # 书柜 is there or not; 事假 and 病假 over ticks are no events
     events = [h for h in entries if h.spellings[-1] not in EQUIPMENT | answers.keys()]
@@ -163,7 +163,7 @@ def _names_homes(cells: Sequence[Any]) -> bool:
 
 def _detect_board_matrix(match: Match, entries: list[Heading], cells: dict[int, Samples]) -> str:
     """The kind of matrix whose cells are the days on which boards were put up."""
-    day = match.kind.field(BY_CODE[match.kind.code].crossed)
+    day = match.kind.field(BY_CODE[match.kind.code].import_hints.matrix_field)
     hung = [h for h in entries if day and cells[h.column].cells and _are_days(cells[h.column], day)]
     title = BY_CODE[match.kind.code].title
     pattern = _A_HOME if title in match.columns else _A_BOARD
@@ -220,6 +220,6 @@ def _accept_matrix(
     if len(marked) < at_least or len(marked) * 2 < candidate_count:
         return ""
     match.score += 1.5 + 0.3 * min(len(marked), 6)
-    match.beside = [heading for heading in match.rest if heading not in marked]
+    match.row_headings = [heading for heading in match.rest if heading not in marked]
     match.rest = marked
     return "matrix"

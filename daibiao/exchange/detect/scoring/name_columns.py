@@ -29,7 +29,7 @@ def assign_people(match: Match, cells: dict[int, Samples], unknown: list[Heading
         if len(cells[heading.column].cells) >= MIN_CELLS and cells[heading.column].names_people
     ]
     fields = [field for field in match.open if field.kind in _PEOPLE]
-    if BY_CODE[match.kind.code].is_named_above and len(named) == 1:
+    if BY_CODE[match.kind.code].is_titled_by_section and len(named) == 1:
         fields = [field for field in fields if field.name == "members"]
     elif len(named) == 1 and _DEPUTY in named[0].text:  # 驻站代表参与
         fields = [field for field in fields if _DEPUTY in field.heading]

@@ -33,7 +33,9 @@ class Choice(NamedTuple):
 def select_register(ranked: list[Match], title: str, cell_hint: str) -> Choice:
     """Return the choice among `ranked`; `cell_hint` breaks ties, but only the title excludes."""
     excluded = (
-        set() if _is_clear_winner(ranked) else {BY_SLUG[s].twin for s in registers_named_by(title)}
+        set()
+        if _is_clear_winner(ranked)
+        else {BY_SLUG[s].import_hints.similar_register for s in registers_named_by(title)}
     )
     slugs = registers_named_by(f"{title} {cell_hint}")
     named_first = [kind for kind in register_schemas() if kind.slug in slugs] + [
@@ -76,7 +78,7 @@ def select_register(ranked: list[Match], title: str, cell_hint: str) -> Choice:
     if named := [m for m in near if m.kind.slug in slugs]:
         return Choice(named[0], nearest)
     mentioned = [m for m in near if slugs and m.kind.slug in registers_mentioned_in(title)]
-    if mentioned and not BY_SLUG[eligible[0].kind.slug].happening:
+    if mentioned and not BY_SLUG[eligible[0].kind.slug].event_kind:
         return Choice(mentioned[0], nearest)
     if slugs and is_guesswork(eligible[0]):
         surer = [m for m in near if not (is_guesswork(m) or count_missing_fields(m))]
@@ -107,8 +109,8 @@ def _find_ties(near: list[Match], first: Match) -> list[Match]:
     tied = [
         m for m in tied if not count_missing_fields(m)
     ] or tied  # of two the one that lacks nothing
-    fewest = min(len(m.guessed) for m in tied)
-    tied = [m for m in tied if len(m.guessed) <= fewest + 1]
+    min_guessed = min(len(m.guessed) for m in tied)
+    tied = [m for m in tied if len(m.guessed) <= min_guessed + 1]
     # a line with its own day tells what happened then, not who is on a list
     tied = [m for m in tied if m.kind.day in m.columns] or tied
     return [m for m in tied if _is_named_in_headings(m)] or tied
@@ -163,7 +165,7 @@ def count_missing_fields(matched: Match) -> int:
     A group's name is exempt, since it may be in a row above its members.
     """
     register = BY_CODE[matched.kind.code]
-    over = register.title if register.is_named_above and "members" in matched.columns else ""
+    over = register.title if register.is_titled_by_section and "members" in matched.columns else ""
     return sum(
         field.required and field.name not in {*matched.columns, over}
         for field in matched.kind.fields

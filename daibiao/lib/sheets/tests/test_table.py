@@ -15,13 +15,13 @@ from daibiao.lib.sheets import table as sheet_table
 from daibiao.lib.sheets.table import (
     Cell,
     CellFormat,
-    DoesNotFit,
     SheetColumn,
     SheetRow,
     SheetTable,
+    TableTooLarge,
     write,
 )
-from daibiao.lib.whole_file import write_whole
+from daibiao.lib.whole_file import write_atomically
 
 
 def table(*rows: list[Cell], columns: int = 1, look: CellFormat = CellFormat.TEXT) -> SheetTable:
@@ -29,7 +29,7 @@ def table(*rows: list[Cell], columns: int = 1, look: CellFormat = CellFormat.TEX
         tab="台账",
         title="题目",
         lines=("填报单位：青山镇",),
-        columns=tuple(SheetColumn(heading=f"栏{n}", look=look) for n in range(columns)),
+        columns=tuple(SheetColumn(heading=f"栏{n}", cell_format=look) for n in range(columns)),
         rows=[SheetRow(cells=row) for row in rows],
     )
 
@@ -92,14 +92,14 @@ def test_no_formula_is_ever_written() -> None:
 def test_a_text_of_the_longest_length_fits_and_one_more_is_refused() -> None:
     longest = "长" * sheet_table.MAX_CELL_LENGTH
     assert read(table([longest]))[-1] == [longest]
-    with pytest.raises(DoesNotFit, match="栏0"):
+    with pytest.raises(TableTooLarge, match="栏0"):
         write(table([longest + "长"]))
 
 
 def test_a_row_too_many_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sheet_table, "MAX_ROWS", 5)
     assert len(read(table(["甲"], ["乙"]))) == 5
-    with pytest.raises(DoesNotFit, match="请分年度导出"):
+    with pytest.raises(TableTooLarge, match="请分年度导出"):
         write(table(["甲"], ["乙"], ["丙"]))
 
 
@@ -132,7 +132,7 @@ class TestWholeFile:
     def test_it_replaces_what_stood_there(self, tmp_path: Path) -> None:
         file = tmp_path / "a.xlsx"
         for content in (b"old", b"new"):
-            write_whole(file, content)
+            write_atomically(file, content)
         assert file.read_bytes() == b"new"
         assert [path.name for path in tmp_path.iterdir()] == ["a.xlsx"]
 
@@ -146,10 +146,10 @@ class TestWholeFile:
         file.write_bytes(b"old")
         monkeypatch.setattr(Path, "chmod", full)
         with pytest.raises(OSError, match="No space"):
-            write_whole(file, b"new")
+            write_atomically(file, b"new")
         assert file.read_bytes() == b"old"
         assert [path.name for path in tmp_path.iterdir()] == ["a.xlsx"]
 
     def test_a_missing_folder_is_an_error(self, tmp_path: Path) -> None:
         with pytest.raises(FileNotFoundError):
-            write_whole(tmp_path / "nowhere" / "a.xlsx", b"")
+            write_atomically(tmp_path / "nowhere" / "a.xlsx", b"")

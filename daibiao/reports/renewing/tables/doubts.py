@@ -117,5 +117,7 @@ def _is_of_another_thing(number: _CellBinding, before: _CellBinding) -> bool:
     """办结数 behind 建议数 is of suggestions, whatever else can be concluded in that village."""
     if nouns_in(number.head) or "@" not in number.figure or not nouns_in(before.head):
         return False
-    registers = {figure.partition(".")[0] for figure in (before.figure, *before.binding.beside)}
+    registers = {
+        figure.partition(".")[0] for figure in (before.figure, *before.binding.alternatives)
+    }
     return number.figure.partition(".")[0] not in registers

@@ -69,5 +69,5 @@ def apply_money_scale(binding: Binding, labels: Sequence[str], text_above: str) 
     value = binding.slot.value
     if not unit_text and isinstance(value, int | float) and value < _MIN_CERTAIN_YUAN:
         why = "表里没有写是元还是万元，请核对"
-        return binding.rejected(Evidence(Reason.TABLE_HEADINGS, why), beside=(figure.code,))
+        return binding.rejected(Evidence(Reason.TABLE_HEADINGS, why), alternatives=(figure.code,))
     return binding

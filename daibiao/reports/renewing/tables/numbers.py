@@ -65,7 +65,7 @@ def cell_bindings(text: str, slots: Sequence[Slot], names: Names = NO_NAMES) -> 
     for binding in bindings:
         figure, _, other = (binding.figure or "").partition(AGAINST)
         row = text.count("\n", 0, binding.slot.start)
-        yield replace(binding, beside_it=slots_by_row.get((row, figure))) if other else binding
+        yield replace(binding, compared_slot=slots_by_row.get((row, figure))) if other else binding
 
 
 def _cell_bindings(text: str, slots: Sequence[Slot], names: Names) -> Iterator[Binding]:
@@ -169,6 +169,6 @@ def _cell_binding(cell: Cell, match: tuple[str, str]) -> Binding:
     return Binding(
         slot=slot,
         figure=figure or None,
-        sure=0.6 if figure else 0.0,
+        confidence=0.6 if figure else 0.0,
         objection=Evidence(Reason.TABLE_HEADINGS, why) if why else None,
     )

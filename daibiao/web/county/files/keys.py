@@ -10,12 +10,12 @@ from django.views.decorators.http import require_POST
 
 from daibiao.rollup.actions import accept_key, forget_key
 from daibiao.rollup.queries import taken_by
-from daibiao.web.county.access import county_of
+from daibiao.web.county.access import get_county_context
 
 
 @require_POST
-def accept(request: HttpRequest, pk: int) -> HttpResponse:
-    office = county_of(request)
+def accept_town_key(request: HttpRequest, pk: int) -> HttpResponse:
+    office = get_county_context(request)
     received = get_object_or_404(taken_by(office.county), pk=pk)
     try:
         accept_key(sender=received.sender, heard=request.POST.get("heard", ""), by=office.author)
@@ -29,9 +29,9 @@ def accept(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_POST
-def forget(request: HttpRequest, pk: int) -> HttpResponse:
+def forget_town_key(request: HttpRequest, pk: int) -> HttpResponse:
     """Forget a town's key: it has a new computer, or the file came from someone else."""
-    office = county_of(request)
+    office = get_county_context(request)
     received = get_object_or_404(taken_by(office.county), pk=pk)
     forget_key(sender=received.sender, by=office.author)
     if received.trusted:

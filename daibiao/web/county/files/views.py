@@ -12,11 +12,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from daibiao.places.models import County
-from daibiao.rollup.actions import take_in
+from daibiao.rollup.actions import receive_submission
 from daibiao.rollup.models import TakenIn
 from daibiao.rollup.queries import taken_by
-from daibiao.rollup.sealed import HUGE, LARGEST, NotTaken
-from daibiao.web.county.access import CountyOffice, county_of
+from daibiao.rollup.sealed import HUGE, MAX_FILE_BYTES, SubmissionRejected
+from daibiao.web.county.access import CountyContext, get_county_context
 
 
 class UploadForm(forms.Form):
@@ -37,8 +37,8 @@ class TownFiles:
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def files(request: HttpRequest) -> HttpResponse:
-    office = county_of(request)
+def list_files(request: HttpRequest) -> HttpResponse:
+    office = get_county_context(request)
     form = UploadForm(request.POST or None, request.FILES or None)
     if request.method == "POST" and form.is_valid() and (received := _receive_file(office, form)):
         if received.trusted:
@@ -49,14 +49,14 @@ def files(request: HttpRequest) -> HttpResponse:
     return render(request, "county/files/list.html", context, status=status)
 
 
-def _receive_file(office: CountyOffice, form: UploadForm) -> TakenIn | None:
+def _receive_file(office: CountyContext, form: UploadForm) -> TakenIn | None:
     """Store the upload, or add a form error and return None."""
     file = form.cleaned_data["file"]
     try:
-        if file.size > LARGEST:
-            raise NotTaken(HUGE)
-        return take_in(county=office.county, data=file.read(), by=office.author)
-    except NotTaken as refused:
+        if file.size > MAX_FILE_BYTES:
+            raise SubmissionRejected(HUGE)
+        return receive_submission(county=office.county, data=file.read(), by=office.author)
+    except SubmissionRejected as refused:
         form.add_error("file", str(refused))
         return None
 

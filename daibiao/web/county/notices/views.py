@@ -15,13 +15,18 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.lib.sheets.model import UnreadableFile
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Township
-from daibiao.rollup.asking_tables import MOST_FILES, Brought, NotSent, form_from
+from daibiao.rollup.asking_tables import (
+    MAX_FILES,
+    EnclosureRejected,
+    UploadedTable,
+    build_request_form,
+)
 from daibiao.rollup.circulars import send_circular
 from daibiao.rollup.models import Circular
 from daibiao.rollup.queries import can_read_here, circulars_of
-from daibiao.web.county.access import CountyOffice, county_of
+from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.days import DayField
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.kept import posted_or_saved
 from daibiao.web.paging import Page
 
 NOTICES_A_PAGE = 30
@@ -78,7 +83,7 @@ class NoticeForm(forms.ModelForm[Circular]):
             "words": {"required": "请写要告诉乡镇什么。"},
         }
 
-    def __init__(self, here: CountyOffice, sent: QueryDict | None, files: Any = None) -> None:
+    def __init__(self, here: CountyContext, sent: QueryDict | None, files: Any = None) -> None:
         super().__init__(sent, files, instance=Circular(county=here.county))
         towns = self.fields["towns"]
         towns.initial = [town.pk for town in here.towns]
@@ -87,8 +92,8 @@ class NoticeForm(forms.ModelForm[Circular]):
 
 
 @require_safe
-def notices(request: HttpRequest) -> HttpResponse:
-    office = county_of(request)
+def list_notices(request: HttpRequest) -> HttpResponse:
+    office = get_county_context(request)
     circulars = circulars_of(office.county)
     page = Page.asked(request, circulars.count(), NOTICES_A_PAGE)
     context = {"here": office, "notices": circulars[page.stretch], "page": page}
@@ -97,9 +102,9 @@ def notices(request: HttpRequest) -> HttpResponse:
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def write(request: HttpRequest) -> HttpResponse:
-    office = county_of(request)
-    form = NoticeForm(office, sent_or_typed(request), request.FILES or None)
+def create_notice(request: HttpRequest) -> HttpResponse:
+    office = get_county_context(request)
+    form = NoticeForm(office, posted_or_saved(request), request.FILES or None)
     if request.method == "POST" and form.is_valid() and _try_send(request, form, office):
         messages.success(request, f"《{form.instance}》已发出。各乡镇阅知情况见本页。")
         return redirect("county-notice", pk=form.instance.pk)
@@ -113,9 +118,9 @@ def write(request: HttpRequest) -> HttpResponse:
     return render(request, "county/notices/write.html", context, status=status)
 
 
-def _try_send(request: HttpRequest, form: NoticeForm, office: CountyOffice) -> bool:
+def _try_send(request: HttpRequest, form: NoticeForm, office: CountyContext) -> bool:
     towns = form.cleaned_data["towns"]
-    files = [_read_upload(file) for file in request.FILES.getlist("enclosed")[:MOST_FILES]]
+    files = [_read_upload(file) for file in request.FILES.getlist("enclosed")[:MAX_FILES]]
     try:
         send_circular(
             circular=form.instance,
@@ -127,19 +132,19 @@ def _try_send(request: HttpRequest, form: NoticeForm, office: CountyOffice) -> b
     except ValidationError as error:
         form.add_error(None, error)
         return False
-    except (NotSent, UnreadableFile) as error:
+    except (EnclosureRejected, UnreadableFile) as error:
         form.add_error(None, str(error))
         return False
     return True
 
 
-def _read_upload(file: Any) -> Brought:
-    return Brought(file.name or "附件", file.read())
+def _read_upload(file: Any) -> UploadedTable:
+    return UploadedTable(file.name or "附件", file.read())
 
 
-def _table_to_fill(form: NoticeForm) -> Brought | None:
+def _table_to_fill(form: NoticeForm) -> UploadedTable | None:
     """Return the uploaded workbook, one built from the listed items, or None."""
     if file := form.cleaned_data["table"]:
         return _read_upload(file)
     items = [line.strip() for line in form.cleaned_data["items"].splitlines() if line.strip()]
-    return form_from(form.instance.title, items) if items else None
+    return build_request_form(form.instance.title, items) if items else None

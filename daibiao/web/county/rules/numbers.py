@@ -12,13 +12,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.typed_dates import Timing
-from daibiao.places.local import Wanted, set_parameter, withdraw_parameter
+from daibiao.places.local import ParameterInput, set_parameter, withdraw_parameter
 from daibiao.places.models import LocalValue
 from daibiao.places.parameters import BY_CODE, Parameter
 from daibiao.places.queries import held_in
-from daibiao.web.county.access import CountyOffice, county_of
+from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.days import DayField
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.kept import posted_or_saved
 from daibiao.web.local_value import value_field
 
 OPEN = "open"
@@ -26,7 +26,7 @@ FIXED = "fixed"
 OVERRIDE_CHOICES = ((FIXED, "都按这个数"), (OPEN, "乡镇可以另定"))
 
 
-class NumberForm(forms.Form):
+class ParameterForm(forms.Form):
     value = forms.IntegerField(label="数值")
     since = DayField(
         label="生效日期", timing=Timing.EITHER, help_text="这一天以前的期限仍按原来的数"
@@ -39,8 +39,8 @@ class NumberForm(forms.Form):
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def number(request: HttpRequest, parameter: str) -> HttpResponse:
-    office, declared = county_of(request), BY_CODE.get(parameter)
+def edit_parameter(request: HttpRequest, parameter: str) -> HttpResponse:
+    office, declared = get_county_context(request), BY_CODE.get(parameter)
     if declared is None:
         raise Http404
     local_values = list(held_in(office.county, declared.code))
@@ -48,9 +48,9 @@ def number(request: HttpRequest, parameter: str) -> HttpResponse:
         county_values = {str(row.pk): row for row in local_values if row.county_id}
         return _withdraw(request, office, declared, county_values.get(request.POST["withdraw"]))
     initial = {"since": timezone.localdate(), "may": FIXED}
-    form = NumberForm(sent_or_typed(request), initial=initial)
+    form = ParameterForm(posted_or_saved(request), initial=initial)
     form.fields["value"] = value_field(declared)
-    if request.method == "POST" and form.is_valid() and _try_save(office, declared, form):
+    if request.method == "POST" and form.is_valid() and _try_save_parameter(office, declared, form):
         messages.success(request, f"{declared.name}：各乡镇已看到。")
         return redirect("county-rules")
     context = {
@@ -64,9 +64,9 @@ def number(request: HttpRequest, parameter: str) -> HttpResponse:
     return render(request, "county/rules/number.html", context, status=status)
 
 
-def _try_save(office: CountyOffice, declared: Parameter, form: NumberForm) -> bool:
+def _try_save_parameter(office: CountyContext, declared: Parameter, form: ParameterForm) -> bool:
     cleaned = form.cleaned_data
-    wanted = Wanted(
+    wanted = ParameterInput(
         code=declared.code,
         value=cleaned["value"],
         source=cleaned["source"],
@@ -82,7 +82,7 @@ def _try_save(office: CountyOffice, declared: Parameter, form: NumberForm) -> bo
 
 
 def _withdraw(
-    request: HttpRequest, office: CountyOffice, declared: Parameter, row: LocalValue | None
+    request: HttpRequest, office: CountyContext, declared: Parameter, row: LocalValue | None
 ) -> HttpResponse:
     if row is None:
         messages.info(request, "这个数已经撤回。")

@@ -10,13 +10,13 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.homes.actions import drop_standard, keep_standard
+from daibiao.homes.actions import drop_standard, save_standard
 from daibiao.homes.items import AN_ITEM, lines_of, read_items
 from daibiao.homes.kinds.standards import Evidence, HomeStandard
 from daibiao.homes.queries import standards_given_by
 from daibiao.registers.actions import StillUsed
-from daibiao.web.county.access import CountyOffice, county_of
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.county.access import CountyContext, get_county_context
+from daibiao.web.kept import posted_or_saved
 
 BINDING_CHOICES = ((True, "统一执行"), (False, "参照执行"))
 STANDARD_IN_USE = "已经有代表之家按“{name}”检查过，不能删。改成“参照执行”，就不再算数。"
@@ -45,13 +45,13 @@ class StandardForm(forms.ModelForm[HomeStandard]):
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
-    office = county_of(request)
+def edit_standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
+    office = get_county_context(request)
     standards = standards_given_by(office.county)
     stored = get_object_or_404(standards, pk=pk) if pk else HomeStandard(county=office.county)
     initial = {"items": lines_of(stored), "is_fixed": stored.is_fixed} if pk else {"is_fixed": True}
-    form = StandardForm(sent_or_typed(request), instance=stored, initial=initial)
-    if request.method == "POST" and form.is_valid() and _try_save(office, form):
+    form = StandardForm(posted_or_saved(request), instance=stored, initial=initial)
+    if request.method == "POST" and form.is_valid() and _try_save_standard(office, form):
         messages.success(request, f"“{form.instance}”已保存，各乡镇已看到。")
         return redirect("county-rules")
     status = 422 if form.errors else 200
@@ -59,10 +59,10 @@ def standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     return render(request, "county/rules/standard.html", context, status=status)
 
 
-def _try_save(office: CountyOffice, form: StandardForm) -> bool:
+def _try_save_standard(office: CountyContext, form: StandardForm) -> bool:
     form.instance.is_fixed = form.cleaned_data["is_fixed"]
     try:
-        keep_standard(standard=form.instance, wanted=form.cleaned_data["items"], by=office.author)
+        save_standard(standard=form.instance, wanted=form.cleaned_data["items"], by=office.author)
     except ValidationError as error:
         form.add_error(None, error.messages)
         return False
@@ -70,8 +70,8 @@ def _try_save(office: CountyOffice, form: StandardForm) -> bool:
 
 
 @require_POST
-def drop(request: HttpRequest, pk: int) -> HttpResponse:
-    office = county_of(request)
+def delete_standard(request: HttpRequest, pk: int) -> HttpResponse:
+    office = get_county_context(request)
     stored = get_object_or_404(standards_given_by(office.county), pk=pk)
     name = stored.name
     try:

@@ -21,7 +21,7 @@ from daibiao.places.queries import set_by
 from daibiao.reports.queries import templates_given_by
 from daibiao.reports.templates import save_county_template, withdraw_template
 from daibiao.reports.uploads.reader import read_uploaded_report
-from daibiao.web.county.access import CountyOffice, county_of
+from daibiao.web.county.access import CountyContext, get_county_context
 
 
 class TemplateForm(forms.Form):
@@ -46,9 +46,9 @@ class TemplateForm(forms.Form):
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def rules(request: HttpRequest) -> HttpResponse:
+def list_rules(request: HttpRequest) -> HttpResponse:
     """By POST a report template is added."""
-    office = county_of(request)
+    office = get_county_context(request)
     form = TemplateForm(request.POST or None, request.FILES or None)
     if request.method == "POST" and form.is_valid():
         messages.success(
@@ -72,7 +72,7 @@ def rules(request: HttpRequest) -> HttpResponse:
     return render(request, "county/rules/all.html", context, status=status)
 
 
-def _save_template(office: CountyOffice, form: TemplateForm) -> str:
+def _save_template(office: CountyContext, form: TemplateForm) -> str:
     name = PurePath(form.cleaned_data["file"].name).stem[:100] or "报告模板"
     template = save_county_template(
         county=office.county, name=name, past=form.past, by=office.author
@@ -81,8 +81,8 @@ def _save_template(office: CountyOffice, form: TemplateForm) -> str:
 
 
 @require_POST
-def drop(request: HttpRequest, pk: int) -> HttpResponse:
-    office = county_of(request)
+def delete_template(request: HttpRequest, pk: int) -> HttpResponse:
+    office = get_county_context(request)
     template = get_object_or_404(templates_given_by(office.county), pk=pk)
     name = template.name
     withdraw_template(template=template, by=office.author)

@@ -16,12 +16,12 @@ from daibiao.exchange.examining.shared_words import (
 )
 from daibiao.exchange.importing.remembering import newest_plans, share_plan, unshare_plan
 from daibiao.exchange.models import CountyPlan
-from daibiao.web.county.access import CountyOffice, county_of
+from daibiao.web.county.access import CountyContext, get_county_context
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def words(request: HttpRequest) -> HttpResponse:
-    office = county_of(request)
+def share_vocabulary(request: HttpRequest) -> HttpResponse:
+    office = get_county_context(request)
     if (saved := request.POST.get("share", "")[:18]).isdecimal():
         share_plan(county=office.county, saved=int(saved), by=office.author)
         messages.success(request, "这份读法供全县各乡镇共用了。")
@@ -33,7 +33,7 @@ def words(request: HttpRequest) -> HttpResponse:
     return _handle_meanings(request, office)
 
 
-def _handle_meanings(request: HttpRequest, office: CountyOffice) -> HttpResponse:
+def _handle_meanings(request: HttpRequest, office: CountyContext) -> HttpResponse:
     shared_meanings, meanings = handed_down(office.county), collect_county_answers(office.county)
     unshared = {
         _key(meaning): meaning for meaning in meanings if meaning not in shared_meanings.values()

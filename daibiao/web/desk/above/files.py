@@ -15,22 +15,22 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.rollup.actions import HandingUp, hand_up
-from daibiao.rollup.answer_sheets import take_answers
+from daibiao.rollup.actions import SubmissionRequest, create_submission
+from daibiao.rollup.answer_sheets import import_answers
 from daibiao.rollup.models import HandedUp, TownKey
 from daibiao.rollup.queries import sent_by
-from daibiao.rollup.sealed import ENDING
+from daibiao.rollup.sealed import EXTENSION
 from daibiao.web.days import DayField, fix_year
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.kept import posted_or_saved
 
 MAX_ANSWER_FILE_BYTES = 10_000_000
 MAX_ERRORS_SHOWN = 10
 ROWS = (("no", "只报数字"), ("yes", "数字和台账"))
 
 
-class SealingForm(forms.Form):
+class SignedFileForm(forms.Form):
     cut_off = DayField(label="统计截至日")
     rows = forms.ChoiceField(
         label="报什么",
@@ -42,13 +42,13 @@ class SealingForm(forms.Form):
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def files(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_signed_files(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     if request.method == "POST":
         must_write(desk)
     latest = min(timezone.localdate(), desk.period.last)
     initial = {"cut_off": max(latest, desk.period.first), "rows": "no"}
-    form = SealingForm(sent_or_typed(request), initial=initial)
+    form = SignedFileForm(posted_or_saved(request), initial=initial)
     fix_year(form.fields.values(), desk.year)
     if request.method == "POST" and form.is_valid() and _validate_cut_off(form, desk.period):
         file = _create_file(desk, form)
@@ -64,7 +64,7 @@ def files(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/above/files.html", context, status=status)
 
 
-def _validate_cut_off(form: SealingForm, period: Period) -> bool:
+def _validate_cut_off(form: SignedFileForm, period: Period) -> bool:
     if period.first <= form.cleaned_data["cut_off"] <= period.last:
         return True
     first, last = (f"{day.year}年{day.month}月{day.day}日" for day in (period.first, period.last))
@@ -72,39 +72,39 @@ def _validate_cut_off(form: SealingForm, period: Period) -> bool:
     return False
 
 
-def _create_file(desk: Desk, form: SealingForm) -> HandedUp:
-    options = HandingUp(
+def _create_file(desk: Desk, form: SignedFileForm) -> HandedUp:
+    options = SubmissionRequest(
         year=desk.year,
         period=Period(desk.period.first, form.cleaned_data["cut_off"]),
         with_rows=form.cleaned_data["rows"] == "yes",
     )
-    return hand_up(township=desk.town, wish=options, by=desk.author)
+    return create_submission(township=desk.town, wish=options, by=desk.author)
 
 
 @require_safe
-def download(request: HttpRequest, pk: int) -> HttpResponseBase:
+def download_signed_file(request: HttpRequest, pk: int) -> HttpResponseBase:
     """Download the exact bytes that were signed."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     file = get_object_or_404(HandedUp, pk=pk, township=desk.town)
     return FileResponse(
         BytesIO(bytes(file.content)),
         as_attachment=True,
-        filename=f"{file}{ENDING}",
+        filename=f"{file}{EXTENSION}",
         content_type="application/zip",
     )
 
 
 @require_POST
-def answers(request: HttpRequest) -> HttpResponse:
+def upload_answers(request: HttpRequest) -> HttpResponse:
     """Import the county's 答复单, its answers to the escalated matters."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
     upload = request.FILES.get("answers")
     if upload is None or (upload.size or 0) > MAX_ANSWER_FILE_BYTES:
         messages.error(request, "请选县人大交回的答复单（.xlsx，不超过10 MB）。")
         return redirect("sealed-files")
     try:
-        result = take_answers(town=desk.town, data=upload.read(), by=desk.author)
+        result = import_answers(town=desk.town, data=upload.read(), by=desk.author)
     except Refused as error:
         messages.error(request, str(error))
         return redirect("sealed-files")

@@ -9,21 +9,21 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.lib.sheets.model import UnreadableFile
-from daibiao.rollup.asking_tables import Brought, NotSent, send_back
+from daibiao.rollup.asking_tables import EnclosureRejected, UploadedTable, send_back
 from daibiao.rollup.circulars import confirm_read
 from daibiao.rollup.models import Returned
 from daibiao.rollup.queries import circulars_to
-from daibiao.web.desk.access import desk_of
+from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.enclosed import saved
+from daibiao.web.enclosed import download_response
 from daibiao.web.paging import Page
 
 NOTICES_A_PAGE = 30
 
 
 @require_safe
-def notices(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_notices(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     circulars = circulars_to(desk.town)
     page = Page.asked(request, circulars.count(), NOTICES_A_PAGE)
     context = {"desk": desk, "circulars": circulars[page.stretch], "page": page}
@@ -31,9 +31,9 @@ def notices(request: HttpRequest) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def notice(request: HttpRequest, pk: int) -> HttpResponse:
+def show_notice(request: HttpRequest, pk: int) -> HttpResponse:
     """Show a notice. Only a POST by the town marks it as read."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     receipt = get_object_or_404(circulars_to(desk.town), circular=pk)
     if request.method == "POST":
         must_write(desk)
@@ -48,17 +48,17 @@ def notice(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_safe
-def file(request: HttpRequest, pk: int, file: int) -> HttpResponseBase:
+def download_enclosure(request: HttpRequest, pk: int, file: int) -> HttpResponseBase:
     """Download an enclosure."""
-    receipt = get_object_or_404(circulars_to(desk_of(request).town), circular=pk)
+    receipt = get_object_or_404(circulars_to(get_desk(request).town), circular=pk)
     enclosure = get_object_or_404(receipt.circular.enclosures, pk=file)
-    return saved(enclosure.name, enclosure.content)
+    return download_response(enclosure.name, enclosure.content)
 
 
 @require_POST
-def send(request: HttpRequest, pk: int) -> HttpResponse:
+def return_table(request: HttpRequest, pk: int) -> HttpResponse:
     """Return the filled table to the county; a later upload replaces it."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
     receipt = get_object_or_404(circulars_to(desk.town), circular=pk)
     upload = request.FILES.get("table")
@@ -66,10 +66,10 @@ def send(request: HttpRequest, pk: int) -> HttpResponse:
         messages.error(request, "请先选填好的表，再点“交回”。")
         return redirect("above-notice", pk=pk)
     try:
-        file = Brought(upload.name or "填报表.xlsx", upload.read())
+        file = UploadedTable(upload.name or "填报表.xlsx", upload.read())
         send_back(receipt=receipt, file=file, by=desk.author)
         confirm_read(receipt=receipt, by=desk.author)
-    except (NotSent, UnreadableFile) as error:
+    except (EnclosureRejected, UnreadableFile) as error:
         messages.error(request, str(error))
     else:
         messages.success(request, "已交回。需要更正的，改好后再交一次。")

@@ -18,15 +18,15 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.lib.qr import svg
 from daibiao.people import factors
-from daibiao.people.actions import end_device, hand_out_code, hand_out_codes
+from daibiao.people.actions import end_device, issue_code, issue_codes
 from daibiao.people.models import Identity, Login, Person, Role
 from daibiao.people.queries import mandates_in_office
 from daibiao.people.rules import CODE_DAYS
 from daibiao.registers.author import NotAllowed
 from daibiao.slips.rules import format_code
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.accounts.keepers import keeper_at, theirs
-from daibiao.web.site import origin_of, site_of
+from daibiao.web.desk.accounts.keepers import get_managed_account, require_account_manager
+from daibiao.web.site import origin_of, site_url
 
 PRESELECTIONS = (("new", "还没用手机登录的"), ("all", "全部"), ("none", "都不勾，我自己选"))
 NOBODY_SELECTED = "还没有选人。先勾出要发小条的代表。"
@@ -42,7 +42,7 @@ class Slip:
 
 
 @dataclass(frozen=True)
-class CodeLine:
+class DeputyLoginRow:
     """A deputy in office; `phones` counts their logged-in phones.
 
     `by_password` deputies have another role or a second factor, and get no slip.
@@ -55,12 +55,12 @@ class CodeLine:
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def codes(request: HttpRequest) -> HttpResponse:
+def issue_slips(request: HttpRequest) -> HttpResponse:
     """Issue slips. The POST renders them directly, because codes cannot be shown again."""
-    desk, keeper = keeper_at(request)
-    if Role.DEPUTY not in keeper.roles:
+    desk, manager = require_account_manager(request)
+    if Role.DEPUTY not in manager.roles:
         raise PermissionDenied(NO_CLERK)
-    lines = lines_of(desk)
+    lines = build_deputy_rows(desk)
     if request.method != "POST":
         who = request.GET.get("who", "new")
         context = {
@@ -77,10 +77,10 @@ def codes(request: HttpRequest) -> HttpResponse:
     if not chosen:
         messages.error(request, NOBODY_SELECTED)
         return redirect("entry-codes")
-    return _render_slips(request, desk, hand_out_codes(persons=chosen, by=desk.author))
+    return _render_slips(request, desk, issue_codes(persons=chosen, by=desk.author))
 
 
-def lines_of(desk: Desk) -> list[CodeLine]:
+def build_deputy_rows(desk: Desk) -> list[DeputyLoginRow]:
     """Return the deputies in office, in a fixed number of queries."""
     in_office = mandates_in_office(timezone.localdate()).filter(person__township=desk.town)
     people = Person.objects.filter(pk__in=in_office.values("person")).select_related("village")
@@ -88,14 +88,16 @@ def lines_of(desk: Desk) -> list[CodeLine]:
     user_by_person = dict(identities.order_by("-user").values_list("person", "user"))
     users = set(user_by_person.values())
     others = Identity.objects.filter(user__in=users).exclude(role=Role.DEPUTY)
-    password_users = set(others.values_list("user", flat=True)) | factors.on_among(sorted(users))
+    password_users = set(others.values_list("user", flat=True)) | factors.users_with_second_factor(
+        sorted(users)
+    )
     phones = Counter(
         Login.objects.filter(user__in=users, by_code=True, ended_at=None).values_list(
             "user", flat=True
         )
     )
     return [
-        CodeLine(
+        DeputyLoginRow(
             person,
             phones[user_by_person.get(person.pk, 0)],
             user_by_person.get(person.pk) in password_users,
@@ -106,12 +108,12 @@ def lines_of(desk: Desk) -> list[CodeLine]:
 
 @never_cache
 @require_POST
-def one_code(request: HttpRequest, account: int) -> HttpResponse:
+def issue_one_slip(request: HttpRequest, account: int) -> HttpResponse:
     """Issue a slip for a deputy who lost theirs or has a new phone."""
-    desk, keeper = keeper_at(request)
-    user = theirs(keeper, account)
+    desk, manager = require_account_manager(request)
+    user = get_managed_account(manager, account)
     try:
-        code = hand_out_code(user=user, by=desk.author)
+        code = issue_code(user=user, by=desk.author)
     except NotAllowed as refused:
         raise PermissionDenied(str(refused)) from refused
     except ValidationError as error:
@@ -122,10 +124,10 @@ def one_code(request: HttpRequest, account: int) -> HttpResponse:
 
 
 @require_POST
-def end(request: HttpRequest, account: int) -> HttpResponse:
+def log_out_phone(request: HttpRequest, account: int) -> HttpResponse:
     """Log out a lost phone immediately."""
-    desk, keeper = keeper_at(request)
-    user, key = theirs(keeper, account), request.POST.get("login", "")
+    desk, manager = require_account_manager(request)
+    user, key = get_managed_account(manager, account), request.POST.get("login", "")
     login = get_object_or_404(user.logins, pk=key if key.isdecimal() else 0)
     try:
         end_device(login=login, by=desk.author)
@@ -138,7 +140,7 @@ def end(request: HttpRequest, account: int) -> HttpResponse:
 def _render_slips(
     request: HttpRequest, desk: Desk, issued: Iterable[tuple[Person, str]]
 ) -> HttpResponse:
-    site = site_of(request)
+    site = site_url(request)
     slips = [
         Slip(
             name=person.name,

@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from django.core.validators import RegexValidator
 from django.utils import timezone
 
-from daibiao.people.keeping import Keeper
+from daibiao.people.keeping import AccountManager
 from daibiao.people.models import HandlingUnit, Identity, Person, Role, User
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Township
@@ -43,13 +43,13 @@ class IdentityForm(forms.Form):
         help_text="名单在设置的承办单位里。",
     )
 
-    def __init__(self, keeper: Keeper, town: Township, data: object = None) -> None:
+    def __init__(self, manager: AccountManager, town: Township, data: object = None) -> None:
         super().__init__(data)  # type: ignore[arg-type]
         self.town = town
         today = timezone.localdate()
         in_office = mandates_in_office(today).filter(person__township=town).values("person")
         people = Person.objects.filter(pk__in=in_office).select_related("village")
-        self.choice("role").choices = [(role.value, role.label) for role in keeper.roles]
+        self.choice("role").choices = [(role.value, role.label) for role in manager.roles]
         self.choice("person").queryset = people.order_by("name")
         self.choice("person").label_from_instance = _with_village
         self.choice("unit").queryset = HandlingUnit.objects.filter(township=town)

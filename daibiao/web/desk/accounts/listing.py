@@ -16,7 +16,7 @@ STATES = (("", "全部"), ("open", "在用"), ("locked", "已锁定"), ("closed"
 
 
 @dataclass(frozen=True)
-class AccountLine:
+class AccountRow:
     user: User
     identities: tuple[Identity, ...]
     last: datetime | None
@@ -24,10 +24,10 @@ class AccountLine:
     second_factor: bool
 
 
-def narrowed(accounts: QuerySet[User], words: str, state: str) -> QuerySet[User]:
+def filter_accounts(accounts: QuerySet[User], search: str, state: str) -> QuerySet[User]:
     """Filter accounts by name or username, and by state."""
-    if words:
-        accounts = accounts.filter(Q(username__icontains=words) | Q(name__icontains=words))
+    if search:
+        accounts = accounts.filter(Q(username__icontains=search) | Q(name__icontains=search))
     if state in {"open", "closed"}:
         return accounts.filter(is_active=state == "open")
     if state == "locked":
@@ -36,13 +36,13 @@ def narrowed(accounts: QuerySet[User], words: str, state: str) -> QuerySet[User]
     return accounts
 
 
-def lines(accounts: QuerySet[User], stretch: slice) -> list[AccountLine]:
+def build_account_rows(accounts: QuerySet[User], stretch: slice) -> list[AccountRow]:
     users = list(accounts.annotate(last=Max("logins__at"))[stretch])
     identities = identities_by_user(users)
     locked = locked_among([user.username for user in users])
-    protected = factors.on_among([user.pk for user in users])
+    protected = factors.users_with_second_factor([user.pk for user in users])
     return [
-        AccountLine(
+        AccountRow(
             user=user,
             identities=tuple(identities.get(user.pk, ())),
             last=getattr(user, "last", None),

@@ -7,14 +7,14 @@ from django.urls import path
 from daibiao.web.desk.accounts import codes, views
 
 urlpatterns = [
-    path("", views.accounts, name="accounts"),
-    path("new/", views.new, name="new-account"),
-    path("codes/", codes.codes, name="entry-codes"),
-    path("<int:account>/code/", codes.one_code, name="entry-code"),
-    path("<int:account>/end/", codes.end, name="end-device"),
+    path("", views.list_accounts, name="accounts"),
+    path("new/", views.create_account, name="new-account"),
+    path("codes/", codes.issue_slips, name="entry-codes"),
+    path("<int:account>/code/", codes.issue_one_slip, name="entry-code"),
+    path("<int:account>/end/", codes.log_out_phone, name="end-device"),
     path("<int:account>/", views.show_account, name="one-account"),
-    path("<int:account>/password/", views.password, name="account-password"),
+    path("<int:account>/password/", views.reset_account_password, name="account-password"),
     path("<int:account>/identities/", views.add_identity, name="add-identity"),
-    path("<int:account>/identities/revoke/", views.take_identity, name="revoke-identity"),
-    path("<int:account>/<str:verb>/", views.act, name="account-act"),
+    path("<int:account>/identities/revoke/", views.revoke_identity, name="revoke-identity"),
+    path("<int:account>/<str:verb>/", views.run_account_action, name="account-act"),
 ]

@@ -15,16 +15,16 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from daibiao.people import actions
 from daibiao.people.entry_codes import why_no_code
-from daibiao.people.keeping import accounts_of, keeper_of
+from daibiao.people.keeping import accounts_of, get_account_manager
 from daibiao.people.logins import open_logins
 from daibiao.people.models import Identity, User
-from daibiao.people.passwords import first_password
+from daibiao.people.passwords import generate_password
 from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.forms import AccountForm, IdentityForm
-from daibiao.web.desk.accounts.keepers import keeper_at, theirs
-from daibiao.web.desk.accounts.listing import STATES, lines, narrowed
-from daibiao.web.kept import typed_before
+from daibiao.web.desk.accounts.keepers import get_managed_account, require_account_manager
+from daibiao.web.desk.accounts.listing import STATES, build_account_rows, filter_accounts
+from daibiao.web.kept import pop_saved_input
 from daibiao.web.paging import Page
 
 ROWS_A_PAGE = 50
@@ -38,17 +38,17 @@ VERBS: dict[str, tuple[Callable[..., object], str]] = {
 
 
 @require_safe
-def accounts(request: HttpRequest) -> HttpResponse:
-    desk, keeper = keeper_at(request)
-    words = request.GET.get("q", "").strip()[:40]
+def list_accounts(request: HttpRequest) -> HttpResponse:
+    desk, manager = require_account_manager(request)
+    search = request.GET.get("q", "").strip()[:40]
     state = request.GET.get("state", "")
-    shown = narrowed(accounts_of(keeper), words, state)
+    shown = filter_accounts(accounts_of(manager), search, state)
     page = Page.asked(request, shown.count(), ROWS_A_PAGE)
     context = {
         "desk": desk,
-        "lines": lines(shown, page.stretch),
+        "lines": build_account_rows(shown, page.stretch),
         "page": page,
-        "words": words,
+        "words": search,
         "state": state,
         "states": STATES,
     }
@@ -57,11 +57,11 @@ def accounts(request: HttpRequest) -> HttpResponse:
 
 @never_cache
 @require_http_methods(["GET", "POST"])
-def new(request: HttpRequest) -> HttpResponse:
-    desk, keeper = keeper_at(request)
-    form = AccountForm(keeper, desk.town, request.POST or typed_before(request))
+def create_account(request: HttpRequest) -> HttpResponse:
+    desk, manager = require_account_manager(request)
+    form = AccountForm(manager, desk.town, request.POST or pop_saved_input(request))
     if request.method == "POST" and form.is_valid():
-        password = first_password()
+        password = generate_password()
         user = _create_account(desk, form, password)
         if user is not None:
             return _slip(request, desk, user, password)
@@ -70,21 +70,21 @@ def new(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def show_account(request: HttpRequest, account: int) -> HttpResponse:
-    desk, keeper = keeper_at(request)
-    user = theirs(keeper, account)
+    desk, manager = require_account_manager(request)
+    user = get_managed_account(manager, account)
     return _render_account(
         request,
         desk,
         user,
-        IdentityForm(keeper, desk.town, _unsaved_identity_input(request, account)),
+        IdentityForm(manager, desk.town, _unsaved_identity_input(request, account)),
     )
 
 
 @require_POST
 def add_identity(request: HttpRequest, account: int) -> HttpResponse:
-    desk, keeper = keeper_at(request)
-    user = theirs(keeper, account)
-    form = IdentityForm(keeper, desk.town, request.POST)
+    desk, manager = require_account_manager(request)
+    user = get_managed_account(manager, account)
+    form = IdentityForm(manager, desk.town, request.POST)
     if not form.is_valid():
         return _render_account(request, desk, user, form)
     identity = form.identity(user)
@@ -94,26 +94,26 @@ def add_identity(request: HttpRequest, account: int) -> HttpResponse:
 
 
 @require_POST
-def take_identity(request: HttpRequest, account: int) -> HttpResponse:
-    desk, keeper = keeper_at(request)
-    user, key = theirs(keeper, account), request.POST.get("identity", "")
+def revoke_identity(request: HttpRequest, account: int) -> HttpResponse:
+    desk, manager = require_account_manager(request)
+    user, key = get_managed_account(manager, account), request.POST.get("identity", "")
     identity = user.identities.filter(pk=key).first() if key.isdecimal() else None
     if identity is None:
         raise Http404
-    words = str(identity)
+    search = str(identity)
     if _try_action(request, actions.revoke, identity=identity, by=desk.author):
-        messages.info(request, f"{user}的身份“{words}”已收回，马上生效。")
-    if not accounts_of(keeper).filter(pk=account).exists():
+        messages.info(request, f"{user}的身份“{search}”已收回，马上生效。")
+    if not accounts_of(manager).filter(pk=account).exists():
         return redirect("accounts")
     return redirect("one-account", account)
 
 
 @never_cache
 @require_POST
-def password(request: HttpRequest, account: int) -> HttpResponse:
+def reset_account_password(request: HttpRequest, account: int) -> HttpResponse:
     """Reset the password and render its slip directly, because it cannot be shown again."""
-    desk, keeper = keeper_at(request)
-    user = theirs(keeper, account)
+    desk, manager = require_account_manager(request)
+    user = get_managed_account(manager, account)
     try:
         new_password = actions.give_first_password(user=user, by=desk.author)
     except NotAllowed as refused:
@@ -122,9 +122,9 @@ def password(request: HttpRequest, account: int) -> HttpResponse:
 
 
 @require_POST
-def act(request: HttpRequest, account: int, verb: str) -> HttpResponse:
-    desk, keeper = keeper_at(request)
-    user = theirs(keeper, account)
+def run_account_action(request: HttpRequest, account: int, verb: str) -> HttpResponse:
+    desk, manager = require_account_manager(request)
+    user = get_managed_account(manager, account)
     if verb not in VERBS:
         raise Http404
     action, message = VERBS[verb]
@@ -154,7 +154,7 @@ def _create_account(desk: Desk, form: AccountForm, password: str) -> User | None
             user = actions.open_account(
                 login=login, password=password, name=name, by=by, township=town
             )
-            actions.demand_new_password(user=user, by=by)
+            actions.require_password_change(user=user, by=by)
             actions.grant(identity=form.identity(user), by=by)
     except NotAllowed as refused:
         raise PermissionDenied(str(refused)) from refused
@@ -165,20 +165,20 @@ def _create_account(desk: Desk, form: AccountForm, password: str) -> User | None
 
 
 def _unsaved_identity_input(request: HttpRequest, account: int) -> Any:
-    return typed_before(request, f"/settings/accounts/{account}/identities/")
+    return pop_saved_input(request, f"/settings/accounts/{account}/identities/")
 
 
 def _render_account(
     request: HttpRequest, desk: Desk, user: User, form: IdentityForm
 ) -> HttpResponse:
-    shown = lines(User.objects.filter(pk=user.pk), slice(0, 1))[0]
-    keeper = keeper_of(desk.author)
+    shown = build_account_rows(User.objects.filter(pk=user.pk), slice(0, 1))[0]
+    manager = get_account_manager(desk.author)
     context = {
         "desk": desk,
         "line": shown,
         "account": user,
-        "whole": keeper is not None and keeper.keeps(user),
-        "mine": [i.pk for i in shown.identities if keeper is not None and keeper.may_give(i)],
+        "whole": manager is not None and manager.manages(user),
+        "mine": [i.pk for i in shown.identities if manager is not None and manager.may_grant(i)],
         "logins": user.logins.all()[:5],
         "failed": user.failed_logins.all()[:5],
         "devices": open_logins(user).filter(by_code=True),

@@ -17,11 +17,11 @@ from daibiao.lib.ical import CalendarEntry
 from daibiao.lib.ical import calendar as written
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
-from daibiao.plans.agenda import happenings, open_items
+from daibiao.plans.agenda import list_events, open_items
 from daibiao.plans.linking import close_links, open_link, township_of
-from daibiao.web.desk.access import desk_of
+from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.site import origin_of, site_of
+from daibiao.web.site import origin_of, site_url
 
 BEFORE = timedelta(days=60)
 AFTER = timedelta(days=400)
@@ -29,9 +29,9 @@ AFTER = timedelta(days=400)
 
 @never_cache
 @require_POST
-def link(request: HttpRequest) -> HttpResponse:
+def manage_feed_url(request: HttpRequest) -> HttpResponse:
     """Create a secret URL and show it once, or revoke the old one."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
     today = timezone.localdate()
     if request.POST.get("do") == "revoke":
@@ -40,31 +40,29 @@ def link(request: HttpRequest) -> HttpResponse:
         return redirect("calendar")
     token = open_link(township=desk.town, user=desk.user, today=today, by=desk.author)
     # Without an address for phones, a calendar program on this computer can still subscribe.
-    address = (site_of(request) or origin_of(request)) + reverse("calendar-feed", args=[token])
+    address = (site_url(request) or origin_of(request)) + reverse("calendar-feed", args=[token])
     return render(request, "desk/calendar/link.html", {"desk": desk, "address": address})
 
 
 @never_cache
 @require_safe
-def feed(request: HttpRequest, word: str) -> HttpResponse:
+def serve_feed(request: HttpRequest, word: str) -> HttpResponse:
     """Serve the feed to anyone with the URL; an unknown or revoked token gives 404."""
     town = township_of(word)
     if town is None:
         raise Http404
-    data = written(f"{town}人大日历", entries(town), timezone.now())
+    data = written(f"{town}人大日历", build_feed_entries(town), timezone.now())
     return HttpResponse(data, content_type="text/calendar; charset=utf-8")
 
 
-def entries(town: Township) -> Iterator[CalendarEntry]:
+def build_feed_entries(town: Township) -> Iterator[CalendarEntry]:
     today = timezone.localdate()
     period = Period(today - BEFORE, today + AFTER)
-    for happening in happenings(town, period):
-        key = f"event-{happening.event.pk}@{town.code}"
-        yield CalendarEntry(
-            key, happening.first, happening.last, happening.public, happening.event.place
-        )
+    for event in list_events(town, period):
+        key = f"event-{event.event.pk}@{town.code}"
+        yield CalendarEntry(key, event.first, event.last, event.public, event.event.place)
     for planned in open_items(town, period, today):
         when, item = planned.when, planned.item
         if when:
-            key, words = f"plan-{item.pk}@{town.code}", f"计划到期：{item.content}"
-            yield CalendarEntry(key, when.last, when.last, words)
+            key, summary = f"plan-{item.pk}@{town.code}", f"计划到期：{item.content}"
+            yield CalendarEntry(key, when.last, when.last, summary)

@@ -9,13 +9,13 @@ from datetime import date, timedelta
 
 from django.urls import reverse
 
-from daibiao.dossier.books import book_of
+from daibiao.dossier.books import find_register_row
 from daibiao.events.models import EventKind
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
-from daibiao.plans.agenda import Dated
+from daibiao.plans.agenda import DatedEvent
 from daibiao.registers.due import ActionPage, Due
-from daibiao.web.desk.leading import address
+from daibiao.web.desk.leading import row_url
 
 DAY = timedelta(days=1)
 WEEK = 7
@@ -51,12 +51,12 @@ class MonthDay:
     marks: Sequence[DayMark]
 
 
-def month_of(day: date) -> Period:
+def month_period(day: date) -> Period:
     first = day.replace(day=1)
     return Period(first, months_after(first, 1) - DAY)
 
 
-def weeks(
+def build_weeks(
     month: Period, today: date, marks: dict[date, list[DayMark]], rests: dict[date, str]
 ) -> list[list[MonthDay]]:
     """Whole weeks from Monday, as many as touch the month."""
@@ -70,33 +70,33 @@ def weeks(
     return [shown[start : start + WEEK] for start in range(0, len(shown), WEEK)]
 
 
-def marks_of(
-    dated: Iterable[Dated], dues: Iterable[Due], month: Period
+def marks_by_day(
+    dated: Iterable[DatedEvent], dues: Iterable[Due], month: Period
 ) -> dict[date, list[DayMark]]:
     """Return the entries by day; an event of several days appears on each."""
     marks: defaultdict[date, list[DayMark]] = defaultdict(list)
-    for happening in dated:
-        for day in _days(happening, month):
-            marks[day].append(_event_mark(happening))
+    for event in dated:
+        for day in _days(event, month):
+            marks[day].append(_event_mark(event))
     for due in dues:
         if due.ends and due.ends in month:
             row = "" if due.row is None else str(due.row)
-            href = address(ActionPage.ROW if row else due.address_of, due.register, row)
+            href = row_url(ActionPage.ROW if row else due.address_of, due.register, row)
             title = f"（暂定）{due.title}" if due.is_provisional else due.title
             marks[due.ends].append(DayMark("late", "到期", title, href))
     return marks
 
 
-def _days(dated: Dated, month: Period) -> Iterator[date]:
+def _days(dated: DatedEvent, month: Period) -> Iterator[date]:
     day = max(dated.first, month.first)
     while day <= min(dated.last, month.last):
         yield day
         day += DAY
 
 
-def _event_mark(dated: Dated) -> DayMark:
+def _event_mark(dated: DatedEvent) -> DayMark:
     kind = EventKind(dated.event.kind)
-    row_args = book_of(dated.event)
+    row_args = find_register_row(dated.event)
     return DayMark(
         look=CSS_BY_KIND.get(kind, "done"),
         kind=SHORT_LABELS.get(kind, kind.label),

@@ -14,22 +14,24 @@ from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.places.limits import limits_of
 from daibiao.places.models import Holiday
-from daibiao.plans.agenda import happenings, open_items
+from daibiao.plans.agenda import list_events, open_items
 from daibiao.plans.models import CalendarLink
 from daibiao.registers.due import Due
 from daibiao.reminders.queries import dues_of
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.calendar.month import marks_of, month_of, weeks
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.calendar.month import build_weeks, marks_by_day, month_period
 
 
 @require_safe
-def calendar(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def show_calendar(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     today = timezone.localdate()
-    month = month_of(_requested_month(request, today))
-    marks = marks_of(happenings(desk.town, month, *OWN_ROWS), deadlines(desk, today), month)
+    month = month_period(_requested_month(request, today))
+    marks = marks_by_day(
+        list_events(desk.town, month, *OWN_ROWS), list_deadlines(desk, today), month
+    )
     rests = Holiday.objects.filter(day__range=(month.first, month.last))
-    grid = weeks(month, today, marks, {r.day: "休" if r.is_off else "班" for r in rests})
+    grid = build_weeks(month, today, marks, {r.day: "休" if r.is_off else "班" for r in rests})
     context = {
         "desk": desk,
         "month": month.first,
@@ -54,7 +56,7 @@ def _requested_month(request: HttpRequest, today: date) -> date:
         return today
 
 
-def deadlines(desk: Desk, today: date) -> list[Due]:
+def list_deadlines(desk: Desk, today: date) -> list[Due]:
     """Return legal and promised deadlines; plan items and announced days are shown already."""
     limits = limits_of(desk.town, today)
     period = Period(desk.period.first, max(desk.period.last, today))

@@ -66,7 +66,7 @@ class SampleForm(forms.Form):
     told = forms.BooleanField(label="已当面告知反映人", required=False)
 
 
-def samples() -> dict[str, Any]:
+def sample_context() -> dict[str, Any]:
     sent = {"topic": "苹果修剪", "people": "460", "home": "a", "kind": "skill"}
     names = ("state", "icon", "what", "when", "words")
     return {
@@ -82,13 +82,13 @@ def samples() -> dict[str, Any]:
         "year_before": YEAR_BEFORE,
         "quorum": (("a", 46), ("b", 8)),
         "marks": ((33, "33", "过半数"), (44, "44", "三分之二")),
-        "groups": roll(),
+        "groups": sample_roll(),
         "form": SampleForm(sent),
         "page": Page(number=2, total=190, size=50),
     }
 
 
-def roll() -> list[dict[str, Any]]:
+def sample_roll() -> list[dict[str, Any]]:
     people = (("王建国", True, ""), ("李玉梅", True, ""), ("周建平", False, "请假"))
     keys = ("name", "here", "off")
     names = [dict(zip(keys, person, strict=True)) | {"value": person[0]} for person in people]

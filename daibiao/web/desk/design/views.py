@@ -6,16 +6,18 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from daibiao.demo.told import is_told
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.design.samples import samples
-from daibiao.web.icons import icons
+from daibiao.demo.told import is_demo_installed
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.design.samples import sample_context
+from daibiao.web.icons import icon_names
 
 
 @require_safe
-def design(request: HttpRequest) -> HttpResponse:
+def show_gallery(request: HttpRequest) -> HttpResponse:
     """Its samples look like real matters, so a real office has no such page."""
-    desk = desk_of(request)
-    if not is_told():
+    desk = get_desk(request)
+    if not is_demo_installed():
         raise Http404
-    return render(request, "desk/design.html", {"desk": desk, "icons": icons(), **samples()})
+    return render(
+        request, "desk/design.html", {"desk": desk, "icons": icon_names(), **sample_context()}
+    )

@@ -13,7 +13,7 @@ from daibiao.dossier.parts import Dossier
 from daibiao.dossier.queries import HeldMandates, dossier_of, mandates_of
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 
 TERM = "term"  # what `?span=` says for the whole term
 
@@ -27,7 +27,7 @@ class DossierAccess:
     is_term: bool
 
     @property
-    def words(self) -> str:
+    def period_label(self) -> str:
         return "本届" if self.is_term else f"{self.desk.year}年"
 
     @property
@@ -38,9 +38,9 @@ class DossierAccess:
         return dossier_of(self.person, self.period, self.held)
 
 
-def asked_for(request: HttpRequest, person: int) -> DossierAccess:
+def get_dossier_access(request: HttpRequest, person: int) -> DossierAccess:
     """Return the deputy and period. Raises Http404 for a person of another town."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     deputy = get_object_or_404(
         Person.objects.select_related("village"), pk=person, township=desk.town
     )
@@ -48,11 +48,11 @@ def asked_for(request: HttpRequest, person: int) -> DossierAccess:
     mandates = mandates_of(deputy, today)
     is_term = request.GET.get("span") == TERM
     return DossierAccess(
-        desk, deputy, mandates, mandates.term if is_term else year_of(desk, today), is_term
+        desk, deputy, mandates, mandates.term if is_term else year_period(desk, today), is_term
     )
 
 
-def year_of(desk: Desk, today: date) -> Period:
+def year_period(desk: Desk, today: date) -> Period:
     """The desk's year, until today where it is still running."""
     whole = Period.year(desk.year)
     return Period(whole.first, today) if today in whole else whole

@@ -11,21 +11,21 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.dossier.distributing import announce, hand_out, withdraw
+from daibiao.dossier.distributing import distribute_file, send_announcement, withdraw
 from daibiao.dossier.models import Announcement, Handout
 from daibiao.events.models import Event, EventKind
 from daibiao.events.queries import CALLED
-from daibiao.files.actions import Brought
+from daibiao.files.actions import IncomingFile
 from daibiao.lib.refusal import Refused
-from daibiao.messages.actions import on, send_out
+from daibiao.messages.actions import enabled_channels, send_out
 from daibiao.messages.models import Means, Notice
 from daibiao.people.models import Person
 from daibiao.people.queries import mandates_in_office
 from daibiao.rollup.models import Enclosure
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.meeting.asking import key_in
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.meeting.asking import parse_key
 from daibiao.web.desk.rows.asking import must_write
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.kept import posted_or_saved
 
 MAX_ANNOUNCEMENTS = 20
 
@@ -38,7 +38,9 @@ class AnnouncementForm(forms.Form):
         super().__init__(*args)
         in_office = mandates_in_office(timezone.localdate()).values("person")
         self.everyone = Person.objects.filter(township=desk.town, pk__in=in_office)
-        self.gateways = [channel for channel in on(desk.town) if channel.means == Means.SMS][:1]
+        self.gateways = [
+            channel for channel in enabled_channels(desk.town) if channel.means == Means.SMS
+        ][:1]
         self.fields["deputies"] = forms.ModelMultipleChoiceField(
             self.everyone, label="发给", required=False, widget=forms.CheckboxSelectMultiple
         )
@@ -56,7 +58,7 @@ class AnnouncementForm(forms.Form):
             asks_sign_up=data["asks_sign_up"],
             sent_on=timezone.localdate(),
         )
-        announce(announcement=row, deputies=deputies, by=desk.author)
+        send_announcement(announcement=row, deputies=deputies, by=desk.author)
         if data.get("by_sms"):
             notice = Notice(township=desk.town, words=f"{desk.town}人大通知：{row.text}")
             send_out(
@@ -93,28 +95,30 @@ class HandoutForm(forms.Form):
         if bool(upload) == bool(enclosure):
             raise Refused("请上传一份文件，或者选一份县里的文件，一次一份。")
         file = (
-            Brought(upload.name, upload.read())
+            IncomingFile(upload.name, upload.read())
             if upload
-            else Brought(enclosure.name, bytes(enclosure.content))
+            else IncomingFile(enclosure.name, bytes(enclosure.content))
         )
-        row = hand_out(town=desk.town, file=file, event=self.cleaned_data["event"], by=desk.author)
+        row = distribute_file(
+            town=desk.town, file=file, event=self.cleaned_data["event"], by=desk.author
+        )
         return f"《{row}》已发给代表。" + ("" if row.text else "未能读出文字，代表只能下载原件。")
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def manage_announcements(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
     announcements = Announcement.objects.filter(township=desk.town)
     handouts = Handout.objects.filter(township=desk.town)
     rows: Any
     for name, rows in (("announcement", announcements), ("handout", handouts)):
         if key := request.POST.get(f"withdraw-{name}"):
-            withdraw(row=get_object_or_404(rows, pk=key_in(key)), by=desk.author)
+            withdraw(row=get_object_or_404(rows, pk=parse_key(key)), by=desk.author)
             messages.success(request, "已撤回。")
             return redirect("distributing")
     is_file = "hand-out" in request.POST
-    notice = AnnouncementForm(None if is_file else sent_or_typed(request), desk=desk)
+    notice = AnnouncementForm(None if is_file else posted_or_saved(request), desk=desk)
     handout = HandoutForm(*((request.POST, request.FILES) if is_file else ()), desk=desk)
     form: AnnouncementForm | HandoutForm = handout if is_file else notice
     if request.method == "POST" and form.is_valid():

@@ -11,10 +11,10 @@ from django.views.decorators.http import require_safe
 
 from daibiao.documents import form_docx, form_pdf
 from daibiao.documents.pdf import NoChineseFont
-from daibiao.dossier.paper import form_of
+from daibiao.dossier.paper import build_dossier_form
 from daibiao.dossier.training_certificate import training_certificate
 from daibiao.files.rules import MEDIA, FileKind
-from daibiao.web.desk.dossier.access import asked_for
+from daibiao.web.desk.dossier.access import get_dossier_access
 
 WRITERS = {
     "docx": (
@@ -27,21 +27,21 @@ WRITERS = {
 
 
 @require_safe
-def export(request: HttpRequest, person: int, ending: str) -> HttpResponse:
-    access = asked_for(request, person)
+def export_dossier(request: HttpRequest, person: int, ending: str) -> HttpResponse:
+    access = get_dossier_access(request, person)
     if ending not in WRITERS:
         raise Http404
     write, content_type, disposition = WRITERS[ending]
     if "training" in request.GET:
         title, form = "学时证明", training_certificate(access.person, access.period)
     else:
-        title, form = "履职档案", form_of(access.dossier(), str(access.desk.town))
+        title, form = "履职档案", build_dossier_form(access.dossier(), str(access.desk.town))
     try:
         data = write(form)
     except NoChineseFont as error:
         messages.error(request, str(error))
         return redirect("dossier", person=person)
-    name = quote(f"{access.person}{title}（{access.words}）.{ending}")
+    name = quote(f"{access.person}{title}（{access.period_label}）.{ending}")
     response = HttpResponse(data, content_type=content_type)
     response["Content-Disposition"] = (
         f"{disposition}; filename=\"dossier.{ending}\"; filename*=UTF-8''{name}"

@@ -15,12 +15,12 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.dossier.actions import answer, object_to
 from daibiao.dossier.models import Objection, Outcome
-from daibiao.dossier.parts import Deed
+from daibiao.dossier.parts import DossierRecord
 from daibiao.lib.periods import Period
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.dossier.access import DossierAccess, asked_for
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.dossier.access import DossierAccess, get_dossier_access
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.kept import typed_before
+from daibiao.web.kept import pop_saved_input
 
 HTTP_UNPROCESSABLE = 422
 
@@ -47,12 +47,12 @@ class AnswerForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def new(request: HttpRequest, person: int, slug: str, row: int) -> HttpResponse:
+def create_objection(request: HttpRequest, person: int, slug: str, row: int) -> HttpResponse:
     """Record the deputy's objection to one row."""
-    access = asked_for(request, person)
+    access = get_dossier_access(request, person)
     must_write(access.desk)
     deed = _deed(access, slug, row)
-    form = ObjectionForm(request.POST or typed_before(request))
+    form = ObjectionForm(request.POST or pop_saved_input(request))
     if request.method == "POST" and form.is_valid():
         objection = Objection(
             township=access.desk.town,
@@ -75,7 +75,7 @@ def new(request: HttpRequest, person: int, slug: str, row: int) -> HttpResponse:
     return render(request, "desk/dossier/object.html", context, status=status)
 
 
-def _deed(access: DossierAccess, slug: str, row: int) -> Deed:
+def _deed(access: DossierAccess, slug: str, row: int) -> DossierRecord:
     """The row as the dossier shows it, whatever its year. Raises Http404 where it is not theirs."""
     whole = Period(min(access.period.first, access.held.term.first), timezone.localdate())
     dossier = DossierAccess(access.desk, access.person, access.held, whole, is_term=True).dossier()
@@ -86,13 +86,13 @@ def _deed(access: DossierAccess, slug: str, row: int) -> Deed:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def reply(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def answer_objection(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
     objection = get_object_or_404(
         Objection.objects.select_related("deputy"), pk=pk, township=desk.town
     )
-    form = AnswerForm(request.POST or typed_before(request))
+    form = AnswerForm(request.POST or pop_saved_input(request))
     if request.method == "POST" and form.is_valid():
         cleaned = form.cleaned_data
         try:

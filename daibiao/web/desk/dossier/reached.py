@@ -10,13 +10,13 @@ from django.views.decorators.http import require_safe
 from daibiao.activities.models import Campaign
 from daibiao.dossier.reached import Way, reached
 from daibiao.registers.standing import Standing
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.dossier.access import year_of
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.dossier.access import year_period
 
 
 @require_safe
-def unreached(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_unreached(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     requested = request.GET.get("by", "")
     way = Way(requested) if requested in Way.values else Way.ANY
     confirmed = Campaign.objects.filter(township=desk.town, standing=Standing.CONFIRMED)
@@ -30,6 +30,6 @@ def unreached(request: HttpRequest) -> HttpResponse:
         "way": way.value,
         "campaigns": campaigns,
         "campaign": campaign,
-        "wholes": reached(desk.town, year_of(desk, timezone.localdate()), way, campaign),
+        "wholes": reached(desk.town, year_period(desk, timezone.localdate()), way, campaign),
     }
     return render(request, "desk/dossier/unreached.html", context)

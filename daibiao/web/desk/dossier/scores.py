@@ -17,10 +17,10 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.audit.actions import Note, note
 from daibiao.dossier.models import Allowance, RuleSet
-from daibiao.dossier.ruling import adopt_rules, allow, full_score, items_of, score_of
-from daibiao.dossier.scoring import MEASURES, Item
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.dossier.access import DossierAccess, asked_for
+from daibiao.dossier.ruling import adopt_rules, full_score, items_of, save_allowance, score_of
+from daibiao.dossier.scoring import MEASURES, ScoringRule
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.dossier.access import DossierAccess, get_dossier_access
 from daibiao.web.desk.settings.rows import must_write
 
 HTTP_UNPROCESSABLE = 422
@@ -36,7 +36,7 @@ def is_scored(desk: Desk) -> bool:
     return _full_score(desk) is not None
 
 
-def full_of(desk: Desk) -> int:
+def require_full_score(desk: Desk) -> int:
     """The full score of the desk's year. Raises Http404 where scoring is off."""
     full = _full_score(desk)
     if full is None:
@@ -82,10 +82,10 @@ class RulesForm(forms.Form):
             for measure in MEASURES
         ]
 
-    def items(self) -> list[Item]:
+    def items(self) -> list[ScoringRule]:
         cleaned = self.cleaned_data
         return [
-            Item(
+            ScoringRule(
                 measure.code,
                 cleaned[f"points-{measure.code}"],
                 cleaned[f"cap-{measure.code}"] or cleaned[f"points-{measure.code}"],
@@ -97,10 +97,10 @@ class RulesForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def rules(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def edit_score_rules(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
-    full = full_of(desk)
+    full = require_full_score(desk)
     stored = RuleSet.objects.filter(township=desk.town, year=desk.year).first()
     form = RulesForm(request.POST or None, initial=_initial(stored))
     if request.method == "POST" and form.is_valid():
@@ -140,16 +140,16 @@ class AllowanceForm(forms.ModelForm[Allowance]):
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def score(request: HttpRequest, person: int) -> HttpResponse:
+def show_score(request: HttpRequest, person: int) -> HttpResponse:
     """Show one deputy's points; every view is logged."""
-    access = asked_for(request, person)
+    access = get_dossier_access(request, person)
     must_write(access.desk)
-    full = full_of(access.desk)
+    full = require_full_score(access.desk)
     desk = access.desk
     fresh = Allowance(township=desk.town, deputy=access.person, year=desk.year)
     form = AllowanceForm(request.POST or None, instance=fresh)
     if request.method == "POST" and form.is_valid():
-        allow(allowance=form.instance, by=desk.author)
+        save_allowance(allowance=form.instance, by=desk.author)
         messages.success(request, "已按情况调低要求。")
         return redirect("score", person=person)
     _log_view(access)

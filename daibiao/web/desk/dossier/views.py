@@ -12,13 +12,13 @@ from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from daibiao.dossier.models import Objection
-from daibiao.dossier.parts import Basics, Deed, Dossier
+from daibiao.dossier.parts import Basics, Dossier, DossierRecord
 from daibiao.dossier.queries import objections_of
-from daibiao.dossier.roll import LACKS, Lack, RollLine, roll
-from daibiao.dossier.strip import strips
+from daibiao.dossier.roll import DOSSIER_GAPS, DossierGap, OverviewRow, build_overview
+from daibiao.dossier.strip import build_heat_maps
 from daibiao.people.composition import composition
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.dossier.access import asked_for, year_of
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.dossier.access import get_dossier_access, year_period
 from daibiao.web.desk.dossier.scores import is_scored
 
 MAX_RECENT = 6
@@ -27,39 +27,42 @@ ABSENCES_THAT_END = 2
 
 
 @require_safe
-def dossiers(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_dossiers(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     today = timezone.localdate()
-    lines = roll(desk.town, year_of(desk, today))
+    lines = build_overview(desk.town, year_period(desk, today))
     search = request.GET.get("q", "").strip()
     chosen = request.GET.get("lack", "")
     context = {
         "desk": desk,
         "lines": [line for line in lines if _matches_filters(line, search, chosen)],
         "total": len(lines),
-        "composition": composition(desk.town, year_of(desk, today).last)
+        "composition": composition(desk.town, year_period(desk, today).last)
         if "composition" in request.GET
         else {},
         "words": search,
         "is_scored": desk.may_write and is_scored(desk),
         "chosen": chosen,
         "chips": [
-            (lack.value, LACKS[lack], sum(lack in line.lacks for line in lines)) for lack in Lack
+            (lack.value, DOSSIER_GAPS[lack], sum(lack in line.lacks for line in lines))
+            for lack in DossierGap
         ],
     }
     return render(request, "desk/dossier/list.html", context)
 
 
-def _matches_filters(line: RollLine, search: str, lack: str) -> bool:
+def _matches_filters(line: OverviewRow, search: str, lack: str) -> bool:
     texts = (line.name, line.village, line.district, *line.groups)
-    return any(search in text for text in texts) and (lack not in set(Lack) or lack in line.lacks)
+    return any(search in text for text in texts) and (
+        lack not in set(DossierGap) or lack in line.lacks
+    )
 
 
 @dataclass(frozen=True)
 class DeedRow:
     """A dossier row with the deputy's objections to it."""
 
-    deed: Deed
+    deed: DossierRecord
     objections: tuple[Objection, ...]
 
 
@@ -74,8 +77,8 @@ class Chapter:
 
 
 @require_safe
-def dossier(request: HttpRequest, person: int) -> HttpResponse:
-    access = asked_for(request, person)
+def show_dossier(request: HttpRequest, person: int) -> HttpResponse:
+    access = get_dossier_access(request, person)
     deputy_file = access.dossier()
     objections = objections_of(access.person)
     context = {
@@ -83,13 +86,13 @@ def dossier(request: HttpRequest, person: int) -> HttpResponse:
         "asked": access,
         "record": deputy_file,
         "seat": next(iter(deputy_file.basics.seats), None),
-        "figures": figures(deputy_file),
-        "strips": strips(deputy_file.deeds, access.period),
-        "chapters": chapters(deputy_file, objections),
+        "figures": headline_figures(deputy_file),
+        "strips": build_heat_maps(deputy_file.deeds, access.period),
+        "chapters": build_chapters(deputy_file, objections),
         "latest": [deed for deed in deputy_file.deeds if deed.was_there][:MAX_RECENT],
         "papers": deputy_file.suggestions.deeds[:MAX_RECENT],
         "absences": range(1, ABSENCES_THAT_END + 1),
-        "missing": missing(deputy_file),
+        "missing": find_gaps(deputy_file),
         "objections": objections,
         "books": len({deed.register for deed in deputy_file.deeds}),
         "is_scored": access.desk.may_write and is_scored(access.desk),
@@ -98,7 +101,7 @@ def dossier(request: HttpRequest, person: int) -> HttpResponse:
     return render(request, "desk/dossier/one.html", context)
 
 
-def figures(dossier: Dossier) -> list[tuple[str, str, str, int]]:
+def headline_figures(dossier: Dossier) -> list[tuple[str, str, str, int]]:
     """Return the eight headline figures as (label, value, unit, chapter number)."""
     done, papers = dossier.activities, dossier.suggestions
     sessions = [deed for deed in dossier.meetings.deeds if deed.register == "sessions"]
@@ -114,11 +117,11 @@ def figures(dossier: Dossier) -> list[tuple[str, str, str, int]]:
     ]
 
 
-def attended(deeds: Iterable[Deed]) -> int:
+def attended(deeds: Iterable[DossierRecord]) -> int:
     return sum(deed.was_there for deed in deeds)
 
 
-def chapters(dossier: Dossier, objections: Iterable[Objection]) -> list[Chapter]:
+def build_chapters(dossier: Dossier, objections: Iterable[Objection]) -> list[Chapter]:
     """Return parts two to eight; part one is the page header."""
     against: defaultdict[tuple[str, int], list[Objection]] = defaultdict(list)
     for objection in objections:
@@ -135,7 +138,7 @@ def chapters(dossier: Dossier, objections: Iterable[Objection]) -> list[Chapter]
     ]
 
 
-def missing(dossier: Dossier) -> list[tuple[str, str]]:
+def find_gaps(dossier: Dossier) -> list[tuple[str, str]]:
     """Return (label, sentence) for each gap in the dossier."""
     gaps = []
     if dossier.basics.missing:

@@ -28,9 +28,9 @@ from daibiao.reminders.models import Urging, Way
 from daibiao.reminders.notifications import remind_unit
 from daibiao.reminders.parties import PARTY_MODELS, PartyIndex, index_parties
 from daibiao.reminders.queries import clock_of, dues_of, urged_lately
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.home.dues import grouped
-from daibiao.web.desk.rows.asking import must_write, row_of
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.home.dues import group_due_items
+from daibiao.web.desk.rows.asking import get_row, must_write
 
 HEADINGS = {"unit": "承办单位", "village": "村", "deputy": "代表"}
 UNIT_HAS_NO_ACCOUNT = "承办单位还没有能登录的账号，消息没有发出。请打电话，或者先给它开账号。"
@@ -48,14 +48,14 @@ class FilterChoice:
 
 
 @require_safe
-def dues(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_deadlines(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     today = timezone.localdate()
     everything = _dues(desk)
     parties = index_parties(everything)
     dues = [due for due in everything if _matches_filters(request, due, parties)]
     days = calendar()
-    groups = grouped(dues, today, urged_lately(desk.town, today), days)
+    groups = group_due_items(dues, today, urged_lately(desk.town, today), days)
     context = {
         "desk": desk,
         "today": today,
@@ -85,8 +85,8 @@ def _matches_filters(request: HttpRequest, due: Due, parties: PartyIndex) -> boo
 
 def _choices(request: HttpRequest, dues: Sequence[Due], parties: PartyIndex) -> list[FilterChoice]:
     """Only what has something due can be chosen."""
-    books = dict.fromkeys(due.register for due in dues)
-    options = [("book", "台账", [(slug, BY_SLUG[slug].name) for slug in books])]
+    register_slugs = dict.fromkeys(due.register for due in dues)
+    options = [("book", "台账", [(slug, BY_SLUG[slug].name) for slug in register_slugs])]
     for side, names in parties.names.items():
         options.append((side, HEADINGS[side], [(str(key), name) for key, name in names.items()]))
     return [
@@ -96,15 +96,15 @@ def _choices(request: HttpRequest, dues: Sequence[Due], parties: PartyIndex) -> 
 
 
 @require_POST
-def urged(request: HttpRequest) -> HttpResponse:
+def record_reminder(request: HttpRequest) -> HttpResponse:
     """Record a reminder and the day for the next one; the deadline is unchanged."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
     slug, row = request.POST.get("book", ""), request.POST.get("row", "")
     pause = request.POST.get("pause", "")
     if slug not in BY_SLUG or not row.isdecimal() or pause not in map(str, PAUSES):
         raise Http404
-    row_of(desk, slug, int(row))  # 404 for another town's row
+    get_row(desk, slug, int(row))  # 404 for another town's row
     today = timezone.localdate()
     urging = Urging(
         township=desk.town,
@@ -144,19 +144,19 @@ def _notify_units(desk: Desk, urging: Urging) -> int:
 
 
 @require_safe
-def digest(request: HttpRequest) -> FileResponse:
+def print_digest(request: HttpRequest) -> FileResponse:
     """The list of the day on one sheet."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     today = timezone.localdate()
-    content = pdf.write_book(build_sheet(desk.town, today, _dues(desk)))
+    content = pdf.write_register(build_sheet(desk.town, today, _dues(desk)))
     name = f"{desk.town}人大待办清单{today:%Y%m%d}.pdf"
     return FileResponse(io.BytesIO(content), filename=name, content_type="application/pdf")
 
 
 @require_POST
-def settled(request: HttpRequest) -> HttpResponse:
+def close_backlog(request: HttpRequest) -> HttpResponse:
     """Close the ticked matters of the backlog."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
     keys, reason = set(request.POST.getlist("matter")), request.POST.get("reason", "").strip()
     try:

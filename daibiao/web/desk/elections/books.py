@@ -21,7 +21,7 @@ from daibiao.elections.models import (
 
 
 @dataclass(frozen=True, kw_only=True)
-class Rows:
+class ElectionList:
     """One list of an election.
 
     `wide` maps form fields to their grid width. `cells` returns a row's values under `headings`;
@@ -31,7 +31,7 @@ class Rows:
     slug: str
     name: str
     noun: str
-    words: str
+    description: str
     table: type[Model]
     wide: Mapping[str, str]
     headings: tuple[str, ...]
@@ -65,12 +65,12 @@ def _district_cells(contest: Contest) -> tuple[object, ...]:
     return (contest, area, contest.seats, contest.population, per_seat, contest.on_the_day)
 
 
-BOOKS = (
-    Rows(
+ELECTION_LISTS = (
+    ElectionList(
         slug="committee",
         name="选举委员会",
         noun="成员",
-        words="由县级人大常委会任命。成员成为代表候选人的，应当先辞去职务（选举法第十条）。",
+        description="由县级人大常委会任命。成员成为代表候选人的，应当先辞去职务（选举法第十条）。",
         table=CommitteeMember,
         owner="election",
         wide={
@@ -90,11 +90,11 @@ BOOKS = (
             day_text(member.left_on),
         ),
     ),
-    Rows(
+    ElectionList(
         slug="districts",
         name="选区",
         noun="选区",
-        words="每个选区选1至3名代表，每名代表所代表的人口大体相等（选举法第二十五条、第二十六条）。",
+        description="每个选区选1至3名代表，每名代表所代表的人口大体相等（选举法第二十五条、第二十六条）。",
         table=Contest,
         owner="election",
         linked=("villages",),
@@ -125,11 +125,11 @@ BOOKS = (
             "pre_on": "没有预选的，这三项不填",
         },
     ),
-    Rows(
+    ElectionList(
         slug="candidates",
         name="代表候选人",
         noun="候选人",
-        words="推荐了谁就登记谁，不得遗漏、调换（选举法第三十二条）。姓名按居民身份证填写。",
+        description="推荐了谁就登记谁，不得遗漏、调换（选举法第三十二条）。姓名按居民身份证填写。",
         table=Candidate,
         wide={
             "contest": "c4",
@@ -173,11 +173,11 @@ BOOKS = (
             "phone": "只供联系，不公布",
         },
     ),
-    Rows(
+    ElectionList(
         slug="objections",
         name="选民名单申诉",
         noun="申诉",
-        words="名单公布后五日内可以申诉，收到后三日内作出决定（选举法第二十九条）。",
+        description="名单公布后五日内可以申诉，收到后三日内作出决定（选举法第二十九条）。",
         table=Objection,
         owner="election",
         wide={
@@ -199,11 +199,11 @@ BOOKS = (
             day_text(objection.told_on),
         ),
     ),
-    Rows(
+    ElectionList(
         slug="stations",
         name="投票安排",
         noun="投票点",
-        words="选举大会、投票站或者流动票箱。候选人及其近亲属不得监票、计票（选举法第四十三条）。",
+        description="选举大会、投票站或者流动票箱。候选人及其近亲属不得监票、计票（选举法第四十三条）。",
         table=Station,
         wide={
             "contest": "c4",
@@ -226,11 +226,11 @@ BOOKS = (
             station.scrutineers,
         ),
     ),
-    Rows(
+    ElectionList(
         slug="proxies",
         name="委托投票",
         noun="委托",
-        words="选民外出的，经选举委员会同意可以书面委托；每人接受委托不超过三人（选举法第四十二条）。",
+        description="选民外出的，经选举委员会同意可以书面委托；每人接受委托不超过三人（选举法第四十二条）。",
         table=Proxy,
         wide={
             "contest": "c4",
@@ -255,4 +255,4 @@ BOOKS = (
         ),
     ),
 )
-BY_SLUG = {book.slug: book for book in BOOKS}
+BY_SLUG = {election_list.slug: election_list for election_list in ELECTION_LISTS}

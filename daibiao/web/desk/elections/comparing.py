@@ -14,7 +14,7 @@ from daibiao.election_papers.voter_lists import read_earlier
 from daibiao.elections.comparing import (
     ListDifference,
     ListedVoter,
-    differences,
+    compare_voter_lists,
     election_before,
     listed,
 )
@@ -23,7 +23,7 @@ from daibiao.elections.rules.days import is_of_age
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
-from daibiao.web.desk.elections.access import here_to_write
+from daibiao.web.desk.elections.access import get_writable_election
 
 MAX_ROWS_SHOWN = 100
 HTTP_UNPROCESSABLE = 422
@@ -42,9 +42,9 @@ class ComparisonForm(forms.Form):
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, election: int) -> HttpResponse:
+def show_voter_comparison(request: HttpRequest, election: int) -> HttpResponse:
     """Compare with the previous stored list, or with an uploaded one."""
-    access = here_to_write(request, election)
+    access = get_writable_election(request, election)
     if not access.election.by_name:
         raise Http404
     form = ComparisonForm(request.POST or None, request.FILES or None)
@@ -80,13 +80,13 @@ def _compare(
 ) -> ListDifference:
     """Of residents, only adults count, and those excluded for a reason are not missing."""
     if not of_residents:
-        return differences(before, listed(election))
+        return compare_voter_lists(before, listed(election))
     of_age = [
         resident
         for resident in before
         if not resident.birth or is_of_age(resident.birth, election.day)
     ]
-    return differences(of_age, listed(election, every_state=True))
+    return compare_voter_lists(of_age, listed(election, every_state=True))
 
 
 def _read_upload(form: ComparisonForm) -> list[ListedVoter]:

@@ -17,18 +17,18 @@ from daibiao.elections.models import Poll
 from daibiao.elections.results import PollResult
 from daibiao.elections.rules.counting import TurnoutReading, Verdict
 from daibiao.elections.voting import (
-    Declared,
+    Declaration,
     NextRound,
     begin_round,
     choose_reading,
-    declare,
+    declare_result,
     first_round,
     next_round,
 )
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.corrections import MissingReason
 from daibiao.web.days import DayField
-from daibiao.web.desk.elections.access import ElectionAccess, district, here_to_write
+from daibiao.web.desk.elections.access import ElectionAccess, get_district, get_writable_election
 
 HTTP_UNPROCESSABLE = 422
 READINGS = (
@@ -85,7 +85,7 @@ class DeclareForm(forms.Form):
         self.fields["elected"].choices = [(key, name) for key, name, *_ in result.lines]  # type: ignore[attr-defined]
 
 
-def first_choice(result: PollResult) -> dict[str, Any]:
+def initial_declaration(result: PollResult) -> dict[str, Any]:
     """Return the declaration form's initial values, with the computed winners."""
     outcome = result.outcome
     return {
@@ -95,19 +95,19 @@ def first_choice(result: PollResult) -> dict[str, Any]:
     }
 
 
-def poll_of(here: ElectionAccess, poll: int) -> PollResult:
+def get_poll(here: ElectionAccess, poll: int) -> PollResult:
     """Raises Http404 for a round of another election."""
     poll_row = get_object_or_404(Poll, pk=poll, contest__election=here.election)
     return next(
-        result for result in here.book.results[poll_row.contest_id] if result.poll == poll_row
+        result for result in here.records.results[poll_row.contest_id] if result.poll == poll_row
     )
 
 
 @require_POST
-def begin(request: HttpRequest, election: int, pk: int) -> HttpResponse:
-    access = here_to_write(request, election)
-    contest = district(access, pk)
-    results, final = access.book.results[contest.pk], access.book.final(contest)
+def start_voting_round(request: HttpRequest, election: int, pk: int) -> HttpResponse:
+    access = get_writable_election(request, election)
+    contest = get_district(access, pk)
+    results, final = access.records.results[contest.pk], access.records.final(contest)
     wanted = next_round(results) if results else first_round(contest, final) if final else None
     if wanted is None:
         messages.error(request, "这个选区没有要再投的票。")
@@ -132,9 +132,9 @@ def begin(request: HttpRequest, election: int, pk: int) -> HttpResponse:
 
 
 @require_POST
-def reading(request: HttpRequest, election: int, poll: int) -> HttpResponse:
-    access = here_to_write(request, election)
-    result = poll_of(access, poll)
+def select_reading(request: HttpRequest, election: int, poll: int) -> HttpResponse:
+    access = get_writable_election(request, election)
+    result = get_poll(access, poll)
     form = ReadingForm(request.POST)
     if form.is_valid():
         choose_reading(
@@ -150,16 +150,16 @@ def reading(request: HttpRequest, election: int, poll: int) -> HttpResponse:
 
 
 @require_POST
-def announce(request: HttpRequest, election: int, poll: int) -> HttpResponse:
-    access = here_to_write(request, election)
-    result = poll_of(access, poll)
+def submit_declaration(request: HttpRequest, election: int, poll: int) -> HttpResponse:
+    access = get_writable_election(request, election)
+    result = get_poll(access, poll)
     form = DeclareForm(result, request.POST)
     back = redirect("election-district", election, result.contest.pk)
     if not form.is_valid():
         messages.error(request, "未宣布：请填宣布日期和宣布人。")
         return back
     cleaned, outcome = form.cleaned_data, result.outcome
-    declared = Declared(
+    declared = Declaration(
         on=cleaned["on"],
         name=cleaned["name"],
         elected=tuple(cleaned["elected"]),
@@ -168,7 +168,7 @@ def announce(request: HttpRequest, election: int, poll: int) -> HttpResponse:
         is_last=cleaned["is_last"],
     )
     try:
-        declare(result=result, declared=declared, by=access.desk.author)
+        declare_result(result=result, declared=declared, by=access.desk.author)
     except ValidationError as error:
         messages.error(request, "；".join(error.messages))
         return back
@@ -177,10 +177,10 @@ def announce(request: HttpRequest, election: int, poll: int) -> HttpResponse:
 
 
 @require_POST
-def withdraw(request: HttpRequest, election: int, poll: int) -> HttpResponse:
+def withdraw_result(request: HttpRequest, election: int, poll: int) -> HttpResponse:
     """Withdraw a declaration or, with `cancel`, an undeclared round."""
-    access = here_to_write(request, election)
-    result, reason, by = poll_of(access, poll), request.POST.get("reason", ""), access.desk.author
+    access = get_writable_election(request, election)
+    result, reason, by = get_poll(access, poll), request.POST.get("reason", ""), access.desk.author
     try:
         if "cancel" in request.POST:
             cancel_round(result=result, reason=reason, by=by)

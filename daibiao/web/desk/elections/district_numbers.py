@@ -14,11 +14,11 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.elections.actions import keep_row
+from daibiao.elections.actions import save_election_row
 from daibiao.elections.models import Contest
-from daibiao.elections.together import draw_again
-from daibiao.web.desk.elections.access import here_to_write
-from daibiao.web.kept import sent_or_typed
+from daibiao.elections.together import copy_current_districts
+from daibiao.web.desk.elections.access import get_writable_election
+from daibiao.web.kept import posted_or_saved
 
 HTTP_UNPROCESSABLE = 422
 NUMBER_FIELDS = ("population", "seats", "listed", "came_of_age", "voters")
@@ -62,9 +62,9 @@ class NumbersForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, election: int) -> HttpResponse:
-    access = here_to_write(request, election)
-    form = NumbersForm(access.book.contests, sent_or_typed(request))
+def edit_district_numbers(request: HttpRequest, election: int) -> HttpResponse:
+    access = get_writable_election(request, election)
+    form = NumbersForm(access.records.contests, posted_or_saved(request))
     if request.method == "POST" and form.is_valid():
         rows = form.changed()
         try:
@@ -90,17 +90,17 @@ def page(request: HttpRequest, election: int) -> HttpResponse:
 def _save_district(contest: Contest, access: Any) -> None:
     """Raises ValidationError that names the district."""
     try:
-        keep_row(row=contest, election=access.election, by=access.desk.author)
+        save_election_row(row=contest, election=access.election, by=access.desk.author)
     except ValidationError as error:
         raise ValidationError(f"{contest}：{'；'.join(error.messages)}") from error
 
 
 @require_POST
-def take_map(request: HttpRequest, election: int) -> HttpResponse:
+def copy_previous_districts(request: HttpRequest, election: int) -> HttpResponse:
     """Copy the previous term's districts as a starting point."""
-    access = here_to_write(request, election)
+    access = get_writable_election(request, election)
     try:
-        number = draw_again(election=access.election, by=access.desk.author)
+        number = copy_current_districts(election=access.election, by=access.desk.author)
         messages.success(request, f"沿用了上届{number}个选区，请核对范围、人口和应选名额。")
     except ValidationError as error:
         messages.error(request, "；".join(error.messages))

@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.forms.boundfield import BoundField
 
-from daibiao.election_papers.lists import month_in
+from daibiao.election_papers.lists import parse_month_cell
 from daibiao.elections.models import Election
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Village
@@ -33,7 +33,7 @@ class MonthField(forms.CharField):
     def clean(self, value: Any) -> str:
         """Raises ValidationError for words that name no month."""
         text = str(super().clean(value))
-        month = month_in(text) if text else ""
+        month = parse_month_cell(text) if text else ""
         if text and not month:
             raise ValidationError("看不出是哪年哪月，请写成 1978年5月。")
         return month
@@ -57,7 +57,7 @@ def _form_field(field: models.Field[Any, Any], **kwargs: Any) -> forms.Field | N
     return field.formfield(**kwargs)
 
 
-def form_for(
+def build_form(
     row: models.Model,
     wide: Mapping[str, str],
     data: Any = None,
@@ -74,7 +74,7 @@ def form_for(
     return form
 
 
-def only_of(form: forms.ModelForm[Any], election: Election) -> None:
+def limit_choices(form: forms.ModelForm[Any], election: Election) -> None:
     """Limit the choices to this election's districts and this town's villages."""
     own = {
         "contest": election.contests.filter(standing="confirmed"),
@@ -87,5 +87,5 @@ def only_of(form: forms.ModelForm[Any], election: Election) -> None:
             field.queryset = rows
 
 
-def laid_out(form: forms.BaseForm, wide: Mapping[str, str]) -> list[tuple[BoundField, str]]:
+def layout_fields(form: forms.BaseForm, wide: Mapping[str, str]) -> list[tuple[BoundField, str]]:
     return [(form[name], share) for name, share in wide.items()]

@@ -16,15 +16,20 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.election_papers import candidate_lists, count_lists, district_lists
-from daibiao.election_papers.questions import Found, found_in, is_skipped, unanswered
+from daibiao.election_papers.questions import (
+    PreviewEntry,
+    entry_from_json,
+    find_unanswered,
+    is_skipped,
+)
 from daibiao.elections.models import Election
 from daibiao.exchange.importing.jobfiles import folder
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.table import SheetTable, write
 from daibiao.registers.author import NotAllowed
-from daibiao.web.desk.elections.access import ElectionAccess, here_to_write
-from daibiao.web.desk.imports.access import job_of
+from daibiao.web.desk.elections.access import ElectionAccess, get_writable_election
+from daibiao.web.desk.imports.access import get_job
 
 HTTP_UNPROCESSABLE = 422
 SALT = "daibiao.elections.import"
@@ -38,8 +43,8 @@ class ListImport:
 
     name: str
     unit: str
-    words: str
-    read: Callable[[bytes, str, Election], list[Found]]
+    instructions: str
+    read: Callable[[bytes, str, Election], list[PreviewEntry]]
     write: Callable[..., Any]
     blank: Callable[[Election], SheetTable]
 
@@ -51,7 +56,7 @@ IMPORTERS = {
         "列名按原来的写法就行，至少要有“姓名”；有“选区”或者“村”的，按它分到选区。",
         candidate_lists.read_candidates,
         candidate_lists.write_candidate,
-        candidate_lists.blank,
+        candidate_lists.build_candidate_template,
     ),
     "districts": ListImport(
         "选区",
@@ -59,7 +64,7 @@ IMPORTERS = {
         "至少要有“选区号”和“应选名额”；已经登记的选区按表格更新。",
         district_lists.read_districts,
         district_lists.write_district,
-        district_lists.blank_districts,
+        district_lists.build_district_template,
     ),
     "stations": ListImport(
         "投票安排",
@@ -67,7 +72,7 @@ IMPORTERS = {
         "每个投票点一行，至少要有“选区”和“投票地点”。空白表里已经列好各选区。",
         district_lists.read_stations,
         district_lists.write_station,
-        district_lists.blank_stations,
+        district_lists.build_station_template,
     ),
     "counts": ListImport(
         "计票单",
@@ -75,7 +80,7 @@ IMPORTERS = {
         "从表格导入算一次录入，另一次要对照监票人签字的原件录入。",
         count_lists.read_counts,
         count_lists.write_count,
-        count_lists.blank,
+        count_lists.build_count_template,
     ),
 }
 
@@ -85,11 +90,11 @@ class FileForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, election: int, what: str) -> HttpResponse:
-    access = here_to_write(request, election)
+def import_list(request: HttpRequest, election: int, what: str) -> HttpResponse:
+    access = get_writable_election(request, election)
     if what not in IMPORTERS:
         raise Http404
-    way, entries = IMPORTERS[what], list[Found]()
+    way, entries = IMPORTERS[what], list[PreviewEntry]()
     answers: dict[int, Answers] = {}
     form: forms.Form = FileForm()
     if "blank" in request.GET:
@@ -135,16 +140,16 @@ def rows_of(what: str, election: int) -> HttpResponse:
     return redirect("election-rows", election, what)
 
 
-def _read(way: ListImport, access: ElectionAccess, form: forms.Form) -> list[Found]:
+def _read(way: ListImport, access: ElectionAccess, form: forms.Form) -> list[PreviewEntry]:
     file = form.cleaned_data["file"]
     return _entries_in(way, access, form, file.name, file.read())
 
 
 def _read_from_job(
     request: HttpRequest, way: ListImport, access: ElectionAccess, form: forms.Form
-) -> list[Found]:
+) -> list[PreviewEntry]:
     """Read a file uploaded to the register import. Raises Http404 for another town's."""
-    _, job, _ = job_of(request, int(request.GET["job"]))
+    _, job, _ = get_job(request, int(request.GET["job"]))
     index = request.GET.get("file", "")
     if not index.isdecimal() or int(index) >= len(job.files):
         raise Http404
@@ -159,7 +164,7 @@ def _read_from_job(
 
 def _entries_in(
     way: ListImport, access: ElectionAccess, form: forms.Form, name: str, data: bytes
-) -> list[Found]:
+) -> list[PreviewEntry]:
     try:
         entries = way.read(data, name, access.election)
     except Refused as error:
@@ -170,24 +175,25 @@ def _entries_in(
     return entries
 
 
-def _read_before(signed: str) -> list[Found]:
+def _read_before(signed: str) -> list[PreviewEntry]:
     """Return the entries posted back with the answers; [] if tampered with or expired."""
     try:
         return [
-            found_in(entry) for entry in signing.loads(signed, salt=SALT, max_age=MAX_AGE_SECONDS)
+            entry_from_json(entry)
+            for entry in signing.loads(signed, salt=SALT, max_age=MAX_AGE_SECONDS)
         ]
     except signing.BadSignature:
         return []
 
 
-def _answers(request: HttpRequest, at: int, entry: Found) -> Answers:
+def _answers(request: HttpRequest, at: int, entry: PreviewEntry) -> Answers:
     return {
         question.name: request.POST.get(f"answer_{at}_{number}", "")
         for number, question in enumerate(entry.questions)
     }
 
 
-def _questions_with_answers(entry: Found, answers: Answers) -> list[tuple[Any, str]]:
+def _questions_with_answers(entry: PreviewEntry, answers: Answers) -> list[tuple[Any, str]]:
     return [(question, answers.get(question.name, question.likely)) for question in entry.questions]
 
 
@@ -195,12 +201,12 @@ def _try_write(
     request: HttpRequest,
     way: ListImport,
     access: ElectionAccess,
-    entries: list[Found],
+    entries: list[PreviewEntry],
     answers: Mapping[int, Answers],
     form: forms.Form,
 ) -> bool:
     """Write all entries, or none if a question is open or a row fails."""
-    waiting = sum(bool(unanswered(entry, answers[at])) for at, entry in enumerate(entries))
+    waiting = sum(bool(find_unanswered(entry, answers[at])) for at, entry in enumerate(entries))
     if waiting:
         form.add_error(None, f"没有写入：还有{waiting}行的疑问没有答复。")
         return False
@@ -219,7 +225,9 @@ def _try_write(
     return True
 
 
-def _write_entry(way: ListImport, access: ElectionAccess, entry: Found, answers: Answers) -> None:
+def _write_entry(
+    way: ListImport, access: ElectionAccess, entry: PreviewEntry, answers: Answers
+) -> None:
     """Raises ValidationError with the line that cannot be written."""
     try:
         way.write(

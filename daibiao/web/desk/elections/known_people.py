@@ -13,7 +13,7 @@ from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 
 
-def known_people(town: Township) -> Iterator[KnownPerson]:
+def iter_known_residents(town: Township) -> Iterator[KnownPerson]:
     """Yield them in two queries. Those without a village are skipped: they may live elsewhere."""
     sitting = mandates_in_office(timezone.localdate()).filter(
         person__township=town, person__village__isnull=False

@@ -12,20 +12,20 @@ from django.views.decorators.http import require_safe
 
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.sheets.table import Cell, SheetColumn, SheetRow, SheetTable, write
-from daibiao.registers.actions import closed_columns
-from daibiao.web.desk.elections.access import here_to_write
-from daibiao.web.desk.elections.books import Rows
-from daibiao.web.desk.elections.rows import rows_called
+from daibiao.registers.actions import unlogged_columns
+from daibiao.web.desk.elections.access import get_writable_election
+from daibiao.web.desk.elections.books import ElectionList
+from daibiao.web.desk.elections.rows import get_election_list
 
 YES = "是"
 NO = "否"
 
 
 @require_safe
-def export(request: HttpRequest, election: int, slug: str) -> HttpResponse:
+def export_list(request: HttpRequest, election: int, slug: str) -> HttpResponse:
     """Download all form fields except restricted ones, such as phone numbers."""
-    access, definition = here_to_write(request, election), rows_called(slug)
-    columns = columns_of(definition)
+    access, definition = get_writable_election(request, election), get_election_list(slug)
+    columns = export_columns(definition)
     rows = definition.of(access.election).prefetch_related(*definition.linked)
     table = SheetTable(
         tab=definition.name,
@@ -39,8 +39,8 @@ def export(request: HttpRequest, election: int, slug: str) -> HttpResponse:
     return response
 
 
-def columns_of(definition: Rows) -> list[Any]:
-    closed = closed_columns(definition.table)
+def export_columns(definition: ElectionList) -> list[Any]:
+    closed = unlogged_columns(definition.table)
     return [
         definition.table._meta.get_field(name) for name in definition.wide if name not in closed
     ]

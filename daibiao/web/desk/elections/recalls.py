@@ -11,17 +11,23 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.elections.models import Recall
-from daibiao.elections.recalling import FEWEST, end_mandate, is_carried, keep_recall, stages
+from daibiao.elections.recalling import (
+    MIN_SIGNERS,
+    end_mandate,
+    is_carried,
+    list_recall_stages,
+    save_recall,
+)
 from daibiao.people.models import Mandate
 from daibiao.people.queries import mandates_in_office
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import NeedsReason, StandingChange, set_standing
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.elections.forms import form_for, laid_out
-from daibiao.web.desk.settings.history import history, version_of
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.elections.forms import build_form, layout_fields
+from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.settings.writing import written
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.settings.writing import save_if_unchanged
+from daibiao.web.kept import posted_or_saved
 
 HTTP_UNPROCESSABLE = 422
 FIELD_WIDTHS = {
@@ -49,17 +55,17 @@ HELPS = {
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def recall(request: HttpRequest, pk: int | None = None) -> HttpResponse:
-    desk = desk_of(request)
+def edit_recall(request: HttpRequest, pk: int | None = None) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
     row = _row(desk, pk) if pk else Recall(township=desk.town)
-    form = form_for(row, FIELD_WIDTHS, sent_or_typed(request), HELPS)
+    form = build_form(row, FIELD_WIDTHS, posted_or_saved(request), HELPS)
     _limit_mandates(form, desk, row)
 
     def write() -> None:
-        keep_recall(recall=form.instance, by=desk.author)
+        save_recall(recall=form.instance, by=desk.author)
 
-    if request.method == "POST" and written(form, request.POST.get("seen", ""), write):
+    if request.method == "POST" and save_if_unchanged(form, request.POST.get("seen", ""), write):
         messages.success(request, f"{form.instance}：已保存。")
         return redirect("election-recall", form.instance.pk)
     stored = _row(desk, pk) if pk else None
@@ -67,11 +73,11 @@ def recall(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         "desk": desk,
         "row": stored,
         "form": form,
-        "fields": laid_out(form, FIELD_WIDTHS),
-        "stages": stages(stored) if stored else [],
+        "fields": layout_fields(form, FIELD_WIDTHS),
+        "stages": list_recall_stages(stored) if stored else [],
         "may_end": stored is not None and is_carried(stored) and not stored.mandate.ended_on,
         "seen": version_of(stored) if stored else 0,
-        "past": history(stored) if stored else [],
+        "past": load_history(stored) if stored else [],
     }
     status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/elections/recall.html", context, status=status)
@@ -87,16 +93,16 @@ def _limit_mandates(form: forms.BaseForm, desk: Desk, row: Recall) -> None:
     field = form.fields["mandate"]
     if isinstance(field, forms.ModelChoiceField):
         sitting = mandates_in_office(timezone.localdate()).filter(
-            person__township=desk.town, level__in=list(FEWEST)
+            person__township=desk.town, level__in=list(MIN_SIGNERS)
         )
         named = Mandate.objects.filter(pk=row.mandate_id)
         field.queryset = (sitting | named).select_related("person").order_by("person__name", "pk")
 
 
 @require_POST
-def end(request: HttpRequest, pk: int) -> HttpResponse:
+def end_recall(request: HttpRequest, pk: int) -> HttpResponse:
     """End the recalled deputy's mandate, or void a mistaken recall."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
     row = _row(desk, pk)
     try:

@@ -12,29 +12,33 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.elections.actions import keep_row
+from daibiao.elections.actions import save_election_row
 from daibiao.elections.models import Candidate
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import NeedsReason, StandingChange, set_standing
-from daibiao.web.desk.elections.access import ElectionAccess, here, here_to_write
-from daibiao.web.desk.elections.books import BY_SLUG, Rows
-from daibiao.web.desk.elections.forms import form_for, laid_out, only_of
-from daibiao.web.desk.settings.history import history, version_of
-from daibiao.web.desk.settings.writing import written
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.elections.access import (
+    ElectionAccess,
+    get_election_access,
+    get_writable_election,
+)
+from daibiao.web.desk.elections.books import BY_SLUG, ElectionList
+from daibiao.web.desk.elections.forms import build_form, layout_fields, limit_choices
+from daibiao.web.desk.settings.history import load_history, version_of
+from daibiao.web.desk.settings.writing import save_if_unchanged
+from daibiao.web.kept import posted_or_saved
 
 HTTP_UNPROCESSABLE = 422
 
 
-def rows_called(slug: str) -> Rows:
+def get_election_list(slug: str) -> ElectionList:
     if slug not in BY_SLUG:
         raise Http404
     return BY_SLUG[slug]
 
 
 @require_safe
-def listing(request: HttpRequest, election: int, slug: str) -> HttpResponse:
-    access, definition = here(request, election), rows_called(slug)
+def list_rows(request: HttpRequest, election: int, slug: str) -> HttpResponse:
+    access, definition = get_election_access(request, election), get_election_list(slug)
     heads = definition.headings[1:]
     rows = definition.of(access.election).prefetch_related(*definition.linked)
     lines = [
@@ -47,8 +51,8 @@ def listing(request: HttpRequest, election: int, slug: str) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def row(request: HttpRequest, election: int, slug: str, pk: int | None = None) -> HttpResponse:
-    access, definition = here_to_write(request, election), rows_called(slug)
+def edit_row(request: HttpRequest, election: int, slug: str, pk: int | None = None) -> HttpResponse:
+    access, definition = get_writable_election(request, election), get_election_list(slug)
     row = (
         get_object_or_404(definition.of(access.election), pk=pk)
         if pk
@@ -59,14 +63,14 @@ def row(request: HttpRequest, election: int, slug: str, pk: int | None = None) -
         name: share for name, share in definition.wide.items() if pk or name not in definition.later
     }
     helps = {name: help_text for name, help_text in definition.helps.items() if name in widths}
-    form = form_for(row, widths, sent_or_typed(request), helps, initial)
-    only_of(form, access.election)
+    form = build_form(row, widths, posted_or_saved(request), helps, initial)
+    limit_choices(form, access.election)
     if isinstance(row, Candidate) and pk and row.polls.filter(tallies__isnull=False).exists():
         form.fields["correction"] = forms.CharField(
             label="更正原因", required=False, help_text="计票以后改姓名的，记入更正记录"
         )
         widths["correction"] = "c12"
-    if request.method == "POST" and written(
+    if request.method == "POST" and save_if_unchanged(
         form, request.POST.get("seen", ""), _make_writer(form, access)
     ):
         messages.success(request, f"{definition.name}：{form.instance}已保存。")
@@ -81,10 +85,10 @@ def row(request: HttpRequest, election: int, slug: str, pk: int | None = None) -
         "election": access.election,
         "kept": definition,
         "form": form,
-        "fields": laid_out(form, widths),
+        "fields": layout_fields(form, widths),
         "row": stored,
         "seen": version_of(stored) if stored else 0,
-        "past": history(stored) if stored else [],
+        "past": load_history(stored) if stored else [],
     }
     return render(
         request,
@@ -97,7 +101,7 @@ def row(request: HttpRequest, election: int, slug: str, pk: int | None = None) -
 def _make_writer(form: Any, access: ElectionAccess) -> Any:
     def write() -> None:
         links = {name: rows for name, rows in form.cleaned_data.items() if name == "villages"}
-        keep_row(
+        save_election_row(
             row=form.instance,
             election=access.election,
             by=access.desk.author,
@@ -109,9 +113,9 @@ def _make_writer(form: Any, access: ElectionAccess) -> Any:
 
 
 @require_POST
-def void(request: HttpRequest, election: int, slug: str, pk: int) -> HttpResponse:
+def void_election_row(request: HttpRequest, election: int, slug: str, pk: int) -> HttpResponse:
     """Void a row with a reason; it stays in the history."""
-    access, definition = here_to_write(request, election), rows_called(slug)
+    access, definition = get_writable_election(request, election), get_election_list(slug)
     row = get_object_or_404(definition.of(access.election), pk=pk)
     move = StandingChange(Standing.VOID, "void", request.POST.get("reason", ""))
     try:

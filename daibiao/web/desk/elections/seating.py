@@ -14,23 +14,33 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.elections.joining import join_groups, seated, without_group
+from daibiao.elections.joining import join_groups, mandates_without_group, seated_mandates
 from daibiao.elections.kinds.candidates import Opinion
 from daibiao.elections.kinds.elections import ElectionKind
 from daibiao.elections.models import Candidate, Credential
-from daibiao.elections.seating import Seats, confirmed, examine, seat_after_by_election, take_seats
+from daibiao.elections.seating import (
+    SeatingRequest,
+    confirmed_winners,
+    save_credential,
+    seat_after_by_election,
+    seat_winners,
+)
 from daibiao.entries.first_session import create_first_session, first_session_of
 from daibiao.lib.typed_dates import Timing
-from daibiao.money.actions import keep_card
+from daibiao.money.actions import save_card
 from daibiao.people.models import Person, Term
 from daibiao.walls.queries import stale_boards
 from daibiao.web.days import DayField
-from daibiao.web.desk.elections.access import ElectionAccess, here, here_to_write
-from daibiao.web.desk.elections.forms import YesNo, form_for, laid_out
+from daibiao.web.desk.elections.access import (
+    ElectionAccess,
+    get_election_access,
+    get_writable_election,
+)
+from daibiao.web.desk.elections.forms import YesNo, build_form, layout_fields
 from daibiao.web.desk.settings.history import version_of
-from daibiao.web.desk.settings.writing import say_in, written
-from daibiao.web.kept import sent_or_typed
-from daibiao.web.site import site_of
+from daibiao.web.desk.settings.writing import add_form_errors, save_if_unchanged
+from daibiao.web.kept import posted_or_saved
+from daibiao.web.site import site_url
 
 HTTP_UNPROCESSABLE = 422
 FIELD_WIDTHS = {
@@ -57,17 +67,19 @@ class AllValidForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def listing(request: HttpRequest, election: int) -> HttpResponse:
-    access = here(request, election)
-    book, form = access.book, AllValidForm(sent_or_typed(request))
+def list_credentials(request: HttpRequest, election: int) -> HttpResponse:
+    access = get_election_access(request, election)
+    records, form = access.records, AllValidForm(posted_or_saved(request))
     waiting = [
-        candidate for _, candidate in book.every_elected if candidate.pk not in book.credentials
+        candidate
+        for _, candidate in records.every_elected
+        if candidate.pk not in records.credentials
     ]
     if request.method == "POST":
-        access = here_to_write(request, election)
+        access = get_writable_election(request, election)
         if form.is_valid():
             for candidate in waiting:
-                examine(
+                save_credential(
                     credential=_valid_credential(candidate, form.cleaned_data),
                     by=access.desk.author,
                 )
@@ -77,12 +89,12 @@ def listing(request: HttpRequest, election: int) -> HttpResponse:
         "desk": access.desk,
         "election": access.election,
         "elected": [
-            (c, candidate, book.credentials.get(candidate.pk))
-            for c, candidate in book.every_elected
+            (c, candidate, records.credentials.get(candidate.pk))
+            for c, candidate in records.every_elected
         ],
         "waiting": len(waiting),
         "form": form,
-        "confirmed": confirmed(book),
+        "confirmed": confirmed_winners(records),
         "term": Term.objects.filter(
             township=access.election.township,
             level=access.election.level,
@@ -106,20 +118,20 @@ def _valid_credential(candidate: Candidate, days: dict[str, Any]) -> Credential:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def credential(request: HttpRequest, election: int, pk: int) -> HttpResponse:
-    access = here_to_write(request, election)
+def edit_credential(request: HttpRequest, election: int, pk: int) -> HttpResponse:
+    access = get_writable_election(request, election)
     candidate = next(
-        (candidate for _, candidate in access.book.every_elected if candidate.pk == pk), None
+        (candidate for _, candidate in access.records.every_elected if candidate.pk == pk), None
     )
     if candidate is None:
         raise Http404
-    row = access.book.credentials.get(pk) or Credential(candidate=candidate)
-    form = form_for(row, FIELD_WIDTHS, sent_or_typed(request))
+    row = access.records.credentials.get(pk) or Credential(candidate=candidate)
+    form = build_form(row, FIELD_WIDTHS, posted_or_saved(request))
 
     def write() -> None:
-        examine(credential=form.instance, by=access.desk.author)
+        save_credential(credential=form.instance, by=access.desk.author)
 
-    if request.method == "POST" and written(form, request.POST.get("seen", ""), write):
+    if request.method == "POST" and save_if_unchanged(form, request.POST.get("seen", ""), write):
         messages.success(request, f"{candidate}：审查意见已保存。")
         return redirect("election-credentials", election)
     context = {
@@ -127,7 +139,7 @@ def credential(request: HttpRequest, election: int, pk: int) -> HttpResponse:
         "election": access.election,
         "candidate": candidate,
         "form": form,
-        "fields": laid_out(form, FIELD_WIDTHS),
+        "fields": layout_fields(form, FIELD_WIDTHS),
         "seen": version_of(row),
     }
     status = HTTP_UNPROCESSABLE if form.errors else 200
@@ -176,12 +188,15 @@ def _person_label(person: Person) -> str:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def seats(request: HttpRequest, election: int) -> HttpResponse:
-    access = here_to_write(request, election)
-    election_row, elected = access.election, [person for _, person in confirmed(access.book)]
+def seat_elected(request: HttpRequest, election: int) -> HttpResponse:
+    access = get_writable_election(request, election)
+    election_row, elected = (
+        access.election,
+        [person for _, person in confirmed_winners(access.records)],
+    )
     known = _same_names(access, elected)
     initial = {"began_on": election_row.session_on or timezone.localdate()}
-    form = SeatsForm(elected, known, sent_or_typed(request), initial=initial)
+    form = SeatsForm(elected, known, posted_or_saved(request), initial=initial)
     if request.method == "POST" and form.is_valid() and _try_seat(access, form, elected, known):
         messages.success(request, f"{len(elected)}名代表已进入第{election_row.term}届名册。")
         return redirect("election-after", election)
@@ -194,8 +209,8 @@ def seats(request: HttpRequest, election: int) -> HttpResponse:
         ],
         "unfinished": [
             contest
-            for contest in access.book.contests
-            if not (results := access.book.results[contest.pk]) or not results[-1].is_over
+            for contest in access.records.contests
+            if not (results := access.records.results[contest.pk]) or not results[-1].is_over
         ],
         "is_general": election_row.kind != ElectionKind.BY_ELECTION,
     }
@@ -230,7 +245,7 @@ def _try_seat(
     try:
         _write_seats(access, form.cleaned_data, elected, chosen)
     except ValidationError as error:
-        say_in(form, error)
+        add_form_errors(form, error)
         return False
     return True
 
@@ -243,39 +258,39 @@ def _write_seats(
     known: dict[int, Person],
 ) -> None:
     by, wages = access.desk.author, {row.pk: cleaned[f"wage_{row.pk}"] for row in elected}
-    seats = Seats(began_on=cleaned["began_on"], known=known, fixed_wage=wages)
+    seats = SeatingRequest(began_on=cleaned["began_on"], known=known, fixed_wage=wages)
     if access.election.kind == ElectionKind.BY_ELECTION:
-        seat_after_by_election(book=access.book, seats=seats, by=by)
+        seat_after_by_election(records=access.records, seats=seats, by=by)
     else:
-        take_seats(book=access.book, seats=seats, by=by)
+        seat_winners(records=access.records, seats=seats, by=by)
         create_first_session(election=access.election, ended_on=cleaned["ended_on"], by=by)
     for row in elected:
         if row.person and (number := "".join(cleaned[f"card_{row.pk}"].split())):
-            keep_card(person=row.person, number=number, by=by)
+            save_card(person=row.person, number=number, by=by)
 
 
 @require_POST
-def groups(request: HttpRequest, election: int) -> HttpResponse:
+def assign_groups(request: HttpRequest, election: int) -> HttpResponse:
     """Assign ungrouped deputies to their village's group."""
-    access = here_to_write(request, election)
+    access = get_writable_election(request, election)
     number = join_groups(election=access.election, by=access.desk.author)
     messages.success(request, f"{number}名代表已按所辖村编入小组。")
     return redirect("election-after", election)
 
 
 @require_safe
-def after(request: HttpRequest, election: int) -> HttpResponse:
+def list_new_term_tasks(request: HttpRequest, election: int) -> HttpResponse:
     """List the tasks of a new term: groups, boards, login slips and hand-over."""
-    access = here(request, election)
+    access = get_election_access(request, election)
     election_row, today = access.election, timezone.localdate()
     context = {
         "desk": access.desk,
         "election": election_row,
         "first_session": first_session_of(election_row),
-        "wage_unknown": seated(election_row).filter(person__has_fixed_wage=None).count(),
-        "deputies": seated(election_row).count(),
-        "ungrouped": without_group(election_row).count(),
-        "without_login": seated(election_row).filter(person__identity=None).count(),
-        "boards": len(stale_boards(election_row.township, today, site_of(request))),
+        "wage_unknown": seated_mandates(election_row).filter(person__has_fixed_wage=None).count(),
+        "deputies": seated_mandates(election_row).count(),
+        "ungrouped": mandates_without_group(election_row).count(),
+        "without_login": seated_mandates(election_row).filter(person__identity=None).count(),
+        "boards": len(stale_boards(election_row.township, today, site_url(request))),
     }
     return render(request, "desk/elections/after.html", context)

@@ -17,17 +17,21 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.elections.corrections import reopen_sheet
 from daibiao.elections.models import Contest, Station, Tally
 from daibiao.elections.results import ENTRIES, PollResult, box_of, sheet_of
-from daibiao.elections.rules.ballots import CountSheet, differences
-from daibiao.elections.voting import Entered, enter_sheet, named
-from daibiao.files.actions import Brought, attach, describe
+from daibiao.elections.rules.ballots import CountSheet, compare_sheets
+from daibiao.elections.voting import SheetEntry, enter_sheet, key_votes_by_name
+from daibiao.files.actions import IncomingFile, attach, describe
 from daibiao.files.models import Attachment
-from daibiao.files.rules import LARGEST, NotTaken
+from daibiao.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
 from daibiao.registers.corrections import MissingReason
-from daibiao.web.attached import with_file
-from daibiao.web.desk.elections.access import ElectionAccess, here, here_to_write
-from daibiao.web.desk.elections.counting import poll_of
-from daibiao.web.desk.settings.writing import say_in
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.attached import attachment_response
+from daibiao.web.desk.elections.access import (
+    ElectionAccess,
+    get_election_access,
+    get_writable_election,
+)
+from daibiao.web.desk.elections.counting import get_poll
+from daibiao.web.desk.settings.writing import add_form_errors
+from daibiao.web.kept import posted_or_saved
 
 HTTP_UNPROCESSABLE = 422
 MAX_CAPTION_LENGTH = 100
@@ -79,7 +83,7 @@ class SheetForm(forms.Form):
                 others[name.strip()] = int(votes)
         return others
 
-    def entered(self) -> Entered:
+    def entered(self) -> SheetEntry:
         cleaned = self.cleaned_data
 
         def votes(kind: str) -> dict[str, int]:
@@ -94,30 +98,32 @@ class SheetForm(forms.Form):
             against=votes("against"),
             abstained=votes("abstain"),
         )
-        return Entered(sheet=sheet, remark=cleaned["remark"], signed_by=cleaned["signed_by"])
+        return SheetEntry(sheet=sheet, remark=cleaned["remark"], signed_by=cleaned["signed_by"])
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def sheet(request: HttpRequest, election: int, poll: int, station: int) -> HttpResponse:
+def enter_count_sheet(request: HttpRequest, election: int, poll: int, station: int) -> HttpResponse:
     """Enter a count sheet. The first entry is hidden during the second, so they are independent."""
-    access = here_to_write(request, election)
-    result = poll_of(access, poll)
+    access = get_writable_election(request, election)
+    result = get_poll(access, poll)
     box = get_object_or_404(Station, pk=station, contest=result.contest)
-    entries = [tally for tally in access.book.tallies.get(poll, []) if tally.station_id == box.pk]
+    entries = [
+        tally for tally in access.records.tallies.get(poll, []) if tally.station_id == box.pk
+    ]
     if request.method == "POST" and "only_photo" in request.POST:
         _attach_photo(request, access, entries[-1] if entries else None)
         return redirect("election-sheet", election, poll, station)
     if "reopen" in request.POST:
         _reopen(request, access, result, box)
         return redirect("election-sheet", election, poll, station)
-    form = SheetForm(result, sent_or_typed(request), request.FILES or None)
+    form = SheetForm(result, posted_or_saved(request), request.FILES or None)
     if request.method == "POST" and form.is_valid():
         try:
             row = enter_sheet(
                 poll=result.poll, station=box, entered=form.entered(), by=access.desk.author
             )
         except ValidationError as error:
-            say_in(form, error)
+            add_form_errors(form, error)
         else:
             verdict = _comparison_message(result, box)
             if form.cleaned_data["photo"]:
@@ -133,7 +139,7 @@ def sheet(request: HttpRequest, election: int, poll: int, station: int) -> HttpR
         "form": form,
         "box": box_of(box, entries),
         "differences": _named_differences(entries, result),
-        "photos": photos_of(entries),
+        "photos": box_photos(entries),
     }
     status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/elections/sheet.html", context, status=status)
@@ -161,7 +167,7 @@ def _named_differences(entries: Sequence[Tally], result: PollResult) -> list[tup
     """Return the differences between exactly two entries, by candidate name."""
     if len(entries) != ENTRIES:
         return []
-    return differences(*(named(sheet_of(tally), result.names) for tally in entries))
+    return compare_sheets(*(key_votes_by_name(sheet_of(tally), result.names) for tally in entries))
 
 
 def _comparison_message(result: PollResult, station: Station) -> str:
@@ -180,18 +186,18 @@ def _attach_photo(request: HttpRequest, place: ElectionAccess, row: Tally | None
     if file is None or row is None:
         messages.error(request, "没有上传：请先录入计票单，再选照片。")
         return
-    upload = Brought(file.name or "照片", file.read(LARGEST + 1))
+    upload = IncomingFile(file.name or "照片", file.read(MAX_ATTACHMENT_BYTES + 1))
     by = place.desk.author
     try:
         attachment = attach(row=row, township=place.election.township_id, file=upload, by=by)
         describe(attachment=attachment, words=str(row.station)[:MAX_CAPTION_LENGTH], by=by)
-    except NotTaken as error:
+    except FileRejected as error:
         messages.error(request, f"照片没有保存：“{file.name}”{error}。")
     else:
         messages.success(request, "签字原件照片已保存。")
 
 
-def photos_of(entries: Sequence[Tally]) -> list[Attachment]:
+def box_photos(entries: Sequence[Tally]) -> list[Attachment]:
     """Return the photos of a box's entries, in one query."""
     keys = [tally.pk for tally in entries]
     return list(Attachment.objects.filter(table=Tally._meta.label, row__in=keys)) if keys else []
@@ -207,8 +213,8 @@ def district_photos(contests: Sequence[Contest]) -> QuerySet[Attachment]:
 
 
 @require_safe
-def photo(request: HttpRequest, election: int, pk: int) -> HttpResponse:
+def serve_photo(request: HttpRequest, election: int, pk: int) -> HttpResponse:
     """Serve a photo. Raises Http404 if it is not of this election."""
-    access = here(request, election)
+    access = get_election_access(request, election)
     file = get_object_or_404(district_photos(list(access.election.contests.all())), pk=pk)
-    return with_file(request, file)
+    return attachment_response(request, file)

@@ -7,14 +7,14 @@ from datetime import date
 
 from daibiao.documents.paper import Paper
 from daibiao.election_papers.catalogue import BY_CODE
-from daibiao.election_papers.template import Occasion, PaperTemplate
-from daibiao.election_papers.wording import made
-from daibiao.election_papers.writing import differences, kept
-from daibiao.elections.book import ElectionBook
+from daibiao.election_papers.template import PaperContext, PaperTemplate
+from daibiao.election_papers.wording import build_paper
+from daibiao.election_papers.writing import find_changed_blocks, serialize_notice
+from daibiao.elections.book import ElectionRecords
 from daibiao.elections.queries import ENDING, OPEN, ContestLine, StepState
 from daibiao.elections.rules.days import SESSION_MONTHS
 from daibiao.lib.laws import NoSuchArticle, article
-from daibiao.web.desk.elections.guide import Guide, guide_of
+from daibiao.web.desk.elections.guide import Guide, build_guide
 
 ICONS = {
     StepState.DONE: "done",
@@ -25,14 +25,14 @@ ICONS = {
 
 
 @dataclass(frozen=True)
-class ShownStep:
+class TimelineStep:
     """One step in the list; `code` is "" without a link. Only the current step has a guide."""
 
     state: str
     icon: str
     what: str
     when: str
-    words: str
+    description: str
     code: str
     is_notice: bool
     stale: tuple[str, ...] = ()
@@ -41,26 +41,26 @@ class ShownStep:
     guide: Guide = field(default_factory=Guide)
 
 
-def shown(
-    book: ElectionBook, lines: list[ContestLine], stale: dict[str, tuple[str, ...]]
-) -> list[ShownStep]:
+def build_timeline(
+    records: ElectionRecords, lines: list[ContestLine], stale: dict[str, tuple[str, ...]]
+) -> list[TimelineStep]:
     """Build the display rows of the election's steps."""
     current = next((line for line in lines if line.state in OPEN), None)
     return [
-        ShownStep(
+        TimelineStep(
             state=line.state,
             icon=ICONS[line.state],
             what=line.step.name,
             when=_when(line),
-            words="；".join(
-                filter(None, (line.step.who, _law(line, book), line.more, _lateness(line)))
+            description="；".join(
+                filter(None, (line.step.who, _law(line, records), line.more, _lateness(line)))
             ),
             code=line.step.code,
             is_notice=bool(line.step.notice),
             stale=stale.get(line.step.code, ()),
             late="已过法定期限" if line.due.last else "已过计划日期",
             is_current=line is current,
-            guide=guide_of(book, line.step.code) if line is current else Guide(),
+            guide=build_guide(records, line.step.code) if line is current else Guide(),
         )
         for line in lines
     ]
@@ -84,11 +84,11 @@ def _when(line: ContestLine) -> str:
     return day_text(day) if due.last else f"计划{day_text(day)}"
 
 
-def _law(line: ContestLine, book: ElectionBook) -> str:
+def _law(line: ContestLine, records: ElectionRecords) -> str:
     if line.step.law is None:
         return ""
     try:
-        words = str(article(*line.step.law, book.election.day))
+        words = str(article(*line.step.law, records.election.day))
     except NoSuchArticle:
         return ""
     if line.step.code == "session":
@@ -102,24 +102,30 @@ def _lateness(line: ContestLine) -> str:
     return f"公布日期晚于法定期限，选举日应当改到{day_text(line.allowed)}或者以后"
 
 
-def stale_notices(book: ElectionBook, today: date) -> dict[str, tuple[str, ...]]:
+def stale_notices(records: ElectionRecords, today: date) -> dict[str, tuple[str, ...]]:
     """Return the text changes of each issued notice that must be reissued."""
     stale = {}
-    for code in book.done:
+    for code in records.done:
         template = BY_CODE.get(code)
         if (
             template is not None
             and template.is_notice
-            and (changes := changed(book, template, today))
+            and (changes := notice_changes(records, template, today))
         ):
             stale[code] = changes
     return stale
 
 
-def changed(book: ElectionBook, template: PaperTemplate, today: date) -> tuple[str, ...]:
+def notice_changes(
+    records: ElectionRecords, template: PaperTemplate, today: date
+) -> tuple[str, ...]:
     """Return how a notice differs from its last issue; () if that text is not stored."""
-    issued = [row for row in book.done.get(template.code, []) if row.words]
+    issued = [row for row in records.done.get(template.code, []) if row.words]
     if not issued:
         return ()
-    paper = made(template, Occasion(book=book, on=issued[-1].on))
-    return tuple(differences(issued[-1].words, kept(paper))) if isinstance(paper, Paper) else ()
+    paper = build_paper(template, PaperContext(records=records, on=issued[-1].on))
+    return (
+        tuple(find_changed_blocks(issued[-1].words, serialize_notice(paper)))
+        if isinstance(paper, Paper)
+        else ()
+    )

@@ -13,29 +13,33 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.elections.actions import keep_election, move_election
-from daibiao.elections.checks import findings
-from daibiao.elections.findings import ElectionFinding, Weight
+from daibiao.elections.actions import move_election, save_election
+from daibiao.elections.checks import run_checks
+from daibiao.elections.findings import ElectionFinding, Severity
 from daibiao.elections.models import Election, Recall
-from daibiao.elections.numbers import numbers_of, together
+from daibiao.elections.numbers import compute_statistics, sum_statistics
 from daibiao.elections.queries import elections_of, lines_of, moves
-from daibiao.elections.together import MAX_SEATS, beside, take_over
-from daibiao.elections.unlisted import unlisted
+from daibiao.elections.together import (
+    MAX_SEATS,
+    copy_concurrent_districts,
+    find_concurrent_election,
+)
+from daibiao.elections.unlisted import find_unlisted_adults
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.new_term import last_term
 from daibiao.registers.standing import Standing
 from daibiao.web.days import DayField
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.elections.access import here, here_to_write
-from daibiao.web.desk.elections.books import BOOKS
-from daibiao.web.desk.elections.forms import form_for, laid_out
-from daibiao.web.desk.elections.known_people import known_people
-from daibiao.web.desk.elections.steps import shown, stale_notices
-from daibiao.web.desk.settings.history import history, version_of
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.elections.access import get_election_access, get_writable_election
+from daibiao.web.desk.elections.books import ELECTION_LISTS
+from daibiao.web.desk.elections.forms import build_form, layout_fields
+from daibiao.web.desk.elections.known_people import iter_known_residents
+from daibiao.web.desk.elections.steps import build_timeline, stale_notices
+from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.settings.writing import say_in, written
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.settings.writing import add_form_errors, save_if_unchanged
+from daibiao.web.kept import posted_or_saved
 
 HTTP_UNPROCESSABLE = 422
 INITIAL_FIELDS = {
@@ -74,8 +78,8 @@ HELPS = {
 
 
 @require_safe
-def listing(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_elections(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     recalls = Recall.objects.filter(township=desk.town, standing=Standing.CONFIRMED)
     context = {
         "desk": desk,
@@ -86,8 +90,8 @@ def listing(request: HttpRequest) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def new(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def create_election(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
     old, election = last_term(desk.town), Election(township=desk.town)
     if old:
@@ -96,8 +100,8 @@ def new(request: HttpRequest) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def facts(request: HttpRequest, election: int) -> HttpResponse:
-    access = here_to_write(request, election)
+def edit_election(request: HttpRequest, election: int) -> HttpResponse:
+    access = get_writable_election(request, election)
     return _edit_election(request, access.desk, access.election)
 
 
@@ -108,16 +112,16 @@ def _edit_election(request: HttpRequest, desk: Desk, election: Election) -> Http
     } | DETAIL_SECTIONS
     parts = parts if election.pk else {"": INITIAL_FIELDS}
     widths = {name: share for part in parts.values() for name, share in part.items()}
-    helps = {name: words for name, words in HELPS.items() if name in widths}
-    form = form_for(election, widths, sent_or_typed(request), helps)
+    helps = {name: message for name, message in HELPS.items() if name in widths}
+    form = build_form(election, widths, posted_or_saved(request), helps)
     level = form.fields["level"]
     if isinstance(level, forms.ChoiceField):
         level.choices = [(choice, choice.label) for choice in ELECTED_BY_VOTERS]
 
     def write() -> None:
-        keep_election(election=form.instance, by=desk.author)
+        save_election(election=form.instance, by=desk.author)
 
-    if request.method == "POST" and written(form, request.POST.get("seen", ""), write):
+    if request.method == "POST" and save_if_unchanged(form, request.POST.get("seen", ""), write):
         messages.success(request, f"{form.instance}已保存。")
         return redirect("election", form.instance.pk)
     stored = Election.objects.filter(pk=election.pk).first() if election.pk else None
@@ -125,9 +129,9 @@ def _edit_election(request: HttpRequest, desk: Desk, election: Election) -> Http
         "desk": desk,
         "election": stored,
         "form": form,
-        "parts": [(name, laid_out(form, part)) for name, part in parts.items()],
+        "parts": [(name, layout_fields(form, part)) for name, part in parts.items()],
         "seen": version_of(stored) if stored else 0,
-        "past": history(stored) if stored else [],
+        "past": load_history(stored) if stored else [],
     }
     return render(
         request,
@@ -138,28 +142,28 @@ def _edit_election(request: HttpRequest, desk: Desk, election: Election) -> Http
 
 
 @require_safe
-def page(request: HttpRequest, election: int) -> HttpResponse:
-    access, today = here(request, election), timezone.localdate()
-    book = access.book
-    lines = lines_of(book, today)
-    all_findings = [*findings(book), *_unlisted(access.election)]
-    by_district = numbers_of(book)
+def show_election(request: HttpRequest, election: int) -> HttpResponse:
+    access, today = get_election_access(request, election), timezone.localdate()
+    records = access.records
+    lines = lines_of(records, today)
+    all_findings = [*run_checks(records), *_unlisted(access.election)]
+    by_district = compute_statistics(records)
     context = {
         "desk": access.desk,
         "election": access.election,
         "today": today,
         "days_left": (access.election.day - today).days,
-        "steps": shown(book, lines, stale_notices(book, today)),
-        "blocked": [finding for finding in all_findings if finding.weight is Weight.BLOCK],
-        "asked": [finding for finding in all_findings if finding.weight is Weight.ASK],
+        "steps": build_timeline(records, lines, stale_notices(records, today)),
+        "blocked": [finding for finding in all_findings if finding.weight is Severity.BLOCK],
+        "asked": [finding for finding in all_findings if finding.weight is Severity.ASK],
         "districts": [
-            (contest, by_district[contest.pk], book.results[contest.pk])
-            for contest in book.contests
+            (contest, by_district[contest.pk], records.results[contest.pk])
+            for contest in records.contests
         ],
-        "total": together(by_district.values()),
-        "lists": BOOKS,
-        "beside": beside(access.election),
-        "union_form": None if book.contests else UnionForm(access.election),
+        "total": sum_statistics(by_district.values()),
+        "lists": ELECTION_LISTS,
+        "beside": find_concurrent_election(access.election),
+        "union_form": None if records.contests else UnionForm(access.election),
     }
     return render(request, "desk/elections/page.html", context)
 
@@ -168,10 +172,10 @@ def _unlisted(election: Election) -> Iterator[ElectionFinding]:
     """Warn of adults in the registers who are missing from a named voter list."""
     if not election.by_name or not election.voters.exists():
         return
-    number = len(unlisted(election, known_people(election.township)))
+    number = len(find_unlisted_adults(election, iter_known_residents(election.township)))
     if number:
-        words = f"代表名册和联系户里有{number}人不在选民名单里，请在“选民名单”里核对是不是漏登"
-        yield ElectionFinding("list", Weight.ASK, words)
+        message = f"代表名册和联系户里有{number}人不在选民名单里，请在“选民名单”里核对是不是漏登"
+        yield ElectionFinding("list", Severity.ASK, message)
 
 
 class UnionForm(forms.Form):
@@ -179,7 +183,7 @@ class UnionForm(forms.Form):
 
     def __init__(self, election: Election, *args: Any) -> None:
         super().__init__(*args)
-        other = beside(election) if election.level == Level.COUNTY else None
+        other = find_concurrent_election(election) if election.level == Level.COUNTY else None
         is_one = election.seats is not None and election.seats <= MAX_SEATS
         for contest in other.contests.filter(standing=Standing.CONFIRMED) if other else ():
             self.fields[str(contest.number)] = forms.IntegerField(
@@ -192,16 +196,18 @@ class UnionForm(forms.Form):
 
 
 @require_POST
-def take_districts(request: HttpRequest, election: int) -> HttpResponse:
+def copy_other_districts(request: HttpRequest, election: int) -> HttpResponse:
     """Copy districts and polling places from the other level's election on the same day."""
-    access = here_to_write(request, election)
+    access = get_writable_election(request, election)
     form = UnionForm(access.election, request.POST)
     if not form.is_valid():
         messages.error(request, "没有沿用：县选区号请填1至999的整数。")
         return redirect("election", election)
     numbers = {int(name): number for name, number in form.cleaned_data.items() if number}
     try:
-        number = take_over(election=access.election, by=access.desk.author, numbers=numbers)
+        number = copy_concurrent_districts(
+            election=access.election, by=access.desk.author, numbers=numbers
+        )
         messages.success(request, f"沿用了{number}个选区和投票安排，请核对选区范围和应选名额。")
     except ValidationError as error:
         messages.error(request, "；".join(error.messages))
@@ -213,19 +219,19 @@ class DayForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def move(request: HttpRequest, election: int) -> HttpResponse:
+def reschedule_election(request: HttpRequest, election: int) -> HttpResponse:
     """Preview the affected deadlines and issued notices, and move the day once confirmed."""
-    access = here_to_write(request, election)
-    form = DayForm(sent_or_typed(request), initial={"day": access.election.day})
+    access = get_writable_election(request, election)
+    form = DayForm(posted_or_saved(request), initial={"day": access.election.day})
     changes: list[Any] = []
     if request.method == "POST" and form.is_valid():
         day = form.cleaned_data["day"]
-        changes = moves(access.book, day)
+        changes = moves(access.records, day)
         if "sure" in request.POST:
             try:
                 move_election(election=access.election, day=day, by=access.desk.author)
             except ValidationError as error:
-                say_in(form, error)
+                add_form_errors(form, error)
             else:
                 messages.success(request, f"选举日改为{day.year}年{day.month}月{day.day}日。")
                 return redirect("election", election)

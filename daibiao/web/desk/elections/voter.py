@@ -9,12 +9,12 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from daibiao.elections.models import Voter
-from daibiao.elections.registering import keep_voter
-from daibiao.web.desk.elections.access import here_to_write
-from daibiao.web.desk.elections.forms import form_for, laid_out, only_of
+from daibiao.elections.registering import save_voter
+from daibiao.web.desk.elections.access import get_writable_election
+from daibiao.web.desk.elections.forms import build_form, layout_fields, limit_choices
 from daibiao.web.desk.settings.history import version_of
-from daibiao.web.desk.settings.writing import written
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.settings.writing import save_if_unchanged
+from daibiao.web.kept import posted_or_saved
 
 HTTP_UNPROCESSABLE = 422
 FIELD_WIDTHS = {
@@ -51,29 +51,29 @@ HELPS = {
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, election: int, pk: int | None = None) -> HttpResponse:
+def edit_voter(request: HttpRequest, election: int, pk: int | None = None) -> HttpResponse:
     """`?name=` and `?village=` prefill a person whom the list page flagged as missing."""
-    access = here_to_write(request, election)
+    access = get_writable_election(request, election)
     if not access.election.by_name:
         raise Http404
     voters = Voter.objects.filter(election=access.election)
     row = get_object_or_404(voters, pk=pk) if pk else Voter(election=access.election)
     villages = access.desk.town.village_set.filter(name=request.GET.get("village", ""))
     initial = {"name": request.GET.get("name", ""), "village": villages.first()} if not pk else {}
-    form = form_for(row, FIELD_WIDTHS, sent_or_typed(request), HELPS, initial)
-    only_of(form, access.election)
+    form = build_form(row, FIELD_WIDTHS, posted_or_saved(request), HELPS, initial)
+    limit_choices(form, access.election)
 
     def write() -> None:
-        keep_voter(voter=form.instance, by=access.desk.author)
+        save_voter(voter=form.instance, by=access.desk.author)
 
-    if request.method == "POST" and written(form, request.POST.get("seen", ""), write):
+    if request.method == "POST" and save_if_unchanged(form, request.POST.get("seen", ""), write):
         messages.success(request, f"选民名单：{form.instance}已保存。")
         return redirect("election-voters", election)
     context = {
         "desk": access.desk,
         "election": access.election,
         "form": form,
-        "fields": laid_out(form, FIELD_WIDTHS),
+        "fields": layout_fields(form, FIELD_WIDTHS),
         "row": voters.filter(pk=pk).first() if pk else None,
         "seen": version_of(row) if pk else 0,
     }

@@ -18,19 +18,19 @@ from daibiao.elections.kinds.voters import Exclusion
 from daibiao.elections.models import Voter
 from daibiao.elections.registering import (
     add_voters,
-    ask_again,
-    doubles,
-    relist,
-    strike,
-    tell_apart,
-    too_young,
+    clear_distinct_marks,
+    find_possible_duplicates,
+    find_underage_voters,
+    mark_distinct,
+    remove_voter,
+    restore_voter,
 )
-from daibiao.elections.seating import forget_voters
-from daibiao.elections.unlisted import unlisted
+from daibiao.elections.seating import delete_voter_list
+from daibiao.elections.unlisted import find_unlisted_adults
 from daibiao.lib.masks import mask_number
 from daibiao.lib.refusal import Refused
-from daibiao.web.desk.elections.access import ElectionAccess, here_to_write
-from daibiao.web.desk.elections.known_people import known_people
+from daibiao.web.desk.elections.access import ElectionAccess, get_writable_election
+from daibiao.web.desk.elections.known_people import iter_known_residents
 from daibiao.web.paging import Page
 
 PAGE_SIZE = 50
@@ -51,8 +51,8 @@ class ListForm(forms.Form):
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def listing(request: HttpRequest, election: int) -> HttpResponse:
-    access = here_to_write(request, election)
+def list_voters(request: HttpRequest, election: int) -> HttpResponse:
+    access = get_writable_election(request, election)
     if not access.election.by_name:
         raise Http404
     form = ListForm(request.POST or None, request.FILES or None)
@@ -77,9 +77,9 @@ def listing(request: HttpRequest, election: int) -> HttpResponse:
         "voters": [(voter, mask_number(voter.id_number)) for voter in shown[page.stretch]],
         "page": page,
         "q": search,
-        "pairs": doubles(access.election),
-        "young": too_young(access.election),
-        "unlisted": unlisted(access.election, known_people(access.desk.town)),
+        "pairs": find_possible_duplicates(access.election),
+        "young": find_underage_voters(access.election),
+        "unlisted": find_unlisted_adults(access.election, iter_known_residents(access.desk.town)),
         "only": only,
         "ways": [(code, name) for code, (name, _) in FILTERS.items()],
         "reasons": Exclusion.choices,
@@ -124,17 +124,17 @@ def _try_add_voters(
 
 
 @require_POST
-def pair(request: HttpRequest, election: int) -> HttpResponse:
+def review_duplicate_pair(request: HttpRequest, election: int) -> HttpResponse:
     """Mark two possible duplicates as different people, or (`again`) list such pairs again."""
-    access = here_to_write(request, election)
+    access = get_writable_election(request, election)
     if "again" in request.POST:
-        number = ask_again(election=access.election, by=access.desk.author)
+        number = clear_distinct_marks(election=access.election, by=access.desk.author)
         messages.success(request, f"{number}对重新列出。")
         return redirect("election-voters", election)
     keys = [key for key in request.POST.getlist("voter") if key.isdecimal()]
     rows = list(Voter.objects.filter(election=access.election, pk__in=keys).order_by("pk"))
     if len(rows) == 2:  # noqa: PLR2004 - a pair
-        tell_apart(pair=(rows[0], rows[1]), by=access.desk.author)
+        mark_distinct(pair=(rows[0], rows[1]), by=access.desk.author)
         messages.success(request, f"{rows[0]}：已确认是两个人。")
     return redirect("election-voters", election)
 
@@ -142,14 +142,14 @@ def pair(request: HttpRequest, election: int) -> HttpResponse:
 @require_POST
 def change_voter(request: HttpRequest, election: int, pk: int) -> HttpResponse:
     """One voter is struck off with a reason, or listed again."""
-    access = here_to_write(request, election)
+    access = get_writable_election(request, election)
     voter = get_object_or_404(Voter, pk=pk, election=access.election)
     try:
         if "relist" in request.POST:
-            relist(voter=voter, by=access.desk.author)
+            restore_voter(voter=voter, by=access.desk.author)
             messages.success(request, f"{voter}已重新列入名单。")
         else:
-            strike(voter=voter, reason=request.POST.get("reason", ""), by=access.desk.author)
+            remove_voter(voter=voter, reason=request.POST.get("reason", ""), by=access.desk.author)
             messages.success(request, f"{voter}已除名。")
     except ValidationError as error:
         messages.error(request, "；".join(error.messages))
@@ -157,11 +157,11 @@ def change_voter(request: HttpRequest, election: int, pk: int) -> HttpResponse:
 
 
 @require_POST
-def forget(request: HttpRequest, election: int) -> HttpResponse:
+def erase_voters(request: HttpRequest, election: int) -> HttpResponse:
     """Delete the voters' details after the first session, keeping the counts."""
-    access = here_to_write(request, election)
+    access = get_writable_election(request, election)
     try:
-        number = forget_voters(book=access.book, by=access.desk.author)
+        number = delete_voter_list(records=access.records, by=access.desk.author)
         messages.success(request, f"已清理{number}名选民的登记资料，各选区人数保留。")
     except ValidationError as error:
         messages.error(request, "；".join(error.messages))

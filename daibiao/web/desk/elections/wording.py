@@ -12,24 +12,24 @@ from django.utils.dateparse import parse_date
 from django.views.decorators.http import require_http_methods
 
 from daibiao.documents.paper import Paper
-from daibiao.election_papers.template import Occasion
-from daibiao.election_papers.wording import lapsed, paragraphs
+from daibiao.election_papers.template import PaperContext
+from daibiao.election_papers.wording import find_stale_rewordings, list_editable_paragraphs
 from daibiao.elections.actions import reword
-from daibiao.web.desk.elections.access import here_to_write
-from daibiao.web.desk.elections.papers import template_called
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.elections.access import get_writable_election
+from daibiao.web.desk.elections.papers import get_template
+from daibiao.web.kept import posted_or_saved
 
 LINE_LENGTH = 46  # characters
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def words(request: HttpRequest, election: int, code: str) -> HttpResponse:
+def edit_notice_text(request: HttpRequest, election: int, code: str) -> HttpResponse:
     """`?on=` is the day of issue, on which some of the text depends."""
-    access, template = here_to_write(request, election), template_called(code)
-    paper = template.make(Occasion(book=access.book, on=_day(request)))
+    access, template = get_writable_election(request, election), get_template(code)
+    paper = template.make(PaperContext(records=access.records, on=_day(request)))
     if not isinstance(paper, Paper):
         raise Http404
-    originals, changed = paragraphs(paper), access.book.rewritten.get(code, {})
+    originals, changed = list_editable_paragraphs(paper), access.records.rewritten.get(code, {})
     if request.method == "POST":
         edits = dict(
             zip(request.POST.getlist("before"), request.POST.getlist("after"), strict=False)
@@ -48,7 +48,7 @@ def words(request: HttpRequest, election: int, code: str) -> HttpResponse:
         return redirect(
             "election-notice" if template.is_notice else "election-words", election, code
         )
-    posted = sent_or_typed(request)
+    posted = posted_or_saved(request)
     typed_before = (
         dict(zip(posted.getlist("before"), posted.getlist("after"), strict=False)) if posted else {}
     )
@@ -66,7 +66,7 @@ def words(request: HttpRequest, election: int, code: str) -> HttpResponse:
             for before in originals
             for wording in [typed_before.get(before, changed.get(before, before))]
         ],
-        "lapsed": lapsed(paper, changed),
+        "lapsed": find_stale_rewordings(paper, changed),
     }
     return render(request, "desk/elections/words.html", context)
 

@@ -17,82 +17,85 @@ from daibiao.reports.models import Report
 
 
 @dataclass(frozen=True, kw_only=True)
-class FirstDayStep:
-    """`view` and the label `act` link to the step's page; `also` is a second link."""
+class OnboardingStep:
+    """`view` and the label `action_label` link to the step's page; `also` is a second link."""
 
     code: str
     name: str
-    words: str
+    description: str
     view: tuple[str, ...]
-    act: str
+    action_label: str
     also: tuple[str, ...] = ()
     also_act: str = ""
 
 
 STEPS = (
-    FirstDayStep(
+    OnboardingStep(
         code="town",
         name="乡镇和村",
-        words="核对全称，把行政村和届次填好。导入台账时靠村名认人认事，届次用来算代表的任期。",
+        description="核对全称，把行政村和届次填好。导入台账时靠村名认人认事，届次用来算代表的任期。",
         view=("settings-town",),
-        act="填乡镇",
+        action_label="填乡镇",
         also=("settings-villages",),
         also_act="填村和社区",
     ),
-    FirstDayStep(
+    OnboardingStep(
         code="deputies",
         name="代表名册",
-        words="有 Excel 名册就直接导入，没有就一名一名登记。签到、走访、履职档案都从名册里选人。",
+        description="有 Excel 名册就直接导入，没有就一名一名登记。"
+        "签到、走访、履职档案都从名册里选人。",
         view=("import",),
-        act="导入名册",
+        action_label="导入名册",
         also=("register", "deputies"),
         also_act="看代表名册",
     ),
-    FirstDayStep(
+    OnboardingStep(
         code="homes",
         name="代表之家",
-        words="登记每个代表之家的名称、所属村和挂牌日期。接待日、培训都落在一个家里，也据此算覆盖率。",
+        description="登记每个代表之家的名称、所属村和挂牌日期。接待日、培训都落在一个家里，也据此算覆盖率。",
         view=("register", "homes"),
-        act="登记代表之家",
+        action_label="登记代表之家",
         also=("import",),
         also_act="从 Excel 导入",
     ),
-    FirstDayStep(
+    OnboardingStep(
         code="import",
         name="第一次导入",
-        words="把平时的台账 Excel 拖进来，先看预览，有疑问的当场改。写进去以后七天内能整批撤销。",
+        description="把平时的台账 Excel 拖进来，先看预览，有疑问的当场改。"
+        "写进去以后七天内能整批撤销。",
         view=("import",),
-        act="导入台账",
+        action_label="导入台账",
     ),
-    FirstDayStep(
+    OnboardingStep(
         code="report",
         name="第一份报告",
-        words="放一份去年的报告进来，数字自动换成今年的。每个数点开都能看到依据，最后导出 Word。",
+        description="放一份去年的报告进来，数字自动换成今年的。"
+        "每个数点开都能看到依据，最后导出 Word。",
         view=("report",),
-        act="写报告",
+        action_label="写报告",
     ),
 )
 
 
 @dataclass(frozen=True, kw_only=True)
-class FirstDayStage:
+class OnboardingStepState:
     """One step as it stands: done, now (the first that is not) or next."""
 
-    step: FirstDayStep
+    step: OnboardingStep
     state: str
 
     @property
     def address(self) -> str:
-        return address_of(self.step.view)
+        return view_url(self.step.view)
 
     @property
     def also_address(self) -> str:
-        return address_of(self.step.also)
+        return view_url(self.step.also)
 
 
 @dataclass(frozen=True)
-class FirstDayProgress:
-    stages: tuple[FirstDayStage, ...]
+class OnboardingProgress:
+    stages: tuple[OnboardingStepState, ...]
 
     @property
     def done(self) -> int:
@@ -107,20 +110,20 @@ class FirstDayProgress:
         return self.done == self.total
 
     @property
-    def now(self) -> FirstDayStage | None:
+    def now(self) -> OnboardingStepState | None:
         return next((stage for stage in self.stages if stage.state == "now"), None)
 
 
-def progress_of(town: Township) -> FirstDayProgress:
+def get_progress(town: Township) -> OnboardingProgress:
     """One query, however far the office has come."""
     facts = _with_progress_flags(town).get(pk=town.pk)
-    states: list[FirstDayStage] = []
+    states: list[OnboardingStepState] = []
     for step in STEPS:
         is_done = bool(getattr(facts, f"has_{step.code}"))
         waiting = any(stage.state == "now" for stage in states)
         state = "done" if is_done else "next" if waiting else "now"
-        states.append(FirstDayStage(step=step, state=state))
-    return FirstDayProgress(tuple(states))
+        states.append(OnboardingStepState(step=step, state=state))
+    return OnboardingProgress(tuple(states))
 
 
 def _with_progress_flags(town: Township) -> QuerySet[Township]:
@@ -137,7 +140,7 @@ def _with_progress_flags(town: Township) -> QuerySet[Township]:
     )
 
 
-def address_of(view: tuple[str, ...]) -> str:
+def view_url(view: tuple[str, ...]) -> str:
     """Return the view's URL, or "" if there is none."""
     if not view:
         return ""

@@ -7,23 +7,23 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.first_day.steps import progress_of
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.first_day.steps import get_progress
 
-AWAY = "first_day_away"
+HIDDEN_COOKIE = "first_day_away"
 A_YEAR = 365 * 24 * 60 * 60
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def first_day(request: HttpRequest) -> HttpResponse:
+def show_onboarding(request: HttpRequest) -> HttpResponse:
     """Show the steps; a POST hides or restores the home-page hint on this device."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     if request.method == "POST":
         return _toggle_hint(request, desk.town.code)
     context = {
         "desk": desk,
-        "progress": progress_of(desk.town),
-        "is_away": request.COOKIES.get(AWAY) == desk.town.code,
+        "progress": get_progress(desk.town),
+        "is_away": request.COOKIES.get(HIDDEN_COOKIE) == desk.town.code,
     }
     return render(request, "desk/first_day/page.html", context)
 
@@ -31,9 +31,9 @@ def first_day(request: HttpRequest) -> HttpResponse:
 def _toggle_hint(request: HttpRequest, town: str) -> HttpResponse:
     if "back" in request.POST:
         response = redirect("first-day")
-        response.delete_cookie(AWAY)
+        response.delete_cookie(HIDDEN_COOKIE)
         return response
     messages.success(request, "起步的提示收起来了，随时可以从左边“起步”再打开。")
     response = redirect("home")
-    response.set_cookie(AWAY, town, max_age=A_YEAR, httponly=True, samesite="Lax")
+    response.set_cookie(HIDDEN_COOKIE, town, max_age=A_YEAR, httponly=True, samesite="Lax")
     return response

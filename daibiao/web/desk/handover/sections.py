@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from daibiao.catalogue import REGISTERS
 from daibiao.documents.paper import Block, Kind, Paper, line
-from daibiao.people.keeping import keeps_accounts
+from daibiao.people.keeping import can_manage_accounts
 from daibiao.people.models import Identity
 from daibiao.places.limits import limits_of
 from daibiao.places.queries import parameters
@@ -20,7 +20,7 @@ from daibiao.plans.queries import year_plan
 from daibiao.registers.due import Urgency
 from daibiao.reminders.queries import dues_of
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.home.dues import line as due_line
+from daibiao.web.desk.home.dues import build_due_line as due_line
 
 MAX_DUES_LISTED = 200
 URGENCY_ORDER = (Urgency.LATE, Urgency.SOON, Urgency.NEXT, Urgency.GAP, Urgency.BACKLOG)
@@ -37,7 +37,7 @@ class HandoverRow:
 @dataclass(frozen=True)
 class HandoverSection:
     title: str
-    words: str
+    description: str
     headings: tuple[str, ...]
     rows: tuple[HandoverRow, ...]
     empty: str
@@ -47,7 +47,7 @@ def day_text(day: date | None) -> str:
     return f"{day.year}年{day.month}月{day.day}日" if day else "—"
 
 
-def sections(desk: Desk, today: date) -> tuple[HandoverSection, ...]:
+def build_sections(desk: Desk, today: date) -> tuple[HandoverSection, ...]:
     return (
         _dues_section(desk, today),
         _registers_section(desk),
@@ -66,7 +66,7 @@ def _dues_section(desk: Desk, today: date) -> HandoverSection:
     rows = tuple(
         HandoverRow(
             line.page,
-            (line.due.title, line.due.marked(line.words), line.due.detail, line.due.authority),
+            (line.due.title, line.due.marked(line.time_left), line.due.detail, line.due.authority),
         )
         for line in lines[:MAX_DUES_LISTED]
     )
@@ -103,7 +103,7 @@ def _register_rows(desk: Desk) -> Iterator[HandoverRow]:
 def _accounts_section(desk: Desk) -> HandoverSection:
     linked = Identity.objects.filter(township=desk.town, user__is_active=True)
     linked = linked.select_related("user").annotate(last=Max("user__logins__at"))
-    url = reverse("accounts") if keeps_accounts(desk.author) else ""
+    url = reverse("accounts") if can_manage_accounts(desk.author) else ""
     rows = tuple(
         HandoverRow(
             url,
@@ -137,12 +137,14 @@ def _parameters_section(desk: Desk, today: date) -> HandoverSection:
     return HandoverSection("本地参数", intro, ("项目", "现在", "依据"), rows, intro)
 
 
-def as_paper(desk: Desk, today: date, sections: Iterable[HandoverSection]) -> Paper:
+def build_document(desk: Desk, today: date, sections: Iterable[HandoverSection]) -> Paper:
     """Return the list for signature by the outgoing clerk, the successor and a witness."""
     blocks: list[Block] = []
     for number, section in zip("一二三四五六", sections, strict=False):
         blocks.append(Block(Kind.HEADING_1, line(f"{number}、{section.title}")))
-        blocks.append(Block(Kind.BODY, line(section.words if section.rows else section.empty)))
+        blocks.append(
+            Block(Kind.BODY, line(section.description if section.rows else section.empty))
+        )
         if section.rows:
             cells = (section.headings, *(row.texts for row in section.rows))
             table = tuple(tuple(line(text) for text in row) for row in cells)

@@ -9,33 +9,33 @@ from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.documents.docx import write
 from daibiao.files.rules import MEDIA, FileKind
-from daibiao.ops.archive import archive_to_send, years_of
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.handover.sections import as_paper, sections
+from daibiao.ops.archive import build_archive_file, years_with_rows
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.handover.sections import build_document, build_sections
 from daibiao.web.desk.settings.rows import must_write
 
 
 @require_safe
-def handover(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def show_handover(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
     today = timezone.localdate()
     context = {
         "desk": desk,
         "today": today,
-        "sections": sections(desk, today),
-        "years": years_of(desk.town),
+        "sections": build_sections(desk, today),
+        "years": years_with_rows(desk.town),
     }
     return render(request, "desk/handover/page.html", context)
 
 
 @require_safe
-def paper(request: HttpRequest) -> FileResponse:
+def download_summary(request: HttpRequest) -> FileResponse:
     """The list as a Word file, so that places and signatures can be written into it."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
     today = timezone.localdate()
-    content = write(as_paper(desk, today, sections(desk, today)))
+    content = write(build_document(desk, today, build_sections(desk, today)))
     response = FileResponse(
         iter([content]), as_attachment=True, filename=f"{desk.town}人大工作交接清单.docx"
     )
@@ -44,11 +44,11 @@ def paper(request: HttpRequest) -> FileResponse:
 
 
 @require_POST
-def archive(request: HttpRequest) -> HttpResponse | FileResponse:
+def download_archive(request: HttpRequest) -> HttpResponse | FileResponse:
     """Download the archive of the chosen years, by default all."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
-    available = years_of(desk.town)
+    available = years_with_rows(desk.town)
     first, last = (request.POST.get(name, "") for name in ("first", "last"))
     low = int(first) if first.isdecimal() else 0
     high = int(last) if last.isdecimal() else 9999
@@ -57,7 +57,7 @@ def archive(request: HttpRequest) -> HttpResponse | FileResponse:
         return render(
             request, "desk/handover/none.html", {"desk": desk, "years": available}, status=422
         )
-    archive_file = archive_to_send(
+    archive_file = build_archive_file(
         desk.town, years, desk.author, with_files="files" in request.POST
     )
     span = f"{years[0]}年" if len(years) == 1 else f"{years[0]}—{years[-1]}年"

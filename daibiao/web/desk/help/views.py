@@ -13,8 +13,8 @@ from django.urls import reverse
 from django.utils.safestring import mark_safe
 from django.views.decorators.http import require_safe
 
-from daibiao.lib.page import as_html, lead_of, title_of
-from daibiao.web.desk.access import desk_of
+from daibiao.lib.page import lead_of, render_html, title_of
+from daibiao.web.desk.access import get_desk
 
 TASKS = {
     "开始使用": ("first-day", "import", "accounts", "backups", "outside", "settings"),
@@ -30,8 +30,8 @@ PICTURES = Path(__file__).parents[2] / "static" / "guide"
 
 
 @require_safe
-def help_page(request: HttpRequest, page: str = "") -> HttpResponse:
-    desk = desk_of(request)
+def show_help_page(request: HttpRequest, page: str = "") -> HttpResponse:
+    desk = get_desk(request)
     if page and page not in PAGES:
         raise Http404
     text = _text(page) if page else ""
@@ -44,13 +44,13 @@ def help_page(request: HttpRequest, page: str = "") -> HttpResponse:
         "page": page,
         "title": title_of(text),
         # made by as_html, which escapes every sign of the text
-        "body": mark_safe(as_html(text, _resolve_link, _png_size)) if page else "",  # noqa: S308
+        "body": mark_safe(render_html(text, _resolve_link, _png_size)) if page else "",  # noqa: S308
     }
     return render(request, "desk/help/page.html", context)
 
 
 def _text(page: str) -> str:
-    folder = INSTALLED if INSTALLED.is_dir() else settings.HOUSE / "docs" / "manual" / "guide"
+    folder = INSTALLED if INSTALLED.is_dir() else settings.BASE_DIR / "docs" / "manual" / "guide"
     file: Path = folder / f"{page}.md"
     return file.read_text(encoding="utf-8") if file.is_file() else ""
 

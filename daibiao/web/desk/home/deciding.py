@@ -21,13 +21,13 @@ from daibiao.events.models import ON_LEAVE, Attendance
 from daibiao.matters.extensions import grant_extension
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.steps import step_of
-from daibiao.matters.steps.step import Actor, StepGone
+from daibiao.matters.steps.step import Actor, StepUnavailable
 from daibiao.registers.author import ONLY_THE_PRESIDIUM
 from daibiao.registers.due import Due, describe_days_left, format_month_day, shorten
 from daibiao.reports.models import Report
 from daibiao.reports.season import awaiting_session
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.leading import address_of
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.leading import due_item_url
 
 MAX_REPORTS_SHOWN = 2
 REQUESTS = frozenset({"suggestion.request", "opinion.request"})
@@ -44,13 +44,13 @@ class DeskDecision:
     detail: str
     verb: str
     href: str
-    words: str = ""
+    time_left: str = ""
     is_late: bool = False
     by_post: bool = False
     refusal: str = ""
 
 
-def decisions(desk: Desk, dues: Iterable[Due], today: date) -> list[DeskDecision]:
+def pending_decisions(desk: Desk, dues: Iterable[Due], today: date) -> list[DeskDecision]:
     """New opinions first, then by deadline; what has no day comes last."""
     pending = sorted(
         (due for due in dues if _needs_decision(due)),
@@ -64,12 +64,12 @@ def _needs_decision(due: Due) -> bool:
     return (
         (due.is_new and not due.is_backlog)
         or due.kind == LEAVE
-        or (step is not None and step.who is Actor.PRESIDIUM)
+        or (step is not None and step.actor is Actor.PRESIDIUM)
     )
 
 
 def _decision(due: Due, today: date) -> DeskDecision:
-    href, by_post = address_of(due), True
+    href, by_post = due_item_url(due), True
     if due.kind == LEAVE:
         href = reverse("leave-approve", args=[due.row])
     elif due.kind in REQUESTS and due.step == "extend":
@@ -82,7 +82,7 @@ def _decision(due: Due, today: date) -> DeskDecision:
         detail=due.detail,
         verb="批准" if due.kind == LEAVE else due.verb,
         href=href,
-        words=due.marked(describe_days_left(due.ends, today)) if due.ends else "",
+        time_left=due.marked(describe_days_left(due.ends, today)) if due.ends else "",
         is_late=bool(due.ends and due.ends < today),
         by_post=by_post,
         refusal=reverse("row-step", args=[due.register, due.row, "refuse"]) if is_request else "",
@@ -108,14 +108,14 @@ def _unsigned_reports(desk: Desk) -> Iterator[DeskDecision]:
 
 def _presidium_desk(request: HttpRequest) -> Desk:
     """Raises PermissionDenied for everybody else."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     if not (desk.may_write and desk.decides):
         raise PermissionDenied(ONLY_THE_PRESIDIUM)
     return desk
 
 
 @require_POST
-def grant(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+def grant_extension_request(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     """Grant a unit's requested extension."""
     desk = _presidium_desk(request)
     matter: Suggestion | Opinion
@@ -127,7 +127,7 @@ def grant(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         raise Http404
     try:
         until = grant_extension(matter=matter, on=timezone.localdate(), by=desk.author)
-    except StepGone as gone:
+    except StepUnavailable as gone:
         messages.info(request, str(gone))
     except ValidationError as error:
         messages.error(request, "".join(error.messages))
@@ -140,7 +140,7 @@ def grant(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
 
 
 @require_POST
-def approve(request: HttpRequest, pk: int) -> HttpResponse:
+def approve_leave_request(request: HttpRequest, pk: int) -> HttpResponse:
     """Approve a leave request in the user's name."""
     desk = _presidium_desk(request)
     leaves = Attendance.objects.filter(event__township=desk.town, presence__in=ON_LEAVE)

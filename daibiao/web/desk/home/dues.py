@@ -14,7 +14,7 @@ from daibiao.reminders.backlog import settling_key
 from daibiao.reminders.explanations import DeadlineExplanation, explain_deadline
 from daibiao.reminders.models import Urging
 from daibiao.reminders.queries import Clock, clock_of
-from daibiao.web.desk.leading import address, address_of
+from daibiao.web.desk.leading import due_item_url, row_url
 
 GROUPS = (
     (Urgency.NEW, "新收到", "待看，请确定由谁办理"),
@@ -49,7 +49,7 @@ class DueLine:
 
     due: Due
     urgency: Urgency
-    words: str
+    time_left: str
     href: str
     page: str
     how: DeadlineExplanation | None = None
@@ -70,7 +70,7 @@ class DueLine:
 
 
 @dataclass(frozen=True)
-class AlikeDues:
+class DueItemsOfKind:
     """Due items of one kind: the first are shown and the rest collapsed."""
 
     shown: Sequence[DueLine]
@@ -82,8 +82,8 @@ class AlikeDues:
 class DueGroup:
     urgency: Urgency
     title: str
-    words: str
-    alike: Sequence[AlikeDues]
+    description: str
+    alike: Sequence[DueItemsOfKind]
 
     @property
     def number(self) -> int:
@@ -105,7 +105,7 @@ class DueGroup:
         return "late" if self.urgency is Urgency.LATE else "soon"
 
 
-def grouped(
+def group_due_items(
     dues: Iterable[Due],
     today: date,
     urged: Mapping[Clock, Urging],
@@ -120,11 +120,12 @@ def grouped(
         by_urgency[Urgency.NEW if is_fresh else urgency].append(due)
     by_urgency[Urgency.NEW].reverse()
 
-    def fold(same: Sequence[Due], shown: int) -> AlikeDues:
+    def fold(same: Sequence[Due], shown: int) -> DueItemsOfKind:
         lines = [
-            replace(line(due, today, days), urged=urged.get(clock_of(due))) for due in same[:most]
+            replace(build_due_line(due, today, days), urged=urged.get(clock_of(due)))
+            for due in same[:most]
         ]
-        return AlikeDues(lines[:shown], lines[shown:], len(same) - len(lines))
+        return DueItemsOfKind(lines[:shown], lines[shown:], len(same) - len(lines))
 
     return [
         DueGroup(
@@ -152,16 +153,16 @@ def _split_by_kind(dues: list[Due], urgency: Urgency) -> list[list[Due]]:
     return list(kinds.values())
 
 
-def line(due: Due, today: date, days: Calendar | None = None) -> DueLine:
+def build_due_line(due: Due, today: date, days: Calendar | None = None) -> DueLine:
     """Build an item's row; with a calendar it also explains the deadline."""
     urgency, step = due.urgency(today), step_of(due.register, due.step)
     row = "" if due.row is None else str(due.row)
     return DueLine(
         due=due,
         urgency=urgency,
-        words=due.words if due.ends is None else describe_days_left(due.ends, today),
-        href=address_of(due),
-        page=address(ActionPage.ROW, due.register, row) if due.has_book else address_of(due),
+        time_left=due.words if due.ends is None else describe_days_left(due.ends, today),
+        href=due_item_url(due),
+        page=row_url(ActionPage.ROW, due.register, row) if due.has_book else due_item_url(due),
         how=explain_deadline(due, days, today) if days else None,
-        decided=step is not None and step.decides,
+        decided=step is not None and step.presidium_only,
     )

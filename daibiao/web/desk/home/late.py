@@ -16,13 +16,13 @@ from daibiao.places.limits import limits_of
 from daibiao.plans.queries import year_plan
 from daibiao.registers.due import Urgency
 from daibiao.reminders.queries import dues_of
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 
 
 @require_safe
-def late(request: HttpRequest) -> HttpResponse:
+def get_menu_badges(request: HttpRequest) -> HttpResponse:
     """Return badge texts by URL; overdue counts are cached until the next write."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     key = f"late:{desk.town.pk}:{desk.year}:{timezone.localdate()}:{newest_entry()}"
     late = cache.get_or_set(key, lambda: _overdue_badges(desk)) or {}
     new = unread(desk.user)

@@ -10,7 +10,7 @@ from decimal import Decimal
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.figure import Figure
 from daibiao.figures.measure import Number, normalize_number
-from daibiao.figures.series import Point, by_months
+from daibiao.figures.series import MonthValue, by_months
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.plans.queries import Planned, Progress
@@ -32,7 +32,7 @@ PROGRESS = (
     (Progress.TODO, "未到期", "todo", "faint"),
     (Progress.LATE, "逾期", "late", "late"),
 )
-Points = Sequence[Point]
+Points = Sequence[MonthValue]
 QUARTERS = ("一季度", "二季度", "三季度", "四季度")
 
 
@@ -86,7 +86,7 @@ def _line(figure: Figure, name: str, current: Points, previous: Points | None) -
     )
 
 
-def _sum(points: Sequence[Point]) -> Number:
+def _sum(points: Sequence[MonthValue]) -> Number:
     return normalize_number(sum(point.value for point in points))
 
 

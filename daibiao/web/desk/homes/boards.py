@@ -19,23 +19,23 @@ from daibiao.homes.models import BoardPrint
 from daibiao.ops.network import site_address
 from daibiao.places.models import Home, HomeState
 from daibiao.registers.standing import Standing
-from daibiao.walls.actions import hang_codes, print_board
-from daibiao.walls.codes import codes_of
+from daibiao.walls.actions import create_wall_codes, print_board
+from daibiao.walls.codes import build_home_labels
 from daibiao.walls.queries import boards_of, is_private, stale_boards, with_photos
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.homes.access import desk_and_home
-from daibiao.web.desk.homes.files import labels_pdf, pdf
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.homes.access import get_desk_and_home
+from daibiao.web.desk.homes.files import labels_response, pdf_response
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.site import site_of
+from daibiao.web.site import site_url
 
 NO_HOME = "还没有建成的代表之家，没有门牌码可印。"
 NO_CODE = "还没有门牌码，请人大干事在这一页点“印全部门牌码”。"
 
 
 @require_safe
-def board(request: HttpRequest, home: int) -> HttpResponse:
-    desk, home_row = desk_and_home(request, home)
-    today, site = timezone.localdate(), site_of(request)
+def show_board(request: HttpRequest, home: int) -> HttpResponse:
+    desk, home_row = get_desk_and_home(request, home)
+    today, site = timezone.localdate(), site_url(request)
     prints = BoardPrint.objects.filter(board__home=home_row).exclude(board__standing=Standing.VOID)
     context = {
         "desk": desk,
@@ -51,10 +51,10 @@ def board(request: HttpRequest, home: int) -> HttpResponse:
 
 
 @require_safe
-def picture(request: HttpRequest, home: int) -> HttpResponse:
+def preview_board(request: HttpRequest, home: int) -> HttpResponse:
     """Return a PNG preview of the board."""
-    _, home_row = desk_and_home(request, home)
-    shown = boards_of([home_row], timezone.localdate(), site_of(request))[home_row.pk]
+    _, home_row = get_desk_and_home(request, home)
+    shown = boards_of([home_row], timezone.localdate(), site_url(request))[home_row.pk]
     try:
         png = preview(with_photos(shown))
     except NoChineseFont as error:
@@ -63,24 +63,24 @@ def picture(request: HttpRequest, home: int) -> HttpResponse:
 
 
 @require_POST
-def print_it(request: HttpRequest, home: int) -> HttpResponseBase:
-    desk, home_row = desk_and_home(request, home)
+def download_board(request: HttpRequest, home: int) -> HttpResponseBase:
+    desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
     size = SIZES.get(request.POST.get("size", ""), Size.WALL)
     try:
         printed = print_board(
-            home=home_row, on=timezone.localdate(), site=site_of(request), by=desk.author
+            home=home_row, on=timezone.localdate(), site=site_url(request), by=desk.author
         )
         data = write(printed.board, size)
     except NoChineseFont as error:
         messages.error(request, str(error))
         return redirect("home-board", home=home_row.pk)
-    return pdf(data, f"{home_row}展板第{printed.row.edition}版")
+    return pdf_response(data, f"{home_row}展板第{printed.row.edition}版")
 
 
 @require_POST
-def hang(request: HttpRequest, home: int) -> HttpResponse:
-    desk, home_row = desk_and_home(request, home)
+def mark_board_hung(request: HttpRequest, home: int) -> HttpResponse:
+    desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
     waiting = BoardPrint.objects.filter(board__home=home_row, board__standing=Standing.PLANNED)
     printed = get_object_or_404(
@@ -99,16 +99,16 @@ def _posted_print_key(request: HttpRequest) -> int:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def codes(request: HttpRequest) -> HttpResponseBase:
+def print_door_codes(request: HttpRequest) -> HttpResponseBase:
     """Print the door codes of all open homes; a POST first creates the missing ones."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     homes = Home.objects.filter(township=desk.town).exclude(state=HomeState.CLOSED)
     if request.method == "POST":
         must_write(desk)
         built = homes.exclude(state=HomeState.PLANNED).exclude(standing=Standing.VOID)
-        hang_codes(homes=built, by=desk.author)
+        create_wall_codes(homes=built, by=desk.author)
     name = f"{desk.town}代表之家门牌码"
-    response = labels_pdf(request, partial(codes_of, homes), name, reverse("homes"))
+    response = labels_response(request, partial(build_home_labels, homes), name, reverse("homes"))
     if response is None:
         messages.warning(request, NO_HOME if request.method == "POST" else NO_CODE)
     return response or redirect("homes")

@@ -21,10 +21,10 @@ from daibiao.homes.queries import Checked, last_checks, standards_for
 from daibiao.places.models import Home
 from daibiao.web.days import DayField
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.homes.access import desk_and_home
+from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.settings.writing import say_in
-from daibiao.web.kept import typed_before
+from daibiao.web.desk.settings.writing import add_form_errors
+from daibiao.web.kept import pop_saved_input
 
 
 @dataclass(frozen=True)
@@ -81,8 +81,8 @@ class CheckForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def check(request: HttpRequest, home: int) -> HttpResponse:
-    desk, home_row = desk_and_home(request, home)
+def check_home_standard(request: HttpRequest, home: int) -> HttpResponse:
+    desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
     standards = list(standards_for(desk.town))
     chosen = next((s for s in standards if str(s.pk) == request.GET.get("standard")), None)
@@ -90,7 +90,7 @@ def check(request: HttpRequest, home: int) -> HttpResponse:
     items = list(chosen.items.filter(required=True)) if chosen else []
     before = last_checks([home_row], timezone.localdate()).get(home_row.pk)
     form = CheckForm(
-        request.POST or typed_before(request), items=items, initial=_initial(desk, before)
+        request.POST or pop_saved_input(request), items=items, initial=_initial(desk, before)
     )
     if request.method == "POST" and items and form.is_valid() and _try_save(form, home_row, desk):
         missing = [check for check in form.checks(home_row) if check.result != Result.HAS]
@@ -119,6 +119,6 @@ def _try_save(form: CheckForm, home: Home, desk: Desk) -> bool:
     try:
         check_home(checks=form.checks(home), township=home.township_id, by=desk.author)
     except ValidationError as error:
-        say_in(form, error)
+        add_form_errors(form, error)
         return False
     return True

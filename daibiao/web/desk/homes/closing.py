@@ -17,9 +17,9 @@ from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Home, HomeState
 from daibiao.registers.standing import Standing
 from daibiao.web.days import DayField
-from daibiao.web.desk.homes.access import desk_and_home
+from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.settings.writing import say_in
+from daibiao.web.desk.settings.writing import add_form_errors
 
 
 class CloseForm(forms.Form):
@@ -41,8 +41,8 @@ class CloseForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def close(request: HttpRequest, home: int) -> HttpResponse:
-    desk, home_row = desk_and_home(request, home)
+def close_or_merge_home(request: HttpRequest, home: int) -> HttpResponse:
+    desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
     form = CloseForm(request.POST or None, home=home_row, initial={"on": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
@@ -50,7 +50,7 @@ def close(request: HttpRequest, home: int) -> HttpResponse:
         try:
             retire_home(home=home_row, on=on, into=into, by=desk.author)
         except ValidationError as error:
-            say_in(form, error)
+            add_form_errors(form, error)
         else:
             message = f"已并入{into}" if into else "已停用"
             messages.success(request, f"{home_row}{message}，以前登记的都留着。")

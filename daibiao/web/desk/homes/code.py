@@ -14,9 +14,9 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.places.models import Door
 from daibiao.walls.actions import change_code
-from daibiao.walls.codes import codes_of
-from daibiao.web.desk.homes.access import desk_and_home
-from daibiao.web.desk.homes.files import labels_pdf
+from daibiao.walls.codes import build_home_labels
+from daibiao.web.desk.homes.access import get_desk_and_home
+from daibiao.web.desk.homes.files import labels_response
 from daibiao.web.desk.settings.rows import must_write
 
 CHANGED = "旧码已停用，新码已经有了。请打印出来，换下墙上的。"
@@ -24,9 +24,9 @@ HAD_ENDED = "这个码先前已经停用了，没有再换。"
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def code(request: HttpRequest, home: int) -> HttpResponse:
+def replace_qr_code(request: HttpRequest, home: int) -> HttpResponse:
     """Replace the code. The form names the old one, so a double post spares the new one."""
-    desk, home_row = desk_and_home(request, home)
+    desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
     if request.method == "POST":
         on, old = timezone.localdate(), request.POST.get("code", "")
@@ -46,9 +46,11 @@ def code(request: HttpRequest, home: int) -> HttpResponse:
 @require_safe
 def print_code(request: HttpRequest, home: int) -> HttpResponseBase:
     """Raises Http404 where the home has no code yet."""
-    _, home_row = desk_and_home(request, home)
+    _, home_row = get_desk_and_home(request, home)
     back = reverse("one-home", args=[home_row.pk])
-    response = labels_pdf(request, partial(codes_of, [home_row]), f"{home_row}门牌码", back)
+    response = labels_response(
+        request, partial(build_home_labels, [home_row]), f"{home_row}门牌码", back
+    )
     if response is None:
         raise Http404
     return response

@@ -11,23 +11,23 @@ from django.http.response import HttpResponseBase
 from django.shortcuts import redirect
 
 from daibiao.documents.pdf import NoChineseFont
-from daibiao.web.site import NO_ADDRESS, site_of
+from daibiao.web.site import NO_ADDRESS, site_url
 
 
-def pdf(data: bytes, name: str) -> FileResponse:
+def pdf_response(data: bytes, name: str) -> FileResponse:
     return FileResponse(
         BytesIO(data), as_attachment=True, filename=f"{name}.pdf", content_type="application/pdf"
     )
 
 
-def labels_pdf(
+def labels_response(
     request: HttpRequest, draw: Callable[[str], bytes | None], name: str, back: str
 ) -> HttpResponseBase | None:
     """Return the labels that `draw` makes for the site's address; None if it has none to make.
 
     Without a usable address or a font, redirect to `back` with the reason.
     """
-    if not (site := site_of(request)):
+    if not (site := site_url(request)):
         messages.error(request, NO_ADDRESS)
         return redirect(back)
     try:
@@ -35,4 +35,4 @@ def labels_pdf(
     except NoChineseFont as error:
         messages.error(request, str(error))
         return redirect(back)
-    return None if data is None else pdf(data, name)
+    return None if data is None else pdf_response(data, name)

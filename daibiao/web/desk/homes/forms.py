@@ -27,7 +27,7 @@ ORDINALS = [
 MAX_ON_DUTY = 4
 
 
-class WishForm(forms.Form):
+class RotaDaysForm(forms.Form):
     """The rule for reception days, starting in this month or one of the next eleven."""
 
     begin = forms.ChoiceField(label="起始月份")

@@ -40,12 +40,12 @@ class RegisterSummary:
     folded: Sequence[LedgerEntry]
 
 
-def ledger_of(home: Home, period: Period) -> list[RegisterSummary]:
+def summarise_registers(home: Home, period: Period) -> list[RegisterSummary]:
     """Summarise each register that names homes, with one query each."""
     return [
-        _summarise(register, register.at_home, home, period)
+        _summarise(register, register.home_field, home, period)
         for register in REGISTERS
-        if register.at_home
+        if register.home_field
     ]
 
 
@@ -78,13 +78,13 @@ class IdleThreshold:
         return last is None or last < self.since
 
 
-def quiet_of(town: Township, today: date, period: Period) -> IdleThreshold:
+def idle_threshold(town: Township, today: date, period: Period) -> IdleThreshold:
     """Return the configured idle threshold, by default the start of the period."""
     months = parameter(IDLE_MONTHS_PARAMETER, town, today).value
     return IdleThreshold(months_after(today, -months) if months else period.first, months)
 
 
-def last_days(town: Township, until: date) -> dict[int, date]:
+def last_activity_dates(town: Township, until: date) -> dict[int, date]:
     """When something last happened at each home; one query."""
     held = Event.objects.filter(
         township=town, home__isnull=False, standing=Standing.CONFIRMED, held_on__lte=until

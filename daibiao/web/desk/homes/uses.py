@@ -27,14 +27,14 @@ DELIBERATION = Q(kind=EventKind.INSPECTION) | Q(activity__kind=ActivityKind.FORU
 
 
 @dataclass(frozen=True)
-class Use:
+class HomeUse:
     """`proof` says in words what happened; empty where nothing did."""
 
     name: str
     proof: str
 
 
-def uses_of(home: Home, period: Period) -> list[Use]:
+def list_uses(home: Home, period: Period) -> list[HomeUse]:
     """Return the five uses with their evidence, in two queries."""
     events = Event.objects.filter(
         home=home, standing=Standing.CONFIRMED, held_on__range=(period.first, period.last)
@@ -49,17 +49,17 @@ def uses_of(home: Home, period: Period) -> list[Use]:
         home=home, standing=Standing.CONFIRMED, received_on__range=(period.first, period.last)
     ).count()
     return [
-        Use("活动有场所", _counts_in_words((events["activities"], "次活动"))),
-        Use("培训有基地", _counts_in_words((events["courses"], "场培训"))),
-        Use("学习有课堂", _counts_in_words((events["studies"], "场学习"))),
-        Use(
-            "议政有舞台", _counts_in_words((events["debates"], "次座谈视察"), (opinions, "条意见"))
+        HomeUse("活动有场所", _format_counts((events["activities"], "次活动"))),
+        HomeUse("培训有基地", _format_counts((events["courses"], "场培训"))),
+        HomeUse("学习有课堂", _format_counts((events["studies"], "场学习"))),
+        HomeUse(
+            "议政有舞台", _format_counts((events["debates"], "次座谈视察"), (opinions, "条意见"))
         ),
-        Use("交流有平台", _counts_in_words((events["receptions"], "个接待日"))),
+        HomeUse("交流有平台", _format_counts((events["receptions"], "个接待日"))),
     ]
 
 
-def _counts_in_words(*counted: tuple[int, str]) -> str:
+def _format_counts(*counted: tuple[int, str]) -> str:
     return "，".join(f"{number} {what}" for number, what in counted if number)
 
 
@@ -75,7 +75,7 @@ class HomeBudget:
         return self.budget is not None and self.spent > self.budget
 
 
-def purse_of(home: Home, period: Period) -> HomeBudget:
+def get_budget(home: Home, period: Period) -> HomeBudget:
     """Return the home's budget and spending, in two queries."""
     within = (period.first, period.last)
     lines = BudgetLine.objects.filter(

@@ -18,10 +18,10 @@ from daibiao.people.models import Group
 from daibiao.places.models import Home, HomeState
 from daibiao.registers.standing import Standing
 from daibiao.walls.queries import Stale, stale_boards
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.homes.access import desk_and_home
-from daibiao.web.desk.homes.ledger import last_days, ledger_of, quiet_of
-from daibiao.web.desk.homes.uses import purse_of, uses_of
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.homes.access import get_desk_and_home
+from daibiao.web.desk.homes.ledger import idle_threshold, last_activity_dates, summarise_registers
+from daibiao.web.desk.homes.uses import get_budget, list_uses
 
 WALL = (Standing.CONFIRMED, Standing.PLANNED)  # hanging, and printed to hang
 
@@ -39,15 +39,15 @@ class HomeLine:
 
 
 @require_safe
-def homes(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_homes(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     today = timezone.localdate()
     rows = Home.objects.filter(township=desk.town).exclude(standing=Standing.VOID)
     all_homes = list(rows.select_related("township", "village", "merged_into"))
     open_homes = [home for home in all_homes if home.state != HomeState.CLOSED]
     members = members_of(open_homes, today)
-    last = last_days(desk.town, today)
-    threshold = quiet_of(desk.town, today, desk.period_of(today.year))
+    last = last_activity_dates(desk.town, today)
+    threshold = idle_threshold(desk.town, today, desk.period_of(today.year))
     stale = {board.home.pk: board for board in stale_boards(desk.town, today, site_address())}
     checks = last_checks(open_homes, today)
     lines = [
@@ -74,10 +74,10 @@ def homes(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def show_home(request: HttpRequest, home: int) -> HttpResponse:
-    desk, home_row = desk_and_home(request, home)
+    desk, home_row = get_desk_and_home(request, home)
     today = timezone.localdate()
-    last = last_days(desk.town, today).get(home_row.pk)
-    threshold = quiet_of(desk.town, today, desk.period_of(today.year))
+    last = last_activity_dates(desk.town, today).get(home_row.pk)
+    threshold = idle_threshold(desk.town, today, desk.period_of(today.year))
     hanging = WallBoard.objects.filter(home=home_row, taken_down_on=None, standing__in=WALL)
     stale = stale_boards(desk.town, today, site_address())
     context = {
@@ -88,9 +88,9 @@ def show_home(request: HttpRequest, home: int) -> HttpResponse:
         "groups": Group.objects.filter(
             home=home_row, dissolved_on=None, standing=Standing.CONFIRMED
         ),
-        "ledger": ledger_of(home_row, desk.period),
-        "uses": uses_of(home_row, desk.period),
-        "purse": purse_of(home_row, desk.period),
+        "ledger": summarise_registers(home_row, desk.period),
+        "uses": list_uses(home_row, desk.period),
+        "purse": get_budget(home_row, desk.period),
         "last": last,
         "is_idle": home_row.state != HomeState.PLANNED and threshold.is_idle(last),
         "quiet": threshold,

@@ -8,7 +8,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from daibiao.entries.known import Known, Unknown
+from daibiao.entries.known import TownLookups, UnknownName
 from daibiao.households.models import IncomeSurvey, Visit
 from daibiao.households.queries import HouseholdHistory
 from daibiao.lib.names import read_names
@@ -28,7 +28,7 @@ YUAN = ("wage", "business", "property", "transfer")
 class DeputyField(PersonField):
     """Deputies in office, with namesakes distinguished."""
 
-    def __init__(self, known: Known, **options: Any) -> None:
+    def __init__(self, known: TownLookups, **options: Any) -> None:
         in_office = Person.objects.filter(pk__in=known.in_office).select_related("village")
         super().__init__(in_office.order_by("name"), empty_label="请选", **options)
         self.known = known
@@ -40,7 +40,7 @@ class DeputyField(PersonField):
 class DeputiesField(forms.CharField):
     """Several deputies' names, with any separator."""
 
-    def __init__(self, known: Known, **options: Any) -> None:
+    def __init__(self, known: TownLookups, **options: Any) -> None:
         options.setdefault("widget", forms.TextInput({"autocomplete": "off"}))
         super().__init__(required=False, **options)
         self.known = known
@@ -48,7 +48,7 @@ class DeputiesField(forms.CharField):
     def clean(self, value: Any) -> Any:
         try:
             persons = [self.known.person(name) for name in read_names(super().clean(value))]
-        except Unknown as error:
+        except UnknownName as error:
             near = f"：{'、'.join(error.near)}" if error.near else ""
             raise ValidationError(f"{error.message}{near}。") from error
         return list({person.pk: person for person in persons}.values())
@@ -58,7 +58,9 @@ class PairingForm(forms.Form):
     prefix = "pairing"
     since = DayField(label="起始日期", initial=timezone.localdate)
 
-    def __init__(self, known: Known, history: HouseholdHistory, *args: Any, **options: Any) -> None:
+    def __init__(
+        self, known: TownLookups, history: HouseholdHistory, *args: Any, **options: Any
+    ) -> None:
         super().__init__(*args, **options)
         self.fields["deputy"] = DeputyField(known, label="改由谁联系")
         if len(history.now) > 1 or self.add_prefix("instead_of") in self.data:
@@ -94,7 +96,7 @@ class VisitForm(RowForm):
         fields = ("visited_on", "deputy", "form", "matter", "needs", "next_step")
         help_texts = {"needs": "要钱、要技术、看病、上学……", "next_step": "谁、什么时候、做什么"}
 
-    def __init__(self, known: Known, *args: Any, **options: Any) -> None:
+    def __init__(self, known: TownLookups, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         self.fields["deputy"] = DeputyField(known, label="哪位代表")
         self.fields["companions"] = DeputiesField(

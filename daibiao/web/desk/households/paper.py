@@ -9,11 +9,11 @@ from typing import Any
 from django.utils import timezone
 
 from daibiao.documents.paper import Block, Kind, Paper, line
-from daibiao.entries.blanks import blanks_of
-from daibiao.entries.book_row import BookRow
+from daibiao.entries.blanks import get_form_fields
+from daibiao.entries.book_row import RegisterRow
 from daibiao.entries.history import history_of
-from daibiao.households.queries import INCOMES, HouseholdHistory, kept_of, total_of
-from daibiao.web.wording import chinese_day, written
+from daibiao.households.queries import INCOMES, HouseholdHistory, load_history, total_of
+from daibiao.web.wording import format_chinese_day, format_value
 
 ROW_LIMIT = 10_000
 PREAMBLE = (
@@ -22,21 +22,21 @@ PREAMBLE = (
 )
 
 
-def paper_of(entry: BookRow) -> Paper:
+def build_data_copy(entry: RegisterRow) -> Paper:
     today = timezone.localdate()
-    history = kept_of(entry.row, today, ROW_LIMIT)
+    history = load_history(entry.row, today, ROW_LIMIT)
     return Paper(
         title=line(f"{entry.township}代表联系户资料"),
         blocks=(Block(Kind.BODY, line(PREAMBLE)), *_parts(entry, history)),
         addressee=line(f"{entry.row.head}："),
         issuer=line(f"{entry.township}人民代表大会"),
-        issued_on=line(chinese_day(today)),
+        issued_on=line(format_chinese_day(today)),
     )
 
 
-def _parts(entry: BookRow, history: HouseholdHistory) -> Iterator[Block]:
+def _parts(entry: RegisterRow, history: HouseholdHistory) -> Iterator[Block]:
     row = entry.row
-    own = [b for b in blanks_of(entry.slug) if not b.together and getattr(row, b.name, None)]
+    own = [b for b in get_form_fields(entry.slug) if not b.together and getattr(row, b.name, None)]
     yield from _section(
         "一、家庭情况",
         ("项目", "内容"),
@@ -99,4 +99,4 @@ def _format_cell(value: Any) -> str:
         return "—"
     if isinstance(value, date):
         return f"{value.year}.{value.month}.{value.day}"  # a cell is narrow
-    return written(value)
+    return format_value(value)

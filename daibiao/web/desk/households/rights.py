@@ -10,31 +10,36 @@ from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.documents import docx
-from daibiao.entries.actions import note_copy
+from daibiao.entries.actions import log_data_copy
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.households.actions import withdraw_incomes
-from daibiao.households.forgetting import forget
+from daibiao.households.forgetting import anonymize_household
 from daibiao.registers.voiding import NeedsReason
-from daibiao.web.desk.households.paper import paper_of
-from daibiao.web.desk.households.views import BOOK, SENT, Home, home_of
-from daibiao.web.desk.rows.asking import ONLY_THE_CLERK, may_open
+from daibiao.web.desk.households.paper import build_data_copy
+from daibiao.web.desk.households.views import (
+    REGISTER_SLUG,
+    SENT,
+    HouseholdContext,
+    get_household_context,
+)
+from daibiao.web.desk.rows.asking import ONLY_THE_CLERK, may_unmask
 
 
-def _household_for_clerk(request: HttpRequest, pk: int) -> Home:
-    home = home_of(request, pk)
-    if not may_open(home.desk, BOOK):
+def _household_for_clerk(request: HttpRequest, pk: int) -> HouseholdContext:
+    home = get_household_context(request, pk)
+    if not may_unmask(home.desk, REGISTER_SLUG):
         raise PermissionDenied(ONLY_THE_CLERK)
     return home
 
 
 @require_http_methods(["GET", "POST"])
-def copy(request: HttpRequest, pk: int) -> HttpResponse:
+def download_data_copy(request: HttpRequest, pk: int) -> HttpResponse:
     """On POST, download the Word file and log that it was made."""
     home = _household_for_clerk(request, pk)
     if request.method == "GET":
         return render(request, "desk/households/copy.html", {"desk": home.desk, "home": home})
-    content = docx.write(paper_of(home.entry))
-    note_copy(entry=home.entry, by=home.desk.author)
+    content = docx.write(build_data_copy(home.entry))
+    log_data_copy(entry=home.entry, by=home.desk.author)
     response = HttpResponse(content, content_type=MEDIA[FileKind.WORD])
     name = f"联系户资料第{pk}号.docx"
     response.headers["Content-Disposition"] = content_disposition_header(True, name) or ""  # noqa: FBT003 - its own order
@@ -42,7 +47,7 @@ def copy(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_POST
-def withdraw(request: HttpRequest, pk: int) -> HttpResponse:
+def withdraw_household(request: HttpRequest, pk: int) -> HttpResponse:
     home = _household_for_clerk(request, pk)
     years = withdraw_incomes(household=home.row, by=home.desk.author)
     messages.success(request, f"已按本人要求删除{years}年的收入，页面和以后的导出里都没有了。")
@@ -50,12 +55,12 @@ def withdraw(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_http_methods(["GET", "POST"])
-def forgetting(request: HttpRequest, pk: int) -> HttpResponse:
+def erase_household(request: HttpRequest, pk: int) -> HttpResponse:
     home = _household_for_clerk(request, pk)
     error = ""
     if request.method == "POST":
         try:
-            rows = forget(
+            rows = anonymize_household(
                 household=home.row, reason=request.POST.get("reason", ""), by=home.desk.author
             )
         except NeedsReason:

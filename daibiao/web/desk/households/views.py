@@ -12,27 +12,27 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.known import Known
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.known import TownLookups
 from daibiao.entries.queries import standing_of
 from daibiao.households.models import Household, IncomeSurvey, Visit
-from daibiao.households.queries import HouseholdHistory, kept_of, total_of
+from daibiao.households.queries import HouseholdHistory, load_history, total_of
 from daibiao.registers.masking import ANONYMOUS, mask_value
 from daibiao.registers.standing import Standing
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.households.forms import DoneForm, IncomeForm, PairingForm, VisitForm
-from daibiao.web.desk.rows.asking import is_opened, known_to, may_open, row_of
+from daibiao.web.desk.rows.asking import get_row, is_unmasked, lookups_for, may_unmask
 
-BOOK = "households"
+REGISTER_SLUG = "households"
 SENT = 422
 
 
 @dataclass(frozen=True)
-class Home:
+class HouseholdContext:
     """The context of a household request; `opened` means that it is unmasked."""
 
     desk: Desk
-    entry: BookRow
+    entry: RegisterRow
     opened: bool
 
     @property
@@ -49,29 +49,31 @@ class Home:
         return f"{self.row.village or ''} {head}".strip()
 
 
-def home_of(request: HttpRequest, pk: int) -> Home:
+def get_household_context(request: HttpRequest, pk: int) -> HouseholdContext:
     """Raises NotLoggedIn, PermissionDenied, Http404."""
-    desk = desk_of(request)
-    entry = row_of(desk, BOOK, pk)
-    return Home(desk, entry, opened=is_opened(request, desk, entry))
+    desk = get_desk(request)
+    entry = get_row(desk, REGISTER_SLUG, pk)
+    return HouseholdContext(desk, entry, opened=is_unmasked(request, desk, entry))
 
 
 @require_safe
-def household(request: HttpRequest, pk: int) -> HttpResponse:
-    home = home_of(request, pk)
-    return page(request, home)
+def show_household(request: HttpRequest, pk: int) -> HttpResponse:
+    home = get_household_context(request, pk)
+    return render_household_page(request, home)
 
 
-def page(request: HttpRequest, home: Home, **sent: forms.BaseForm) -> HttpResponse:
+def render_household_page(
+    request: HttpRequest, home: HouseholdContext, **sent: forms.BaseForm
+) -> HttpResponse:
     """Render the page; `sent` are invalid bound forms, by context name."""
     today = timezone.localdate()
-    history = kept_of(home.row, today)
+    history = load_history(home.row, today)
     context: dict[str, Any] = {
         "desk": home.desk,
         "home": home,
         "row": home.row,
         "opened": home.opened,
-        "may_open": may_open(home.desk, BOOK),
+        "may_open": may_unmask(home.desk, REGISTER_SLUG),
         "is_void": standing_of(home.entry) == Standing.VOID,
         "is_nobody": home.row.head.startswith(ANONYMOUS),
         "kept": history,
@@ -80,11 +82,13 @@ def page(request: HttpRequest, home: Home, **sent: forms.BaseForm) -> HttpRespon
         "today": today,
     }
     if home.desk.may_write:
-        context |= blank_forms(home, history, known_to(home.desk), today) | sent
+        context |= blank_forms(home, history, lookups_for(home.desk), today) | sent
     return render(request, "desk/households/page.html", context, status=SENT if sent else 200)
 
 
-def blank_forms(home: Home, history: HouseholdHistory, known: Known, today: date) -> dict[str, Any]:
+def blank_forms(
+    home: HouseholdContext, history: HouseholdHistory, known: TownLookups, today: date
+) -> dict[str, Any]:
     year = home.desk.year
     survey = next((survey for survey in history.surveys if survey.year == year), None)
     initial = {"deputy": history.now[0].deputy if history.now else None, "visited_on": today}
@@ -106,7 +110,7 @@ def new_visit(row: Household) -> Visit:
     )
 
 
-def survey_of(row: Household, year: str) -> IncomeSurvey:
+def get_or_new_survey(row: Household, year: str) -> IncomeSurvey:
     """The survey of that year, a new one where none was made."""
     known = IncomeSurvey.objects.filter(household=row, year=year) if year.isdecimal() else None
     return (known.first() if known else None) or IncomeSurvey(household=row)

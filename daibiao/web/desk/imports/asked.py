@@ -17,12 +17,12 @@ from daibiao.exchange.importing.learning import hints_of
 from daibiao.exchange.models import ImportJob, JobSheet
 from daibiao.figures.unfilled import counted_by_figures
 from daibiao.lib.refusal import Refused
-from daibiao.web.desk.imports.access import job_of
+from daibiao.web.desk.imports.access import get_job
 
 NONE_OF_THEM = "-"
 
 
-def asked_of(job: ImportJob, sheets: Iterable[JobSheet]) -> list[SheetQuestions]:
+def column_questions(job: ImportJob, sheets: Iterable[JobSheet]) -> list[SheetQuestions]:
     return _cached_questions(job.folder, job.round) if any(sheet.unread for sheet in sheets) else []
 
 
@@ -35,9 +35,9 @@ def _cached_questions(folder: str, round_number: int) -> list[SheetQuestions]:
 
 
 @require_POST
-def name_columns(request: HttpRequest, pk: int) -> HttpResponse:
+def save_column_choices(request: HttpRequest, pk: int) -> HttpResponse:
     """Save the column choices for all sheets at once."""
-    _, job, by = job_of(request, pk)
+    _, job, by = get_job(request, pk)
     sheets = _cached_questions(job.folder, job.round)
     mappings = [
         mapping for questions in sheets for mapping in _parse_mappings(questions, job, request.POST)
@@ -66,7 +66,7 @@ def _parse_mappings(
         return
     columns = {}
     if register == NONE_OF_THEM:  # keep the detected register; ignore its unread columns
-        unread = {words for words, _ in sheet.unread}
+        unread = {heading for heading, _ in sheet.unread}
         columns = {h: "" for h in header.headings if h.text.strip() in unread}
     for column in questions.columns:
         chosen = posted.get(f"c{sheet.place}-{column.heading.column}", "")

@@ -24,7 +24,7 @@ from daibiao.exchange.tables.headers import Header
 from daibiao.lib.refusal import Refused
 from daibiao.reading.headings import Heading
 from daibiao.registers.register import Register
-from daibiao.web.desk.imports.access import job_of
+from daibiao.web.desk.imports.access import get_job
 from daibiao.web.desk.imports.views import STEPS
 
 SAMPLES = 3
@@ -41,15 +41,15 @@ class ColumnChoice:
         return f"c{self.heading.column}"
 
     @property
-    def words(self) -> str:
+    def label(self) -> str:
         over = self.heading.parent
         return f"{over} / {self.heading.text}" if over else self.heading.text
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def sheet(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
-    desk, job, _ = job_of(request, pk)
+def map_sheet_columns(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
+    desk, job, _ = get_job(request, pk)
     job_sheet = _current_sheet(job, get_object_or_404(JobSheet, pk=sheet, job=job))
     if job_sheet is None:
         messages.info(request, "这张表刚才重新核对过，请从这里再选。")
@@ -117,7 +117,7 @@ def _column_choices(
 
 
 def _save_mapping(request: HttpRequest, job_sheet: JobSheet, header: Header) -> HttpResponse:
-    _, job, by = job_of(request, job_sheet.job_id)
+    _, job, by = get_job(request, job_sheet.job_id)
     headings = list(header.headings)
     if "never" in request.POST:
         jobs.skip_sheet_always(sheet=job_sheet, headings=headings, by=by)

@@ -10,15 +10,15 @@ from django.views.decorators.http import require_safe
 
 from daibiao.exchange.importing.jobfiles import folder
 from daibiao.exchange.models import ImportJob, JobSheet
-from daibiao.files.pictures import kept
-from daibiao.web.desk.imports.access import job_of
+from daibiao.files.pictures import normalize_picture
+from daibiao.web.desk.imports.access import get_job
 
 AN_HOUR = 3600
 CROP_MARGIN = 4  # pixels around the cell, so that a sign on the line is seen whole
 
 
 @dataclass(frozen=True)
-class Cut:
+class PhotoCrop:
     """One picture for the whole sheet; `box` is the part of it that is shown."""
 
     address: str
@@ -27,7 +27,7 @@ class Cut:
     height: int
 
 
-def cut_of(sheet: JobSheet, field: str, line: int) -> Cut | None:
+def find_crop(sheet: JobSheet, field: str, line: int) -> PhotoCrop | None:
     """Return the crop of a field's cell, or None if there is no photograph or no such cell."""
     column, lines = sheet.places.get(field), sheet.cuts
     if not lines or column is None:
@@ -37,7 +37,7 @@ def cut_of(sheet: JobSheet, field: str, line: int) -> Cut | None:
         return None
     left, top = across[column] - CROP_MARGIN, down[line - 1] - CROP_MARGIN
     box = left, top, across[column + 1] + CROP_MARGIN - left, down[line] + CROP_MARGIN - top
-    return Cut(
+    return PhotoCrop(
         address=reverse("import-picture", args=[sheet.job_id, sheet.pk]),
         box=" ".join(map(str, box)),
         width=lines["width"],
@@ -46,14 +46,14 @@ def cut_of(sheet: JobSheet, field: str, line: int) -> Cut | None:
 
 
 @require_safe
-def picture(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
+def serve_photo(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
     """Serve the uploaded photograph, upright and without camera metadata."""
-    _, job, _ = job_of(request, pk)
+    _, job, _ = get_job(request, pk)
     stored = _stored_name(job, job.sheets.filter(pk=sheet).exclude(cuts={}).first())
     path = folder(job.folder) / stored
     if not stored or not path.is_file():
         raise Http404
-    response = HttpResponse(kept(path.read_bytes()).content, content_type="image/jpeg")
+    response = HttpResponse(normalize_picture(path.read_bytes()).content, content_type="image/jpeg")
     response.headers["Cache-Control"] = f"private, max-age={AN_HOUR}"
     return response
 

@@ -21,10 +21,10 @@ from daibiao.exchange.editing.overlay import Overlay, RowView
 from daibiao.exchange.execute.operators import OPERATORS, column_letter
 from daibiao.exchange.models import ImportJob, JobRow, JobSheet
 from daibiao.lib.refusal import Refused
-from daibiao.web.desk.imports.access import job_of
+from daibiao.web.desk.imports.access import get_job
 from daibiao.web.desk.imports.plan_forms import BLOCKS, LAYOUTS, apply_form
-from daibiao.web.desk.imports.preview import WORDS
-from daibiao.web.desk.imports.wording import add_words
+from daibiao.web.desk.imports.preview import STATE_LABELS
+from daibiao.web.desk.imports.wording import add_question_texts
 from daibiao.web.paging import Page
 
 ROWS_A_PAGE = 40
@@ -32,8 +32,8 @@ ROWS_A_PAGE = 40
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def grid(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
-    desk, job, by = job_of(request, pk)
+def edit_plan(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
+    desk, job, by = get_job(request, pk)
     if not job.is_open:
         return redirect("import-job", pk=pk)
     opened = get_object_or_404(JobSheet, pk=sheet, job=job)
@@ -100,7 +100,9 @@ def _context(job: ImportJob, overlay: Overlay, table: int, page: Page) -> dict[s
 def _answered_cells(line: JobRow, results: list[JobSheet]) -> Iterator[tuple[str, str]]:
     """Yield the cells of a row that an answer settled, with the values they now give."""
     columns = next(sheet.columns for sheet in results if sheet.pk == line.sheet_id)
-    values = {name: words for (name, *_), (words, _) in zip(columns, line.cells, strict=False)}
+    values = {
+        name: cell_text for (name, *_), (cell_text, _) in zip(columns, line.cells, strict=False)
+    }
     return ((p["cell"], values.get(p["field"], "")) for p in line.problems if p["answered"])
 
 
@@ -111,11 +113,11 @@ def _add_results(
     by_number = {row.number: row for row in rows}
     cells = {cell.name: (row, cell) for row in rows for cell in row.cells}
     questions = {question.mark: question for question in open_questions(job)}
-    add_words(questions.values())
+    add_question_texts(questions.values())
     job_rows = JobRow.objects.filter(sheet__in=results).order_by("line", "rank")
     for line in job_rows.filter(line__in=by_number) if by_row else job_rows:
         if by_row and not by_number[line.line].label:
-            by_number[line.line].label = WORDS[line.state][0]
+            by_number[line.line].label = STATE_LABELS[line.state][0]
         for cell_name, value in _answered_cells(line, results):
             if cell_name in cells:
                 cells[cell_name][1].meaning = value

@@ -42,15 +42,15 @@ from daibiao.exchange.importing.sources import superseded_digests
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet, JobState
 from daibiao.exchange.tables.election_tables import election_table_kind
 from daibiao.lib.refusal import Refused
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.imports.access import job_of
-from daibiao.web.desk.imports.asked import asked_of
-from daibiao.web.desk.imports.cuts import cut_of
-from daibiao.web.desk.imports.listing import written
-from daibiao.web.desk.imports.preview import StateTally, asked_rows, tables, tally
-from daibiao.web.desk.imports.uncountable import uncountable
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.imports.access import get_job
+from daibiao.web.desk.imports.asked import column_questions
+from daibiao.web.desk.imports.cuts import find_crop
+from daibiao.web.desk.imports.listing import summarise_batch
+from daibiao.web.desk.imports.preview import StateTally, build_tables, count_states, select_rows
+from daibiao.web.desk.imports.uncountable import find_uncountable_figures
 from daibiao.web.desk.imports.views import STEPS
-from daibiao.web.desk.imports.wording import add_words
+from daibiao.web.desk.imports.wording import add_question_texts
 
 WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 SILENT_SECONDS = 60
@@ -60,8 +60,8 @@ MAX_ANSWER_FILE_BYTES = 20 * 1024 * 1024
 
 @never_cache
 @require_safe
-def job(request: HttpRequest, pk: int) -> HttpResponse:
-    desk, job, _ = job_of(request, pk)
+def show_job(request: HttpRequest, pk: int) -> HttpResponse:
+    desk, job, _ = get_job(request, pk)
     context = {"desk": desk, "job": job, "steps": STEPS, "names": names_of(job)}
     if job.is_running:
         return render(request, "desk/imports/running.html", context | _progress(job))
@@ -73,12 +73,12 @@ def job(request: HttpRequest, pk: int) -> HttpResponse:
             request, "desk/imports/preview.html", context | _preview_context(request, job)
         )
     batch = ImportBatch.objects.filter(pk=job.batch or 0).first()
-    context["done"] = done = written(batch) if batch else None
+    context["done"] = done = summarise_batch(batch) if batch else None
     if done is not None:
         slugs = {slug for slug, *_ in done.registers}
-        context["uncountable"] = uncountable(job.township, job.year, slugs)
+        context["uncountable"] = find_uncountable_figures(job.township, job.year, slugs)
     _switch_to_imported_year(request, batch)
-    context["desk"] = desk_of(request)  # the year may just have changed
+    context["desk"] = get_desk(request)  # the year may just have changed
     return render(request, "desk/imports/ended.html", context)
 
 
@@ -110,18 +110,18 @@ def _old_versions(job: ImportJob) -> list[str]:
 def _preview_context(request: HttpRequest, job: ImportJob) -> dict[str, object]:
     sheets = {sheet.pk: sheet for sheet in job.sheets.filter(round=job.round)}
     is_picture = any(sheet.cuts for sheet in sheets.values())  # every value is compared
-    rows, state, page = asked_rows(request, job, "all" if is_picture else "")
+    rows, state, page = select_rows(request, job, "all" if is_picture else "")
     recognised = [sheet for sheet in sheets.values() if sheet.register]
     pending = open_questions(job)
     _add_cuts(pending, sheets.values())
-    add_words(pending)
+    add_question_texts(pending)
     backed = [question for question in pending if question.is_backed]
     return {
         "old_versions": _old_versions(job),
-        "tally": tally(job),
+        "tally": count_states(job),
         "state": state,
         "page": page,
-        "tables": tables(rows[page.stretch], sheets, job),
+        "tables": build_tables(rows[page.stretch], sheets, job),
         **_cards(sheets.values()),
         "records": sum(sheet.records for sheet in recognised),
         "uncounted": [sheet for sheet in recognised if sheet.uncounted],
@@ -130,7 +130,7 @@ def _preview_context(request: HttpRequest, job: ImportJob) -> dict[str, object]:
             for sheet in sheets.values()
             if not sheet.register and sheet.why not in (EMPTY, EXPLAINED, CONTENTS)
         ],
-        "unsure": asked_of(job, recognised),
+        "unsure": column_questions(job, recognised),
         "asked": pending[:QUESTIONS_SHOWN],
         "more_asked": len(pending[QUESTIONS_SHOWN:]),
         "backed": len(backed),
@@ -151,7 +151,7 @@ def _add_cuts(pending: Iterable[Any], sheets: Iterable[JobSheet]) -> None:
     pictures = {(sheet.file, sheet.sheet): sheet for sheet in sheets if sheet.cuts}
     for question in pending if pictures else ():
         sheet = pictures.get((question.file, question.sheet))
-        question.cut = sheet and cut_of(sheet, question.told["field"], question.line)
+        question.cut = sheet and find_crop(sheet, question.told["field"], question.line)
 
 
 def _election_import_url(job: ImportJob, sheet: JobSheet) -> str:
@@ -170,9 +170,9 @@ def _election_import_url(job: ImportJob, sheet: JobSheet) -> str:
 
 @never_cache
 @require_safe
-def progress(request: HttpRequest, pk: int) -> HttpResponse:
+def show_progress(request: HttpRequest, pk: int) -> HttpResponse:
     """Render the fragment that the page polls every two seconds."""
-    desk, job, _ = job_of(request, pk)
+    desk, job, _ = get_job(request, pk)
     context = {"desk": desk, "job": job, "steps": STEPS}
     if job.is_running:
         return render(request, "desk/imports/progress.html", context | _progress(job))
@@ -181,7 +181,7 @@ def progress(request: HttpRequest, pk: int) -> HttpResponse:
     if "counts" in request.GET and job.state == JobState.READY:
         context |= _cards(list(job.sheets.filter(round=job.round)))
         return render(
-            request, "desk/imports/tally.html", context | {"tally": tally(job), "part": True}
+            request, "desk/imports/tally.html", context | {"tally": count_states(job), "part": True}
         )
     response = HttpResponse(status=204)
     response.headers["HX-Refresh"] = "true"
@@ -189,8 +189,8 @@ def progress(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_POST
-def stop(request: HttpRequest, pk: int) -> HttpResponse:
-    _, job, by = job_of(request, pk)
+def stop_job(request: HttpRequest, pk: int) -> HttpResponse:
+    _, job, by = get_job(request, pk)
     job = jobs.stop(job=job, by=by)
     if job.state == JobState.CANCELLED:
         messages.info(request, "放弃了这次导入，一行也没有写入，上传的文件已经删除。")
@@ -199,9 +199,9 @@ def stop(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_POST
-def write(request: HttpRequest, pk: int) -> HttpResponse:
-    _, job, by = job_of(request, pk)
-    counts: StateTally = tally(job)
+def commit_job(request: HttpRequest, pk: int) -> HttpResponse:
+    _, job, by = get_job(request, pk)
+    counts: StateTally = count_states(job)
     if job.state == JobState.READY and job.is_stale:
         messages.info(request, "刚答复的还在重新核对，几秒钟后再按“写入”。")
     elif job.state == JobState.READY and not counts.may_write:
@@ -212,9 +212,9 @@ def write(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_POST
-def go_on(request: HttpRequest, pk: int) -> HttpResponse:
+def continue_job(request: HttpRequest, pk: int) -> HttpResponse:
     """Continue with unknown sheets deferred, or preview the workbooks again for the likely year."""
-    _, job, by = job_of(request, pk)
+    _, job, by = get_job(request, pk)
     if "year" in request.POST and job.likely_year:
         jobs.change_year(job=job, year=job.likely_year, by=by)
     else:
@@ -223,15 +223,15 @@ def go_on(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_POST
-def aside(request: HttpRequest, pk: int) -> HttpResponse:
-    """An older address of `write`."""
-    return write(request, pk)
+def commit_job_legacy(request: HttpRequest, pk: int) -> HttpResponse:
+    """An older address of `commit_job`."""
+    return commit_job(request, pk)
 
 
 @require_POST
-def reply(request: HttpRequest, pk: int, row: int) -> HttpResponse:
+def answer_question(request: HttpRequest, pk: int, row: int) -> HttpResponse:
     """Save an answer for one row; the preview may have been redone since the page was opened."""
-    _, job, by = job_of(request, pk)
+    _, job, by = get_job(request, pk)
     job_row = _find_current_row(request, job, row)
     if job_row is None:
         messages.info(request, "这一行刚才重新核对过，已经没有疑问了。")
@@ -268,9 +268,9 @@ def _find_current_row(request: HttpRequest, job: ImportJob, pk: int) -> JobRow |
 
 
 @require_POST
-def reply_all(request: HttpRequest, pk: int) -> HttpResponse:
+def answer_all(request: HttpRequest, pk: int) -> HttpResponse:
     """Answer a question for all its rows, accept backed suggestions, or settle missing records."""
-    _, job, by = job_of(request, pk)
+    _, job, by = get_job(request, pk)
     reply = request.POST.get("pick") or request.POST.get("said", "")
     try:
         if "backed" in request.POST:
@@ -306,17 +306,17 @@ def _return_url(request: HttpRequest, pk: int) -> str:
 
 @never_cache
 @require_safe
-def questions(request: HttpRequest, pk: int) -> HttpResponse:
+def download_questions(request: HttpRequest, pk: int) -> HttpResponse:
     """Download the questions as a workbook to fill in and upload."""
-    _, job, _ = job_of(request, pk)
+    _, job, _ = get_job(request, pk)
     response = HttpResponse(workbook_of(job), content_type=WORKBOOK)
     response.headers["Content-Disposition"] = f'attachment; filename="daibiao-yiwen-{pk}.xlsx"'
     return response
 
 
 @require_POST
-def answers(request: HttpRequest, pk: int) -> HttpResponse:
-    _, job, by = job_of(request, pk)
+def upload_answers(request: HttpRequest, pk: int) -> HttpResponse:
+    _, job, by = get_job(request, pk)
     upload = request.FILES.get("answers")
     if upload is None or upload.size is None or upload.size > MAX_ANSWER_FILE_BYTES:
         messages.error(request, "请选填好“答复”一栏的疑问表（不超过 20 MB）。")

@@ -48,7 +48,7 @@ class WrittenBatch:
         return "、".join(self.files[:2]) + (f" 等 {len(self.files)} 个" if self.files[2:] else "")
 
 
-def written(batch: ImportBatch) -> WrittenBatch:
+def summarise_batch(batch: ImportBatch) -> WrittenBatch:
     """Summarise a batch's files, counts per register and undo deadline."""
     summary: dict[str, Any] = batch.told or {}
     registers = [
@@ -60,10 +60,10 @@ def written(batch: ImportBatch) -> WrittenBatch:
     return WrittenBatch(batch, list(summary.get("files", [])), registers, until)
 
 
-def unsettled(town: Township) -> list[ImportJob]:
+def open_jobs(town: Township) -> list[ImportJob]:
     return list(ImportJob.objects.filter(township=town, state__in=OPEN))
 
 
-def given_up(town: Township) -> list[ImportJob]:
+def abandoned_jobs(town: Township) -> list[ImportJob]:
     ended = (JobState.CANCELLED, JobState.FAILED)
     return list(ImportJob.objects.filter(township=town, state__in=ended)[:SETTLED_SHOWN])

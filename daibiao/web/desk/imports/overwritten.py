@@ -9,15 +9,15 @@ from django.views.decorators.http import require_POST
 
 from daibiao.exchange.recovery.finding import changes
 from daibiao.exchange.recovery.restoring import dismiss, restore
-from daibiao.web.desk.imports.access import writing_desk
+from daibiao.web.desk.imports.access import get_writable_desk
 
 MAX_DIGITS = 18
 
 
 @require_POST
-def review(request: HttpRequest) -> HttpResponse:
+def review_overwritten(request: HttpRequest) -> HttpResponse:
     """Restore each posted `number` of the user's township, or dismiss it if `dismiss` is set."""
-    desk, by = writing_desk(request)
+    desk, by = get_writable_desk(request)
     posted = [n for n in request.POST.getlist("number") if n.isdecimal() and len(n) <= MAX_DIGITS]
     own = changes().filter(batch__township=desk.town, pk__in=posted)
     numbers = list(own.values_list("pk", flat=True))

@@ -15,7 +15,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.background.answering import collect_answers
 from daibiao.exchange.examining.decisions import WHOLE_ROW, all_rows_place
 from daibiao.exchange.models import ImportJob, JobRow, JobSheet
-from daibiao.web.desk.imports.cuts import Cut, cut_of
+from daibiao.web.desk.imports.cuts import PhotoCrop, find_crop
 from daibiao.web.paging import Page
 
 AnswerLabels = dict[tuple[Any, ...], str]
@@ -29,7 +29,7 @@ TILES = (
     ("new", "新增", "plus", "is-done", "直接写入"),
     ("same", "相同", "check", "", "已有，不再写"),
 )
-WORDS = {state: (words, icon, cls) for state, words, icon, cls, _ in TILES} | {
+STATE_LABELS = {state: (words, icon, cls) for state, words, icon, cls, _ in TILES} | {
     "answered": ("已答复", "check", "is-done"),
     "ignored": ("不登记", "void", ""),
 }
@@ -71,15 +71,15 @@ class StateTally:
 class PreviewCell:
     heading: str
     number: bool
-    words: str
+    text: str
     was: str | None
     asked: dict[str, Any] | None = None
-    cut: Cut | None = None
-    is_aside: bool = False  # its column has no question or change: hidden on phones
+    cut: PhotoCrop | None = None
+    hidden_on_phone: bool = False  # its column has no question or change: hidden on phones
 
 
 @dataclass
-class ShownRow:
+class PreviewRow:
     row: JobRow
     cells: list[PreviewCell]
     questions: list[dict[str, Any]]
@@ -87,7 +87,7 @@ class ShownRow:
 
     def __post_init__(self) -> None:
         state = "answered" if self.is_answered else self.row.state
-        self.state = WORDS.get(state, WORDS["ignored"])
+        self.state = STATE_LABELS.get(state, STATE_LABELS["ignored"])
 
     @property
     def is_answered(self) -> bool:
@@ -101,10 +101,10 @@ class PreviewTable:
     sheet: JobSheet
     name: str
     headings: list[tuple[str, bool, bool]]  # text, is numeric, is hidden on phones
-    rows: list[ShownRow]
+    rows: list[PreviewRow]
 
 
-def tally(job: ImportJob) -> StateTally:
+def count_states(job: ImportJob) -> StateTally:
     totals: Counter[str] = Counter()
     voids = 0
     for counts, missing in job.sheets.filter(round=job.round).values_list("counts", "missing"):
@@ -113,7 +113,7 @@ def tally(job: ImportJob) -> StateTally:
     return StateTally(dict(totals), voids, bool(job.plans or job.answers))
 
 
-def asked_rows(
+def select_rows(
     request: HttpRequest, job: ImportJob, usual: str = ""
 ) -> tuple[QuerySet[JobRow], str, Page]:
     """Return the rows, state filter and page that the URL selects; by default, changed rows."""
@@ -121,14 +121,14 @@ def asked_rows(
     rows = JobRow.objects.filter(job=job, round=job.round)
     if question:
         rows, state = rows.filter(alike=question), ""
-    elif state in WORDS:
+    elif state in STATE_LABELS:
         rows = rows.filter(state=state)
     elif state != "all":
         rows, state = rows.filter(state__in=SHOWN_FIRST), ""
     return rows.order_by("rank", "pk"), state, Page.asked(request, rows.count(), ROWS_A_PAGE)
 
 
-def tables(
+def build_tables(
     rows: Iterable[JobRow], sheets: dict[int, JobSheet], job: ImportJob
 ) -> list[PreviewTable]:
     answers = collect_answers(job)
@@ -141,13 +141,15 @@ def tables(
 def _build_table(sheet: JobSheet, rows: list[JobRow], answers: AnswerLabels) -> PreviewTable:
     column_indexes = _visible_columns(sheet, rows)
     needed = _questioned_or_changed_columns(sheet, rows)
-    aside = {*column_indexes[1:]} - needed if needed else set()
-    headings = [(sheet.columns[i][1], sheet.columns[i][2], i in aside) for i in column_indexes]
+    minor_columns = {*column_indexes[1:]} - needed if needed else set()
+    headings = [
+        (sheet.columns[i][1], sheet.columns[i][2], i in minor_columns) for i in column_indexes
+    ]
     name = BY_CODE[sheet.register].name if sheet.register in BY_CODE else ""
     shown = [_build_row(sheet, row, column_indexes, answers) for row in rows]
     for at, i in enumerate(column_indexes):
-        for row in shown if i in aside else ():
-            row.cells[at].is_aside = True
+        for row in shown if i in minor_columns else ():
+            row.cells[at].hidden_on_phone = True
     return PreviewTable(sheet, name, headings, shown)
 
 
@@ -166,7 +168,7 @@ def _visible_columns(sheet: JobSheet, rows: list[JobRow]) -> list[int]:
 
 def _build_row(
     sheet: JobSheet, row: JobRow, column_indexes: list[int], answers: AnswerLabels
-) -> ShownRow:
+) -> PreviewRow:
     row.sheet = sheet
     questions = []
     for at, problem in enumerate(row.problems):
@@ -178,14 +180,14 @@ def _build_row(
     for i in column_indexes:
         name, heading, number = sheet.columns[i]
         text, old_text = row.cells[i]
-        cut = cut_of(sheet, name, row.line)
+        cut = find_crop(sheet, name, row.line)
         cells.append(
             PreviewCell(heading, number, text, old_text, open_by_field.pop(name, None), cut)
         )
     for cell in cells:
         if cell.asked:
             cell.asked["inside"] = True
-    return ShownRow(row, cells, questions)
+    return PreviewRow(row, cells, questions)
 
 
 def _pending_answer(

@@ -12,7 +12,7 @@ from daibiao.exchange.background.replanning import reopen
 from daibiao.exchange.importing.remembering import forget, list_remembered
 from daibiao.exchange.importing.sources import current_sources
 from daibiao.lib.refusal import Refused
-from daibiao.web.desk.imports.access import writing_desk
+from daibiao.web.desk.imports.access import get_writable_desk
 from daibiao.web.paging import Page
 
 SOURCES_A_PAGE = 20
@@ -20,8 +20,8 @@ SOURCES_A_PAGE = 20
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def sources(request: HttpRequest) -> HttpResponse:
-    desk, by = writing_desk(request)
+def list_sources(request: HttpRequest) -> HttpResponse:
+    desk, by = get_writable_desk(request)
     current = current_sources(desk.town).select_related("batch")
     if (chosen := request.POST.get("source", "")[:18]).isdecimal():
         try:

@@ -12,7 +12,7 @@ from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 
 
-def uncountable(
+def find_uncountable_figures(
     town: Township, year: int, slugs: Collection[str]
 ) -> list[tuple[str, list[Figure]]]:
     """Return (reason, figures) pairs, one per reason."""

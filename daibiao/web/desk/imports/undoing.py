@@ -10,15 +10,15 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.exchange.actions import undo as take_back
 from daibiao.lib.refusal import Refused
-from daibiao.web.desk.imports.access import batch_of
-from daibiao.web.desk.imports.listing import TOO_LATE, written
+from daibiao.web.desk.imports.access import get_batch
+from daibiao.web.desk.imports.listing import TOO_LATE, summarise_batch
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def undo(request: HttpRequest, pk: int) -> HttpResponse:
-    desk, batch, by = batch_of(request, pk)
-    outcome = written(batch)
+def undo_import(request: HttpRequest, pk: int) -> HttpResponse:
+    desk, batch, by = get_batch(request, pk)
+    outcome = summarise_batch(batch)
     if request.method != "POST":
         return render(request, "desk/imports/undo.html", {"desk": desk, "outcome": outcome})
     if batch.undone_at is None and not outcome.may_undo:

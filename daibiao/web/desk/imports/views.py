@@ -21,10 +21,10 @@ from daibiao.exchange.importing.left_over import close, files_of, left_by_year, 
 from daibiao.exchange.models import ImportBatch
 from daibiao.exchange.recovery.finding import find_overwrites
 from daibiao.lib.refusal import Refused
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.imports.access import writing_desk
-from daibiao.web.desk.imports.listing import given_up, unsettled, written
-from daibiao.web.kept import typed_before
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.imports.access import get_writable_desk
+from daibiao.web.desk.imports.listing import abandoned_jobs, open_jobs, summarise_batch
+from daibiao.web.kept import pop_saved_input
 from daibiao.web.paging import Page
 
 BATCHES_A_PAGE = 20
@@ -36,8 +36,8 @@ YEARS_AHEAD = 1
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def imports(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_imports(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     if request.method == "POST":
         return _upload(request)
     batches = ImportBatch.objects.filter(township=desk.town, going_since=None)
@@ -52,21 +52,21 @@ def imports(request: HttpRequest) -> HttpResponse:
         "interrupted": [*filter(None, map(describe_incomplete, incomplete))],
         "steps": STEPS,
         "ticket": secrets.token_urlsafe(24),
-        "year": (typed_before(request) or QueryDict()).get("year") or desk.year,
+        "year": (pop_saved_input(request) or QueryDict()).get("year") or desk.year,
         "limits": (jobs.MAX_FILES, jobs.MAX_FILE_BYTES >> 20, jobs.MAX_UPLOAD_BYTES >> 20),
-        "unsettled": unsettled(desk.town) if desk.may_write else [],
+        "unsettled": open_jobs(desk.town) if desk.may_write else [],
         "lefts": left_by_year(desk.town),
-        "given_up": given_up(desk.town) if desk.may_write else [],
-        "batches": [written(batch) for batch in batches[page.stretch]],
+        "given_up": abandoned_jobs(desk.town) if desk.may_write else [],
+        "batches": [summarise_batch(batch) for batch in batches[page.stretch]],
         "page": page,
     }
     return render(request, "desk/imports/list.html", context)
 
 
 @require_POST
-def go_on(request: HttpRequest) -> HttpResponse:
+def resume_unwritten(request: HttpRequest) -> HttpResponse:
     """Reimport the workbooks that have unwritten rows, or dismiss those rows."""
-    desk, by = writing_desk(request)
+    desk, by = get_writable_desk(request)
     year = _parse_year(request.POST.get("year", "")) or desk.year
     left = left_in(desk.town, year)
     if "close" in request.POST:
@@ -90,13 +90,13 @@ def _single_chunk(content: bytes) -> Callable[[], list[bytes]]:
 
 
 def _upload(request: HttpRequest) -> HttpResponse:
-    desk, by = writing_desk(request)
+    desk, by = get_writable_desk(request)
     year = _parse_year(request.POST.get("year", ""))
     if year is None:
         messages.error(request, "年度要写四位数字，例如 2025。文件没有收下，请重新选。")
         return redirect("import")
     files = [*request.FILES.getlist("files"), *request.FILES.getlist("folder")]
-    uploads = [upload_of(file) for file in files]
+    uploads = [read_upload(file) for file in files]
     ticket = request.POST.get("ticket", "")[:64] or secrets.token_urlsafe(24)
     try:
         job = jobs.start(township=desk.town, year=year, uploads=uploads, ticket=ticket, by=by)
@@ -106,7 +106,7 @@ def _upload(request: HttpRequest) -> HttpResponse:
     return redirect("import-job", pk=job.pk)
 
 
-def upload_of(file: Any) -> Upload:
+def read_upload(file: Any) -> Upload:
     return Upload(file.name or "没有名字的文件", file.size or 0, file.chunks)
 
 

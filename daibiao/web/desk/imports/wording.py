@@ -9,7 +9,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.models import JobQuestion
 
 
-def in_their_words(question: JobQuestion) -> str:
+def format_question(question: JobQuestion) -> str:
     """Return the question's message with the file's heading in place of the register's."""
     heading, message = "".join(question.heading.split()), str(question.told["message"])
     if question.told.get("only_choices"):
@@ -23,7 +23,7 @@ def in_their_words(question: JobQuestion) -> str:
     return f"{heading}：{message}" if heading else message
 
 
-def add_words(questions: Iterable[Any]) -> None:
+def add_question_texts(questions: Iterable[Any]) -> None:
     """Set `words` on each question, for the template."""
     for question in questions:
-        question.words = in_their_words(question)
+        question.words = format_question(question)

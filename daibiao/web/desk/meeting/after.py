@@ -18,7 +18,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from daibiao.congress.models import AgendaItem
 from daibiao.congress.nominations import incompatible_winners
 from daibiao.congress.queries import PUBLISH_DAYS, PUBLISH_LAW, must_be_public
-from daibiao.entries.meeting_books import decisions, write_books
+from daibiao.entries.meeting_books import decisions, write_meeting_results
 from daibiao.events.models import Attendance, Event, Presence
 from daibiao.files.queries import content_of, files_of
 from daibiao.lib.refusal import Refused
@@ -29,31 +29,36 @@ from daibiao.matters.session_suggestions import suggestions_of_session
 from daibiao.registers.actions import save
 from daibiao.registers.standing import Standing
 from daibiao.session_papers.actions import issue_paper, save_minutes
-from daibiao.session_papers.facts import Facts, facts_of
+from daibiao.session_papers.facts import MeetingFacts, load_meeting_facts
 from daibiao.session_papers.folder import papers_of
-from daibiao.session_papers.minutes import contradictions, current_minutes
+from daibiao.session_papers.minutes import current_minutes, find_contradictions
 from daibiao.session_papers.versions import paper_states
 from daibiao.web.days import read_day
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.meeting.asking import in_book, meeting_of, message_of, writing
-from daibiao.web.desk.roll.asking import known_at
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.meeting.asking import (
+    get_meeting,
+    get_writable_meeting,
+    refusal_message,
+    register_row_key,
+)
+from daibiao.web.desk.roll.asking import lookups_for_event
 
 MAX_MINUTES_LENGTH = 100_000
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
-    known = known_at(desk, event)
-    facts = facts_of(event, known)
+def show_follow_up(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    known = lookups_for_event(desk, event)
+    facts = load_meeting_facts(event, known)
     if request.method == "POST":
-        writing(request, pk)
+        get_writable_meeting(request, pk)
         text = request.POST.get("minutes", "").replace("\r\n", "\n").strip()[:MAX_MINUTES_LENGTH]
         save_minutes(facts=facts, text="" if "anew" in request.POST else text, by=desk.author)
         messages.success(request, "会议记录已保存。")
         return redirect("meeting-after", pk=pk)
-    slug, row = in_book(event)
+    slug, row = register_row_key(event)
     first = event.held_on or timezone.localdate()
     suggestions = suggestions_of_session(event)
     papers, minutes = paper_states(facts), current_minutes(facts)
@@ -64,7 +69,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         "sitting": facts.sitting,
         "words": minutes.text,
         "lapsed": minutes.lapsed,
-        "problems": [*contradictions(facts), *incompatible_winners(facts.results)],
+        "problems": [*find_contradictions(facts), *incompatible_winners(facts.results)],
         "must_sign_again": papers["minutes"].is_outdated,
         "outdated": [state.name for state in papers.values() if state.is_outdated],
         "corrections": event.corrections.all(),
@@ -111,31 +116,31 @@ def _subject(title: str) -> str:
 
 
 @require_POST
-def signed(request: HttpRequest, pk: int) -> HttpResponse:
+def mark_minutes_signed(request: HttpRequest, pk: int) -> HttpResponse:
     """Record the day on which the minutes were signed."""
-    desk, event = writing(request, pk)
+    desk, event = get_writable_meeting(request, pk)
     try:
         on = read_day(request.POST.get("on", "").strip())
-        issue_paper(facts=facts_of(event), key="minutes", on=on, by=desk.author)
+        issue_paper(facts=load_meeting_facts(event), key="minutes", on=on, by=desk.author)
     except (Refused, ValidationError) as error:
-        messages.error(request, message_of(error))
+        messages.error(request, refusal_message(error))
     else:
         messages.success(request, "已登记签字日期。")
     return redirect("meeting-after", pk=pk)
 
 
 @require_POST
-def into_books(request: HttpRequest, pk: int) -> HttpResponse:
-    desk, event = writing(request, pk)
-    write_books(event=event, by=desk.author)
+def write_to_registers(request: HttpRequest, pk: int) -> HttpResponse:
+    desk, event = get_writable_meeting(request, pk)
+    write_meeting_results(event=event, by=desk.author)
     messages.success(request, "决议、选举结果已写入台账，议案、项目的结果也已写回。")
     return redirect("meeting-after", pk=pk)
 
 
 @require_POST
-def published(request: HttpRequest, pk: int, item: int) -> HttpResponse:
+def mark_item_published(request: HttpRequest, pk: int, item: int) -> HttpResponse:
     """Record the day on which an item was made public."""
-    desk, event = writing(request, pk)
+    desk, event = get_writable_meeting(request, pk)
     agenda_item = get_object_or_404(AgendaItem, event=event, pk=item)
     try:
         agenda_item.published_on = read_day(request.POST.get("on", "").strip())
@@ -148,14 +153,14 @@ def published(request: HttpRequest, pk: int, item: int) -> HttpResponse:
 
 
 @require_safe
-def folder(request: HttpRequest, pk: int) -> HttpResponseBase:
+def download_meeting_archive(request: HttpRequest, pk: int) -> HttpResponseBase:
     """Download all of the meeting's papers as a ZIP with a table of contents."""
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
     buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as pack:
         listed = []
-        for name, content in _papers(facts_of(event, known_at(desk, event))):
+        for name, content in _papers(load_meeting_facts(event, lookups_for_event(desk, event))):
             listed.append(name)
             pack.writestr(name, content)
         head = f"{event.title}\n卷内目录\n\n"
@@ -165,7 +170,7 @@ def folder(request: HttpRequest, pk: int) -> HttpResponseBase:
     return FileResponse(buffer, as_attachment=True, filename=name)
 
 
-def _papers(facts: Facts) -> Iterator[tuple[str, bytes]]:
+def _papers(facts: MeetingFacts) -> Iterator[tuple[str, bytes]]:
     """Yield the generated papers, then attachments such as reports and signed sheets."""
     yield from papers_of(facts)
     for file in files_of(facts.event):

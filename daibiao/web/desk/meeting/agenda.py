@@ -13,54 +13,60 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.congress.actions import sitting_of
 from daibiao.congress.agendas import TEMPLATES
-from daibiao.congress.days import SessionDay, days_around
+from daibiao.congress.days import SessionDeadline, list_session_deadlines
 from daibiao.congress.kinds.agenda import Deciding
 from daibiao.congress.models import AgendaItem, Candidate
 from daibiao.congress.nominations import check_nominations
 from daibiao.congress.preparing import (
-    agenda_as_typed,
-    begin_agenda,
-    drop_item,
-    keep_item,
-    keep_sitting,
+    apply_agenda_template,
+    create_typed_agenda,
+    delete_item,
     move_item,
     save_candidate,
+    save_item,
+    save_sitting,
     typed_agenda,
 )
 from daibiao.congress.results import results_of
 from daibiao.entries.meeting import members_of
-from daibiao.entries.meeting_books import rename_project, updating_books
+from daibiao.entries.meeting_books import rename_project, updating_meeting_results
 from daibiao.events.models import Event, EventKind
 from daibiao.lib.refusal import Refused
 from daibiao.places.limits import limits_of
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.meeting.asking import in_book, meeting_of, message_of, render_page, writing
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.meeting.asking import (
+    get_meeting,
+    get_writable_meeting,
+    refusal_message,
+    register_row_key,
+    render_page,
+)
 from daibiao.web.desk.meeting.forms import (
     CandidateForm,
     ItemForm,
     SittingForm,
     TemplateForm,
-    projects_on_offer,
+    undecided_projects,
 )
-from daibiao.web.desk.settings.writing import say_in
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.settings.writing import add_form_errors
+from daibiao.web.kept import posted_or_saved
 
 HTTP_UNPROCESSABLE = 422
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
-    form = SittingForm(sent_or_typed(request), instance=sitting_of(event))
+def show_agenda(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    form = SittingForm(posted_or_saved(request), instance=sitting_of(event))
     if request.method == "POST":
-        writing(request, pk)
+        get_writable_meeting(request, pk)
         if form.is_valid():
-            with updating_books(event, desk.author):
-                keep_sitting(sitting=form.instance, by=desk.author)
+            with updating_meeting_results(event, desk.author):
+                save_sitting(sitting=form.instance, by=desk.author)
             messages.success(request, "已保存。")
             return redirect("meeting-agenda", pk=pk)
-    slug, row = in_book(event)
+    slug, row = register_row_key(event)
     context = {
         "desk": desk,
         "event": event,
@@ -91,11 +97,11 @@ def _warn(request: HttpRequest, saved: AgendaItem) -> None:
         messages.warning(request, f"已保存，请核对：{''.join(problems)}")
 
 
-def _days(event: Event) -> list[SessionDay]:
+def _days(event: Event) -> list[SessionDeadline]:
     """Return the deadlines around a session; no rule sets any for a presidium meeting."""
     if event.kind != EventKind.SESSION:
         return []
-    return days_around(event, limits_of(event.township, timezone.localdate()))
+    return list_session_deadlines(event, limits_of(event.township, timezone.localdate()))
 
 
 def _templates(event: Event) -> list[str]:
@@ -105,14 +111,16 @@ def _templates(event: Event) -> list[str]:
 
 
 @require_POST
-def start(request: HttpRequest, pk: int) -> HttpResponse:
-    desk, event = writing(request, pk)
+def start_from_template(request: HttpRequest, pk: int) -> HttpResponse:
+    desk, event = get_writable_meeting(request, pk)
     form = TemplateForm(request.POST)
     if "typed" in request.POST:
-        count = agenda_as_typed(event=event, by=desk.author)
+        count = create_typed_agenda(event=event, by=desk.author)
         messages.success(request, f"已加上{count}项议程，请逐项补上报告人和表决方式。")
     elif form.is_valid():
-        count = begin_agenda(event=event, template=form.cleaned_data["template"], by=desk.author)
+        count = apply_agenda_template(
+            event=event, template=form.cleaned_data["template"], by=desk.author
+        )
         _prefill_project_ballots(desk, event)
         messages.success(request, f"已加上{count}项议程，请逐项核对，不需要的删除。")
     return redirect("meeting-agenda", pk=pk)
@@ -120,28 +128,28 @@ def start(request: HttpRequest, pk: int) -> HttpResponse:
 
 def _prefill_project_ballots(desk: Desk, event: Event) -> None:
     """Fill empty project ballots with the register's candidate projects."""
-    rows = {project.name: project.pk for project in projects_on_offer(desk.town)}
+    rows = {project.name: project.pk for project in undecided_projects(desk.town)}
     for agenda_item in event.agenda.filter(deciding=Deciding.PROJECTS, candidates=None):
-        keep_item(item=agenda_item, names="\n".join(rows), rows=rows, by=desk.author)
+        save_item(item=agenda_item, names="\n".join(rows), rows=rows, by=desk.author)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def item(request: HttpRequest, pk: int, item: int | None = None) -> HttpResponse:
+def edit_item(request: HttpRequest, pk: int, item: int | None = None) -> HttpResponse:
     """Add or edit an agenda item."""
-    desk, event = writing(request, pk)
+    desk, event = get_writable_meeting(request, pk)
     agenda_item = (
         get_object_or_404(AgendaItem, event=event, pk=item) if item else AgendaItem(event=event)
     )
-    form = ItemForm(sent_or_typed(request), instance=agenda_item, town=desk.town)
-    projects = projects_on_offer(desk.town)
+    form = ItemForm(posted_or_saved(request), instance=agenda_item, town=desk.town)
+    projects = undecided_projects(desk.town)
     if request.method == "POST" and form.is_valid():
         names = form.cleaned_data["names"]
         rows = {project.name: project.pk for project in projects}
         try:
-            with updating_books(event, desk.author):
-                keep_item(item=form.instance, names=names, rows=rows, by=desk.author)
+            with updating_meeting_results(event, desk.author):
+                save_item(item=form.instance, names=names, rows=rows, by=desk.author)
         except ValidationError as error:
-            say_in(form, error)
+            add_form_errors(form, error)
         except Refused as error:
             form.add_error("names", str(error))
         else:
@@ -161,17 +169,17 @@ def item(request: HttpRequest, pk: int, item: int | None = None) -> HttpResponse
 
 
 @require_POST
-def change(request: HttpRequest, pk: int, item: int) -> HttpResponse:
+def move_or_delete_item(request: HttpRequest, pk: int, item: int) -> HttpResponse:
     """Move an agenda item up or down, or delete it."""
-    desk, event = writing(request, pk)
+    desk, event = get_writable_meeting(request, pk)
     agenda_item = get_object_or_404(AgendaItem, event=event, pk=item)
     operations = {
         "up": partial(move_item, item=agenda_item, by_places=-1, by=desk.author),
         "down": partial(move_item, item=agenda_item, by_places=1, by=desk.author),
-        "drop": partial(drop_item, item=agenda_item, by=desk.author),
+        "drop": partial(delete_item, item=agenda_item, by=desk.author),
     }
     try:
-        with updating_books(event, desk.author):
+        with updating_meeting_results(event, desk.author):
             operations.get(request.POST.get("to", ""), lambda: None)()
     except Refused as error:
         messages.error(request, str(error))
@@ -179,18 +187,18 @@ def change(request: HttpRequest, pk: int, item: int) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def candidate(request: HttpRequest, pk: int, candidate: int) -> HttpResponse:
+def edit_candidate(request: HttpRequest, pk: int, candidate: int) -> HttpResponse:
     """One candidate's record, or the name of a project on the ballot."""
-    desk, event = writing(request, pk)
+    desk, event = get_writable_meeting(request, pk)
     row = get_object_or_404(Candidate, item__event=event, pk=candidate)
-    old, form = row.name, CandidateForm(sent_or_typed(request), instance=row)
+    old, form = row.name, CandidateForm(posted_or_saved(request), instance=row)
     if request.method == "POST" and form.is_valid():
         try:
-            with updating_books(event, desk.author):
+            with updating_meeting_results(event, desk.author):
                 save_candidate(candidate=row, reason=form.cleaned_data["reason"], by=desk.author)
                 rename_project(candidate=row, old=old, by=desk.author)
         except (Refused, ValidationError) as error:
-            form.add_error(None, message_of(error))
+            form.add_error(None, refusal_message(error))
         else:
             _warn(request, row.item)
             return redirect("meeting-item", pk=pk, item=row.item_id)

@@ -13,10 +13,10 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 
 from daibiao.congress.actions import sitting_of
-from daibiao.entries.tallies import own_book
+from daibiao.entries.tallies import main_register_slug
 from daibiao.events.models import Event, EventKind
 from daibiao.lib.refusal import Refused
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.rows.asking import must_write
 
 MEETINGS = {EventKind.SESSION: "session", EventKind.PRESIDIUM: "presidium_meeting"}
@@ -25,7 +25,7 @@ MAX_KEY_DIGITS = 18  # fits a 64-bit integer
 MAX_OFFLINE_AGE = timedelta(days=7)  # of a tap queued on an offline device
 
 
-def meeting_of(desk: Desk, pk: int) -> Event:
+def get_meeting(desk: Desk, pk: int) -> Event:
     """Return the town's session or presidium meeting. Raises Http404."""
     rows = Event.objects.filter(township=desk.town, kind__in=MEETINGS)
     event = rows.select_related("township", *MEETINGS.values()).filter(pk=pk).first()
@@ -34,27 +34,27 @@ def meeting_of(desk: Desk, pk: int) -> Event:
     return event
 
 
-def writing(request: HttpRequest, pk: int) -> tuple[Desk, Event]:
+def get_writable_meeting(request: HttpRequest, pk: int) -> tuple[Desk, Event]:
     """Return the desk and meeting for a write. Raises PermissionDenied, Http404."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
-    return desk, meeting_of(desk, pk)
+    return desk, get_meeting(desk, pk)
 
 
-def in_book(event: Event) -> tuple[str, int]:
+def register_row_key(event: Event) -> tuple[str, int]:
     """Return the register slug and row key of the meeting."""
     row = getattr(event, MEETINGS[EventKind(event.kind)], None)
     if row is None:
         raise Http404
-    return own_book(event), int(row.pk)
+    return main_register_slug(event), int(row.pk)
 
 
-def key_in(text: str) -> int:
+def parse_key(text: str) -> int:
     """Parse a posted row key; return 0, which no row has, if it is invalid."""
     return int(text) if text.isascii() and text.isdecimal() and len(text) <= MAX_KEY_DIGITS else 0
 
 
-def said_at(request: HttpRequest) -> datetime:
+def client_timestamp(request: HttpRequest) -> datetime:
     """Return the browser's timestamp if it is within the last seven days, else now."""
     now = timezone.now()
     try:
@@ -64,7 +64,7 @@ def said_at(request: HttpRequest) -> datetime:
     return at if at.tzinfo and now - MAX_OFFLINE_AGE < at <= now else now
 
 
-def message_of(error: Exception) -> str:
+def refusal_message(error: Exception) -> str:
     """What a refusal says to the user."""
     return "".join(error.messages) if isinstance(error, ValidationError) else str(error)
 
@@ -78,7 +78,7 @@ def render_page(
     is_wrong: bool = False,
 ) -> HttpResponse:
     """Render one of a meeting's pages under its heading and tabs."""
-    common = {"desk": desk_of(request), "event": event, "sitting": sitting_of(event)}
+    common = {"desk": get_desk(request), "event": event, "sitting": sitting_of(event)}
     return render(
         request,
         f"desk/meeting/{template}.html",
@@ -87,23 +87,27 @@ def render_page(
     )
 
 
-def answered(
-    request: HttpRequest, event: Event, write: Callable[[], object], words: str = "", pane: str = ""
+def write_and_respond(
+    request: HttpRequest,
+    event: Event,
+    write: Callable[[], object],
+    success_message: str = "",
+    pane: str = "",
 ) -> HttpResponse:
     """Run `write` and report the outcome: as JSON to the offline outbox, else by redirect."""
     wants_json = request.headers.get("Accept") == "application/json"
     try:
         write()
     except (Refused, ValidationError) as error:
-        message = message_of(error)
+        message = refusal_message(error)
         if wants_json:
             return JsonResponse({"wrong": message}, status=HTTP_UNPROCESSABLE)
         messages.error(request, message)
     else:
         if wants_json:
             return JsonResponse({})
-        if words:
-            messages.success(request, words)
+        if success_message:
+            messages.success(request, success_message)
     response = redirect("meeting", pk=event.pk)
     response["Location"] += f"?pane={pane}" if pane else ""
     return response

@@ -8,30 +8,38 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.actions import sitting_of
-from daibiao.congress.dividing import divide, divided
-from daibiao.entries.delegations import Unclear, as_text, first_division, left_over, read
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.meeting.asking import meeting_of, writing
-from daibiao.web.desk.roll.asking import known_at
+from daibiao.congress.dividing import load_delegations, replace_delegations
+from daibiao.entries.delegations import (
+    UnclearNames,
+    find_unassigned_names,
+    format_delegations,
+    parse_delegations,
+    propose_delegations,
+)
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.meeting.asking import get_meeting, get_writable_meeting
+from daibiao.web.desk.roll.asking import lookups_for_event
 
 HTTP_UNPROCESSABLE = 422
 MAX_TEXT_LENGTH = 20_000
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, pk: int) -> HttpResponse:
+def edit_delegations(request: HttpRequest, pk: int) -> HttpResponse:
     """Propose a division into delegations; it is stored only when the user saves it."""
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
-    known, error_message = known_at(desk, event), ""
-    parts = divided(event)
-    text = as_text(parts or first_division(event, known), known)
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    known, error_message = lookups_for_event(desk, event), ""
+    parts = load_delegations(event)
+    text = format_delegations(parts or propose_delegations(event, known), known)
     if request.method == "POST":
-        writing(request, pk)
+        get_writable_meeting(request, pk)
         text = request.POST.get("names", "")[:MAX_TEXT_LENGTH]
         try:
-            divide(event=event, parts=read(text, event, known), by=desk.author)
-        except Unclear as error:
+            replace_delegations(
+                event=event, parts=parse_delegations(text, event, known), by=desk.author
+            )
+        except UnclearNames as error:
             error_message = str(error)
         else:
             messages.success(request, "名单已保存。")
@@ -43,7 +51,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         "sitting": sitting_of(event),
         "text": text,
         "parts": [(name, len(who)) for name, who in parts.items()],
-        "left": left_over(event, known) if parts else [],
+        "left": find_unassigned_names(event, known) if parts else [],
         "wrong": error_message,
     }
     return render(

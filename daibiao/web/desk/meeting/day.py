@@ -12,23 +12,23 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from daibiao.events.models import Event
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.meeting.asking import in_book, meeting_of
-from daibiao.web.desk.meeting.drawing import seats_of, votes_of
-from daibiao.web.desk.roll.papers import code_card
-from daibiao.web.desk.rows.asking import row_of
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.meeting.asking import get_meeting, register_row_key
+from daibiao.web.desk.meeting.drawing import seats_context, votes_context
+from daibiao.web.desk.roll.papers import check_in_context
+from daibiao.web.desk.rows.asking import get_row
 
 PARTS: dict[str, Callable[[Desk, Event], dict[str, Any]]] = {
-    "seats": seats_of,
-    "votes": lambda _, event: votes_of(event),
+    "seats": seats_context,
+    "votes": lambda _, event: votes_context(event),
 }
 
 
 @require_safe
-def page(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
-    slug, row = in_book(event)
+def show_meeting_day(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    slug, row = register_row_key(event)
     context = {
         "desk": desk,
         "event": event,
@@ -37,19 +37,19 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         "slug": slug,
         "row": row,
         "pane": "votes" if request.GET.get("pane") == "votes" else "seats",
-        **votes_of(event),
-        **seats_of(desk, event),
-        **code_card(request, row_of(desk, slug, row)),
+        **votes_context(event),
+        **seats_context(desk, event),
+        **check_in_context(request, get_row(desk, slug, row)),
     }
     return render(request, "desk/meeting/day.html", context)
 
 
 @never_cache
 @require_safe
-def part(request: HttpRequest, pk: int, which: str) -> HttpResponse:
+def render_fragment(request: HttpRequest, pk: int, which: str) -> HttpResponse:
     """The seats or the votes as they stand now."""
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
     if which not in PARTS:
         raise Http404
     context = {"desk": desk, "event": event, **PARTS[which](desk, event)}
@@ -57,9 +57,9 @@ def part(request: HttpRequest, pk: int, which: str) -> HttpResponse:
 
 
 @require_safe
-def hall(request: HttpRequest, pk: int) -> HttpResponse:
+def show_hall_screen(request: HttpRequest, pk: int) -> HttpResponse:
     """Render the self-refreshing view for the hall's screen."""
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
-    context = {"desk": desk, "event": event, "at": timezone.localtime(), **votes_of(event)}
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    context = {"desk": desk, "event": event, "at": timezone.localtime(), **votes_context(event)}
     return render(request, "desk/meeting/hall.html", context)

@@ -10,20 +10,20 @@ from uuid import uuid4
 
 from django.utils import timezone
 
-from daibiao.congress.actions import Moment, sitting_of
+from daibiao.congress.actions import Headcount, sitting_of
 from daibiao.congress.kinds.agenda import Disposition
 from daibiao.congress.models import Sitting, Vote
 from daibiao.congress.nominations import check_nominations
 from daibiao.congress.results import VoteResult, results_of
 from daibiao.congress.rules import majority, quorum
 from daibiao.congress.sittings import Timetable
-from daibiao.entries.meeting import members_of, moment
+from daibiao.entries.meeting import count_present, members_of
 from daibiao.entries.roll import Roll, RollPerson, roll_of, tally_of
 from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind, Outing, Presence
-from daibiao.events.presence import comings, in_room
+from daibiao.events.presence import in_room, load_attendance_with_outings
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.meeting.vote_input import voters_of
-from daibiao.web.desk.roll.asking import known_at
+from daibiao.web.desk.meeting.vote_input import named_voters
+from daibiao.web.desk.roll.asking import lookups_for_event
 
 
 @dataclass(frozen=True)
@@ -38,7 +38,7 @@ class HallSeat:
 
 
 @dataclass(frozen=True)
-class Bench:
+class SeatGroup:
     name: str
     seats: tuple[HallSeat, ...]
 
@@ -47,7 +47,7 @@ class Bench:
         return sum(seat.state == "in" for seat in self.seats)
 
 
-def benches_of(roll: Roll, sitting: Sitting) -> list[Bench]:
+def build_seat_groups(roll: Roll, sitting: Sitting) -> list[SeatGroup]:
     """Return the seats of those expected, and of anyone else with an attendance record."""
     out = dict(
         Outing.objects.filter(attendance__event=roll.event, back_at=None).values_list(
@@ -55,9 +55,10 @@ def benches_of(roll: Roll, sitting: Sitting) -> list[Bench]:
         )
     )
     benches = (
-        Bench(bench.name, tuple(_seats(bench.seats, roll, out, sitting))) for bench in roll.benches
+        SeatGroup(seat_group.name, tuple(_seats(seat_group.seats, roll, out, sitting)))
+        for seat_group in roll.groups
     )
-    return [bench for bench in benches if bench.seats]
+    return [seat_group for seat_group in benches if seat_group.seats]
 
 
 def _seats(
@@ -85,7 +86,7 @@ def _next_tap_action(state: str, sitting: Sitting) -> str:
     return "back" if state == "out" else "come"
 
 
-def numbers_of(event: Event, attendance: Moment) -> dict[str, Any]:
+def attendance_numbers(event: Event, attendance: Headcount) -> dict[str, Any]:
     """Return the total, present, quorum and majority numbers for the page and the hall."""
     is_session = event.kind == EventKind.SESSION
     needed = quorum(attendance.deputies) if is_session else 0
@@ -107,19 +108,19 @@ def _unmark_absent(roll: Roll, away: frozenset[int]) -> Roll:
     """The session's roll with those unmarked who are not at the current sitting."""
     benches = (
         replace(
-            bench,
+            seat_group,
             seats=tuple(
                 replace(seat, presence="") if seat.person.pk in away else seat
-                for seat in bench.seats
+                for seat in seat_group.seats
             ),
         )
-        for bench in roll.benches
+        for seat_group in roll.groups
     )
-    return replace(roll, benches=tuple(benches))
+    return replace(roll, groups=tuple(benches))
 
 
-def seats_of(desk: Desk, event: Event) -> dict[str, Any]:
-    roll = roll_of(event, known_at(desk, event))
+def seats_context(desk: Desk, event: Event) -> dict[str, Any]:
+    roll = roll_of(event, lookups_for_event(desk, event))
     sitting = sitting_of(event)
     timetable = Timetable(event)
     current = timetable.current(timezone.localdate())
@@ -131,17 +132,17 @@ def seats_of(desk: Desk, event: Event) -> dict[str, Any]:
         if seat.row and seat.presence in ON_LEAVE and not seat.row.approver
     ]
     return {
-        "benches": benches_of(roll, sitting),
+        "benches": build_seat_groups(roll, sitting),
         "sitting": sitting,
         "tally": tally_of(event),
         "waiting": waiting,
         "current": current if len(timetable.sittings) > 1 else None,
-        "n": numbers_of(event, moment(event, timezone.now(), members_of(event))),
+        "n": attendance_numbers(event, count_present(event, timezone.now(), members_of(event))),
     }
 
 
 @dataclass(frozen=True)
-class ShownItem:
+class AgendaItemView:
     """One item with its result, the numbers of its last vote and the form for the next one."""
 
     number: int
@@ -183,11 +184,15 @@ class ShownItem:
 
     @property
     def voters(self) -> list[tuple[str, str]]:
-        return [(name, "yes") for name in voters_of(self.result.item, timezone.now())]
+        return [(name, "yes") for name in named_voters(self.result.item, timezone.now())]
 
 
-def votes_of(event: Event) -> dict[str, Any]:
-    members, came, timetable = members_of(event), comings(event), Timetable(event)
+def votes_context(event: Event) -> dict[str, Any]:
+    members, came, timetable = (
+        members_of(event),
+        load_attendance_with_outings(event),
+        Timetable(event),
+    )
     results, here = results_of(event), in_room(came, timezone.now())
     problems = check_nominations(event, results, members)
     current = timetable.current(timezone.localdate())
@@ -204,7 +209,7 @@ def votes_of(event: Event) -> dict[str, Any]:
             )
         )
         shown.append(
-            ShownItem(
+            AgendaItemView(
                 number,
                 result,
                 uuid4().hex,
@@ -224,11 +229,11 @@ def votes_of(event: Event) -> dict[str, Any]:
         "dispositions": Disposition.choices,
         "open_votes": sum(entry.may_vote for entry in shown),
         "sitting": sitting_of(event),
-        "n": numbers_of(event, moment(event, timezone.now(), members)),
+        "n": attendance_numbers(event, count_present(event, timezone.now(), members)),
     }
 
 
-def _begun(shown: ShownItem) -> Any:
+def _begun(shown: AgendaItemView) -> Any:
     return shown.result.item.begun_at
 
 

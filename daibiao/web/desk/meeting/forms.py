@@ -10,12 +10,12 @@ from django import forms
 from daibiao.congress.agendas import TEMPLATES
 from daibiao.congress.kinds.agenda import Deciding, VoteWay
 from daibiao.congress.models import AgendaItem, Candidate, SessionSitting, Sitting
-from daibiao.congress.preparing import candidate_line, last_day
+from daibiao.congress.preparing import format_candidate_line, last_day
 from daibiao.matters.models import Bill, Suggestion
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 from daibiao.supervision.models import LivelihoodProject, SpecialReport
-from daibiao.web.wording import chinese_day
+from daibiao.web.wording import format_chinese_day
 
 MAX_CHOICES = 60  # of the newest papers on offer
 SUBJECT_REGISTERS = (
@@ -82,7 +82,7 @@ class ItemForm(forms.ModelForm[AgendaItem]):
             self.initial["way"] = VoteWay.HANDS
         else:
             self.initial["names"] = "\n".join(
-                candidate_line(candidate)
+                format_candidate_line(candidate)
                 for candidate in item.candidates.all()
                 if not candidate.written_in
             )
@@ -103,8 +103,8 @@ class ItemForm(forms.ModelForm[AgendaItem]):
         cleaned["sitting"] = cleaned.get("sitting") or self.instance.sitting
         if deciding != Deciding.ELECTION:
             cleaned["post"] = ""
-        book, _, row = (cleaned.get("about") or "").partition(":")
-        self.instance.book, self.instance.row = book, int(row) if row else None
+        register_slug, _, row = (cleaned.get("about") or "").partition(":")
+        self.instance.book, self.instance.row = register_slug, int(row) if row else None
         return cleaned
 
 
@@ -124,7 +124,7 @@ def _year_suffix(day: date | None) -> str:
     return f"（{day.year}年）" if day else ""
 
 
-def projects_on_offer(town: Township) -> list[LivelihoodProject]:
+def undecided_projects(town: Township) -> list[LivelihoodProject]:
     """Candidates that no vote has decided on yet."""
     rows = LivelihoodProject.objects.filter(
         township=town, candidate=True, chosen=False, votes=None, standing=Standing.CONFIRMED
@@ -170,7 +170,7 @@ class SessionSittingForm(forms.ModelForm[SessionSitting]):
         first, last = self.instance.event.held_on, last_day(self.instance.event)
         # A preparatory meeting may be held on the eve.
         days = (
-            [(day, chinese_day(first + timedelta(days=day))) for day in range(-1, last + 1)]
+            [(day, format_chinese_day(first + timedelta(days=day))) for day in range(-1, last + 1)]
             if first
             else [(0, "会议当天")]
         )

@@ -13,22 +13,22 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.congress.dividing import divided
+from daibiao.congress.dividing import load_delegations
 from daibiao.entries.meeting import members_of
-from daibiao.events.actions import note_phones, take_back_told, tell_of
+from daibiao.events.actions import delete_invitation, log_phones_revealed, record_invitations
 from daibiao.events.models import Event, Invitation, Told
 from daibiao.lib.masks import mask_number
-from daibiao.messages.actions import send_out, tell
+from daibiao.messages.actions import notify_users, send_out
 from daibiao.messages.models import Notice
 from daibiao.people.models import Identity, Person, Role, User
 from daibiao.session_papers.actions import issue_paper
-from daibiao.session_papers.before import when
+from daibiao.session_papers.before import format_meeting_time
 from daibiao.session_papers.drafts import BLANK
-from daibiao.session_papers.facts import Facts, facts_of
+from daibiao.session_papers.facts import MeetingFacts, load_meeting_facts
 from daibiao.session_papers.versions import paper_states
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.meeting.asking import key_in, meeting_of, writing
-from daibiao.web.desk.roll.asking import known_at
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.meeting.asking import get_meeting, get_writable_meeting, parse_key
+from daibiao.web.desk.roll.asking import lookups_for_event
 
 
 @dataclass(frozen=True)
@@ -50,23 +50,23 @@ class InvitedParty:
     persons: tuple[Invitee, ...]
 
     @property
-    def told_count(self) -> int:
+    def notified_count(self) -> int:
         return sum(person.invitation is not None for person in self.persons)
 
 
-def parties(desk: Desk, event: Event, *, opened: bool) -> list[InvitedParty]:
+def group_invitees(desk: Desk, event: Event, *, opened: bool) -> list[InvitedParty]:
     """Return the invitees by delegation, those without one last."""
     everybody = {deputy.person.pk: deputy for deputy in called(desk, event, opened=opened)}
     delegations = [
         InvitedParty(str(at), name, tuple(everybody.pop(pk) for pk in who if pk in everybody))
-        for at, (name, who) in enumerate(divided(event).items())
+        for at, (name, who) in enumerate(load_delegations(event).items())
     ]
     rest = "未编入代表团" if delegations else ""
     return [*delegations, InvitedParty("", rest, tuple(everybody.values()))]
 
 
 def called(desk: Desk, event: Event, *, opened: bool) -> list[Invitee]:
-    known = known_at(desk, event)
+    known = lookups_for_event(desk, event)
     invitations = {invitation.person_id: invitation for invitation in event.invitations.all()}
     persons = Person.objects.filter(pk__in=members_of(event)).order_by("village", "pk")
     return [
@@ -81,23 +81,23 @@ def called(desk: Desk, event: Event, *, opened: bool) -> list[Invitee]:
 
 
 @require_safe
-def page(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
+def show_invitations(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
     return _page(request, desk, event, opened=False)
 
 
 @require_POST
-def phones(request: HttpRequest, pk: int) -> HttpResponse:
+def reveal_phones(request: HttpRequest, pk: int) -> HttpResponse:
     """Unmask the phone numbers for this response only, and log who did."""
-    desk, event = writing(request, pk)
-    note_phones(event=event, by=desk.author)
+    desk, event = get_writable_meeting(request, pk)
+    log_phones_revealed(event=event, by=desk.author)
     return _page(request, desk, event, opened=True)
 
 
 def _page(request: HttpRequest, desk: Desk, event: Event, *, opened: bool) -> HttpResponse:
-    facts = facts_of(event, known_at(desk, event))
-    groups = parties(desk, event, opened=opened)
+    facts = load_meeting_facts(event, lookups_for_event(desk, event))
+    groups = group_invitees(desk, event, opened=opened)
     context = {
         "desk": desk,
         "event": event,
@@ -106,7 +106,7 @@ def _page(request: HttpRequest, desk: Desk, event: Event, *, opened: bool) -> Ht
         "notice": paper_states(facts)["notice"],
         "parties": [party for party in groups if party.persons],
         "all": sum(len(party.persons) for party in groups),
-        "told_count": sum(party.told_count for party in groups),
+        "told_count": sum(party.notified_count for party in groups),
         "opened": opened,
         "accounts": _accounts(event, members_of(event)).count(),
     }
@@ -121,41 +121,45 @@ def _accounts(event: Event, members: Iterable[int]) -> QuerySet[User]:
 
 
 @require_POST
-def mark_told(request: HttpRequest, pk: int) -> HttpResponse:
+def mark_notified(request: HttpRequest, pk: int) -> HttpResponse:
     """Record notice by phone to one member or a delegation, or on paper to all; or undo one."""
-    desk, event = writing(request, pk)
+    desk, event = get_writable_meeting(request, pk)
     members, now = members_of(event), timezone.now()
     method, _, person = request.POST.get("told", "").partition(":")
     if method == "paper":
-        tell_of(event=event, persons=members, way=Told.PAPER, at=now, by=desk.author)
+        record_invitations(event=event, persons=members, way=Told.PAPER, at=now, by=desk.author)
     elif method == "party":
-        party = [set(who) for who in divided(event).values()][key_in(person) :][:1]
+        party = [set(who) for who in load_delegations(event).values()][parse_key(person) :][:1]
         persons = members.intersection(*party) if party else ()
-        tell_of(event=event, persons=persons, way=Told.PHONE, at=now, by=desk.author)
-    elif key_in(person) in members:
+        record_invitations(event=event, persons=persons, way=Told.PHONE, at=now, by=desk.author)
+    elif parse_key(person) in members:
         if method == "phone":
-            tell_of(event=event, persons=[key_in(person)], way=Told.PHONE, at=now, by=desk.author)
+            record_invitations(
+                event=event, persons=[parse_key(person)], way=Told.PHONE, at=now, by=desk.author
+            )
         else:
-            take_back_told(event=event, person=key_in(person), by=desk.author)
+            delete_invitation(event=event, person=parse_key(person), by=desk.author)
     if event.invitations.exists() and not event.issued_papers.filter(kind="notice").exists():
-        issue_paper(facts=facts_of(event), key="notice", on=timezone.localdate(), by=desk.author)
+        issue_paper(
+            facts=load_meeting_facts(event), key="notice", on=timezone.localdate(), by=desk.author
+        )
     return redirect(f"{reverse('meeting-notice', args=[pk])}#names")
 
 
 @require_POST
-def send(request: HttpRequest, pk: int) -> HttpResponse:
+def send_invitations(request: HttpRequest, pk: int) -> HttpResponse:
     """Send the notice once to each deputy's account and through the office's channels."""
-    desk, event = writing(request, pk)
-    facts = facts_of(event, known_at(desk, event))
+    desk, event = get_writable_meeting(request, pk)
+    facts = load_meeting_facts(event, lookups_for_event(desk, event))
     accounts = _accounts(event, members_of(event))
     key = f"meeting-{pk}-{event.held_on}-{facts.sitting.begins_at}"
     text = _message_text(facts)
     inbox = Notice(township=event.township, key=key, words=text, link="/m/")
-    tell(users=accounts, notice=inbox)
+    notify_users(users=accounts, notice=inbox)
     deliveries = send_out(notice=Notice(township=event.township, key=key, words=text))
     reached = Identity.objects.filter(user__in=accounts, role=Role.DEPUTY)
     at = timezone.now()
-    count = tell_of(
+    count = record_invitations(
         event=event,
         persons=[person for person in reached.values_list("person", flat=True) if person],
         way=Told.MESSAGE,
@@ -169,6 +173,9 @@ def send(request: HttpRequest, pk: int) -> HttpResponse:
     return redirect("meeting-notice", pk=pk)
 
 
-def _message_text(facts: Facts) -> str:
+def _message_text(facts: MeetingFacts) -> str:
     where = facts.event.place or BLANK
-    return f"{facts.name}定于{when(facts)}在{where}召开。请准时参加，不能出席的请提前请假。"
+    return (
+        f"{facts.name}定于{format_meeting_time(facts)}在{where}召开。"
+        "请准时参加，不能出席的请提前请假。"
+    )

@@ -11,18 +11,18 @@ from django.http.response import HttpResponseBase
 from django.shortcuts import redirect
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.documents.book import BookColumn, PrintedBook
-from daibiao.documents.pdf import NoChineseFont, write_book
+from daibiao.documents.book import PrintedColumn, PrintedRegister
+from daibiao.documents.pdf import NoChineseFont, write_register
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
-from daibiao.money.actions import note_shown
+from daibiao.money.actions import log_cards_revealed
 from daibiao.money.models import BankCard, Subsidy
-from daibiao.money.payments import STANDS, list_of, shared_cards, total
+from daibiao.money.payments import STANDS, list_payments, shared_cards, total
 from daibiao.registers.sealed import ClosedNumber
 from daibiao.session_papers.drafts import format_span
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.homes.files import pdf
-from daibiao.web.desk.meeting.asking import meeting_of, writing
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.homes.files import pdf_response
+from daibiao.web.desk.meeting.asking import get_meeting, get_writable_meeting
 
 SIGNATURE_FIELDS = ("审批人", "制表人", "制表日期")
 
@@ -35,11 +35,11 @@ def _format_decimal(number: Decimal | None) -> str:
 
 
 @require_safe
-def to_sign(request: HttpRequest, pk: int) -> HttpResponseBase:
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
-    rows = [row for row in list_of(event) if row.standing in STANDS]
-    book = PrintedBook(
+def download_signature_list(request: HttpRequest, pk: int) -> HttpResponseBase:
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    rows = [row for row in list_payments(event) if row.standing in STANDS]
+    printout = PrintedRegister(
         title="误工补贴签领表",
         lines=(
             f"单位：{desk.town}人大",
@@ -47,20 +47,22 @@ def to_sign(request: HttpRequest, pk: int) -> HttpResponseBase:
             f"共{len(rows)}人，合计{total(rows):,.2f}元",
         ),
         columns=(
-            BookColumn(heading="序号", is_number=True),
-            BookColumn(heading="姓名", is_key=True),
-            BookColumn(heading="所在村"),
-            BookColumn(heading="误工天数", is_number=True),
-            BookColumn(heading="标准（元/天）", is_number=True),
-            BookColumn(heading="金额（元）", is_number=True),
-            BookColumn(heading="本人签字"),
-            BookColumn(heading="备注"),
+            PrintedColumn(heading="序号", is_number=True),
+            PrintedColumn(heading="姓名", is_key=True),
+            PrintedColumn(heading="所在村"),
+            PrintedColumn(heading="误工天数", is_number=True),
+            PrintedColumn(heading="标准（元/天）", is_number=True),
+            PrintedColumn(heading="金额（元）", is_number=True),
+            PrintedColumn(heading="本人签字"),
+            PrintedColumn(heading="备注"),
         ),
         rows=tuple(_signature_row(number, row) for number, row in enumerate(rows, 1)),
         signed=SIGNATURE_FIELDS,
     )
     try:
-        return pdf(write_book(book), f"误工补贴签领表 {event.title}".replace("/", "、"))
+        return pdf_response(
+            write_register(printout), f"误工补贴签领表 {event.title}".replace("/", "、")
+        )
     except NoChineseFont as error:
         messages.error(request, str(error))
         return redirect("meeting-money", pk=pk)
@@ -74,10 +76,10 @@ def _signature_row(number: int, row: Subsidy) -> tuple[str, ...]:
 
 
 @require_POST
-def for_the_bank(request: HttpRequest, pk: int) -> HttpResponseBase:
+def download_bank_list(request: HttpRequest, pk: int) -> HttpResponseBase:
     """Download the bank list with full card numbers; for writers only, and logged."""
-    desk, event = writing(request, pk)
-    rows = [row for row in list_of(event) if row.standing in STANDS]
+    desk, event = get_writable_meeting(request, pk)
+    rows = [row for row in list_payments(event) if row.standing in STANDS]
     cards = {card.person_id: card for card in BankCard.objects.filter(person__subsidies__in=rows)}
     if any(isinstance(card.number, ClosedNumber) for card in cards.values()):
         messages.error(request, "未导出：银行卡号还打不开。请先在“设置 › 恢复码”里录入恢复码。")
@@ -95,12 +97,12 @@ def for_the_bank(request: HttpRequest, pk: int) -> HttpResponseBase:
     if missing and "anyway" not in request.POST:
         rows = [row for row in rows if row.deputy_id in cards]
         notes.append(f"没有卡号、未列入本表：{'、'.join(missing)}")
-    note_shown(event=event, by=desk.author)
+    log_cards_revealed(event=event, by=desk.author)
     columns = (
-        SheetColumn(heading="序号", look=CellFormat.NUMBER, width=6),
+        SheetColumn(heading="序号", cell_format=CellFormat.NUMBER, width=6),
         SheetColumn(heading="户名"),
-        SheetColumn(heading="账号", look=CellFormat.CODE, width=26),
-        SheetColumn(heading="金额", look=CellFormat.MONEY),
+        SheetColumn(heading="账号", cell_format=CellFormat.CODE, width=26),
+        SheetColumn(heading="金额", cell_format=CellFormat.MONEY),
         SheetColumn(heading="摘要", width=30),
     )
     lines = [

@@ -19,27 +19,34 @@ from daibiao.entries.meeting import members_of
 from daibiao.entries.meeting_subsidies import days_attended, duration
 from daibiao.events.models import Event
 from daibiao.lib.refusal import Refused
-from daibiao.money.actions import come_back, correct_payment, draw_up, keep_card, pay, take_off_list
+from daibiao.money.actions import (
+    correct_payment,
+    create_payment_list,
+    pay,
+    replace_returned_payment,
+    save_card,
+    take_off_list,
+)
 from daibiao.money.models import Subsidy
 from daibiao.money.payments import (
     STANDS,
     ProposedPayment,
-    budgeted,
-    cards_in,
-    list_of,
+    list_payments,
     paid_elsewhere,
+    parse_card_list,
     payees,
     shared_cards,
-    spent,
+    subsidy_budget,
     total,
+    total_spent,
 )
 from daibiao.places.queries import parameter
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import NeedsReason
 from daibiao.web.days import read_day
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.meeting.asking import meeting_of, message_of, writing
-from daibiao.web.desk.roll.asking import known_at
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.meeting.asking import get_meeting, get_writable_meeting, refusal_message
+from daibiao.web.desk.roll.asking import lookups_for_event
 
 EVERYBODY = 2
 MAX_DAYS = Decimal(30)
@@ -54,10 +61,10 @@ class PaymentForm(forms.Form):
 
 
 @require_safe
-def page(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
-    rows, known = list_of(event), known_at(desk, event)
+def show_payments(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    rows, known = list_payments(event), lookups_for_event(desk, event)
     context = {
         "desk": desk,
         "event": event,
@@ -68,7 +75,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         "total": total(rows),
         "has_shared_cards": bool(shared_cards(rows)),
         "warnings": _warnings(event, rows),
-        **proposal(desk, event),
+        **propose_payments(desk, event),
         **_budget(desk, event),
     }
     return render(request, "desk/meeting/money.html", context)
@@ -87,7 +94,7 @@ def _warnings(event: Event, rows: list[Subsidy]) -> list[str]:
     return warnings
 
 
-def proposal(desk: Desk, event: Event) -> dict[str, Any]:
+def propose_payments(desk: Desk, event: Event) -> dict[str, Any]:
     """Propose payments by the local rule and rate in force on the day of the meeting."""
     on = event.held_on or timezone.localdate()
     rate, whom = (parameter(f"subsidy.{name}", desk.town, on) for name in ("per_day", "whom"))
@@ -98,7 +105,7 @@ def proposal(desk: Desk, event: Event) -> dict[str, Any]:
         missed=Timetable(event).missed_halves(),
         everybody=whom.value == EVERYBODY,
     )
-    listed = {row.deputy_id for row in list_of(event) if row.standing in STANDS}
+    listed = {row.deputy_id for row in list_payments(event) if row.standing in STANDS}
     paid = [payee for payee in people if not payee.why_not]
     elsewhere, per_day = paid_elsewhere(event), Decimal(rate.value or 0)
     lines = [ProposedPayment(payee, per_day, elsewhere.get(payee.person.pk, ())) for payee in paid]
@@ -114,19 +121,19 @@ def proposal(desk: Desk, event: Event) -> dict[str, Any]:
 
 def _budget(desk: Desk, event: Event) -> dict[str, Any]:
     on = event.held_on or timezone.localdate()
-    line = budgeted(desk.town, on.year)
+    line = subsidy_budget(desk.town, on.year)
     if line is None:
         line = Decimal(parameter("subsidy.per_year", desk.town, on).value or 0)
-    used = spent(desk.town, on.year)
+    used = total_spent(desk.town, on.year)
     left = line - used
     return {"budget": line, "spent": used, "left": left, "over": -left, "year": on.year}
 
 
 @require_POST
-def draw(request: HttpRequest, pk: int) -> HttpResponse:
+def create_pay_list(request: HttpRequest, pk: int) -> HttpResponse:
     """Create the pay list for the ticked payees, with any corrected days."""
-    desk, event = writing(request, pk)
-    proposed = proposal(desk, event)
+    desk, event = get_writable_meeting(request, pk)
+    proposed = propose_payments(desk, event)
     if proposed["rate"].value is None:
         messages.error(request, "先在“设置 › 本地参数”里设定误工补贴标准（按天）。")
         return redirect("meeting-money", pk=pk)
@@ -148,7 +155,9 @@ def draw(request: HttpRequest, pk: int) -> HttpResponse:
         messages.error(request, "未生成：扣除的金额请填数字，不扣除的填0。")
         return redirect("meeting-money", pk=pk)
     rate = Decimal(proposed["rate"].value)
-    rows = draw_up(event=event, days=days, rate=rate, deductions=deductions, by=desk.author)
+    rows = create_payment_list(
+        event=event, days=days, rate=rate, deductions=deductions, by=desk.author
+    )
     messages.success(request, f"发放表已生成，{len(rows)}人，共{total(rows):,.2f}元。")
     return redirect("meeting-money", pk=pk)
 
@@ -163,8 +172,8 @@ def _parse_days(text: str, default: Decimal) -> Decimal:
 
 
 @require_POST
-def paid(request: HttpRequest, pk: int) -> HttpResponse:
-    desk, event = writing(request, pk)
+def record_paid(request: HttpRequest, pk: int) -> HttpResponse:
+    desk, event = get_writable_meeting(request, pk)
     try:
         on = read_day(request.POST.get("paid_on", "").strip())
         count = pay(event=event, on=on, by=desk.author)
@@ -178,15 +187,15 @@ def paid(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_POST
-def returned(request: HttpRequest, pk: int, row: int) -> HttpResponse:
+def record_returned(request: HttpRequest, pk: int, row: int) -> HttpResponse:
     """Remove an unpaid row from the list, or record that the bank returned a payment."""
-    desk, event = writing(request, pk)
+    desk, event = get_writable_meeting(request, pk)
     subsidy = get_object_or_404(Subsidy, event=event, pk=row)
     if subsidy.standing == Standing.PLANNED:
         take_off_list(row=subsidy, by=desk.author)
     elif subsidy.standing == Standing.CONFIRMED:
         try:
-            come_back(row=subsidy, why=request.POST.get("why", ""), by=desk.author)
+            replace_returned_payment(row=subsidy, why=request.POST.get("why", ""), by=desk.author)
         except NeedsReason:
             messages.error(request, "写明退回原因，例如：卡号有误。")
         else:
@@ -195,9 +204,9 @@ def returned(request: HttpRequest, pk: int, row: int) -> HttpResponse:
 
 
 @require_POST
-def corrected(request: HttpRequest, pk: int, row: int) -> HttpResponse:
+def edit_payment(request: HttpRequest, pk: int, row: int) -> HttpResponse:
     """Correct one payment's days, rate or deduction, with a reason."""
-    desk, event = writing(request, pk)
+    desk, event = get_writable_meeting(request, pk)
     subsidy, form = (
         get_object_or_404(Subsidy, event=event, pk=row, standing__in=STANDS),
         PaymentForm(request.POST),
@@ -210,25 +219,25 @@ def corrected(request: HttpRequest, pk: int, row: int) -> HttpResponse:
             row=subsidy, **form.cleaned_data, reason=request.POST.get("reason", ""), by=desk.author
         )
     except (Refused, ValidationError) as error:
-        messages.error(request, message_of(error))
+        messages.error(request, refusal_message(error))
     else:
         messages.success(request, "已更正，原金额留在更正记录里。")
     return redirect("meeting-money", pk=pk)
 
 
 @require_POST
-def cards(request: HttpRequest, pk: int) -> HttpResponse:
+def save_bank_cards(request: HttpRequest, pk: int) -> HttpResponse:
     """Save bank cards pasted as two columns: name and card number."""
-    desk, event = writing(request, pk)
-    known = known_at(desk, event)
+    desk, event = get_writable_meeting(request, pk)
+    known = lookups_for_event(desk, event)
     persons = {known.called(person): person for person in known.persons}
     saved, errors = 0, []
-    for line, person, number in cards_in(request.POST.get("cards", ""), persons):
+    for line, person, number in parse_card_list(request.POST.get("cards", ""), persons):
         if person is None:
             errors.append(f"“{line[:12]}”没有认出是哪位代表")
             continue
         try:
-            keep_card(person=person, number=number, by=desk.author)
+            save_card(person=person, number=number, by=desk.author)
             saved += 1
         except ValidationError as error:
             errors += error.messages

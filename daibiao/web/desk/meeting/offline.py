@@ -9,8 +9,8 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from daibiao.web.desk.access import desk_of
-from daibiao.web.worker import Keeps, worker_for
+from daibiao.web.desk.access import get_desk
+from daibiao.web.worker import CacheManifest, service_worker_response
 
 # Every file that the day page and hall screen load; a test checks this list.
 FILES = (
@@ -24,20 +24,20 @@ FILES = (
 
 
 @require_safe
-def worker(request: HttpRequest) -> HttpResponse:
+def serve_service_worker(request: HttpRequest) -> HttpResponse:
     """Serve the service worker; an uncached page falls back to its meeting's day page."""
     del request
     under = reverse("meeting-worker").rpartition("/")[0] + "/"
-    config = Keeps(under=under, store="desk", files=FILES, otherwise=rf"^{under}\d+/")
-    return worker_for(config)
+    config = CacheManifest(under=under, store="desk", files=FILES, otherwise=rf"^{under}\d+/")
+    return service_worker_response(config)
 
 
 @never_cache
 @require_safe
-def sending(request: HttpRequest) -> HttpResponse:
+def check_outbox_session(request: HttpRequest) -> HttpResponse:
     """Return the user and a CSRF token for queued posts, or 401."""
     try:
-        desk = desk_of(request)
+        desk = get_desk(request)
     except PermissionDenied:
         return JsonResponse({"who": None}, status=401)
     return JsonResponse({"who": f"desk-{desk.user.pk}", "token": get_token(request)})

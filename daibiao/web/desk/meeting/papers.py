@@ -25,29 +25,35 @@ from daibiao.entries.roll import roll_of
 from daibiao.events.models import Event, Presence
 from daibiao.lib.refusal import Refused
 from daibiao.session_papers.actions import issue_paper, save_text
-from daibiao.session_papers.facts import facts_of
+from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.session_papers.folder import ENDINGS, find_paper, render
 from daibiao.session_papers.reviews import budgets
 from daibiao.session_papers.texts import DEFAULTS, LETTERHEAD_KEYS, NAMES, own_texts
 from daibiao.session_papers.versions import paper_states
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.homes.files import pdf as as_pdf
-from daibiao.web.desk.meeting.asking import key_in, meeting_of, message_of, render_page, writing
-from daibiao.web.desk.report.exports import as_file
-from daibiao.web.desk.roll.asking import known_at
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.homes.files import pdf_response as as_pdf
+from daibiao.web.desk.meeting.asking import (
+    get_meeting,
+    get_writable_meeting,
+    parse_key,
+    refusal_message,
+    render_page,
+)
+from daibiao.web.desk.report.exports import file_response
+from daibiao.web.desk.roll.asking import lookups_for_event
 
 DEFAULT_SEATS_PER_ROW = 8
 MAX_VERSION = 10_000
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def kit(request: HttpRequest, pk: int) -> HttpResponse:
+def list_documents(request: HttpRequest, pk: int) -> HttpResponse:
     """Every paper with its issued versions; a POST issues one."""
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
-    facts = facts_of(event, known_at(desk, event))
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    facts = load_meeting_facts(event, lookups_for_event(desk, event))
     if request.method == "POST":
-        writing(request, pk)
+        get_writable_meeting(request, pk)
         try:
             row = issue_paper(
                 facts=facts,
@@ -69,9 +75,9 @@ def kit(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def texts(request: HttpRequest, pk: int) -> HttpResponse:
+def edit_standing_texts(request: HttpRequest, pk: int) -> HttpResponse:
     """The office's letterhead and standing texts; a POST saves one of them."""
-    desk, event = writing(request, pk)
+    desk, event = get_writable_meeting(request, pk)
     own, key, error_message = own_texts(desk.town.pk), request.POST.get("key", ""), ""
     if key in DEFAULTS:
         own[key] = (
@@ -82,7 +88,7 @@ def texts(request: HttpRequest, pk: int) -> HttpResponse:
         try:
             save_text(township=desk.town.pk, key=key, text=own[key], by=desk.author)
         except ValidationError as error:
-            error_message = message_of(error)
+            error_message = refusal_message(error)
         else:
             messages.success(request, f"“{NAMES[key]}”已保存，以后的会议沿用；已印发的文件不变。")
             return redirect("meeting-texts", pk=pk)
@@ -103,12 +109,12 @@ def texts(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_safe
-def paper(request: HttpRequest, pk: int, kind: str, ending: str) -> HttpResponse:
+def download_document(request: HttpRequest, pk: int, kind: str, ending: str) -> HttpResponse:
     """One paper as a file; `?version=` gives it as it was issued."""
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
-    version = min(key_in(request.GET.get("version", "")), MAX_VERSION)
-    found = find_paper(facts_of(event, known_at(desk, event)), kind, version)
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    version = min(parse_key(request.GET.get("version", "")), MAX_VERSION)
+    found = find_paper(load_meeting_facts(event, lookups_for_event(desk, event)), kind, version)
     if found is None or ending not in ENDINGS:
         raise Http404
     name, content = found
@@ -117,14 +123,14 @@ def paper(request: HttpRequest, pk: int, kind: str, ending: str) -> HttpResponse
     except NoChineseFont as error:
         messages.error(request, str(error))
         return redirect("meeting", pk=pk)
-    return as_file(data, f"{name} {event.title}", ending)
+    return file_response(data, f"{name} {event.title}", ending)
 
 
 @require_safe
-def sheet(request: HttpRequest, pk: int, kind: str) -> HttpResponseBase:
+def download_seating_sheet(request: HttpRequest, pk: int, kind: str) -> HttpResponseBase:
     """桌签 or 座次图; `?across=` says how many seats a row of the hall has."""
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
     if kind not in SHEETS:
         raise Http404
     across = request.GET.get("across", "")
@@ -139,7 +145,7 @@ def sheet(request: HttpRequest, pk: int, kind: str) -> HttpResponseBase:
 
 def _seated_names(desk: Desk, event: Event) -> list[str]:
     """Return the names by group, without those on leave or absent."""
-    roll = roll_of(event, known_at(desk, event))
+    roll = roll_of(event, lookups_for_event(desk, event))
     expected = (seat for seat in roll.seats if not roll.expected or seat.person.pk in roll.expected)
     return [seat.name for seat in expected if seat.presence in {"", Presence.PRESENT}]
 
@@ -156,7 +162,7 @@ def _cards(desk: Desk, event: Event, across: int) -> bytes:
 
 def _seating(desk: Desk, event: Event, across: int) -> bytes:
     """Draw the seating plan, with the chair in front if the register names one."""
-    facts = facts_of(event, known_at(desk, event))
+    facts = load_meeting_facts(event, lookups_for_event(desk, event))
     front = [name for name in facts.host.replace("，", "、").split("、") if name]
     names = [name for name in _seated_names(desk, event) if name not in front]
     plan = SeatingPlan(

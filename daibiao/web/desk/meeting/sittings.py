@@ -10,31 +10,38 @@ from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.models import SessionSitting
-from daibiao.congress.preparing import drop_session_sitting, save_session_sitting
+from daibiao.congress.preparing import delete_session_sitting, save_session_sitting
 from daibiao.congress.sittings import Timetable
 from daibiao.entries.meeting import members_of
-from daibiao.entries.meeting_books import updating_books
+from daibiao.entries.meeting_books import updating_meeting_results
 from daibiao.entries.roll import roll_of
-from daibiao.entries.roll_call import call_sitting
+from daibiao.entries.roll_call import save_sitting_roll
 from daibiao.lib.refusal import Refused
-from daibiao.web.desk.meeting.asking import key_in, message_of, render_page, writing
+from daibiao.web.desk.meeting.asking import (
+    get_writable_meeting,
+    parse_key,
+    refusal_message,
+    render_page,
+)
 from daibiao.web.desk.meeting.forms import SessionSittingForm
-from daibiao.web.desk.roll.asking import known_at
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.roll.asking import lookups_for_event
+from daibiao.web.kept import posted_or_saved
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, pk: int, sitting: int | None = None) -> HttpResponse:
-    desk, event = writing(request, pk)
+def edit_sitting(request: HttpRequest, pk: int, sitting: int | None = None) -> HttpResponse:
+    desk, event = get_writable_meeting(request, pk)
     row = get_object_or_404(event.sittings, pk=sitting) if sitting else SessionSitting(event=event)
-    form = SessionSittingForm(sent_or_typed(request), instance=row)
+    form = SessionSittingForm(posted_or_saved(request), instance=row)
     if request.method == "POST" and form.is_valid():
-        write = drop_session_sitting if sitting and "drop" in request.POST else save_session_sitting
+        write = (
+            delete_session_sitting if sitting and "drop" in request.POST else save_session_sitting
+        )
         try:
-            with updating_books(event, desk.author):
+            with updating_meeting_results(event, desk.author):
                 write(sitting=row, by=desk.author)
         except (Refused, ValidationError) as error:
-            form.add_error(None, message_of(error))
+            form.add_error(None, refusal_message(error))
         else:
             return redirect("meeting-agenda", pk=pk)
     return render_page(
@@ -43,9 +50,9 @@ def page(request: HttpRequest, pk: int, sitting: int | None = None) -> HttpRespo
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def roll(request: HttpRequest, pk: int, sitting: int) -> HttpResponse:
+def take_sitting_roll(request: HttpRequest, pk: int, sitting: int) -> HttpResponse:
     """Only the ticks that the clerk changed are applied, so a sign-in meanwhile is kept."""
-    desk, event = writing(request, pk)
+    desk, event = get_writable_meeting(request, pk)
     row, timetable, error_message = (
         get_object_or_404(event.sittings, pk=sitting),
         Timetable(event),
@@ -54,7 +61,7 @@ def roll(request: HttpRequest, pk: int, sitting: int) -> HttpResponse:
     ticked = stored = timetable.rolls[row.pk]
     if request.method == "POST":
         now_ticked, was_ticked = (
-            set(map(key_in, request.POST.getlist(name))) for name in ("here", "seen")
+            set(map(parse_key, request.POST.getlist(name))) for name in ("here", "seen")
         )
         ticked = (stored - (was_ticked - now_ticked)) | (
             (now_ticked - was_ticked) & members_of(event)
@@ -63,7 +70,7 @@ def roll(request: HttpRequest, pk: int, sitting: int) -> HttpResponse:
             ticked = timetable.came or members_of(event)
         else:
             try:
-                call_sitting(
+                save_sitting_roll(
                     sitting=row,
                     present=ticked,
                     reason=request.POST.get("reason", ""),
@@ -77,7 +84,7 @@ def roll(request: HttpRequest, pk: int, sitting: int) -> HttpResponse:
     context = {
         "here": "day",
         "part": row,
-        "roll": roll_of(event, known_at(desk, event)),
+        "roll": roll_of(event, lookups_for_event(desk, event)),
         "ticked": ticked,
         "seen": stored,
         "wrong": error_message,

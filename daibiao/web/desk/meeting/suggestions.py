@@ -12,17 +12,17 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.actions import sitting_of
-from daibiao.entries.known import Known, Unknown
+from daibiao.entries.known import TownLookups, UnknownName
 from daibiao.matters.assignments import Assignment, assign_units
 from daibiao.matters.models import Suggestion
 from daibiao.matters.session_suggestions import suggestions_of_session
-from daibiao.matters.steps.step import StepGone
+from daibiao.matters.steps.step import StepUnavailable
 from daibiao.matters.steps.suggestions import AWAITING_HAND_OVER, state_of_suggestion
 from daibiao.registers.author import Author
 from daibiao.web.days import read_day
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.meeting.asking import meeting_of, writing
-from daibiao.web.desk.roll.asking import known_at
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.meeting.asking import get_meeting, get_writable_meeting
+from daibiao.web.desk.roll.asking import lookups_for_event
 
 HTTP_UNPROCESSABLE = 422
 MAX_UNIT_NAME_LENGTH = 60
@@ -34,7 +34,7 @@ DECIDER_MISSING = "请写明批示人，例如：苏文海主席。"
 class SuggestionRow:
     """One suggestion, with the typed `unit` and its error (`wrong`)."""
 
-    paper: Suggestion
+    suggestion: Suggestion
     state: str
     waits: bool
     unit: str = ""
@@ -49,21 +49,21 @@ def _build_rows(papers: list[Suggestion]) -> list[SuggestionRow]:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
-    event = meeting_of(desk, pk)
+def hand_over_suggestions(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
     papers = (
         suggestions_of_session(event).select_related("lead", "lead_unit").prefetch_related("rounds")
     )
     rows, wrong = _build_rows(list(papers)), ""
-    known = known_at(desk, event)
+    known = lookups_for_event(desk, event)
     if request.method == "POST":
-        writing(request, pk)
+        get_writable_meeting(request, pk)
         rows = [_with_posted_unit(row, request, known) for row in rows]
         try:
             by = _deciding_author(desk, request)
             count = 0 if any(row.wrong for row in rows) else _hand_over(rows, request, known, by)
-        except (ValidationError, StepGone) as error:
+        except (ValidationError, StepUnavailable) as error:
             wrong = "；".join(error.messages) if isinstance(error, ValidationError) else str(error)
         else:
             if not any(row.wrong for row in rows):
@@ -83,13 +83,15 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "desk/meeting/suggestions.html", context, status=status)
 
 
-def _with_posted_unit(row: SuggestionRow, request: HttpRequest, known: Known) -> SuggestionRow:
-    unit = request.POST.get(f"unit-{row.paper.pk}", "").strip()[:MAX_UNIT_NAME_LENGTH]
+def _with_posted_unit(
+    row: SuggestionRow, request: HttpRequest, known: TownLookups
+) -> SuggestionRow:
+    unit = request.POST.get(f"unit-{row.suggestion.pk}", "").strip()[:MAX_UNIT_NAME_LENGTH]
     if not unit or not row.waits:
         return row
     try:
         known.unit(unit)
-    except Unknown as error:
+    except UnknownName as error:
         near = f"：{'、'.join(error.near)}" if error.near else ""
         return replace(row, unit=unit, wrong=f"{error.message}{near}")
     return replace(row, unit=unit)
@@ -106,7 +108,9 @@ def _deciding_author(desk: Desk, request: HttpRequest) -> Author:
 
 
 @transaction.atomic
-def _hand_over(rows: list[SuggestionRow], request: HttpRequest, known: Known, by: Author) -> int:
+def _hand_over(
+    rows: list[SuggestionRow], request: HttpRequest, known: TownLookups, by: Author
+) -> int:
     """Assign all or none. A new unit named in several rows is created once.
 
     Raises ValidationError, StepGone.
@@ -118,6 +122,9 @@ def _hand_over(rows: list[SuggestionRow], request: HttpRequest, known: Known, by
     for suggestion in rows:
         if suggestion.unit:
             assign_units(
-                paper=suggestion.paper, hands=Assignment(lead=units[suggestion.unit]), on=on, by=by
+                paper=suggestion.suggestion,
+                hands=Assignment(lead=units[suggestion.unit]),
+                on=on,
+                by=by,
             )
     return sum(bool(row.unit) for row in rows)

@@ -9,14 +9,14 @@ from unicodedata import normalize
 
 from django.http import QueryDict
 
-from daibiao.congress.actions import CountedVote, Impossible, Three
+from daibiao.congress.actions import CountedVote, InconsistentCount, VoteCounts
 from daibiao.congress.kinds.agenda import VoteWay
 from daibiao.congress.models import AgendaItem
 from daibiao.congress.rules import Turn
 from daibiao.congress.vote_text import CHOICES
-from daibiao.entries.known import Known
+from daibiao.entries.known import TownLookups
 from daibiao.entries.meeting import present_for
-from daibiao.web.desk.meeting.asking import key_in
+from daibiao.web.desk.meeting.asking import parse_key
 
 MAX_KEY = 40
 MAX_DIGITS = 8
@@ -27,16 +27,16 @@ def parse_count(text: str) -> int | None:
     """None for a blank. Raises Impossible for anything that is not a number."""
     digits = normalize("NFKC", text).strip()
     if digits and not (digits.isdecimal() and len(digits) <= MAX_DIGITS):
-        raise Impossible(f"票数只填数字，“{text[:MAX_KEY]}”请改一改。")
+        raise InconsistentCount(f"票数只填数字，“{text[:MAX_KEY]}”请改一改。")
     return int(digits) if digits else None
 
 
-def voters_of(item: AgendaItem, at: datetime) -> list[str]:
+def named_voters(item: AgendaItem, at: datetime) -> list[str]:
     """For a vote by name, the deputies in the room; otherwise nobody."""
     if item.way != VoteWay.NAMED:
         return []
     here = present_for(item, at)
-    known = Known(item.event.township, at.year)
+    known = TownLookups(item.event.township, at.year)
     return [known.called(person) for person in known.persons if person.pk in here]
 
 
@@ -45,7 +45,7 @@ def parse_vote(item: AgendaItem, sent: QueryDict, at: datetime, present: int) ->
     issued, returned, void, places = (
         parse_count(sent.get(name, "")) for name in ("issued", "returned", "void", "places")
     )
-    by_name, turn = _by_name(sent, voters_of(item, at)), sent.get("turn", "")
+    by_name, turn = _by_name(sent, named_voters(item, at)), sent.get("turn", "")
     others = zip(sent.getlist("other"), sent.getlist("other_votes"), strict=False)
     return CountedVote(
         key=sent.get("key", "")[:MAX_KEY],
@@ -69,17 +69,17 @@ def _by_name(posted: QueryDict, voters: Iterable[str]) -> dict[str, str]:
     pairs = zip(posted.getlist("voter"), posted.getlist("choice"), strict=False)
     cast = {name: choice for name, choice in pairs if choice in CHOICES}
     if absent := sorted(cast.keys() - voters):
-        raise Impossible(f"{'、'.join(absent)}当时不在场，不能计票。请核对点名。")
+        raise InconsistentCount(f"{'、'.join(absent)}当时不在场，不能计票。请核对点名。")
     return cast
 
 
 def _parse_tallies(
     item: AgendaItem, posted: QueryDict, present: int, named: list[str]
-) -> dict[int | None, Three]:
+) -> dict[int | None, VoteCounts]:
     if item.chooses:
         return {
             row: _parse_yes_no_abstain(posted, f"-{row}")
-            for row in map(key_in, posted.getlist("candidate"))
+            for row in map(parse_key, posted.getlist("candidate"))
         }
     yes, no, abstain = (
         map(named.count, CHOICES)
@@ -93,6 +93,6 @@ def _parse_tallies(
     return {None: (yes, no, abstain)}
 
 
-def _parse_yes_no_abstain(posted: QueryDict, suffix: str) -> Three:
+def _parse_yes_no_abstain(posted: QueryDict, suffix: str) -> VoteCounts:
     yes, no, abstain = (parse_count(posted.get(name + suffix, "")) or 0 for name in CHOICES)
     return yes, no, abstain

@@ -123,7 +123,9 @@ TOPICS = (
 BY_SLUG = {topic.slug: topic for topic in TOPICS}
 
 
-def drawn(topic: Topic, town: Township, period: Period, before: Period | None) -> list[ChartResult]:
+def compute_charts(
+    topic: Topic, town: Township, period: Period, before: Period | None
+) -> list[ChartResult]:
     """Compute the topic's charts, with one query each."""
     towns = Township.objects.filter(pk=town.pk)
     return [_compute_chart(chart, towns, period, before) for chart in topic.charts]

@@ -9,20 +9,20 @@ from functools import cached_property
 
 from daibiao.audit.versions import Versions
 from daibiao.figures.catalogue import FIGURES
-from daibiao.figures.count import Counted, count_periods
+from daibiao.figures.count import FigureResult, count_periods
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
-from daibiao.web.subjects import KIND_WORDS, SUBJECTS, subject_of
+from daibiao.web.subjects import KIND_LABELS, SUBJECTS, subject_of
 
 
 @dataclass(frozen=True)
-class Compared:
+class FigureComparison:
     """`before` is None if the town has no records of the previous year."""
 
-    now: Counted
-    before: Counted | None
+    now: FigureResult
+    before: FigureResult | None
 
     @property
     def figure(self) -> Figure:
@@ -30,7 +30,7 @@ class Compared:
 
     @property
     def kind(self) -> str:
-        return KIND_WORDS[self.figure.kind][0]
+        return KIND_LABELS[self.figure.kind][0]
 
     @cached_property
     def change(self) -> Number | None:
@@ -53,47 +53,47 @@ class Compared:
 
 
 @dataclass(frozen=True)
-class SubjectCompared:
+class SubjectComparison:
     name: str
     icon: str
-    lines: Sequence[Compared]
+    lines: Sequence[FigureComparison]
 
 
-def compared(
+def compare_figures(
     town: Township,
     now: Period,
     before: Period | None,
     figures: Sequence[Figure] = FIGURES,
     versions: Versions | None = None,
-) -> list[Compared]:
+) -> list[FigureComparison]:
     """Count both periods with the queries of one count; names are read for each."""
     periods = [now, before] if before else [now]
     towns = Township.objects.filter(pk=town.pk)
     current, *last = count_periods(towns, periods, figures, versions)
     previous = last[0] if last else {}
-    return [Compared(counted, previous.get(code)) for code, counted in current.items()]
+    return [FigureComparison(counted, previous.get(code)) for code, counted in current.items()]
 
 
-def written_as(line: Compared) -> Hashable:
+def cache_key(line: FigureComparison) -> Hashable:
     """Return a cache key of everything that a page can show of the line."""
     sides = (line.now, line.before) if line.before else (line.now,)
     values = ((side.value, side.rows, side.numerator, side.denominator) for side in sides)
     return line.figure.code, repr(tuple(values))
 
 
-def by_subject(lines: Iterable[Compared]) -> list[SubjectCompared]:
-    grouped: dict[str, list[Compared]] = {}
+def by_subject(lines: Iterable[FigureComparison]) -> list[SubjectComparison]:
+    grouped: dict[str, list[FigureComparison]] = {}
     for line in lines:
         grouped.setdefault(subject_of(line.figure), []).append(line)
-    subjects = [SubjectCompared(name, icon, grouped.get(name, [])) for name, icon, _ in SUBJECTS]
+    subjects = [SubjectComparison(name, icon, grouped.get(name, [])) for name, icon, _ in SUBJECTS]
     return [subject for subject in subjects if subject.lines]
 
 
-def speaks_of(line: Compared, words: str) -> bool:
+def matches_search(line: FigureComparison, search: str) -> bool:
     """Return whether all search words occur in the figure's name, rule, subject or code."""
     figure = line.figure
     text = f"{figure.name} {figure.counts} {figure.code} {subject_of(figure)}".lower()
-    return all(word in text for word in words.lower().split())
+    return all(word in text for word in search.lower().split())
 
 
 def _exact(number: Decimal, kind: Kind) -> Number:

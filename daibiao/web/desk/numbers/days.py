@@ -13,7 +13,7 @@ from daibiao.web.desk.access import Desk
 PERIOD_PARAMS = ("from", "until")
 
 
-def in_asked_days(desk: Desk, asked: Mapping[str, str]) -> Desk:
+def with_requested_period(desk: Desk, asked: Mapping[str, str]) -> Desk:
     """Return the desk with the URL's period, which the county's pages add to their links."""
     try:
         first, last = (date.fromisoformat(asked.get(name, "")) for name in PERIOD_PARAMS)
@@ -22,7 +22,7 @@ def in_asked_days(desk: Desk, asked: Mapping[str, str]) -> Desk:
         return desk
 
 
-def kept_days(asked: Mapping[str, str]) -> str:
+def period_query(asked: Mapping[str, str]) -> str:
     """Return the query string that preserves the period, or ""."""
     days = {name: asked[name] for name in PERIOD_PARAMS if asked.get(name)}
     return f"?{urlencode(days)}" if days else ""

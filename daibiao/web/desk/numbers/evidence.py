@@ -13,14 +13,14 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.exchange.models import ImportedRow
 from daibiao.figures.figure import Figure
 from daibiao.figures.measure import Aggregation
-from daibiao.figures.rows import RowBehind, counted_by, rows_behind
+from daibiao.figures.rows import CountedRow, counted_by, list_counted_rows
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column
 from daibiao.registers.due import ActionPage
 from daibiao.registers.masking import mask_value
-from daibiao.web.desk.leading import address
+from daibiao.web.desk.leading import row_url
 
 
 @dataclass(frozen=True)
@@ -44,13 +44,13 @@ def page_of_rows(
     figure: Figure, towns: QuerySet[Township], period: Period, stretch: slice
 ) -> list[Evidence]:
     """Return a slice of the figure's rows, in two queries."""
-    rows = list(rows_behind(figure, towns, period, stretch))
+    rows = list(list_counted_rows(figure, towns, period, stretch))
     shown, sources = counted_by(figure), _import_sources(rows)
     return [_to_evidence(row, shown, sources) for row in rows]
 
 
 def _to_evidence(
-    row: RowBehind, figure: Figure, sources: dict[tuple[str, int], ImportedRow]
+    row: CountedRow, figure: Figure, sources: dict[tuple[str, int], ImportedRow]
 ) -> Evidence:
     column = _column_of_titles(figure.source)
     register = BY_SLUG.get(row.register)
@@ -66,11 +66,11 @@ def _to_evidence(
     )
 
 
-def _row_url(row: RowBehind, source: Source) -> str:
+def _row_url(row: CountedRow, source: Source) -> str:
     """Return "" for child rows, which link only to their register."""
     if source.register is None or source.name != source.register.slug:
         return ""
-    return address(ActionPage.ROW, row.register, str(row.id))
+    return row_url(ActionPage.ROW, row.register, str(row.id))
 
 
 def _column_of_titles(source: Source) -> Column | None:
@@ -80,7 +80,7 @@ def _column_of_titles(source: Source) -> Column | None:
     return next((column for column in columns if column.field == own), None)
 
 
-def _import_sources(rows: Sequence[RowBehind]) -> dict[tuple[str, int], ImportedRow]:
+def _import_sources(rows: Sequence[CountedRow]) -> dict[tuple[str, int], ImportedRow]:
     keys_by_table: dict[str, set[int]] = defaultdict(set)
     for table, key in _pairs(rows):
         keys_by_table[table].add(key)
@@ -93,5 +93,5 @@ def _import_sources(rows: Sequence[RowBehind]) -> dict[tuple[str, int], Imported
     return {(row.table, row.row): row for row in imported}
 
 
-def _pairs(rows: Iterable[RowBehind]) -> Iterable[tuple[str, int]]:
+def _pairs(rows: Iterable[CountedRow]) -> Iterable[tuple[str, int]]:
     return (pair for row in rows for pair in row.noted_as)

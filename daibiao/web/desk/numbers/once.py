@@ -10,15 +10,15 @@ from collections.abc import Callable, Hashable
 from typing import TypeVar, cast
 
 from daibiao.audit.queries import newest_digest
-from daibiao.lib.kept import Kept
+from daibiao.lib.kept import LruCache
 
 Made = TypeVar("Made")
 MAX_CACHED_PAGES = 64  # pages of some 100 KB, in each process
 
-_pages: Kept[object] = Kept(MAX_CACHED_PAGES)
+_pages: LruCache[object] = LruCache(MAX_CACHED_PAGES)
 
 
-def until_a_write(key: Hashable, make: Callable[[], Made]) -> Made:
+def cached_until_write(key: Hashable, make: Callable[[], Made]) -> Made:
     """Return `make()`, cached until the next write. `key` must cover its other inputs."""
     digest = newest_digest()
     return cast(Made, _pages.get((digest, key), make)) if digest else make()

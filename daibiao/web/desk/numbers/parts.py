@@ -8,10 +8,17 @@ from dataclasses import dataclass
 from django.db.models import QuerySet
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.count import Counted, count
+from daibiao.figures.count import FigureResult, count
 from daibiao.figures.figure import Figure
 from daibiao.figures.measure import Number
-from daibiao.figures.series import Share, by_month, by_part, columns_of, date_path_of, parts_add_up
+from daibiao.figures.series import (
+    BreakdownPart,
+    by_month,
+    by_part,
+    columns_of,
+    date_path_of,
+    parts_add_up,
+)
 from daibiao.figures.sums import CONTROL_SUMS
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
@@ -44,7 +51,9 @@ class Breakdown:
         return f"{total}＝" + "＋".join(str(bar.value) for bar in self.bars)
 
 
-def months_of(figure: Figure, towns: QuerySet[Township], period: Period) -> Breakdown | None:
+def monthly_breakdown(
+    figure: Figure, towns: QuerySet[Township], period: Period
+) -> Breakdown | None:
     points = by_month([figure], towns, period).get(figure.code)
     if not points:
         return None
@@ -52,7 +61,7 @@ def months_of(figure: Figure, towns: QuerySet[Township], period: Period) -> Brea
     return Breakdown(f"按月（{_day_heading(figure)}）", _bars(months), parts_add_up(figure))
 
 
-def parts_of(figure: Figure, towns: QuerySet[Township], period: Period) -> list[Breakdown]:
+def column_breakdowns(figure: Figure, towns: QuerySet[Township], period: Period) -> list[Breakdown]:
     """Return a breakdown per column with more than one value, at one query each."""
     breakdowns = []
     for column in columns_of(figure)[:MAX_COLUMNS]:
@@ -62,17 +71,19 @@ def parts_of(figure: Figure, towns: QuerySet[Township], period: Period) -> list[
     return breakdowns
 
 
-def control_sum(figure: Figure, counted: Counted, towns: QuerySet[Township], period: Period) -> str:
+def control_sum(
+    figure: Figure, counted: FigureResult, towns: QuerySet[Township], period: Period
+) -> str:
     """198＝当场答复69＋…; empty where the figure is no sum of others."""
     codes = CONTROL_SUMS.get(figure.code)
     if not codes:
         return ""
     parts = count(towns, period, [BY_CODE[code] for code in codes])
-    words = "＋".join(f"{part.figure.name}{part.value}" for part in parts.values())
-    return f"{counted.value}＝{words}"
+    formula = "＋".join(f"{part.figure.name}{part.value}" for part in parts.values())
+    return f"{counted.value}＝{formula}"
 
 
-def _build_breakdown(figure: Figure, heading: str, parts: Sequence[Share]) -> Breakdown:
+def _build_breakdown(figure: Figure, heading: str, parts: Sequence[BreakdownPart]) -> Breakdown:
     values = [(part.label, part.value) for part in parts]
     shown = _bars(values)[:MAX_PARTS]
     adds_up = parts_add_up(figure) and len(values) <= MAX_PARTS

@@ -10,28 +10,30 @@ from io import BytesIO
 from django.http import FileResponse
 
 from daibiao.exports.sheet import without_phones
-from daibiao.figures.count import Counted, Value
+from daibiao.figures.count import FigureResult, Value
 from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.numbers.comparing import Compared
+from daibiao.web.desk.numbers.comparing import FigureComparison
 from daibiao.web.desk.numbers.evidence import Evidence
 from daibiao.web.subjects import subject_of
 
 WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 
-def download(table: SheetTable, name: str) -> FileResponse:
-    book = BytesIO(write(table))
-    return FileResponse(book, as_attachment=True, filename=f"{name}.xlsx", content_type=WORKBOOK)
+def workbook_response(table: SheetTable, name: str) -> FileResponse:
+    workbook = BytesIO(write(table))
+    return FileResponse(
+        workbook, as_attachment=True, filename=f"{name}.xlsx", content_type=WORKBOOK
+    )
 
 
-def all_figures(desk: Desk, lines: Iterable[Compared]) -> SheetTable:
+def export_all_figures(desk: Desk, lines: Iterable[FigureComparison]) -> SheetTable:
     columns = (
         SheetColumn(heading="内容", width=18),
         SheetColumn(heading="名称", width=28),
-        SheetColumn(heading="今年", look=CellFormat.NUMBER),
+        SheetColumn(heading="今年", cell_format=CellFormat.NUMBER),
         SheetColumn(heading="单位", width=8),
-        SheetColumn(heading="去年同期", look=CellFormat.NUMBER),
+        SheetColumn(heading="去年同期", cell_format=CellFormat.NUMBER),
         SheetColumn(heading="类型", width=8),
         SheetColumn(heading="怎么数", width=60),
         SheetColumn(heading="代码", width=26),
@@ -45,12 +47,12 @@ def all_figures(desk: Desk, lines: Iterable[Compared]) -> SheetTable:
     )
 
 
-def rows_behind(desk: Desk, counted: Counted, rows: Iterable[Evidence]) -> SheetTable:
+def export_counted_rows(desk: Desk, counted: FigureResult, rows: Iterable[Evidence]) -> SheetTable:
     columns = (
-        SheetColumn(heading="序号", look=CellFormat.NUMBER, width=6),
-        SheetColumn(heading="日期", look=CellFormat.DAY, width=14),
+        SheetColumn(heading="序号", cell_format=CellFormat.NUMBER, width=6),
+        SheetColumn(heading="日期", cell_format=CellFormat.DAY, width=14),
         SheetColumn(heading="内容", width=60),
-        SheetColumn(heading="计入", look=CellFormat.NUMBER),
+        SheetColumn(heading="计入", cell_format=CellFormat.NUMBER),
         SheetColumn(heading="台账", width=18),
         SheetColumn(heading="出处", width=40),
     )
@@ -65,7 +67,7 @@ def rows_behind(desk: Desk, counted: Counted, rows: Iterable[Evidence]) -> Sheet
     )
 
 
-def _lines(lines: Iterable[Compared]) -> Iterator[SheetRow]:
+def _lines(lines: Iterable[FigureComparison]) -> Iterator[SheetRow]:
     for line in lines:
         figure = line.figure
         before = _cell(line.before.value) if line.before else None

@@ -13,7 +13,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from daibiao.figures.catalogue import FIGURES
-from daibiao.figures.count import Counted, count_periods
+from daibiao.figures.count import FigureResult, count_periods
 from daibiao.figures.figure import Kind
 from daibiao.figures.series import parts_add_up
 from daibiao.lib.periods import Period
@@ -21,8 +21,8 @@ from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, Sh
 from daibiao.people.models import Term
 from daibiao.people.new_term import terms_until
 from daibiao.places.models import Township
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.numbers.sheets import download
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.numbers.sheets import workbook_response
 from daibiao.web.subjects import SUBJECTS, subject_of
 
 SHOWN_KINDS = (Kind.FLOW, Kind.RATE)
@@ -32,8 +32,8 @@ SHOWN_KINDS = (Kind.FLOW, Kind.RATE)
 class FigureLine:
     """`adds_up` is False if an item counts in several years, or changed after a year's end."""
 
-    whole: Counted
-    years: tuple[Counted, ...]
+    whole: FigureResult
+    years: tuple[FigureResult, ...]
 
     @property
     def adds_up(self) -> bool:
@@ -56,7 +56,7 @@ def years_in(period: Period) -> list[Period]:
     return years
 
 
-def lines_of(town: Township, period: Period) -> list[FigureLine]:
+def count_term(town: Township, period: Period) -> list[FigureLine]:
     """Count the term and its years. Rates come from the term's sums, not from yearly rates."""
     figures = [figure for figure in FIGURES if figure.kind in SHOWN_KINDS]
     towns = Township.objects.filter(pk=town.pk)
@@ -78,7 +78,7 @@ class TermSelection:
 
 def _select_term(request: HttpRequest) -> TermSelection:
     """Select the term numbered by `?term=`, by default the latest that has begun."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     terms = terms_until(desk.town, timezone.localdate())
     matching = [pair for pair in terms if str(pair[0].number) == request.GET.get("term", "")]
     if not terms:
@@ -87,9 +87,9 @@ def _select_term(request: HttpRequest) -> TermSelection:
 
 
 @require_safe
-def term(request: HttpRequest) -> HttpResponse:
+def show_term_review(request: HttpRequest) -> HttpResponse:
     selection = _select_term(request)
-    lines = lines_of(selection.desk.town, selection.period) if selection.period else []
+    lines = count_term(selection.desk.town, selection.period) if selection.period else []
     by_subject = [
         (name, icon, [line for line in lines if subject_of(line.whole.figure) == name])
         for name, icon, _ in SUBJECTS
@@ -108,17 +108,17 @@ def term(request: HttpRequest) -> HttpResponse:
 
 
 @require_safe
-def export(request: HttpRequest) -> HttpResponse | FileResponse:
+def export_term_review(request: HttpRequest) -> HttpResponse | FileResponse:
     selection = _select_term(request)
     if selection.period is None:
-        return term(request)
+        return show_term_review(request)
     heads = [f"{year.last.year}年" for year in years_in(selection.period)]
     columns = (
         SheetColumn(heading="内容", width=18),
         SheetColumn(heading="名称", width=28),
         SheetColumn(heading="单位", width=8),
-        SheetColumn(heading="全届", look=CellFormat.NUMBER),
-        *(SheetColumn(heading=head, look=CellFormat.NUMBER) for head in heads),
+        SheetColumn(heading="全届", cell_format=CellFormat.NUMBER),
+        *(SheetColumn(heading=head, cell_format=CellFormat.NUMBER) for head in heads),
     )
     rows = [
         SheetRow(
@@ -129,11 +129,11 @@ def export(request: HttpRequest) -> HttpResponse | FileResponse:
                 *(_cell(counted) for counted in (line.whole, *line.years)),
             ]
         )
-        for line in lines_of(selection.desk.town, selection.period)
+        for line in count_term(selection.desk.town, selection.period)
     ]
     name = f"{selection.desk.town}{selection.term}工作回顾"
-    return download(SheetTable(tab="全届", title=name, columns=columns, rows=rows), name)
+    return workbook_response(SheetTable(tab="全届", title=name, columns=columns, rows=rows), name)
 
 
-def _cell(counted: Counted) -> Cell:
+def _cell(counted: FigureResult) -> Cell:
     return None if isinstance(counted.value, list) else counted.value

@@ -27,10 +27,10 @@ from daibiao.matters.models import Opinion, Rework
 from daibiao.people.models import HandlingUnit
 from daibiao.registers.author import Author
 from daibiao.web.days import DayField
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.opinions.merging import BOOK, opinion_of
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.opinions.merging import REGISTER_SLUG, get_opinion
 from daibiao.web.desk.rows.asking import must_write
-from daibiao.web.desk.rows.spoken import call_of
+from daibiao.web.desk.rows.spoken import feedback_contact
 
 HTTP_UNPROCESSABLE = 422
 TEXTAREA_ATTRS = {"rows": 3}
@@ -126,23 +126,23 @@ class ReassignForm(forms.Form):
         reassign_rework(opinion=opinion, route=route, unit=unit, on=timezone.localdate(), by=by)
 
 
-def form_for(last: Rework | None) -> type[ReopenForm | ResultForm | FeedbackForm]:
+def next_rework_form(last: Rework | None) -> type[ReopenForm | ResultForm | FeedbackForm]:
     if last is None or last.told_on:
         return ReopenForm
     return FeedbackForm if last.resulted_on else ResultForm
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, pk: int) -> HttpResponse:
+def rework_opinion(request: HttpRequest, pk: int) -> HttpResponse:
     """Show the form for the next step of the rework."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
-    opinion = opinion_of(desk, pk)
+    opinion = get_opinion(desk, pk)
     last = opinion.reworks.last()
     form = (
         ReassignForm(request.POST or None, opinion)
         if "reassign" in request.GET
-        else form_for(last)(request.POST or None, initial=_initial(timezone.localdate()))
+        else next_rework_form(last)(request.POST or None, initial=_initial(timezone.localdate()))
     )
     title = type(form).__doc__ or ""
     if request.method == "POST" and form.is_valid():
@@ -152,9 +152,9 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
             form.add_error(None, str(error))
         else:
             messages.success(request, f"已{title}。")
-            return redirect("row", slug=BOOK, pk=pk)
+            return redirect("row", slug=REGISTER_SLUG, pk=pk)
     context = {"desk": desk, "opinion": opinion, "form": form, "title": title, "last": last}
-    context["call"] = call_of(desk, opinion) if isinstance(form, FeedbackForm) else None
+    context["call"] = feedback_contact(desk, opinion) if isinstance(form, FeedbackForm) else None
     status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/opinions/anew.html", context, status=status)
 

@@ -15,35 +15,35 @@ from daibiao.matters.kinds.opinion_choices import Route
 from daibiao.matters.merging import NotMerged, merge, unmerge
 from daibiao.matters.models import Opinion
 from daibiao.registers.standing import Standing
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.rows.asking import must_write
 
-BOOK = opinions.REGISTER.slug
+REGISTER_SLUG = opinions.REGISTER.slug
 MAX_CANDIDATES = 30
 HTTP_UNPROCESSABLE = 422
 
 
-def opinion_of(desk: Desk, pk: int) -> Opinion:
+def get_opinion(desk: Desk, pk: int) -> Opinion:
     """Raises Http404 for another town's."""
     return get_object_or_404(Opinion, pk=pk, township=desk.town)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def merge_opinions(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
-    opinion, error_message = opinion_of(desk, pk), ""
+    opinion, error_message = get_opinion(desk, pk), ""
     if request.method == "POST":
         into = request.POST.get("into", "")
         if into.isdecimal():
             try:
-                other, on = opinion_of(desk, int(into)), timezone.localdate()
+                other, on = get_opinion(desk, int(into)), timezone.localdate()
                 main = merge(opinion=opinion, into=other, on=on, by=desk.author)
             except NotMerged as error:
                 error_message = str(error)
             else:
                 messages.success(request, f"已并入第{main.pk}号：一起办理，分别反馈。")
-                return redirect("row", slug=BOOK, pk=pk)
+                return redirect("row", slug=REGISTER_SLUG, pk=pk)
         else:
             error_message = "请选一条意见。"
     search = request.GET.get("q", "").strip()
@@ -78,9 +78,9 @@ def _merge_candidates(opinion: Opinion, search: str) -> QuerySet[Opinion]:
 
 
 @require_POST
-def apart(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def unmerge_opinion(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
-    unmerge(opinion=opinion_of(desk, pk), by=desk.author)
+    unmerge(opinion=get_opinion(desk, pk), by=desk.author)
     messages.success(request, "已分出来，单独办理。")
-    return redirect("row", slug=BOOK, pk=pk)
+    return redirect("row", slug=REGISTER_SLUG, pk=pk)

@@ -15,9 +15,9 @@ from daibiao.matters.kinds.opinion_choices import Told
 from daibiao.matters.models import Opinion
 from daibiao.matters.pending_feedback import find_awaiting_feedback, mark_informed
 from daibiao.places.models import Village
-from daibiao.web.desk.access import desk_of
+from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.asking import must_write
-from daibiao.web.desk.rows.spoken import call_of
+from daibiao.web.desk.rows.spoken import feedback_contact
 
 
 @dataclass(frozen=True)
@@ -29,8 +29,8 @@ class VillageAnnouncement:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_pending_feedback(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
     today = timezone.localdate()
     waiting = find_awaiting_feedback(desk.town)
@@ -43,7 +43,7 @@ def page(request: HttpRequest) -> HttpResponse:
         ]
         for announcement in selected:
             mark_informed(
-                opinions=announcement.opinions, told_by=Told.WALL, on=today, by=desk.author
+                opinions=announcement.opinions, method=Told.WALL, on=today, by=desk.author
             )
             messages.success(
                 request,
@@ -53,7 +53,7 @@ def page(request: HttpRequest) -> HttpResponse:
     context = {
         "desk": desk,
         "today": today,
-        "calls": [call for opinion in waiting if (call := call_of(desk, opinion)).phone],
+        "calls": [call for opinion in waiting if (call := feedback_contact(desk, opinion)).phone],
         "aloud": _announcements(waiting),
         "rest": [
             opinion for opinion in waiting if not opinion.village_id and not _reachable(opinion)

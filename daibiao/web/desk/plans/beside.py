@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from daibiao.catalogue.planned import match_register
-from daibiao.entries.book_row import BookRow
+from daibiao.entries.book_row import RegisterRow
 from daibiao.entries.queries import standing_of
-from daibiao.plans.fitting import Beside, beside, deed_of
+from daibiao.plans.fitting import RelatedPlanItems, as_candidate_row, find_related_items
 from daibiao.registers.standing import Standing
 
 
-def plan_beside(entry: BookRow) -> Beside | None:
+def plan_items_for_row(entry: RegisterRow) -> RelatedPlanItems | None:
     """Return None for a register without plans, and for an unconfirmed or undated row."""
-    if not entry.register.planned or standing_of(entry) != Standing.CONFIRMED:
+    if not entry.register.plan_keywords or standing_of(entry) != Standing.CONFIRMED:
         return None
     if entry.value(entry.register.day) is None:
         return None
-    return beside(deed_of(entry.row, entry.register), entry.township.pk, match_register)
+    return find_related_items(
+        as_candidate_row(entry.row, entry.register), entry.township.pk, match_register
+    )

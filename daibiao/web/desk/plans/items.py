@@ -15,16 +15,16 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.catalogue.planned import candidate_registers
-from daibiao.plans.actions import complete, fulfil, keep_item, reopen
-from daibiao.plans.fitting import Deed, deed_of, deeds
+from daibiao.plans.actions import complete, fulfil, reopen, save_item
+from daibiao.plans.fitting import CandidateRow, as_candidate_row, candidate_rows
 from daibiao.plans.kinds.plan_items import PRESIDIUM, PlanItem, PlanState
 from daibiao.plans.queries import owners_of
 from daibiao.registers.standing import Standing
 from daibiao.web.days import DayField
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.plans.views import year_asked
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.plans.views import requested_year
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.kept import typed_before
+from daibiao.web.kept import pop_saved_input
 
 HTTP_UNPROCESSABLE = 422
 
@@ -53,12 +53,12 @@ class ItemForm(forms.ModelForm[PlanItem]):
         item = self.instance
         key = f"group-{item.group_id}" if item.group_id else f"home-{item.home_id}"
         self.initial["owner"] = key if item.group_id or item.home_id else ""
-        self.kept_due, self.initial["due"] = item.due, item.when
+        self.original_due, self.initial["due"] = item.due, item.when
 
     def clean_due(self) -> str:
         """The stored value where the shown one was left as it was, else what was typed."""
         typed: str = self.cleaned_data["due"]
-        return self.kept_due if typed == self.initial["due"] else typed
+        return self.original_due if typed == self.initial["due"] else typed
 
     def item(self) -> PlanItem:
         """The row as typed, with its owner."""
@@ -71,24 +71,24 @@ class ItemForm(forms.ModelForm[PlanItem]):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def new(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def create_item(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
-    item = PlanItem(township=desk.town, year=year_asked(request, desk))
+    item = PlanItem(township=desk.town, year=requested_year(request, desk))
     return _form(request, desk, item)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def edit(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def edit_item(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
-    return _form(request, desk, item_of(desk, pk))
+    return _form(request, desk, get_item(desk, pk))
 
 
 def _form(request: HttpRequest, desk: Desk, item: PlanItem) -> HttpResponse:
-    form = ItemForm(desk, request.POST or typed_before(request), instance=item)
+    form = ItemForm(desk, request.POST or pop_saved_input(request), instance=item)
     if request.method == "POST" and form.is_valid():
-        keep_item(item=form.item(), by=desk.author)
+        save_item(item=form.item(), by=desk.author)
         messages.success(request, f"{item.year}年计划：“{item}”已记下。")
         return redirect(f"{reverse('plans')}?of={item.year}")
     context = {"desk": desk, "form": form, "item": item}
@@ -96,17 +96,17 @@ def _form(request: HttpRequest, desk: Desk, item: PlanItem) -> HttpResponse:
     return render(request, "desk/plans/form.html", context, status=status)
 
 
-def item_of(desk: Desk, pk: int) -> PlanItem:
+def get_item(desk: Desk, pk: int) -> PlanItem:
     rows = PlanItem.objects.select_related("event", "group", "home")
     return get_object_or_404(rows.exclude(standing=Standing.VOID), pk=pk, township=desk.town)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def done(request: HttpRequest, pk: int) -> HttpResponse:
+def complete_item(request: HttpRequest, pk: int) -> HttpResponse:
     """Offer the rows that may fulfil the item, or complete it with a date alone."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
-    item = item_of(desk, pk)
+    item = get_item(desk, pk)
     form = DayForm(request.POST or None, initial={"day": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
         try:
@@ -120,7 +120,7 @@ def done(request: HttpRequest, pk: int) -> HttpResponse:
         "desk": desk,
         "item": item,
         "is_done": item.state == PlanState.DONE,
-        "deeds": [(deed, BY_SLUG[deed.register].name) for deed in deeds(item, registers)],
+        "deeds": [(deed, BY_SLUG[deed.register].name) for deed in candidate_rows(item, registers)],
         "books": registers[:1] if len(registers) == 1 else [],
         "form": form,
     }
@@ -133,13 +133,13 @@ class DayForm(forms.Form):
 
 
 @require_POST
-def match(request: HttpRequest, pk: int, slug: str, row: int) -> HttpResponse:
+def link_row_to_item(request: HttpRequest, pk: int, slug: str, row: int) -> HttpResponse:
     """Mark the item as fulfilled by this row."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
-    item = item_of(desk, pk)
+    item = get_item(desk, pk)
     try:
-        fulfil(item=item, deed=deed_in(desk, slug, row), by=desk.author)
+        fulfil(item=item, deed=get_confirmed_row(desk, slug, row), by=desk.author)
     except ValidationError as error:
         messages.error(request, error.messages[0])
         return redirect("plan-done", pk=pk)
@@ -147,22 +147,22 @@ def match(request: HttpRequest, pk: int, slug: str, row: int) -> HttpResponse:
 
 
 @require_POST
-def undo(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def reopen_item(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
-    item = item_of(desk, pk)
+    item = get_item(desk, pk)
     reopen(item=item, by=desk.author)
     return _redirect_to_plan(request, item, f"“{item}”改回未完成。")
 
 
-def deed_in(desk: Desk, slug: str, row: int) -> Deed:
+def get_confirmed_row(desk: Desk, slug: str, row: int) -> CandidateRow:
     """Return a dated, confirmed row of one of the town's registers. Raises Http404."""
     register = BY_SLUG.get(slug)
     if register is None or not register.day:
         raise Http404
     filters = {register.township: desk.town, register.standing: Standing.CONFIRMED}
     rows = register.model._default_manager.filter(**filters, **{f"{register.day}__isnull": False})
-    return deed_of(get_object_or_404(rows, pk=row), register)
+    return as_candidate_row(get_object_or_404(rows, pk=row), register)
 
 
 def _redirect_to_plan(request: HttpRequest, item: PlanItem, text: str) -> HttpResponse:

@@ -12,24 +12,24 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.places.limits import limits_of
 from daibiao.plans.actions import plan_year
-from daibiao.plans.duties import PlannedFor, statutory
+from daibiao.plans.duties import PlanContext, build_statutory_items
 from daibiao.plans.kinds.plan_items import PlanItem
-from daibiao.plans.queries import again, not_yet, owners_of, year_plan
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.plans.views import year_asked
+from daibiao.plans.queries import copy_previous_items, find_missing_items, owners_of, year_plan
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.plans.views import requested_year
 from daibiao.web.desk.settings.rows import must_write
 
 LAST = "last"
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def start(request: HttpRequest) -> HttpResponse:
+def start_plan(request: HttpRequest) -> HttpResponse:
     """The items are shown ticked; those left ticked are written."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
-    year = year_asked(request, desk)
+    year = requested_year(request, desk)
     is_last = request.GET.get("from") == LAST
-    items = proposed(desk, year, is_last=is_last)
+    items = proposed_items(desk, year, is_last=is_last)
     if request.method == "POST":
         ticked = set(request.POST.getlist("item"))
         chosen = [item for number, item in enumerate(items) if str(number) in ticked]
@@ -41,12 +41,12 @@ def start(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/plans/start.html", context)
 
 
-def proposed(desk: Desk, year: int, *, is_last: bool) -> list[PlanItem]:
+def proposed_items(desk: Desk, year: int, *, is_last: bool) -> list[PlanItem]:
     """Return the proposed items that the year's plan does not have yet."""
     if is_last:
-        items = again(desk.town, year)
+        items = copy_previous_items(desk.town, year)
     else:
         groups, homes = owners_of(desk.town)
         limits = limits_of(desk.town, date(year, 12, 31))
-        items = statutory(PlannedFor(desk.town, limits, groups, homes), year)
-    return not_yet(items, year_plan(desk.town, date(year, 1, 1), year))
+        items = build_statutory_items(PlanContext(desk.town, limits, groups, homes), year)
+    return find_missing_items(items, year_plan(desk.town, date(year, 1, 1), year))

@@ -15,7 +15,7 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.catalogue.planned import match_register
 from daibiao.plans.kinds.plan_items import PRESIDIUM, PlanItem
 from daibiao.plans.queries import Planned, Progress, year_plan
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.home.year import PROGRESS, QUARTERS
 
 NO_TIME = "未写时间"
@@ -25,14 +25,14 @@ QUARTER = 3
 
 @dataclass(frozen=True)
 class PlanLine:
-    """A plan item with its progress style and the name of its register (`book`)."""
+    """A plan item with its progress style and the name of its register (`register_name`)."""
 
     item: PlanItem
     icon: str
     look: str
-    words: str
+    status_label: str
     is_done: bool
-    book: str
+    register_name: str
 
     @property
     def proof(self) -> tuple[str, int] | None:
@@ -47,9 +47,9 @@ class PlanQuarter:
 
 
 @require_safe
-def plans(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
-    year = year_asked(request, desk)
+def show_plan(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    year = requested_year(request, desk)
     today = timezone.localdate()
     plan = year_plan(desk.town, today, year)
     owners = Counter(planned.item.owner for planned in plan)
@@ -73,7 +73,7 @@ def plans(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/plans/plan.html", context)
 
 
-def year_asked(request: HttpRequest, desk: Desk) -> int:
+def requested_year(request: HttpRequest, desk: Desk) -> int:
     """Return `?of=` if it is a report year or the next one, else the desk's year."""
     requested = request.GET.get("of", "")
     offered = {row.year for row in desk.years} | {desk.year, desk.year + 1}
@@ -85,7 +85,7 @@ def _group_by_quarter(plan: Sequence[Planned]) -> list[PlanQuarter]:
     names = (*QUARTERS, "全年", NO_TIME)
     by_quarter: dict[str, list[PlanLine]] = {name: [] for name in names}
     for planned in sorted(plan, key=lambda item: item.when.last.toordinal() if item.when else 0):
-        by_quarter[_quarter(planned)].append(line(planned))
+        by_quarter[_quarter(planned)].append(build_plan_line(planned))
     return [PlanQuarter(name, lines) for name, lines in by_quarter.items() if lines]
 
 
@@ -97,7 +97,7 @@ def _quarter(planned: Planned) -> str:
     return QUARTERS[(planned.when.last.month - 1) // QUARTER]
 
 
-def line(planned: Planned) -> PlanLine:
+def build_plan_line(planned: Planned) -> PlanLine:
     styles = {progress: (icon, look, words) for progress, words, icon, look in PROGRESS}
     slug = match_register(planned.item.content)
     register_name = BY_SLUG[slug].name if slug else ""

@@ -9,12 +9,12 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.matters.replies import keep_promise
+from daibiao.matters.replies import fulfil_commitment
 from daibiao.matters.selectors import promises_of
 from daibiao.web.days import DayField
-from daibiao.web.desk.access import desk_of
+from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.asking import must_write
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.kept import posted_or_saved
 
 HTTP_UNPROCESSABLE = 422
 
@@ -25,8 +25,8 @@ class DoneForm(forms.Form):
 
 
 @require_safe
-def promises(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_promises(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     rows = list(promises_of(desk.town))
     context = {
         "desk": desk,
@@ -38,14 +38,16 @@ def promises(request: HttpRequest) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def promise(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def show_promise(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
     promise = get_object_or_404(promises_of(desk.town), pk=pk)
-    form = DoneForm(sent_or_typed(request), initial={"on": timezone.localdate()})
+    form = DoneForm(posted_or_saved(request), initial={"on": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
         cleaned = form.cleaned_data
-        keep_promise(commitment=promise, on=cleaned["on"], result=cleaned["result"], by=desk.author)
+        fulfil_commitment(
+            commitment=promise, on=cleaned["on"], result=cleaned["result"], by=desk.author
+        )
         messages.success(request, f"已登记办成：{promise.content.rstrip('。')}。")
         return redirect("promises")
     context = {"desk": desk, "promise": promise, "form": form}

@@ -8,7 +8,7 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.registers.register import Register
 
 
-def book_of(slug: str) -> Register:
+def get_register(slug: str) -> Register:
     """Return the register with this slug. Raises Http404."""
     if slug not in BY_SLUG:
         raise Http404

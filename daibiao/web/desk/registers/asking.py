@@ -10,42 +10,42 @@ from django.http import QueryDict
 
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
-from daibiao.web.desk.registers.cells import path_of
-from daibiao.web.desk.registers.facets import NOT_SAID, facets_of
+from daibiao.web.desk.registers.cells import field_path
+from daibiao.web.desk.registers.facets import EMPTY_VALUE, build_facets
 
-LONGEST_SEARCH = 40
-MOST_WORDS = 6
-SIZES = (50, 100, 200)
-KEPT = ("q", "all", "sort", "size")  # names that no facet may have
+MAX_SEARCH_LENGTH = 40
+MAX_SEARCH_TERMS = 6
+PAGE_SIZES = (50, 100, 200)
+RESERVED_PARAMS = ("q", "all", "sort", "size")  # names that no facet may have
 UNSORTED = {Kind.PERSONS, Kind.VILLAGES, Kind.CHOICES, Kind.ITEMS}
 
 
 @dataclass(frozen=True, kw_only=True)
-class WantedRows:
+class ListQuery:
     """A list query. `picks` are (facet, value); `sort` is a field, with "-" for descending."""
 
-    words: str = ""
+    search: str = ""
     every_year: bool = False
     picks: tuple[tuple[str, str], ...] = ()
     sort: str = ""
-    size: int = SIZES[0]
+    size: int = PAGE_SIZES[0]
 
     @classmethod
     def read(cls, register: Register, query: QueryDict) -> Self:
         """Parse a query string, ignoring anything that does not apply to the register."""
         sort, size = query.get("sort", ""), query.get("size", "")
-        sortable_fields = {column.field for column in sortable(register)}
+        sortable_fields = {column.field for column in sortable_columns(register)}
         return cls(
-            words=" ".join(query.get("q", "").replace("\0", "").split())[:LONGEST_SEARCH],
+            search=" ".join(query.get("q", "").replace("\0", "").split())[:MAX_SEARCH_LENGTH],
             every_year="all" in query,
             picks=_picks(register, query),
             sort=sort if sort.removeprefix("-") in sortable_fields else "",
-            size=int(size) if size in map(str, SIZES) else SIZES[0],
+            size=int(size) if size in map(str, PAGE_SIZES) else PAGE_SIZES[0],
         )
 
     @property
-    def each_word(self) -> list[str]:
-        return self.words.split()[:MOST_WORDS]
+    def search_terms(self) -> list[str]:
+        return self.search.split()[:MAX_SEARCH_TERMS]
 
     @property
     def picked(self) -> dict[str, list[str]]:
@@ -56,21 +56,21 @@ class WantedRows:
 
     @property
     def is_narrowed(self) -> bool:
-        return bool(self.words or self.picks)
+        return bool(self.search or self.picks)
 
     def pairs(self) -> list[tuple[str, str]]:
         """Return the URL parameters in a fixed order, without defaults."""
-        pairs = [("q", self.words)] if self.words else []
+        pairs = [("q", self.search)] if self.search else []
         pairs += [("all", "1")] if self.every_year else []
         pairs += self.picks
         pairs += [("sort", self.sort)] if self.sort else []
-        return pairs + ([("size", str(self.size))] if self.size != SIZES[0] else [])
+        return pairs + ([("size", str(self.size))] if self.size != PAGE_SIZES[0] else [])
 
     @property
     def address(self) -> str:
         return f"?{urlencode(self.pairs())}"
 
-    def but(self, **changes: Any) -> str:
+    def with_changes(self, **changes: Any) -> str:
         """Return the query string with these fields replaced."""
         return replace(self, **changes).address
 
@@ -78,28 +78,30 @@ class WantedRows:
         """Return the query string with this option added or removed."""
         pick = (name, value)
         others = tuple(other for other in self.picks if other != pick)
-        return self.but(picks=others if pick in self.picks else (*self.picks, pick))
+        return self.with_changes(picks=others if pick in self.picks else (*self.picks, pick))
 
     def sorted_by(self, column: Column) -> str:
-        return self.but(sort=f"-{column.field}" if self.sort == column.field else column.field)
+        return self.with_changes(
+            sort=f"-{column.field}" if self.sort == column.field else column.field
+        )
 
 
 def _picks(register: Register, query: QueryDict) -> tuple[tuple[str, str], ...]:
     picks = []
-    for facet in facets_of(register):
+    for facet in build_facets(register):
         for value in dict.fromkeys(query.getlist(facet.name)):
             is_key = facet.linked is not None and value.isdecimal() and len(value) < len("1" * 18)
-            is_empty = value == NOT_SAID and facet.name != "month"
+            is_empty = value == EMPTY_VALUE and facet.name != "month"
             if is_key or is_empty or value in dict(facet.options):
                 picks.append((facet.name, value))
     return tuple(picks)
 
 
-def sortable(register: Register) -> list[Column]:
+def sortable_columns(register: Register) -> list[Column]:
     """Return the single-valued, unrestricted columns."""
     columns = []
     for column in register.columns:
-        path = path_of(register.model, column.field)
+        path = field_path(register.model, column.field)
         is_plain = bool(path) and path[-1].concrete and not path[-1].many_to_many
         if is_plain and not column.restricted and column.kind not in UNSORTED:
             columns.append(column)

@@ -10,7 +10,7 @@ from typing import Any
 from django.core.exceptions import FieldDoesNotExist
 from django.db.models import Model
 
-from daibiao.exports.showing import in_chinese, yes_or_no
+from daibiao.exports.showing import format_iso_dates, yes_or_no
 from daibiao.lib.masks import mask_phones
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.joined import FormerMember
@@ -23,10 +23,10 @@ def joined(things: Iterable[object]) -> str:
 
 def is_shown(model: type[Model], column: Column) -> bool:
     """Return False for import-only columns, which are a sheet's other ways to give a value."""
-    return column.is_reckoned or bool(path_of(model, column.field))
+    return column.is_computed or bool(field_path(model, column.field))
 
 
-def path_of(model: type[Model], field: str) -> list[Any]:
+def field_path(model: type[Model], field: str) -> list[Any]:
     """Return the model fields along a lookup path, or [] if there is no such path."""
     fields: list[Any] = []
     table: Any = model
@@ -39,14 +39,14 @@ def path_of(model: type[Model], field: str) -> list[Any]:
     return fields
 
 
-def cell(row: Model, column: Column, year: int | None = None) -> str:
+def format_cell(row: Model, column: Column, year: int | None = None) -> str:
     """Return the masked text of a cell; dates in `year` omit the year."""
-    if column.listed is not None:
-        return column.listed(row)
-    value = column.reckoned(row, None) if column.is_reckoned else _follow(row, column.field)
-    if value is None and column.instead is not None:
-        return column.instead(row)
-    text = in_words(value, column, year)
+    if column.list_text is not None:
+        return column.list_text(row)
+    value = column.computed_value(row, None) if column.is_computed else _follow(row, column.field)
+    if value is None and column.empty_label is not None:
+        return column.empty_label(row)
+    text = format_value(value, column, year)
     return mask_value(text, column) if column.restricted else mask_phones(text)
 
 
@@ -58,7 +58,7 @@ def _follow(row: Any, field: str) -> object:
     return row
 
 
-def in_words(value: object, column: Column, year: int | None) -> str:
+def format_value(value: object, column: Column, year: int | None) -> str:
     if value is None or value == "":
         return ""
     if column.choices:
@@ -72,4 +72,4 @@ def in_words(value: object, column: Column, year: int | None) -> str:
     items: Any = value.all() if hasattr(value, "all") else value
     items = items if hasattr(value, "all") or isinstance(value, list) else [value]
     text = joined(part for part in items if not isinstance(part, FormerMember))
-    return in_chinese(text) if column.kind is Kind.MONTH else text
+    return format_iso_dates(text) if column.kind is Kind.MONTH else text

@@ -9,10 +9,10 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.registers.columns import Column
 from daibiao.registers.register import Register
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.registers.asked_book import book_of
-from daibiao.web.desk.registers.asking import WantedRows
-from daibiao.web.desk.registers.lines import shown_columns, usual_columns
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.registers.asked_book import get_register
+from daibiao.web.desk.registers.asking import ListQuery
+from daibiao.web.desk.registers.lines import default_columns, shown_columns
 
 COOKIE_MAX_AGE = 400 * 24 * 60 * 60  # seconds: the longest a browser keeps one
 
@@ -25,14 +25,14 @@ def chosen_columns(register: Register, request: HttpRequest) -> tuple[Column, ..
     """Return the chosen columns in register order, or the default ones."""
     requested = request.COOKIES.get(_cookie_name(register), "").split(".")
     chosen = tuple(column for column in shown_columns(register) if column.field in requested)
-    return chosen or usual_columns(register)
+    return chosen or default_columns(register)
 
 
 @require_http_methods(["GET", "POST"])
-def columns(request: HttpRequest, slug: str) -> HttpResponse:
-    desk_of(request)
-    register = book_of(slug)
-    query = WantedRows.read(register, request.GET)
+def choose_columns(request: HttpRequest, slug: str) -> HttpResponse:
+    get_desk(request)
+    register = get_register(slug)
+    query = ListQuery.read(register, request.GET)
     response = redirect(f"{reverse('register', args=[slug])}{query.address}")
     if request.method == "POST":
         requested = request.POST.getlist("column")

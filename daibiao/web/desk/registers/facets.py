@@ -17,10 +17,10 @@ from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
-from daibiao.web.desk.registers.cells import path_of
+from daibiao.web.desk.registers.cells import field_path
 
 LINKED = {Kind.VILLAGE, Kind.HOME, Kind.UNIT}
-NOT_SAID = "-"  # the URL value that selects empty cells
+EMPTY_VALUE = "-"  # the URL value that selects empty cells
 MONTHS = tuple((str(month), f"{month}月") for month in range(1, 13))
 STANDINGS = tuple((str(value), str(label)) for value, label in Standing.choices)
 
@@ -52,18 +52,18 @@ class Facet:
 
     def option_of(self, value: Any) -> str:
         if value is None or value == "":
-            return NOT_SAID
+            return EMPTY_VALUE
         if isinstance(value, bool):
             return "1" if value else "0"
         # Dates arrive as raw database text: 2025-03-05.
         return str(int(str(value)[5:7])) if self.name == "month" else str(value)
 
-    def words(self, names: Names) -> dict[str, str]:
+    def option_labels(self, names: Names) -> dict[str, str]:
         """Return the option labels by URL value, in display order."""
         if self.linked is None:
-            return {**dict(self.options), NOT_SAID: "未填"}
+            return {**dict(self.options), EMPTY_VALUE: "未填"}
         known = names.get(self.linked, {})
-        return {**{str(key): name for key, name in known.items()}, NOT_SAID: "未填"}
+        return {**{str(key): name for key, name in known.items()}, EMPTY_VALUE: "未填"}
 
 
 @dataclass(frozen=True)
@@ -77,7 +77,7 @@ class Option:
 
 
 @cache
-def facets_of(register: Register) -> tuple[Facet, ...]:
+def build_facets(register: Register) -> tuple[Facet, ...]:
     """Standing, month and village first, then the other columns in their order."""
     facets = [Facet("standing", "状态", register.standing, STANDINGS)]
     if register.day:
@@ -87,14 +87,14 @@ def facets_of(register: Register) -> tuple[Facet, ...]:
 
 
 def _facet(register: Register, column: Column) -> Facet | None:
-    path = path_of(register.model, column.field)
+    path = field_path(register.model, column.field)
     if not path or column.restricted:
         return None
     if column.kind in LINKED and isinstance(path[-1], ForeignKey):
         return Facet(column.field, column.heading, f"{column.field}_id", (), path[-1].related_model)
     if column.choices and path[-1].choices:
         options = tuple((str(value), str(label)) for value, label in column.choices.choices)
-        reopened = register.open_again if column.field == register.state else None
+        reopened = register.reopened_keys if column.field == register.state else None
         return Facet(column.field, column.heading, column.field, options, open_again=reopened)
     if column.kind is Kind.YES_NO:
         return Facet(column.field, column.heading, column.field, _yes_no(column))
@@ -109,8 +109,8 @@ def condition(facet: Facet, values: Sequence[str], year: int | None) -> Q:
     """Return the condition that a row's value is one of `values`."""
     if facet.name == "month":
         return _in_months(facet.path, sorted(map(int, values)), year)
-    matches = Q(**{f"{facet.path}__in": [value for value in values if value != NOT_SAID]})
-    if NOT_SAID in values:
+    matches = Q(**{f"{facet.path}__in": [value for value in values if value != EMPTY_VALUE]})
+    if EMPTY_VALUE in values:
         matches |= Q(**{f"{facet.path}__isnull": True})
         matches |= Q() if facet.linked else Q(**{facet.path: ""})
     if facet.open_again is None:
@@ -172,7 +172,7 @@ def _count_options(facet: Facet, values: Iterable[Any]) -> Counter[str]:
     return counts
 
 
-def names_of(
+def load_names(
     township: Township, tables: Iterable[type[Model]]
 ) -> dict[type[Model], dict[int, str]]:
     """Return {model: {key: name}} for the town's rows of small tables, in one query."""

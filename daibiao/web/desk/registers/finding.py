@@ -19,7 +19,7 @@ from daibiao.registers.columns import Kind
 from daibiao.registers.register import Register
 from daibiao.registers.search import find_candidates
 from daibiao.registers.search_schema import indexed_fields, is_free_text, is_private
-from daibiao.web.desk.registers.cells import path_of
+from daibiao.web.desk.registers.cells import field_path
 from daibiao.web.desk.registers.facets import Names
 
 MAX_HINT_COLUMNS = 3
@@ -40,7 +40,7 @@ class SearchPaths:
 
 
 @dataclass(frozen=True)
-class Found:
+class SearchResult:
     """A search result. `condition` is exact; `keys` are candidates, or None if too many."""
 
     condition: Q
@@ -48,26 +48,26 @@ class Found:
 
 
 @cache
-def places_of(register: Register) -> SearchPaths:
+def search_paths(register: Register) -> SearchPaths:
     texts: dict[str, None] = {}
     tables: dict[str, type[Model]] = {}
     links: dict[str, type[Model]] = {}
     for column in register.columns:
-        path = path_of(register.model, column.field)
+        path = field_path(register.model, column.field)
         if not path or is_private(column):
             continue
         if is_free_text(path[-1]) and path[-1].name in indexed_fields().get(path[-1].model, ()):
             texts[column.field] = None
             tables[column.field.rpartition("__")[0]] = path[-1].model
-        elif isinstance(path[-1], ForeignKey) and path_of(path[-1].related_model, "name"):
+        elif isinstance(path[-1], ForeignKey) and field_path(path[-1].related_model, "name"):
             links[column.field] = path[-1].related_model
     return SearchPaths(tuple(texts), tuple(tables.items()), tuple(links.items()))
 
 
 @cache
-def hint(register: Register) -> str:
+def search_hint(register: Register) -> str:
     """The headings of a few columns that are searched, the title's first."""
-    places = places_of(register)
+    places = search_paths(register)
     searched = [
         column
         for column in register.columns
@@ -78,29 +78,31 @@ def hint(register: Register) -> str:
     return "、".join(headings[:MAX_HINT_COLUMNS]) or "备注"
 
 
-def rows_with(register: Register, township: Township, words: Sequence[str], names: Names) -> Found:
+def search_rows(
+    register: Register, township: Township, terms: Sequence[str], names: Names
+) -> SearchResult:
     """Search for the rows that contain every word."""
-    places = places_of(register)
+    places = search_paths(register)
     exact, candidates = Q(), None
-    if by_id := _id_number_condition(register, words):
-        return Found(by_id)
-    for word in words:
+    if by_id := _id_number_condition(register, terms):
+        return SearchResult(by_id)
+    for word in terms:
         linked = _matching_links(places, word, names)
         exact &= _word_condition(places, word, linked)
         keys = _candidate_keys(register, township, word, linked)
         if keys is not None:
             candidates = keys if candidates is None else candidates & keys
-    if candidates is None and len(words) > 1:
-        candidates = _candidates_for_all_words(register, township, words, names)
-    return Found(exact, candidates)
+    if candidates is None and len(terms) > 1:
+        candidates = _candidates_for_all_words(register, township, terms, names)
+    return SearchResult(exact, candidates)
 
 
-def _id_number_condition(register: Register, words: Sequence[str]) -> Q | None:
+def _id_number_condition(register: Register, terms: Sequence[str]) -> Q | None:
     """Return None unless the search is one complete identity number and the register has one."""
     columns = [column.field for column in register.columns if column.kind is Kind.ID_NUMBER]
-    if len(words) != 1 or not columns or not is_id_number(words[0]):
+    if len(terms) != 1 or not columns or not is_id_number(terms[0]):
         return None
-    return Q(**{columns[0]: words[0].upper()})
+    return Q(**{columns[0]: terms[0].upper()})
 
 
 def _matching_links(places: SearchPaths, word: str, names: Names) -> dict[str, list[int]]:
@@ -129,7 +131,7 @@ def _candidate_keys(
     """Return the rows that may contain the word; None if too many or the index cannot answer."""
     rows: set[int] = set()
     by_link = {path: keys for path, keys in linked.items() if keys}
-    for path, table in places_of(register).tables:
+    for path, table in search_paths(register).tables:
         keys = find_candidates(table, township.pk, [word], MANY + 1)
         if keys is None or len(keys) > MANY:
             return None
@@ -153,13 +155,13 @@ def _add_linked_rows(
 
 
 def _candidates_for_all_words(
-    register: Register, township: Township, words: Sequence[str], names: Names
+    register: Register, township: Township, terms: Sequence[str], names: Names
 ) -> frozenset[int] | None:
     """Query the index for all words at once; return None if it cannot answer."""
-    places = places_of(register)
+    places = search_paths(register)
     if [path for path, _ in places.tables] != [""]:
         return None
-    if any(_matching_links(places, word, names) for word in words):
+    if any(_matching_links(places, word, names) for word in terms):
         return None
-    keys = find_candidates(register.model, township.pk, words, MANY + 1)
+    keys = find_candidates(register.model, township.pk, terms, MANY + 1)
     return None if keys is None or len(keys) > MANY else frozenset(keys)

@@ -7,8 +7,10 @@ from dataclasses import dataclass
 
 from daibiao.registers.columns import Column
 from daibiao.registers.register import Register
-from daibiao.web.desk.registers.asking import WantedRows, sortable
-from daibiao.web.desk.registers.lines import NUMBERS, spared
+from daibiao.web.desk.registers.asking import ListQuery
+from daibiao.web.desk.registers.asking import sortable_columns as sortable
+from daibiao.web.desk.registers.lines import NUMBERS
+from daibiao.web.desk.registers.lines import hidden_in_large_print as spared
 
 
 @dataclass(frozen=True)
@@ -24,8 +26,8 @@ class ColumnHead:
     look: str = ""
 
 
-def heads(
-    register: Register, wanted: WantedRows, columns: Sequence[Column], *, sorts: bool
+def build_headings(
+    register: Register, wanted: ListQuery, columns: Sequence[Column], *, sorts: bool
 ) -> list[ColumnHead]:
     sortable_columns = sortable(register) if sorts else []
     hidden_in_large_print = spared(register, tuple(columns))
@@ -41,7 +43,7 @@ def heads(
     ]
 
 
-def _aria_sort(register: Register, query: WantedRows, column: Column, *, sorts: bool) -> str:
+def _aria_sort(register: Register, query: ListQuery, column: Column, *, sorts: bool) -> str:
     """A dated register is sorted newest first by default."""
     order = query.sort if sorts else ""
     order = order or (f"-{register.day}" if register.day else "")

@@ -13,12 +13,12 @@ from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
 from daibiao.entries.book_row import link_of
-from daibiao.files.queries import how_many
+from daibiao.files.queries import file_count_annotation
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.keys import Keys
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
-from daibiao.web.desk.registers.cells import cell, is_shown, path_of
+from daibiao.web.desk.registers.cells import field_path, format_cell, is_shown
 from daibiao.web.states import WRITTEN
 
 NUMBERS = {Kind.NUMBER, Kind.MONEY}
@@ -64,8 +64,8 @@ def _render_cell(text: str, column: Column, css: str) -> str:
 
 
 @cache
-def _render_state(state: str, words: str) -> str:
-    return render_to_string("parts/state.html", {"state": state, "words": words}).strip()
+def _render_state(state: str, label: str) -> str:
+    return render_to_string("parts/state.html", {"state": state, "words": label}).strip()
 
 
 def shown_columns(register: Register) -> tuple[Column, ...]:
@@ -73,7 +73,7 @@ def shown_columns(register: Register) -> tuple[Column, ...]:
 
 
 @cache
-def usual_columns(register: Register) -> tuple[Column, ...]:
+def default_columns(register: Register) -> tuple[Column, ...]:
     """Return the default columns: as many as fit, preferring date, state and title.
 
     Masked columns, phone and identity numbers, secondary dates and remarks are left out.
@@ -84,9 +84,9 @@ def usual_columns(register: Register) -> tuple[Column, ...]:
 
 
 @cache
-def spared(register: Register, columns: tuple[Column, ...]) -> frozenset[str]:
+def hidden_in_large_print(register: Register, columns: tuple[Column, ...]) -> frozenset[str]:
     """Return the default fields that 大字版 hides; none if the user chose the columns."""
-    if columns != usual_columns(register):
+    if columns != default_columns(register):
         return frozenset()
     fitting = _fit_columns(register, columns, LARGE_PRINT_LINE_WIDTH)
     return frozenset(column.field for column in columns if column not in fitting)
@@ -131,8 +131,10 @@ def _is_free_text(column: Column) -> bool:
 def _is_minor(register: Register, column: Column) -> bool:
     later = column.kind is Kind.DATE and column.field != register.day
     masked = column.restricted and column.field != register.title
-    aside = column.aside or column.kind in MINOR_KINDS or column.field.endswith("remark")
-    return later or masked or aside
+    is_secondary = (
+        column.hidden_in_list or column.kind in MINOR_KINDS or column.field.endswith("remark")
+    )
+    return later or masked or is_secondary
 
 
 def title_column(register: Register, columns: Sequence[Column]) -> str:
@@ -142,7 +144,7 @@ def title_column(register: Register, columns: Sequence[Column]) -> str:
     return next((name for name in named if name in fields), fields[0])
 
 
-def lines(
+def build_rows(
     register: Register, columns: Sequence[Column], keys: Sequence[int], year: int | None
 ) -> list[ListRow]:
     by_key = {
@@ -157,9 +159,9 @@ def lines(
 def _base_queryset(register: Register, columns: tuple[Column, ...]) -> QuerySet[Any]:
     """Return all rows with the relations that the cells need; cached, as it is slow to build."""
     rows: QuerySet[Any] = register.model._default_manager.order_by()
-    rows = rows.annotate(files_there=how_many(*_attachment_owner(register)))
-    if register.open_again:
-        again = Case(When(pk__in=register.open_again(), then=True), default=False)
+    rows = rows.annotate(files_there=file_count_annotation(*_attachment_owner(register)))
+    if register.reopened_keys:
+        again = Case(When(pk__in=register.reopened_keys(), then=True), default=False)
         rows = rows.annotate(in_hand_again=again)
     rows = rows.select_related(*(set(_select_related_paths(register, columns)) or [None]))
     return rows.prefetch_related(*_prefetch_paths(register, columns))
@@ -167,7 +169,10 @@ def _base_queryset(register: Register, columns: tuple[Column, ...]) -> QuerySet[
 
 def _styled_columns(register: Register, columns: Sequence[Column]) -> list[StyledColumn]:
     """Pair each column with the CSS class of its cells."""
-    flexible, hidden = _flexible_column(register, columns), spared(register, tuple(columns))
+    flexible, hidden = (
+        _flexible_column(register, columns),
+        hidden_in_large_print(register, tuple(columns)),
+    )
     styled = []
     for column in columns:
         css = "n" if column.kind in NUMBERS else "d" if column.kind is Kind.DATE else "cut"
@@ -183,8 +188,10 @@ def _line(
     standing: object = row
     for name in register.standing.split("__"):
         standing = getattr(standing, name, Standing.CONFIRMED)
-    label = "" if standing == Standing.CONFIRMED else register.called(Standing(str(standing)))
-    texts = [cell(row, column, year) for column, _ in looks]
+    label = (
+        "" if standing == Standing.CONFIRMED else register.standing_label(Standing(str(standing)))
+    )
+    texts = [format_cell(row, column, year) for column, _ in looks]
     cells = [_render_cell(text, *look) for text, look in zip(texts, looks, strict=True)]
     return ListRow(
         row=row.pk,
@@ -211,7 +218,7 @@ def _select_related_paths(register: Register, columns: Iterable[Column]) -> Iter
         yield register.standing.rpartition("__")[0]
     for column in columns:
         names = column.field.split("__")
-        path = path_of(register.model, column.field)
+        path = field_path(register.model, column.field)
         for depth, field in enumerate(path, start=1):
             if field.many_to_one or field.one_to_one:
                 yield "__".join(names[:depth])
@@ -219,9 +226,9 @@ def _select_related_paths(register: Register, columns: Iterable[Column]) -> Iter
 
 def _prefetch_paths(register: Register, columns: Iterable[Column]) -> Iterator[str]:
     for column in columns:
-        if column.is_reckoned:
-            yield from column.reads
+        if column.is_computed:
+            yield from column.prefetch
             continue
-        path = path_of(register.model, column.field)
+        path = field_path(register.model, column.field)
         if path and (isinstance(path[-1], ManyToManyField) or path[-1].one_to_many):
             yield column.field

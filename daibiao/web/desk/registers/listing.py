@@ -34,18 +34,18 @@ from daibiao.places.models import Township
 from daibiao.registers.index_order import prefer_index_order
 from daibiao.registers.keys import Keys
 from daibiao.registers.register import Register
-from daibiao.web.desk.registers.asking import WantedRows
-from daibiao.web.desk.registers.cells import path_of
+from daibiao.web.desk.registers.asking import ListQuery
+from daibiao.web.desk.registers.cells import field_path
 from daibiao.web.desk.registers.facets import (
     Facet,
     Names,
     Option,
+    build_facets,
     condition,
     counts,
-    facets_of,
-    names_of,
+    load_names,
 )
-from daibiao.web.desk.registers.finding import MANY, Found, places_of, rows_with
+from daibiao.web.desk.registers.finding import MANY, SearchResult, search_paths, search_rows
 from daibiao.web.paging import Page
 
 Rows = QuerySet[Model]
@@ -68,7 +68,7 @@ class ListedRows:
 
 def year_path(register: Register) -> str:
     """Return the field that gives a row's year, or "" if the register is not yearly."""
-    return register.day or ("year" if path_of(register.model, "year") else "")
+    return register.day or ("year" if field_path(register.model, "year") else "")
 
 
 def in_year(register: Register, year: int | None) -> Q:
@@ -80,26 +80,26 @@ def in_year(register: Register, year: int | None) -> Q:
     return Q(**{f"{path}__range": (date(year, 1, 1), date(year, 12, 31))})
 
 
-def of_town(register: Register, town: Township, year: int | None) -> Rows:
+def rows_of_town(register: Register, town: Township, year: int | None) -> Rows:
     """Return the town's rows, limited to `year` if given and the register is yearly."""
     rows: Rows = register.model._default_manager.filter(**{register.township: town})
     return rows.filter(in_year(register, year)).order_by()
 
 
-def listed(
-    register: Register, town: Township, year: int | None, wanted: WantedRows, request: HttpRequest
+def query_page(
+    register: Register, town: Township, year: int | None, wanted: ListQuery, request: HttpRequest
 ) -> ListedRows:
     """Return the requested page of keys, with the total and the filter options."""
-    names = names_of(town, _named_tables(register, wanted))
-    search = rows_with(register, town, wanted.each_word, names) if wanted.words else None
-    town_rows = of_town(register, town, year)
+    names = load_names(town, _named_tables(register, wanted))
+    search = search_rows(register, town, wanted.search_terms, names) if wanted.search else None
+    town_rows = rows_of_town(register, town, year)
     limit = MANY if wanted.is_narrowed else _count_limit(register)
     total = _count_up_to(limit, town_rows) if search is None else 0
     few = total <= MANY if search is None else search.keys is not None
     if not few and not wanted.is_narrowed:
         return _unfiltered_listing(register, town_rows, total, wanted, names, request)
     rows = _matching_rows(register, town, year, wanted, search, few=few)
-    limit = MAX_SCAN_MATCHES if wanted.words and not few else MANY
+    limit = MAX_SCAN_MATCHES if wanted.search and not few else MANY
     with prefer_index_order() if limit == MAX_SCAN_MATCHES else nullcontext():
         values = _facet_values(register, rows.order_by(*_order(register, wanted, few=few)), limit)
     if len(values) > limit:
@@ -111,25 +111,27 @@ def listed(
     return _listing_with_counts(register, values, wanted, names, request)
 
 
-def all_keys(register: Register, town: Township, year: int | None, wanted: WantedRows) -> list[int]:
+def all_keys(register: Register, town: Township, year: int | None, wanted: ListQuery) -> list[int]:
     """Return the keys of all matching rows, without a limit."""
-    names = names_of(town, _named_tables(register, wanted))
-    search = rows_with(register, town, wanted.each_word, names) if wanted.words else None
+    names = load_names(town, _named_tables(register, wanted))
+    search = search_rows(register, town, wanted.search_terms, names) if wanted.search else None
     rows = _matching_rows(register, town, year, wanted, search, few=False)
     return list(rows.order_by("pk").values_list("pk", flat=True))
 
 
-def _named_tables(register: Register, wanted: WantedRows) -> set[type[Model]]:
-    tables = {facet.linked for facet in facets_of(register) if facet.linked}
-    return tables | {table for _, table in places_of(register).links} if wanted.words else tables
+def _named_tables(register: Register, wanted: ListQuery) -> set[type[Model]]:
+    tables = {facet.linked for facet in build_facets(register) if facet.linked}
+    return (
+        tables | {table for _, table in search_paths(register).links} if wanted.search else tables
+    )
 
 
 def _matching_rows(
     register: Register,
     town: Township,
     year: int | None,
-    wanted: WantedRows,
-    search: Found | None,
+    wanted: ListQuery,
+    search: SearchResult | None,
     *,
     few: bool,
 ) -> Rows:
@@ -137,13 +139,13 @@ def _matching_rows(
     months = wanted.picked.get("month", [])
     if search is None or search.keys is None:
         # Use one date range: given two, the planner takes the year's, not the month's.
-        rows = of_town(register, town, None if months and year and not few else year)
+        rows = rows_of_town(register, town, None if months and year and not few else year)
     else:
         rows = _rows_by_key(register, town, year, search.keys)
     rows = rows.filter(search.condition) if search else rows
     if few:
         return rows
-    for facet in facets_of(register):
+    for facet in build_facets(register):
         if facet.name in wanted.picked:
             rows = rows.filter(condition(facet, wanted.picked[facet.name], year))
     return rows
@@ -179,7 +181,7 @@ def _facet_values(register: Register, rows: Rows, limit: int) -> list[Values]:
     """
     expressions = [
         Cast(facet.path, TextField()) if facet.name == "month" else facet.value
-        for facet in facets_of(register)
+        for facet in build_facets(register)
     ]
     query = rows.values_list("pk", *expressions)[: limit + 1].query
     try:
@@ -192,9 +194,9 @@ def _facet_values(register: Register, rows: Rows, limit: int) -> list[Values]:
 
 
 def _listing_with_counts(
-    register: Register, values: list[Values], wanted: WantedRows, names: Names, request: HttpRequest
+    register: Register, values: list[Values], wanted: ListQuery, names: Names, request: HttpRequest
 ) -> ListedRows:
-    facets = facets_of(register)
+    facets = build_facets(register)
     matching, counted = counts(facets, values, wanted.picked)
     page = Page.asked(request, len(matching), wanted.size)
     return ListedRows(
@@ -211,7 +213,7 @@ def _unfiltered_listing(
     register: Register,
     rows: Rows,
     total: int,
-    wanted: WantedRows,
+    wanted: ListQuery,
     names: Names,
     request: HttpRequest,
 ) -> ListedRows:
@@ -225,9 +227,9 @@ def _unfiltered_listing(
 
 
 def _listing_without_counts(
-    register: Register, keys: list[int], page: Page, wanted: WantedRows, names: Names
+    register: Register, keys: list[int], page: Page, wanted: ListQuery, names: Names
 ) -> ListedRows:
-    facets = facets_of(register)
+    facets = build_facets(register)
     return ListedRows(
         keys=keys,
         page=page,
@@ -257,7 +259,7 @@ def _default_order(register: Register) -> list[str]:
     return [f"-{register.day}", "-pk"] if register.day else ["pk"]
 
 
-def _order(register: Register, wanted: WantedRows, *, few: bool) -> list[Any]:
+def _order(register: Register, wanted: ListQuery, *, few: bool) -> list[Any]:
     if not wanted.sort or not few:
         return list(_default_order(register))
     name = wanted.sort.removeprefix("-")
@@ -269,7 +271,7 @@ def _order(register: Register, wanted: WantedRows, *, few: bool) -> list[Any]:
 
 def _sort_key(register: Register, name: str) -> Any:
     """Choices in the order in which they were declared, linked rows by name."""
-    column, path = register.column(name), path_of(register.model, name)
+    column, path = register.column(name), field_path(register.model, name)
     if column.choices and path[-1].choices:
         places = [When(**{name: value}, then=at) for at, value in enumerate(column.choices.values)]
         return Case(*places, default=Value(len(places)), output_field=IntegerField())
@@ -277,12 +279,12 @@ def _sort_key(register: Register, name: str) -> Any:
 
 
 def _options(
-    facet: Facet, counted: Counter[str] | None, wanted: WantedRows, names: Names
+    facet: Facet, counted: Counter[str] | None, wanted: ListQuery, names: Names
 ) -> list[Option]:
     """Return the options that have rows or are selected; all of them if uncounted."""
     picked: Sequence[str] = wanted.picked.get(facet.name, ())
     options = []
-    for value, label in facet.words(names).items():
+    for value, label in facet.option_labels(names).items():
         rows = None if counted is None else counted[value]
         if rows != 0 or value in picked:
             options.append(Option(value, label, rows, value in picked))

@@ -10,10 +10,10 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.documents import pdf, word_book
-from daibiao.documents.book import BookColumn, PrintedBook
-from daibiao.exports.blank import blank_of
-from daibiao.exports.noted import note_export
-from daibiao.exports.printed import Printed, printed
+from daibiao.documents.book import PrintedColumn, PrintedRegister
+from daibiao.exports.blank import build_blank_sheet
+from daibiao.exports.noted import log_export
+from daibiao.exports.printed import PrintedRows, format_printed_rows
 from daibiao.exports.sheet import SheetPart
 from daibiao.exports.showing import spelled
 from daibiao.lib.sheets.table import write
@@ -21,35 +21,35 @@ from daibiao.people.queries import author_of
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.registers.asked_book import book_of
-from daibiao.web.desk.registers.asking import WantedRows
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.registers.asked_book import get_register
+from daibiao.web.desk.registers.asking import ListQuery
 from daibiao.web.desk.registers.listing import all_keys, year_path
-from daibiao.web.desk.rows.asking import may_open
+from daibiao.web.desk.rows.asking import may_unmask
 
-MOST = 3000  # rows: about 150 sheets; nobody reads more on paper
-NUMBERED = BookColumn(heading="序号", is_number=True, is_key=True)
+MAX_PRINTED_ROWS = 3000  # rows: about 150 sheets; nobody reads more on paper
+NUMBERED = PrintedColumn(heading="序号", is_number=True, is_key=True)
 FORM_SUFFIXES = ("簿", "账", "登记", "表", "名册", "记录", "计划", "安排")
-WRITERS = {"pdf": pdf.write_book, "docx": word_book.write}
+WRITERS = {"pdf": pdf.write_register, "docx": word_book.write}
 
 
 @require_http_methods(["GET", "POST"])
-def paper(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
+def print_register(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
     """Confirm the printout on GET; download it on POST."""
-    desk, register = desk_of(request), book_of(slug)
-    query = WantedRows.read(register, request.GET)
+    desk, register = get_desk(request), get_register(slug)
+    query = ListQuery.read(register, request.GET)
     keys = all_keys(register, desk.town, _year(desk, register, query), query)
     ending = request.POST.get("as", "")
-    if ending in WRITERS and 0 < len(keys) <= MOST:
+    if ending in WRITERS and 0 < len(keys) <= MAX_PRINTED_ROWS:
         return _file(request, desk, register, query, frozenset(keys))
     context = {
         "desk": desk,
-        "may_open": may_open(desk, slug),
+        "may_open": may_unmask(desk, slug),
         "book": register,
         "wanted": query,
         "rows": len(keys),
-        "most": MOST,
-        "too_many": len(keys) > MOST,
+        "most": MAX_PRINTED_ROWS,
+        "too_many": len(keys) > MAX_PRINTED_ROWS,
         "by_year": bool(year_path(register)),
         "private": "、".join(column.heading for column in register.columns if column.restricted),
     }
@@ -57,53 +57,55 @@ def paper(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
 
 
 @require_safe
-def template(request: HttpRequest, slug: str) -> FileResponse:
+def download_template(request: HttpRequest, slug: str) -> FileResponse:
     """The empty sheet to be filled in and imported."""
-    desk, register = desk_of(request), book_of(slug)
-    content = write(blank_of(register, desk.town, desk.year))
+    desk, register = get_desk(request), get_register(slug)
+    content = write(build_blank_sheet(register, desk.town, desk.year))
     filename = f"{desk.town}{desk.year}年{register.name}（空白表）.xlsx"
     return FileResponse(io.BytesIO(content), as_attachment=True, filename=filename)
 
 
-def _year(desk: Desk, register: Register, query: WantedRows) -> int | None:
+def _year(desk: Desk, register: Register, query: ListQuery) -> int | None:
     return None if query.every_year or not year_path(register) else desk.year
 
 
 def _file(
-    request: HttpRequest, desk: Desk, register: Register, query: WantedRows, keys: frozenset[int]
+    request: HttpRequest, desk: Desk, register: Register, query: ListQuery, keys: frozenset[int]
 ) -> FileResponse:
     year, ending = _year(desk, register, query), request.POST["as"]
-    unmasked = may_open(desk, register.slug) and "private" in request.POST
-    rows = printed(
+    unmasked = may_unmask(desk, register.slug) and "private" in request.POST
+    rows = format_printed_rows(
         register, desk.town, SheetPart(keys=keys, year=year, unmasked=unmasked), desk.year
     )
-    content = WRITERS[ending](book_for(register, desk.town, year, rows))
+    content = WRITERS[ending](build_printout(register, desk.town, year, rows))
     if unmasked:
-        note_export(register, desk.town, year, len(rows.rows), author_of(desk.user))
+        log_export(register, desk.town, year, len(rows.rows), author_of(desk.user))
     filename = f"{desk.town}{f'{year}年' if year else ''}{register.name}.{ending}"
     return FileResponse(io.BytesIO(content), as_attachment=True, filename=filename)
 
 
-def book_for(register: Register, town: Township, year: int | None, printed: Printed) -> PrintedBook:
+def build_printout(
+    register: Register, town: Township, year: int | None, printed: PrintedRows
+) -> PrintedRegister:
     """Add the title, header lines and row numbers to the printed rows."""
     when = f"年度：{year}年" if year else f"截至：{spelled(timezone.localdate())}"
     names = (register.day, register.title, register.title.rpartition("__")[0])
-    return PrintedBook(
-        title=f"{town.name}{f'{year}年' if year else ''}{titled(register.name)}",
+    return PrintedRegister(
+        title=f"{town.name}{f'{year}年' if year else ''}{form_title(register.name)}",
         lines=(f"填报单位：{town.name}人大主席团", when, f"共{len(printed.rows)}条"),
         columns=(NUMBERED, *(_column(column, names) for column in printed.columns)),
         rows=tuple((str(number), *row) for number, row in enumerate(printed.rows, start=1)),
     )
 
 
-def titled(name: str) -> str:
+def form_title(name: str) -> str:
     """Return the form's title: 人代会 becomes 人代会登记表."""
     return name if name.endswith(FORM_SUFFIXES) else f"{name}登记表"
 
 
-def _column(column: Column, names: tuple[str, ...]) -> BookColumn:
+def _column(column: Column, names: tuple[str, ...]) -> PrintedColumn:
     unit = column.unit or ("元" if column.kind is Kind.MONEY else "")
-    return BookColumn(
+    return PrintedColumn(
         heading=f"{column.heading}（{unit}）" if unit else column.heading,
         is_number=column.kind in {Kind.NUMBER, Kind.MONEY, Kind.DATE},
         is_key=column.field in names,

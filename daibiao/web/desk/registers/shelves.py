@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from daibiao.registers.register import Register
-from daibiao.web.desk.registers.asking import WantedRows
+from daibiao.web.desk.registers.asking import ListQuery
 from daibiao.web.desk.registers.facets import Facet, Option
 from daibiao.web.desk.registers.listing import ListedRows
 
@@ -39,7 +39,7 @@ class FilterBar:
     chosen: list[Chip]
 
 
-def shelves(register: Register, wanted: WantedRows, listed: ListedRows) -> FilterBar:
+def build_filter_bar(register: Register, wanted: ListQuery, listed: ListedRows) -> FilterBar:
     """Arrange the listing's options into a filter bar."""
     states: list[Chip] = []
     menus, chosen = [], []
@@ -55,11 +55,11 @@ def shelves(register: Register, wanted: WantedRows, listed: ListedRows) -> Filte
     return FilterBar(states, menus[:MAX_DIRECT_MENUS], menus[MAX_DIRECT_MENUS:], chosen)
 
 
-def _is_hidden(register: Register, facet: Facet, wanted: WantedRows) -> bool:
+def _is_hidden(register: Register, facet: Facet, wanted: ListQuery) -> bool:
     """The month filter is of little use when all years are shown."""
     return facet.name == "month" and wanted.every_year and bool(register.day)
 
 
-def _chip(facet: Facet, option: Option, wanted: WantedRows) -> Chip:
+def _chip(facet: Facet, option: Option, wanted: ListQuery) -> Chip:
     address = wanted.toggled(facet.name, option.value)
     return Chip(option.label, option.rows, option.is_on, address)

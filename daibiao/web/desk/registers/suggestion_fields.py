@@ -12,14 +12,14 @@ from daibiao.matters.kinds.suggestions import REGISTER, Suggestion, SuggestionTo
 from daibiao.matters.topics import confirm_topics, propose_topic
 from daibiao.places.models import Village
 from daibiao.registers.standing import Standing
-from daibiao.web.desk.access import desk_of
+from daibiao.web.desk.access import get_desk
 
 MAX_KEY_DIGITS = 9
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def suggestion_fields(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def review_suggestion_topics(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     if not desk.may_write:
         raise PermissionDenied("您的账号只能看，不能登记。")
     chosen, error = _changed_topics(request), ""

@@ -11,15 +11,15 @@ from django.views.decorators.http import require_safe
 from daibiao.catalogue import REGISTERS
 from daibiao.registers.register import Register
 from daibiao.reminders.worklists import count_carried_over
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.registers.asked_book import book_of
-from daibiao.web.desk.registers.asking import SIZES, WantedRows
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.registers.asked_book import get_register
+from daibiao.web.desk.registers.asking import PAGE_SIZES, ListQuery
 from daibiao.web.desk.registers.choosing import chosen_columns
-from daibiao.web.desk.registers.finding import MANY, hint
-from daibiao.web.desk.registers.heads import heads
-from daibiao.web.desk.registers.lines import lines, shown_columns
-from daibiao.web.desk.registers.listing import ListedRows, listed, of_town, year_path
-from daibiao.web.desk.registers.shelves import shelves
+from daibiao.web.desk.registers.finding import MANY, search_hint
+from daibiao.web.desk.registers.heads import build_headings
+from daibiao.web.desk.registers.lines import build_rows, shown_columns
+from daibiao.web.desk.registers.listing import ListedRows, query_page, rows_of_town, year_path
+from daibiao.web.desk.registers.shelves import build_filter_bar
 
 # Computed from the other registers, never entered.
 DERIVED_REGISTERS = (("G36", "履职档案", "dossiers"), ("G38", "报告版本库", "report"))
@@ -33,10 +33,10 @@ RELATED_PAGES = {
 
 
 @require_safe
-def registers(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_registers(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     counted = _count_rows(desk)
-    books: list[tuple[str, str, str, int | None]] = [
+    register_rows: list[tuple[str, str, str, int | None]] = [
         (
             register.code,
             register.name,
@@ -45,15 +45,17 @@ def registers(request: HttpRequest) -> HttpResponse:
         )
         for register in REGISTERS
     ]
-    books += [(code, name, reverse(page), None) for code, name, page in DERIVED_REGISTERS]
-    return render(request, "desk/registers/all.html", {"desk": desk, "books": sorted(books)})
+    register_rows += [(code, name, reverse(page), None) for code, name, page in DERIVED_REGISTERS]
+    return render(
+        request, "desk/registers/all.html", {"desk": desk, "books": sorted(register_rows)}
+    )
 
 
 def _count_rows(desk: Desk) -> dict[str, int]:
     """Return the year's row count by register slug, in one query."""
     statements = []
     for register in REGISTERS:
-        rows = of_town(register, desk.town, desk.year).annotate(book=Value(register.slug))
+        rows = rows_of_town(register, desk.town, desk.year).annotate(book=Value(register.slug))
         statements.append(
             rows.values("book").annotate(rows=Count("pk")).values_list("book", "rows")
         )
@@ -61,39 +63,41 @@ def _count_rows(desk: Desk) -> dict[str, int]:
 
 
 @require_safe
-def register(request: HttpRequest, slug: str) -> HttpResponse:
-    desk, book = desk_of(request), book_of(slug)
-    query = WantedRows.read(book, request.GET)
+def show_register(request: HttpRequest, slug: str) -> HttpResponse:
+    desk, definition = get_desk(request), get_register(slug)
+    query = ListQuery.read(definition, request.GET)
     year = None if query.every_year else desk.year
-    listing = listed(book, desk.town, year, query, request)
+    listing = query_page(definition, desk.town, year, query, request)
     return render(
-        request, "desk/registers/list.html", _context(request, desk, book, query, listing)
+        request, "desk/registers/list.html", _context(request, desk, definition, query, listing)
     )
 
 
 def _context(
-    request: HttpRequest, desk: Desk, book: Register, query: WantedRows, listed: ListedRows
+    request: HttpRequest, desk: Desk, definition: Register, query: ListQuery, listed: ListedRows
 ) -> dict[str, object]:
-    year = None if query.every_year or not year_path(book) else desk.year
-    columns = chosen_columns(book, request)
+    year = None if query.every_year or not year_path(definition) else desk.year
+    columns = chosen_columns(definition, request)
     return {
         "desk": desk,
-        "book": book,
+        "book": definition,
         "wanted": query,
         "listed": listed,
         "page": listed.page,
-        "heads": heads(book, query, columns, sorts=not listed.is_many and listed.total <= MANY),
-        "lines": lines(book, columns, listed.keys, year),
-        "shelves": shelves(book, query, listed),
-        "hint": hint(book),
-        "columns": [(column, column in columns) for column in shown_columns(book)],
-        "carried_over": count_carried_over(desk.town, book.slug, year)
+        "heads": build_headings(
+            definition, query, columns, sorts=not listed.is_many and listed.total <= MANY
+        ),
+        "lines": build_rows(definition, columns, listed.keys, year),
+        "shelves": build_filter_bar(definition, query, listed),
+        "hint": search_hint(definition),
+        "columns": [(column, column in columns) for column in shown_columns(definition)],
+        "carried_over": count_carried_over(desk.town, definition.slug, year)
         if year and not query.is_narrowed
         else 0,
-        "by_year": bool(year_path(book)),
-        "beside": RELATED_PAGES.get(book.slug),
-        "other_years": query.but(every_year=not query.every_year),
-        "sizes": [(size, query.but(size=size)) for size in SIZES],
-        "everything": WantedRows(every_year=query.every_year, size=query.size).address,
+        "by_year": bool(year_path(definition)),
+        "beside": RELATED_PAGES.get(definition.slug),
+        "other_years": query.with_changes(every_year=not query.every_year),
+        "sizes": [(size, query.with_changes(size=size)) for size in PAGE_SIZES],
+        "everything": ListQuery(every_year=query.every_year, size=query.size).address,
         "has_masked": any(column.restricted for column in columns),
     }

@@ -8,35 +8,35 @@ from django.http import Http404, HttpRequest
 from daibiao.reports.models import Report
 from daibiao.reports.queries import spans
 from daibiao.reports.spans import Span
-from daibiao.web.desk.access import OTHER_TOWN, Desk, desk_of
-from daibiao.web.desk.report.of_county import of_county
+from daibiao.web.desk.access import OTHER_TOWN, Desk, get_desk
+from daibiao.web.desk.report.of_county import get_county_desk
 
 
-def desk_and_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
+def get_desk_and_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
     """Return the report and the desk, switched to the report's town.
 
     Raises NotLoggedIn, PermissionDenied, Http404.
     """
-    desk = desk_of(request)
+    desk = get_desk(request)
     report = Report.objects.select_related("township", "county").filter(pk=key).first()
     if report is None:
         raise Http404
     if report.township is None:
-        return of_county(desk, report), report
+        return get_county_desk(desk, report), report
     if report.township_id == desk.town.pk:
         return desk, report
     if report.township_id not in {town.pk for town in desk.towns}:
         raise PermissionDenied(OTHER_TOWN)
     request.session["town"] = report.township.code
-    return desk_of(request), report
+    return get_desk(request), report
 
 
-def number(text: str) -> int:
+def parse_number(text: str) -> int:
     """Parse a non-negative integer of up to nine digits; return -1 for anything else."""
     return int(text) if text.isdecimal() and len(text) < 10 else -1  # noqa: PLR2004
 
 
-def span_of(desk: Desk, key: str) -> Span:
+def get_span(desk: Desk, key: str) -> Span:
     """Return the span of the desk's year with this key, by default the office's own period."""
     offered = spans(desk.town, desk.year, desk.period)
     return next((span for span in offered if span.key == key), offered[0])

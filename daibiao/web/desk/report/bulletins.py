@@ -17,8 +17,8 @@ from django.views.decorators.http import require_POST
 from daibiao.catalogue import BY_SLUG
 from daibiao.documents.parsed_document import describe_omissions
 from daibiao.documents.reading import MAX_FILE_BYTES, parse_document
-from daibiao.entries.actions import NotRight, SentForm, load, register_row
-from daibiao.entries.book_row import BookRow
+from daibiao.entries.actions import InvalidForm, SubmittedForm, load, register_row
+from daibiao.entries.book_row import RegisterRow
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.reports.facts.queries import confirmed
@@ -26,8 +26,8 @@ from daibiao.reports.facts.scope import Scope
 from daibiao.reports.material import note_of, save_note
 from daibiao.reports.uploads.bulletins import EVENT_TYPES, propose_event
 from daibiao.web.days import DayField, fix_year
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.rows.asking import known_to, must_write
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.rows.asking import lookups_for, must_write
 
 MAX_FILES = 30
 MAX_CHARACTERS = 10_000
@@ -66,8 +66,8 @@ class EventForm(forms.Form):
             save_note(note=note, by=self.desk.author)
         return entry is not None
 
-    def _entry(self) -> BookRow | None:
-        cleaned, known = self.cleaned_data, known_to(self.desk)
+    def _entry(self) -> RegisterRow | None:
+        cleaned, known = self.cleaned_data, lookups_for(self.desk)
         slug = EVENT_TYPES[cleaned["type"]].book
         rows = confirmed(slug, Scope(self.desk.town, Period(cleaned["day"], cleaned["day"])))
         recorded = {str(key): title for key, title in rows.values_list("pk", BY_SLUG[slug].title)}
@@ -83,7 +83,7 @@ class EventForm(forms.Form):
         self.add_error("same", "这一天已有同类记录，请选择后再保存。")
         return None
 
-    def _register(self) -> BookRow | None:
+    def _register(self) -> RegisterRow | None:
         cleaned = self.cleaned_data
         kind = EVENT_TYPES[cleaned["type"]]
         texts = {
@@ -93,14 +93,16 @@ class EventForm(forms.Form):
             kind.deputies: str(cleaned["deputies"] or ""),
         } | ({"kind": kind.kind} if kind.kind else {})
         marks = frozenset(cleaned["confirmed"].split())
-        sent = SentForm(slug=kind.book, texts=texts, today=timezone.localdate(), confirmed=marks)
+        sent = SubmittedForm(
+            slug=kind.book, texts=texts, today=timezone.localdate(), confirmed=marks
+        )
         try:
-            return register_row(form=sent, known=known_to(self.desk), by=self.desk.author)
-        except NotRight as error:
+            return register_row(form=sent, known=lookups_for(self.desk), by=self.desk.author)
+        except InvalidForm as error:
             self._show_refusal(error)
             return None
 
-    def _show_refusal(self, error: NotRight) -> None:
+    def _show_refusal(self, error: InvalidForm) -> None:
         for wrong in error.typed.wrong.values():
             self.add_error(None, wrong.message)
         for question in error.typed.questions:
@@ -110,9 +112,9 @@ class EventForm(forms.Form):
 
 
 @require_POST
-def bulletins(request: HttpRequest) -> HttpResponse:
+def import_bulletins(request: HttpRequest) -> HttpResponse:
     """Propose events from uploaded files, or save posted proposals and redisplay failed ones."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
     if "event" in request.POST:
         events = _save(request, desk)

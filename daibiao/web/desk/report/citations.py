@@ -31,7 +31,9 @@ def citation_context(citation: Citation, facts: Facts) -> dict[str, Any]:
         if stated
         else [_record_context(r, facts) for r in records[:MAX_RECORDS_SHOWN]],
         "total": len(records),
-        "lost_page": _record_url(kind.book, lost, facts) if lost and kind.parent == "pk" else "",
+        "lost_page": _record_url(kind.register_slug, lost, facts)
+        if lost and kind.parent == "pk"
+        else "",
     }
 
 
@@ -41,12 +43,12 @@ def _record_context(record: Record, facts: Facts) -> dict[str, Any]:
     register = BY_SLUG.get(slug)
     headings = {column.field: column.heading for column in register.columns} if register else {}
     cells = {
-        heading: words
+        heading: field_text
         for name, detail in KINDS[record.kind].details.items()
         if (
             heading := headings.get(detail.path) or headings.get(detail.path.removesuffix("__name"))
         )
-        and (words := facts.words(record, name))
+        and (field_text := facts.words(record, name))
         and name not in {"following", "decided", "ordinal"}
     }
     is_own_row = (

@@ -10,14 +10,14 @@ from django.utils import timezone
 from daibiao.reports.drafts.serialization import for_page
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
-from daibiao.web.desk.report.screen import name_of_fact
+from daibiao.web.desk.report.screen import chip_label
 
 
 def wants_json(request: HttpRequest) -> bool:
     return request.headers.get("Accept", "").startswith("application/json")
 
 
-def document_of(report: Report) -> dict[str, Any]:
+def build_editor_payload(report: Report) -> dict[str, Any]:
     draft = draft_of_report(report)
     return {
         "version": report.version,
@@ -25,5 +25,5 @@ def document_of(report: Report) -> dict[str, Any]:
         "name": report.name,
         "said": [placed.chip.text for placed in draft.chips],
         "lines": for_page(draft),
-        "names": {placed.chip.code: name_of_fact(placed.chip.code) for placed in draft.chips},
+        "names": {placed.chip.code: chip_label(placed.chip.code) for placed in draft.chips},
     }

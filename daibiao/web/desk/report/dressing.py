@@ -12,7 +12,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.files.rules import LARGEST, NotTaken
+from daibiao.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
 from daibiao.lib.refusal import Refused
 from daibiao.reports.actions import add_chart, dress_report
 from daibiao.reports.drafts.charts import CHARTS, nonzero_bars
@@ -21,14 +21,14 @@ from daibiao.reports.models import Report
 from daibiao.reports.paper.letterhead import Dress
 from daibiao.reports.queries import draft_of_report, dress_of, wanted_of
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import desk_and_report, number
-from daibiao.web.kept import typed_before
+from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.kept import pop_saved_input
 
 MAX_CAPTION_LENGTH = 60
 ONLY_READS = "您的账号只能看，不能改这份报告。"
 
 
-class DressForm(forms.Form):
+class LetterheadForm(forms.Form):
     mark = forms.CharField(
         label="发文机关标志", max_length=40, required=False, help_text="红色大字；空着就没有红头"
     )
@@ -56,9 +56,9 @@ class DressForm(forms.Form):
 
 
 @require_http_methods(["GET", "POST"])
-def dress(request: HttpRequest, report: int) -> HttpResponse:
-    desk, row = desk_and_report(request, report)
-    form = DressForm(request.POST or typed_before(request), initial=_initial(row))
+def edit_letterhead(request: HttpRequest, report: int) -> HttpResponse:
+    desk, row = get_desk_and_report(request, report)
+    form = LetterheadForm(request.POST or pop_saved_input(request), initial=_initial(row))
     if request.method == "POST":
         _must_write(desk, row)
         if form.is_valid():
@@ -80,12 +80,12 @@ def _initial(report: Report) -> dict[str, str]:
 
 
 @require_http_methods(["GET", "POST"])
-def chart(request: HttpRequest, report: int) -> HttpResponse:
+def insert_chart(request: HttpRequest, report: int) -> HttpResponse:
     """Insert a chart or photo at the end of a chosen section."""
-    desk, row = desk_and_report(request, report)
+    desk, row = get_desk_and_report(request, report)
     if request.method == "POST":
         _must_write(desk, row)
-        version, after = (number(request.POST.get(name, "")) for name in ("version", "after"))
+        version, after = (parse_number(request.POST.get(name, "")) for name in ("version", "after"))
         slug = request.POST.get("chart", "")
         try:
             if "words" in request.POST:
@@ -93,7 +93,7 @@ def chart(request: HttpRequest, report: int) -> HttpResponse:
                 add_photo(report=row, version=version, photo=photo, by=desk.author)
             else:
                 add_chart(report=row, version=version, slug=slug, after=after, by=desk.author)
-        except NotTaken as error:
+        except FileRejected as error:
             return _render_chooser(request, desk, row, f"这个文件{error}。")
         except Refused as error:
             return _render_chooser(request, desk, row, str(error))
@@ -104,7 +104,7 @@ def chart(request: HttpRequest, report: int) -> HttpResponse:
 def _uploaded_photo(request: HttpRequest, after: int) -> Photo:
     """Raise Refused if the photo is missing or too large."""
     file = request.FILES.get("photo")
-    if file is None or file.size is None or file.size > LARGEST:
+    if file is None or file.size is None or file.size > MAX_ATTACHMENT_BYTES:
         raise Refused("请选一张照片（JPG 或 PNG，不超过 30 兆）。")
     instead, caption = (request.POST.get(name, "") for name in ("instead", "words"))
     caption = " ".join(caption.splitlines()).strip()[:MAX_CAPTION_LENGTH]

@@ -30,18 +30,18 @@ from daibiao.reports.signing.editions import (
     rows_since,
 )
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import desk_and_report
+from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.citations import citation_context
-from daibiao.web.desk.report.exports import NAMES, TYPES, as_file
+from daibiao.web.desk.report.exports import NAMES, TYPES, file_response
 from daibiao.web.desk.report.paragraphs import render_part
-from daibiao.web.desk.report.screen import ReportSheet, sheet_of
+from daibiao.web.desk.report.screen import RenderedDraft, render_draft
 
 MAX_ROWS_SHOWN = 200
 
 
-def edition_at(request: HttpRequest, report: int, edition: int) -> tuple[Desk, Edition]:
+def get_edition(request: HttpRequest, report: int, edition: int) -> tuple[Desk, Edition]:
     """Raises NotLoggedIn, PermissionDenied, Http404."""
-    desk, row = desk_and_report(request, report)
+    desk, row = get_desk_and_report(request, report)
     stored = row.editions.filter(number=edition).first()
     if stored is None:
         raise Http404
@@ -50,8 +50,8 @@ def edition_at(request: HttpRequest, report: int, edition: int) -> tuple[Desk, E
 
 
 @require_safe
-def edition(request: HttpRequest, report: int, edition: int) -> HttpResponse:
-    desk, row = edition_at(request, report, edition)
+def show_edition(request: HttpRequest, report: int, edition: int) -> HttpResponse:
+    desk, row = get_edition(request, report, edition)
     before = row.report.editions.filter(number=row.number - 1).first()
     draft, figures = from_stored(row.paragraphs), frozen_figures_of(row)
     now = {drift.figure.code: drift.now for drift in find_drifts(row)} | _changed_records(
@@ -81,7 +81,7 @@ def _changed_records(edition: Edition, draft: Draft) -> dict[str, str]:
     return {code: now.get(code, "") for code, text in signed.items() if now.get(code) != text}
 
 
-def _sheet(edition: Edition, draft: Draft, now: dict[str, str]) -> ReportSheet:
+def _sheet(edition: Edition, draft: Draft, now: dict[str, str]) -> RenderedDraft:
     """Render the signed text; chips link to their frozen rows and are marked if outdated."""
     chips = [
         ShownChip(placed, now.get(placed.chip.code, placed.chip.text)) for placed in draft.chips
@@ -91,13 +91,13 @@ def _sheet(edition: Edition, draft: Draft, now: dict[str, str]) -> ReportSheet:
         at = [edition.report_id, edition.number, placed.chip.code]
         return reverse("report-edition-figure", args=at)
 
-    return sheet_of(edition.report, address, Review(draft, tuple(chips), (), (), ()))
+    return render_draft(edition.report, address, Review(draft, tuple(chips), (), (), ()))
 
 
 @require_safe
-def figure(request: HttpRequest, report: int, edition: int, code: str) -> HttpResponse:
+def show_frozen_figure(request: HttpRequest, report: int, edition: int, code: str) -> HttpResponse:
     """Show a frozen figure's rows, and those added, removed or corrected since."""
-    desk, row = edition_at(request, report, edition)
+    desk, row = get_edition(request, report, edition)
     signed = {p.chip.code: p.chip.text for p in from_stored(row.paragraphs).chips}
     if code in signed and (citation := valid_citation(code)):
         cited = citation_context(citation, Facts(Scope.of_report(row.report)))
@@ -130,9 +130,9 @@ def figure(request: HttpRequest, report: int, edition: int, code: str) -> HttpRe
 
 
 @require_safe
-def export(request: HttpRequest, report: int, edition: int, ending: str) -> HttpResponse:
+def export_edition(request: HttpRequest, report: int, edition: int, ending: str) -> HttpResponse:
     """Download the signed text, regardless of later changes to the draft."""
-    _, row = edition_at(request, report, edition)
+    _, row = get_edition(request, report, edition)
     if ending not in TYPES:
         raise Http404
     draft = from_stored(row.paragraphs)
@@ -143,4 +143,4 @@ def export(request: HttpRequest, report: int, edition: int, ending: str) -> Http
     note_export(
         report=row.report, ending=f"（第{row.number}版）.{ending}", by=author_of(request.user)
     )
-    return as_file(data, f"{row.name}（第{row.number}版）", ending)
+    return file_response(data, f"{row.name}（第{row.number}版）", ending)

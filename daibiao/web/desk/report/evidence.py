@@ -12,11 +12,11 @@ from django.urls import reverse
 from django.views.decorators.http import require_safe
 
 from daibiao.figures.comparisons import AGAINST
-from daibiao.figures.count import Counted
+from daibiao.figures.count import FigureResult
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number
-from daibiao.figures.narrowing import figure_of, filtered_code, filters_of, the_figure
-from daibiao.figures.rows import recount_rows, rows_behind
+from daibiao.figures.narrowing import figure_of, filtered_code, filters_of, require_figure
+from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
 from daibiao.prose.lexicon.vocabulary import Names
@@ -37,14 +37,14 @@ from daibiao.reports.meanings import remembered_figures
 from daibiao.reports.models import Report, towns_of
 from daibiao.reports.queries import draft_of_report, listed, period_of
 from daibiao.reports.renewing.phrases import phrase_at
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.numbers.evidence import page_of_rows
-from daibiao.web.desk.report.access import desk_and_report, number, span_of
+from daibiao.web.desk.report.access import get_desk_and_report, get_span, parse_number
 from daibiao.web.desk.report.citations import citation_context
-from daibiao.web.desk.report.narrowing import narrows_of
-from daibiao.web.desk.report.of_county import by_town
+from daibiao.web.desk.report.narrowing import build_filters
+from daibiao.web.desk.report.of_county import town_shares
 from daibiao.web.desk.report.paragraphs import render_part
-from daibiao.web.desk.report.views import choices
+from daibiao.web.desk.report.views import figure_choices
 
 FIRST_ROWS = 5
 MAX_ALTERNATIVES = 5
@@ -60,7 +60,7 @@ class MonthBar:
 
 
 @require_safe
-def evidence(request: HttpRequest, code: str) -> HttpResponse:
+def show_evidence(request: HttpRequest, code: str) -> HttpResponse:
     """Show the evidence for the report's period, else the desk's; htmx gets only the drawer."""
     desk, report = _desk_and_optional_report(request)
     if report and (citation := valid_citation(code)):
@@ -72,7 +72,7 @@ def evidence(request: HttpRequest, code: str) -> HttpResponse:
     place = report.place if report else desk.town
     towns = towns_of(place)
     counted = counts_of(place, period, [figure])[code]
-    town_values = list(by_town(report, figure)) if report else []
+    town_values = list(town_shares(report, figure)) if report else []
     context: dict[str, object] = {
         "desk": desk,
         "report": report,
@@ -84,7 +84,7 @@ def evidence(request: HttpRequest, code: str) -> HttpResponse:
         "more": max(0, counted.rows - FIRST_ROWS),
         "sums": None if town_values else _recount(figure, counted, towns, period),
         "bars": _comparison_bars(figure, counted, place, period),
-        "parts": [the_figure(part) for part in (figure.numerator, figure.denominator) if part],
+        "parts": [require_figure(part) for part in (figure.numerator, figure.denominator) if part],
         "sign": figure.from_two.sign if figure.from_two else "÷",
         "back": reverse("report-page", args=[report.pk]) if report else reverse("figures"),
     }
@@ -112,28 +112,28 @@ def _render_citation(
 
 
 def _desk_and_optional_report(request: HttpRequest) -> tuple[Desk, Report | None]:
-    key = number(request.GET.get("report", ""))
-    return desk_and_report(request, key) if key >= 0 else (desk_of(request), None)
+    key = parse_number(request.GET.get("report", ""))
+    return get_desk_and_report(request, key) if key >= 0 else (get_desk(request), None)
 
 
 def _requested_period(request: HttpRequest, desk: Desk) -> Period:
     """Return the period named by `?span=`, by default the desk's."""
     span_key = request.GET.get("span", "")
-    return span_of(desk, span_key).period if span_key else desk.period
+    return get_span(desk, span_key).period if span_key else desk.period
 
 
 def _recount(
-    figure: Figure, counted: Counted, towns: QuerySet[Township], period: Period
+    figure: Figure, counted: FigureResult, towns: QuerySet[Township], period: Period
 ) -> tuple[bool, Number] | None:
     """Return (matches, total) from adding up the rows; None for names or too many rows."""
     if figure.kind is Kind.NAME or counted.rows > MAX_ROWS_TO_RECOUNT:
         return None
-    total = recount_rows(figure, rows_behind(figure, towns, period))
+    total = recount_rows(figure, list_counted_rows(figure, towns, period))
     return total == counted.of_rows, total
 
 
 def _comparison_bars(
-    figure: Figure, counted: Counted, place: Township | County, period: Period
+    figure: Figure, counted: FigureResult, place: Township | County, period: Period
 ) -> list[MonthBar]:
     """Return bars for this period, a year earlier and all of last year; [] without past rows."""
     if figure.kind is Kind.NAME or AGAINST in figure.code:
@@ -152,12 +152,12 @@ def _comparison_bars(
     ]
 
 
-def _numeric_value(counted: Counted) -> Number:
+def _numeric_value(counted: FigureResult) -> Number:
     return 0 if counted.value is None or isinstance(counted.value, str | list) else counted.value
 
 
 def _chip_context(
-    request: HttpRequest, desk: Desk, report: Report, counted: Counted
+    request: HttpRequest, desk: Desk, report: Report, counted: FigureResult
 ) -> dict[str, object]:
     """Return the clicked chip, its possible filters and the figures that could replace it."""
     draft, town = draft_of_report(report), report.township
@@ -172,12 +172,12 @@ def _chip_context(
     is_written = any(start <= placed.start < end for start, end in written_spans(draft))
     text = draft.text if town else to_town_wording(draft.text)
     binding = None if is_written else _binding_at(text, placed.start, names)
-    claim = binding.claim.in_words if binding and binding.claim else ""
+    claim = binding.claim.description if binding and binding.claim else ""
     context["claim"] = claim if town else to_county_wording(claim)
     context["is_old"] = not placed.chip.per and placed.chip.text != listed(counted)
     if not may_write:
         return context
-    context["narrows"] = narrows_of(figure, report.towns, period)
+    context["narrows"] = build_filters(figure, report.towns, period)
     if figure.kind is Kind.NAME:
         return context
     remembered = (
@@ -186,7 +186,7 @@ def _chip_context(
     counts = counts_of(report.place, period, _alternative_figures(binding, figure.code, remembered))
     return context | {
         "others": [(c, remembered.get(code)) for code, c in counts.items() if c.value is not None],
-        "choices": choices(),
+        "choices": figure_choices(),
     }
 
 
@@ -197,7 +197,7 @@ def _binding_at(text: str, start: int, names: Names) -> Binding | None:
 
 def _clicked_chip(request: HttpRequest, draft: Draft, code: str) -> Placed | None:
     """Find the chip by text offset, or by its index while the text is being edited."""
-    start, nth = number(request.GET.get("start", "")), number(request.GET.get("n", ""))
+    start, nth = parse_number(request.GET.get("start", "")), parse_number(request.GET.get("n", ""))
     candidates = (p for n, p in enumerate(draft.chips) if p.start == start or n == nth)
     return next((p for p in candidates if p.chip.code == code), None)
 
@@ -209,5 +209,5 @@ def _alternative_figures(
     offers = (*binding.offers, *suggest_figures(binding.claim)) if binding and binding.claim else ()
     filters = {part.column.field: part.value for part in filters_of(code)}
     codes = [*remembered, *(c if filters_of(c) else filtered_code(c, filters) for c in offers)]
-    figures = (the_figure(c) for c in dict.fromkeys(codes) if c != code)
+    figures = (require_figure(c) for c in dict.fromkeys(codes) if c != code)
     return [figure for figure in figures if figure.kind is not Kind.NAME][:MAX_ALTERNATIVES]

@@ -20,7 +20,7 @@ from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.pictures import pictures_of
 from daibiao.reports.queries import draft_of_report, dress_of, names_of
 from daibiao.reports.revising import remember_export
-from daibiao.web.desk.report.access import desk_and_report
+from daibiao.web.desk.report.access import get_desk_and_report
 
 TYPES = {
     "docx": MEDIA[FileKind.WORD],
@@ -33,9 +33,9 @@ _NOT_IN_A_NAME = re.compile(r'[\\/:*?"<>|\x00-\x1f]')
 
 
 @require_safe
-def export(request: HttpRequest, report: int, ending: str) -> HttpResponse:
+def export_report(request: HttpRequest, report: int, ending: str) -> HttpResponse:
     """Download the report; `?copy=public` masks names and numbers and omits 版头 and 版记."""
-    desk, row = desk_and_report(request, report)
+    desk, row = get_desk_and_report(request, report)
     if ending not in TYPES:
         raise Http404
     is_public = request.GET.get("copy") == "public"
@@ -61,10 +61,10 @@ def export(request: HttpRequest, report: int, ending: str) -> HttpResponse:
         remember_export(row, data)
     kind = "（公开稿）" * is_public
     note_export(report=row, ending=f"{kind}.{ending}", by=author_of(request.user))
-    return as_file(data, name, ending)
+    return file_response(data, name, ending)
 
 
-def as_file(data: bytes, name: str, ending: str) -> HttpResponse:
+def file_response(data: bytes, name: str, ending: str) -> HttpResponse:
     """Return a download called `name`, without the characters that file names forbid."""
     stem = _NOT_IN_A_NAME.sub("", name).strip(". ") or "报告"
     response = HttpResponse(data, content_type=TYPES[ending])

@@ -27,7 +27,7 @@ from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
 from daibiao.reports.uploads.structure import load_structure
 from daibiao.web.days import DayField, fix_year
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import number
+from daibiao.web.desk.report.access import parse_number
 
 FILE = "file"
 BLANK = "blank"
@@ -37,7 +37,7 @@ REPORT = "report-"
 MAX_REPORTS_OFFERED = 3  # of each, this year's and earlier ones
 
 
-class NewReport(forms.Form):
+class NewReportForm(forms.Form):
     """`source` is a file, a form, a blank page, a kept file by its key, or a report: report-7."""
 
     source = forms.ChoiceField(label="从哪里写起")
@@ -142,24 +142,24 @@ class NewReport(forms.Form):
             name=cleaned["name"],
         )
         if cleaned["source"] in BY_SLUG:
-            book, _, key = cleaned["record"].partition(":")
+            register_slug, _, key = cleaned["record"].partition(":")
             return replace(
                 start,
                 form=cleaned["source"],
                 length=Length(int(cleaned["length"] or Length.USUAL)),
-                book=book,
+                book=register_slug,
                 row=int(key) if key else None,
             )
         if cleaned["source"] == BLANK:
             return start
         if cleaned["source"] in self.reports:
             return replace(start, earlier=self.reports[cleaned["source"]])
-        template = self._kept(by)
+        template = self._get_or_save_template(by)
         structure = load_structure(template.headings, template.beside)
         pictures = files_of(template) if structure.pictures else ()
         return replace(start, words=template.text, carried=structure, pictures=pictures)
 
-    def _kept(self, by: Author) -> Template:
+    def _get_or_save_template(self, by: Author) -> Template:
         cleaned, town = self.cleaned_data, self.desk.town
         if cleaned["source"] != FILE:
             return templates_of(town).defer(None).get(pk=cleaned["source"])
@@ -172,7 +172,7 @@ def _source_reports(desk: Desk, requested: str) -> list[Report]:
     reports = reports_until(desk.town, desk.year).filter(book="")
     return [
         *reports.filter(
-            pk=number(requested.removeprefix(REPORT)) if requested.startswith(REPORT) else -1
+            pk=parse_number(requested.removeprefix(REPORT)) if requested.startswith(REPORT) else -1
         ),
         *reports.filter(year__lt=desk.year)[:MAX_REPORTS_OFFERED],
         *reports.filter(year=desk.year)[:MAX_REPORTS_OFFERED],

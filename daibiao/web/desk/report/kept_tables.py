@@ -9,12 +9,12 @@ from django.shortcuts import redirect
 from django.views.decorators.http import require_POST
 
 from daibiao.reports.county_tables.workbooks import delete_table, rename_table
-from daibiao.web.desk.report.tables import must_write, table_at
+from daibiao.web.desk.report.tables import get_table, must_write
 
 
 @require_POST
-def rename(request: HttpRequest, pk: int) -> HttpResponse:
-    desk, row = table_at(request, pk)
+def rename_saved_table(request: HttpRequest, pk: int) -> HttpResponse:
+    desk, row = get_table(request, pk)
     must_write(desk)
     try:
         rename_table(table=row, name=request.POST.get("name", ""), by=desk.author)
@@ -26,8 +26,8 @@ def rename(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 @require_POST
-def remove(request: HttpRequest, pk: int) -> HttpResponse:
-    desk, row = table_at(request, pk)
+def delete_saved_table(request: HttpRequest, pk: int) -> HttpResponse:
+    desk, row = get_table(request, pk)
     must_write(desk)
     delete_table(table=row, by=desk.author)
     messages.success(request, f"“{row.name}”已删去。")

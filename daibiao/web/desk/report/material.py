@@ -22,8 +22,8 @@ from daibiao.reports.material import NamesResident, state_facts
 from daibiao.reports.models import Report
 from daibiao.reports.offers import sentences_about
 from daibiao.reports.sentences.catalogue import offered_subjects, subject_of_register
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.report.access import desk_and_report, number
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.rows.asking import must_write
 
 MAX_STATED_NUMBER = 999_999
@@ -122,17 +122,17 @@ class StatementsForm(forms.Form):
 def _scope(request: HttpRequest) -> tuple[Desk, Report | None, Scope]:
     """With `?report=` the statements are of that report's year or half-year."""
     if "report" not in request.GET:
-        desk = desk_of(request)
+        desk = get_desk(request)
         own = Scope(desk.town, desk.period)
         return desk, None, own if own.is_year else Scope(desk.town, Period.year(desk.year))
-    desk, report = desk_and_report(request, number(request.GET["report"]))
+    desk, report = get_desk_and_report(request, parse_number(request.GET["report"]))
     if not Scope.of_report(report).takes_statements:
         raise Http404
     return desk, report, Scope.of_report(report)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def material(request: HttpRequest) -> HttpResponse:
+def edit_material(request: HttpRequest) -> HttpResponse:
     desk, report, scope = _scope(request)
     must_write(desk)
     facts = Facts(scope)

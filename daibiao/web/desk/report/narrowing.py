@@ -19,9 +19,9 @@ from daibiao.figures.narrowing import (
     filtered_code,
     filters_of,
     parts_of,
-    the_figure,
+    require_figure,
 )
-from daibiao.figures.series import Share, by_part
+from daibiao.figures.series import BreakdownPart, by_part
 from daibiao.figures.subperiods import TIME, Stretch
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
@@ -50,12 +50,12 @@ class ColumnFilter:
     choices: Sequence[PartChoice]
 
 
-def narrows_of(figure: Figure, towns: QuerySet[Township], period: Period) -> list[ColumnFilter]:
+def build_filters(figure: Figure, towns: QuerySet[Township], period: Period) -> list[ColumnFilter]:
     """Return the filters, time and owner first, without columns that have only one value."""
     if len(parts_of(figure.code)) > 1 or AGAINST in figure.code:
         return []  # each of its figures has columns of its own
-    figure = the_figure(as_number(figure.code))
-    whole = the_figure(base_of(figure.code))
+    figure = require_figure(as_number(figure.code))
+    whole = require_figure(base_of(figure.code))
     kinds = [*PREFERRED_KINDS, *Holds]
     columns = sorted(filter_columns(whole), key=lambda c: (c != TIME, kinds.index(c.kind)))
     chosen = [only.column for only in filters_of(figure.code)]
@@ -78,14 +78,14 @@ def _choices(
     """Yield the column's values, counted under the filters on the other columns."""
     filters = {only.column.field: only for only in filters_of(figure.code)}
     chosen = filters.pop(column.field, None)
-    within = the_figure(
+    within = require_figure(
         filtered_code(figure.code, {name: only.value for name, only in filters.items()})
     )
     if column == TIME:
         yield from _time_choices(within, chosen.value if chosen else "", towns, period)
         return
     is_rate = within.kind is Kind.RATE
-    sides = map(the_figure, (within.denominator, within.numerator)) if is_rate else [within]
+    sides = map(require_figure, (within.denominator, within.numerator)) if is_rate else [within]
     side = next(side for side in sides if column in filter_columns(side))
     parts = by_part(side, towns, period, column)
     by_value = {_value(column, part): part for part in parts if part.key is not None}
@@ -104,7 +104,7 @@ def _time_choices(
         value: filtered_code(within.code, _filters_with_time(within, value))
         for value in Stretch.values
     }
-    counted = count(towns, period, [the_figure(code) for code in codes.values()])
+    counted = count(towns, period, [require_figure(code) for code in codes.values()])
     for value, code in codes.items():
         part = counted[code]
         if part.rows or value == chosen:
@@ -119,5 +119,5 @@ def _filters_with_time(within: Figure, stretch: str) -> dict[str, str]:
     }
 
 
-def _value(column: Column, part: Share) -> str:
+def _value(column: Column, part: BreakdownPart) -> str:
     return str(part.key) if column.kind is Holds.CHOICE else part.label

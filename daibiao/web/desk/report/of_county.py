@@ -36,11 +36,11 @@ class CountyDesk(Desk):
         return "desk/report/frame_of_county.html"
 
     @property
-    def shelf(self) -> str:
+    def reports_url(self) -> str:
         return reverse("county-report")
 
 
-def of_county(desk: Desk, report: Report) -> CountyDesk:
+def get_county_desk(desk: Desk, report: Report) -> CountyDesk:
     """Raises PermissionDenied for everybody but the county's own officer."""
     identity = desk.identity
     if (
@@ -62,7 +62,7 @@ class TownValue:
     page: str
 
 
-def by_town(report: Report, figure: Figure) -> Iterator[TownValue]:
+def town_shares(report: Report, figure: Figure) -> Iterator[TownValue]:
     """Yield each township's share of a county figure; nothing for figures that are names."""
     if report.county is None or figure.kind is Kind.NAME:
         return

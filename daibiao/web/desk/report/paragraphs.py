@@ -27,12 +27,12 @@ from daibiao.reports.sentences.catalogue import offered_subjects, subjects
 from daibiao.reports.sentences.paragraphs import slotted_sentences, unused_sentences
 from daibiao.reports.sentences.planning import CASE_SEPARATOR
 from daibiao.reports.steering import Decision, decide
-from daibiao.web.desk.report.access import desk_and_report, number
-from daibiao.web.desk.report.presses import handle_press
+from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.desk.report.presses import run_quick_edit
 
 
 @dataclass(frozen=True)
-class Card:
+class DecisionCard:
     """A paragraph that awaits a decision; `replacement` is this year's text for an outdated one."""
 
     index: int
@@ -54,7 +54,7 @@ def decisions_context(report: Report, review: Review, facts: Facts) -> dict[str,
     draft, scope = review.draft, facts.scope
     quotes = [MARKS.sub("", paragraph.text) for paragraph in draft.paragraphs]
     outdated = [
-        Card(
+        DecisionCard(
             old.index,
             quotes[old.index],
             old.subjects,
@@ -68,7 +68,7 @@ def decisions_context(report: Report, review: Review, facts: Facts) -> dict[str,
     return {
         "outdated": outdated,
         "replaceable": sum(bool(card.replacement) for card in outdated),
-        "proposals": [Card(index, quotes[index]) for index in review.proposals],
+        "proposals": [DecisionCard(index, quotes[index]) for index in review.proposals],
         "subjects": offered_subjects() if scope.town else {},
         "is_built_in": is_built_in,
         "unused": _unused(report, draft, facts) if is_built_in else [],
@@ -96,9 +96,9 @@ def render_part(request: HttpRequest, part: str, context: dict[str, Any]) -> Htt
 
 
 @require_safe
-def paragraph(request: HttpRequest, report: int) -> HttpResponse:
+def show_paragraph_choices(request: HttpRequest, report: int) -> HttpResponse:
     """The choices for one paragraph; with `?unused`, the paragraphs that could be added."""
-    desk, row = desk_and_report(request, report)
+    desk, row = get_desk_and_report(request, report)
     draft = draft_of_report(row)
     if "unused" in request.GET and row.is_written_by(desk.author):
         unused = _unused(row, draft, Facts(Scope.of_report(row)))
@@ -107,7 +107,7 @@ def paragraph(request: HttpRequest, report: int) -> HttpResponse:
             "unused",
             {"desk": desk, "report": row, "title": "台账里还可以写的", "unused": unused},
         )
-    index = min(max(0, number(request.GET.get("index", ""))), len(draft.paragraphs) - 1)
+    index = min(max(0, parse_number(request.GET.get("index", ""))), len(draft.paragraphs) - 1)
     context = {"desk": desk, "report": row, "title": "调整本段", "index": index}
     context["may_write"] = row.is_written_by(desk.author)
     return render_part(request, "paragraph", context | _choices(row, draft, index))
@@ -143,14 +143,16 @@ def _choices(report: Report, draft: Draft, index: int) -> dict[str, Any]:
 
 
 @require_POST
-def steer(request: HttpRequest, report: int) -> HttpResponse:
-    return handle_press(request, report, _steer)
+def apply_paragraph_choice(request: HttpRequest, report: int) -> HttpResponse:
+    return run_quick_edit(request, report, _steer)
 
 
 def _steer(request: HttpRequest, report: Report, by: Author) -> str:
     posted = request.POST
     decision = Decision(
-        posted.get("decision", ""), number(posted.get("index", "")), tuple(posted.getlist("value"))
+        posted.get("decision", ""),
+        parse_number(posted.get("index", "")),
+        tuple(posted.getlist("value")),
     )
-    version = number(posted.get("version", ""))
+    version = parse_number(posted.get("version", ""))
     return decide(report=report, version=version, decision=decision, by=by) + "。"

@@ -12,7 +12,7 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.views.decorators.http import require_POST
 
-from daibiao.figures.narrowing import filtered_code, the_figure
+from daibiao.figures.narrowing import filtered_code, require_figure
 from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.registers.author import Author, NotAllowed
@@ -20,21 +20,21 @@ from daibiao.reports import actions
 from daibiao.reports.drafts.draft import MARKS
 from daibiao.reports.models import Report
 from daibiao.reports.renewing.last_years import KIND
-from daibiao.web.desk.report.access import desk_and_report, number
-from daibiao.web.desk.report.document import document_of, wants_json
+from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.desk.report.document import build_editor_payload, wants_json
 
 FILTER_PREFIX = "only."
 MAX_FILL_LENGTH = 60
-KEPT_MESSAGES = {
+DISMISSED_MESSAGES = {
     "kept": "“{}”已保留，去掉了标记。",
 }
 DELETED_MESSAGE = "已删去“{}”，可以撤回。"
-Press = Callable[[HttpRequest, Report, Author], str]
+QuickEdit = Callable[[HttpRequest, Report, Author], str]
 
 
-def handle_press(request: HttpRequest, key: int, press: Press) -> HttpResponse:
+def run_quick_edit(request: HttpRequest, key: int, press: QuickEdit) -> HttpResponse:
     """Run the action. Return the new text as JSON to the editor, or redirect a plain form back."""
-    _, report = desk_and_report(request, key)
+    _, report = get_desk_and_report(request, key)
     by = author_of(request.user)
     try:
         report.must_be_written_by(by)
@@ -57,34 +57,37 @@ def handle_press(request: HttpRequest, key: int, press: Press) -> HttpResponse:
     return redirect(reverse("report-page", args=[report.pk]) + fragment)
 
 
-def _editor_response(request: HttpRequest, report: Report, words: str) -> HttpResponse:
+def _editor_response(request: HttpRequest, report: Report, message: str) -> HttpResponse:
     is_written = report.version != _version(request)
     context = {
         "report": report,
         "pressed": is_written and report.pressed,
-        "words": words,
+        "words": message,
         "may_write": True,
     }
     notice = render_to_string("desk/report/pressed.html", context, request)
     is_signed = report.editions.filter(version=report.version).exists()
-    return JsonResponse(document_of(report) | {"notice": notice, "is_signed": is_signed})
+    return JsonResponse(build_editor_payload(report) | {"notice": notice, "is_signed": is_signed})
 
 
 def _version(request: HttpRequest) -> int:
-    return number(request.POST.get("version", ""))
+    return parse_number(request.POST.get("version", ""))
 
 
 def _posted_span(request: HttpRequest) -> actions.VersionedSpan:
-    start, end = number(request.POST.get("start", "")), number(request.POST.get("end", ""))
+    start, end = (
+        parse_number(request.POST.get("start", "")),
+        parse_number(request.POST.get("end", "")),
+    )
     return actions.VersionedSpan(_version(request), start, end)
 
 
 @require_POST
-def mend(request: HttpRequest, report: int) -> HttpResponse:
-    return handle_press(request, report, _mend)
+def apply_fix(request: HttpRequest, report: int) -> HttpResponse:
+    return run_quick_edit(request, report, _apply_fix)
 
 
-def _mend(request: HttpRequest, report: Report, by: Author) -> str:
+def _apply_fix(request: HttpRequest, report: Report, by: Author) -> str:
     identity, stays = request.POST.get("identity", ""), request.POST.get("stays", "")
     if stays == "changed":
         return "请在正文里修改这一句，改动以后标记就会去掉。"
@@ -93,26 +96,26 @@ def _mend(request: HttpRequest, report: Report, by: Author) -> str:
     )
     quote = MARKS.sub("", remark.finding.quote)[:20]
     otherwise = DELETED_MESSAGE if remark.finding.kind == KIND else "“{}”已经改好，可以撤回。"
-    return KEPT_MESSAGES.get(stays, otherwise).format(quote)
+    return DISMISSED_MESSAGES.get(stays, otherwise).format(quote)
 
 
 @require_POST
-def bind(request: HttpRequest, report: int) -> HttpResponse:
-    return handle_press(request, report, _bind)
+def bind_figure(request: HttpRequest, report: int) -> HttpResponse:
+    return run_quick_edit(request, report, _bind_figure)
 
 
-def _bind(request: HttpRequest, report: Report, by: Author) -> str:
+def _bind_figure(request: HttpRequest, report: Report, by: Author) -> str:
     code = _posted_figure_code(request.POST)
     chip = actions.bind_place(report=report, place=_posted_span(request), code=code, by=by)
-    return f"这里现在取自台账：{the_figure(code).name} {chip.text}。"
+    return f"这里现在取自台账：{require_figure(code).name} {chip.text}。"
 
 
 @require_POST
-def fill(request: HttpRequest, report: int) -> HttpResponse:
-    return handle_press(request, report, _fill)
+def fill_placeholder(request: HttpRequest, report: int) -> HttpResponse:
+    return run_quick_edit(request, report, _fill_placeholder)
 
 
-def _fill(request: HttpRequest, report: Report, by: Author) -> str:
+def _fill_placeholder(request: HttpRequest, report: Report, by: Author) -> str:
     typed = request.POST.get("said", "")[:MAX_FILL_LENGTH]
     typed = actions.fill_place(report=report, place=_posted_span(request), typed_text=typed, by=by)
     return f"已填上“{typed}”，可以撤回。"
@@ -130,50 +133,50 @@ def _posted_figure_code(query: QueryDict) -> str:
 
 
 @require_POST
-def unbind(request: HttpRequest, report: int) -> HttpResponse:
-    return handle_press(request, report, _unbind)
+def unbind_figure(request: HttpRequest, report: int) -> HttpResponse:
+    return run_quick_edit(request, report, _unbind_figure)
 
 
-def _unbind(request: HttpRequest, report: Report, by: Author) -> str:
+def _unbind_figure(request: HttpRequest, report: Report, by: Author) -> str:
     actions.unbind(report=report, place=_posted_span(request), by=by)
     return "这里不再取自台账，已标为待核。"
 
 
 @require_POST
-def refresh(request: HttpRequest, report: int) -> HttpResponse:
-    return handle_press(request, report, _refresh)
+def refresh_figures(request: HttpRequest, report: int) -> HttpResponse:
+    return run_quick_edit(request, report, _refresh_figures)
 
 
-def _refresh(request: HttpRequest, report: Report, by: Author) -> str:
+def _refresh_figures(request: HttpRequest, report: Report, by: Author) -> str:
     changed = actions.refresh(report=report, version=_version(request), by=by)
     return f"重新数过，有{changed}处变了。" if changed else "重新数过，数字都没有变。"
 
 
 @require_POST
-def undo(request: HttpRequest, report: int) -> HttpResponse:
-    return handle_press(request, report, _undo)
+def undo_edit(request: HttpRequest, report: int) -> HttpResponse:
+    return run_quick_edit(request, report, _undo_edit)
 
 
-def _undo(request: HttpRequest, report: Report, by: Author) -> str:
+def _undo_edit(request: HttpRequest, report: Report, by: Author) -> str:
     return f"已撤回：{actions.take_back(report=report, version=_version(request), by=by)}。"
 
 
 @require_POST
-def keep(request: HttpRequest, report: int) -> HttpResponse:
-    return handle_press(request, report, _keep)
+def dismiss_finding(request: HttpRequest, report: int) -> HttpResponse:
+    return run_quick_edit(request, report, _dismiss_finding)
 
 
-def _keep(request: HttpRequest, report: Report, by: Author) -> str:
+def _dismiss_finding(request: HttpRequest, report: Report, by: Author) -> str:
     identity, reason = request.POST.get("identity", ""), request.POST.get("reason", "")
-    kept = actions.keep_finding(report=report, identity=identity, reason=reason, by=by)
-    return f"“{kept.quote[:20]}”保留原文，理由已记录。"
+    dismissed = actions.keep_finding(report=report, identity=identity, reason=reason, by=by)
+    return f"“{dismissed.quote[:20]}”保留原文，理由已记录。"
 
 
 @require_POST
-def heed(request: HttpRequest, report: int) -> HttpResponse:
-    return handle_press(request, report, _heed)
+def restore_finding(request: HttpRequest, report: int) -> HttpResponse:
+    return run_quick_edit(request, report, _restore_finding)
 
 
-def _heed(request: HttpRequest, report: Report, by: Author) -> str:
+def _restore_finding(request: HttpRequest, report: Report, by: Author) -> str:
     actions.heed_finding(report=report, identity=request.POST.get("identity", ""), by=by)
     return "这一处重新列入校对。"

@@ -22,7 +22,7 @@ CSS_BY_GROUND = {
 
 
 @dataclass(frozen=True)
-class ProvedSentence:
+class SentenceEvidence:
     """`start` and `end` of the sentence; `figures` are code, name, number with its measure word."""
 
     start: int
@@ -36,10 +36,10 @@ class ProvedSentence:
 class SentenceGroup:
     ground: Ground
     css: str
-    lines: list[ProvedSentence]
+    lines: list[SentenceEvidence]
 
 
-def proved_in(draft: Draft, context: ReportContext) -> list[SentenceGroup]:
+def group_by_evidence(draft: Draft, context: ReportContext) -> list[SentenceGroup]:
     """Group sentences by their evidence; unsupported claims come first, as they need checking."""
     placed = ((place.start, place.chip.code) for place in draft.chips)
     # What was written from the records, or quotes one, needs no search for figures behind it.
@@ -64,7 +64,7 @@ def proved_in(draft: Draft, context: ReportContext) -> list[SentenceGroup]:
     ]
 
 
-def _line(sentence: Sentence, draft: Draft, context: ReportContext) -> ProvedSentence:
+def _line(sentence: Sentence, draft: Draft, context: ReportContext) -> SentenceEvidence:
     counted = ((code, context.values[code]) for code in sentence.figures)
     figures = tuple(
         (code, figure.name, f"{format_number(figure.value)}{figure.unit}")
@@ -74,6 +74,6 @@ def _line(sentence: Sentence, draft: Draft, context: ReportContext) -> ProvedSen
     quote = excerpt(sentence.quote, MAX_QUOTE_LENGTH) + (
         f"（{sentence.note}）" if sentence.note else ""
     )
-    return ProvedSentence(
+    return SentenceEvidence(
         sentence.start, sentence.end, draft.paragraph_at(sentence.start), quote, figures
     )

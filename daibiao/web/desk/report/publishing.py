@@ -11,12 +11,12 @@ from django.views.decorators.http import require_POST
 
 from daibiao.registers.author import NotAllowed
 from daibiao.reports.signing.publishing import publish, unpublish
-from daibiao.web.desk.report.editions import edition_at
+from daibiao.web.desk.report.editions import get_edition
 
 
 @require_POST
-def show(request: HttpRequest, report: int, edition: int) -> HttpResponse:
-    desk, row = edition_at(request, report, edition)
+def publish_edition(request: HttpRequest, report: int, edition: int) -> HttpResponse:
+    desk, row = get_edition(request, report, edition)
     is_withdrawal = request.POST.get("do") == "back"
     try:
         if is_withdrawal:

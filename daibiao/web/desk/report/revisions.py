@@ -26,9 +26,9 @@ from daibiao.reports.revisions.comparing import Change, Comparison, lines_of
 from daibiao.reports.revisions.relinking import relink
 from daibiao.reports.steering import NOT_THERE
 from daibiao.reports.writing import Conflict, log_report_event
-from daibiao.web.desk.report.access import desk_and_report, number
+from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.paragraphs import render_part
-from daibiao.web.desk.report.presses import handle_press
+from daibiao.web.desk.report.presses import run_quick_edit
 
 Context = dict[str, Any]
 MAX_PASTED_CHARACTERS = 3000
@@ -37,7 +37,7 @@ MAX_PASTED_CHARACTERS = 3000
 def _run_step(
     request: HttpRequest, key: int, context: Context, step: Callable[[HttpRequest, Report], Context]
 ) -> HttpResponse:
-    desk, report = desk_and_report(request, key)
+    desk, report = get_desk_and_report(request, key)
     if not report.is_written_by(desk.author):
         raise PermissionDenied("您的账号只能看，不能修改报告。")
     try:
@@ -58,7 +58,7 @@ def _preview(report: Report, comparison: Comparison) -> Context:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def word_file(request: HttpRequest, report: int) -> HttpResponse:
+def upload_word_revision(request: HttpRequest, report: int) -> HttpResponse:
     return _run_step(request, report, {"title": "上传修改稿", "takes_file": True}, _preview_upload)
 
 
@@ -69,13 +69,16 @@ def _preview_upload(request: HttpRequest, report: Report) -> Context:
 
 
 @require_POST
-def rewrite(request: HttpRequest, report: int) -> HttpResponse:
+def rewrite_text(request: HttpRequest, report: int) -> HttpResponse:
     return _run_step(request, report, {"title": "核对改写稿"}, _preview_pasted)
 
 
 def _chosen_paragraph(request: HttpRequest, report: Report) -> tuple[int, Paragraph]:
-    index, paragraphs = number(request.POST.get("index", "")), draft_of_report(report).paragraphs
-    if number(request.POST.get("version", "")) != report.version:
+    index, paragraphs = (
+        parse_number(request.POST.get("index", "")),
+        draft_of_report(report).paragraphs,
+    )
+    if parse_number(request.POST.get("version", "")) != report.version:
         raise Conflict(report)
     if not 0 <= index < len(paragraphs):
         raise Refused(NOT_THERE)
@@ -98,7 +101,7 @@ def _preview_rewrite(report: Report, index: int, old: Paragraph, text: str) -> C
 
 
 @require_POST
-def polish(request: HttpRequest, report: int) -> HttpResponse:
+def polish_text(request: HttpRequest, report: int) -> HttpResponse:
     """The first request shows what would be sent; only one that repeats that text sends it."""
     return _run_step(request, report, {"title": "润色"}, _preview_polish)
 
@@ -123,8 +126,8 @@ def _preview_polish(request: HttpRequest, report: Report) -> Context:
 
 
 @require_POST
-def accept(request: HttpRequest, report: int) -> HttpResponse:
-    return handle_press(request, report, _accept)
+def accept_revision(request: HttpRequest, report: int) -> HttpResponse:
+    return run_quick_edit(request, report, _accept)
 
 
 def _accept(request: HttpRequest, report: Report, by: Author) -> str:
@@ -134,7 +137,7 @@ def _accept(request: HttpRequest, report: Report, by: Author) -> str:
         raise Refused("收到的修改不完整，没有采用。请重新上传。") from error
     if not changes:
         raise Refused("没有勾选任何修改，正文没有改动。")
-    version = number(request.POST.get("version", ""))
+    version = parse_number(request.POST.get("version", ""))
     altered = apply_changes(report=report, version=version, changes=changes, by=by)
     return f"已采用{len(changes)}处修改" + (
         f"，有{altered}处与台账不符，请核对。" if altered else "。"

@@ -51,7 +51,7 @@ class Highlight:
 
 
 @dataclass(frozen=True)
-class ReportSheet:
+class RenderedDraft:
     """`anchors` say where each mark's link leads: to the mark, or to its paragraph."""
 
     html: SafeString
@@ -153,7 +153,7 @@ class _Writer:
         return f'<img {attribute} src="{source}" width="{width}" alt="图片">'
 
     def _chip(self, shown: ShownChip) -> str:
-        chip, name = shown.placed.chip, name_of_fact(shown.placed.chip.code)
+        chip, name = shown.placed.chip, chip_label(shown.placed.chip.code)
         changed = f"，台账已变，现在是 {shown.now or '没有记录'}" if shown.is_changed else ""
         attributes = {
             "class": "fig is-changed" if shown.is_changed else "fig",
@@ -167,7 +167,7 @@ class _Writer:
         return f"<a {markup}>{escape(chip.text)}</a>"
 
 
-def name_of_fact(code: str) -> str:
+def chip_label(code: str) -> str:
     """Return what a chip is called: its figure, or the kind of record that it quotes."""
     if citation := valid_citation(code):
         return KINDS[citation.kind].label
@@ -179,7 +179,7 @@ def _rows_of(paragraph: Paragraph) -> str:
     return paragraph.kind if paragraph.kind in ROWS else ""
 
 
-def evidence_in(report: Report) -> Address:
+def evidence_url_builder(report: Report) -> Address:
     """Return a function that gives a chip's evidence URL."""
 
     def address(placed: Placed) -> str:
@@ -189,7 +189,7 @@ def evidence_in(report: Report) -> Address:
     return address
 
 
-def sheet_of(report: Report, address: Address, review: Review) -> ReportSheet:
+def render_draft(report: Report, address: Address, review: Review) -> RenderedDraft:
     """Render the reviewed draft; `address` gives each chip's URL."""
     highlights = tuple(_drop_overlaps(_highlights(review)))
     writer = _Writer(report, address, review, highlights)
@@ -197,7 +197,7 @@ def sheet_of(report: Report, address: Address, review: Review) -> ReportSheet:
     anchors = {}
     for name, place in _anchor_paragraphs(review):
         anchors[name] = name if name in writer.marked else f"p{place}"
-    return ReportSheet(mark_safe(html), anchors)  # noqa: S308 - escaped word by word above
+    return RenderedDraft(mark_safe(html), anchors)  # noqa: S308 - escaped word by word above
 
 
 def _anchor_paragraphs(review: Review) -> Iterator[tuple[str, int]]:

@@ -34,7 +34,7 @@ _BLANK = re.compile("[XxＸ×*＊_＿]|^【")
 
 
 @dataclass(frozen=True)
-class Item:
+class FindingItem:
     """One finding in the list. `press` is the word on its button."""
 
     remark: Remark
@@ -49,13 +49,13 @@ class FindingGroup:
     name: str
     css: str
     icon: str
-    words: str
-    items: tuple[Item, ...]
+    description: str
+    items: tuple[FindingItem, ...]
     is_folded: bool = False
 
 
 @dataclass(frozen=True)
-class Offer:
+class FigureOption:
     code: str
     name: str
     value: str
@@ -64,14 +64,14 @@ class Offer:
 
 
 @dataclass(frozen=True)
-class Vacancy:
+class UnboundPlace:
     """A place without a figure, and the figures that might fit it."""
 
     place: OpenPlace
     anchor: str
     before: str
     after: str
-    offers: tuple[Offer, ...]
+    offers: tuple[FigureOption, ...]
 
     @property
     def last_year(self) -> str:
@@ -90,12 +90,12 @@ class OutlineLine:
 
 
 @dataclass(frozen=True)
-class Side:
+class Sidebar:
     groups: tuple[FindingGroup, ...]
-    open: tuple[Vacancy, ...]
-    loose: tuple[Vacancy, ...]
+    open: tuple[UnboundPlace, ...]
+    loose: tuple[UnboundPlace, ...]
     outline: tuple[OutlineLine, ...]
-    kept: tuple[tuple[Remark, KeptFinding], ...]
+    dismissed: tuple[tuple[Remark, KeptFinding], ...]
     total: int
     changed: int
     outdated: tuple[Finding, ...] = ()  # decided on with their paragraphs
@@ -103,22 +103,22 @@ class Side:
     typo_notice: str = ""
 
 
-def side_of(
+def build_sidebar(
     review: Review, anchors: dict[str, str], context: ReportContext, kept: dict[str, KeptFinding]
-) -> Side:
+) -> Sidebar:
     items = [_item(remark, anchors[f"f{n}"], review) for n, remark in enumerate(review.heeded)]
     paragraphs = review.draft.paragraphs
     by_paragraph = [
         i for i in items if i.remark.unmarked and is_prose(paragraphs[i.remark.paragraph])
     ]
     items = [item for item in items if item not in by_paragraph]
-    return Side(
+    return Sidebar(
         outdated=tuple(item.remark.finding for item in by_paragraph),
         groups=tuple(_groups(items)),
         open=_vacancies("o", review.open, review, anchors, context),
         loose=_vacancies("l", review.loose, review, anchors, context),
         outline=tuple(_outline(review)),
-        kept=tuple((r, kept[r.identity]) for r in review.kept),
+        dismissed=tuple((r, kept[r.identity]) for r in review.kept),
         typo_notice=reduced_notice(),
         total=sum(item.remark.finding.level != "hint" for item in items)
         + len({item.remark.paragraph for item in by_paragraph})
@@ -127,7 +127,7 @@ def side_of(
     )
 
 
-def _item(remark: Remark, anchor: str, review: Review) -> Item:
+def _item(remark: Remark, anchor: str, review: Review) -> FindingItem:
     quote = remark.finding.quote.replace("\n", " ").replace(MARK, "").strip() or "（空）"
     short = excerpt(quote, MAX_QUOTE_LENGTH)
     replacement = remark.finding.replacement if remark.mended else None
@@ -140,10 +140,10 @@ def _item(remark: Remark, anchor: str, review: Review) -> Item:
     )
     paragraph = review.draft.paragraphs[remark.paragraph]
     pictures = paragraph.pictures if remark.unmarked and paragraph.is_pictured else []
-    return Item(remark, anchor, short, press, pictures[0] if len(pictures) == 1 else "")
+    return FindingItem(remark, anchor, short, press, pictures[0] if len(pictures) == 1 else "")
 
 
-def _groups(items: Sequence[Item]) -> Iterator[FindingGroup]:
+def _groups(items: Sequence[FindingItem]) -> Iterator[FindingGroup]:
     matters = tuple(item for item in items if item.remark.unmarked)
     if matters:
         yield FindingGroup(*LAST_YEAR_GROUP, matters)
@@ -160,17 +160,17 @@ def _vacancies(
     review: Review,
     anchors: dict[str, str],
     context: ReportContext,
-) -> tuple[Vacancy, ...]:
+) -> tuple[UnboundPlace, ...]:
     text = review.draft.text
     return tuple(
-        Vacancy(
+        UnboundPlace(
             place,
             anchors[f"{letter}{n}"],
             _strip_marks(
                 text[max(0, place.start - CONTEXT_LENGTH) : place.start].rpartition("\n")[2]
             )[-10:],
             _strip_marks(text[place.end : place.end + CONTEXT_LENGTH].partition("\n")[0])[:8],
-            tuple(offers(place, context))[:MAX_OFFERS],
+            tuple(figure_options(place, context))[:MAX_OFFERS],
         )
         for n, place in enumerate(places)
     )
@@ -181,14 +181,14 @@ def _strip_marks(text: str) -> str:
     return _CUT_MARKS.sub("", MARKS.sub("", text))
 
 
-def offers(place: OpenPlace, context: ReportContext) -> Iterator[Offer]:
+def figure_options(place: OpenPlace, context: ReportContext) -> Iterator[FigureOption]:
     """Yield the place's candidate figures that have a value in this period."""
     for code in place.offers:
         counted = context.values.get(code)
         if counted and counted.value is not None:
             unit = "" if counted.unit == "—" else counted.unit
             chosen = place.meant.get(code, "")
-            yield Offer(code, counted.name, format_number(counted.value), unit, chosen)
+            yield FigureOption(code, counted.name, format_number(counted.value), unit, chosen)
 
 
 def _outline(review: Review) -> Iterator[OutlineLine]:

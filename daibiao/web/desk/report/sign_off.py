@@ -18,12 +18,12 @@ from daibiao.reports.signing.editions import sign_off_blockers
 from daibiao.reports.signing.sign_off import AlreadySigned, SignOff, sign_off
 from daibiao.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import desk_and_report, number
+from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 
 
 @require_http_methods(["GET", "POST"])
-def sign(request: HttpRequest, report: int) -> HttpResponse:
-    desk, row = desk_and_report(request, report)
+def sign_off_report(request: HttpRequest, report: int) -> HttpResponse:
+    desk, row = get_desk_and_report(request, report)
     if not row.is_written_by(desk.author):
         raise PermissionDenied("您的账号只能看，不能定稿。")
     if request.method == "POST":
@@ -33,7 +33,7 @@ def sign(request: HttpRequest, report: int) -> HttpResponse:
 
 def _handle_post(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
     submission = SignOff(
-        version=number(request.POST.get("version", "")),
+        version=parse_number(request.POST.get("version", "")),
         source=request.POST.get("source", ""),
         sources=request.POST.getlist("own"),
         why=request.POST.get("why", ""),

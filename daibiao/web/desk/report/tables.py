@@ -14,7 +14,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.figures.narrowing import the_figure
+from daibiao.figures.narrowing import require_figure
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
@@ -34,9 +34,9 @@ from daibiao.reports.models import CountyTable
 from daibiao.reports.queries import spans
 from daibiao.reports.spans import Span
 from daibiao.reports.values import format_number
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.report.access import span_of
-from daibiao.web.desk.report.views import choices
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.report.access import get_span
+from daibiao.web.desk.report.views import figure_choices
 
 ONLY_READS = "您的账号只能看，填表由人大干事做。"
 
@@ -53,9 +53,9 @@ class ShownCell:
 
 
 @require_http_methods(["GET", "POST"])
-def tables(request: HttpRequest) -> HttpResponse:
+def list_tables(request: HttpRequest) -> HttpResponse:
     """List the tables, or upload a new one."""
-    desk, error_message = desk_of(request), ""
+    desk, error_message = get_desk(request), ""
     if request.method == "POST":
         must_write(desk)
         try:
@@ -81,10 +81,10 @@ def _save_upload(request: HttpRequest, desk: Desk) -> CountyTable:
 
 
 @require_http_methods(["GET", "POST"])
-def table(request: HttpRequest, pk: int) -> HttpResponse:
+def edit_table(request: HttpRequest, pk: int) -> HttpResponse:
     """Preview the filled table, or bind a cell to a figure."""
-    desk, row = table_at(request, pk)
-    span = span_of(desk, request.GET.get("span", ""))
+    desk, row = get_table(request, pk)
+    span = get_span(desk, request.GET.get("span", ""))
     selected = request.GET.get("cell", "")
     if request.method == "POST":
         must_write(desk)
@@ -95,7 +95,7 @@ def table(request: HttpRequest, pk: int) -> HttpResponse:
         except Refused as error:
             messages.error(request, str(error))
         else:
-            done = f"填“{the_figure(code).name}”" if code else "不再自动填"
+            done = f"填“{require_figure(code).name}”" if code else "不再自动填"
             messages.success(request, f"{place} 格{done}。")
         return redirect(f"{reverse('report-table', args=[row.pk])}?span={span.key}")
     counted = count_cells(row, span.period)
@@ -109,7 +109,7 @@ def table(request: HttpRequest, pk: int) -> HttpResponse:
         "spans": _spans(desk),
         "sheets": sheets,
         "at": cells.get(selected),
-        "choices": choices() if selected in cells else [],
+        "choices": figure_choices() if selected in cells else [],
         "total": len(counted),
     }
     return render(request, "desk/report/table.html", context)
@@ -127,7 +127,7 @@ def _cell(sheet: str, cell: TableCell, filled_with: FilledCell | None) -> ShownC
     if filled_with is None:
         return ShownCell(cell, spot)
     number = "—" if filled_with.number is None else format_number(filled_with.number)
-    return ShownCell(cell, spot, filled_with.code, the_figure(filled_with.code).name, number)
+    return ShownCell(cell, spot, filled_with.code, require_figure(filled_with.code).name, number)
 
 
 def _spans(desk: Desk) -> list[Span]:
@@ -135,19 +135,19 @@ def _spans(desk: Desk) -> list[Span]:
 
 
 @require_safe
-def file(request: HttpRequest, pk: int) -> FileResponse:
+def download_table(request: HttpRequest, pk: int) -> FileResponse:
     """Download the filled workbook."""
-    desk, row = table_at(request, pk)
-    span = span_of(desk, request.GET.get("span", ""))
+    desk, row = get_table(request, pk)
+    span = get_span(desk, request.GET.get("span", ""))
     data = fill_workbook(row, span.period, desk.author)
     name = f"{row.name}（{desk.town}{span.title}）.xlsx"
     sheet = MEDIA[FileKind.SHEET]
     return FileResponse(BytesIO(data), as_attachment=True, filename=name, content_type=sheet)
 
 
-def table_at(request: HttpRequest, pk: int) -> tuple[Desk, CountyTable]:
+def get_table(request: HttpRequest, pk: int) -> tuple[Desk, CountyTable]:
     """Raises NotLoggedIn, PermissionDenied, Http404."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     row = CountyTable.objects.filter(pk=pk, township=desk.town).first()
     if row is None:
         raise Http404

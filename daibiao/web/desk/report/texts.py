@@ -23,18 +23,18 @@ from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.writing import Conflict
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import desk_and_report, number
-from daibiao.web.desk.report.document import document_of, wants_json
-from daibiao.web.kept import typed_before
+from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.desk.report.document import build_editor_payload, wants_json
+from daibiao.web.kept import pop_saved_input
 
 
 @require_http_methods(["GET", "POST"])
-def text(request: HttpRequest, report: int) -> HttpResponse:
+def save_report_text(request: HttpRequest, report: int) -> HttpResponse:
     """The whole text in one box, a counted number as 【14#training.sessions】."""
-    desk, row = desk_and_report(request, report)
+    desk, row = get_desk_and_report(request, report)
     if request.method == "POST":
         return _save(request, desk, row)
-    typed: Mapping[str, str] = typed_before(request) or {}
+    typed: Mapping[str, str] = pop_saved_input(request) or {}
     lines = "\n".join(paragraph.tokens for paragraph in draft_of_report(row).paragraphs)
     context = {"desk": desk, "report": row, "lines": typed.get("text", lines)}
     context["version"] = typed.get("version", row.version)
@@ -43,9 +43,9 @@ def text(request: HttpRequest, report: int) -> HttpResponse:
 
 
 @require_POST
-def hold(request: HttpRequest, report: int) -> JsonResponse:
+def update_edit_lock(request: HttpRequest, report: int) -> JsonResponse:
     """Take or release (`leave`) the edit lock; respond with the name of any other holder."""
-    _, row = desk_and_report(request, report)
+    _, row = get_desk_and_report(request, report)
     by = author_of(request.user)
     try:
         if "leave" in request.POST:
@@ -58,7 +58,7 @@ def hold(request: HttpRequest, report: int) -> JsonResponse:
 
 
 def _save(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
-    version, current = number(request.POST.get("version", "")), draft_of_report(report)
+    version, current = parse_number(request.POST.get("version", "")), draft_of_report(report)
     by, submitted = author_of(request.user), None
     try:
         report.must_be_written_by(by)
@@ -83,7 +83,9 @@ def _saved_response(request: HttpRequest, report: Report, sent: Draft) -> HttpRe
     if not wants_json(request):
         messages.success(request, "正文已存。")
         return redirect("report-page", report.pk)
-    return JsonResponse(document_of(report) | {"corrected": draft_of_report(report) != sent})
+    return JsonResponse(
+        build_editor_payload(report) | {"corrected": draft_of_report(report) != sent}
+    )
 
 
 def _refusal_response(
@@ -95,7 +97,7 @@ def _refusal_response(
         "desk": desk,
         "report": report,
         "lines": request.POST.get("text", ""),
-        "version": number(request.POST.get("version", "")),
+        "version": parse_number(request.POST.get("version", "")),
         "may_write": True,
         "why": str(error),
     }

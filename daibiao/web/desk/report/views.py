@@ -40,24 +40,24 @@ from daibiao.reports.queries import (
 )
 from daibiao.reports.starting import start_report
 from daibiao.reports.values import format_value
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.report.access import desk_and_report, number
-from daibiao.web.desk.report.document import document_of
-from daibiao.web.desk.report.forms import NewReport
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.desk.report.document import build_editor_payload
+from daibiao.web.desk.report.forms import NewReportForm
 from daibiao.web.desk.report.paragraphs import decisions_context
-from daibiao.web.desk.report.proved import proved_in
-from daibiao.web.desk.report.screen import evidence_in, sheet_of
-from daibiao.web.desk.report.side import offers, side_of
-from daibiao.web.kept import typed_before
-from daibiao.web.past_report import tell_of_the_past
+from daibiao.web.desk.report.proved import group_by_evidence
+from daibiao.web.desk.report.screen import evidence_url_builder, render_draft
+from daibiao.web.desk.report.side import build_sidebar, figure_options
+from daibiao.web.kept import pop_saved_input
+from daibiao.web.past_report import add_past_report_messages
 from daibiao.web.subjects import SUBJECTS, subject_of
 
 MAX_LISTED = 100
 
 
 @require_safe
-def reports(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_reports(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     context = {
         "desk": desk,
         "reports": reports_of(desk.town, desk.year)[:MAX_LISTED],
@@ -68,12 +68,14 @@ def reports(request: HttpRequest) -> HttpResponse:
 
 
 @require_http_methods(["GET", "POST"])
-def new(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def create_report(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     templates = list(templates_of(desk.town)[:MAX_LISTED])
-    posted = request.POST or typed_before(request)
+    posted = request.POST or pop_saved_input(request)
     source = (posted or request.GET).get("source", "")
-    form = NewReport(posted, request.FILES or None, desk=desk, templates=templates, asked=source)
+    form = NewReportForm(
+        posted, request.FILES or None, desk=desk, templates=templates, asked=source
+    )
     if request.method == "POST":
         if not desk.may_write:
             raise PermissionDenied("您的账号只能看，不能起草报告。")
@@ -88,7 +90,7 @@ def new(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/report/new.html", context, status=422 if form.errors else 200)
 
 
-def _start(request: HttpRequest, form: NewReport) -> Report | None:
+def _start(request: HttpRequest, form: NewReportForm) -> Report | None:
     by = author_of(request.user)
     start = form.start(by)
     try:
@@ -97,21 +99,21 @@ def _start(request: HttpRequest, form: NewReport) -> Report | None:
         form.add_error("record", str(error))
         return None
     messages.success(request, f"已起草《{report.name}》，数字取自台账。")
-    tell_of_the_past(request, start, form.past)
+    add_past_report_messages(request, start, form.past)
     return report
 
 
 @require_safe
-def page(request: HttpRequest, report: int) -> HttpResponse:
-    desk, row = desk_and_report(request, report)
-    typed = typed_before(request, reverse("report-text", args=[row.pk]))
+def show_editor(request: HttpRequest, report: int) -> HttpResponse:
+    desk, row = get_desk_and_report(request, report)
+    typed = pop_saved_input(request, reverse("report-text", args=[row.pk]))
     return render(request, "desk/report/page.html", _editor_context(desk, row) | {"typed": typed})
 
 
 @require_safe
-def side(request: HttpRequest, report: int) -> HttpResponse:
+def show_sidebar(request: HttpRequest, report: int) -> HttpResponse:
     """Render the sidebar for htmx after a save, otherwise the whole page."""
-    desk, row = desk_and_report(request, report)
+    desk, row = get_desk_and_report(request, report)
     is_full_page = "HX-Request" not in request.headers
     name = "desk/report/page.html" if is_full_page else "desk/report/side.html"
     return render(request, name, _editor_context(desk, row))
@@ -119,22 +121,22 @@ def side(request: HttpRequest, report: int) -> HttpResponse:
 
 def _editor_context(desk: Desk, report: Report) -> dict[str, Any]:
     facts = Facts(Scope.of_report(report))
-    counted, kept_findings = wanted_of(report, facts=facts), kept_of(report)
+    counted, dismissed_findings = wanted_of(report, facts=facts), kept_of(report)
     draft = from_stored(report.paragraphs)
     unread = queue_model_check(draft.text)  # first, so that late results show next time
-    reviewed = review(draft, counted, kept_findings, cached_model_results(draft.text))
-    sheet = sheet_of(report, evidence_in(report), reviewed)
+    reviewed = review(draft, counted, dismissed_findings, cached_model_results(draft.text))
+    sheet = render_draft(report, evidence_url_builder(report), reviewed)
     pressed = report.pressed if report.pressed.get("version") == report.version else None
     return {
         "desk": desk,
         "report": report,
         "reviewed": reviewed,
-        "document": document_of(report),
+        "document": build_editor_payload(report),
         **decisions_context(report, reviewed, facts),
         "unread": unread,
         "sheet": sheet,
-        "side": side_of(reviewed, sheet.anchors, counted, kept_findings),
-        "proved": proved_in(reviewed.draft, counted),
+        "side": build_sidebar(reviewed, sheet.anchors, counted, dismissed_findings),
+        "proved": group_by_evidence(reviewed.draft, counted),
         "parts": parts_in(report.form, BY_SLUG, reviewed.draft.text),
         "pressed": pressed,
         "holder": holder_of(report, desk.author),
@@ -144,12 +146,12 @@ def _editor_context(desk: Desk, report: Report) -> dict[str, Any]:
 
 
 @require_safe
-def place(request: HttpRequest, report: int) -> HttpResponse:
+def suggest_figures(request: HttpRequest, report: int) -> HttpResponse:
     """Offer figures for a place that has none."""
-    desk, row = desk_and_report(request, report)
+    desk, row = get_desk_and_report(request, report)
     counted = wanted_of(row)
     reviewed = review(from_stored(row.paragraphs), counted)
-    start = number(request.GET.get("start", ""))
+    start = parse_number(request.GET.get("start", ""))
     open_place = next((p for p in (*reviewed.open, *reviewed.loose) if p.start == start), None)
     if open_place is None and start >= 0:
         raise Http404
@@ -157,8 +159,8 @@ def place(request: HttpRequest, report: int) -> HttpResponse:
         "desk": desk,
         "report": row,
         "place": open_place or OpenPlace(0, 0, "", "请从正文里点一处"),
-        "offers": list(offers(open_place, counted)) if open_place else [],
-        "choices": choices(),
+        "offers": list(figure_options(open_place, counted)) if open_place else [],
+        "choices": figure_choices(),
         "may_write": row.is_written_by(desk.author),
         "back": reverse("report-page", args=[row.pk]),
     }
@@ -170,11 +172,11 @@ def place(request: HttpRequest, report: int) -> HttpResponse:
 @require_safe
 def find(request: HttpRequest, report: int) -> HttpResponse:
     """Return as JSON the figures and sentences that match the editor's search box."""
-    _, row = desk_and_report(request, report)
+    _, row = get_desk_and_report(request, report)
     matches = search_figures(request.GET.get("words", ""), places_of(row.place))
     counted = counts_of(row.place, period_of(row), matches)
     values = {figure: format_value(counted[figure.code].value) for figure in matches}
-    figures = [_offer(figure, words) for figure, words in values.items() if words]
+    figures = [_offer(figure, value_text) for figure, value_text in values.items() if value_text]
     offered = sentences_for(
         request.GET.get("words", "").strip(), draft_of_report(row), Facts(Scope.of_report(row))
     )
@@ -201,7 +203,7 @@ def unit_of(figure: Figure) -> str:
     return "" if figure.unit == "—" else figure.unit
 
 
-def choices() -> list[tuple[str, list[tuple[str, str]]]]:
+def figure_choices() -> list[tuple[str, list[tuple[str, str]]]]:
     """Return all figures as select options grouped by subject."""
     subjects: dict[str, list[tuple[str, str]]] = {name: [] for name, _, _ in SUBJECTS}
     for figure in FIGURES:

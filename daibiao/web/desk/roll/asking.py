@@ -4,21 +4,21 @@ from __future__ import annotations
 
 from django.http import Http404
 
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.known import Known
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.known import TownLookups
 from daibiao.events.models import Event
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.rows.asking import row_of
+from daibiao.web.desk.rows.asking import get_row
 
 
-def happening_of(desk: Desk, slug: str, pk: int) -> BookRow:
+def get_event_row(desk: Desk, slug: str, pk: int) -> RegisterRow:
     """Return the row. Raises Http404 if it is missing, another town's, or not an event."""
-    entry = row_of(desk, slug, pk)
+    entry = get_row(desk, slug, pk)
     if not isinstance(entry.shared, Event):
         raise Http404
     return entry
 
 
-def known_at(desk: Desk, event: Event) -> Known:
+def lookups_for_event(desk: Desk, event: Event) -> TownLookups:
     """Return the town's lookups, with the event's year for dates typed without one."""
-    return Known(desk.town, event.held_on.year if event.held_on else desk.year)
+    return TownLookups(desk.town, event.held_on.year if event.held_on else desk.year)

@@ -8,21 +8,21 @@ from typing import Any
 from daibiao.congress.queries import ABSENCE_LAW, ABSENCES_THAT_END
 from daibiao.entries.chains import ChainQuestion
 from daibiao.entries.roll import Roll, RollPerson, RollTally, tally
-from daibiao.entries.tallies import differences
+from daibiao.entries.tallies import find_count_differences
 from daibiao.events.models import EventKind, Presence, Way
-from daibiao.web.desk.roll.sent import HERE, SentRoll, mark_of
+from daibiao.web.desk.roll.sent import HERE, RollSubmission, hash_pasted_list
 
 WAY_BADGES = {Way.SCANNED: "码", Way.PASTED: "龙", Way.PAPER: "笔"}
 ABSENCE_CHOICES = tuple(choice for choice in Presence.choices if choice[0] != HERE)
 
 
 @dataclass(frozen=True)
-class Tick:
+class AttendanceCheckbox:
     """One name; `sign` says in one character how they signed in, `off` why they are away."""
 
     seat: RollPerson
     here: bool
-    words: dict[str, str]
+    absence_values: dict[str, str]
     sign: str
     wrong: str
     expected: bool
@@ -30,39 +30,41 @@ class Tick:
 
     @property
     def off(self) -> str:
-        presence = self.words.get("presence", "")
+        presence = self.absence_values.get("presence", "")
         return "" if self.here or not presence else str(Presence(presence).label)
 
 
 @dataclass(frozen=True)
 class RollRow:
     name: str
-    ticks: tuple[Tick, ...]
+    ticks: tuple[AttendanceCheckbox, ...]
 
     @property
     def here(self) -> int:
         return sum(tick.here for tick in self.ticks)
 
 
-def rows_of(roll: Roll, sent_roll: SentRoll) -> list[RollRow]:
+def build_roll_rows(roll: Roll, sent_roll: RollSubmission) -> list[RollRow]:
     begun = bool(sent_roll.here)
     return [
         RollRow(
-            bench.name, tuple(_tick(seat, roll, sent_roll, begun=begun) for seat in bench.seats)
+            group.name, tuple(_tick(seat, roll, sent_roll, begun=begun) for seat in group.seats)
         )
-        for bench in roll.benches
+        for group in roll.groups
     ]
 
 
-def _tick(seat: RollPerson, roll: Roll, sent_roll: SentRoll, *, begun: bool) -> Tick:
+def _tick(
+    seat: RollPerson, roll: Roll, sent_roll: RollSubmission, *, begun: bool
+) -> AttendanceCheckbox:
     person = seat.person.pk
     is_present = person in sent_roll.here
     absence = sent_roll.away.get(person, {})
     expected = roll.expected is not None and person in roll.expected
-    return Tick(
+    return AttendanceCheckbox(
         seat=seat,
         here=is_present,
-        words=absence,
+        absence_values=absence,
         sign=_sign(seat, sent_roll) if is_present else "",
         wrong=sent_roll.wrong.get(person, ""),
         expected=expected,
@@ -70,7 +72,7 @@ def _tick(seat: RollPerson, roll: Roll, sent_roll: SentRoll, *, begun: bool) -> 
     )
 
 
-def _sign(seat: RollPerson, roll: SentRoll) -> str:
+def _sign(seat: RollPerson, roll: RollSubmission) -> str:
     row = seat.row
     way = row.way if row and row.presence == HERE else roll.ways.get(seat.person.pk, "")
     return WAY_BADGES[Way(way)] if way in WAY_BADGES else ""
@@ -88,7 +90,7 @@ class AbsenceWarning:
         return self.times >= ABSENCES_THAT_END
 
 
-def state_of(roll: Roll, sent_roll: SentRoll) -> dict[str, Any]:
+def sidebar_context(roll: Roll, sent_roll: RollSubmission) -> dict[str, Any]:
     """Return the live sidebar context: tally, quorum, who may be paid, and absence warnings."""
     count = tally(sent_roll.presences, roll.event, roll.expected)
     stored = {seat.person.pk: seat.presence for seat in roll.seats}
@@ -107,7 +109,7 @@ def state_of(roll: Roll, sent_roll: SentRoll) -> dict[str, Any]:
         "wage_unknown": [person for person in present if person.has_fixed_wage is None],
         "warned": _absence_warnings(roll, sent_roll),
         "law": ABSENCE_LAW,
-        "differences": differences(roll.event, before, count) if count.present else [],
+        "differences": find_count_differences(roll.event, before, count) if count.present else [],
         "guests": sent_roll.guests,
     }
 
@@ -118,7 +120,7 @@ def _describe_tally(roll: Roll, count: RollTally) -> str:
     return f"实到{count.present}人{of}{needs}"
 
 
-def _absence_warnings(roll: Roll, sent_roll: SentRoll) -> list[AbsenceWarning]:
+def _absence_warnings(roll: Roll, sent_roll: RollSubmission) -> list[AbsenceWarning]:
     """Only sessions count; absences add up over the term and need not be consecutive."""
     if roll.event.kind != EventKind.SESSION:
         return []
@@ -140,10 +142,10 @@ def _question_context(roll: Roll, question: ChainQuestion) -> dict[str, Any]:
     return {"line": question.line, "why": question.why, "may_be": candidates}
 
 
-def page_of(roll: Roll, sent_roll: SentRoll) -> dict[str, Any]:
+def page_context(roll: Roll, sent_roll: RollSubmission) -> dict[str, Any]:
     return {
-        **state_of(roll, sent_roll),
-        "rows": rows_of(roll, sent_roll),
+        **sidebar_context(roll, sent_roll),
+        "rows": build_roll_rows(roll, sent_roll),
         "sent_roll": sent_roll,
         "questions": [
             {
@@ -156,6 +158,6 @@ def page_of(roll: Roll, sent_roll: SentRoll) -> dict[str, Any]:
         "recognised": len(sent_roll.ways),
         "seen": ",".join(f"{pk}:{presence}" for pk, presence in sent_roll.seen.items()),
         "pasted": ",".join(str(pk) for pk in sent_roll.ways),
-        "chain_read": mark_of(sent_roll.text) if sent_roll.text else "",
+        "chain_read": hash_pasted_list(sent_roll.text) if sent_roll.text else "",
         "choices": ABSENCE_CHOICES,
     }

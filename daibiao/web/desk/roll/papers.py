@@ -11,22 +11,22 @@ from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_safe
 
 from daibiao.documents.signin import SignInGroup, SignInSheet, write
-from daibiao.entries.book_row import BookRow
+from daibiao.entries.book_row import RegisterRow
 from daibiao.entries.roll import Roll, roll_of
 from daibiao.events.models import Event, EventKind
 from daibiao.events.queries import code_of, may_check_in
 from daibiao.homes.rota import WEEKDAYS
 from daibiao.lib.qr import svg
 from daibiao.session_papers.drafts import format_span
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.roll.asking import happening_of, known_at
-from daibiao.web.site import link_to
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.roll.asking import get_event_row, lookups_for_event
+from daibiao.web.site import public_url
 
 
-def code_card(request: HttpRequest, entry: BookRow) -> dict[str, Any]:
+def check_in_context(request: HttpRequest, entry: RegisterRow) -> dict[str, Any]:
     """Return the context of the check-in QR code, which is "" if the event has none."""
     event: Event = entry.shared
-    address = address_of(request, event)
+    address = check_in_url(request, event)
     return {
         "code": svg(address, "签到二维码") if address else "",
         "address": address,
@@ -40,21 +40,23 @@ def _has_check_in(event: Event) -> bool:
     return not (event.kind == EventKind.RECEPTION or event.held_on is None or event.month_only)
 
 
-def address_of(request: HttpRequest, event: Event) -> str:
+def check_in_url(request: HttpRequest, event: Event) -> str:
     """Return the check-in URL, or "" if there is none that a phone can open."""
     if not _has_check_in(event):
         return ""
-    return link_to(request, reverse("check-in", args=[code_of(event)]))
+    return public_url(request, reverse("check-in", args=[code_of(event)]))
 
 
 @require_safe
-def sheet(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+def download_sign_in_sheet(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     """Serve the sign-in sheet to anyone who may read the town's registers."""
-    desk = desk_of(request)
-    entry = happening_of(desk, slug, pk)
-    address = address_of(request, entry.shared)
+    desk = get_desk(request)
+    entry = get_event_row(desk, slug, pk)
+    address = check_in_url(request, entry.shared)
     code = svg(address, "签到二维码") if address else ""
-    content = write(_build_sheet(desk, roll_of(entry.shared, known_at(desk, entry.shared)), code))
+    content = write(
+        _build_sheet(desk, roll_of(entry.shared, lookups_for_event(desk, entry.shared)), code)
+    )
     name = f"签到表 {entry.shared.title}.pdf".replace("/", "、")
     disposition = content_disposition_header(as_attachment=False, filename=name) or "inline"
     return HttpResponse(content, "application/pdf", headers={"Content-Disposition": disposition})
@@ -67,7 +69,7 @@ def _build_sheet(desk: Desk, roll: Roll, code: str) -> SignInSheet:
         SignInGroup(
             b.name, [s.name for s in b.seats if expected is None or s.person.pk in expected]
         )
-        for b in roll.benches
+        for b in roll.groups
     ]
     return SignInSheet(
         office=f"{desk.town}人大",

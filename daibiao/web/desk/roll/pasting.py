@@ -11,10 +11,10 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.entries.tallies import books_near
-from daibiao.web.desk.access import desk_of
+from daibiao.entries.tallies import find_recent_events
+from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.asking import CHAIN, must_write
-from daibiao.web.kept import typed_before
+from daibiao.web.kept import pop_saved_input
 
 NEARBY_WINDOW = timedelta(days=21)
 NEW_EVENT_REGISTERS = ("trainings", "activities", "presidium-meetings", "inspections")
@@ -22,11 +22,11 @@ CHAIN_SAVED = "接龙已保存。登记这次活动后，继续识别姓名并�
 
 
 @require_http_methods(["GET", "POST"])
-def paste(request: HttpRequest) -> HttpResponse:
+def paste_sign_up_list(request: HttpRequest) -> HttpResponse:
     """Hold the list for a new event; an existing event's button posts to its roll directly."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
-    text = (request.POST or typed_before(request) or request.GET).get("chain", "").strip()
+    text = (request.POST or pop_saved_input(request) or request.GET).get("chain", "").strip()
     slug = request.POST.get("new", "")
     if text and slug in NEW_EVENT_REGISTERS:
         request.session[CHAIN] = text
@@ -37,7 +37,7 @@ def paste(request: HttpRequest) -> HttpResponse:
         "desk": desk,
         "text": text,
         "wrong": request.method == "POST" and not text,
-        "near": books_near(desk.town, today - NEARBY_WINDOW, today + NEARBY_WINDOW),
+        "near": find_recent_events(desk.town, today - NEARBY_WINDOW, today + NEARBY_WINDOW),
         "new": [BY_SLUG[slug] for slug in NEW_EVENT_REGISTERS],
     }
     return render(request, "desk/roll/chain.html", context, status=422 if context["wrong"] else 200)

@@ -9,9 +9,9 @@ from hashlib import sha256
 from django.http import QueryDict
 from django.utils import timezone
 
-from daibiao.entries.chains import ChainQuestion, Meant, recognise
-from daibiao.entries.cleaning import clean
-from daibiao.entries.known import Known
+from daibiao.entries.chains import ChainMatch, ChainQuestion, match_chain
+from daibiao.entries.cleaning import parse_form
+from daibiao.entries.known import TownLookups
 from daibiao.entries.roll import Roll, RollPerson
 from daibiao.events.actions import Mark
 from daibiao.events.models import Presence, Way
@@ -22,7 +22,7 @@ ABSENCE_FIELDS = ("presence", "reason", "approver", "approved_on")
 
 
 @dataclass
-class SentRoll:
+class RollSubmission:
     """The state of the roll-call form, keyed by person.
 
     `away` holds the absence fields of those not ticked, and `wrong` their errors.
@@ -51,7 +51,7 @@ class SentRoll:
     def open_questions(self) -> int:
         return sum(self.answers.get(number) is None for number in range(len(self.asked)))
 
-    def take(self, meant: Meant) -> None:
+    def take(self, meant: ChainMatch) -> None:
         """Record the presence of a person named in the 接龙."""
         person = meant.person.pk
         self.ways[person] = self.way
@@ -66,11 +66,13 @@ class SentRoll:
         }
 
 
-def stored(roll: Roll) -> SentRoll:
+def from_saved_roll(roll: Roll) -> RollSubmission:
     """Return the form state of the saved roll."""
     seen = {seat.person.pk: seat.presence for seat in roll.seats if seat.presence}
     away = {seat.person.pk: _absence_fields(seat) for seat in roll.seats if seat.presence != HERE}
-    return SentRoll({person for person, presence in seen.items() if presence == HERE}, away, seen)
+    return RollSubmission(
+        {person for person, presence in seen.items() if presence == HERE}, away, seen
+    )
 
 
 def _absence_fields(seat: RollPerson) -> dict[str, str]:
@@ -81,29 +83,31 @@ def _absence_fields(seat: RollPerson) -> dict[str, str]:
     return dict(zip(ABSENCE_FIELDS, (row.presence, row.reason, row.approver, day), strict=True))
 
 
-def pasted(text: str, roll: Roll, known: Known, way: str = Way.PASTED) -> SentRoll:
+def from_pasted_list(
+    text: str, roll: Roll, known: TownLookups, way: str = Way.PASTED
+) -> RollSubmission:
     """Return the saved roll with a 接龙 from another page applied."""
-    form = stored(roll)
+    form = from_saved_roll(roll)
     form.text, form.way = text.strip(), way
     if form.text:
         _read_chain(form, QueryDict(), known)
     return form
 
 
-def read(sent: QueryDict, roll: Roll, known: Known) -> SentRoll:
+def parse_submission(sent: QueryDict, roll: Roll, known: TownLookups) -> RollSubmission:
     """Parse the posted form; apply a new 接龙, or the answers about one already read."""
     if "seen" not in sent:
-        return pasted(sent.get("chain", ""), roll, known)
+        return from_pasted_list(sent.get("chain", ""), roll, known)
     persons = {seat.person.pk for seat in roll.seats}
     here = {int(pk) for pk in sent.getlist("here") if pk.isdecimal()}
     away = {
         p: {w: sent.get(f"{w}-{p}", "").strip() for w in ABSENCE_FIELDS} for p in persons - here
     }
-    form = SentRoll(
+    form = RollSubmission(
         here, away, _parse_seen(sent.get("seen", "")), text=sent.get("chain", "").strip()
     )
     ticked = (pk for pk in sent.get("pasted", "").split(",") if pk.isdecimal())
-    form.way = way_of(sent)
+    form.way = sign_in_method(sent)
     form.ways = {int(pk): form.way for pk in ticked}
     if form.text:
         _read_chain(form, sent, known)
@@ -113,15 +117,15 @@ def read(sent: QueryDict, roll: Roll, known: Known) -> SentRoll:
     return form
 
 
-def way_of(sent: QueryDict) -> str:
+def sign_in_method(sent: QueryDict) -> str:
     """Whether the listed names were read from a signed sheet or pasted."""
     return str(Way.PAPER if sent.get("source") == Way.PAPER else Way.PASTED)
 
 
-def _read_chain(roll: SentRoll, sent: QueryDict, known: Known) -> None:
-    chain = recognise(roll.text, known)
+def _read_chain(roll: RollSubmission, sent: QueryDict, known: TownLookups) -> None:
+    chain = match_chain(roll.text, known)
     roll.asked, roll.guests = chain.asked, chain.guests
-    roll.just_read = sent.get("chain_read") != mark_of(roll.text)
+    roll.just_read = sent.get("chain_read") != hash_pasted_list(roll.text)
     if roll.just_read:
         for meant in chain.meant:
             roll.take(meant)
@@ -136,7 +140,7 @@ def _read_chain(roll: SentRoll, sent: QueryDict, known: Known) -> None:
                 roll.take(meant)
 
 
-def mark_of(text: str) -> str:
+def hash_pasted_list(text: str) -> str:
     """Hash a 接龙 to recognise it later, ignoring whitespace: browsers change line ends."""
     return sha256("".join(text.split()).encode()).hexdigest()[:12]
 
@@ -146,7 +150,7 @@ def _parse_seen(text: str) -> dict[int, str]:
     return {int(pk): presence for pk, _, presence in pairs if pk.isdecimal()}
 
 
-def marks_of(roll: SentRoll, known: Known, way: str) -> Mapping[int, Mark | None]:
+def build_marks(roll: RollSubmission, known: TownLookups, way: str) -> Mapping[int, Mark | None]:
     """Return the marks to save by person, and put absence errors in `roll.wrong`."""
     default_way = way if way in Way.values else str(Way.CALLED)
     marks: dict[int, Mark | None] = {}
@@ -159,11 +163,11 @@ def marks_of(roll: SentRoll, known: Known, way: str) -> Mapping[int, Mark | None
 
 
 def _absence_mark(
-    roll: SentRoll, person: int, absence: Mapping[str, str], known: Known
+    roll: RollSubmission, person: int, absence: Mapping[str, str], known: TownLookups
 ) -> Mark | None:
     if not absence.get("presence"):
         return None
-    cleaned = clean("attendance", absence, known, timezone.localdate())
+    cleaned = parse_form("attendance", absence, known, timezone.localdate())
     if not cleaned.is_right:
         roll.wrong[person] = "；".join(wrong.message for wrong in cleaned.wrong.values())
     value = cleaned.values

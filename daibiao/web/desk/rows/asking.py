@@ -11,8 +11,8 @@ from django.utils import timezone
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.entries.actions import load
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.known import Known
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.known import TownLookups
 from daibiao.matters.models import Dispute
 from daibiao.people.models import Role
 from daibiao.registers.register import Register
@@ -27,22 +27,22 @@ WRITTEN = "written_draft"
 CHAIN = "chain"  # session key of a pasted 接龙 whose event is not registered yet
 
 
-def book_of(slug: str) -> Register:
+def get_register(slug: str) -> Register:
     """Return the register with this slug. Raises Http404."""
     if slug not in BY_SLUG:
         raise Http404
     return BY_SLUG[slug]
 
 
-def known_to(desk: Desk) -> Known:
-    return Known(desk.town, desk.year)
+def lookups_for(desk: Desk) -> TownLookups:
+    return TownLookups(desk.town, desk.year)
 
 
-def row_of(desk: Desk, slug: str, pk: int) -> BookRow:
+def get_row(desk: Desk, slug: str, pk: int) -> RegisterRow:
     """Raises Http404 for a row that is not there or is another town's."""
-    book_of(slug)
+    get_register(slug)
     try:
-        return load(slug, pk, known_to(desk))
+        return load(slug, pk, lookups_for(desk))
     except ObjectDoesNotExist as error:
         raise Http404 from error
 
@@ -53,7 +53,7 @@ def must_write(desk: Desk) -> None:
         raise PermissionDenied(ONLY_READ)
 
 
-def may_open(desk: Desk, slug: str) -> bool:
+def may_unmask(desk: Desk, slug: str) -> bool:
     """Return whether the user may unmask personal data: writers, but for households the clerk.
 
     The deputy in charge of a household has no desk and sees it through the phone pages.
@@ -61,26 +61,26 @@ def may_open(desk: Desk, slug: str) -> bool:
     return desk.may_write and (slug not in HOUSEHOLD_REGISTERS or desk.identity.role == Role.CLERK)
 
 
-def remember_opened(request: HttpRequest, entry: BookRow) -> None:
+def remember_unmasked(request: HttpRequest, entry: RegisterRow) -> None:
     """Unmask the row's personal data in this session for ten minutes."""
     opened: dict[str, Any] = request.session.get(OPENED, {})
     opened[_key(entry)] = timezone.now().isoformat()
     request.session[OPENED] = opened
 
 
-def is_opened(request: HttpRequest, desk: Desk, entry: BookRow) -> bool:
+def is_unmasked(request: HttpRequest, desk: Desk, entry: RegisterRow) -> bool:
     at = request.session.get(OPENED, {}).get(_key(entry))
     fresh = bool(at) and timezone.now() - datetime.fromisoformat(at) <= UNMASK_DURATION
     if getattr(entry.row, "secret", False) and desk.identity.role != Role.CLERK:
         return False
-    return fresh and may_open(desk, entry.slug)
+    return fresh and may_unmask(desk, entry.slug)
 
 
-def _key(entry: BookRow) -> str:
+def _key(entry: RegisterRow) -> str:
     return f"{entry.slug}:{entry.row.pk}"
 
 
-def title_of(entry: BookRow) -> str:
+def title_of(entry: RegisterRow) -> str:
     """Return the row's title, or its number if the title is restricted or empty."""
     if isinstance(entry.row, Dispute):
         return entry.row.called
@@ -92,19 +92,19 @@ def title_of(entry: BookRow) -> str:
     return f"第{entry.row.pk}号" if masked or not value else str(value)
 
 
-def written(request: HttpRequest, draft: str) -> None:
+def mark_draft_saved(request: HttpRequest, draft: str) -> None:
     """Have the next page tell the browser to discard this draft."""
     request.session[WRITTEN] = draft
 
 
-def draft_written(request: HttpRequest) -> str:
+def pop_saved_draft(request: HttpRequest) -> str:
     return str(request.session.pop(WRITTEN, "")) if WRITTEN in request.session else ""
 
 
-def chain_waits(request: HttpRequest) -> bool:
+def store_pasted_list(request: HttpRequest) -> bool:
     return CHAIN in request.session
 
 
-def chain_waiting(request: HttpRequest) -> str:
+def pop_pasted_list(request: HttpRequest) -> str:
     """Pop the 接龙 that was pasted before its event was registered; "" if none."""
     return str(request.session.pop(CHAIN)) if CHAIN in request.session else ""

@@ -12,14 +12,19 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.entries.book_row import BookRow
-from daibiao.files.actions import Brought, attach, describe, take_off
-from daibiao.files.rules import LARGEST, NotTaken
+from daibiao.entries.book_row import RegisterRow
+from daibiao.files.actions import IncomingFile, attach, describe, detach
+from daibiao.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
 from daibiao.registers.voiding import NeedsReason
-from daibiao.web.attached import with_file
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.rows.asking import must_write, row_of, title_of
-from daibiao.web.desk.rows.attached import file_of, files_at, is_covered, owner_of
+from daibiao.web.attached import attachment_response
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.rows.asking import get_row, must_write, title_of
+from daibiao.web.desk.rows.attached import (
+    are_attachments_masked,
+    get_attachment,
+    list_attachments,
+    owner_of,
+)
 
 COVERED = "这一条的照片和附件已隐藏。请回到这一条，按“显示个人信息”再看，查看会留痕。"
 NO_FILE_CHOSEN = "还没有选文件。请先选照片或文件，再按“上传”。"
@@ -28,11 +33,11 @@ MAX_ERRORS_SHOWN = 8
 
 
 @require_POST
-def add(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+def add_attachments(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     """Attach the valid uploads, and report why the others were refused."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
-    entry = row_of(desk, slug, pk)
+    entry = get_row(desk, slug, pk)
     uploads = request.FILES.getlist("files")
     added, refused = _attach_all(desk, entry, uploads)
     if added:
@@ -46,15 +51,15 @@ def add(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     return redirect(f"{reverse('row', args=[slug, pk])}#files")
 
 
-def _attach_all(desk: Desk, entry: BookRow, uploads: Iterable[Any]) -> tuple[int, list[str]]:
+def _attach_all(desk: Desk, entry: RegisterRow, uploads: Iterable[Any]) -> tuple[int, list[str]]:
     added, refused = 0, []
     for file in uploads:
         name = file.name or "没有名字的文件"
         # one byte more than is taken is enough to refuse it
-        upload = Brought(name, file.read(LARGEST + 1))
+        upload = IncomingFile(name, file.read(MAX_ATTACHMENT_BYTES + 1))
         try:
             attach(row=owner_of(entry), township=desk.town.pk, file=upload, by=desk.author)
-        except NotTaken as error:
+        except FileRejected as error:
             refused.append(f"“{name}”{error}。")
         else:
             added += 1
@@ -62,17 +67,17 @@ def _attach_all(desk: Desk, entry: BookRow, uploads: Iterable[Any]) -> tuple[int
 
 
 @require_safe
-def page(request: HttpRequest, slug: str, pk: int, file: int) -> HttpResponse:
+def show_attachment(request: HttpRequest, slug: str, pk: int, file: int) -> HttpResponse:
     """One file large, with its neighbours: works without any script."""
-    desk = desk_of(request)
-    entry, _ = file_of(desk, slug, pk, file)
+    desk = get_desk(request)
+    entry, _ = get_attachment(desk, slug, pk, file)
     return _page(request, desk, entry, file)
 
 
 def _page(
-    request: HttpRequest, desk: Desk, entry: BookRow, file: int, wrong: str = ""
+    request: HttpRequest, desk: Desk, entry: RegisterRow, file: int, wrong: str = ""
 ) -> HttpResponse:
-    files = files_at(request, desk, entry)
+    files = list_attachments(request, desk, entry)
     if files.covered:
         raise PermissionDenied(COVERED)
     index = next(at for at, attachment in enumerate(files.all) if attachment.pk == file)
@@ -94,20 +99,20 @@ def _page(
 
 
 @require_safe
-def content(request: HttpRequest, slug: str, pk: int, file: int) -> HttpResponse:
+def serve_attachment(request: HttpRequest, slug: str, pk: int, file: int) -> HttpResponse:
     """Serve a picture inline and any other file as a download."""
-    desk = desk_of(request)
-    entry, attachment = file_of(desk, slug, pk, file)
-    if is_covered(request, desk, entry):
+    desk = get_desk(request)
+    entry, attachment = get_attachment(desk, slug, pk, file)
+    if are_attachments_masked(request, desk, entry):
         raise PermissionDenied(COVERED)
-    return with_file(request, attachment)
+    return attachment_response(request, attachment)
 
 
 @require_POST
-def words(request: HttpRequest, slug: str, pk: int, file: int) -> HttpResponse:
-    desk = desk_of(request)
+def edit_caption(request: HttpRequest, slug: str, pk: int, file: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
-    entry, attachment = file_of(desk, slug, pk, file)
+    entry, attachment = get_attachment(desk, slug, pk, file)
     try:
         describe(attachment=attachment, words=request.POST.get("words", ""), by=desk.author)
     except ValidationError as error:
@@ -117,12 +122,12 @@ def words(request: HttpRequest, slug: str, pk: int, file: int) -> HttpResponse:
 
 
 @require_POST
-def remove(request: HttpRequest, slug: str, pk: int, file: int) -> HttpResponse:
-    desk = desk_of(request)
+def remove_attachment(request: HttpRequest, slug: str, pk: int, file: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
-    entry, attachment = file_of(desk, slug, pk, file)
+    entry, attachment = get_attachment(desk, slug, pk, file)
     try:
-        take_off(attachment=attachment, reason=request.POST.get("reason", ""), by=desk.author)
+        detach(attachment=attachment, reason=request.POST.get("reason", ""), by=desk.author)
     except NeedsReason:
         return _page(request, desk, entry, file, "请写明移除原因，例如：传错了、有重复。")
     messages.success(request, f"已移除“{attachment}”，原因记在历史里。")

@@ -12,23 +12,23 @@ from django.views.decorators.http import require_POST
 from daibiao.documents.docx import write
 from daibiao.entries.actions import open_row
 from daibiao.files.rules import MEDIA, FileKind
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.rows.asking import may_open, must_write, row_of
-from daibiao.web.desk.rows.case_papers import PAPERS, papers_of
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.rows.asking import get_row, may_unmask, must_write
+from daibiao.web.desk.rows.case_papers import PAPERS, required_documents
 
 REGISTER_SLUG = "disputes"
 NOT_THEIRS = "当事人的情况只有办理纠纷的人能看。"
 
 
 @require_POST
-def paper(request: HttpRequest, pk: int, kind: str) -> FileResponse:
+def download_document(request: HttpRequest, pk: int, kind: str) -> FileResponse:
     """Download the paper; like any view of the parties, this is logged."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
-    if not may_open(desk, REGISTER_SLUG):
+    if not may_unmask(desk, REGISTER_SLUG):
         raise PermissionDenied(NOT_THEIRS)
-    entry = row_of(desk, REGISTER_SLUG, pk)
-    if kind not in dict(papers_of(entry.row)):
+    entry = get_row(desk, REGISTER_SLUG, pk)
+    if kind not in dict(required_documents(entry.row)):
         raise Http404
     name, make = PAPERS[kind]
     open_row(entry=entry, by=desk.author)

@@ -11,29 +11,29 @@ from daibiao.documents.paper import Block, Kind, Line, Paper, Run, line
 from daibiao.matters.disputes_due import CONFIRM_DAYS, confirmation_deadline
 from daibiao.matters.kinds.disputes import Outcome
 from daibiao.matters.models import Dispute
-from daibiao.web.wording import chinese_day
+from daibiao.web.wording import format_chinese_day
 
 Write = Callable[[Dispute, date], Paper]
 
 
 @dataclass(frozen=True)
-class Case:
+class DisputeDocuments:
     """The sidebar of a dispute; `confirm_by` is set only until that deadline passes."""
 
     papers: Sequence[tuple[str, str]]
     confirm_by: date | None
 
 
-def case_of(row: Any, today: date) -> Case | None:
+def dispute_context(row: Any, today: date) -> DisputeDocuments | None:
     """Return None unless the row is a dispute with papers or a pending deadline."""
     if not isinstance(row, Dispute):
         return None
     until = None if row.confirmation else confirmation_deadline(row)
-    case = Case(papers_of(row), until if until and until >= today else None)
+    case = DisputeDocuments(required_documents(row), until if until and until >= today else None)
     return case if case.papers or case.confirm_by else None
 
 
-def papers_of(case: Dispute) -> list[tuple[str, str]]:
+def required_documents(case: Dispute) -> list[tuple[str, str]]:
     """Return (code, name) of each paper needed for the dispute's current outcome."""
     return [(code, PAPERS[code][0]) for code in PAPERS_BY_OUTCOME.get(case.outcome, ())]
 
@@ -46,12 +46,12 @@ def _text_or_placeholder(text: str, label: str) -> Run:
     return Run(text) if text else _placeholder(label)
 
 
-def _body(*words: str | Run) -> Block:
-    return Block(Kind.BODY, tuple(w if isinstance(w, Run) else Run(w) for w in words))
+def _body(*parts: str | Run) -> Block:
+    return Block(Kind.BODY, tuple(w if isinstance(w, Run) else Run(w) for w in parts))
 
 
-def _heading(words: str) -> Block:
-    return Block(Kind.HEADING_1, line(words))
+def _heading(parts: str) -> Block:
+    return Block(Kind.HEADING_1, line(parts))
 
 
 def _parties(case: Dispute) -> Block:
@@ -70,7 +70,7 @@ def _committee(case: Dispute) -> Line:
 def _agreement(case: Dispute, today: date) -> Paper:
     settled = case.settled_on or today
     until = confirmation_deadline(case) or today
-    by = f"{chinese_day(case.perform_by)}前履行。" if case.perform_by else ""
+    by = f"{format_chinese_day(case.perform_by)}前履行。" if case.perform_by else ""
     return Paper(
         title=line("人民调解协议书"),
         subtitles=(line(f"（{case.township}调字〔{settled.year}〕{case.pk}号）"),),
@@ -84,14 +84,14 @@ def _agreement(case: Dispute, today: date) -> Paper:
             _body(_placeholder("履行方式"), _text_or_placeholder(by, "履行期限")),
             _body("本协议一式三份，双方当事人各执一份，人民调解委员会留存一份。"),
             _body(
-                f"双方认为有必要的，可以在{chinese_day(until)}前（协议生效之日起{CONFIRM_DAYS}日内）"
+                f"双方认为有必要的，可以在{format_chinese_day(until)}前（协议生效之日起{CONFIRM_DAYS}日内）"
                 "共同向人民法院申请司法确认。"
             ),
             _body("当事人（签名、盖章或者按指印）："),
             _body("人民调解员（签名）：", case.mediators),
         ),
         issuer=_committee(case),
-        issued_on=line(chinese_day(settled)),
+        issued_on=line(format_chinese_day(settled)),
         is_sealed=True,
     )
 
@@ -106,17 +106,17 @@ def _oral(case: Dispute, today: date) -> Paper:
             _body(_text_or_placeholder(case.facts, "主要事实")),
             _heading("二、口头协议的内容"),
             _body(_text_or_placeholder(case.agreement, "协议内容、履行的方式和期限")),
-            _body(f"达成协议的日期：{chinese_day(settled)}，自这一天起生效。"),
+            _body(f"达成协议的日期：{format_chinese_day(settled)}，自这一天起生效。"),
             _body("人民调解员（签名）：", case.mediators),
         ),
         issuer=_committee(case),
-        issued_on=line(chinese_day(settled)),
+        issued_on=line(format_chinese_day(settled)),
     )
 
 
 def _referral(case: Dispute, today: date) -> Paper:
     """Return the neutrally worded letter that refers the dispute to another body."""
-    day = f"{chinese_day(case.found_on)}" if case.found_on else "近期"
+    day = f"{format_chinese_day(case.found_on)}" if case.found_on else "近期"
     return Paper(
         title=line("关于移交矛盾纠纷的函"),
         addressee=(*_committee(case), Run("：")),
@@ -128,7 +128,7 @@ def _referral(case: Dispute, today: date) -> Paper:
             _body("联系人：", _placeholder("姓名、电话")),
         ),
         issuer=line(f"{case.township}人民调解委员会"),
-        issued_on=line(chinese_day(today)),
+        issued_on=line(format_chinese_day(today)),
     )
 
 
@@ -146,7 +146,7 @@ def _termination_notice(case: Dispute, today: date) -> Paper:
             _body("收到人（签名）："),
         ),
         issuer=_committee(case),
-        issued_on=line(chinese_day(today)),
+        issued_on=line(format_chinese_day(today)),
         is_sealed=True,
     )
 

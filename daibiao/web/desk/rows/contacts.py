@@ -14,9 +14,9 @@ from daibiao.events.queries import CALLED
 from daibiao.matters.models import Contact
 from daibiao.registers.actions import delete, save
 from daibiao.web.days import DayField
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.rows.asking import must_write, row_of
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.rows.asking import get_row, must_write
+from daibiao.web.kept import posted_or_saved
 
 
 class ContactForm(forms.ModelForm[Contact]):
@@ -29,10 +29,10 @@ class ContactForm(forms.ModelForm[Contact]):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def edit_contact(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
-    paper = row_of(desk, "suggestions", pk).row
+    paper = get_row(desk, "suggestions", pk).row
     contact = Contact(suggestion=paper, held_on=timezone.localdate())
     if key := request.GET.get("contact"):
         contact = get_object_or_404(
@@ -41,7 +41,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         if "remove" in request.POST:
             delete(rows=[contact], township=desk.town.pk, by=desk.author, verb="drop")
             return redirect("row", "suggestions", pk)
-    form = ContactForm(sent_or_typed(request), instance=contact)
+    form = ContactForm(posted_or_saved(request), instance=contact)
     tours = Event.objects.filter(township=desk.town, kind=EventKind.INSPECTION, standing__in=CALLED)
     form.fields["event"] = forms.ModelChoiceField(
         tours.order_by("-held_on"), label="对应的视察", required=False, empty_label="无"

@@ -6,52 +6,54 @@ from collections.abc import Mapping
 
 from django.utils import timezone
 
-from daibiao.entries.blanks import Blank, How, blanks_of, links_of
-from daibiao.entries.book_row import BookRow, book_row_of, fresh
-from daibiao.entries.known import Known
-from daibiao.entries.showing import texts_of
+from daibiao.entries.blanks import FormField, InputType, get_form_fields, links_of
+from daibiao.entries.book_row import RegisterRow, build_unsaved_row, wrap_row
+from daibiao.entries.known import TownLookups
+from daibiao.entries.showing import build_form_texts
 from daibiao.exports.showing import spelled
 from daibiao.places.models import HomeState
 
 # which choices go on unchanged when many rows are entered one after the other
 REPEATED_FIELDS = frozenset({"channel", "presence", "form", "event__place"})
-REPEATED_INPUTS = frozenset({How.HOME, How.EVENT})
-UNCOPIED_INPUTS = frozenset({How.NUMBER, How.ITEMS})
+REPEATED_INPUTS = frozenset({InputType.HOME, InputType.EVENT})
+UNCOPIED_INPUTS = frozenset({InputType.NUMBER, InputType.ITEMS})
 DEFAULTS_BY_REGISTER: dict[str, dict[str, str]] = {
     "deputies": {"level": "township"},
     "visits": {"form": "home"},
 }
 
 
-def usual(slug: str, known: Known) -> dict[str, str]:
+def default_values(slug: str, known: TownLookups) -> dict[str, str]:
     """Return the defaults: today, the home used last and the model's own."""
-    return _default_texts(slug, known, _texts_of_last(newest(slug, known), known))
+    return _default_texts(slug, known, _texts_of_last(last_added_row(slug, known), known))
 
 
-def _texts_of_last(last: BookRow | None, known: Known) -> dict[str, str]:
-    return texts_of(last, known) if last is not None else {}
+def _texts_of_last(last: RegisterRow | None, known: TownLookups) -> dict[str, str]:
+    return build_form_texts(last, known) if last is not None else {}
 
 
-def _default_texts(slug: str, known: Known, last_texts: dict[str, str]) -> dict[str, str]:
-    entry = fresh(slug, known.township, known.year)
-    texts = texts_of(entry, known) | DEFAULTS_BY_REGISTER.get(slug, {}) | dict(_today(entry))
+def _default_texts(slug: str, known: TownLookups, last_texts: dict[str, str]) -> dict[str, str]:
+    entry = build_unsaved_row(slug, known.township, known.year)
+    texts = (
+        build_form_texts(entry, known) | DEFAULTS_BY_REGISTER.get(slug, {}) | dict(_today(entry))
+    )
     if _follows_village(slug):
         return texts
     return texts | {
-        b.name: last_texts[b.name] for b in blanks_of(slug) if _is_last_home(b, last_texts)
+        b.name: last_texts[b.name] for b in get_form_fields(slug) if _is_last_home(b, last_texts)
     }
 
 
-def _is_last_home(blank: Blank, last_texts: dict[str, str]) -> bool:
-    return blank.how is How.HOME and blank.name in last_texts
+def _is_last_home(blank: FormField, last_texts: dict[str, str]) -> bool:
+    return blank.how is InputType.HOME and blank.name in last_texts
 
 
 def _follows_village(slug: str) -> bool:
     """Return whether the register has both village and home; the village then sets the home."""
-    return {"village", "home"} <= {blank.name for blank in blanks_of(slug)}
+    return {"village", "home"} <= {blank.name for blank in get_form_fields(slug)}
 
 
-def with_home(texts: Mapping[str, str], slug: str, known: Known) -> Mapping[str, str]:
+def with_home(texts: Mapping[str, str], slug: str, known: TownLookups) -> Mapping[str, str]:
     """Fill an empty home with the typed village's, if it has exactly one open home."""
     village = texts.get("village", "").strip()
     if not _follows_village(slug) or not village or texts.get("home", "").strip():
@@ -61,42 +63,44 @@ def with_home(texts: Mapping[str, str], slug: str, known: Known) -> Mapping[str,
     return {**texts, "home": open_homes[0]} if len(open_homes) == 1 else texts
 
 
-def _today(entry: BookRow) -> list[tuple[str, str]]:
+def _today(entry: RegisterRow) -> list[tuple[str, str]]:
     today = timezone.localdate()
     day = entry.register.day
-    field_names = {blank.name for blank in blanks_of(entry.slug)}
+    field_names = {blank.name for blank in get_form_fields(entry.slug)}
     return [(day, spelled(today))] if day in field_names else []
 
 
-def newest(slug: str, known: Known) -> BookRow | None:
+def last_added_row(slug: str, known: TownLookups) -> RegisterRow | None:
     """Return the register's last added row, or None."""
-    register = fresh(slug, known.township, known.year).register
+    register = build_unsaved_row(slug, known.township, known.year).register
     rows = register.model._default_manager.filter(**{register.township: known.township})
     row = rows.select_related(*links_of(slug)).order_by("-pk").first()
-    return book_row_of(slug, row, known.township, known.year) if row else None
+    return wrap_row(slug, row, known.township, known.year) if row else None
 
 
-def like(slug: str, known: Known) -> dict[str, str]:
+def copy_last_row(slug: str, known: TownLookups) -> dict[str, str]:
     """照上一条填: the last row without its day, its numbers and its personal data."""
-    last_texts = _texts_of_last(newest(slug, known), known)
-    copied = {b.name: last_texts[b.name] for b in blanks_of(slug) if last_texts and _is_copied(b)}
+    last_texts = _texts_of_last(last_added_row(slug, known), known)
+    copied = {
+        b.name: last_texts[b.name] for b in get_form_fields(slug) if last_texts and _is_copied(b)
+    }
     return _default_texts(slug, known, last_texts) | copied
 
 
-def _is_copied(blank: Blank) -> bool:
-    one_day = blank.how in UNCOPIED_INPUTS or blank.how is How.DAY
+def _is_copied(blank: FormField) -> bool:
+    one_day = blank.how in UNCOPIED_INPUTS or blank.how is InputType.DAY
     return not (one_day or blank.column.restricted or blank.name.endswith("remark"))
 
 
-def after(last: BookRow, known: Known) -> dict[str, str]:
+def next_row_defaults(last: RegisterRow, known: TownLookups) -> dict[str, str]:
     """Return the defaults for the next row, repeating the last one's day, home, event and
     channel.
     """
-    last_texts = texts_of(last, known)
+    last_texts = build_form_texts(last, known)
     day = last.register.day
     copied = {
         b.name: last_texts[b.name]
-        for b in blanks_of(last.slug)
+        for b in get_form_fields(last.slug)
         if b.name == day or b.name in REPEATED_FIELDS or b.how in REPEATED_INPUTS
     }
     if _follows_village(last.slug):

@@ -11,23 +11,30 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.utils.crypto import get_random_string
 
-from daibiao.entries.actions import NON_FIELD, ChangedMeanwhile, NotRight, SentForm
-from daibiao.entries.blanks import blank_of, blanks_of
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.cleaning import Wrong
-from daibiao.entries.happened import has_come
-from daibiao.entries.history import PastAct, history_of, since
-from daibiao.entries.known import Known
-from daibiao.entries.queries import newest_entry_of, spoken
-from daibiao.entries.showing import texts_of
-from daibiao.entries.versions import differs, seal
+from daibiao.entries.actions import NON_FIELD, EditConflict, InvalidForm, SubmittedForm
+from daibiao.entries.blanks import get_form_field, get_form_fields
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.cleaning import FieldError
+from daibiao.entries.happened import is_day_reached
+from daibiao.entries.history import HistoryEntry, history_of, history_since
+from daibiao.entries.known import TownLookups
+from daibiao.entries.queries import format_field_text, newest_entry_of
+from daibiao.entries.showing import build_form_texts
+from daibiao.entries.versions import digest_fields, find_changed_fields
 from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
 from daibiao.registers.sealed import ENCRYPTED_LABEL
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.rows.asking import draft_written, may_open, title_of
-from daibiao.web.desk.rows.counting import Moves
-from daibiao.web.desk.rows.widgets import Clash, FormSheet, Widget, lists_of, sent_texts, widgets_of
+from daibiao.web.desk.rows.asking import may_unmask, pop_saved_draft, title_of
+from daibiao.web.desk.rows.counting import FigureImpact
+from daibiao.web.desk.rows.widgets import EditConflict as Clash
+from daibiao.web.desk.rows.widgets import (
+    FormFeedback,
+    Widget,
+    build_datalists,
+    posted_texts,
+    register_widgets,
+)
 
 TICKET_LENGTH = 32
 USE = "use"  # the name of the buttons that take a proposed correction
@@ -35,19 +42,19 @@ CLEAR_MARK = "—"  # typed into a masked field to clear it
 
 
 @dataclass(frozen=True)
-class ShownForm:
+class RowFormState:
     """One form as it is drawn."""
 
-    book: Register
+    register: Register
     texts: Mapping[str, str]
-    sheet: FormSheet = field(default_factory=FormSheet)
-    book_row: BookRow | None = None
+    sheet: FormFeedback = field(default_factory=FormFeedback)
+    register_row: RegisterRow | None = None
     opened: bool = False
     seen: str = ""
     entry: int = 0
     ticket: str = ""
-    meanwhile: tuple[PastAct, ...] = ()
-    moves: Moves | None = None
+    meanwhile: tuple[HistoryEntry, ...] = ()
+    moves: FigureImpact | None = None
     came_back: bool = False
 
 
@@ -55,15 +62,17 @@ def new_ticket() -> str:
     return get_random_string(TICKET_LENGTH)
 
 
-def form_of(slug: str, sent: QueryDict, *, hidden: Mapping[str, str] | None = None) -> SentForm:
+def parse_form(
+    slug: str, sent: QueryDict, *, hidden: Mapping[str, str] | None = None
+) -> SubmittedForm:
     """Parse the posted form; a masked field left empty keeps its stored value."""
-    texts = sent_texts(slug, sent)
+    texts = posted_texts(slug, sent)
     for name in hidden or {}:
         if texts.get(name, "").strip() in {"", CLEAR_MARK}:
             text = texts.pop(name, "").strip()
             if text == CLEAR_MARK:
                 texts[name] = ""
-    return SentForm(
+    return SubmittedForm(
         slug=slug,
         texts=texts,
         today=timezone.localdate(),
@@ -73,37 +82,37 @@ def form_of(slug: str, sent: QueryDict, *, hidden: Mapping[str, str] | None = No
     )
 
 
-def with_proposal(form: SentForm, sent: QueryDict) -> dict[str, str]:
+def with_proposal(form: SubmittedForm, sent: QueryDict) -> dict[str, str]:
     """Return the form's texts with the proposed correction whose button was pressed."""
     name, _, text = sent.get(USE, "").partition("=")
     return {**form.texts, name: text} if name in form.texts else dict(form.texts)
 
 
-def hidden_of(entry: BookRow, texts: Mapping[str, str], *, opened: bool) -> dict[str, str]:
+def masked_texts(entry: RegisterRow, texts: Mapping[str, str], *, opened: bool) -> dict[str, str]:
     """Return the masked text of each hidden field."""
-    private = (b for b in blanks_of(entry.slug) if b.column.restricted and texts[b.name])
+    private = (b for b in get_form_fields(entry.slug) if b.column.restricted and texts[b.name])
     closed = (b for b in private if not opened or texts[b.name].startswith(ENCRYPTED_LABEL))
     return {b.name: mask_value(texts[b.name], b.column) for b in closed}
 
 
-def stored_form(entry: BookRow, known: Known, *, opened: bool) -> ShownForm:
+def stored_form(entry: RegisterRow, known: TownLookups, *, opened: bool) -> RowFormState:
     """The form of a row as it stands."""
-    texts = texts_of(entry, known)
-    hidden = hidden_of(entry, texts, opened=opened)
-    return ShownForm(
+    texts = build_form_texts(entry, known)
+    hidden = masked_texts(entry, texts, opened=opened)
+    return RowFormState(
         entry.register,
         texts | dict.fromkeys(hidden, ""),
-        FormSheet(hidden=hidden),
+        FormFeedback(hidden=hidden),
         entry,
         opened,
-        seal(texts),
+        digest_fields(texts),
         newest_entry_of(entry),
     )
 
 
-def came_back(shown: ShownForm, before: QueryDict) -> ShownForm:
+def restore_input(shown: RowFormState, before: QueryDict) -> RowFormState:
     """Restore the input from an expired session, with the row version that it was based on."""
-    texts = {**shown.texts, **sent_texts(shown.book.slug, before)}
+    texts = {**shown.texts, **posted_texts(shown.register.slug, before)}
     entry = before.get("entry", "")
     return replace(
         shown,
@@ -114,13 +123,15 @@ def came_back(shown: ShownForm, before: QueryDict) -> ShownForm:
     )
 
 
-def clashing(shown: ShownForm, form: SentForm, error: ChangedMeanwhile, known: Known) -> ShownForm:
+def merge_concurrent_edit(
+    shown: RowFormState, form: SubmittedForm, error: EditConflict, known: TownLookups
+) -> RowFormState:
     """Merge a concurrent edit: untouched fields take the new value; edited ones show both."""
-    entry = shown.book_row
+    entry = shown.register_row
     if entry is None:
         return shown
-    edited = differs(form.seen, form.texts)
-    meanwhile = since(history_of(entry), shown.entry)
+    edited = find_changed_fields(form.seen, form.texts)
+    meanwhile = history_since(history_of(entry), shown.entry)
     texts = dict(form.texts)
     clashes = {}
     for name in error.theirs:
@@ -133,15 +144,15 @@ def clashing(shown: ShownForm, form: SentForm, error: ChangedMeanwhile, known: K
         shown,
         texts=texts,
         sheet=sheet,
-        seen=seal(texts_of(entry, known)),
+        seen=digest_fields(build_form_texts(entry, known)),
         entry=newest_entry_of(entry),
         meanwhile=tuple(meanwhile),
     )
 
 
-def _clash(entry: BookRow, name: str, text: str, meanwhile: list[PastAct]) -> Clash:
-    blank = blank_of(entry.slug, name)
-    label = spoken(entry, blank, text) or "（空）"
+def _clash(entry: RegisterRow, name: str, text: str, meanwhile: list[HistoryEntry]) -> Clash:
+    blank = get_form_field(entry.slug, name)
+    label = format_field_text(entry, blank, text) or "（空）"
     if blank.column.restricted:
         label = mask_value(label, blank.column)
     heading = blank.column.heading
@@ -149,18 +160,18 @@ def _clash(entry: BookRow, name: str, text: str, meanwhile: list[PastAct]) -> Cl
     return Clash(label, "" if blank.column.restricted else text, editors[0] if editors else "别人")
 
 
-def asked_again(sheet: FormSheet, error: NotRight, form: SentForm) -> FormSheet:
+def with_errors(sheet: FormFeedback, error: InvalidForm, form: SubmittedForm) -> FormFeedback:
     """Add the errors and questions to confirm, preserving earlier confirmations."""
     typed = error.typed
     return replace(sheet, wrong=typed.wrong, questions=typed.questions, confirmed=form.confirmed)
 
 
-def page(
-    request: HttpRequest, desk: Desk, shown: ShownForm, known: Known, status: int = 200
+def render_form(
+    request: HttpRequest, desk: Desk, shown: RowFormState, known: TownLookups, status: int = 200
 ) -> HttpResponse:
-    widgets = widgets_of(shown.book.slug, shown.texts, known, shown.sheet)
+    widgets = register_widgets(shown.register.slug, shown.texts, known, shown.sheet)
     if not desk.decides:
-        widgets = [w for w in widgets if w.wrong or not w.blank.column.decided]
+        widgets = [w for w in widgets if w.wrong or not w.blank.column.presidium_only]
     first, rest = _split_widgets(shown, widgets)
     invalid = [widget for widget in widgets if widget.wrong]
     focus_field = request.GET.get("at", "")
@@ -169,41 +180,42 @@ def page(
         "shown": shown,
         # Posted input takes precedence over the browser's draft.
         "came_back": shown.came_back or request.method == "POST",
-        "book": shown.book,
-        "row": shown.book_row.row if shown.book_row else None,
-        "is_happening": bool(shown.book.happening),
-        "has_come": shown.book_row is not None and has_come(shown.book_row, timezone.localdate()),
+        "book": shown.register,
+        "row": shown.register_row.row if shown.register_row else None,
+        "is_happening": bool(shown.register.event_kind),
+        "has_come": shown.register_row is not None
+        and is_day_reached(shown.register_row, timezone.localdate()),
         "first": first,
         "rest": rest,
-        "is_folded": bool(shown.book.asked)
+        "is_folded": bool(shown.register.primary_fields)
         and not any(_must_be_visible(w, shown, focus_field) for w in rest),
         "arises_from": request.POST.get("from") or request.GET.get("from", ""),
-        "lists": lists_of(shown.book.slug, known),
+        "lists": build_datalists(shown.register.slug, known),
         "wrong": invalid,
-        "title": title_of(shown.book_row) if shown.book_row else "",
+        "title": title_of(shown.register_row) if shown.register_row else "",
         "focus": "" if shown.sheet.questions else _focus_id([*first, *rest], focus_field),
         "questions": shown.sheet.questions,
         "confirmed": shown.sheet.confirmed,
-        "whole": shown.sheet.wrong.get(NON_FIELD, Wrong("")).message,
-        "masked": bool(shown.sheet.hidden) and may_open(desk, shown.book.slug),
+        "whole": shown.sheet.wrong.get(NON_FIELD, FieldError("")).message,
+        "masked": bool(shown.sheet.hidden) and may_unmask(desk, shown.register.slug),
         "moves": shown.moves,
-        "draft_written": draft_written(request),
+        "draft_written": pop_saved_draft(request),
     }
     return render(request, "desk/rows/form.html", context, status=status)
 
 
-def _split_widgets(shown: ShownForm, widgets: list[Widget]) -> tuple[list[Widget], list[Widget]]:
+def _split_widgets(shown: RowFormState, widgets: list[Widget]) -> tuple[list[Widget], list[Widget]]:
     """Return (visible, folded) widgets; nothing is folded for a stored row."""
-    if shown.book_row is not None:
+    if shown.register_row is not None:
         return widgets, []
-    if main_fields := shown.book.asked:
+    if main_fields := shown.register.primary_fields:
         first = [w for w in widgets if w.name in main_fields]
         return first, [w for w in widgets if w not in first]
     split = last_required(widgets) + 1
     return widgets[:split], widgets[split:]
 
 
-def _must_be_visible(widget: Widget, shown: ShownForm, focus_field: str) -> bool:
+def _must_be_visible(widget: Widget, shown: RowFormState, focus_field: str) -> bool:
     """Return whether the field has an error, was linked to, or holds restored input."""
     return (
         bool(widget.wrong) or widget.name == focus_field or (shown.came_back and bool(widget.text))

@@ -11,7 +11,7 @@ from daibiao.activities.models import Campaign
 from daibiao.congress.kinds.agenda import Deciding
 from daibiao.congress.models import AgendaItem
 from daibiao.congress.results import result_of
-from daibiao.entries.book_row import BookRow
+from daibiao.entries.book_row import RegisterRow
 from daibiao.events.columns import CAMPAIGN
 from daibiao.figures.narrowing import filtered_code
 from daibiao.matters.models import Bill, Opinion, Suggestion
@@ -25,12 +25,12 @@ MAX_EVENTS = 20
 
 @dataclass(frozen=True)
 class RelatedLink:
-    words: str
+    label: str
     title: str
     href: str
 
 
-def kin_of(entry: BookRow) -> list[RelatedLink]:
+def related_links(entry: RegisterRow) -> list[RelatedLink]:
     """Return links to the records related to the row."""
     row = entry.row
     if isinstance(row, Suggestion) and row.opinion is not None:

@@ -7,16 +7,16 @@ from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from daibiao.matters.models import Suggestion
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.rows.asking import must_write, row_of
-from daibiao.web.handling.letters import letter_of
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.rows.asking import get_row, must_write
+from daibiao.web.handling.letters import build_letter
 
 
 @require_safe
-def letter(request: HttpRequest, slug: str, pk: int, kind: str) -> FileResponse:
-    desk = desk_of(request)
+def download_letter(request: HttpRequest, slug: str, pk: int, kind: str) -> FileResponse:
+    desk = get_desk(request)
     must_write(desk)
-    entry = row_of(desk, slug, pk)
+    entry = get_row(desk, slug, pk)
     if not isinstance(entry.row, Suggestion):
         raise Http404
-    return letter_of(entry.row, kind, timezone.localdate())
+    return build_letter(entry.row, kind, timezone.localdate())

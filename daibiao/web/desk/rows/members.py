@@ -11,12 +11,12 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.people.group_days import keep_days, members_of
+from daibiao.people.group_days import members_of, save_membership_dates
 from daibiao.people.models import GroupRole
 from daibiao.web.days import DayField
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.rows.asking import must_write, row_of
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.rows.asking import get_row, must_write
+from daibiao.web.kept import posted_or_saved
 
 REGISTER_SLUG = "groups"
 HTTP_UNPROCESSABLE = 422
@@ -48,10 +48,10 @@ class DaysForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def members(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
-    entry = row_of(desk, REGISTER_SLUG, pk)
-    form = DaysForm(sent_or_typed(request), roles=list(members_of(entry.row)))
+def edit_members(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    entry = get_row(desk, REGISTER_SLUG, pk)
+    form = DaysForm(posted_or_saved(request), roles=list(members_of(entry.row)))
     if request.method == "POST":
         must_write(desk)
         if form.is_valid() and _try_save(form, entry.row, desk.author):
@@ -64,7 +64,7 @@ def members(request: HttpRequest, pk: int) -> HttpResponse:
 
 def _try_save(form: DaysForm, group: Any, by: Any) -> bool:
     try:
-        keep_days(group=group, days=form.days, by=by)
+        save_membership_dates(group=group, days=form.days, by=by)
     except ValidationError as error:
         for key, problems in error.message_dict.items():
             form.add_error(f"until-{key}" if key.isdecimal() else None, problems)

@@ -7,7 +7,7 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 
-from daibiao.entries.book_row import BookRow
+from daibiao.entries.book_row import RegisterRow
 from daibiao.matters.steps.step import Step
 from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
 from daibiao.web.desk.access import Desk
@@ -20,10 +20,10 @@ MAX_NAME_LENGTH = 30
 
 def is_on_paper(request: HttpRequest, desk: Desk, step: Step) -> bool:
     """Whether the user only writes down what the presidium has decided."""
-    return step.decides and not desk.decides
+    return step.presidium_only and not desk.decides
 
 
-def decided(request: HttpRequest, desk: Desk, step: Step) -> Author:
+def deciding_author(request: HttpRequest, desk: Desk, step: Step) -> Author:
     """The author of the step, with whoever decided it on paper."""
     who = request.POST.get(FIELD, "").strip()[:MAX_NAME_LENGTH]
     if is_on_paper(request, desk, step) and who:
@@ -31,8 +31,8 @@ def decided(request: HttpRequest, desk: Desk, step: Step) -> Author:
     return desk.author
 
 
-def left_to_the_presidium(
-    request: HttpRequest, desk: Desk, entry: BookRow, step: Step
+def refuse_unless_presidium(
+    request: HttpRequest, desk: Desk, entry: RegisterRow, step: Step
 ) -> HttpResponse | None:
     """Return None if the user may take the step, else a redirect with an explanation.
 

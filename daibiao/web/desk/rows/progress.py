@@ -6,25 +6,25 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from daibiao.entries.blanks import blank_of
-from daibiao.entries.book_row import BookRow
+from daibiao.entries.blanks import get_form_field
+from daibiao.entries.book_row import RegisterRow
 from daibiao.entries.queries import standing_of
 from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.matters.status import Terms, status_of
+from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.step import Step
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.home.dues import DueLine, line
+from daibiao.web.desk.home.dues import DueLine, build_due_line
 
 
 @dataclass(frozen=True)
-class ProgressMark:
+class Milestone:
     """`kind` as the design names it: done, now or next."""
 
     heading: str
-    words: str
+    text: str
     kind: str
 
 
@@ -33,46 +33,46 @@ class MatterProgress:
     status: Status
     is_reworked: bool
     has_ended: bool
-    marks: Sequence[ProgressMark]
+    marks: Sequence[Milestone]
     steps: Sequence[Step]
     rare: Sequence[Step]  # behind a fold
     decided: Sequence[Step]  # left to the presidium
     line: DueLine | None
 
 
-def way_of(
-    desk: Desk, entry: BookRow, texts: Mapping[str, str], today: date
+def build_progress(
+    desk: Desk, entry: RegisterRow, texts: Mapping[str, str], today: date
 ) -> MatterProgress | None:
     """Return the progress of a confirmed or draft row; None for others or without a workflow."""
     workflow = WORKFLOWS.get(entry.slug)
     standing = standing_of(entry)
-    is_draft = standing == Standing.PLANNED and bool(entry.register.draft)
+    is_draft = standing == Standing.PLANNED and bool(entry.register.draft_label)
     if workflow is None or not (standing == Standing.CONFIRMED or is_draft):
         return None
     state = workflow.state_of(entry.row)
-    row, terms = entry.row, Terms.load(entry.township, today)
+    row, terms = entry.row, DeadlineContext.load(entry.township, today)
     is_tracked = isinstance(row, Opinion | Suggestion | Dispute)
     status = status_of(row, terms) if is_tracked else Status(state, today)
     due = status.due
-    has_ended = state in workflow.ends and due is None
+    has_ended = state in workflow.final_states and due is None
     is_reworked = isinstance(row, Opinion) and row.latest_round() is not row
     steps = [] if is_reworked else workflow.next_steps(row)
-    usual = [step for step in steps if state not in step.rare]
+    usual = [step for step in steps if state not in step.rare_in]
     return MatterProgress(
         status=status,
         is_reworked=is_reworked,
         has_ended=has_ended,
-        marks=_milestones(entry.slug, texts, workflow.marks, has_ended=has_ended),
-        steps=[step for step in usual if desk.takes(step)],
-        rare=[step for step in steps if state in step.rare and desk.takes(step)],
-        decided=[step for step in usual if step.decides and not desk.decides],
-        line=line(due, today, terms.days) if due else None,
+        marks=_milestones(entry.slug, texts, workflow.timeline_fields, has_ended=has_ended),
+        steps=[step for step in usual if desk.may_take_step(step)],
+        rare=[step for step in steps if state in step.rare_in and desk.may_take_step(step)],
+        decided=[step for step in usual if step.presidium_only and not desk.decides],
+        line=build_due_line(due, today, terms.days) if due else None,
     )
 
 
 def _milestones(
     slug: str, texts: Mapping[str, str], names: Sequence[str], *, has_ended: bool
-) -> list[ProgressMark]:
+) -> list[Milestone]:
     """The milestone after the last one reached is current, even if earlier ones were skipped.
 
     An ended matter shows only those that it reached.
@@ -80,8 +80,8 @@ def _milestones(
     reached = [at for at, name in enumerate(names) if texts[name]]
     current = reached[-1] + 1 if reached else 0
     return [
-        ProgressMark(
-            blank_of(slug, name).column.heading, *_label_and_kind(texts[name], at, current)
+        Milestone(
+            get_form_field(slug, name).column.heading, *_label_and_kind(texts[name], at, current)
         )
         for at, name in enumerate(names)
         if texts[name] or not has_ended

@@ -15,28 +15,28 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from daibiao.consents.actions import has_read, let_show, take_back
+from daibiao.consents.actions import grant_consent, mark_reviewed, withdraw_consent
 from daibiao.consents.models import Consent, Part
 from daibiao.consents.queries import consents_of
-from daibiao.entries.book_row import BookRow
+from daibiao.entries.book_row import RegisterRow
 from daibiao.events.models import Event
 from daibiao.files.queries import files_of
-from daibiao.matters.anonymization import forget_speaker
+from daibiao.matters.anonymization import anonymize_speaker
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Person
 from daibiao.places.models import Home
 from daibiao.registers.masking import ANONYMOUS
 from daibiao.registers.voiding import NeedsReason
 from daibiao.web.days import DayField
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.rows.asking import ONLY_READ, may_open, row_of, title_of
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.rows.asking import ONLY_READ, get_row, may_unmask, title_of
 from daibiao.web.desk.rows.attached import owner_of
 
 HTTP_UNPROCESSABLE = 422
 
 
 @dataclass(frozen=True)
-class Showable:
+class PublishablePart:
     """A publishable part of a row, with its current consent."""
 
     part: Part
@@ -61,7 +61,7 @@ class ConsentForm(forms.Form):
     )
 
 
-def has_public_side(entry: BookRow) -> bool:
+def has_public_side(entry: RegisterRow) -> bool:
     """Return whether the row is a person, an opinion, a home or a home's event."""
     owner = owner_of(entry)
     return isinstance(owner, Person | Opinion | Home) or (
@@ -69,7 +69,7 @@ def has_public_side(entry: BookRow) -> bool:
     )
 
 
-def showables(entry: BookRow) -> list[Showable]:
+def publishable_parts(entry: RegisterRow) -> list[PublishablePart]:
     pieces = list(_parts(owner_of(entry)))
     consents = {
         (consent.part, consent.row): consent
@@ -80,29 +80,31 @@ def showables(entry: BookRow) -> list[Showable]:
         if consent.withdrawn_on is None
     }
     return [
-        Showable(piece.part, piece.row, piece.title, consents.get((piece.part.value, piece.row.pk)))
+        PublishablePart(
+            piece.part, piece.row, piece.title, consents.get((piece.part.value, piece.row.pk))
+        )
         for piece in pieces
     ]
 
 
-def _parts(owner: Model) -> Iterator[Showable]:
+def _parts(owner: Model) -> Iterator[PublishablePart]:
     if isinstance(owner, Opinion):
         if not owner.secret and not owner.speaker.startswith(ANONYMOUS):
-            yield Showable(Part.WORDS, owner, "反映的内容（不写姓名和电话）")
+            yield PublishablePart(Part.WORDS, owner, "反映的内容（不写姓名和电话）")
         return
     if isinstance(owner, Person) and owner.phone:
-        yield Showable(Part.PHONE, owner, "电话号码")
+        yield PublishablePart(Part.PHONE, owner, "电话号码")
     for file in files_of(owner):
         if file.is_picture:
-            yield Showable(Part.PICTURE, file, str(file))
+            yield PublishablePart(Part.PICTURE, file, str(file))
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def publicity(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    desk = desk_of(request)
-    entry = row_of(desk, slug, pk)
-    if not may_open(desk, slug):
+def edit_consent(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    entry = get_row(desk, slug, pk)
+    if not may_unmask(desk, slug):
         raise PermissionDenied(ONLY_READ)
     if not has_public_side(entry):
         raise Http404
@@ -114,7 +116,7 @@ def publicity(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         error_message = _handle_post(request, desk, entry, form)
         if not error_message:
             return redirect("row-public", slug, pk)
-    parts = showables(entry)
+    parts = publishable_parts(entry)
     context = {
         "desk": desk,
         "book": entry.register,
@@ -135,31 +137,35 @@ def publicity(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     )
 
 
-def _handle_post(request: HttpRequest, desk: Desk, entry: BookRow, form: ConsentForm) -> str:
+def _handle_post(request: HttpRequest, desk: Desk, entry: RegisterRow, form: ConsentForm) -> str:
     """Return an error message, or "" on success."""
     if request.POST.get("act") == "forget" and isinstance(entry.row, Opinion):
         try:
-            forget_speaker(opinion=entry.row, reason=request.POST.get("reason", ""), by=desk.author)
+            anonymize_speaker(
+                opinion=entry.row, reason=request.POST.get("reason", ""), by=desk.author
+            )
         except NeedsReason:
             return "请写明提出人和日期，例如：反映人11月18日来电要求。"
         messages.success(request, "姓名、电话、照片和录音已删除，这件事照常办理和统计。")
         return ""
-    showable = next((o for o in showables(entry) if o.mark == request.POST.get("what")), None)
+    showable = next(
+        (o for o in publishable_parts(entry) if o.mark == request.POST.get("what")), None
+    )
     if showable is None:
         return "请选要公开的内容。"
     today = timezone.localdate()
     if request.POST.get("act") == "back":
-        take_back(row=showable.row, part=showable.part, on=today, by=desk.author)
+        withdraw_consent(row=showable.row, part=showable.part, on=today, by=desk.author)
         messages.success(request, "已撤回，网页上马上看不到了。印在墙上的，请换下来。")
         return ""
     if showable.consent is not None:
-        has_read(consent=showable.consent, on=today, by=desk.author)
+        mark_reviewed(consent=showable.consent, on=today, by=desk.author)
         messages.success(request, "已公开。办结后显示在代表之家和接待代表的扫码页面上。")
         return ""
     return _record_consent(desk, showable, form)
 
 
-def _record_consent(desk: Desk, showable: Showable, form: ConsentForm) -> str:
+def _record_consent(desk: Desk, showable: PublishablePart, form: ConsentForm) -> str:
     if not form.is_valid():
         return "同意的日期看不懂，请改正。"
     cleaned = form.cleaned_data
@@ -167,7 +173,7 @@ def _record_consent(desk: Desk, showable: Showable, form: ConsentForm) -> str:
         township=desk.town, part=showable.part, read_on=timezone.localdate(), **cleaned
     )
     try:
-        let_show(consent=consent, row=showable.row, by=desk.author)
+        grant_consent(consent=consent, row=showable.row, by=desk.author)
     except ValidationError as error:
         return "；".join(error.messages)
     return ""

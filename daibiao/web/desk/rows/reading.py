@@ -13,12 +13,12 @@ from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.entries.actions import open_row
-from daibiao.entries.blanks import CAME
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.carrying import next_books
+from daibiao.entries.blanks import ATTENDEES_COLUMN
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.carrying import follow_up_registers
 from daibiao.entries.history import history_of
-from daibiao.entries.queries import in_words, sources_of, standing_of
-from daibiao.entries.showing import texts_of
+from daibiao.entries.queries import describe_row, sources_of, standing_of
+from daibiao.entries.showing import build_form_texts
 from daibiao.entries.warning import warning_of_row
 from daibiao.events.models import Attendance, Event
 from daibiao.events.queries import CALLED
@@ -30,48 +30,48 @@ from daibiao.people.kinds.mandates import EndReason
 from daibiao.people.models import MandateChange
 from daibiao.people.queries import author_of
 from daibiao.registers.standing import Standing
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.plans.beside import plan_beside
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.plans.beside import plan_items_for_row
 from daibiao.web.desk.rows.asking import (
     ONLY_THE_CLERK,
-    draft_written,
-    is_opened,
-    known_to,
-    may_open,
+    get_row,
+    is_unmasked,
+    lookups_for,
+    may_unmask,
     must_write,
-    remember_opened,
-    row_of,
+    pop_saved_draft,
+    remember_unmasked,
     title_of,
 )
-from daibiao.web.desk.rows.attached import files_at
-from daibiao.web.desk.rows.case_papers import case_of
-from daibiao.web.desk.rows.counting import counted_of, lacked_by
-from daibiao.web.desk.rows.kin import kin_of
-from daibiao.web.desk.rows.papers import paper_of
-from daibiao.web.desk.rows.progress import way_of
+from daibiao.web.desk.rows.attached import list_attachments
+from daibiao.web.desk.rows.case_papers import dispute_context
+from daibiao.web.desk.rows.counting import figures_counting, missing_headings
+from daibiao.web.desk.rows.kin import related_links
+from daibiao.web.desk.rows.papers import suggestion_context
+from daibiao.web.desk.rows.progress import build_progress
 from daibiao.web.desk.rows.publicity import has_public_side
 from daibiao.web.desk.rows.report_note import NoteForm
-from daibiao.web.desk.rows.spoken import card_of
-from daibiao.web.handling.letters import letters_of
+from daibiao.web.desk.rows.spoken import build_opinion_card
+from daibiao.web.handling.letters import required_letters
 
-BESIDE = 40  # characters: longer words get the width of the page
+MAX_INLINE_LENGTH = 40  # characters: longer words get the width of the page
 
 
 @require_safe
-def row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    desk = desk_of(request)
-    entry = row_of(desk, slug, pk)
-    opened = is_opened(request, desk, entry)
-    known = known_to(desk)
+def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    entry = get_row(desk, slug, pk)
+    opened = is_unmasked(request, desk, entry)
+    known = lookups_for(desk)
     if isinstance(entry.row, Opinion):  # four parts of the page read its rounds
         prefetch_related_objects([entry.row], "reworks")
-    texts = texts_of(_in_latest_round(entry), known)
-    cells = in_words(entry, texts, opened=opened)
+    texts = build_form_texts(_in_latest_round(entry), known)
+    cells = describe_row(entry, texts, opened=opened)
     # the roll has a card of its own
-    cells = [cell for cell in cells if cell.blank.name != CAME.field]
+    cells = [cell for cell in cells if cell.blank.name != ATTENDEES_COLUMN.field]
     if not desk.may_write:
         cells = [replace(cell, words=mask_phones(cell.words)) for cell in cells]
-    period, shares = counted_of(entry, desk)
+    period, shares = figures_counting(entry, desk)
     today = timezone.localdate()
     context = {
         "desk": desk,
@@ -79,46 +79,46 @@ def row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "row": entry.row,
         "title": title_of(entry) if desk.may_write else mask_phones(title_of(entry)),
         "filled": [cell for cell in cells if cell.words],
-        "may_be_public": has_public_side(entry) and may_open(desk, slug),
-        "masked": any(cell.hidden for cell in cells) and may_open(desk, slug),
+        "may_be_public": has_public_side(entry) and may_unmask(desk, slug),
+        "masked": any(cell.hidden for cell in cells) and may_unmask(desk, slug),
         "opened": opened,
-        "standing": entry.register.called(standing_of(entry)),
+        "standing": entry.register.standing_label(standing_of(entry)),
         "counts": standing_of(entry) == Standing.CONFIRMED,
         "is_void": standing_of(entry) == Standing.VOID,
         "period": period,
         "shares": shares,
-        "lacks": () if shares else lacked_by(entry),
+        "lacks": () if shares else missing_headings(entry),
         "sources": sources_of(entry),
         "history": history_of(entry),
         "rolls": isinstance(entry.shared, Event) and standing_of(entry) in CALLED,
         "roll": [(known.called(row.person), row) for row in _attendance(entry)],
-        "next_books": next_books(slug) if desk.may_write else [],
-        "files": files_at(request, desk, entry),
+        "next_books": follow_up_registers(slug) if desk.may_write else [],
+        "files": list_attachments(request, desk, entry),
         "report_note": NoteForm(entry=entry) if desk.may_write else None,
-        "plan": plan_beside(entry),
+        "plan": plan_items_for_row(entry),
         "ground": _legal_ground(entry),
-        "kin": kin_of(entry),
+        "kin": related_links(entry),
         "warning": warning_of_row(entry, timezone.localdate()),
-        "paper": paper_of(entry),
-        "way": way_of(desk, entry, texts, today),
-        "card": card_of(request, desk, entry),
+        "paper": suggestion_context(entry),
+        "way": build_progress(desk, entry, texts, today),
+        "card": build_opinion_card(request, desk, entry),
         "letters": _letters(entry) if desk.may_write else [],
-        "case": case_of(entry.row, today) if may_open(desk, slug) else None,
+        "case": dispute_context(entry.row, today) if may_unmask(desk, slug) else None,
         "is_compared": slug in COMPARED and standing_of(entry) == Standing.CONFIRMED,
         "today": today,
-        "draft_written": draft_written(request),
+        "draft_written": pop_saved_draft(request),
     }
     return render(request, "desk/rows/row.html", context)
 
 
-def _in_latest_round(entry: BookRow) -> BookRow:
+def _in_latest_round(entry: RegisterRow) -> RegisterRow:
     """Return a copy for display in which a reworked opinion has its present result and rating."""
     if not isinstance(entry.row, Opinion):
         return entry
     return replace(entry, row=entry.row.as_in_round(entry.row.latest_round()))
 
 
-def _legal_ground(entry: BookRow) -> str:
+def _legal_ground(entry: RegisterRow) -> str:
     """Return the article under which a mandate ended, as it was numbered on that day."""
     row = entry.row
     if not isinstance(row, MandateChange) or row.reason in {
@@ -134,11 +134,11 @@ def _legal_ground(entry: BookRow) -> str:
     )
 
 
-def _letters(entry: BookRow) -> list[tuple[str, str]]:
-    return list(letters_of(entry.row)) if isinstance(entry.row, Suggestion) else []
+def _letters(entry: RegisterRow) -> list[tuple[str, str]]:
+    return list(required_letters(entry.row)) if isinstance(entry.row, Suggestion) else []
 
 
-def _attendance(entry: BookRow) -> list[Attendance]:
+def _attendance(entry: RegisterRow) -> list[Attendance]:
     """Return the attendance records, or [] if the row is not an event."""
     if entry.shared is None or entry.shared._meta.label != "events.Event":
         return []
@@ -147,15 +147,15 @@ def _attendance(entry: BookRow) -> list[Attendance]:
 
 
 @require_POST
-def show(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+def unmask_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     """Unmask the row's personal data, and log who did."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
-    entry = row_of(desk, slug, pk)
-    if not may_open(desk, slug):
+    entry = get_row(desk, slug, pk)
+    if not may_unmask(desk, slug):
         raise PermissionDenied(ONLY_THE_CLERK)
     open_row(entry=entry, by=author_of(request.user))
-    remember_opened(request, entry)
+    remember_unmasked(request, entry)
     messages.info(request, "已显示个人信息，十分钟后自动隐藏。这次查看已记入操作记录。")
     back = request.POST.get("back", "")
     if back == "household":

@@ -10,7 +10,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST
 
-from daibiao.entries.book_row import BookRow
+from daibiao.entries.book_row import RegisterRow
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.reports.facts.details import value_at
@@ -20,8 +20,8 @@ from daibiao.reports.forms import FORMS
 from daibiao.reports.material import note_of, save_note
 from daibiao.reports.models import RecordNote
 from daibiao.reports.offers import sentences_about
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.rows.asking import must_write, row_of
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.rows.asking import get_row, must_write
 
 
 class NoteForm(forms.ModelForm):  # type: ignore[type-arg]
@@ -34,7 +34,7 @@ class NoteForm(forms.ModelForm):  # type: ignore[type-arg]
             "problems": "一行一条，写入这次活动的简报和视察调研报告。",
         }
 
-    def __init__(self, data: Any = None, *, entry: BookRow) -> None:
+    def __init__(self, data: Any = None, *, entry: RegisterRow) -> None:
         super().__init__(data, instance=note_of(entry), prefix="note")
         self.papers = [f for f in FORMS if f.scope == "event" and self.instance.book in f.books]
         if self.instance.book != "inspections":
@@ -44,10 +44,10 @@ class NoteForm(forms.ModelForm):  # type: ignore[type-arg]
 
 
 @require_POST
-def save(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def save_report_note(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
-    entry = row_of(desk, slug, pk)
+    entry = get_row(desk, slug, pk)
     form = NoteForm(request.POST, entry=entry)
     try:
         if form.is_valid():
@@ -61,7 +61,7 @@ def save(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     return render(request, "desk/report/part.html", context, status=422)
 
 
-def _confirm(request: HttpRequest, note: RecordNote, entry: BookRow) -> None:
+def _confirm(request: HttpRequest, note: RecordNote, entry: RegisterRow) -> None:
     """Show what the report will say, so that a star never does nothing in silence."""
     if not note.is_starred:
         messages.success(request, "已保存，这条记录没有标为写进报告。")

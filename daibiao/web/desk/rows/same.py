@@ -10,15 +10,15 @@ from daibiao.matters.merging import OPEN_STATES
 from daibiao.matters.models import Opinion
 from daibiao.matters.similarity import TABLES, find_duplicates, find_similar, query_for
 from daibiao.matters.steps.opinions import state_of_opinion
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.rows.asking import book_of, row_of, title_of
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.rows.asking import get_register, get_row, title_of
 
 
 @require_safe
-def beside(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+def list_similar_rows(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     """List matters similar to a row; the row's page embeds the list from this one."""
-    desk = desk_of(request)
-    entry = row_of(desk, slug, pk)
+    desk = get_desk(request)
+    entry = get_row(desk, slug, pk)
     if slug not in TABLES:
         raise Http404
     context = {
@@ -37,9 +37,9 @@ def _may_join(row: object) -> bool:
 
 
 @require_safe
-def listing(request: HttpRequest, slug: str) -> HttpResponse:
-    desk, book = desk_of(request), book_of(slug)
+def list_duplicates(request: HttpRequest, slug: str) -> HttpResponse:
+    desk, register = get_desk(request), get_register(slug)
     if slug not in TABLES:
         raise Http404
-    context = {"desk": desk, "book": book, "pairs": find_duplicates(desk.town, slug)}
+    context = {"desk": desk, "book": register, "pairs": find_duplicates(desk.town, slug)}
     return render(request, "desk/rows/repeated.html", context)

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from django.http import HttpRequest
 
-from daibiao.entries.book_row import BookRow
+from daibiao.entries.book_row import RegisterRow
 from daibiao.matters.feedback import STATES_WITH_RESULT
 from daibiao.matters.merging import OPEN_STATES
 from daibiao.matters.models import Opinion, OpinionRequest, Rework
@@ -16,7 +16,7 @@ from daibiao.people.models import Role
 from daibiao.registers.standing import Standing
 from daibiao.slips.models import Slip
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.rows.asking import is_opened
+from daibiao.web.desk.rows.asking import is_unmasked
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -47,7 +47,7 @@ class FeedbackCall:
     phone: str
 
 
-def call_of(desk: Desk, opinion: Opinion) -> FeedbackCall:
+def feedback_contact(desk: Desk, opinion: Opinion) -> FeedbackCall:
     """Return the speaker's contact details; only the clerk sees those of a secret opinion."""
     if not opinion.secret:
         return FeedbackCall(opinion, opinion.speaker, opinion.phone)
@@ -58,7 +58,7 @@ def call_of(desk: Desk, opinion: Opinion) -> FeedbackCall:
     return FeedbackCall(opinion, opinion.hidden_speaker, opinion.hidden_phone)
 
 
-def card_of(request: HttpRequest, desk: Desk, entry: BookRow) -> OpinionCard | None:
+def build_opinion_card(request: HttpRequest, desk: Desk, entry: RegisterRow) -> OpinionCard | None:
     """Return None unless the row is a confirmed opinion."""
     row = entry.row
     if not isinstance(row, Opinion) or row.standing != Standing.CONFIRMED:
@@ -76,7 +76,7 @@ def card_of(request: HttpRequest, desk: Desk, entry: BookRow) -> OpinionCard | N
         may_begin=state in STATES_WITH_RESULT and (not reworks or bool(reworks[-1].resulted_on)),
         may_see=may_see,
         has_slip=Slip.objects.filter(opinion=row).exists(),
-        speaker=who if may_see and is_opened(request, desk, entry) else "",
+        speaker=who if may_see and is_unmasked(request, desk, entry) else "",
     )
 
 

@@ -12,29 +12,30 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.entries.actions import NON_FIELD, ChangedMeanwhile, NotRight, SentForm
-from daibiao.entries.blanks import Blank, How, blank_of
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.cleaning import clean
-from daibiao.entries.known import Known
-from daibiao.entries.showing import texts_of
-from daibiao.entries.stepping import take
-from daibiao.entries.versions import seal
+from daibiao.entries.actions import NON_FIELD, EditConflict, InvalidForm, SubmittedForm
+from daibiao.entries.blanks import FormField, InputType, get_form_field
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.cleaning import parse_form
+from daibiao.entries.known import TownLookups
+from daibiao.entries.showing import build_form_texts
+from daibiao.entries.stepping import apply_step
+from daibiao.entries.versions import digest_fields
 from daibiao.exports.showing import spelled
 from daibiao.matters.deadlines import propose_deadline
 from daibiao.matters.models import Opinion
 from daibiao.matters.steps import WORKFLOWS, step_of
-from daibiao.matters.steps.step import Step, StepGone
+from daibiao.matters.steps.step import Step, StepUnavailable
 from daibiao.places.limits import limits_of
 from daibiao.reading.values import first_of
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.rows.asking import is_opened, known_to, must_write, row_of, title_of
-from daibiao.web.desk.rows.beside import step_beside
-from daibiao.web.desk.rows.forms import USE, asked_again, form_of, hidden_of, with_proposal
-from daibiao.web.desk.rows.on_paper import decided, is_on_paper, left_to_the_presidium
-from daibiao.web.desk.rows.spoken import call_of
-from daibiao.web.desk.rows.widgets import FormSheet, lists_of, sent_texts, widgets_for
-from daibiao.web.kept import typed_before
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.rows.asking import get_row, is_unmasked, lookups_for, must_write, title_of
+from daibiao.web.desk.rows.beside import handle_custom_step
+from daibiao.web.desk.rows.forms import USE, masked_texts, with_errors, with_proposal
+from daibiao.web.desk.rows.forms import parse_form as form_of
+from daibiao.web.desk.rows.on_paper import deciding_author, is_on_paper, refuse_unless_presidium
+from daibiao.web.desk.rows.spoken import feedback_contact
+from daibiao.web.desk.rows.widgets import FormFeedback, build_datalists, posted_texts, widgets_for
+from daibiao.web.kept import pop_saved_input
 
 HTTP_CONFLICT = 409
 HTTP_UNPROCESSABLE = 422
@@ -43,67 +44,74 @@ CHANGED_MEANWHILE = "您填写的时候，这条记录已被别人改过。您�
 
 
 @dataclass(frozen=True)
-class ShownStep:
+class StepFormState:
     """One step as it is drawn."""
 
-    book_row: BookRow
+    register_row: RegisterRow
     step: Step
     texts: dict[str, str]
     seen: str
-    sheet: FormSheet = field(default_factory=FormSheet)
+    sheet: FormFeedback = field(default_factory=FormFeedback)
     whole: str = ""
 
 
 @require_http_methods(["GET", "POST"])
-def step(request: HttpRequest, slug: str, pk: int, verb: str) -> HttpResponse:
-    desk = desk_of(request)
+def run_step(request: HttpRequest, slug: str, pk: int, verb: str) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
     step = step_of(slug, verb)
     if step is None:
         raise Http404
-    entry, known = row_of(desk, slug, pk), known_to(desk)
-    if refusal := left_to_the_presidium(request, desk, entry, step):
+    entry, known = get_row(desk, slug, pk), lookups_for(desk)
+    if refusal := refuse_unless_presidium(request, desk, entry, step):
         return refusal
-    if step.beside:
-        return step_beside(request, desk, entry, step)
-    texts = texts_of(entry, known)
-    hidden = hidden_of(entry, texts, opened=is_opened(request, desk, entry))
+    if step.form_labels:
+        return handle_custom_step(request, desk, entry, step)
+    texts = build_form_texts(entry, known)
+    hidden = masked_texts(entry, texts, opened=is_unmasked(request, desk, entry))
     if request.method == "POST":
-        shown_step = ShownStep(
-            entry, step, {}, request.POST.get("seen", ""), FormSheet(hidden=hidden)
+        shown_step = StepFormState(
+            entry, step, {}, request.POST.get("seen", ""), FormFeedback(hidden=hidden)
         )
         return _handle_post(request, desk, shown_step, known)
     if step not in WORKFLOWS[slug].next_steps(entry.row):
-        messages.info(request, StepGone.__doc__ or "")
+        messages.info(request, StepUnavailable.__doc__ or "")
         return redirect("row", slug=slug, pk=pk)
     shown = texts | dict.fromkeys(hidden, "")
     initial = _initial_texts(entry, step, shown, timezone.localdate())
-    if unsaved := typed_before(request):
-        initial |= sent_texts(slug, unsaved)
+    if unsaved := pop_saved_input(request):
+        initial |= posted_texts(slug, unsaved)
     return _page(
-        request, desk, ShownStep(entry, step, initial, seal(texts), FormSheet(hidden=hidden)), known
+        request,
+        desk,
+        StepFormState(entry, step, initial, digest_fields(texts), FormFeedback(hidden=hidden)),
+        known,
     )
 
 
 def _initial_texts(
-    entry: BookRow, step: Step, texts: dict[str, str], today: date
+    entry: RegisterRow, step: Step, texts: dict[str, str], today: date
 ) -> dict[str, str]:
     """Return the stored texts; required dates default to today and the deadline to the usual."""
     days: dict[str, date | None]
-    days = {name: today for name in step.asks if blank_of(entry.slug, name).how is How.DAY}
-    if DUE in step.may:
+    days = {
+        name: today
+        for name in step.required_fields
+        if get_form_field(entry.slug, name).how is InputType.DAY
+    }
+    if DUE in step.optional_fields:
         limits = limits_of(entry.township, today)
-        days |= {DUE: propose_deadline(step.says.get("route", ""), today, limits)}
+        days |= {DUE: propose_deadline(step.sets.get("route", ""), today, limits)}
     initial = {name: spelled(day) for name, day in days.items() if day}
-    return {name: texts[name] or initial.get(name, "") for name in step.blanks}
+    return {name: texts[name] or initial.get(name, "") for name in step.fields}
 
 
 def _handle_post(
-    request: HttpRequest, desk: Desk, shown_step: ShownStep, known: Known
+    request: HttpRequest, desk: Desk, shown_step: StepFormState, known: TownLookups
 ) -> HttpResponse:
     entry, form = (
-        shown_step.book_row,
-        form_of(shown_step.book_row.slug, request.POST, hidden=shown_step.sheet.hidden),
+        shown_step.register_row,
+        form_of(shown_step.register_row.slug, request.POST, hidden=shown_step.sheet.hidden),
     )
     if USE in request.POST:
         return _page(
@@ -112,38 +120,47 @@ def _handle_post(
     form = _adjust_deadline(shown_step, form, known)
     shown_step = replace(shown_step, texts=dict(form.texts))
     try:
-        take(
+        apply_step(
             entry=entry,
             step=shown_step.step,
             form=form,
             known=known,
-            by=decided(request, desk, shown_step.step),
+            by=deciding_author(request, desk, shown_step.step),
         )
-    except StepGone as error:
+    except StepUnavailable as error:
         messages.error(request, str(error))
-    except NotRight as error:
-        sheet, wrong = asked_again(shown_step.sheet, error, form), error.typed.wrong
+    except InvalidForm as error:
+        sheet, wrong = with_errors(shown_step.sheet, error, form), error.typed.wrong
         shown_step = replace(
             shown_step, sheet=sheet, whole=wrong[NON_FIELD].message if NON_FIELD in wrong else ""
         )
         return _page(request, desk, shown_step, known, HTTP_UNPROCESSABLE)
-    except ChangedMeanwhile as error:
-        shown_step = replace(shown_step, seen=seal(error.now), whole=CHANGED_MEANWHILE)
+    except EditConflict as error:
+        shown_step = replace(shown_step, seen=digest_fields(error.now), whole=CHANGED_MEANWHILE)
         return _page(request, desk, shown_step, known, HTTP_CONFLICT)
     else:
-        messages.success(request, shown_step.step.says_done)
+        messages.success(request, shown_step.step.success_message)
     return redirect("row", slug=entry.slug, pk=entry.row.pk)
 
 
-def _adjust_deadline(shown_step: ShownStep, form: SentForm, known: Known) -> SentForm:
+def _adjust_deadline(
+    shown_step: StepFormState, form: SubmittedForm, known: TownLookups
+) -> SubmittedForm:
     """Recompute an unedited default deadline from the day of the actual hand-over."""
-    entry, step = shown_step.book_row, shown_step.step
-    day_field = next((name for name in step.asks if blank_of(entry.slug, name).how is How.DAY), "")
-    if DUE not in step.may or not day_field:
+    entry, step = shown_step.register_row, shown_step.step
+    day_field = next(
+        (
+            name
+            for name in step.required_fields
+            if get_form_field(entry.slug, name).how is InputType.DAY
+        ),
+        "",
+    )
+    if DUE not in step.optional_fields or not day_field:
         return form
-    today, route = timezone.localdate(), step.says.get("route", "")
+    today, route = timezone.localdate(), step.sets.get("route", "")
     day = first_of(
-        clean(
+        parse_form(
             entry.slug, {day_field: form.texts.get(day_field, "")}, known, today, entry
         ).values.get(day_field)
     )
@@ -155,13 +172,19 @@ def _adjust_deadline(shown_step: ShownStep, form: SentForm, known: Known) -> Sen
 
 
 def _page(
-    request: HttpRequest, desk: Desk, shown_step: ShownStep, known: Known, status: int = 200
+    request: HttpRequest,
+    desk: Desk,
+    shown_step: StepFormState,
+    known: TownLookups,
+    status: int = 200,
 ) -> HttpResponse:
-    entry, step = shown_step.book_row, shown_step.step
-    blanks = [_blank_for_step(entry.slug, name, step) for name in step.blanks]
+    entry, step = shown_step.register_row, shown_step.step
+    blanks = [_blank_for_step(entry.slug, name, step) for name in step.fields]
     widgets = widgets_for(blanks, shown_step.texts, known, shown_step.sheet)
     others = [
-        s for s in WORKFLOWS[entry.slug].next_steps(entry.row) if s is not step and desk.takes(s)
+        s
+        for s in WORKFLOWS[entry.slug].next_steps(entry.row)
+        if s is not step and desk.may_take_step(s)
     ]
     context: dict[str, Any] = {
         "desk": desk,
@@ -170,16 +193,16 @@ def _page(
         "title": title_of(entry),
         "asked": shown_step,
         "widgets": widgets,
-        "lists": lists_of(entry.slug, known),
+        "lists": build_datalists(entry.slug, known),
         "focus": next((w.id for w in widgets if w.wrong or not w.text), widgets[0].id),
         "others": others,
         "on_paper": is_on_paper(request, desk, step),
-        "call": call_of(desk, entry.row)
+        "call": feedback_contact(desk, entry.row)
         if isinstance(entry.row, Opinion) and step.verb == "tell"
         else None,
     }
     return render(request, "desk/rows/step.html", context, status=status)
 
 
-def _blank_for_step(slug: str, name: str, step: Step) -> Blank:
-    return replace(blank_of(slug, name), required=name in step.asks)
+def _blank_for_step(slug: str, name: str, step: Step) -> FormField:
+    return replace(get_form_field(slug, name), required=name in step.required_fields)

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from daibiao.entries.blanks import Blank, How, blanks_of
-from daibiao.entries.cleaning import Wrong
-from daibiao.entries.known import Known
+from daibiao.entries.blanks import FormField, InputType, get_form_fields
+from daibiao.entries.cleaning import FieldError
+from daibiao.entries.known import TownLookups
 from daibiao.lib.names import read_names
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Question
@@ -17,28 +17,36 @@ MAX_RADIO_CHOICES = 8  # more become a drop-down
 TICKED = "__ticked"
 EMPTY_CHOICE = ("", "不填")
 HELPS = {
-    How.DAY: "可写 1118、11月18日、2025-11-18、昨天",
-    How.PERSON: "写姓名，从名册里选",
-    How.VILLAGES: "几个村用顿号隔开",
-    How.ITEMS: "几项分行写，或编号 1、2、",
-    How.GROUPS: "几个小组用顿号隔开",
-    How.UNIT: "没有登记过的单位会随这一条登记",
+    InputType.DAY: "可写 1118、11月18日、2025-11-18、昨天",
+    InputType.PERSON: "写姓名，从名册里选",
+    InputType.VILLAGES: "几个村用顿号隔开",
+    InputType.ITEMS: "几项分行写，或编号 1、2、",
+    InputType.GROUPS: "几个小组用顿号隔开",
+    InputType.UNIT: "没有登记过的单位会随这一条登记",
 }
 HALF_WIDTH_INPUTS = frozenset(
-    {How.DAY, How.PERSON, How.VILLAGE, How.HOME, How.UNIT, How.YES_NO, How.LINE}
+    {
+        InputType.DAY,
+        InputType.PERSON,
+        InputType.VILLAGE,
+        InputType.HOME,
+        InputType.UNIT,
+        InputType.YES_NO,
+        InputType.LINE,
+    }
 )
 
 
 @dataclass(frozen=True)
-class Tick:
+class Checkbox:
     value: str
     checked: bool
 
 
 @dataclass(frozen=True)
-class Team:
+class CheckboxGroup:
     name: str
-    ticks: tuple[Tick, ...]
+    ticks: tuple[Checkbox, ...]
 
     @property
     def ticked(self) -> int:
@@ -50,24 +58,24 @@ class Team:
 
 
 @dataclass(frozen=True)
-class Clash:
-    """Another user's concurrent value for a field: `words` to display, `text` as input."""
+class EditConflict:
+    """Another user's concurrent value for a field: `display_value` to display, `text` as input."""
 
-    words: str
+    display_value: str
     text: str
     who: str
 
 
 @dataclass(frozen=True)
 class Widget:
-    blank: Blank
+    blank: FormField
     text: str
-    wrong: Wrong | None = None
+    wrong: FieldError | None = None
     hidden: str = ""
-    clash: Clash | None = None
+    clash: EditConflict | None = None
     options: tuple[tuple[str, str], ...] = ()
     list_id: str = ""
-    teams: tuple[Team, ...] = field(default=())
+    teams: tuple[CheckboxGroup, ...] = field(default=())
     others: str = ""
 
     @property
@@ -88,11 +96,11 @@ class Widget:
 
     @property
     def picks(self) -> bool:
-        return self.blank.how is How.YES_NO or len(self.options) <= MAX_RADIO_CHOICES + 1
+        return self.blank.how is InputType.YES_NO or len(self.options) <= MAX_RADIO_CHOICES + 1
 
     @property
     def width(self) -> str:
-        if self.blank.how is How.NUMBER:
+        if self.blank.how is InputType.NUMBER:
             return "c3"
         if self.blank.how in HALF_WIDTH_INPUTS and not self.is_title:
             return "c6"
@@ -100,7 +108,7 @@ class Widget:
 
     @property
     def is_title(self) -> bool:
-        longest = self.blank.how is How.LINE and self.blank.column.kind is Kind.TEXT
+        longest = self.blank.how is InputType.LINE and self.blank.column.kind is Kind.TEXT
         return longest and self.blank.required
 
     @property
@@ -111,32 +119,34 @@ class Widget:
 
 
 @dataclass(frozen=True)
-class FormSheet:
+class FormFeedback:
     """Everything that a form shows besides its texts.
 
     `questions` wait for a tick; `confirmed` are the marks of those that have theirs.
     """
 
-    wrong: Mapping[str, Wrong] = field(default_factory=dict)
+    wrong: Mapping[str, FieldError] = field(default_factory=dict)
     hidden: Mapping[str, str] = field(default_factory=dict)
-    clashes: Mapping[str, Clash] = field(default_factory=dict)
+    clashes: Mapping[str, EditConflict] = field(default_factory=dict)
     questions: tuple[Question, ...] = ()
     confirmed: frozenset[str] = frozenset()
 
 
-def widgets_of(slug: str, texts: Mapping[str, str], known: Known, sheet: FormSheet) -> list[Widget]:
-    return widgets_for(blanks_of(slug), texts, known, sheet)
+def register_widgets(
+    slug: str, texts: Mapping[str, str], known: TownLookups, sheet: FormFeedback
+) -> list[Widget]:
+    return widgets_for(get_form_fields(slug), texts, known, sheet)
 
 
 def widgets_for(
-    blanks: Iterable[Blank], texts: Mapping[str, str], known: Known, sheet: FormSheet
+    blanks: Iterable[FormField], texts: Mapping[str, str], known: TownLookups, sheet: FormFeedback
 ) -> list[Widget]:
     return [_widget(blank, texts.get(blank.name, ""), known, sheet) for blank in blanks]
 
 
-def _widget(blank: Blank, text: str, known: Known, sheet: FormSheet) -> Widget:
+def _widget(blank: FormField, text: str, known: TownLookups, sheet: FormFeedback) -> Widget:
     more: dict[str, Any] = {}
-    if blank.how is How.PERSONS:
+    if blank.how is InputType.PERSONS:
         more["teams"], more["others"] = _teams(text, known)
     return Widget(
         blank,
@@ -150,48 +160,48 @@ def _widget(blank: Blank, text: str, known: Known, sheet: FormSheet) -> Widget:
     )
 
 
-def _options(blank: Blank, text: str, known: Known) -> Iterable[tuple[str, str]]:
+def _options(blank: FormField, text: str, known: TownLookups) -> Iterable[tuple[str, str]]:
     empty = (EMPTY_CHOICE,) if not (blank.required or blank.settled) else ()
-    if blank.how is How.YES_NO:
-        labels = {meaning: word for word, meaning in reversed(blank.column.words)}
+    if blank.how is InputType.YES_NO:
+        labels = {meaning: word for word, meaning in reversed(blank.column.value_aliases)}
         return (("yes", labels.get("yes", "是")), ("no", labels.get("no", "否")), *empty)
-    if blank.how is How.ONE and blank.column.choices is not None:
+    if blank.how is InputType.ONE and blank.column.choices is not None:
         return (*((str(v), str(w)) for v, w in blank.column.choices.choices), *empty)
-    if blank.how is How.HOME:
+    if blank.how is InputType.HOME:
         return (("", "—"), *((home.name, home.name) for home in known.homes))
-    if blank.how is How.EVENT:
+    if blank.how is InputType.EVENT:
         return (("", "请选择"), *((str(event.pk), str(event)) for event in known.events))
     return ()
 
 
 RECALLED = "written-"
 DATALIST_IDS = {
-    How.PERSON: "known-persons",
-    How.VILLAGE: "known-villages",
-    How.UNIT: "known-units",
-    How.GROUPS: "known-groups",
+    InputType.PERSON: "known-persons",
+    InputType.VILLAGE: "known-villages",
+    InputType.UNIT: "known-units",
+    InputType.GROUPS: "known-groups",
 }
 
 
-def lists_of(slug: str, known: Known) -> dict[str, list[str]]:
+def build_datalists(slug: str, known: TownLookups) -> dict[str, list[str]]:
     """Return the autocomplete suggestions by datalist id."""
-    hows = {blank.how for blank in blanks_of(slug)}
-    loaders: dict[How, Any] = {
-        How.PERSON: lambda: [known.called(person) for person in known.persons],
-        How.VILLAGE: lambda: [village.name for village in known.villages],
-        How.UNIT: lambda: [unit.name for unit in known.units],
-        How.GROUPS: lambda: [group.name for group in known.groups],
+    hows = {blank.how for blank in get_form_fields(slug)}
+    loaders: dict[InputType, Any] = {
+        InputType.PERSON: lambda: [known.called(person) for person in known.persons],
+        InputType.VILLAGE: lambda: [village.name for village in known.villages],
+        InputType.UNIT: lambda: [unit.name for unit in known.units],
+        InputType.GROUPS: lambda: [group.name for group in known.groups],
     }
     lists = {DATALIST_IDS[how]: load() for how, load in loaders.items() if how in hows}
-    recalled = {blank.column.recalled for blank in blanks_of(slug)} - {""}
+    recalled = {blank.column.suggestion_group for blank in get_form_fields(slug)} - {""}
     return lists | {RECALLED + name: known.written(name) for name in sorted(recalled)}
 
 
-def _history_list_id(blank: Blank) -> str:
-    return RECALLED + blank.column.recalled if blank.column.recalled else ""
+def _history_list_id(blank: FormField) -> str:
+    return RECALLED + blank.column.suggestion_group if blank.column.suggestion_group else ""
 
 
-def _teams(text: str, known: Known) -> tuple[tuple[Team, ...], str]:
+def _teams(text: str, known: TownLookups) -> tuple[tuple[CheckboxGroup, ...], str]:
     """Return the groups with their checkboxes, and the typed names that match no deputy."""
     by_label = {known.called(person): person for team in known.teams for person in team.persons}
     unique = {name: p for name, p in by_label.items() if p.name not in known.namesakes}
@@ -206,15 +216,15 @@ def _teams(text: str, known: Known) -> tuple[tuple[Team, ...], str]:
             others.append(typed)
     teams = []
     for team in known.teams:
-        ticks = (Tick(name, name in ticked) for name in map(known.called, team.persons))
-        teams.append(Team(team.name, tuple(ticks)))
+        ticks = (Checkbox(name, name in ticked) for name in map(known.called, team.persons))
+        teams.append(CheckboxGroup(team.name, tuple(ticks)))
     return tuple(teams), "、".join(others)
 
 
-def sent_texts(slug: str, sent: Any) -> dict[str, str]:
+def posted_texts(slug: str, sent: Any) -> dict[str, str]:
     """Return the posted texts by field, joining ticked and typed names into one list."""
     texts = {}
-    for blank in blanks_of(slug):
+    for blank in get_form_fields(slug):
         ticks = sent.getlist(blank.name + TICKED)
         if blank.name in sent or ticks:
             typed = sent.get(blank.name, "")

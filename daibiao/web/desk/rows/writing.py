@@ -14,21 +14,21 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.entries.actions import (
-    ChangedMeanwhile,
-    NotRight,
+    EditConflict,
+    InvalidForm,
     change_row,
     register_row,
     restore_row,
     void_row,
 )
-from daibiao.entries.alike import alike_of, matter_of_form
-from daibiao.entries.blanks import blanks_of
-from daibiao.entries.book_row import BookRow
-from daibiao.entries.carrying import carried
+from daibiao.entries.alike import build_similarity_query, find_similar_row
+from daibiao.entries.blanks import get_form_fields
+from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.carrying import build_prefill
 from daibiao.entries.happened import is_planned
-from daibiao.entries.known import Known
+from daibiao.entries.known import TownLookups
 from daibiao.entries.queries import standing_of
-from daibiao.entries.showing import texts_of
+from daibiao.entries.showing import build_form_texts
 from daibiao.entries.warning import warning_of_form
 from daibiao.lib.typed_dates import collect_completed_dates
 from daibiao.matters.escalation import raise_to_suggestion
@@ -40,34 +40,34 @@ from daibiao.people.queries import author_of
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import NeedsReason
 from daibiao.web.days import describe_completed
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.rows import defaults
 from daibiao.web.desk.rows.asking import (
-    book_of,
-    chain_waits,
-    is_opened,
-    known_to,
+    get_register,
+    get_row,
+    is_unmasked,
+    lookups_for,
+    mark_draft_saved,
     must_write,
-    row_of,
+    store_pasted_list,
     title_of,
-    written,
 )
-from daibiao.web.desk.rows.counting import counted_of, lacked_by, moves_of
+from daibiao.web.desk.rows.counting import figures_counting, missing_headings, preview_impact
 from daibiao.web.desk.rows.forms import (
     USE,
-    ShownForm,
-    asked_again,
-    came_back,
-    clashing,
-    form_of,
-    hidden_of,
+    RowFormState,
+    masked_texts,
+    merge_concurrent_edit,
     new_ticket,
-    page,
+    parse_form,
+    render_form,
+    restore_input,
     stored_form,
+    with_errors,
     with_proposal,
 )
-from daibiao.web.desk.rows.widgets import FormSheet, sent_texts
-from daibiao.web.kept import typed_before
+from daibiao.web.desk.rows.widgets import FormFeedback, posted_texts
+from daibiao.web.kept import pop_saved_input
 
 HTTP_CONFLICT = 409
 RESTORED = "已恢复，重新计入统计。"
@@ -81,84 +81,92 @@ DRAFT = "draft"
 
 
 @require_http_methods(["GET", "POST"])
-def new(request: HttpRequest, slug: str) -> HttpResponse:
-    desk = desk_of(request)
+def create_row(request: HttpRequest, slug: str) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
-    book = book_of(slug)
-    known = known_to(desk)
+    register = get_register(slug)
+    known = lookups_for(desk)
     if request.method == "GET":
-        unsaved = typed_before(request)
-        texts = sent_texts(slug, unsaved) if unsaved else _initial_texts(request, desk, slug, known)
-        shown = ShownForm(book, texts, ticket=new_ticket(), came_back=unsaved is not None)
-        return page(request, desk, shown, known)
+        unsaved = pop_saved_input(request)
+        texts = (
+            posted_texts(slug, unsaved) if unsaved else _initial_texts(request, desk, slug, known)
+        )
+        shown = RowFormState(register, texts, ticket=new_ticket(), came_back=unsaved is not None)
+        return render_form(request, desk, shown, known)
     return _handle_new(request, desk, slug, known)
 
 
-def _initial_texts(request: HttpRequest, desk: Desk, slug: str, known: Known) -> dict[str, str]:
+def _initial_texts(
+    request: HttpRequest, desk: Desk, slug: str, known: TownLookups
+) -> dict[str, str]:
     """Return the form's defaults, overridden by values in the query string."""
     if "like" in request.GET:
-        texts = defaults.like(slug, known)
+        texts = defaults.copy_last_row(slug, known)
     elif request.GET.get("after", "").isdecimal():
-        texts = defaults.after(row_of(desk, slug, int(request.GET["after"])), known)
+        texts = defaults.next_row_defaults(get_row(desk, slug, int(request.GET["after"])), known)
     else:
-        texts = defaults.usual(slug, known) | _texts_from_source_row(request, desk, slug, known)
-    return texts | sent_texts(slug, request.GET)
+        texts = defaults.default_values(slug, known) | _texts_from_source_row(
+            request, desk, slug, known
+        )
+    return texts | posted_texts(slug, request.GET)
 
 
 def _texts_from_source_row(
-    request: HttpRequest, desk: Desk, slug: str, known: Known
+    request: HttpRequest, desk: Desk, slug: str, known: TownLookups
 ) -> dict[str, str]:
     """Return the values copied from the row named like `?from=trainings:12`."""
-    book, _, pk = request.GET.get("from", "").partition(":")
-    return carried(row_of(desk, book, int(pk)), slug, known) if pk.isdecimal() else {}
+    register, _, pk = request.GET.get("from", "").partition(":")
+    return build_prefill(get_row(desk, register, int(pk)), slug, known) if pk.isdecimal() else {}
 
 
-def _handle_new(request: HttpRequest, desk: Desk, slug: str, known: Known) -> HttpResponse:
+def _handle_new(request: HttpRequest, desk: Desk, slug: str, known: TownLookups) -> HttpResponse:
     by = author_of(request.user)
-    is_draft = DRAFT in request.POST and bool(book_of(slug).draft)
-    form = replace(form_of(slug, request.POST), is_draft=is_draft)
+    is_draft = DRAFT in request.POST and bool(get_register(slug).draft_label)
+    form = replace(parse_form(slug, request.POST), is_draft=is_draft)
     form = replace(form, texts=defaults.with_home(form.texts, slug, known))
-    shown = ShownForm(book_of(slug), form.texts, ticket=form.ticket or new_ticket())
+    shown = RowFormState(get_register(slug), form.texts, ticket=form.ticket or new_ticket())
     if USE in request.POST:
-        return page(request, desk, replace(shown, texts=with_proposal(form, request.POST)), known)
+        return render_form(
+            request, desk, replace(shown, texts=with_proposal(form, request.POST)), known
+        )
     if PREVIEW_BUTTON in request.POST:
-        moves = moves_of(form=form, known=known, by=by)
-        return page(request, desk, replace(shown, moves=moves), known)
+        moves = preview_impact(form=form, known=known, by=by)
+        return render_form(request, desk, replace(shown, moves=moves), known)
     try:
         entry = register_row(form=form, known=known, by=by)
-    except NotRight as error:
-        sheet = asked_again(FormSheet(), error, form)
-        return page(request, desk, replace(shown, sheet=sheet), known, HTTP_UNPROCESSABLE)
+    except InvalidForm as error:
+        sheet = with_errors(FormFeedback(), error, form)
+        return render_form(request, desk, replace(shown, sheet=sheet), known, HTTP_UNPROCESSABLE)
     _link_to_opinion(request, desk, entry)
     messages.success(request, _success_message(entry, desk))
-    written(request, f"{slug}:new")
-    if book_of(slug).happening and (ROLL in request.POST or chain_waits(request)):
+    mark_draft_saved(request, f"{slug}:new")
+    if get_register(slug).event_kind and (ROLL in request.POST or store_pasted_list(request)):
         return redirect("roll", slug=slug, pk=entry.row.pk)
     if ADD_ANOTHER_BUTTON in request.POST:
         return redirect(_address("row-new", slug, after=entry.row.pk))
     return redirect("row", slug=slug, pk=entry.row.pk)
 
 
-def _link_to_opinion(request: HttpRequest, desk: Desk, entry: BookRow) -> None:
+def _link_to_opinion(request: HttpRequest, desk: Desk, entry: RegisterRow) -> None:
     """Tie the new suggestion to the opinion that it was made from."""
-    book, _, pk = request.POST.get("from", "").partition(":")
-    if not (book == "opinions" and pk.isdecimal() and isinstance(entry.row, Suggestion)):
+    register, _, pk = request.POST.get("from", "").partition(":")
+    if not (register == "opinions" and pk.isdecimal() and isinstance(entry.row, Suggestion)):
         return
-    opinion = row_of(desk, book, int(pk)).row
+    opinion = get_row(desk, register, int(pk)).row
     if isinstance(opinion, Opinion):
         by = author_of(request.user)
         raise_to_suggestion(opinion=opinion, suggestion=entry.row, by=by)
 
 
-def _success_message(entry: BookRow, desk: Desk) -> str:
+def _success_message(entry: RegisterRow, desk: Desk) -> str:
     if is_planned(entry):
         return f"已登记“{title_of(entry)}”。{NOT_YET}"
     if isinstance(entry.row, MandateChange):
         return f"已登记“{title_of(entry)}”，代表名册和在任代表人数按变动日期相应调整。"
-    _, shares = counted_of(entry, desk)
+    _, shares = figures_counting(entry, desk)
     if shares:
         return f"已登记“{title_of(entry)}”，计入 {len(shares)} 处统计。"
-    lacks = "、".join(f"“{heading}”" for heading in lacked_by(entry))
+    lacks = "、".join(f"“{heading}”" for heading in missing_headings(entry))
     why = f"：没有填{lacks}，补上后即计入" if lacks else ""
     return f"已登记“{title_of(entry)}”，暂不计入统计{why}。"
 
@@ -168,22 +176,26 @@ def _address(name: str, slug: str, **params: object) -> str:
 
 
 @require_http_methods(["GET", "POST"])
-def edit(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def edit_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
-    entry = row_of(desk, slug, pk)
-    known = known_to(desk)
-    shown = stored_form(entry, known, opened=is_opened(request, desk, entry))
+    entry = get_row(desk, slug, pk)
+    known = lookups_for(desk)
+    shown = stored_form(entry, known, opened=is_unmasked(request, desk, entry))
     if request.method == "GET":
-        unsaved = typed_before(request)
-        return page(request, desk, came_back(shown, unsaved) if unsaved else shown, known)
+        unsaved = pop_saved_input(request)
+        return render_form(
+            request, desk, restore_input(shown, unsaved) if unsaved else shown, known
+        )
     return _handle_edit(request, desk, shown, known)
 
 
-def _handle_edit(request: HttpRequest, desk: Desk, shown: ShownForm, known: Known) -> HttpResponse:
-    stored, by = shown.book_row, author_of(request.user)
+def _handle_edit(
+    request: HttpRequest, desk: Desk, shown: RowFormState, known: TownLookups
+) -> HttpResponse:
+    stored, by = shown.register_row, author_of(request.user)
     assert stored is not None  # noqa: S101 - the form of a stored row
-    form = form_of(stored.slug, request.POST, hidden=shown.sheet.hidden)
+    form = parse_form(stored.slug, request.POST, hidden=shown.sheet.hidden)
     entry = request.POST.get("entry", "")
     texts = {**shown.texts, **form.texts}
     shown = replace(
@@ -191,50 +203,52 @@ def _handle_edit(request: HttpRequest, desk: Desk, shown: ShownForm, known: Know
     )
     if USE in request.POST:
         used = replace(shown, texts={**texts, **with_proposal(form, request.POST)})
-        return page(request, desk, used, known)
+        return render_form(request, desk, used, known)
     if PREVIEW_BUTTON in request.POST:
-        moves = moves_of(form=form, known=known, by=by, entry=stored)
-        return page(request, desk, replace(shown, moves=moves), known)
+        moves = preview_impact(form=form, known=known, by=by, entry=stored)
+        return render_form(request, desk, replace(shown, moves=moves), known)
     try:
         with notifying_new_holder(stored.row, by):
             changed = change_row(entry=stored, form=form, known=known, by=by)
-    except NotRight as error:
-        sheet = asked_again(shown.sheet, error, form)
-        return page(request, desk, replace(shown, sheet=sheet), known, HTTP_UNPROCESSABLE)
-    except ChangedMeanwhile as error:
-        return page(request, desk, clashing(shown, form, error, known), known, HTTP_CONFLICT)
-    columns = [b.column.heading for b in blanks_of(stored.slug) if b.name in changed]
+    except InvalidForm as error:
+        sheet = with_errors(shown.sheet, error, form)
+        return render_form(request, desk, replace(shown, sheet=sheet), known, HTTP_UNPROCESSABLE)
+    except EditConflict as error:
+        return render_form(
+            request, desk, merge_concurrent_edit(shown, form, error, known), known, HTTP_CONFLICT
+        )
+    columns = [b.column.heading for b in get_form_fields(stored.slug) if b.name in changed]
     message = f"已改：{'、'.join(columns)}。原来的写法在下面的历史里。" if columns else "没有改动。"
-    now = standing_of(row_of(desk, stored.slug, stored.row.pk))
+    now = standing_of(get_row(desk, stored.slug, stored.row.pk))
     if now != standing_of(stored):
         message += "办过了，计入统计。" if now == Standing.CONFIRMED else NOT_YET
     messages.success(request, message)
-    written(request, f"{stored.slug}:{stored.row.pk}")
+    mark_draft_saved(request, f"{stored.slug}:{stored.row.pk}")
     return redirect("row", slug=stored.slug, pk=stored.row.pk)
 
 
 @require_POST
-def counts(request: HttpRequest, slug: str) -> HttpResponse:
+def show_figure_impact(request: HttpRequest, slug: str) -> HttpResponse:
     """The side note of a form: what the row as typed would change."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
-    book = book_of(slug)
-    known = known_to(desk)
+    register = get_register(slug)
+    known = lookups_for(desk)
     row = request.POST.get("row", "")
-    entry = row_of(desk, slug, int(row)) if row.isdecimal() else None
-    opened = entry is not None and is_opened(request, desk, entry)
-    hidden = hidden_of(entry, texts_of(entry, known), opened=opened) if entry else {}
-    form = form_of(slug, request.POST, hidden=hidden)
+    entry = get_row(desk, slug, int(row)) if row.isdecimal() else None
+    opened = entry is not None and is_unmasked(request, desk, entry)
+    hidden = masked_texts(entry, build_form_texts(entry, known), opened=opened) if entry else {}
+    form = parse_form(slug, request.POST, hidden=hidden)
     with collect_completed_dates() as completed:
-        moves = moves_of(form=form, known=known, by=author_of(request.user), entry=entry)
-    alike = alike_of(form, known) if entry is None else None
+        moves = preview_impact(form=form, known=known, by=author_of(request.user), entry=entry)
+    alike = find_similar_row(form, known) if entry is None else None
     warning = warning_of_form(form, known)
-    matter = matter_of_form(form, known)
+    matter = build_similarity_query(form, known)
     if matter and entry:
         matter = replace(matter, register=slug, row=entry.row.pk)
     context = {
         "desk": desk,
-        "book": book,
+        "book": register,
         "moves": moves,
         "alike": alike,
         "warning": warning,
@@ -245,11 +259,11 @@ def counts(request: HttpRequest, slug: str) -> HttpResponse:
 
 
 @require_http_methods(["GET", "POST"])
-def void(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+def void_or_restore_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     """Void or restore a row; both require a reason."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
-    entry = row_of(desk, slug, pk)
+    entry = get_row(desk, slug, pk)
     is_void = standing_of(entry) == Standing.VOID
     error_message = ""
     if request.method == "POST":
@@ -264,7 +278,7 @@ def void(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         else:
             messages.success(request, RESTORED if is_restore else VOIDED)
             return redirect("row", slug=slug, pk=pk)
-    _, shares = counted_of(entry, desk)
+    _, shares = figures_counting(entry, desk)
     context = {
         "desk": desk,
         "book": entry.register,

@@ -10,17 +10,17 @@ from daibiao.events.models import Event
 from daibiao.files.models import Attachment
 from daibiao.people.models import Mandate, Person
 from daibiao.registers.register import Register
-from daibiao.web.desk.search.hits import SHOWN, Hit, holds, kinds_of_event
+from daibiao.web.desk.search.hits import SHOWN, Hit, contains_all, kinds_of_event
 
 Place = tuple[Register, int]  # a register and a row key
 
 
-def attached(keys: Sequence[int], words: Sequence[str]) -> list[Hit]:
+def search_attachments(keys: Sequence[int], terms: Sequence[str]) -> list[Hit]:
     """Return hits, newest first, except on rows whose title is masked."""
     files = Attachment.objects.filter(pk__in=keys).order_by("-pk")
-    matching = [file for file in files if file.table in _row_resolvers() and holds(file, words)][
-        :SHOWN
-    ]
+    matching = [
+        file for file in files if file.table in _row_resolvers() and contains_all(file, terms)
+    ][:SHOWN]
     places: dict[tuple[str, int], Place] = {}
     for table in {file.table for file in matching}:
         rows = _row_resolvers()[table]({file.row for file in matching if file.table == table})

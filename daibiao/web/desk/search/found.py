@@ -24,28 +24,28 @@ from daibiao.registers.register import Register
 from daibiao.registers.search import find_newest
 from daibiao.registers.search_schema import indexed_fields
 from daibiao.web.desk.menu import MENU
-from daibiao.web.desk.registers.cells import cell
-from daibiao.web.desk.registers.facets import names_of
-from daibiao.web.desk.search.attached import attached
-from daibiao.web.desk.search.hits import SHOWN, Hit, HitGroup, holds, kinds_of_event
+from daibiao.web.desk.registers.cells import format_cell
+from daibiao.web.desk.registers.facets import load_names
+from daibiao.web.desk.search.attached import search_attachments
+from daibiao.web.desk.search.hits import SHOWN, Hit, HitGroup, contains_all, kinds_of_event
 
 MAX_CANDIDATES = 40  # the newest rows that may hold the words; those that do are shown
 MATTERS = ("opinions", "suggestions", "bills", "disputes")
 
 
-def groups_with(town: Township, words: Sequence[str]) -> list[HitGroup]:
+def search_all(town: Township, terms: Sequence[str]) -> list[HitGroup]:
     """The groups that have a hit, in their order."""
-    rows = find_newest(_indexed_models(), town.pk, words, MAX_CANDIDATES)
-    names = names_of(town, (Person, Home, Village))
-    persons = _match_id_number(town, words) or _match_names(names[Person], words, is_person=True)
+    rows = find_newest(_indexed_models(), town.pk, terms, MAX_CANDIDATES)
+    names = load_names(town, (Person, Home, Village))
+    persons = _match_id_number(town, terms) or _match_names(names[Person], terms, is_person=True)
     groups = [
         HitGroup("人", "person", _people(persons)),
-        HitGroup("村和代表之家", "house", _places(names[Village], names[Home], words)),
-        *(_matters(BY_SLUG[slug], rows[BY_SLUG[slug].model], words) for slug in MATTERS),
-        HitGroup("活动和会议", "calendar", _events(rows[Event], words)),
-        HitGroup("照片和附件", "camera", attached(rows[Attachment], words)),
-        HitGroup("功能", "list", _menu_pages(words)),
-        HitGroup("台账", "book", _registers_by_name(words) + _registers_by_content(rows, words)),
+        HitGroup("村和代表之家", "house", _places(names[Village], names[Home], terms)),
+        *(_matters(BY_SLUG[slug], rows[BY_SLUG[slug].model], terms) for slug in MATTERS),
+        HitGroup("活动和会议", "calendar", _events(rows[Event], terms)),
+        HitGroup("照片和附件", "camera", search_attachments(rows[Attachment], terms)),
+        HitGroup("功能", "list", _menu_pages(terms)),
+        HitGroup("台账", "book", _registers_by_name(terms) + _registers_by_content(rows, terms)),
     ]
     return [group for group in groups if group.hits]
 
@@ -56,21 +56,21 @@ def _indexed_models() -> tuple[type[Model], ...]:
     return tuple(table for table in indexed_fields() if table not in {Person, Home})
 
 
-def _match_id_number(town: Township, words: Sequence[str]) -> list[int]:
-    if len(words) != 1 or not is_id_number(words[0]):
+def _match_id_number(town: Township, terms: Sequence[str]) -> list[int]:
+    if len(terms) != 1 or not is_id_number(terms[0]):
         return []
-    rows = Person.objects.filter(township=town, id_number=words[0].upper())
+    rows = Person.objects.filter(township=town, id_number=terms[0].upper())
     return list(rows.values_list("pk", flat=True))
 
 
 def _match_names(
-    names: dict[int, str], words: Sequence[str], *, is_person: bool = False
+    names: dict[int, str], terms: Sequence[str], *, is_person: bool = False
 ) -> list[int]:
     """Return the keys whose name matches every word, as a substring or by pinyin."""
     return [
         key
         for key, name in names.items()
-        if all(word.lower() in name.lower() or _spells(word, name, is_person) for word in words)
+        if all(word.lower() in name.lower() or _spells(word, name, is_person) for word in terms)
     ]
 
 
@@ -92,20 +92,20 @@ def _people(keys: list[int]) -> list[Hit]:
     return hits
 
 
-def _places(villages: dict[int, str], homes: dict[int, str], words: Sequence[str]) -> list[Hit]:
+def _places(villages: dict[int, str], homes: dict[int, str], terms: Sequence[str]) -> list[Hit]:
     hits = [
         Hit(title=villages[key], note="村 · 看群众意见", slug="opinions", other=f"?village={key}")
-        for key in _match_names(villages, words)[:SHOWN]
+        for key in _match_names(villages, terms)[:SHOWN]
     ]
-    at_home = _match_names(homes, words)[:SHOWN]
+    at_home = _match_names(homes, terms)[:SHOWN]
     return hits + [Hit(title=homes[k], note="代表之家", slug="homes", row=k) for k in at_home]
 
 
-def _matters(register: Register, keys: Sequence[int], words: Sequence[str]) -> HitGroup:
+def _matters(register: Register, keys: Sequence[int], terms: Sequence[str]) -> HitGroup:
     rows = register.model._default_manager.filter(pk__in=keys).order_by("-pk")
     if "__" in register.title:
         rows = rows.select_related(register.title.rpartition("__")[0])
-    matching = [row for row in rows if holds(row, words)]
+    matching = [row for row in rows if contains_all(row, terms)]
     hits = [_hit(register, row) for row in matching[:SHOWN]]
     return HitGroup(
         register.name,
@@ -118,18 +118,18 @@ def _hit(register: Register, row: Any) -> Hit:
     columns = {column.field: column for column in register.columns}
     title = [columns.get(register.title) or columns.get(register.title.removesuffix("__name"))]
     title += [columns.get(register.subtitle)]
-    heading = " ".join(cell(row, column) for column in title if column)
-    day = cell(row, columns[register.day]) if register.day else ""
+    heading = " ".join(format_cell(row, column) for column in title if column)
+    day = format_cell(row, columns[register.day]) if register.day else ""
     return Hit(title=heading, note=day, slug=register.slug, row=row.pk)
 
 
-def _events(keys: Sequence[int], words: Sequence[str]) -> list[Hit]:
+def _events(keys: Sequence[int], terms: Sequence[str]) -> list[Hit]:
     kinds = kinds_of_event()
     rows = Event.objects.filter(pk__in=keys).select_related(*kinds).order_by("-held_on", "-pk")
     hits = []
     for event in rows:
         kind = next((name for name in kinds if getattr(event, name, None) is not None), "")
-        if kind and holds(event, words):
+        if kind and contains_all(event, terms):
             day = event.held_on
             note = f"{day.year}年{day.month}月{day.day}日" if day else "未定日期"
             row = getattr(event, kind).pk
@@ -137,25 +137,28 @@ def _events(keys: Sequence[int], words: Sequence[str]) -> list[Hit]:
     return hits[:SHOWN]
 
 
-def _registers_by_name(words: Sequence[str]) -> list[Hit]:
+def _registers_by_name(terms: Sequence[str]) -> list[Hit]:
     return [
         Hit(title=register.name, note=f"台账 {register.code}", slug=register.slug)
         for register in REGISTERS
-        if all(any(word in name for name in (register.name, *register.also)) for word in words)
+        if all(
+            any(word in name for name in (register.name, *register.import_hints.aliases))
+            for word in terms
+        )
     ][:SHOWN]
 
 
-def _menu_pages(words: Sequence[str]) -> list[Hit]:
+def _menu_pages(terms: Sequence[str]) -> list[Hit]:
     """Match menu entries other than registers, which are matched by their own names."""
     return [
-        Hit(title=part.words, note=f"菜单：{entry.words}", other=part.address)
+        Hit(title=part.label, note=f"菜单：{entry.label}", other=part.address)
         for entry in MENU
         for part in entry.parts
-        if part.view[0] != "register" and all(word in part.words for word in words)
+        if part.view[0] != "register" and all(word in part.label for word in terms)
     ][:SHOWN]
 
 
-def _registers_by_content(rows: dict[type[Model], list[int]], words: Sequence[str]) -> list[Hit]:
+def _registers_by_content(rows: dict[type[Model], list[int]], terms: Sequence[str]) -> list[Hit]:
     """Return the remaining registers that have a matching row, in one query."""
     shown = {BY_SLUG[slug].model for slug in MATTERS}
     statements = []
@@ -163,14 +166,14 @@ def _registers_by_content(rows: dict[type[Model], list[int]], words: Sequence[st
         keys = rows.get(register.model, [])
         if keys and register.model not in shown:
             matching = register.model._default_manager.filter(pk__in=keys).filter(
-                _all_words_condition(register, words)
+                _all_words_condition(register, terms)
             )
-            books = (
+            register_hits = (
                 matching.order_by()
                 .annotate(book=Value(register.slug))
                 .values_list("book", flat=True)
             )
-            statements.append(books.distinct())
+            statements.append(register_hits.distinct())
     if not statements:
         return []
     slugs = (
@@ -178,13 +181,13 @@ def _registers_by_content(rows: dict[type[Model], list[int]], words: Sequence[st
         if statements[1:]
         else list(statements[0])
     )
-    base_hit = Hit(title="", note="里面有这些字", other=" ".join(words))
+    base_hit = Hit(title="", note="里面有这些字", other=" ".join(terms))
     return [replace(base_hit, title=BY_SLUG[slug].name, slug=slug) for slug in slugs]
 
 
-def _all_words_condition(register: Register, words: Sequence[str]) -> Q:
+def _all_words_condition(register: Register, terms: Sequence[str]) -> Q:
     combined = Q()
-    for word in words:
+    for word in terms:
         condition = Q(pk__in=[])
         for name in indexed_fields()[register.model]:
             condition |= Q(**{f"{name}__icontains": word})

@@ -34,10 +34,10 @@ class HitGroup:
     hits: list[Hit]
 
 
-def holds(row: Model, words: Iterable[str]) -> bool:
+def contains_all(row: Model, terms: Iterable[str]) -> bool:
     """Return whether every word is in one of the row's texts; the index gives false positives."""
     texts = [str(getattr(row, name)).lower() for name in indexed_fields()[type(row)]]
-    return all(any(word.lower() in text for text in texts) for word in words)
+    return all(any(word.lower() in text for text in texts) for word in terms)
 
 
 @cache

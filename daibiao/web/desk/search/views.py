@@ -6,15 +6,17 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.registers.asking import LONGEST_SEARCH, MOST_WORDS
-from daibiao.web.desk.search.found import groups_with
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.registers.asking import MAX_SEARCH_LENGTH, MAX_SEARCH_TERMS
+from daibiao.web.desk.search.found import search_all
 
 
 @require_safe
-def search(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
-    words = request.GET.get("q", "").replace("\0", "")[:LONGEST_SEARCH].split()[:MOST_WORDS]
-    groups = groups_with(desk.town, words) if words else []
-    context = {"desk": desk, "words": " ".join(words), "groups": groups}
+def show_results(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    terms = (
+        request.GET.get("q", "").replace("\0", "")[:MAX_SEARCH_LENGTH].split()[:MAX_SEARCH_TERMS]
+    )
+    groups = search_all(desk.town, terms) if terms else []
+    context = {"desk": desk, "words": " ".join(terms), "groups": groups}
     return render(request, "desk/search/page.html", context)

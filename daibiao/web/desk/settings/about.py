@@ -13,19 +13,19 @@ from django.views.decorators.http import require_safe
 
 from daibiao.audit.models import Entry
 from daibiao.ops.backup import shelf
-from daibiao.web.desk.access import desk_of
+from daibiao.web.desk.access import get_desk
 
 
 @require_safe
-def about(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def show_about(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     context = {
         "desk": desk,
         "version": _version(),
         "database": "PostgreSQL" if connection.vendor == "postgresql" else "SQLite（本机文件）",
         "bytes": _database_bytes(),
         "backup": shelf.last_made(),
-        "backup_is_late": shelf.days_without() > 0,
+        "backup_is_late": shelf.days_since_backup() > 0,
         "entries": Entry.objects.count(),
     }
     return render(request, "desk/settings/about.html", context)

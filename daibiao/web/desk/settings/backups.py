@@ -15,29 +15,29 @@ from daibiao.lib.refusal import Refused
 from daibiao.ops.backup import replacing, second_copy
 from daibiao.ops.backup.encryption import decrypted
 from daibiao.ops.id_key import try_code
-from daibiao.ops.sentences import sentence
+from daibiao.ops.sentences import describe_error
 from daibiao.registers.author import Author
 from daibiao.registers.id_keys import get_key_ring
-from daibiao.web.desk.access import Desk, desk_of, keeps_backups
+from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
 
 NOT_YOURS = "备份里有几个乡镇的台账和全部账号，只有系统管理员可以保存和恢复。"
 CONFIRMATION_WORD = "恢复"
 EXAMPLE_PLACE = r"E:\ 或 \\192.168.1.5\共享" if os.name == "nt" else "/media/用户名/U盘"
 
 
-def keeper_at(request: HttpRequest) -> Desk:
+def require_backup_manager(request: HttpRequest) -> Desk:
     """Return the desk, or raise PermissionDenied if the user may not manage backups."""
-    desk = desk_of(request)
-    if not keeps_backups(desk):
+    desk = get_desk(request)
+    if not may_manage_backups(desk):
         raise PermissionDenied(NOT_YOURS)
     return desk
 
 
 @require_http_methods(["GET", "POST"])
-def backups(request: HttpRequest) -> HttpResponse:
-    desk = keeper_at(request)
+def list_backups(request: HttpRequest) -> HttpResponse:
+    desk = require_backup_manager(request)
     if request.method == "POST":
-        path = replacing.make_now()
+        path = replacing.create_manual_backup()
         copy = second_copy.synchronize()
         is_copied = copy.folder and not copy.problem
         advice = "第二份也已存好。" if is_copied else "请下载一份，存到U盘或另一台电脑上。"
@@ -49,9 +49,9 @@ def backups(request: HttpRequest) -> HttpResponse:
 def _page(request: HttpRequest, desk: Desk, status: int = 200) -> HttpResponse:
     context = {
         "desk": desk,
-        "kept": replacing.kept(),
+        "kept": replacing.list_backups(),
         "phrase": CONFIRMATION_WORD,
-        "room": replacing.room(),
+        "room": replacing.free_bytes(),
         "copy": second_copy.load(),
         "places": second_copy.suggested_places(),
         "place": request.POST.get("place", ""),
@@ -63,28 +63,28 @@ def _page(request: HttpRequest, desk: Desk, status: int = 200) -> HttpResponse:
 
 @require_POST
 def choose_second_place(request: HttpRequest) -> HttpResponse:
-    desk = keeper_at(request)
+    desk = require_backup_manager(request)
     # Windows' "copy as path" puts quotation marks around it.
     place = request.POST.get("drive") or request.POST.get("place", "").strip().strip('"')
     if "stop" in request.POST:
-        second_copy.stop(desk.author)
+        second_copy.disable(desk.author)
         messages.success(request, "不再存第二份备份。已经存过去的没有删除。")
     elif not place:
         messages.error(request, "请填写存放位置。")
     else:
         try:
-            second_copy.choose(Path(place), desk.author)
+            second_copy.set_destination(Path(place), desk.author)
         except (Refused, OSError) as error:
-            messages.error(request, sentence(error))
+            messages.error(request, describe_error(error))
             return _page(request, desk, status=422)
         messages.success(request, "第二份备份已存好，以后每天自动存。")
     return redirect("settings-backups")
 
 
 @require_safe
-def download(request: HttpRequest, name: str) -> FileResponse:
-    desk = keeper_at(request)
-    path = replacing.named(name)
+def download_backup(request: HttpRequest, name: str) -> FileResponse:
+    desk = require_backup_manager(request)
+    path = replacing.find_backup(name)
     if path is None:
         raise Http404
     replacing.log_use("export", path, desk.author)
@@ -92,18 +92,20 @@ def download(request: HttpRequest, name: str) -> FileResponse:
 
 
 @require_POST
-def restore(request: HttpRequest) -> HttpResponse:
+def restore_backup(request: HttpRequest) -> HttpResponse:
     """Restore the uploaded backup, else the chosen stored one; everyone must log in again."""
-    by = Author(name=keeper_at(request).author.name)  # the account may be gone afterwards
+    by = Author(
+        name=require_backup_manager(request).author.name
+    )  # the account may be gone afterwards
     if request.POST.get("said", "").strip() != CONFIRMATION_WORD:
         messages.error(request, f"没有恢复：请在框里写上“{CONFIRMATION_WORD}”两个字。")
         return redirect("settings-backups")
     code = request.POST.get("code", "").strip()
     upload = request.FILES.get("file")
     path = (
-        replacing.bring(upload.chunks())
+        replacing.save_upload(upload.chunks())
         if upload
-        else replacing.named(request.POST.get("name", ""))
+        else replacing.find_backup(request.POST.get("name", ""))
     )
     if path is None:
         messages.error(request, "没有恢复：请选一份备份。")

@@ -12,14 +12,14 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.messages.actions import keep_channel, send_again, try_out
+from daibiao.messages.actions import save_channel, send_again, send_test_message
 from daibiao.messages.models import Channel, Delivery, Means, State
 from daibiao.messages.queries import deliveries, sent_in_month
-from daibiao.web.desk.access import desk_of
+from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.settings.forms import RowForm
-from daibiao.web.desk.settings.history import history, version_of
+from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.settings.writing import written
+from daibiao.web.desk.settings.writing import save_if_unchanged
 
 SECRETS = ("address", "secret")
 ALREADY_SET_HELP = "已经填过，为了安全不显示；不改就空着"
@@ -65,9 +65,9 @@ class ChannelForm(RowForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.kept = {name: getattr(self.instance, name) for name in SECRETS}
+        self.stored_secrets = {name: getattr(self.instance, name) for name in SECRETS}
         for name in SECRETS:
-            if self.kept[name]:
+            if self.stored_secrets[name]:
                 self.initial[name] = ""
                 self.fields[name].required = False
                 self.fields[name].help_text = ALREADY_SET_HELP
@@ -75,7 +75,7 @@ class ChannelForm(RowForm):
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data
         for name in SECRETS:
-            cleaned[name] = cleaned.get(name) or self.kept[name]
+            cleaned[name] = cleaned.get(name) or self.stored_secrets[name]
         if cleaned.get("means") in NEEDS_RECEIVERS and not cleaned.get("receivers", "").strip():
             self.add_error("receivers", "写上接收人，一行一个。")
         if cleaned.get("means") == Means.SMS and not cleaned.get("good_answer"):
@@ -86,8 +86,8 @@ class ChannelForm(RowForm):
 
 
 @require_safe
-def listing(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_channels(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     now = timezone.localtime()
     rows = list(Channel.objects.filter(township=desk.town))
     context = {
@@ -103,14 +103,14 @@ def listing(request: HttpRequest) -> HttpResponse:
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def show_channel(request: HttpRequest, pk: int | None = None) -> HttpResponse:
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
     channels = Channel.objects.filter(township=desk.town)
     channel = get_object_or_404(channels, pk=pk) if pk else Channel(township=desk.town)
     form = ChannelForm(request.POST or None, instance=channel)
     if request.method == "POST":
         seen, by = request.POST.get("seen", ""), desk.author
-        if written(form, seen, lambda: keep_channel(channel=form.instance, by=by)):
+        if save_if_unchanged(form, seen, lambda: save_channel(channel=form.instance, by=by)):
             messages.success(request, f"消息渠道“{form.instance}”已保存。请试发一条。")
             return redirect("settings-channels")
     stored = channels.filter(pk=pk).first() if pk else None
@@ -119,24 +119,24 @@ def show_channel(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         "form": form,
         "title": str(stored) if stored else "加一个渠道",
         "seen": version_of(stored) if stored else 0,
-        "past": history(stored) if stored else [],
+        "past": load_history(stored) if stored else [],
     }
     return render(request, "desk/settings/channel.html", context)
 
 
 @require_POST
-def trial(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def try_channel(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
     channel = get_object_or_404(Channel, township=desk.town, pk=pk)
-    try_out(channel=channel, by=desk.author)
+    send_test_message(channel=channel, by=desk.author)
     messages.info(request, f"已向“{channel}”试发一条，结果写在下面。")
     return redirect("settings-channels")
 
 
 @require_POST
-def again(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def retry_delivery(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
     row = get_object_or_404(Delivery, channel__township=desk.town, pk=pk)
     send_again(delivery=row, by=desk.author)

@@ -10,7 +10,7 @@ from django import forms
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import HandlingUnit, Term
 from daibiao.places.models import District, ReportYear, Township, Village, VillageGroup
-from daibiao.places.pasted import villages_in
+from daibiao.places.pasted import parse_village_names
 from daibiao.web.days import DayField, fix_year
 
 if TYPE_CHECKING:
@@ -81,7 +81,7 @@ class NewVillagesForm(VillageForm):
     others: tuple[str, ...] = ()
 
     def clean_name(self) -> str:
-        first, *others = villages_in(self.cleaned_data["name"])
+        first, *others = parse_village_names(self.cleaned_data["name"])
         self.others = tuple(others)
         return first
 

@@ -24,7 +24,7 @@ class ChangedMeanwhile(Refused):
 
 
 @dataclass(frozen=True)
-class PastSetting:
+class HistoryEntry:
     at: datetime
     who: str
     what: str
@@ -44,12 +44,12 @@ def must_be_unchanged(row: models.Model, seen: str) -> None:
         raise ChangedMeanwhile(ChangedMeanwhile.__doc__)
 
 
-def history(row: models.Model) -> list[PastSetting]:
+def load_history(row: models.Model) -> list[HistoryEntry]:
     if not row.pk:
         return []
     entries = history_of([(row._meta.label, row.pk)])[: -MAX_ENTRIES_SHOWN - 1 : -1]
     return [
-        PastSetting(
+        HistoryEntry(
             entry.at,
             entry.actor_name or "未记名",
             VERBS.get(entry.verb, "修改"),

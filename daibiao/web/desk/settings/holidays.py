@@ -17,14 +17,19 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.lib.holiday_notice import Notice, read_notice
 from daibiao.people.queries import author_of
-from daibiao.places.calendars import forget_holiday, may_keep, set_holiday, take_notice
+from daibiao.places.calendars import (
+    apply_holiday_notice,
+    delete_holiday,
+    may_edit_holidays,
+    set_holiday,
+)
 from daibiao.places.models import Holiday
 from daibiao.places.queries import calendar
-from daibiao.web.desk.access import desk_of
+from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.settings.forms import RowForm
-from daibiao.web.desk.settings.history import history, version_of
-from daibiao.web.desk.settings.writing import written
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.settings.history import load_history, version_of
+from daibiao.web.desk.settings.writing import save_if_unchanged
+from daibiao.web.kept import posted_or_saved
 
 FIRST_YEAR = 2004
 LAST_YEAR = 2100
@@ -71,8 +76,8 @@ class NoticeForm(forms.Form):
 
 
 @require_safe
-def year(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def show_year(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     requested = request.GET.get("of", "")
     today = timezone.localdate()
     shown_year = (
@@ -90,7 +95,7 @@ def year(request: HttpRequest) -> HttpResponse:
         .order_by("source")
         .values_list("source")
         .distinct(),
-        "may": may_keep(author_of(request.user)),
+        "may": may_edit_holidays(author_of(request.user)),
     }
     return render(request, "desk/settings/holidays.html", context)
 
@@ -112,22 +117,22 @@ def _day(day: date, moved: dict[date, Holiday]) -> CalendarDay:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def day(request: HttpRequest, day: str) -> HttpResponse:
-    desk = desk_of(request)
+def edit_day(request: HttpRequest, day: str) -> HttpResponse:
+    desk = get_desk(request)
     chosen_day = _parse_day_or_404(day)
     stored = Holiday.objects.filter(day=chosen_day).first()
     blank = Holiday(day=chosen_day, is_off=chosen_day.weekday() < months.SATURDAY)
-    form = HolidayForm(sent_or_typed(request), instance=stored or blank)
+    form = HolidayForm(posted_or_saved(request), instance=stored or blank)
     if request.method == "POST":
         by = author_of(request.user)
-        if not may_keep(by):
+        if not may_edit_holidays(by):
             raise PermissionDenied(READS_ONLY)
         if "forget" in request.POST and stored:
-            forget_holiday(holiday=stored, by=by)
+            delete_holiday(holiday=stored, by=by)
             messages.success(request, f"{chosen_day.month}月{chosen_day.day}日改回平常的日子。")
             return _redirect_to_year(chosen_day)
         seen = request.POST.get("seen", "")
-        if written(form, seen, lambda: set_holiday(holiday=form.instance, by=by)):
+        if save_if_unchanged(form, seen, lambda: set_holiday(holiday=form.instance, by=by)):
             what = "放假" if form.instance.is_off else "上班"
             messages.success(
                 request, f"{chosen_day.year}年{chosen_day.month}月{chosen_day.day}日：{what}。"
@@ -141,8 +146,8 @@ def day(request: HttpRequest, day: str) -> HttpResponse:
         "form": form,
         "stored": stored,
         "seen": version_of(stored) if stored else 0,
-        "past": history(stored) if stored else [],
-        "may": may_keep(author_of(request.user)),
+        "past": load_history(stored) if stored else [],
+        "may": may_edit_holidays(author_of(request.user)),
     }
     return render(request, "desk/settings/holiday.html", context)
 
@@ -164,21 +169,21 @@ def _parse_day_or_404(text: str) -> date:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def notice(request: HttpRequest) -> HttpResponse:
+def import_holiday_notice(request: HttpRequest) -> HttpResponse:
     """Preview the days parsed from a notice, and save them once confirmed."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     by = author_of(request.user)
     initial = {"year": timezone.localdate().year + 1}
-    form = NoticeForm(sent_or_typed(request), initial=initial)
+    form = NoticeForm(posted_or_saved(request), initial=initial)
     parsed: Notice | None = None
     if request.method == "POST":
-        if not may_keep(by):
+        if not may_edit_holidays(by):
             raise PermissionDenied(READS_ONLY)
         if form.is_valid():
             parsed = read_notice(form.cleaned_data["text"], form.cleaned_data["year"])
             if "confirm" in request.POST and parsed.days:
                 days = [(day.day, day.name, day.is_off) for day in parsed.days]
-                changed = take_notice(days=days, source=form.cleaned_data["source"], by=by)
+                changed = apply_holiday_notice(days=days, source=form.cleaned_data["source"], by=by)
                 messages.success(request, f"{parsed.year}年的放假安排已录入，改动 {changed} 天。")
                 return _redirect_to_year(date(parsed.year, 1, 1))
     context = {
@@ -186,7 +191,7 @@ def notice(request: HttpRequest) -> HttpResponse:
         "form": form,
         "read": parsed,
         "lines": _consecutive_runs(parsed) if parsed else [],
-        "may": may_keep(by),
+        "may": may_edit_holidays(by),
     }
     return render(request, "desk/settings/notice.html", context)
 

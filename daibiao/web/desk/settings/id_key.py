@@ -16,11 +16,11 @@ from daibiao.documents.paper import Paper
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup import replacing
-from daibiao.ops.id_key import begin_anew, state, take
+from daibiao.ops.id_key import add_recovery_code, key_state, reset_key
 from daibiao.ops.recovery_sheet import recovery_sheet
 from daibiao.places.models import Township
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.settings.backups import keeper_at
+from daibiao.web.desk.settings.backups import require_backup_manager
 
 HTTP_UNPROCESSABLE = 422
 CONFIRMATION_WORD = "清空"
@@ -29,12 +29,12 @@ WRITERS = {"docx": (docx.write, FileKind.WORD), "pdf": (pdf.write, FileKind.PDF)
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def id_key(request: HttpRequest) -> HttpResponse:
+def enter_recovery_code(request: HttpRequest) -> HttpResponse:
     """Take a recovery code. A wrong one is redisplayed, but only to the user who typed it."""
-    desk, error_message = keeper_at(request), ""
+    desk, error_message = require_backup_manager(request), ""
     if request.method == "POST":
         try:
-            key = take(code=request.POST.get("code", ""), by=desk.author)
+            key = add_recovery_code(code=request.POST.get("code", ""), by=desk.author)
         except Refused as error:
             error_message = str(error)
         else:
@@ -42,7 +42,7 @@ def id_key(request: HttpRequest) -> HttpResponse:
             return redirect("settings-id-key")
     context = {
         "desk": desk,
-        "key": state(),
+        "key": key_state(),
         "wrong": error_message,
         "typed": request.POST.get("code", ""),
         "phrase": CONFIRMATION_WORD,
@@ -57,9 +57,9 @@ def id_key(request: HttpRequest) -> HttpResponse:
 
 @never_cache
 @require_POST
-def sheet(request: HttpRequest) -> HttpResponse:
+def show_recovery_sheet(request: HttpRequest) -> HttpResponse:
     """Show the recovery sheet as HTML, Word or PDF; every view is logged."""
-    desk = keeper_at(request)
+    desk = require_backup_manager(request)
     try:
         paper = recovery_sheet(office_of(desk), desk.author)
     except Refused as error:
@@ -85,14 +85,14 @@ def _file(paper: Paper, ending: str) -> HttpResponse:
 
 
 @require_POST
-def anew(request: HttpRequest) -> HttpResponse:
+def reset_id_key(request: HttpRequest) -> HttpResponse:
     """For a lost code: back up, erase the undecryptable numbers and create a new key."""
-    desk = keeper_at(request)
+    desk = require_backup_manager(request)
     if request.POST.get("said", "").strip() != CONFIRMATION_WORD:
         messages.error(request, f"没有清空：请在框里写上“{CONFIRMATION_WORD}”两个字。")
         return redirect("settings-id-key")
-    backup = replacing.make_now()
-    erased = begin_anew(by=desk.author)
+    backup = replacing.create_manual_backup()
+    erased = reset_key(by=desk.author)
     messages.success(
         request,
         f"已清空{erased}个打不开的号码，换了新的密钥，请打印新的恢复码。"

@@ -11,20 +11,20 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup import replacing
-from daibiao.ops.joining.join import join, preview
-from daibiao.ops.joining.meeting import Meeting
-from daibiao.ops.joining.telling import lines_of
+from daibiao.ops.joining.join import merge_backup, preview_merge
+from daibiao.ops.joining.meeting import MergePlan
+from daibiao.ops.joining.telling import describe_plan
 from daibiao.people.models import Role
 from daibiao.places.models import County
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 
 NOT_YOURS = "只有系统管理员可以并入乡镇。"
 CHANGED = "这份备份已经不在这里，或者换过了，请重新选一次。"
 
 
 @require_http_methods(["GET", "POST"])
-def joining(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def merge_town(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     if desk.identity.role != Role.SYSTEM:
         raise PermissionDenied(NOT_YOURS)
     context = {"desk": desk, "counties": County.objects.order_by("pk")}
@@ -37,7 +37,7 @@ def joining(request: HttpRequest) -> HttpResponse:
             messages.error(request, f"没有并入，现在的台账没有变。{error}")
             return redirect("settings-join")
     else:  # an abandoned merge must not leave another office's data here
-        (replacing.folder() / replacing.JOINING).unlink(missing_ok=True)
+        (replacing.folder() / replacing.MERGE_NAME).unlink(missing_ok=True)
     return render(request, "desk/settings/join.html", context)
 
 
@@ -46,27 +46,27 @@ def _preview_upload(request: HttpRequest) -> dict[str, object]:
     file, county = request.FILES.get("file"), request.POST.get("county", "")
     if file is None:
         raise Refused("请选乡镇的备份文件。")
-    path = replacing.bring(file.chunks(), replacing.JOINING)
+    path = replacing.save_upload(file.chunks(), replacing.MERGE_NAME)
     try:
-        summary = preview(path, county)
+        summary = preview_merge(path, county)
     except Refused:
         path.unlink(missing_ok=True)
         raise
-    return {"meeting": summary, "lines": lines_of(summary), "seen": _fingerprint(summary)}
+    return {"meeting": summary, "lines": describe_plan(summary), "seen": _fingerprint(summary)}
 
 
 def _merge_previewed(request: HttpRequest, desk: Desk) -> HttpResponse:
     """Merge the file, provided that it is the one previewed. Raises Refused."""
-    path, county = replacing.folder() / replacing.JOINING, request.POST.get("county", "")
-    if not path.is_file() or _fingerprint(preview(path, county)) != request.POST["seen"]:
+    path, county = replacing.folder() / replacing.MERGE_NAME, request.POST.get("county", "")
+    if not path.is_file() or _fingerprint(preview_merge(path, county)) != request.POST["seen"]:
         raise Refused(CHANGED)
-    backup = replacing.make_now()
-    summary = join(path, county, desk.author)
+    backup = replacing.create_manual_backup()
+    summary = merge_backup(path, county, desk.author)
     path.unlink(missing_ok=True)
     message = f"{summary.town}已并入{summary.county}。并入以前的样子备份在 {backup.name}。"
     messages.success(request, message)
     return redirect(f"{reverse('home')}?town={summary.move.code}")
 
 
-def _fingerprint(summary: Meeting) -> str:
+def _fingerprint(summary: MergePlan) -> str:
     return f"{summary.town} {summary.rows}"

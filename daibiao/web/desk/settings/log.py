@@ -19,11 +19,11 @@ from daibiao.catalogue import REGISTERS
 from daibiao.entries.history import VERBS as ROW_VERBS
 from daibiao.ops import id_key, reprints
 from daibiao.ops.backup import replacing, second_copy
-from daibiao.people.keeping import Keeper, accounts_of
+from daibiao.people.keeping import AccountManager, accounts_of
 from daibiao.people.models import FailedLogin, Login
 from daibiao.web.days import DayField
-from daibiao.web.desk.access import Desk, keeps_backups
-from daibiao.web.desk.accounts.keepers import keeper_at
+from daibiao.web.desk.access import Desk, may_manage_backups
+from daibiao.web.desk.accounts.keepers import require_account_manager
 from daibiao.web.paging import Page
 
 PAGE_SIZE = 50
@@ -70,7 +70,7 @@ SUBJECTS = {
     replacing.LOG_TABLE: "备份",
     second_copy.LOG_TABLE: "第二份备份",
 }
-SLUGS = {one.model._meta.label: one.slug for one in REGISTERS if not one.happening}
+SLUGS = {one.model._meta.label: one.slug for one in REGISTERS if not one.event_kind}
 
 
 class LogFilter(forms.Form):
@@ -90,30 +90,32 @@ class LogRow:
 
 
 @require_safe
-def operations(request: HttpRequest) -> HttpResponse:
-    desk, keeper = keeper_at(request)
+def list_operations(request: HttpRequest) -> HttpResponse:
+    desk, manager = require_account_manager(request)
     form = LogFilter(request.GET)
-    rows = _select(desk, keeper, form.cleaned_data) if form.is_valid() else Entry.objects.none()
+    rows = _select(desk, manager, form.cleaned_data) if form.is_valid() else Entry.objects.none()
     page = Page.asked(request, rows.count(), PAGE_SIZE)
     lines = [_describe(row) for row in rows[page.stretch]]
     context = {"desk": desk, "form": form, "page": page, "lines": lines}
     return render(request, "desk/settings/log.html", context)
 
 
-def _select(desk: Desk, keeper: Keeper, criteria: dict[str, Any]) -> QuerySet[Any]:
+def _select(desk: Desk, manager: AccountManager, criteria: dict[str, Any]) -> QuerySet[Any]:
     """Entries of no town or account are shown only to whoever manages the installation."""
     rows: QuerySet[Any]
     if criteria["kind"] in {"login", "failed"}:
         rows = (Login if criteria["kind"] == "login" else FailedLogin).objects.all()
         rows = rows.annotate(actor_name=F("user__name"))
-        own, unowned = Q(user__in=accounts_of(keeper)), Q(user=None)
+        own, unowned = Q(user__in=accounts_of(manager)), Q(user=None)
     else:
         rows = Entry.objects.defer("change")
         rows = rows.filter(verb__in=DISCLOSING_VERBS) if criteria["kind"] else rows
         own, unowned = Q(township=desk.town.pk), Q(township=None)
     lookups = {"who": "actor_name__contains", "first": "at__date__gte", "last": "at__date__lte"}
     filters = {lookup: criteria[name] for name, lookup in lookups.items() if criteria[name]}
-    return rows.filter(own | unowned if keeps_backups(desk) else own, **filters).order_by("-pk")
+    return rows.filter(own | unowned if may_manage_backups(desk) else own, **filters).order_by(
+        "-pk"
+    )
 
 
 def _describe(row: Any) -> LogRow:

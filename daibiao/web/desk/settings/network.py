@@ -19,8 +19,8 @@ from daibiao.lib.qr import svg
 from daibiao.ops import network, reprints
 from daibiao.ops.network import NetworkSetting, Reach
 from daibiao.walls.queries import stale_boards
-from daibiao.web.desk.access import Desk, desk_of, keeps_backups
-from daibiao.web.site import link_to, origin_of, site_of
+from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
+from daibiao.web.site import origin_of, public_url, site_url
 
 REACH_NAMES = {
     Reach.COMPUTER: "只有这台电脑",
@@ -55,7 +55,7 @@ class NetworkForm(forms.Form):
     setting: NetworkSetting
 
     def __init__(self, data: Any) -> None:
-        saved, ips = network.load(), network.own_ips()
+        saved, ips = network.load_setting(), network.own_ips()
         has_ip = saved.reach == Reach.OFFICE and not saved.has_moved
         initial = {
             "reach": saved.reach or Reach.COMPUTER,
@@ -104,17 +104,17 @@ class NetworkForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def network_page(request: HttpRequest) -> HttpResponse:
+def edit_network(request: HttpRequest) -> HttpResponse:
     """Everybody with a desk sees the address; whoever looks after the computer changes it."""
-    desk = desk_of(request)
-    is_keeper, is_post = keeps_backups(desk), request.method == "POST"
-    if is_post and not is_keeper:
+    desk = get_desk(request)
+    may_change, is_post = may_manage_backups(desk), request.method == "POST"
+    if is_post and not may_change:
         raise PermissionDenied(NOT_YOURS)
     if "replaced" in request.POST:
         reprints.mark_replaced(request.POST["replaced"], desk.author)
         return redirect("settings-network")
     is_managed = bool(settings.ADDRESS) or settings.CONFIGURATION.https
-    form = NetworkForm(request.POST if is_post else None) if is_keeper and not is_managed else None
+    form = NetworkForm(request.POST if is_post else None) if may_change and not is_managed else None
     if form is not None and form.is_valid():
         if _locks_out(request, form.setting):
             form.add_error(None, "这样改以后，您现在用的网址就打不开了。请到装着系统的电脑上改。")
@@ -122,7 +122,7 @@ def network_page(request: HttpRequest) -> HttpResponse:
             reprints.change_network(form.setting, desk.author)
             messages.success(request, "访问范围已保存。")
             return redirect("settings-network")
-    context = {"desk": desk, "form": form, "is_keeper": is_keeper, **_status(request, desk)}
+    context = {"desk": desk, "form": form, "is_keeper": may_change, **_status(request, desk)}
     status = 422 if form is not None and form.errors else 200
     return render(request, "desk/settings/network.html", context, status=status)
 
@@ -133,8 +133,8 @@ def _locks_out(request: HttpRequest, setting: NetworkSetting) -> bool:
 
 
 def _status(request: HttpRequest, desk: Desk) -> dict[str, object]:
-    setting, site, pending = network.load(), site_of(request), network.needs_restart()
-    probe = link_to(request, reverse("network-test"))
+    setting, site, pending = network.load_setting(), site_url(request), network.needs_restart()
+    probe = public_url(request, reverse("network-test"))
     stale = stale_boards(desk.town, timezone.localdate(), site) if site else []
     return {
         "setting": setting,

@@ -17,10 +17,10 @@ from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Group, GroupRole, Mandate, Term
 from daibiao.people.new_term import NextTerm, change_term, last_term, mandates_before
 from daibiao.web.days import DayField
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.settings.writing import say_in
-from daibiao.web.kept import typed_before
+from daibiao.web.desk.settings.writing import add_form_errors
+from daibiao.web.kept import pop_saved_input
 
 STEPS = ("届次、日期和连任的代表", "核对", "换好了")
 
@@ -42,15 +42,15 @@ class NextTermForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def next_term(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def start_next_term(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     requested = request.GET.get("level", "")
     level = Level(requested) if requested in Level.values else Level.TOWNSHIP
     if request.method != "POST" and request.GET.get("done", "").isdecimal():
         return _render_remaining_tasks(request, desk, int(request.GET["done"]))
     roll = mandates_before(desk.town, level, timezone.localdate())
     old = last_term(desk.town, level)
-    posted = request.POST if request.method == "POST" else typed_before(request)
+    posted = request.POST if request.method == "POST" else pop_saved_input(request)
     form = NextTermForm(posted, roll=roll, initial={"number": old.number + 1 if old else None})
     if request.method == "POST":
         must_write(desk)
@@ -96,7 +96,7 @@ def _change(desk: Desk, level: Level, form: NextTermForm) -> Term | None:
     try:
         return change_term(wanted=new_term, by=desk.author).term
     except ValidationError as error:
-        say_in(form, error)
+        add_form_errors(form, error)
         return None
 
 

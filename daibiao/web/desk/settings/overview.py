@@ -11,11 +11,11 @@ from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from daibiao.homes.queries import standards_for
-from daibiao.people.keeping import keeps_accounts
+from daibiao.people.keeping import can_manage_accounts
 from daibiao.people.models import Role
 from daibiao.places.queries import calendar, parameters
 from daibiao.registers.id_keys import get_key_ring
-from daibiao.web.desk.access import Desk, desk_of, keeps_backups
+from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
 from daibiao.web.desk.settings.sections import SECTIONS
 
 NOT_PRINTED = "还没有打印，请印两份放进保险柜"
@@ -33,8 +33,8 @@ class SettingsPart:
 
 
 @require_safe
-def overview(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def show_overview(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     groups = (
         ("本乡镇", (_town(desk), *_sections(desk))),
         ("标准和期限", (_standards(desk), _parameters(desk), _holidays())),
@@ -102,12 +102,12 @@ def _recovery_code_status() -> str:
 def _system(desk: Desk) -> list[SettingsPart]:
     parts = []
     is_allowed = {
-        "accounts": keeps_accounts(desk.author),
-        "settings-log": keeps_accounts(desk.author),
+        "accounts": can_manage_accounts(desk.author),
+        "settings-log": can_manage_accounts(desk.author),
         "settings-retention": desk.identity.role == Role.CLERK,
-        "settings-backups": keeps_backups(desk),
-        "settings-id-key": keeps_backups(desk),
-        "settings-second-look": keeps_backups(desk),
+        "settings-backups": may_manage_backups(desk),
+        "settings-id-key": may_manage_backups(desk),
+        "settings-second-look": may_manage_backups(desk),
         "settings-join": desk.identity.role == Role.SYSTEM,
     }
     for name, icon, view, summary in (

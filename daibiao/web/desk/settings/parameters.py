@@ -16,24 +16,24 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.lib.refusal import Refused
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.queries import author_of
-from daibiao.places.local import Wanted, set_parameter, withdraw_parameter
+from daibiao.places.local import ParameterInput, set_parameter, withdraw_parameter
 from daibiao.places.models import County, LocalValue, Township
 from daibiao.places.parameters import BY_CODE, Parameter
 from daibiao.places.queries import parameter as setting_of
 from daibiao.places.queries import parameters, values_of_place
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.web.days import DayField
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.settings.history import ChangedMeanwhile, history
-from daibiao.web.desk.settings.writing import say_in
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.settings.history import ChangedMeanwhile, load_history
+from daibiao.web.desk.settings.writing import add_form_errors
+from daibiao.web.kept import posted_or_saved
 from daibiao.web.local_value import value_field
 
 TOWN = "town"
 COUNTY = "county"
 
 
-class NumberForm(forms.Form):
+class ParameterForm(forms.Form):
     value = forms.IntegerField(label="数值")
     source = forms.CharField(
         label="依据文件", max_length=120, help_text="文件名和文号，如：云人发〔2025〕3号第五条"
@@ -55,8 +55,8 @@ class NumberForm(forms.Form):
 
 
 @require_safe
-def listing(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_parameters(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     values = parameters(desk.town, timezone.localdate()).values()
     subjects = [
         (n, list(s)) for n, s in groupby(values, key=lambda setting: setting.parameter.subject)
@@ -68,14 +68,14 @@ def listing(request: HttpRequest) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def show_parameter(request: HttpRequest, parameter: str) -> HttpResponse:
-    desk = desk_of(request)
+    desk = get_desk(request)
     declared = BY_CODE.get(parameter)
     if declared is None:
         raise Http404
     by = author_of(request.user)
     counties = bool(desk.town.county_id and desk.town.county_id in by.counties)
-    form = NumberForm(
-        sent_or_typed(request),
+    form = ParameterForm(
+        posted_or_saved(request),
         counties=counties,
         towns=desk.may_write,
         initial={"since": timezone.localdate()},
@@ -101,7 +101,7 @@ def _context(desk: Desk, declared: Parameter, form: forms.Form, counties: bool) 
         "may": counties or (desk.may_write and not now.is_fixed),
         "held": local_values[::-1],
         "seen": _version_token(local_values),
-        "past": [past for row in _all_values(desk.town, declared) for past in history(row)],
+        "past": [past for row in _all_values(desk.town, declared) for past in load_history(row)],
     }
 
 
@@ -116,7 +116,7 @@ def _version_token(local_values: list[LocalValue]) -> str:
 
 
 def _write(
-    request: HttpRequest, desk: Desk, declared: Parameter, form: NumberForm, by: Author
+    request: HttpRequest, desk: Desk, declared: Parameter, form: ParameterForm, by: Author
 ) -> bool:
     local_values = list(values_of_place(desk.town).filter(code=declared.code))
     try:
@@ -132,21 +132,21 @@ def _write(
             return True
         return _set(request, desk, declared, form, by)
     except ValidationError as error:
-        say_in(form, error)
+        add_form_errors(form, error)
     except (Refused, NotAllowed) as error:
         form.add_error(None, str(error))
     return False
 
 
 def _set(
-    request: HttpRequest, desk: Desk, declared: Parameter, form: NumberForm, by: Author
+    request: HttpRequest, desk: Desk, declared: Parameter, form: ParameterForm, by: Author
 ) -> bool:
     if not form.is_valid():
         return False
     cleaned = form.cleaned_data
     county = desk.town.county
     place: Township | County = county if county and cleaned["place"] == COUNTY else desk.town
-    wanted = Wanted(
+    wanted = ParameterInput(
         code=declared.code,
         value=cleaned["value"],
         source=cleaned["source"],

@@ -16,10 +16,10 @@ from daibiao.proofreading.rules import RULES
 from daibiao.proofreading.typos.bigrams import reduced_notice
 from daibiao.reports.house_style import save_settings, settings_of
 from daibiao.reports.models import ProofreadingSettings
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.settings.history import history, version_of
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.settings.writing import written
+from daibiao.web.desk.settings.writing import save_if_unchanged
 
 # A proven error blocks the sign-off, and is waived one at a time with a reason.
 OPTIONAL_RULES = [rule for rule in RULES if rule.level is not Level.ERROR]
@@ -51,8 +51,8 @@ class WordsForm(forms.ModelForm[ProofreadingSettings]):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def proofreading(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def edit_proofreading(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     row = settings_of(desk.town)
     form = WordsForm(request.POST if request.method == "POST" else None, instance=row)
     if form.is_bound:
@@ -60,7 +60,7 @@ def proofreading(request: HttpRequest) -> HttpResponse:
         chosen = request.POST.getlist("disabled")
         row.disabled_rules = " ".join(rule.code for rule in OPTIONAL_RULES if rule.code in chosen)
         seen = request.POST.get("seen", "")
-        if written(form, seen, lambda: save_settings(row=row, by=desk.author)):
+        if save_if_unchanged(form, seen, lambda: save_settings(row=row, by=desk.author)):
             messages.success(request, "校对设置已保存。")
             return redirect("settings-proofreading")
     disabled = row.disabled_rules.split()
@@ -76,7 +76,7 @@ def proofreading(request: HttpRequest) -> HttpResponse:
         "desk": desk,
         "form": form,
         "seen": version_of(row),
-        "past": history(row),
+        "past": load_history(row),
         "groups": groups,
         "disabled": disabled,
         "typo_notice": reduced_notice(),

@@ -13,18 +13,18 @@ from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.refusal import Refused
-from daibiao.ops.retention import Category, due, erase, periods
-from daibiao.ops.sentences import sentence
+from daibiao.ops.retention import Category, erase, expired_rows, retention_periods
+from daibiao.ops.sentences import describe_error
 from daibiao.people.models import Role
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 
 MAX_SHOWN = 100
 ONLY_THE_CLERK = "到期的个人信息由本乡镇人大干事处理。"
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def retention(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def review_expired_data(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     if desk.identity.role != Role.CLERK:
         raise PermissionDenied(ONLY_THE_CLERK)
     if request.method == "POST":
@@ -35,11 +35,11 @@ def retention(request: HttpRequest) -> HttpResponse:
                 desk.town, data.get("category", ""), keys, data.get("reason", ""), desk.author
             )
         except (Refused, ValidationError) as error:
-            messages.error(request, sentence(error))
+            messages.error(request, describe_error(error))
         else:
             messages.success(request, f"已删除{count}条记录里的个人信息。")
         return redirect("settings-retention")
-    sections = [_section(desk, *period) for period in periods(desk.town).items()]
+    sections = [_section(desk, *period) for period in retention_periods(desk.town).items()]
     return render(request, "desk/settings/retention.html", {"desk": desk, "sections": sections})
 
 
@@ -50,7 +50,7 @@ def _section(desk: Desk, category: Category, years: int | None) -> dict[str, obj
         "can_erase": category.erase is not None,
     }
     if years is not None:
-        rows = due(desk.town, category, years)
+        rows = expired_rows(desk.town, category, years)
         section["total"] = rows.count()
         section["rows"] = [(row, *_describe(category, row)) for row in rows[:MAX_SHOWN]]
     return section

@@ -15,17 +15,17 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.people.queries import author_of
 from daibiao.places.models import ReportYear, Village
 from daibiao.registers.author import NotAllowed
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.forms import NewVillagesForm
-from daibiao.web.desk.settings.history import history, version_of
+from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.sections import BY_SLUG, SettingsSection, name_of
-from daibiao.web.desk.settings.writing import written
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.settings.writing import save_if_unchanged
+from daibiao.web.kept import posted_or_saved
 
 
 @require_safe
-def rows(request: HttpRequest, section: str) -> HttpResponse:
-    desk = desk_of(request)
+def list_section_rows(request: HttpRequest, section: str) -> HttpResponse:
+    desk = get_desk(request)
     definition = BY_SLUG[section]
     heads = definition.headings[1:]
     lines = [
@@ -37,8 +37,8 @@ def rows(request: HttpRequest, section: str) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def row(request: HttpRequest, section: str, pk: int | None = None) -> HttpResponse:
-    desk = desk_of(request)
+def edit_section_row(request: HttpRequest, section: str, pk: int | None = None) -> HttpResponse:
+    desk = get_desk(request)
     definition = BY_SLUG[section]
     instance = (
         get_object_or_404(definition.rows(desk.town), pk=pk) if pk else definition.fresh(desk.town)
@@ -49,7 +49,7 @@ def row(request: HttpRequest, section: str, pk: int | None = None) -> HttpRespon
     if request.method == "POST":
         must_write(desk)
         by = author_of(request.user)
-        if written(form, request.POST.get("seen", ""), lambda: definition.keep(form, by)):
+        if save_if_unchanged(form, request.POST.get("seen", ""), lambda: definition.save(form, by)):
             others = form.others if isinstance(form, NewVillagesForm) else ()
             names = "、".join((name_of(definition, form.instance), *others))
             message = f"{definition.name}：{names}已{'改好' if pk else '添加'}。"
@@ -71,7 +71,7 @@ def _context(
         "form": form,
         "title": name_of(definition, stored) if stored else f"加{definition.noun}",
         "seen": version_of(stored) if stored else 0,
-        "past": history(stored) if stored else [],
+        "past": load_history(stored) if stored else [],
     }
 
 
@@ -80,7 +80,7 @@ def _build_form(
 ) -> forms.ModelForm[Any]:
     """Only villages of this town can be chosen."""
     form_class = definition.form if instance.pk else definition.form_of_new or definition.form
-    form = form_class(sent_or_typed(request), instance=instance)
+    form = form_class(posted_or_saved(request), instance=instance)
     for name in ("village", "villages"):
         chosen = form.fields.get(name)
         if isinstance(chosen, forms.ModelChoiceField):

@@ -14,18 +14,18 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import ENDING
+from daibiao.lib.whole_file import TEMP_SUFFIX
 from daibiao.ops import fetching, language_model
 from daibiao.proofreading.language_model.proofreader import MODEL_FILE
-from daibiao.web.desk.access import desk_of, keeps_backups
+from daibiao.web.desk.access import get_desk, may_manage_backups
 
 NOT_YOURS = "只有系统管理员可以安装语义校对。"
 
 
 @require_http_methods(["GET", "POST"])
-def second_look(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
-    if not keeps_backups(desk):
+def manage_model(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    if not may_manage_backups(desk):
         raise PermissionDenied(NOT_YOURS)
     if request.method == "POST":
         try:
@@ -35,7 +35,7 @@ def second_look(request: HttpRequest) -> HttpResponse:
         return redirect("settings-second-look")
     context = {
         "desk": desk,
-        "now": fetching.state(),
+        "now": fetching.download_state(),
         "download": language_model.DOWNLOAD,
         "size": language_model.SIZE,
     }
@@ -49,7 +49,7 @@ def _handle_post(request: HttpRequest) -> None:
         language_model.remove(data_dir)
         messages.success(request, "已删除语言模型。其他校对照常进行。")
     elif "download" in request.POST:
-        fetching.begin()
+        fetching.start_download()
     elif upload is None:
         raise Refused("请选择模型文件。")
     else:
@@ -59,20 +59,20 @@ def _handle_post(request: HttpRequest) -> None:
 
 def _install_upload(upload: UploadedFile[Any], data_dir: Path) -> None:
     """Raises Refused."""
-    path = data_dir / f".{MODEL_FILE}.brought{ENDING}"
+    path = data_dir / f".{MODEL_FILE}.brought{TEMP_SUFFIX}"
     try:
         with path.open("wb") as file:
             file.writelines(upload.chunks())
-        language_model.take(path, data_dir)
+        language_model.install_from_path(path, data_dir)
     finally:
         path.unlink(missing_ok=True)
 
 
 @require_safe
-def file(request: HttpRequest) -> FileResponse:
+def download_model(request: HttpRequest) -> FileResponse:
     """The converted model, for an office that has no network."""
     path = _data_dir() / MODEL_FILE
-    if not keeps_backups(desk_of(request)):
+    if not may_manage_backups(get_desk(request)):
         raise PermissionDenied(NOT_YOURS)
     if not path.is_file():
         raise Http404

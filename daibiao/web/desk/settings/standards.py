@@ -11,7 +11,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.homes.actions import demand_equipment, keep_standard
+from daibiao.homes.actions import demand_equipment, save_standard
 from daibiao.homes.items import AN_ITEM, as_lines, lines_of, read_items
 from daibiao.homes.kinds.standards import Evidence, HomeStandard
 from daibiao.homes.proposing import proposed_items
@@ -19,12 +19,12 @@ from daibiao.homes.queries import offered_to, standards_for
 from daibiao.homes.templates_of_standards import BY_NAME, TEMPLATES
 from daibiao.people.queries import author_of
 from daibiao.registers.author import Author
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.forms import RowForm
-from daibiao.web.desk.settings.history import history, version_of
+from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.settings.writing import written
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.desk.settings.writing import save_if_unchanged
+from daibiao.web.kept import posted_or_saved
 
 
 class StandardForm(RowForm):
@@ -42,8 +42,8 @@ class StandardForm(RowForm):
 
 
 @require_safe
-def listing(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_standards(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     context = {
         "desk": desk,
         "standards": standards_for(desk.town).prefetch_related("items"),
@@ -55,19 +55,19 @@ def listing(request: HttpRequest) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def show_standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
-    desk = desk_of(request)
+    desk = get_desk(request)
     own = HomeStandard.objects.filter(township=desk.town)
     stored = get_object_or_404(own, pk=pk) if pk else HomeStandard(township=desk.town)
     if pk is None or request.method == "POST":
         must_write(desk)
     form = StandardForm(
-        sent_or_typed(request),
+        posted_or_saved(request),
         instance=stored,
         initial=_initial(stored, desk, request.GET.get("from", "")),
     )
     if request.method == "POST":
         by = author_of(request.user)
-        if written(form, request.POST.get("seen", ""), lambda: _save(form, by)):
+        if save_if_unchanged(form, request.POST.get("seen", ""), lambda: _save(form, by)):
             messages.success(request, f"建设标准“{form.instance.name}”已保存。")
             return redirect("settings-standards")
     context = {
@@ -75,15 +75,15 @@ def show_standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         "form": form,
         "pk": pk,
         "seen": version_of(stored),
-        "past": history(stored),
+        "past": load_history(stored),
     }
     return render(request, "desk/settings/standard.html", context)
 
 
 @require_POST
-def take_proposed(request: HttpRequest) -> HttpResponse:
+def adopt_proposed_standard(request: HttpRequest) -> HttpResponse:
     """Make the equipment that nearly all homes have the town's standard."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     must_write(desk)
     if items := proposed_items(desk.town):
         demand_equipment(township=desk.town, items=items, by=author_of(request.user))
@@ -104,4 +104,4 @@ def _initial(stored: HomeStandard, desk: Desk, template: str) -> dict[str, Any]:
 
 
 def _save(form: StandardForm, by: Author) -> HomeStandard:
-    return keep_standard(standard=form.instance, wanted=form.cleaned_data["items"], by=by)
+    return save_standard(standard=form.instance, wanted=form.cleaned_data["items"], by=by)

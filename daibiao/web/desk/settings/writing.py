@@ -14,7 +14,7 @@ from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.settings.history import must_be_unchanged
 
 
-def written(form: forms.ModelForm[Any], seen: str, write: Callable[[], object]) -> bool:
+def save_if_unchanged(form: forms.ModelForm[Any], seen: str, write: Callable[[], object]) -> bool:
     """Run `write` if the form is valid and its row is still at version `seen`.
 
     Return whether it succeeded; otherwise the errors are on the form.
@@ -26,7 +26,7 @@ def written(form: forms.ModelForm[Any], seen: str, write: Callable[[], object]) 
             must_be_unchanged(form.instance, seen)
             write()
     except ValidationError as error:
-        say_in(form, error)
+        add_form_errors(form, error)
         return False
     except (Refused, NotAllowed) as error:
         form.add_error(None, str(error))
@@ -34,7 +34,7 @@ def written(form: forms.ModelForm[Any], seen: str, write: Callable[[], object]) 
     return True
 
 
-def say_in(form: forms.BaseForm, error: ValidationError) -> None:
+def add_form_errors(form: forms.BaseForm, error: ValidationError) -> None:
     """Add the errors to the form; those of fields that it lacks become non-field errors."""
     if not hasattr(error, "error_dict"):
         form.add_error(None, error)

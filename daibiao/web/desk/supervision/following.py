@@ -20,9 +20,9 @@ from daibiao.registers.author import Author
 from daibiao.supervision.actions import Entry, close, follow_ups, hand_over, list_follow_ups
 from daibiao.supervision.models import FollowUp, SpecialReport
 from daibiao.web.days import read_day
-from daibiao.web.desk.access import desk_of
-from daibiao.web.desk.meeting.asking import key_in
-from daibiao.web.desk.rows.asking import must_write, row_of, title_of
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.meeting.asking import parse_key
+from daibiao.web.desk.rows.asking import get_row, must_write, title_of
 
 NAMES = {
     "special-reports": "审议意见",
@@ -32,11 +32,11 @@ NAMES = {
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def manage_follow_ups(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     if slug not in NAMES:
         raise Http404
-    book_row = row_of(desk, slug, pk)
+    register_row = get_row(desk, slug, pk)
     entry = (desk.town, slug, pk)
     if request.method == "POST":
         must_write(desk)
@@ -49,14 +49,14 @@ def page(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     rows = follow_ups(entry)
     context = {
         "desk": desk,
-        "book": book_row.register,
-        "row": book_row.row,
-        "title": title_of(book_row),
+        "book": register_row.register,
+        "row": register_row.row,
+        "title": title_of(register_row),
         "name": NAMES[slug],
         "rows": rows,
         "waiting": sum(row.handed_over_on is None for row in rows),
         "closed": sum(row.closed_on is not None for row in rows),
-        "proposed": request.POST.get("texts") or _unlisted_decisions(book_row.row, rows),
+        "proposed": request.POST.get("texts") or _unlisted_decisions(register_row.row, rows),
         "sent": request.POST,
         "today": timezone.localdate(),
     }
@@ -83,17 +83,17 @@ def _handle_post(entry: Entry, posted: QueryDict, by: Author) -> str:
         until = read_day(deadline, Timing.FUTURE, after=on) if deadline else None
         count = hand_over(entry=entry, unit=posted.get("unit", ""), on=on, until=until, by=by)
         return f"已转交{count}条。"
-    township, book, row = entry
-    rows = FollowUp.objects.filter(township=township, book=book, row=row)
-    follow_up = get_object_or_404(rows, pk=key_in(posted.get("close", "")))
+    township, register, row = entry
+    rows = FollowUp.objects.filter(township=township, book=register, row=row)
+    follow_up = get_object_or_404(rows, pk=parse_key(posted.get("close", "")))
     close(follow_up=follow_up, outcome=posted.get("outcome", ""), on=today, by=by)
     return "已销号。"
 
 
 def _list(entry: Entry, texts: Iterable[str], by: Author) -> str:
     """List the follow-ups and say what that means for the count recorded with the report."""
-    _, book, row = entry
-    recorded = SpecialReport.objects.get(pk=row).opinions if book == "special-reports" else None
+    _, register, row = entry
+    recorded = SpecialReport.objects.get(pk=row).opinions if register == "special-reports" else None
     message = f"已列出{list_follow_ups(entry=entry, texts=texts, by=by)}条。"
     total = len(follow_ups(entry))
     if not recorded or recorded == total:

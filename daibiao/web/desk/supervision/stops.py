@@ -15,10 +15,10 @@ from daibiao.documents.pdf import NoChineseFont
 from daibiao.supervision.actions import count_sheets, set_route
 from daibiao.supervision.kinds.stops import FULL
 from daibiao.supervision.models import Inspection, Stop
-from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.homes.files import pdf as as_pdf
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.homes.files import pdf_response as as_pdf
 from daibiao.web.desk.rows.asking import must_write
-from daibiao.web.wording import chinese_day
+from daibiao.web.wording import format_chinese_day
 
 HEADINGS = ("视察点", "看什么", f"评分（满分{FULL}分）", "意见建议")
 INSTRUCTIONS = "请在每个视察点看完后打分，不写姓名，视察结束时交给工作人员。"
@@ -30,8 +30,8 @@ def _inspection(desk: Desk, pk: int) -> Inspection:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def edit_stops(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     inspection = _inspection(desk, pk)
     if request.method == "POST":
         must_write(desk)
@@ -78,16 +78,16 @@ def _save_scores(desk: Desk, inspection: Inspection, posted: QueryDict) -> str:
 
 
 @require_safe
-def sheet(request: HttpRequest, pk: int) -> HttpResponseBase:
+def download_score_sheet(request: HttpRequest, pk: int) -> HttpResponseBase:
     """The sheet that every deputy is given, without a name on it."""
-    desk = desk_of(request)
+    desk = get_desk(request)
     inspection = _inspection(desk, pk)
     stops = [(str(stop), stop.look_at, "", "") for stop in inspection.stops.all()]
     rows = tuple(tuple(line(cell) for cell in row) for row in (HEADINGS, *stops))
     event = inspection.event
     paper = Paper(
         title=line(f"{event.title}评分表"),
-        subtitles=(line(f"（{chinese_day(event.held_on)}）"),),
+        subtitles=(line(f"（{format_chinese_day(event.held_on)}）"),),
         blocks=(Block(Kind.BODY, line(INSTRUCTIONS)), Block(Kind.TABLE, rows=rows)),
     )
     try:

@@ -14,9 +14,9 @@ from django.views.decorators.http import require_http_methods, require_POST
 from daibiao.api.actions import MAX_TOKEN_DAYS, issue, revoke
 from daibiao.api.models import Scope, Token
 from daibiao.people.queries import author_of
-from daibiao.web.desk.access import Desk, desk_of
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.kept import sent_or_typed
+from daibiao.web.kept import posted_or_saved
 
 DEFAULT_DAYS = 365
 
@@ -38,11 +38,11 @@ class TokenForm(forms.Form):
 
 @never_cache
 @require_http_methods(["GET", "POST"])
-def tokens(request: HttpRequest) -> HttpResponse:
-    desk = desk_of(request)
+def list_tokens(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
     if request.method == "POST":
         must_write(desk)
-    form = TokenForm(sent_or_typed(request))
+    form = TokenForm(posted_or_saved(request))
     if request.method == "POST" and form.is_valid():
         try:
             token, key = issue(
@@ -91,8 +91,8 @@ def _state(token: Token, *, holds: bool) -> str:
 
 
 @require_POST
-def take_back(request: HttpRequest, pk: int) -> HttpResponse:
-    desk = desk_of(request)
+def revoke_token(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
     must_write(desk)
     token = get_object_or_404(Token, pk=pk, township=desk.town)
     try:
