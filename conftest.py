@@ -180,7 +180,7 @@ def reset_by_copying(name: str) -> AbstractContextManager[object]:
 @pytest.fixture(scope="session", autouse=True)
 def one_key_of_numbers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
     """Use one identity-number key in all processes, because they share cached databases."""
-    from daibiao.lib.sealing import SECRET, Key  # noqa: PLC0415 - most tests need no cryptography
+    from daibiao.lib.encryption import SECRET, Key  # noqa: PLC0415 - most tests need no cryptography
     from daibiao.registers.id_keys import KeyRing, save_key_ring  # noqa: PLC0415 - as above
 
     file = tmp_path_factory.mktemp("key") / "id_number_key"

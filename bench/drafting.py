@@ -24,7 +24,7 @@ from django.test import Client
 from tests.support.standalone import FOLDER
 from bench.lists import log_in
 from daibiao.demo.county import DemoOptions, generate_county
-from daibiao.ops.tables import make_tables
+from daibiao.ops.schema_setup import make_tables
 from daibiao.people.models import User
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report

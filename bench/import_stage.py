@@ -24,7 +24,7 @@ from python_calamine import CalamineWorkbook
 from tests.support.standalone import FOLDER
 from daibiao.exchange.actions import ImportRequest, confirm, preview
 from daibiao.matters.models import Opinion
-from daibiao.ops.tables import make_tables
+from daibiao.ops.schema_setup import make_tables
 from daibiao.places.models import Township, Village
 from daibiao.registers.author import Author
 from tests.support.ledger import VILLAGES, YEAR

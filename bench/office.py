@@ -38,7 +38,7 @@ from bench.lists import fill, log_in, middle_and_95
 from bench.public import spent
 from daibiao.demo.builders import an_account
 from daibiao.ops.commands.serve import THREADS
-from daibiao.ops.tables import make_tables
+from daibiao.ops.schema_setup import make_tables
 from daibiao.people.models import Role, User
 from daibiao.registers.search import build
 

@@ -26,7 +26,7 @@ from tests.support.standalone import FOLDER  # first: it sets Django up
 from bench.lists import fill, log_in, middle_and_95, timed
 from daibiao.demo.builders import a_report, an_account
 from daibiao.demo.county import DemoOptions, generate_county
-from daibiao.demo.words import MAIN_TOWN
+from daibiao.demo.vocabulary import MAIN_TOWN
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role, User
 from daibiao.places.models import Township

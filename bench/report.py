@@ -24,8 +24,8 @@ from django.db import connection
 from tests.support.standalone import FOLDER
 from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.documents import docx, html, pdf, txt
-from daibiao.documents.reading import read
-from daibiao.ops.warming import preload_fonts
+from daibiao.documents.reader import read
+from daibiao.ops.preload import preload_fonts
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from daibiao.reports.paper.exporting import export

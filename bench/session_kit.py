@@ -26,7 +26,7 @@ from bench.report import daibiao
 from daibiao.demo.builders import a_township
 from daibiao.demo.first_session import hold_session, prepare_session
 from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.folder import papers_of
+from daibiao.session_papers.output import papers_of
 
 
 def seconds(step: Callable[[], object], times: int) -> list[float]:

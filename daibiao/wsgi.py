@@ -8,11 +8,11 @@ from contextlib import nullcontext
 from django.core.wsgi import get_wsgi_application
 from django.urls import get_resolver
 
-from daibiao.lib.alone import exclusive_lock
+from daibiao.lib.file_lock import exclusive_lock
 from daibiao.ops import office_pc
-from daibiao.ops.orphans import end_with_parent
 from daibiao.ops.output import use_utf8
-from daibiao.ops.warming import schedule_preload
+from daibiao.ops.parent_watch import end_with_parent
+from daibiao.ops.preload import schedule_preload
 from daibiao.settings import CONFIGURATION
 
 # seconds
@@ -26,7 +26,7 @@ os.environ.setdefault("DJANGO_SETTINGS_MODULE", "daibiao.settings")
 CONFIGURATION.demand_secret_key()
 application = get_wsgi_application()
 if CONFIGURATION.collected and CONFIGURATION.is_office_pc:
-    from daibiao.web.loading import load_pages_in_background
+    from daibiao.web.lazy_startup import load_pages_in_background
 
     office_pc.watch_requests()
     load_pages_in_background(then=office_pc.start_background_work)

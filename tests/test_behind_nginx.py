@@ -18,7 +18,7 @@ import pytest
 from pytest_django import Settings
 from pytest_django.live_server_helper import LiveServer
 
-from daibiao.exchange.background.jobs import MAX_UPLOAD_BYTES
+from daibiao.exchange.jobs.lifecycle import MAX_UPLOAD_BYTES
 from daibiao.people.models import FailedLogin
 from tests.support.nginx import HOST, PACKAGE, nginx
 

@@ -26,7 +26,7 @@ from zipfile import ZipFile
 import pytest
 from openpyxl import load_workbook
 
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.ops.commands import COMMANDS
 from tests.support.data_folders import empty_office, told_office
 

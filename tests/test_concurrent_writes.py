@@ -19,9 +19,9 @@ from daibiao.entries.actions import (
     load,
     register_row,
 )
-from daibiao.entries.known import TownLookups
-from daibiao.entries.showing import build_form_texts
-from daibiao.entries.versions import digest_fields
+from daibiao.entries.edit_conflicts import digest_fields
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.lookups import TownLookups
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.author import Author

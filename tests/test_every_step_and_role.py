@@ -13,7 +13,7 @@ from daibiao.demo.builders import OPERATOR, a_deputy
 from daibiao.matters.models import Bill
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.people.models import Role
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from tests.support.office import ROLES, WRITERS, TwoTowns
 from tests.support.permission_walk import client_of, without_words, written
 from tests.support.url_examples import a_case, a_suggestion

@@ -14,9 +14,9 @@ from hypothesis import strategies as st
 
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.entries.actions import SubmittedForm, load, register_row
-from daibiao.entries.known import TownLookups
-from daibiao.entries.showing import build_form_texts
-from daibiao.exchange.examining.verdicts import RowState, Verdict
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.lookups import TownLookups
+from daibiao.exchange.resolve.verdicts import RowState, Verdict
 from daibiao.exports.rows import rows_of
 from daibiao.exports.sheet import SheetPart, export, part_of
 from daibiao.figures.count import count

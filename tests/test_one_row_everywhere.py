@@ -14,16 +14,16 @@ from django.utils import timezone
 
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.entries.actions import SubmittedForm, load, register_row, restore_row, void_row
-from daibiao.entries.blanks import ATTENDEES_COLUMN, InputType, field_at, get_form_fields
-from daibiao.entries.book_row import RegisterRow
-from daibiao.entries.carrying import SEVERAL, build_prefill
-from daibiao.entries.cleaning import parse_form
+from daibiao.entries.attendance_counts import event_register_rows
+from daibiao.entries.form_fields import ATTENDEES_COLUMN, InputType, field_at, get_form_fields
+from daibiao.entries.form_parser import parse_form
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.general_register import numbers_of
 from daibiao.entries.history import history_of
-from daibiao.entries.known import TownLookups
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.prefill import SEVERAL, build_prefill
 from daibiao.entries.queries import format_field_text
-from daibiao.entries.second_book import numbers_of
-from daibiao.entries.showing import build_form_texts
-from daibiao.entries.tallies import event_register_rows
+from daibiao.entries.register_row import RegisterRow
 from daibiao.entries.tests.test_form_round_trip import made_new
 from daibiao.events.models import Event
 from daibiao.exports.sheet import sheet_of
@@ -33,7 +33,7 @@ from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from daibiao.registers.author import Author
 from daibiao.registers.masking import mask_value
-from daibiao.web.desk.rows.counting import FigureImpact, preview_impact
+from daibiao.web.desk.rows.figure_impact import FigureImpact, preview_impact
 from tests.support.permission_walk import written
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("story")]

@@ -12,13 +12,13 @@ from hypothesis.extra.django import TestCase
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township, a_unit
 from daibiao.entries.actions import SubmittedForm, load, restore_row, void_row
-from daibiao.entries.known import TownLookups
-from daibiao.entries.showing import build_form_texts
-from daibiao.entries.stepping import apply_step
-from daibiao.entries.versions import digest_fields
+from daibiao.entries.edit_conflicts import digest_fields
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.workflow_steps import apply_step
 from daibiao.figures.catalogue.opinions import FIGURES
+from daibiao.figures.control_sums import CONTROL_SUMS
 from daibiao.figures.count import count
-from daibiao.figures.sums import CONTROL_SUMS
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.matters.feedback import Feedback, finish_rework, record_feedback
@@ -28,7 +28,7 @@ from daibiao.matters.merging import merge, unmerge
 from daibiao.matters.models import Opinion
 from daibiao.matters.steps import WORKFLOWS, step_of
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
 
 BOOK, DAY = "opinions", date(2025, 6, 2)

@@ -26,7 +26,7 @@ from daibiao.exchange.models import ImportBatch, ImportJob
 from daibiao.households.models import Visit
 from daibiao.people.models import Role
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

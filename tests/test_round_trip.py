@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from daibiao.catalogue import REGISTERS
-from daibiao.exchange.examining.verdicts import RowState, Verdict
+from daibiao.exchange.resolve.verdicts import RowState, Verdict
 from daibiao.exports.sheet import export
 from daibiao.places.models import Township
 from tests.support import towns, truth

@@ -12,7 +12,7 @@ from daibiao.figures.rows import list_counted_rows
 from daibiao.lib.periods import Period
 from daibiao.ops.commands import rows
 from daibiao.ops.commands.figures import as_json
-from daibiao.ops.origins import find_origins
+from daibiao.ops.row_origins import find_origins
 from daibiao.places.models import Township
 from tests.support import truth
 from tests.support.towns import Imported

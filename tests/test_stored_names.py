@@ -16,13 +16,13 @@ from django.apps import apps
 from django.test import override_settings
 from django.utils.module_loading import import_string
 
-from daibiao.election_papers.questions import PreviewEntry
-from daibiao.entries.versions import digest_fields
+from daibiao.election_papers.import_preview import PreviewEntry
+from daibiao.entries.edit_conflicts import digest_fields
 from daibiao.events.models import Event
 from daibiao.events.queries import code_of
 from daibiao.people import entry_codes, factors
-from daibiao.web.desk.elections.importing import _read_before
-from daibiao.web.kept import SavedInput, decode_input
+from daibiao.web.desk.elections.list_import import _read_before
+from daibiao.web.saved_input import SavedInput, decode_input
 
 KEY = "a fixed key for tests"
 SIGNED_AT = datetime(2026, 12, 29, tzinfo=UTC)

@@ -21,7 +21,7 @@ import pytest
 import requests
 
 from daibiao.configuration import POOL_SIZE
-from daibiao.ops.running import answers
+from daibiao.ops.server_process import answers
 from daibiao.ops.tests.test_serving import PROJECT, SILENT, daibiao
 from daibiao.ops.tests.test_worker import act, until
 from daibiao.people.rules import MAX_FAILURES

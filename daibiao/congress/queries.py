@@ -13,7 +13,7 @@ from daibiao.congress.kinds import attendance, presidium_meetings, sessions
 from daibiao.congress.kinds.agenda import AgendaItem
 from daibiao.congress.kinds.posts import Tenure
 from daibiao.congress.results import result_of
-from daibiao.congress.sittings import Timetable
+from daibiao.congress.timetable import Timetable
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.events.queries import ReminderSpec, find_planned_reminders
 from daibiao.lib.months import quarter_of

@@ -9,13 +9,13 @@ from daibiao.congress.kinds.agenda import SLATE_POSTS
 from daibiao.congress.models import AgendaItem, Candidate, Tenure
 from daibiao.congress.results import VoteResult
 from daibiao.congress.rules import post_key
-from daibiao.congress.sittings import Timetable
+from daibiao.congress.timetable import Timetable
 from daibiao.events.models import Event
 from daibiao.events.queries import CALLED
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Term
 from daibiao.registers.author import Author
-from daibiao.registers.linking import save_if_changed
+from daibiao.registers.related_rows import save_if_changed
 from daibiao.registers.standing import Standing
 
 

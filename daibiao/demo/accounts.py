@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from daibiao.demo import words
+from daibiao.demo import vocabulary
 from daibiao.people.actions import create_deputy_codes, grant, open_account
 from daibiao.people.models import HandlingUnit, Identity, Person, Role, User
 from daibiao.places.models import Township
@@ -24,13 +24,13 @@ class Account:
 
 
 ACCOUNTS = (
-    Account(login="maxiaoyun", name="马晓芸", role=Role.CLERK, town=words.MAIN_TOWN_CODE),
-    Account(login="zhuxi", name="苏文海", role=Role.PRESIDIUM, town=words.MAIN_TOWN_CODE),
-    Account(login="wangjianguo", name="王建国", role=Role.DEPUTY, town=words.MAIN_TOWN_CODE),
-    Account(login="jianshe", name=UNIT, role=Role.UNIT, town=words.MAIN_TOWN_CODE),
+    Account(login="maxiaoyun", name="马晓芸", role=Role.CLERK, town=vocabulary.MAIN_TOWN_CODE),
+    Account(login="zhuxi", name="苏文海", role=Role.PRESIDIUM, town=vocabulary.MAIN_TOWN_CODE),
+    Account(login="wangjianguo", name="王建国", role=Role.DEPUTY, town=vocabulary.MAIN_TOWN_CODE),
+    Account(login="jianshe", name=UNIT, role=Role.UNIT, town=vocabulary.MAIN_TOWN_CODE),
     Account(login="gaomin", name="高敏", role=Role.COUNTY),
     Account(login="guanli", name="系统管理员", role=Role.SYSTEM),
-    Account(login="linzhen", name="邻镇干事", role=Role.CLERK, town=words.TOWNS[0][1]),
+    Account(login="linzhen", name="邻镇干事", role=Role.CLERK, town=vocabulary.TOWNS[0][1]),
 )
 
 
@@ -44,7 +44,7 @@ def generate_accounts(*, by: Author) -> None:
         user = open_account(login=account.login, password=PASSWORD, name=account.name, by=by)
         identity = Identity(user=user, role=account.role, township=town)
         if account.role == Role.COUNTY:
-            identity.county = towns[words.MAIN_TOWN_CODE].county
+            identity.county = towns[vocabulary.MAIN_TOWN_CODE].county
         if account.role == Role.DEPUTY:
             identity.person = Person.objects.get(township=town, name=account.name)
             create_deputy_codes(
@@ -53,7 +53,7 @@ def generate_accounts(*, by: Author) -> None:
         if account.role == Role.UNIT:
             identity.unit = HandlingUnit.objects.get(township=town, name=account.name)
         grant(identity=identity, by=by)
-    _grant_second_identity(towns[words.MAIN_TOWN_CODE], by=by)
+    _grant_second_identity(towns[vocabulary.MAIN_TOWN_CODE], by=by)
 
 
 def _grant_second_identity(town: Township, *, by: Author) -> None:

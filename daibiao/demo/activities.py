@@ -1,25 +1,39 @@
-"""Demo trainings, inspections and activities. Rows in two registers share one event."""
+"""Demo trainings, inspections, activities, campaigns and documents from higher bodies."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
-from datetime import date
+from datetime import date, timedelta
 
 from daibiao.activities.kinds.activities import ActivityKind
+from daibiao.activities.kinds.received_papers import Above
 from daibiao.activities.kinds.trainings import TrainingCategory
-from daibiao.activities.models import Activity, Training
-from daibiao.demo import words
-from daibiao.demo.campaigns import ACTION
-from daibiao.demo.days import demo_date
-from daibiao.demo.rolls import build_full_roll, build_rotating_roll
-from daibiao.demo.scale import Scale
-from daibiao.demo.tale import DemoBuilder
+from daibiao.activities.models import Activity, Campaign, ReceivedPaper, Training
+from daibiao.demo import vocabulary
+from daibiao.demo.attendance import build_full_roll, build_rotating_roll
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date, shifted_year
+from daibiao.demo.town_profiles import Scale
 from daibiao.events.models import Event, EventKind, Presence
+from daibiao.money.models import BudgetLine
 from daibiao.places.models import Home
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record, record_all
 from daibiao.supervision.areas import Area
 from daibiao.supervision.kinds.inspections import InspectionKind
 from daibiao.supervision.models import Inspection
+
+ACTION = "双联“人大代表在行动”活动"
+HOMES = "“人大代表之家”创建活动"
+RECTIFYING = "“三抓三促”行动"
+CAMPAIGNS = (ACTION, HOMES, RECTIFYING)
+PAPERS = (
+    (1, "关于做好乡镇人大年度工作的意见", Above.COUNTY, "主席团成员", "主席团会议"),
+    (3, f"关于深化{ACTION}的通知", Above.COUNTY, "全体代表", "代表小组学习会"),
+    (6, "关于贯彻实施代表法的通知", Above.PROVINCE, "全体代表", "代表小组学习会"),
+    (9, f"关于规范{HOMES}的指导意见", Above.CITY, "各代表之家", "联络员会议"),
+    (11, "关于征集明年监督议题的通知", Above.COUNTY, "", ""),
+)
+BUDGET_PER_HOME = 3_000
 
 ACTIVITY_TITLES = {
     ActivityKind.VISIT: "走访慰问困难户",
@@ -29,6 +43,63 @@ ACTIVITY_TITLES = {
     ActivityKind.MEDIATION: "矛盾纠纷集中排查",
 }
 HALL = "镇中学礼堂"
+
+
+# Demo campaigns, documents from higher bodies and the homes' budgets.
+
+
+def generate_campaigns(builder: DemoBuilder, year: int) -> None:
+    """Create campaigns that start in `year` and run for several years."""
+    rows = [
+        Campaign(
+            township=builder.town,
+            name=name,
+            began_on=demo_date(year, 2, 20),
+            launched_by="县人大常委会",
+            document=f"{builder.town.county}人大办发〔{shifted_year(year)}〕{number}号",
+        )
+        for number, name in enumerate(CAMPAIGNS, start=3)
+    ]
+    record_all(rows=rows, township=builder.town.pk, by=builder.by)
+
+
+def generate_received_papers(builder: DemoBuilder, year: int) -> None:
+    rows = []
+    for month, title, above, receivers, way in PAPERS:
+        day = demo_date(year, month, 8)
+        rows.append(
+            ReceivedPaper(
+                township=builder.town,
+                title=title,
+                sender=f"{above.label[0]}人大常委会",
+                above=above,
+                received_on=day,
+                passed_on=day + timedelta(days=6) if receivers else None,
+                passed_to=receivers,
+                way=way,
+            )
+        )
+    record_all(rows=rows, township=builder.town.pk, by=builder.by)
+
+
+def generate_budget(builder: DemoBuilder, year: int) -> None:
+    """Create a budget line for each home that existed when the budget was approved."""
+    day = demo_date(year, 1, 16)
+    rows = [
+        BudgetLine(
+            township=builder.town,
+            approved_on=day,
+            home=home,
+            purpose="代表之家活动经费",
+            amount=BUDGET_PER_HOME,
+            basis="镇人代会批准的年度预算",
+        )
+        for home in builder.built_homes(day)
+    ]
+    record_all(rows=rows, township=builder.town.pk, by=builder.by)
+
+
+# Demo trainings, inspections and activities. Rows in two registers share one event.
 
 
 def generate_activities(builder: DemoBuilder, year: int, scale: Scale) -> None:
@@ -57,7 +128,7 @@ def _build_event(
         place=home.name if home else builder.pick(builder.villages).name,
         home=home,
         group=group,
-        industry=next((trade for sign, trade in words.INDUSTRIES if sign in title), ""),
+        industry=next((trade for sign, trade in vocabulary.INDUSTRIES if sign in title), ""),
         campaign=ACTION if kind == EventKind.ACTIVITY else "",
     )
 
@@ -82,11 +153,11 @@ def _build_activity(
 def list_courses(scale: Scale) -> Iterable[tuple[TrainingCategory, str]]:
     """The year's trainings by category, with their subjects."""
     for category, count, titles in (
-        (TrainingCategory.PRACTICAL, scale.practical, words.PRACTICAL),
-        (TrainingCategory.POLICY, scale.policy, words.POLICY),
-        (TrainingCategory.HOME_RULES, scale.home_rules, words.HOME_RULES),
-        (TrainingCategory.LAW, scale.law, words.LAWS),
-        (TrainingCategory.PARTY, scale.party, words.PARTY),
+        (TrainingCategory.PRACTICAL, scale.practical, vocabulary.PRACTICAL),
+        (TrainingCategory.POLICY, scale.policy, vocabulary.POLICY),
+        (TrainingCategory.HOME_RULES, scale.home_rules, vocabulary.HOME_RULES),
+        (TrainingCategory.LAW, scale.law, vocabulary.LAWS),
+        (TrainingCategory.PARTY, scale.party, vocabulary.PARTY),
     ):
         for index in range(count):
             yield category, titles[index % len(titles)]
@@ -119,9 +190,11 @@ def add_trainings(builder: DemoBuilder, year: int, scale: Scale) -> None:
 
 def add_inspections(builder: DemoBuilder, year: int, scale: Scale) -> None:
     planned: list[tuple[InspectionKind, tuple[str, ...], int]]
-    planned = [(InspectionKind.TOUR, words.TOURS, n) for n in range(scale.tours)]
-    planned += [(InspectionKind.STUDY, words.STUDIES, n) for n in range(scale.studies)]
-    planned += [(InspectionKind.ENFORCE, words.ENFORCEMENT, n) for n in range(scale.enforcement)]
+    planned = [(InspectionKind.TOUR, vocabulary.TOURS, n) for n in range(scale.tours)]
+    planned += [(InspectionKind.STUDY, vocabulary.STUDIES, n) for n in range(scale.studies)]
+    planned += [
+        (InspectionKind.ENFORCE, vocabulary.ENFORCEMENT, n) for n in range(scale.enforcement)
+    ]
     for index, (day, (kind, titles, number)) in enumerate(
         zip(builder.days(year, len(planned)), planned, strict=True)
     ):

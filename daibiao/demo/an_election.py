@@ -7,7 +7,6 @@ from datetime import date, timedelta
 
 from daibiao.demo.builders import OPERATOR
 from daibiao.elections.actions import save_election_row
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import (
     Candidate,
     CommitteeMember,
@@ -16,6 +15,7 @@ from daibiao.elections.models import (
     Poll,
     Station,
 )
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.ballots import CountSheet
 from daibiao.elections.voting import (
     Declaration,

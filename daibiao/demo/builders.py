@@ -26,10 +26,10 @@ from daibiao.people.models import (
 from daibiao.places.actions import found_county, found_township
 from daibiao.places.models import County, Home, HomeLevel, HomeState, Township, Village
 from daibiao.registers.author import Author
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
 from daibiao.registers.standing import Standing
+from daibiao.reports.creation import Start, start_report
 from daibiao.reports.models import Report
-from daibiao.reports.starting import Start, start_report
 
 OPERATOR = Author.operator()
 PASSWORD = "changchang-de-mima-1"  # noqa: S105 - of tests only

@@ -1,12 +1,13 @@
-"""Sessions with their rolls, presidium meetings, reports to voters, the Party's support."""
+"""Demo sessions and their votes, presidium meetings, reports to voters, Party support."""
 
 from __future__ import annotations
 
-from datetime import date, timedelta
+from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 
 from django.utils import timezone
 
+from daibiao.congress.kinds.agenda import Deciding, VoteWay
 from daibiao.congress.kinds.deputy_reports import ReportForm
 from daibiao.congress.kinds.fiscal import STAGES, Side
 from daibiao.congress.kinds.party_support import SupportKind
@@ -18,17 +19,23 @@ from daibiao.congress.models import (
     PartySupport,
     PresidiumMeeting,
     Session,
+    SessionSitting,
+    Sitting,
     Tenure,
+    Vote,
 )
-from daibiao.demo.days import demo_date, reference_year
-from daibiao.demo.meetings import generate_votes
-from daibiao.demo.rolls import build_full_roll
-from daibiao.demo.scale import Scale
-from daibiao.demo.tale import DemoBuilder
+from daibiao.demo.attendance import build_full_roll
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date, reference_year
+from daibiao.demo.town_profiles import Scale
 from daibiao.events.models import Event, EventKind, Presence
 from daibiao.lib.numerals import in_chinese
 from daibiao.registers.actions import save
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
+
+START_TIME = time(8, 30)
+SITTING_LENGTH = timedelta(hours=3)
+TIME_PER_ITEM = timedelta(minutes=25)
 
 SESSIONS = (
     ((1, 16), ("关于政府工作报告的决议", "关于财政预算的决议", "关于主席团工作报告的决议"), ()),
@@ -42,6 +49,59 @@ SUPPORT = (
     (SupportKind.COMMITTEE, "镇党委会议", "人大主席列席", 6),
     (SupportKind.JOINT, "党政联席会议", "人大主席列席", 4),
 )
+
+
+# What was voted at a session, so that its own page has something to show.
+
+
+def generate_votes(
+    builder: DemoBuilder, session: Session, decisions: tuple[str, ...], given: int
+) -> None:
+    """Record `decisions` as adopted by show of hands, numbered from `given` + 1."""
+    event, present = session.event, session.present or 0
+    day = event.held_on or timezone.localdate()
+    opened = datetime.combine(day, START_TIME, timezone.get_current_timezone())
+    sitting = Sitting(
+        event=event,
+        begins_at=START_TIME,
+        deputies=session.due,
+        opened_at=opened,
+        closed_at=opened + SITTING_LENGTH,
+        signed_on=day,
+    )
+    plenary = SessionSitting(event=event, name="全体会议", begins_at=START_TIME)
+    items = [
+        AgendaItem(
+            event=event,
+            position=number,
+            sitting=plenary,
+            title=f"审议{decision.removeprefix('关于').removesuffix('的决议').removesuffix('的决定')}",
+            deciding=Deciding.QUESTION,
+            way=VoteWay.HANDS,
+            decision=decision,
+            number=f"〔{day.year}〕{given + number}号",
+            published_on=day + timedelta(days=7),
+        )
+        for number, decision in enumerate(decisions, 1)
+    ]
+    votes = [
+        Vote(
+            item=item,
+            key=f"told-{event.pk}-{item.position}",
+            deputies=session.due or 0,
+            present=present,
+            yes=present - item.position,
+            no=item.position - 1,
+            abstain=1,
+            voted_at=opened + TIME_PER_ITEM * item.position,
+        )
+        for item in items
+    ]
+    for rows in ([sitting], [plenary], items, votes):
+        record_all(rows=rows, township=builder.town.pk, by=builder.by)
+
+
+# Sessions with their rolls, presidium meetings, reports to voters, the Party's support.
 
 
 def generate_congress(builder: DemoBuilder, year: int, scale: Scale) -> None:

@@ -9,45 +9,72 @@ from random import Random
 
 from django.db import transaction
 
-from daibiao.demo import words
+from daibiao.demo import vocabulary
 from daibiao.demo.accounts import generate_accounts
-from daibiao.demo.activities import generate_activities
-from daibiao.demo.campaigns import generate_budget, generate_campaigns, generate_received_papers
+from daibiao.demo.activities import (
+    generate_activities,
+    generate_budget,
+    generate_campaigns,
+    generate_received_papers,
+)
+from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.congress import generate_congress
-from daibiao.demo.days import REFERENCE_DATE, shift_dates_to
-from daibiao.demo.deputies import generate_deputies
-from daibiao.demo.dossier import generate_awards, generate_objections
-from daibiao.demo.due import generate_pending_work, generate_planned_events, generate_time_limits
+from daibiao.demo.county_exchanges import (
+    generate_county_rules,
+    generate_notices,
+    generate_offline_submissions,
+    generate_submissions,
+)
+from daibiao.demo.dates import REFERENCE_DATE, shift_dates_to
+from daibiao.demo.deputies import generate_awards, generate_deputies, generate_objections
 from daibiao.demo.elections import generate_election
-from daibiao.demo.handling import generate_handling_states
-from daibiao.demo.homes import generate_boards, generate_equipment, generate_receptions
-from daibiao.demo.households import generate_household_year, generate_households
-from daibiao.demo.industries import generate_leaders, generate_village_plans
-from daibiao.demo.matters import generate_disputes, generate_opinions, generate_suggestions
+from daibiao.demo.homes import (
+    generate_boards,
+    generate_equipment,
+    generate_receptions,
+    generate_walls,
+)
+from daibiao.demo.households import (
+    generate_household_year,
+    generate_households,
+    generate_leaders,
+    generate_village_plans,
+)
+from daibiao.demo.matters import (
+    generate_disputes,
+    generate_handling_states,
+    generate_opinions,
+    generate_suggestions,
+)
 from daibiao.demo.money import generate_finances
-from daibiao.demo.neighbours import DEFAULT_RECORD_KEEPING, RECORD_KEEPING, scale_of, size_of
-from daibiao.demo.notices import generate_notices
 from daibiao.demo.papers import generate_papers
 from daibiao.demo.photos import generate_photos
 from daibiao.demo.places import generate_places
 from daibiao.demo.plans import generate_plan, plan_next_year
-from daibiao.demo.published import generate_published_report
-from daibiao.demo.reminders import generate_reminders
-from daibiao.demo.reports import generate_report
-from daibiao.demo.rules import generate_county_rules
-from daibiao.demo.scale import Scale, Size
-from daibiao.demo.sealed import generate_offline_submissions, generate_submissions
+from daibiao.demo.reports import generate_published_report, generate_report
 from daibiao.demo.slips import generate_slips
 from daibiao.demo.supervision import generate_supervision
-from daibiao.demo.tale import DemoBuilder
-from daibiao.demo.walls import generate_walls
+from daibiao.demo.town_profiles import (
+    DEFAULT_RECORD_KEEPING,
+    RECORD_KEEPING,
+    Scale,
+    Size,
+    scale_of,
+    size_of,
+)
+from daibiao.demo.work_list import (
+    generate_pending_work,
+    generate_planned_events,
+    generate_reminders,
+    generate_time_limits,
+)
 from daibiao.households.models import Pairing
 from daibiao.places.actions import found_county, found_township
 from daibiao.places.models import County, Township, TownshipKind
 from daibiao.registers.author import Author
 
 YEAR = REFERENCE_DATE.year
-MAX_TOWNS = 1 + len(words.TOWNS)
+MAX_TOWNS = 1 + len(vocabulary.TOWNS)
 MAX_YEARS = 4
 EARLIER_YEAR_FACTOR = 0.85  # a year's volume relative to the following year
 
@@ -71,11 +98,11 @@ def generate_county(options: DemoOptions, report_progress: Callable[[str], objec
 
 def _create_county(options: DemoOptions, on_progress: Callable[[str], object]) -> None:
     by = Author.operator()
-    county = found_county(county=County(name=words.COUNTY, city=words.CITY), by=by)
-    names = ((words.MAIN_TOWN, words.MAIN_TOWN_CODE), *words.TOWNS)[: options.towns]
+    county = found_county(county=County(name=vocabulary.COUNTY, city=vocabulary.CITY), by=by)
+    names = ((vocabulary.MAIN_TOWN, vocabulary.MAIN_TOWN_CODE), *vocabulary.TOWNS)[: options.towns]
     for name, code in names:
         random = Random(f"{options.seed}-{code}")  # noqa: S311 - a story, not a secret
-        is_story = code == words.MAIN_TOWN_CODE
+        is_story = code == vocabulary.MAIN_TOWN_CODE
         size = Size() if is_story else size_of(random)
         town = Township(
             county=county,
@@ -84,7 +111,7 @@ def _create_county(options: DemoOptions, on_progress: Callable[[str], object]) -
             kind=TownshipKind.TOWN if name.endswith("镇") else TownshipKind.TOWNSHIP,
             population=size.population,
         )
-        found_township(township=town, villages=words.VILLAGES[: size.villages], by=by)
+        found_township(township=town, villages=vocabulary.VILLAGES[: size.villages], by=by)
         habits = RECORD_KEEPING.get(code, DEFAULT_RECORD_KEEPING)
         builder = DemoBuilder(
             town=town, size=size, random=random, by=by, is_punctual=habits.is_punctual
@@ -97,7 +124,7 @@ def _create_county(options: DemoOptions, on_progress: Callable[[str], object]) -
         on_progress(f"{name}（{code}）")
     generate_accounts(by=by)
     add_county_exchanges(county)
-    generate_reminders(Township.objects.get(code=words.MAIN_TOWN_CODE), YEAR, by=by)
+    generate_reminders(Township.objects.get(code=vocabulary.MAIN_TOWN_CODE), YEAR, by=by)
 
 
 def _add_showcase(builder: DemoBuilder) -> None:

@@ -1,19 +1,22 @@
-"""The deputies, their mandates of three levels, and their groups."""
+"""Demo deputies with their mandates, groups, awards and objections to their dossiers."""
 
 from __future__ import annotations
 
 from datetime import date
 from itertools import cycle
 
-from daibiao.demo.days import demo_date, shift_date
-from daibiao.demo.tale import DemoBuilder
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date, shift_date
+from daibiao.dossier.actions import answer, object_to
+from daibiao.dossier.models import Objection, Outcome
+from daibiao.events.models import Attendance, Presence
 from daibiao.people.actions import begin_term
 from daibiao.people.kinds.groups import GroupPart
 from daibiao.people.kinds.mandates import Category, EndReason, Level, Party, Sex
-from daibiao.people.models import Group, GroupRole, Mandate, MandateChange, Person, Term
+from daibiao.people.models import Award, Group, GroupRole, Mandate, MandateChange, Person, Term
 from daibiao.places.models import District
 from daibiao.registers.actions import save
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
 
 TERMS = {Level.TOWNSHIP: 18, Level.COUNTY: 18, Level.CITY: 5}
 TERM_BEGAN = date(2021, 12, 8)
@@ -25,6 +28,12 @@ CATEGORIES = (Category.FARMER,) * 6 + (
     Category.VILLAGE_CADRE,
     Category.CADRE,
     Category.BUSINESS,
+)
+
+AWARDS = (
+    ("优秀人大代表", "县人大常委会", (1, 10)),
+    ("优秀人大代表", "镇人大主席团", (1, 16)),
+    ("致富带头人", "镇党委、政府", (7, 1)),
 )
 
 
@@ -165,3 +174,52 @@ def add_mandate_change(builder: DemoBuilder, year: int) -> None:
         group=role.group, person=person, part=GroupPart.MEMBER, since=demo_date(year, 6, 20)
     )
     save(row=joined, township=builder.town.pk, by=builder.by)
+
+
+# Demo awards, and two deputies' objections to their dossiers.
+
+
+def generate_awards(builder: DemoBuilder, year: int) -> None:
+    """Create the year's awards, rotating through the roster."""
+    deputies = builder.deputies_on(demo_date(year, 1, 1))
+    awards = [
+        Award(
+            township=builder.town,
+            deputy=deputies[(year * len(AWARDS) + number) % len(deputies)],
+            awarded_on=demo_date(year, *day),
+            title=title,
+            body=body,
+        )
+        for number, (title, body, day) in enumerate(AWARDS)
+    ]
+    record_all(rows=awards, township=builder.town.pk, by=builder.by)
+
+
+def generate_objections(builder: DemoBuilder, year: int) -> None:
+    """Two deputies say that they were at a session: one is answered, one still waits."""
+    absent = Attendance.objects.filter(
+        event__in=builder.sessions[year], presence__in=(Presence.ABSENT, Presence.PRIVATE)
+    )
+    rows = list(absent.select_related("event__session", "person").order_by("pk")[:2])
+    for number, row in enumerate(rows):
+        objection = Objection(
+            township=builder.town,
+            deputy=row.person,
+            register="sessions",
+            row=row.event.session.pk,
+            about=f"{row.event.held_on} 人代会：{row.event.title}"[:300],
+            said="那天上午我到了会场，下午才请假去医院的。",
+            said_on=demo_date(year, 11, 3 + number),
+        )
+        object_to(objection=objection, by=builder.by)
+        if not number:
+            answer_text = (
+                "查了签到表，当天没有您的签名；请假条是会后补的。维持原登记，说明已附在后面。"
+            )
+            answer(
+                objection=objection,
+                outcome=Outcome.KEPT,
+                words=answer_text,
+                on=demo_date(year, 11, 6),
+                by=builder.by,
+            )

@@ -1,4 +1,4 @@
-"""The election of the next congress: voted on two days ago, one seat is still to be filled."""
+"""Demo election of the next congress: voted on two days ago, with one seat still open."""
 
 from __future__ import annotations
 
@@ -9,13 +9,12 @@ from typing import Any
 
 from django.db.models import Model
 
-from daibiao.demo.days import demo_date
-from daibiao.demo.tale import DemoBuilder
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date
 from daibiao.documents.paper import Paper
 from daibiao.election_papers.catalogue import BY_CODE
+from daibiao.election_papers.output import serialize_notice
 from daibiao.election_papers.template import PaperContext
-from daibiao.election_papers.writing import serialize_notice
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import (
     Candidate,
     CommitteeMember,
@@ -27,6 +26,7 @@ from daibiao.elections.models import (
     Station,
     Tally,
 )
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.counting import Round
 from daibiao.lib.strokes import stroke_sort_key
 from daibiao.people.kinds.mandates import Level

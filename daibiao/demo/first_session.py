@@ -15,10 +15,10 @@ from daibiao.congress.actions import (
 )
 from daibiao.congress.kinds.agenda import Deciding
 from daibiao.congress.models import AgendaItem
-from daibiao.congress.preparing import apply_agenda_template, save_item
+from daibiao.congress.preparation import apply_agenda_template, save_item
 from daibiao.demo.builders import OPERATOR, a_session
-from daibiao.entries.meeting import count_present, members_of
-from daibiao.entries.meeting_books import write_meeting_results
+from daibiao.entries.live_attendance import count_present, members_of
+from daibiao.entries.meeting_results import write_meeting_results
 from daibiao.entries.roll_call import save_sitting_roll
 from daibiao.events.models import Event
 from daibiao.people.models import Person

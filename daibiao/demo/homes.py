@@ -1,4 +1,4 @@
-"""Demo equipment, wall boards and reception days."""
+"""Demo deputies' homes: equipment, wall boards, house rules and reception days."""
 
 from __future__ import annotations
 
@@ -6,28 +6,38 @@ from collections import Counter
 from collections.abc import Sequence
 from datetime import date
 
-from daibiao.demo import words
-from daibiao.demo.days import demo_date, reference_year
-from daibiao.demo.tale import DemoBuilder
+from daibiao.demo import vocabulary
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date, reference_year, shifted_year
 from daibiao.events.models import Event, EventKind
-from daibiao.homes.actions import check_home, put_up_boards, set_standard, take_board_down
-from daibiao.homes.belonging import Member, members_of
+from daibiao.homes.actions import (
+    check_home,
+    put_up_boards,
+    retire_home,
+    set_standard,
+    take_board_down,
+)
 from daibiao.homes.kinds.equipment import Condition
 from daibiao.homes.kinds.standards import Evidence, Result
+from daibiao.homes.membership import Member, members_of
 from daibiao.homes.models import (
     Equipment,
     HomeCheck,
     HomeStandard,
+    HouseRule,
     Reception,
     StandardItem,
     WallBoard,
 )
-from daibiao.homes.receiving import record_receptions
+from daibiao.homes.reception_days import arrange_rota, record_receptions
+from daibiao.homes.rota import assign_duties, days_of_month
+from daibiao.lib.periods import Period
 from daibiao.matters.kinds.opinion_choices import Channel
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Person
-from daibiao.places.models import Home
-from daibiao.registers.recording import record_all
+from daibiao.places.models import Home, HomeLevel, HomeState
+from daibiao.registers.row_creation import record, record_all
+from daibiao.walls.actions import print_board
 
 EVIDENCE = {
     "簿册": Evidence.BOOK,
@@ -36,6 +46,14 @@ EVIDENCE = {
 }
 
 HOURS = "9:00—11:30"
+
+RULES = (
+    ("接待选民制度", "每月15日接待，当场能答的当场答，不能答的交给有关单位，结果告诉本人。"),
+    ("学习培训制度", "每季度集中学习一次，讲法律、讲政策、讲技术。"),
+    ("联系选民制度", "联系户每季度走访一遍，难处记下来，事事有回音。"),
+    ("述职评议制度", "每届至少向选民述职一次，当场听意见。"),
+)
+RECEPTION_DAY = 15
 
 
 def generate_equipment(builder: DemoBuilder) -> None:
@@ -46,13 +64,15 @@ def generate_equipment(builder: DemoBuilder) -> None:
             standard=standard,
             text=text,
             evidence=Evidence.EQUIPMENT
-            if text in words.EQUIPMENT
+            if text in vocabulary.EQUIPMENT
             else EVIDENCE.get(text, Evidence.OTHER),
         )
-        for text in words.STANDARD
+        for text in vocabulary.STANDARD
     ]
     set_standard(standard=standard, items=items, by=builder.by)
-    things = [_build_equipment(home, item) for home in builder.homes for item in words.EQUIPMENT]
+    things = [
+        _build_equipment(home, item) for home in builder.homes for item in vocabulary.EQUIPMENT
+    ]
     record_all(rows=things, township=builder.town.pk, by=builder.by)
     year = max(reference_year(home.opened_on) for home in builder.homes if home.opened_on)
     checks = [
@@ -96,11 +116,11 @@ def generate_boards(builder: DemoBuilder, year: int) -> None:
         plaque = home.opened_on or demo_date(year, 1, 1)
         if not home.boards.exists():
             first = plaque if reference_year(plaque) == year else demo_date(year - 1, 3, 1)
-            _put_up(builder, home, words.BOARDS, first)
+            _put_up(builder, home, vocabulary.BOARDS, first)
         if reference_year(plaque) < year:
-            last = home.boards.get(board=words.BOARDS[1], taken_down_on=None)
+            last = home.boards.get(board=vocabulary.BOARDS[1], taken_down_on=None)
             take_board_down(board=last, on=demo_date(year, 2, 20), by=builder.by)
-            _put_up(builder, home, words.BOARDS[1:2], demo_date(year, 2, 20))
+            _put_up(builder, home, vocabulary.BOARDS[1:2], demo_date(year, 2, 20))
 
 
 def _put_up(builder: DemoBuilder, home: Home, names: Sequence[str], day: date) -> None:
@@ -149,3 +169,62 @@ def generate_receptions(builder: DemoBuilder, opinions: Sequence[Opinion]) -> No
         came = on_duty if builder.number(0, 5) else on_duty[:1]
         days.append((reception, on_duty, came))
     record_receptions(days=days, township=builder.town.pk, by=builder.by)
+
+
+# The rules of the homes, the rota of the coming months, a board that was printed in spring.
+
+
+def generate_walls(builder: DemoBuilder, year: int) -> None:
+    add_house_rules(builder, year)
+    add_rota(builder, year)
+    add_merged_home(builder)
+    for home in builder.homes[1:3]:
+        print_board(home=home, on=demo_date(year, 3, 1), site="", by=builder.by)
+
+
+def add_house_rules(builder: DemoBuilder, year: int) -> None:
+    """Create the homes' rules, including the replaced version of the first one."""
+    spring = demo_date(year, 2, 20)
+    rules = [
+        HouseRule(
+            township=builder.town,
+            name=name,
+            gist=gist,
+            version=f"{shifted_year(year) if number == 0 else 2022}年版",
+            adopted_by="镇人大主席团会议",
+            valid_from=demo_date(2022, 3, 1) if number else spring,
+        )
+        for number, (name, gist) in enumerate(RULES)
+    ]
+    old = HouseRule(
+        township=builder.town,
+        name=RULES[0][0],
+        version=f"{shifted_year(year - 1)}年版",
+        adopted_by="镇人大主席团会议",
+        valid_from=demo_date(year - 1, 3, 1),
+        replaced_on=spring,
+    )
+    record_all(rows=[*rules, old], township=builder.town.pk, by=builder.by)
+
+
+def add_rota(builder: DemoBuilder, year: int) -> None:
+    """Plan reception days until the end of winter. Figures do not count planned days."""
+    days = days_of_month(Period(demo_date(year, 12, 1), demo_date(year + 1, 2, 28)), RECEPTION_DAY)
+    members = members_of(builder.homes, days[0])
+    for home in builder.homes:
+        persons = [member.person for member in members[home.pk]]
+        rota = assign_duties(days, persons, {}, each=2)
+        arrange_rota(home=home, days=rota, hours="9:00—11:30", by=builder.by)
+
+
+def add_merged_home(builder: DemoBuilder) -> None:
+    """An older station went into the town's own home before the story begins."""
+    home = Home(
+        township=builder.town,
+        name="集镇代表联络站",
+        level=HomeLevel.TOWNSHIP,
+        opened_on=demo_date(2017, 7, 1),
+        state=HomeState.BUILT,
+    )
+    record(row=home, by=builder.by)
+    retire_home(home=home, on=demo_date(2021, 12, 31), into=builder.homes[0], by=builder.by)

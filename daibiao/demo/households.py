@@ -1,25 +1,28 @@
-"""Contact households, their incomes, the visits to them and the plans for them."""
+"""Demo contact households with incomes and visits, village plans and industry leaders."""
 
 from __future__ import annotations
 
 from collections import defaultdict
 from datetime import date
 
-from daibiao.demo import words
-from daibiao.demo.days import demo_date, month_of, shifted_year
-from daibiao.demo.scale import Scale
-from daibiao.demo.tale import DemoBuilder, first_free
+from daibiao.demo import vocabulary
+from daibiao.demo.builder import DemoBuilder, first_free
+from daibiao.demo.dates import demo_date, month_of, shifted_year
+from daibiao.demo.town_profiles import Scale
 from daibiao.households.kinds.households import PovertyStatus
+from daibiao.households.kinds.leaders import Trade
 from daibiao.households.kinds.visits import VisitForm
 from daibiao.households.models import (
     AssistancePlan,
     Household,
     IncomeSurvey,
+    IndustryLeader,
     Pairing,
     PlanMeasure,
     Visit,
 )
-from daibiao.registers.recording import record_all
+from daibiao.plans.models import VillagePlan
+from daibiao.registers.row_creation import record_all
 
 STATUSES = (PovertyStatus.GENERAL,) * 6 + (PovertyStatus.LIFTED,) * 3 + (PovertyStatus.MONITORED,)
 NEEDS = (
@@ -35,6 +38,20 @@ SKILLS = {"苹果": "果树修剪", "肉牛养殖": "养牛", "中药材": "黄�
 SKILL_INTERVAL = 6  # one household in six says what it wants to learn
 MISSING_TRANSFER_INTERVAL = 27  # every 27th survey lacks the transfer income
 
+GOALS = (
+    ("人均可支配收入每年增长百分之八", "新建果园三百亩；修产业路四公里", "第三章第二节 果品产业"),
+    ("建成和美乡村", "改造旱厕一百户；绿化村道", "第六章第一节 乡村建设"),
+    ("牛存栏达到六百头", "建暖棚二十座；种青贮玉米五百亩", "第三章第三节 畜牧产业"),
+)
+LEADER_TRADES = (
+    (Trade.FRUIT, "苹果园40亩", 18),
+    (Trade.LIVESTOCK, "牛存栏120头", 12),
+    (Trade.VEGETABLES, "日光温室16座", 23),
+    (Trade.HERBS, "黄芪60亩", 9),
+    (Trade.TOURISM, "农家乐1处", 6),
+)
+LEADER_INTERVAL = 7  # one deputy in seven leads a trade
+
 
 def generate_households(builder: DemoBuilder, scale: Scale) -> list[Pairing]:
     deputies = builder.deputies_on(demo_date(2022, 3, 1))
@@ -42,7 +59,7 @@ def generate_households(builder: DemoBuilder, scale: Scale) -> list[Pairing]:
     heads: dict[int | None, set[str]] = defaultdict(set)
     for number in range(scale.households):
         deputy, name = deputies[number % len(deputies)], builder.name()
-        names = (name, *(name[0] + given for given in words.GIVEN_NAMES))
+        names = (name, *(name[0] + given for given in vocabulary.GIVEN_NAMES))
         trade = TRADES[number % len(TRADES)]
         household = Household(
             township=builder.town,
@@ -116,7 +133,7 @@ def _build_visit(builder: DemoBuilder, day: date, form: VisitForm, pairing: Pair
 def _build_plan_measures(
     builder: DemoBuilder, year: int, number: int, pairing: Pairing
 ) -> list[PlanMeasure]:
-    measures = builder.some(words.MEASURES, 2 + number % 2)
+    measures = builder.some(vocabulary.MEASURES, 2 + number % 2)
     plan = AssistancePlan(
         township=builder.town,
         household=pairing.household,
@@ -137,3 +154,41 @@ def _build_measure(plan: AssistancePlan, year: int, index: int, text: str) -> Pl
     """Build a measure. Completed ones are dated two months apart; open ones have no date."""
     done = demo_date(year, 5 + 2 * index, 12) if index < (plan.measures_done or 0) else None
     return PlanMeasure(plan=plan, text=text, due_on=demo_date(year, 11, 30), done_on=done)
+
+
+# Demo village plans and industry leaders.
+
+
+def generate_village_plans(builder: DemoBuilder, year: int) -> None:
+    here = {person.village_id: person for person in builder.deputies_on(demo_date(year, 3, 1))}
+    plans = []
+    for number, village in enumerate(builder.villages):
+        goals, projects, aligned = GOALS[number % len(GOALS)]
+        plan = VillagePlan(
+            township=builder.town,
+            village=village,
+            period=f"{shifted_year(year) - 4}—{shifted_year(year)}年",
+            goals=goals,
+            projects=projects,
+            deputy=here.get(village.pk),
+            revised_on=demo_date(year, 4, 1 + number),
+            aligned_with=aligned,
+        )
+        plans.append(plan)
+    record_all(rows=plans, township=builder.town.pk, by=builder.by)
+
+
+def generate_leaders(builder: DemoBuilder, year: int) -> None:
+    leaders = []
+    for number, deputy in enumerate(builder.deputies_on(demo_date(year, 3, 1))[::LEADER_INTERVAL]):
+        trade, scale, households = LEADER_TRADES[number % len(LEADER_TRADES)]
+        leader = IndustryLeader(
+            township=builder.town,
+            deputy=deputy,
+            trade=trade,
+            scale=scale,
+            households_led=households,
+            seen_on=demo_date(year, 9, 3 + number),
+        )
+        leaders.append(leader)
+    record_all(rows=leaders, township=builder.town.pk, by=builder.by)

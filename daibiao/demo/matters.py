@@ -1,14 +1,24 @@
-"""Demo opinions, suggestions and disputes."""
+"""Demo opinions, suggestions and disputes, in every handling state."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
+from itertools import islice
 
-from daibiao.demo import words
-from daibiao.demo.days import REFERENCE_DATE, demo_date, reference_year, shift_date, shifted_year
-from daibiao.demo.scale import Scale
-from daibiao.demo.tale import CLOSING, DemoBuilder, first_free
+from daibiao.demo import vocabulary
+from daibiao.demo.accounts import UNIT
+from daibiao.demo.builder import CLOSING, DemoBuilder, first_free
+from daibiao.demo.dates import REFERENCE_DATE, demo_date, reference_year, shift_date, shifted_year
+from daibiao.demo.town_profiles import Scale
+from daibiao.matters.assignments import (
+    Assignment,
+    RequestDetails,
+    accept,
+    reassign,
+    submit_unit_request,
+)
+from daibiao.matters.drafts import cosign
 from daibiao.matters.kinds.disputes import (
     SETTLED,
     Body,
@@ -22,10 +32,21 @@ from daibiao.matters.kinds.disputes import (
 from daibiao.matters.kinds.opinion_choices import Channel, Result, Route, Topic
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.kinds.suggestions import Fate, ResultClass
-from daibiao.matters.models import Dispute, Opinion, Suggestion
+from daibiao.matters.models import Dispute, Letter, Opinion, Suggestion
+from daibiao.matters.opinion_requests import submit_request
+from daibiao.matters.replies import (
+    Promise,
+    ReplyRating,
+    add_commitment,
+    consult,
+    open_next_round,
+    rate_reply,
+)
 from daibiao.matters.topics import propose_topic
 from daibiao.people.models import HandlingUnit, Person
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.actions import save, save_new
+from daibiao.registers.row_creation import record, record_all
+from daibiao.registers.standing import Standing
 
 RATING = (Satisfaction.SATISFIED,) * 6 + (Satisfaction.BASICALLY, Satisfaction.DISSATISFIED)
 CHANNELS = (Channel.RECEPTION,) * 5 + tuple(Channel)[1:]
@@ -36,6 +57,20 @@ ANSWERS = (Result.CLOSED,) * 6 + (
     Result.OPEN,
 )
 CLASSES = (ResultClass.A,) * 3 + (ResultClass.B, ResultClass.A, ResultClass.C, ResultClass.D)
+
+DRAFT = (
+    "关于在镇区集市增设公共厕所的建议",
+    "镇区逢集人多，只有一处公厕，赶集的商户和老人都不方便。建议在集市东头增设一处，明年开春建成。",
+)
+
+
+A_MONTH = timedelta(days=30)
+HANDLING_ANSWERS = {
+    "A": "您反映的问题已解决。我单位已完成{work}，请代表和群众监督。",
+    "B": "您反映的问题正在解决。{work}已经启动，完成后向您报告。",
+    "C": "{work}已列入明年计划。今年资金已安排完，明年春季实施。",
+    "D": "您反映的问题目前尚不具备解决条件。{work}不在本年度补助范围内，我单位已向县里申报。",
+}
 
 
 def generate_opinions(builder: DemoBuilder, year: int, scale: Scale) -> list[Opinion]:
@@ -61,7 +96,7 @@ def _build_opinion(
 ) -> Opinion:
     channel = CHANNELS[number % len(CHANNELS)]
     day = builder.pick(days)
-    village, topics = builder.pick(builder.villages), list(words.OPINIONS)
+    village, topics = builder.pick(builder.villages), list(vocabulary.OPINIONS)
     topic = topics[number] if number < len(topics) else builder.pick(topics)
     opinion = Opinion(
         township=builder.town,
@@ -73,7 +108,7 @@ def _build_opinion(
         phone=f"000-{builder.number(1_000_000, 9_999_999)}",
         village=village,
         topic=topic,
-        content=f"{village.name}{builder.pick(words.OPINIONS[Topic(topic)])}",
+        content=f"{village.name}{builder.pick(vocabulary.OPINIONS[Topic(topic)])}",
         route=route,
     )
     _set_opinion_outcome(builder, opinion, number)
@@ -95,7 +130,7 @@ def _set_opinion_outcome(builder: DemoBuilder, opinion: Opinion, number: int) ->
         return
     opinion.resulted_on = builder.later(opinion.handed_over_on, 5, 30)
     opinion.answer = (
-        words.lookup(words.SOLUTIONS, opinion.content)
+        vocabulary.lookup(vocabulary.SOLUTIONS, opinion.content)
         if opinion.result == Result.CLOSED
         else EXPLANATION
     )
@@ -118,7 +153,7 @@ def generate_suggestions(builder: DemoBuilder, year: int, scale: Scale) -> None:
             title=first_free(_titles(builder), titles),
             lead=deputies[number],
         )
-        suggestion.content = words.lookup(words.WANTED, suggestion.title)
+        suggestion.content = vocabulary.lookup(vocabulary.WANTED, suggestion.title)
         suggestion.topic = propose_topic(suggestion.title, (v.name for v in builder.villages)) or ""
         _handle(builder, suggestion, number)
         others = [person for person in deputies if person != suggestion.lead]
@@ -128,7 +163,7 @@ def generate_suggestions(builder: DemoBuilder, year: int, scale: Scale) -> None:
 def _titles(builder: DemoBuilder) -> list[str]:
     """What one village needs, then the same for the next villages."""
     need, first = (
-        builder.pick(words.SUGGESTIONS),
+        builder.pick(vocabulary.SUGGESTIONS),
         builder.villages.index(builder.pick(builder.villages)),
     )
     in_turn = builder.villages[first:] + builder.villages[:first]
@@ -138,7 +173,7 @@ def _titles(builder: DemoBuilder) -> list[str]:
 def _pick_unit(builder: DemoBuilder, about: str) -> HandlingUnit:
     """Return the unit that a keyword in `about` points to, or a random one."""
     other = builder.pick(builder.units)
-    name = words.lookup(words.HANDLED_BY, about, other.name)
+    name = vocabulary.lookup(vocabulary.HANDLED_BY, about, other.name)
     return next((unit for unit in builder.units if unit.name == name), other)
 
 
@@ -200,7 +235,7 @@ def _build_dispute(
         kind=kinds[number % len(kinds)],
         source=tuple(Source)[number % len(Source)],
         parties=f"{builder.name()}、{builder.name()}",
-        facts=builder.pick(words.DISPUTES),
+        facts=builder.pick(vocabulary.DISPUTES),
         village=builder.pick(builder.villages),
         mediators=builder.name(),
         amount=builder.number(2, 90) * 100 if number % 2 else None,
@@ -224,7 +259,7 @@ def _set_mediation(dispute: Dispute, number: int) -> None:
         if heard_on <= shift_date(REFERENCE_DATE):
             dispute.returned_on, dispute.returned = heard_on, "法庭已组织双方调解，达成协议"
     if dispute.settled_on:
-        dispute.agreement = words.AGREEMENTS[number % len(words.AGREEMENTS)]
+        dispute.agreement = vocabulary.AGREEMENTS[number % len(vocabulary.AGREEMENTS)]
         _set_follow_up(dispute, dispute.settled_on, number)
 
 
@@ -236,3 +271,117 @@ def _set_follow_up(dispute: Dispute, settled: date, number: int) -> None:
         dispute.followed_up_on, dispute.performed = visited, Performed.DONE
     elif number % 2:
         dispute.confirmation = Confirmation.WANTED
+
+
+# Put the story town's newest suggestions into every handling state.
+
+
+def generate_handling_states(builder: DemoBuilder, year: int) -> None:
+    """Create the handling steps as they stand on the cut-off day."""
+    mine = Suggestion.objects.filter(
+        township=builder.town,
+        received_on__range=(demo_date(year, 1, 1), demo_date(year, 12, 31)),
+        fate=Fate.ACCEPTED,
+        standing=Standing.CONFIRMED,
+        handed_over_on__isnull=False,
+    )
+    _assign_to_units(
+        builder, list(mine.filter(replied_on=None).order_by("-handed_over_on", "pk")[:4]), year
+    )
+    _add_rework(builder, list(mine.filter(replied_on__isnull=False, satisfaction="")[:1]), year)
+    _add_commitments(builder, mine.filter(result_class__in=(ResultClass.B, ResultClass.C)), year)
+    _add_reply_letters(builder)
+    _add_draft(builder, year)
+    _add_opinion_deadlines(builder)
+
+
+def _add_reply_letters(builder: DemoBuilder) -> None:
+    answered = Suggestion.objects.filter(township=builder.town, replied_on__isnull=False)
+    rows = [
+        Letter(
+            suggestion=paper,
+            words=HANDLING_ANSWERS[paper.result_class].format(
+                work=vocabulary.lookup(vocabulary.WORKS, paper.title)
+            ),
+            signer="镇长",
+        )
+        for paper in answered.exclude(result_class="").order_by("pk")
+    ]
+    save_new(rows=rows, township=builder.town.pk, by=builder.by)
+
+
+def _add_opinion_deadlines(builder: DemoBuilder) -> None:
+    """Give two of the demo unit's opinions a deadline, and one an extension request."""
+    unit = HandlingUnit.objects.get(township=builder.town, name=UNIT)
+    waiting = Opinion.objects.filter(
+        township=builder.town, route=Route.TOWNSHIP, result=Result.OPEN, merged_into=None, unit=unit
+    )
+    for at, opinion in enumerate(waiting.order_by("-handed_over_on", "pk")[:2]):
+        handed = opinion.handed_over_on
+        opinion.due_on = handed + A_MONTH if handed else None
+        save(row=opinion, township=builder.town.pk, by=builder.by)
+        if handed and not at:
+            until = handed + A_MONTH + timedelta(days=20)
+            asked = RequestDetails(
+                reason="需要与县级部门协调，正在等待答复。", on=handed, until=until
+            )
+            submit_request(opinion=opinion, unit=unit, asked=asked, by=builder.by)
+
+
+def _assign_to_units(builder: DemoBuilder, papers: Sequence[Suggestion], year: int) -> None:
+    """The unit that has an account of its own leads those of its trade and assists with others."""
+    unit = HandlingUnit.objects.get(township=builder.town, name=UNIT)
+    today = demo_date(year, 11, 18)
+    for at, paper in enumerate(papers):
+        lead = paper.lead_unit or unit
+        hands = Assignment(lead=lead, assisting=[] if lead == unit else [unit])
+        taken = min((paper.handed_over_on or today) + timedelta(days=3), today)
+        reassign(paper=paper, hands=hands, on=taken, by=builder.by)
+        if at:
+            accept(paper=paper, on=taken, handler="周勇", by=builder.by)
+            consult(paper=paper, on=today, by=builder.by)
+    if papers and (due := papers[0].due_on) and due > today:
+        asked = RequestDetails(
+            reason="所需资金正在审批。", on=today, until=due + timedelta(days=30)
+        )
+        submit_unit_request(paper=papers[0], asked=asked, by=builder.by)
+
+
+def _add_rework(builder: DemoBuilder, papers: Sequence[Suggestion], year: int) -> None:
+    """One deputy is not satisfied: the unit begins anew."""
+    for paper in papers:
+        marks = ReplyRating(
+            result="dissatisfied",
+            attitude="basically",
+            reason="答复说已经安排了，实际还和原来一样。",
+        )
+        rate_reply(paper=paper, marks=marks, on=demo_date(year, 11, 3), by=builder.by)
+        open_next_round(paper=paper, on=demo_date(year, 11, 5), by=builder.by)
+
+
+def _add_commitments(builder: DemoBuilder, papers: Iterable[Suggestion], year: int) -> None:
+    for at, paper in enumerate(islice(papers, 3)):
+        due = demo_date(year + at // 2, 12 if at < 2 else 6, 15)  # noqa: PLR2004
+        commitment = Promise(
+            content=f"完成{vocabulary.lookup(vocabulary.WORKS, paper.title)}", due_on=due
+        )
+        add_commitment(paper=paper, promised=commitment, by=builder.by)
+
+
+def _add_draft(builder: DemoBuilder, year: int) -> None:
+    """Dictated to the clerk; two others have signed with the deputy."""
+    day = demo_date(year, 11, 17)
+    _, lead, *others = builder.deputies_on(day)  # the first is still to be asked
+    title, content = DRAFT
+    draft = Suggestion(
+        township=builder.town,
+        title=title,
+        content=content,
+        lead=lead,
+        received_on=day,
+        in_session=False,
+        standing=Standing.PLANNED,
+    )
+    record(row=draft, by=builder.by)
+    until = day + timedelta(days=7)
+    cosign(paper=draft, persons=others[:2], until=until, on=day, by=builder.by)

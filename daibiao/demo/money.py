@@ -1,11 +1,11 @@
-"""The activity funds and the subsidies of one year."""
+"""Demo activity funds and subsidies of one year."""
 
 from __future__ import annotations
 
-from daibiao.demo.days import demo_date, shifted_year
-from daibiao.demo.tale import DemoBuilder
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date, shifted_year
 from daibiao.money.models import FundEntry, Subsidy
-from daibiao.registers.recording import record_all
+from daibiao.registers.row_creation import record_all
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 

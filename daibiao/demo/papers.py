@@ -5,11 +5,11 @@ from __future__ import annotations
 from daibiao.activities.kinds.bulletins import BulletinGenre
 from daibiao.activities.kinds.materials import MaterialKind
 from daibiao.activities.models import Bulletin, Material
-from daibiao.demo.days import demo_date, shifted_year
-from daibiao.demo.tale import DemoBuilder
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date, shifted_year
 from daibiao.matters.kinds.bills import BillDecision, BillResult
 from daibiao.matters.models import Bill
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
 from daibiao.supervision.kinds.projects import ProjectKind
 from daibiao.supervision.models import SupervisedProject
 

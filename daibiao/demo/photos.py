@@ -1,4 +1,4 @@
-"""A few photographs in the story town: drawn, so that nobody real is seen."""
+"""Attach demo photographs, which are drawings so that no real person is shown."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from daibiao.demo.days import demo_date
-from daibiao.demo.tale import DemoBuilder
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date
 from daibiao.events.models import Event, EventKind
 from daibiao.files.actions import IncomingFile, attach, describe
 from daibiao.matters.models import Opinion

@@ -1,12 +1,12 @@
-"""The town itself: villages, districts, homes with their plaques and codes, units."""
+"""Demo villages, districts, deputies' homes and handling units of one town."""
 
 from __future__ import annotations
 
 from datetime import date
 
-from daibiao.demo import words
-from daibiao.demo.days import demo_date, shift_date, shifted_year
-from daibiao.demo.tale import DemoBuilder
+from daibiao.demo import vocabulary
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date, shift_date, shifted_year
 from daibiao.people.models import HandlingUnit
 from daibiao.places.actions import create_wall_code, set_report_year
 from daibiao.places.models import (
@@ -17,7 +17,7 @@ from daibiao.places.models import (
     ReportYear,
     Village,
 )
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
 
 SEATS_OF_A_DISTRICT = 3
 PLAQUES = (date(2019, 6, 18), date(2020, 5, 12), date(2021, 4, 8), date(2022, 9, 27))
@@ -25,7 +25,7 @@ PLAQUES = (date(2019, 6, 18), date(2020, 5, 12), date(2021, 4, 8), date(2022, 9,
 
 def generate_places(builder: DemoBuilder, years: range) -> None:
     builder.villages = list(Village.objects.filter(township=builder.town))
-    units = [HandlingUnit(township=builder.town, name=name) for name in words.UNITS]
+    units = [HandlingUnit(township=builder.town, name=name) for name in vocabulary.UNITS]
     record_all(rows=units, township=builder.town.pk, by=builder.by)
     builder.units = units
     for year in years:

@@ -1,16 +1,16 @@
-"""The plan of one year: most of it done, some still to come, one item cancelled."""
+"""Demo annual work plan: most items done, some upcoming, one cancelled."""
 
 from __future__ import annotations
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.catalogue.planned import match_register
-from daibiao.demo import words
-from daibiao.demo.days import demo_date, month_of, shifted_year
-from daibiao.demo.scale import Scale
-from daibiao.demo.tale import DemoBuilder
+from daibiao.catalogue.plan_matching import match_register
+from daibiao.demo import vocabulary
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date, month_of, shifted_year
+from daibiao.demo.town_profiles import Scale
 from daibiao.people.models import Group
 from daibiao.plans.actions import fulfil, plan_year
-from daibiao.plans.fitting import candidate_rows
+from daibiao.plans.item_matching import candidate_rows
 from daibiao.plans.kinds.plan_items import PlanState
 from daibiao.plans.models import PlanItem
 
@@ -33,7 +33,7 @@ def generate_plan(builder: DemoBuilder, year: int, scale: Scale) -> None:
             township=builder.town,
             year=shifted_year(year),
             due=month_of(year, 1 + number * 12 // scale.plan_items),
-            content=words.PLAN[number % len(words.PLAN)],
+            content=vocabulary.PLAN[number % len(vocabulary.PLAN)],
             participants="全体代表" if number % 3 else "各代表小组",
             group=_group(builder, number),
             place="各代表之家",
@@ -73,7 +73,7 @@ def plan_next_year(builder: DemoBuilder, year: int) -> None:
 
 def _group(builder: DemoBuilder, number: int) -> Group | None:
     """The groups visit and search; everything else is the presidium's."""
-    own = words.PLAN[number % len(words.PLAN)] in GROUP_TASKS
+    own = vocabulary.PLAN[number % len(vocabulary.PLAN)] in GROUP_TASKS
     return builder.groups[number % len(builder.groups)] if own else None
 
 

@@ -1,17 +1,22 @@
-"""The story town has written its reports, and fills a table of the county from its registers."""
+"""Demo reports of the main town: drafts, a published report and a table for the county."""
 
 from __future__ import annotations
 
-from daibiao.demo.days import demo_date, shifted_year
-from daibiao.demo.tale import DemoBuilder
+from datetime import date
+
+from daibiao.demo.builder import CLOSING, DemoBuilder
+from daibiao.demo.dates import demo_date, shifted_year
+from daibiao.lib.periods import Period
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.places.queries import period_of
 from daibiao.reports.actions import add_chart, dress_report, save_text
 from daibiao.reports.county_tables.workbooks import create_table
+from daibiao.reports.creation import Start, start_report
 from daibiao.reports.paper.letterhead import Dress
+from daibiao.reports.paragraph_edits import Decision, decide
 from daibiao.reports.queries import draft_of_report, spans
-from daibiao.reports.starting import Start, start_report
-from daibiao.reports.steering import Decision, decide
+from daibiao.reports.signing.publishing import publish
+from daibiao.reports.signing.sign_off import SignOff, sign_off
 
 QUARTERS = ("q1", "q2", "q3", "q4")
 ASKED = (
@@ -27,6 +32,13 @@ ASKED = (
     ("代表工作", "走访群众", "户次"),
     ("代表工作", "化解矛盾纠纷", "起"),
 )
+
+REPORT_TEMPLATE = """{town}人大{year}年上半年做了这些事
+一、听大家说
+上半年，代表走访群众XX户次，收集群众意见建议XX条。
+二、学习
+组织培训XX场次。
+"""
 
 
 def generate_report(builder: DemoBuilder, written: int) -> None:
@@ -77,3 +89,17 @@ def build_county_workbook() -> bytes:
     lines = ("填报单位：　　　　　　　填报日期：",)
     title = "云川县乡镇人大工作情况统计表"
     return write(SheetTable(tab="附表1", title=title, lines=lines, columns=columns, rows=rows))
+
+
+# The story town has published a short report for everybody; its numbers are its registers' own.
+
+
+def generate_published_report(builder: DemoBuilder, year: int) -> None:
+    """Sign off a short half-year report and publish it on the homes' public pages."""
+    report_year, today = shifted_year(year), demo_date(year, *CLOSING)
+    period = Period(date(report_year, 1, 1), min(date(report_year, 6, 30), today))
+    text = REPORT_TEMPLATE.format(town=builder.town, year=report_year)
+    start = Start(township=builder.town, year=report_year, period=period, words=text)
+    report = start_report(start=start, by=builder.by)
+    edition = sign_off(report=report, wish=SignOff(version=report.version), by=builder.by)
+    publish(edition=edition, on=min(date(report_year, 7, 8), today), by=builder.by)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from django.utils import timezone
 
+from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.photos import PICTURES
-from daibiao.demo.tale import DemoBuilder
 from daibiao.files.actions import IncomingFile
 from daibiao.matters.feedback import Feedback, record_feedback
 from daibiao.matters.kinds.opinion_choices import Result

@@ -1,15 +1,15 @@
-"""Special reports, appraisals, livelihood projects, findings."""
+"""Demo special reports, appraisals, livelihood projects and findings."""
 
 from __future__ import annotations
 
 from datetime import timedelta
 
-from daibiao.demo import words
-from daibiao.demo.days import demo_date
-from daibiao.demo.scale import Scale
-from daibiao.demo.tale import DemoBuilder
-from daibiao.registers.linking import relink
-from daibiao.registers.recording import record, record_all
+from daibiao.demo import vocabulary
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.dates import demo_date
+from daibiao.demo.town_profiles import Scale
+from daibiao.registers.related_rows import relink
+from daibiao.registers.row_creation import record, record_all
 from daibiao.supervision.areas import Area
 from daibiao.supervision.kinds.findings import FindingState
 from daibiao.supervision.kinds.livelihood_projects import ProjectRating
@@ -28,7 +28,7 @@ def add_special_reports(builder: DemoBuilder, year: int, scale: Scale) -> None:
         day = demo_date(year, 4 + 2 * number, 18)
         report = SpecialReport(
             township=builder.town,
-            topic=f"{words.REPORTS[number % len(words.REPORTS)]}专项工作报告",
+            topic=f"{vocabulary.REPORTS[number % len(vocabulary.REPORTS)]}专项工作报告",
             body="镇人民政府",
             heard_on=day,
             opinions=3 + number,
@@ -43,7 +43,7 @@ def add_special_reports(builder: DemoBuilder, year: int, scale: Scale) -> None:
 
 def add_appraisals(builder: DemoBuilder, year: int, scale: Scale) -> None:
     rows = []
-    for unit in words.UNITS[: scale.appraised_units]:
+    for unit in vocabulary.UNITS[: scale.appraised_units]:
         void, bad, fair = 1, builder.number(1, 3), builder.number(4, 9)
         returned = builder.number(44, 48)
         rows.append(
@@ -72,14 +72,14 @@ def add_projects(builder: DemoBuilder, year: int, scale: Scale) -> None:
         LivelihoodProject(
             township=builder.town,
             name=f"{builder.pick(builder.villages).name}"
-            f"{words.PROJECTS[number % len(words.PROJECTS)]}",
+            f"{vocabulary.PROJECTS[number % len(vocabulary.PROJECTS)]}",
             collected_on=day,
             candidate=number < candidates,
             votes=60 - 3 * number if number < candidates else None,
             chosen=number < chosen,
             budget=builder.number(4, 40) * 10_000,
             village=builder.pick(builder.villages),
-            unit=builder.pick(words.UNITS),
+            unit=builder.pick(vocabulary.UNITS),
             progress=(100 if number < finished else 60) if number < chosen else None,
             completed_on=demo_date(year, 10, 10 + number) if number < finished else None,
             appraised_on=demo_date(year, 11, 10) if number < finished else None,
@@ -92,7 +92,7 @@ def add_projects(builder: DemoBuilder, year: int, scale: Scale) -> None:
         row.village = next(
             village for village in builder.villages if row.name.startswith(village.name)
         )
-        row.unit = words.lookup(words.HANDLED_BY, row.name, words.UNITS[0])
+        row.unit = vocabulary.lookup(vocabulary.HANDLED_BY, row.name, vocabulary.UNITS[0])
     record_all(rows=rows, township=builder.town.pk, by=builder.by)
     deputies = builder.deputies_on(demo_date(year, 11, 10))
     for row, deputy in zip(rows[:chosen], deputies, strict=False):
@@ -109,9 +109,9 @@ def add_findings(builder: DemoBuilder, year: int, scale: Scale) -> None:
                 township=builder.town,
                 found_on=demo_date(year, 3, 5) + timedelta(days=number),
                 campaign="“三抓三促”行动",
-                problem=words.FINDINGS[number % len(words.FINDINGS)],
+                problem=vocabulary.FINDINGS[number % len(vocabulary.FINDINGS)],
                 source="征求意见" if number % 2 else "自查",
-                measure=words.REMEDIES[number % len(words.REMEDIES)],
+                measure=vocabulary.REMEDIES[number % len(vocabulary.REMEDIES)],
                 body="镇人大主席团",
                 due_on=demo_date(year, 9, 30) if is_late else demo_date(year, 12, 20),
                 state=FindingState.OPEN if is_open else FindingState.DONE,

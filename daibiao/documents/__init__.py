@@ -1,1 +1,1 @@
-"""Paper: an official document as plain values; written as Word, PDF, HTML, text; read back."""
+"""Model official documents, write them as Word, PDF, HTML or text, and read them back."""

@@ -8,10 +8,10 @@ from io import BytesIO
 
 import docx
 
-from daibiao.documents import form, sheet
-from daibiao.documents.form import FormCell, FormRow, PrintedForm
+from daibiao.documents import page_standard, printed_form
+from daibiao.documents.page_standard import POINTS_PER_MM, TWIPS_PER_POINT, Font
 from daibiao.documents.paper import Run
-from daibiao.documents.sheet import POINTS_PER_MM, TWIPS_PER_POINT, Font
+from daibiao.documents.printed_form import FormCell, FormRow, PrintedForm
 from daibiao.documents.word_page import blank_document
 from daibiao.documents.word_xml import Element, clean, el, fonts, off, text, val
 
@@ -27,7 +27,7 @@ def write(*forms: PrintedForm) -> bytes:
         for element in _page(printed, is_first=number == 0):
             end.addprevious(element)
     end.clear()
-    side, top = twips(form.SIDE), twips(form.TOP)
+    side, top = twips(printed_form.SIDE), twips(printed_form.TOP)
     end.append(el("pgSz", w=twips(210), h=twips(297)))
     margins = {"top": top, "right": side, "bottom": top, "left": side}
     end.append(el("pgMar", **margins, header=0, footer=0, gutter=0))
@@ -37,13 +37,15 @@ def write(*forms: PrintedForm) -> bytes:
 
 
 def _page(printed: PrintedForm, *, is_first: bool) -> Iterator[Element]:
-    tab = el("tabs", el("tab", val="right", pos=twips(form.WIDTH)))
+    tab = el("tabs", el("tab", val="right", pos=twips(printed_form.WIDTH)))
     page_break = () if is_first else (el("pageBreakBefore"),)
-    yield line(printed.title, sheet.TITLE_FONT, TITLE_SIZE, *page_break, val("jc", "center"))
-    yield line("\t".join(printed.under), sheet.SONG_FONT, form.SIZE, tab)
+    yield line(
+        printed.title, page_standard.TITLE_FONT, TITLE_SIZE, *page_break, val("jc", "center")
+    )
+    yield line("\t".join(printed.under), page_standard.SONG_FONT, printed_form.SIZE, tab)
     yield table(printed)
-    yield line("", sheet.SONG_FONT, form.SIZE)
-    yield line("　　　　　　　　".join(printed.signs), sheet.SONG_FONT, form.SIZE)
+    yield line("", page_standard.SONG_FONT, printed_form.SIZE)
+    yield line("　　　　　　　　".join(printed.signs), page_standard.SONG_FONT, printed_form.SIZE)
 
 
 def twips(mm: float) -> int:
@@ -52,7 +54,7 @@ def twips(mm: float) -> int:
 
 def line(words: str, font: Font, size: float, *properties: Element) -> Element:
     """One paragraph of its own size; a tab in the words is a tab."""
-    pitch = round(max(form.PITCH, size * 1.6) * TWIPS_PER_POINT)
+    pitch = round(max(printed_form.PITCH, size * 1.6) * TWIPS_PER_POINT)
     spacing = el("spacing", before=0, after=0, line=pitch, lineRule="exact")
     # the schema wants tabs before the spacing and the alignment after it
     before = [
@@ -79,9 +81,9 @@ def _run_properties(font: Font, size: float) -> Element:
 
 
 def table(printed: PrintedForm) -> Element:
-    width = twips(form.WIDTH)
+    width = twips(printed_form.WIDTH)
     rules = (el(side, val="single", sz=4, space=0, color="000000") for side in SIDES)
-    inset = twips(form.INSET)
+    inset = twips(printed_form.INSET)
     margins = el("tblCellMar", el("left", w=inset, type="dxa"), el("right", w=inset, type="dxa"))
     formatting = el(
         "tblPr",
@@ -91,7 +93,10 @@ def table(printed: PrintedForm) -> Element:
         el("tblLayout", type="fixed"),
         margins,
     )
-    grid = el("tblGrid", *(el("gridCol", w=width // form.COLUMNS) for _ in range(form.COLUMNS)))
+    grid = el(
+        "tblGrid",
+        *(el("gridCol", w=width // printed_form.COLUMNS) for _ in range(printed_form.COLUMNS)),
+    )
     return el("tbl", formatting, grid, *(_row(row) for row in printed.rows))
 
 
@@ -101,10 +106,10 @@ def _row(row: FormRow) -> Element:
 
 
 def _cell(cell: FormCell) -> Element:
-    width = twips(form.WIDTH) // form.COLUMNS * cell.wide
+    width = twips(printed_form.WIDTH) // printed_form.COLUMNS * cell.wide
     formatting = el("tcPr", el("tcW", w=width, type="dxa"), val("gridSpan", cell.wide))
     formatting.append(val("vAlign", "center"))
-    font = sheet.HEI_FONT if cell.is_label else sheet.SONG_FONT
+    font = page_standard.HEI_FONT if cell.is_label else page_standard.SONG_FONT
     align = val("jc", "center" if cell.is_label else "left")
     # an element stands in one place only: each paragraph has its own alignment
     lines = (line(words, font, cell.size, deepcopy(align)) for words in cell.text.split("\n"))

@@ -4,22 +4,22 @@ from __future__ import annotations
 
 from dataclasses import asdict
 
-from daibiao.documents import form
-from daibiao.documents.form import PrintedForm
+from daibiao.documents import printed_form
 from daibiao.documents.pdf import available_families, system_fonts, typeset
 from daibiao.documents.pdf_data import Json
+from daibiao.documents.printed_form import PrintedForm
 
 
 def write(*forms: PrintedForm) -> bytes:
     """Each form on a page of its own. Raises NoChineseFont."""
     fonts = system_fonts()
     sheet = {
-        "columns": form.COLUMNS,
-        "side": form.SIDE,
-        "top": form.TOP,
-        "size": form.SIZE,
-        "pitch": form.PITCH,
-        "inset": form.INSET,
+        "columns": printed_form.COLUMNS,
+        "side": printed_form.SIDE,
+        "top": printed_form.TOP,
+        "size": printed_form.SIZE,
+        "pitch": printed_form.PITCH,
+        "inset": printed_form.INSET,
     }
     data = {
         "pages": [_page(printed) for printed in forms],

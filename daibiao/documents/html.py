@@ -8,9 +8,8 @@ from collections.abc import Callable, Iterator
 from html import escape
 from pathlib import Path
 
-from daibiao.documents.attachments import lay_out_attachments
-from daibiao.documents.bars import Bar, bars_of
-from daibiao.documents.grid import grid_of
+from daibiao.documents.attachment_layout import lay_out_attachments
+from daibiao.documents.chart_bars import Bar, bars_of
 from daibiao.documents.paper import (
     Block,
     Header,
@@ -23,7 +22,8 @@ from daibiao.documents.paper import (
     line,
     text_of,
 )
-from daibiao.documents.title import title_lines
+from daibiao.documents.table_grid import grid_of
+from daibiao.documents.title_wrapping import title_lines
 
 Link = Callable[[str], str]
 _MARK_SIZES = ((12, ""), (16, " is-long"), (sys.maxsize, " is-longest"))

@@ -1,4 +1,4 @@
-"""桌签 and 座次图 of a meeting, ready to print."""
+"""Write a meeting's name cards (桌签) and seating plan (座次图) as PDF."""
 
 from __future__ import annotations
 

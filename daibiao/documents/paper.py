@@ -1,4 +1,4 @@
-"""An official paper as plain values: what is on it, not yet how it looks."""
+"""The data model of an official document: its content, without layout."""
 
 from __future__ import annotations
 

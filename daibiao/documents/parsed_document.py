@@ -7,14 +7,14 @@ from dataclasses import dataclass, field
 from itertools import groupby
 
 from daibiao.documents.paper import Join
-from daibiao.documents.reading_insets import (
+from daibiao.documents.reader_insets import (
     INSET_MARK,
     EmbeddedPicture,
     InsetCollector,
     Note,
     Omission,
 )
-from daibiao.documents.reading_paragraphs import OutlineHeading
+from daibiao.documents.reader_paragraphs import OutlineHeading
 
 MAX_QUOTE_CHARS = 30
 _MEASURES = {

@@ -1,4 +1,4 @@
-"""Write a paper as PDF. The only module that imports the PDF engine."""
+"""Write documents as PDF and check fonts. The only module that imports the PDF engine."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from threading import Lock
 
 import typst
 
-from daibiao.documents import book_data
-from daibiao.documents.book import PrintedRegister
+from daibiao.documents import printed_register
 from daibiao.documents.paper import Paper
 from daibiao.documents.pdf_data import Json, build_paper_data, wanted_fonts
+from daibiao.documents.printed_register import PrintedRegister
 from daibiao.lib.refusal import Refused
 
 PACKAGE_ROOT = Path(__file__).parent.parent
@@ -26,6 +26,8 @@ FONT_FOLDERS = (
     *(folder / "fonts" for folder in (PACKAGE_ROOT, Path(sys.prefix), Path(sys.prefix).parent)),
 )
 TEMPLATES = Path(__file__).parent / "templates"
+
+UNDRAWABLE = "\U0010fffd"  # no font draws it: what looks like it is missing too
 
 
 class NoChineseFont(Refused):
@@ -48,7 +50,7 @@ def write(paper: Paper, fonts: typst.Fonts | None = None) -> bytes:
 def write_register(register: PrintedRegister, fonts: typst.Fonts | None = None) -> bytes:
     """Write a register as a ruled table on landscape A4."""
     fonts = fonts or system_fonts()
-    data = {**book_data.build_register_data(register), "fonts": available_families(fonts)}
+    data = {**printed_register.build_register_data(register), "fonts": available_families(fonts)}
     return typeset("book.typ", {"book": data}, fonts)
 
 
@@ -114,3 +116,20 @@ def _digits_of(families: list[str], installed: set[str]) -> list[Json]:
     """The digits of FandolFang have no serifs, those of its sister have."""
     is_needed = families[0].startswith("FandolFang") and "FandolSong" in installed
     return [{"name": "FandolSong", "covers": "latin-in-cjk"}] if is_needed else []
+
+
+# Characters that no font of this machine has: on paper they would be empty boxes.
+
+
+def missing_glyphs(words: str) -> list[str]:
+    """The characters of the words that cannot be printed, each once. Raises NoChineseFont."""
+    characters = [character for character in dict.fromkeys(words) if not character.isspace()]
+    fonts = available_families(system_fonts())["song"]
+    images = render_pages(
+        "glyphs.typ", {"glyphs": {"signs": [*characters, UNDRAWABLE], "fonts": fonts}}, ppi=72
+    )
+    return [
+        character
+        for character, image in zip(characters, images, strict=False)
+        if image == images[-1]
+    ]

@@ -6,10 +6,9 @@ from base64 import b64encode
 from dataclasses import asdict
 from typing import Any
 
-from daibiao.documents import sheet, signature
-from daibiao.documents.attachments import lay_out_attachments
-from daibiao.documents.bars import bars_of
-from daibiao.documents.grid import grid_of
+from daibiao.documents import page_standard, signature_layout
+from daibiao.documents.attachment_layout import lay_out_attachments
+from daibiao.documents.chart_bars import bars_of
 from daibiao.documents.paper import (
     Block,
     Header,
@@ -21,25 +20,44 @@ from daibiao.documents.paper import (
     line,
     text_of,
 )
-from daibiao.documents.title import subtitle_lines, title_lines
+from daibiao.documents.table_grid import grid_of
+from daibiao.documents.title_wrapping import subtitle_lines, title_lines
 
 Json = Any
 
 _LENGTHS = {
-    "width": sheet.WIDTH, "height": sheet.HEIGHT, "top": sheet.TOP, "bottom": sheet.BOTTOM,
-    "inner": sheet.INNER, "outer": sheet.OUTER, "pitch": sheet.PITCH, "tracking": sheet.TRACKING,
-    "body_size": sheet.BODY_SIZE, "title_size": sheet.TITLE_SIZE, "title_pitch": sheet.TITLE_PITCH,
-    "folio_size": sheet.FOLIO_SIZE, "folio_drop": sheet.FOLIO_DROP, "mark_drop": sheet.MARK_DROP,
-    "rule_drop": sheet.RULE_DROP, "rule": sheet.RULE_WIDTH, "thin_rule": sheet.THIN_RULE_WIDTH,
-    "imprint_size": sheet.IMPRINT_SIZE, "table_size": sheet.TABLE_SIZE,
-    "table_pitch": sheet.TABLE_PITCH, "note_size": sheet.NOTE_SIZE, "note_pitch": sheet.NOTE_PITCH,
-    "cell_inset": sheet.CELL_INSET,
-}  # fmt: skip
+    "width": page_standard.WIDTH,
+    "height": page_standard.HEIGHT,
+    "top": page_standard.TOP,
+    "bottom": page_standard.BOTTOM,
+    "inner": page_standard.INNER,
+    "outer": page_standard.OUTER,
+    "pitch": page_standard.PITCH,
+    "tracking": page_standard.TRACKING,
+    "body_size": page_standard.BODY_SIZE,
+    "title_size": page_standard.TITLE_SIZE,
+    "title_pitch": page_standard.TITLE_PITCH,
+    "folio_size": page_standard.FOLIO_SIZE,
+    "folio_drop": page_standard.FOLIO_DROP,
+    "mark_drop": page_standard.MARK_DROP,
+    "rule_drop": page_standard.RULE_DROP,
+    "rule": page_standard.RULE_WIDTH,
+    "thin_rule": page_standard.THIN_RULE_WIDTH,
+    "imprint_size": page_standard.IMPRINT_SIZE,
+    "table_size": page_standard.TABLE_SIZE,
+    "table_pitch": page_standard.TABLE_PITCH,
+    "note_size": page_standard.NOTE_SIZE,
+    "note_pitch": page_standard.NOTE_PITCH,
+    "cell_inset": page_standard.CELL_INSET,
+}
 
 
 def build_paper_data(paper: Paper) -> dict[str, Json]:
     return {
-        "sheet": {**{name: value.points for name, value in _LENGTHS.items()}, "red": sheet.RED},
+        "sheet": {
+            **{name: value.points for name, value in _LENGTHS.items()},
+            "red": page_standard.RED,
+        },
         "plain_title": paper.title_text,
         "author": text_of(paper.issuer),
         "parts": [_part(part) for part in (paper, *paper.annexes)],
@@ -64,7 +82,7 @@ def _part(paper: Paper) -> dict[str, Json]:
 
 
 def wanted_fonts() -> dict[str, tuple[str, ...]]:
-    return {use: tuple(dict.fromkeys(font.families)) for use, font in sheet.FONTS.items()}
+    return {use: tuple(dict.fromkeys(font.families)) for use, font in page_standard.FONTS.items()}
 
 
 def _line(words: Line) -> list[Json]:
@@ -114,7 +132,7 @@ def _table(block: Block) -> dict[str, Json]:
 def _header(header: Header | None) -> dict[str, Json] | None:
     if header is None:
         return None
-    size = signature.mark_size(header.mark)
+    size = signature_layout.mark_size(header.mark)
     return {**vars(header), "number": _line(line(header.number)), "size": size}
 
 
@@ -135,7 +153,7 @@ def _attachments(paper: Paper) -> list[Json]:
 
 
 def _signature(paper: Paper) -> dict[str, Json]:
-    place = signature.place_signature(paper)
+    place = signature_layout.place_signature(paper)
     return {
         "issuer": _line(paper.issuer), "issuer_at": place.issuer,
         "issued_on": _line(paper.issued_on), "issued_on_at": place.issued_on,

@@ -1,4 +1,4 @@
-"""The year of a town on one sheet for the wall: few numbers, large, in the words of a village."""
+"""Write a town's annual wall poster as a PDF or a preview image."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A chart for Word: its own chart with its own small workbook, so that it can be changed there."""
+"""Write a native Word chart with an embedded workbook, so that it stays editable."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from docx.opc.part import Part
 from docx.oxml import parse_xml
 from lxml import etree
 
-from daibiao.documents import sheet
-from daibiao.documents.bars import Bar, bars_of
+from daibiao.documents import page_standard
+from daibiao.documents.chart_bars import Bar, bars_of
 from daibiao.documents.paper import Block
 from daibiao.documents.word_xml import Element, clean, el, paragraph, run, val
 from daibiao.lib.sheets.table import write_plain_workbook
@@ -37,7 +37,7 @@ def build_chart(block: Block, part: Part, number: int) -> Iterator[Element]:
     bars = list(bars_of(block))
     if block.runs:
         properties = (el("keepNext"), val("jc", "center"))
-        words = (run(piece, sheet.HEI_FONT) for piece in block.runs)
+        words = (run(piece, page_standard.HEI_FONT) for piece in block.runs)
         yield paragraph("TableText", *words, properties=properties)
     key = part.relate_to(_part(bars, part, number), f"{_R}/chart")
     # the sheet's fixed pitch would show one line's height of it
@@ -166,8 +166,8 @@ def _no_frame() -> etree._Element:
 
 
 def _text_properties() -> etree._Element:
-    font = sheet.BODY_FONT.word
-    size = str(round(sheet.TABLE_SIZE.points * 100))
+    font = page_standard.BODY_FONT.word
+    size = str(round(page_standard.TABLE_SIZE.points * 100))
     formatting = _a("defRPr", _a("latin", typeface=font), _a("ea", typeface=font), sz=size)
     return _c(
         "txPr",
@@ -179,7 +179,7 @@ def _text_properties() -> etree._Element:
 
 
 def _drawing(key: str, number: int, bars: int) -> Element:
-    wide = round(sheet.TEXT_WIDTH.points * _EMU_PER_POINT)
+    wide = round(page_standard.TEXT_WIDTH.points * _EMU_PER_POINT)
     high = round((bars * _BAR_HEIGHT + _EDGE) * _EMU_PER_POINT)
     return (parse_xml(
         f'<w:drawing xmlns:w="{_OFFICE}/wordprocessingml/2006/main" xmlns:wp="{_WP}" '

@@ -1,4 +1,4 @@
-"""Pictures and footnotes for Word: real ones, that can be moved and changed there."""
+"""Write pictures and footnotes as native, editable Word elements."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from docx.parts.story import StoryPart
 from docx.shared import Mm
 from lxml import etree
 
-from daibiao.documents import sheet
+from daibiao.documents import page_standard
+from daibiao.documents.page_standard import Font
 from daibiao.documents.paper import Line, Picture, Run
-from daibiao.documents.sheet import Font
 from daibiao.documents.word_xml import Element, el, paragraph, run, val
 
 _SEPARATORS = (("separator", -1), ("continuationSeparator", 0))
@@ -33,7 +33,7 @@ class Insets:
         self.part = part
         self.notes: list[Line] = []
 
-    def runs(self, words: Line, font: Font = sheet.BODY_FONT) -> list[Element]:
+    def runs(self, words: Line, font: Font = page_standard.BODY_FONT) -> list[Element]:
         elements = []
         for piece in words:
             if piece.picture:
@@ -63,7 +63,7 @@ class Insets:
 
 
 def _note(key: int, words: Line) -> Element:
-    pieces = (run(piece, sheet.BODY_FONT) for piece in (Run(" "), *words))
+    pieces = (run(piece, page_standard.BODY_FONT) for piece in (Run(" "), *words))
     return el("footnote", paragraph("FootnoteText", _numbered(el("footnoteRef")), *pieces), id=key)
 
 

@@ -15,7 +15,7 @@ from docx.oxml.ns import qn
 from docx.oxml.section import CT_SectPr
 from docx.section import Section
 
-from daibiao.documents import sheet
+from daibiao.documents import page_standard
 from daibiao.documents.paper import Run
 from daibiao.documents.word_styles import all_styles
 from daibiao.documents.word_xml import Element, el, fonts, off, page_number, paragraph, run, val
@@ -68,18 +68,23 @@ def _set_page(section: Section) -> None:
         properties,
         *page(is_landscape=False),
         el("cols", space=425),
-        el("docGrid", type="lines", linePitch=sheet.PITCH.twips),
+        el("docGrid", type="lines", linePitch=page_standard.PITCH.twips),
     )  # fmt: skip
 
 
 def page(*, is_landscape: bool) -> tuple[Element, Element]:
     """Its size and its margins. A turned page has its gutter at the top."""
-    size: dict[str, str | int] = {"w": sheet.WIDTH.twips, "h": sheet.HEIGHT.twips}
-    top, right, bottom, left = sheet.TOP, sheet.OUTER, sheet.BOTTOM, sheet.INNER
+    size: dict[str, str | int] = {"w": page_standard.WIDTH.twips, "h": page_standard.HEIGHT.twips}
+    top, right, bottom, left = (
+        page_standard.TOP,
+        page_standard.OUTER,
+        page_standard.BOTTOM,
+        page_standard.INNER,
+    )
     if is_landscape:
         size = {"w": size["h"], "h": size["w"], "orient": "landscape"}
         top, right, bottom, left = left, top, right, bottom
-    rise = sheet.FOLIO_RISE.twips + bottom.twips - sheet.BOTTOM.twips
+    rise = page_standard.FOLIO_RISE.twips + bottom.twips - page_standard.BOTTOM.twips
     return el("pgSz", **size), el(
         "pgMar", top=top.twips, right=right.twips, bottom=bottom.twips, left=left.twips,
         header=851, footer=rise, gutter=0,
@@ -95,9 +100,9 @@ def _set_footers(document: Document) -> None:
 
 def _folio(side: str) -> Element:
     """`— 1 —`, one character in from the outer edge."""
-    blank = {side: sheet.FOLIO_SIZE.twips, f"{side}Chars": 100}
-    field = [el("r", el("rPr", fonts(sheet.SONG_FONT)), part) for part in page_number()]
-    dashes = [run(Run("— "), sheet.SONG_FONT), run(Run(" —"), sheet.SONG_FONT)]
+    blank = {side: page_standard.FOLIO_SIZE.twips, f"{side}Chars": 100}
+    field = [el("r", el("rPr", fonts(page_standard.SONG_FONT)), part) for part in page_number()]
+    dashes = [run(Run("— "), page_standard.SONG_FONT), run(Run(" —"), page_standard.SONG_FONT)]
     place = (off("snapToGrid"), el("ind", **blank), val("jc", side))
     return paragraph("Footer", dashes[0], *field, dashes[1], properties=place)
 

@@ -5,20 +5,20 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from daibiao.documents import sheet
-from daibiao.documents.sheet import Font, Measure
+from daibiao.documents import page_standard
+from daibiao.documents.page_standard import Font, Measure
 from daibiao.documents.word_xml import Element, el, fonts, off, val
 
-CHARACTER = sheet.BODY_SIZE.twips + sheet.TRACKING.twips
+CHARACTER = page_standard.BODY_SIZE.twips + page_standard.TRACKING.twips
 
 
 @dataclass(frozen=True)
 class Style:
     id: str
     name: str
-    font: Font = sheet.BODY_FONT
-    size: Measure = sheet.BODY_SIZE
-    pitch: Measure = sheet.PITCH
+    font: Font = page_standard.BODY_FONT
+    size: Measure = page_standard.BODY_SIZE
+    pitch: Measure = page_standard.PITCH
     align: str = "both"
     indent: int = 0
     level: int | None = None
@@ -26,10 +26,17 @@ class Style:
 
 
 STYLES = (
-    Style("Title", "Title", sheet.TITLE_FONT, sheet.TITLE_SIZE, sheet.TITLE_PITCH, "center"),
-    Style("Subtitle", "Subtitle", sheet.KAI_FONT, align="center"),
-    Style("Heading1", "heading 1", sheet.HEI_FONT, indent=2, level=1),
-    Style("Heading2", "heading 2", sheet.KAI_FONT, indent=2, level=2),
+    Style(
+        "Title",
+        "Title",
+        page_standard.TITLE_FONT,
+        page_standard.TITLE_SIZE,
+        page_standard.TITLE_PITCH,
+        "center",
+    ),
+    Style("Subtitle", "Subtitle", page_standard.KAI_FONT, align="center"),
+    Style("Heading1", "heading 1", page_standard.HEI_FONT, indent=2, level=1),
+    Style("Heading2", "heading 2", page_standard.KAI_FONT, indent=2, level=2),
     Style("Heading3", "heading 3", indent=2, level=3),
     Style("Heading4", "heading 4", indent=2, level=4),
     Style("BodyText", "Body Text", indent=2),
@@ -37,12 +44,20 @@ STYLES = (
     Style("Signature", "Signature", align="left"),
     Style("Date", "Date", align="left"),
     Style(
-        "TableText", "Table Text", size=sheet.TABLE_SIZE, pitch=sheet.TABLE_PITCH, align="center"
+        "TableText",
+        "Table Text",
+        size=page_standard.TABLE_SIZE,
+        pitch=page_standard.TABLE_PITCH,
+        align="center",
     ),
     Style(
-        "FootnoteText", "footnote text", size=sheet.NOTE_SIZE, pitch=sheet.NOTE_PITCH, align="left"
+        "FootnoteText",
+        "footnote text",
+        size=page_standard.NOTE_SIZE,
+        pitch=page_standard.NOTE_PITCH,
+        align="left",
     ),
-    Style("Footer", "footer", sheet.SONG_FONT, sheet.FOLIO_SIZE),
+    Style("Footer", "footer", page_standard.SONG_FONT, page_standard.FOLIO_SIZE),
 )
 
 
@@ -68,8 +83,8 @@ def _style(style: Style) -> Element:
 def _defaults() -> Element:
     """What Word takes when a style says nothing: the body font, in Chinese."""
     language = el("lang", val="en-US", eastAsia="zh-CN", bidi="ar-SA")
-    size = sheet.BODY_SIZE.half_points
-    run = el("rPr", fonts(sheet.BODY_FONT), val("sz", size), val("szCs", size), language)
+    size = page_standard.BODY_SIZE.half_points
+    run = el("rPr", fonts(page_standard.BODY_FONT), val("sz", size), val("szCs", size), language)
     return el("docDefaults", el("rPrDefault", run), el("pPrDefault", el("pPr")))
 
 
@@ -78,7 +93,7 @@ def _paragraph(style: Style) -> Element:
     level = [] if style.level is None else [val("outlineLvl", style.level - 1)]
     first = [indent(first=style.indent)] if style.indent else []
     # LibreOffice gives a large line two lines of the grid unless it is let go
-    loose = [] if style.size == sheet.BODY_SIZE else [off("snapToGrid")]
+    loose = [] if style.size == page_standard.BODY_SIZE else [off("snapToGrid")]
     spacing = el("spacing", before=0, after=0, line=style.pitch.twips, lineRule="exact")
     return el(
         "pPr", off("widowControl"), el("kinsoku"), el("overflowPunct"), off("autoSpaceDE"),
@@ -87,7 +102,7 @@ def _paragraph(style: Style) -> Element:
 
 
 def _run(style: Style) -> Element:
-    tracking = sheet.TRACKING.twips if style.size == sheet.BODY_SIZE else 0
+    tracking = page_standard.TRACKING.twips if style.size == page_standard.BODY_SIZE else 0
     size = style.size.half_points
     return el(
         "rPr", fonts(style.font), off("b"), val("color", "000000"), val("spacing", tracking),

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from daibiao.documents import sheet
-from daibiao.documents.grid import Cell, grid_of
+from daibiao.documents import page_standard
 from daibiao.documents.paper import Block
+from daibiao.documents.table_grid import Cell, grid_of
 from daibiao.documents.word_insets import Insets, pitch
 from daibiao.documents.word_xml import Element, el, paragraph, val
 
@@ -13,7 +13,7 @@ _SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
 
 
 def table(block: Block, insets: Insets, *, is_landscape: bool = False) -> Element:
-    total_width = (sheet.TEXT_HEIGHT if is_landscape else sheet.TEXT_WIDTH).twips
+    total_width = (page_standard.TEXT_HEIGHT if is_landscape else page_standard.TEXT_WIDTH).twips
     grid = grid_of(block)
     shares = block.widths if len(block.widths) == grid.columns else (1,) * grid.columns
     widths = [total_width * share // sum(shares) for share in shares]
@@ -35,18 +35,18 @@ def table(block: Block, insets: Insets, *, is_landscape: bool = False) -> Elemen
 
 
 def _properties(total_width: int, *, is_fixed: bool, is_ruled: bool) -> Element:
-    thickness = round(sheet.THIN_RULE_WIDTH.points * _EIGHTHS_OF_A_POINT)
+    thickness = round(page_standard.THIN_RULE_WIDTH.points * _EIGHTHS_OF_A_POINT)
     lines = (el(side, val="single", sz=thickness, space=0, color="000000") for side in _SIDES)
     width = el("tblW", w=total_width, type="dxa")
     layout = el("tblLayout", type="fixed" if is_fixed else "autofit")
-    edges = (el(side, w=sheet.CELL_INSET.twips, type="dxa") for side in ("left", "right"))
+    edges = (el(side, w=page_standard.CELL_INSET.twips, type="dxa") for side in ("left", "right"))
     borders = [el("tblBorders", *lines)] if is_ruled else []
     return el("tblPr", width, *borders, layout, el("tblCellMar", *edges))
 
 
 def _cell(cell: Cell, row: int, widths: list[int], insets: Insets, *, is_head: bool) -> Element:
     """Word wants a cell that is merged downwards in each of its rows, its words in the first."""
-    font = sheet.HEI_FONT if is_head else sheet.BODY_FONT
+    font = page_standard.HEI_FONT if is_head else page_standard.BODY_FONT
     words = cell.words if row == cell.row else ()
     width = el("tcW", w=sum(widths[cell.column : cell.column + cell.columns]), type="dxa")
     across = [val("gridSpan", cell.columns)] if cell.columns > 1 else []

@@ -9,8 +9,8 @@ from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.oxml.xmlchemy import BaseOxmlElement
 
+from daibiao.documents.page_standard import Font
 from daibiao.documents.paper import Run
-from daibiao.documents.sheet import Font
 
 Element = BaseOxmlElement
 OPEN_COLOUR = "yellow"

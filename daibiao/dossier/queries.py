@@ -8,7 +8,7 @@ from datetime import date
 
 from django.db.models import Q
 
-from daibiao.dossier import books
+from daibiao.dossier import records
 from daibiao.dossier.models import Objection
 from daibiao.dossier.parts import (
     Activities,
@@ -74,9 +74,9 @@ def _current_term(mandates: Iterable[Mandate], today: date) -> Period:
 def dossier_of(person: Person, period: Period, held: HeldMandates) -> Dossier:
     """Return the dossier for a period, in a fixed number of queries."""
     span = Period(min(period.first, held.term.first), max(period.last, held.term.last))
-    attended = books.read_attendance(person, span)
-    reports = tuple(newest_first(books.read_voter_reports(person, span)))
-    suggested = list(books.read_suggestions(person, period))
+    attended = records.read_attendance(person, span)
+    reports = tuple(newest_first(records.read_voter_reports(person, span)))
+    suggested = list(records.read_suggestions(person, period))
     return Dossier(
         person=person.pk,
         period=period,
@@ -95,7 +95,7 @@ def dossier_of(person: Person, period: Period, held: HeldMandates) -> Dossier:
             deeds=_filter_by_period(period, reports),
             in_term=len(_filter_by_period(held.term, reports)),
         ),
-        awards=Awards(deeds=tuple(newest_first(books.read_awards(person, period)))),
+        awards=Awards(deeds=tuple(newest_first(records.read_awards(person, period)))),
     )
 
 
@@ -138,7 +138,7 @@ def _build_meetings(
 ) -> Meetings:
     seats = [mandate for mandate in held.mandates if mandate.level == Level.TOWNSHIP][:1]
     sessions = _filter_by_kind(attended, EventKind.SESSION, held.term)
-    session_count = books.count_sessions_held(
+    session_count = records.count_sessions_held(
         person, [(mandate.started_on, mandate.ended_on) for mandate in seats]
     )
     return Meetings(
@@ -151,19 +151,19 @@ def _build_meetings(
 
 
 def _build_activities(person: Person, period: Period, attended: Attended) -> Activities:
-    receptions = list(books.read_receptions(person, period))
+    receptions = list(records.read_receptions(person, period))
     on_duty = {deed.key for deed in receptions}
     activities = _filter_by_kind(attended, EventKind.ACTIVITY, period)
     others = _filter_by_kind(attended, (EventKind.RECEPTION, EventKind.DEPUTY_REPORT), period)
-    visits = books.read_visits(person, period)
+    visits = records.read_visits(person, period)
     opinions = Opinion.objects.filter(
-        books.within(period, "received_on"), deputy=person, standing=Standing.CONFIRMED
+        records.within(period, "received_on"), deputy=person, standing=Standing.CONFIRMED
     )
     deeds = [
         *activities,
         *receptions,
         *(deed for _, deed in visits),
-        *books.read_disputes(person, period),
+        *records.read_disputes(person, period),
     ]
     deeds += [deed for deed in others if deed.key not in on_duty]
     return Activities(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from decimal import Decimal
 
 from daibiao.activities.models import Training
-from daibiao.documents.form import COLUMNS, FormCell, FormRow, PrintedForm
+from daibiao.documents.printed_form import COLUMNS, FormCell, FormRow, PrintedForm
 from daibiao.events.models import Presence
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from daibiao.election_papers import (
-    forms_after,
+    forms_results,
     forms_voters,
     forms_voting,
-    notices_after,
-    notices_before,
     notices_candidates,
+    notices_preparation,
+    notices_results,
 )
 from daibiao.election_papers.template import PaperScope, PaperTemplate
 from daibiao.elections.kinds.elections import Issuer
@@ -33,11 +33,15 @@ def form(number: int, code: str, name: str, **options: object) -> PaperTemplate:
 
 
 NOTICES = (
-    notice(1, "committee", "选举委员会组成公告", make=notices_before.build_committee_notice),
-    notice(2, "districts", "选区划分和名额分配公告", make=notices_before.build_districts_notice),
-    notice(3, "day", "选举日和选民登记公告", make=notices_before.build_election_day_notice),
-    notice(4, "list", "选民名单公告", make=notices_before.build_voter_list_notice, scope=DISTRICT),
-    notice(5, "list_changes", "补正选民名单公告", make=notices_before.list_changes),
+    notice(1, "committee", "选举委员会组成公告", make=notices_preparation.build_committee_notice),
+    notice(
+        2, "districts", "选区划分和名额分配公告", make=notices_preparation.build_districts_notice
+    ),
+    notice(3, "day", "选举日和选民登记公告", make=notices_preparation.build_election_day_notice),
+    notice(
+        4, "list", "选民名单公告", make=notices_preparation.build_voter_list_notice, scope=DISTRICT
+    ),
+    notice(5, "list_changes", "补正选民名单公告", make=notices_preparation.list_changes),
     notice(
         6,
         "first",
@@ -60,26 +64,26 @@ NOTICES = (
         make=notices_candidates.build_polling_places_notice,
         scope=DISTRICT,
     ),
-    notice(10, "result", "选举结果公告", make=notices_after.result, scope=DISTRICT),
+    notice(10, "result", "选举结果公告", make=notices_results.result, scope=DISTRICT),
     notice(
         11,
         "credentials",
         "代表名单公告",
-        make=notices_after.build_deputies_notice,
+        make=notices_results.build_deputies_notice,
         issuer=PRESIDIUM,
     ),
     notice(
         12,
         "convening",
         "召开第一次会议公告",
-        make=notices_after.build_session_notice,
+        make=notices_results.build_session_notice,
         issuer=PRESIDIUM,
     ),
     notice(
         13,
         "congress",
         "大会公告",
-        make=notices_after.build_session_results_notice,
+        make=notices_results.build_session_results_notice,
         issuer=PRESIDIUM,
     ),
 )
@@ -105,16 +109,16 @@ FORMS = (
     form(11, "method", "投票办法", make=forms_voters.build_voting_rules, is_text=True),
     form(12, "count", "计票单", make=forms_voting.build_count_sheets, scope=DISTRICT),
     form(13, "report", "选举结果报告单", make=forms_voting.build_result_reports, scope=DISTRICT),
-    form(14, "letter", "当选通知书", make=forms_after.build_winner_letters, scope=DISTRICT),
+    form(14, "letter", "当选通知书", make=forms_results.build_winner_letters, scope=DISTRICT),
     form(
-        15, "examination", "资格审查报告", make=forms_after.build_credentials_report, is_text=True
+        15, "examination", "资格审查报告", make=forms_results.build_credentials_report, is_text=True
     ),
-    form(16, "statistics", "换届选举统计表", make=forms_after.statistics),
-    form(17, "summary", "选举工作总结", make=forms_after.build_summary_report, is_text=True),
+    form(16, "statistics", "换届选举统计表", make=forms_results.statistics),
+    form(17, "summary", "选举工作总结", make=forms_results.build_summary_report, is_text=True),
     form(
         18, "script", "主持词", make=forms_voting.build_chair_script, scope=DISTRICT, is_text=True
     ),
-    form(19, "certificate", "当选证书", make=forms_after.build_certificates, scope=DISTRICT),
+    form(19, "certificate", "当选证书", make=forms_results.build_certificates, scope=DISTRICT),
 )
 TEMPLATES = (*NOTICES, *FORMS)
 BY_CODE = {template.code: template for template in TEMPLATES}

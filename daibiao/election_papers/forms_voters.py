@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from daibiao.documents.book import PrintedColumn
-from daibiao.documents.book import PrintedRegister as Roll
-from daibiao.documents.form import FormCell, FormRow, PrintedForm, stretch_to_page
 from daibiao.documents.paper import Paper, line
-from daibiao.election_papers.template import PaperContext
-from daibiao.election_papers.words import (
+from daibiao.documents.printed_form import FormCell, FormRow, PrintedForm, stretch_to_page
+from daibiao.documents.printed_register import PrintedColumn
+from daibiao.documents.printed_register import PrintedRegister as Roll
+from daibiao.election_papers.blocks import (
     BLANK,
     LAW,
     body,
@@ -20,6 +19,7 @@ from daibiao.election_papers.words import (
     headings,
     label_value_row,
 )
+from daibiao.election_papers.template import PaperContext
 from daibiao.elections.models import Contest, Proxy
 
 EMPTY_LINES = 25

@@ -8,10 +8,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 from math import ceil
 
-from daibiao.documents.form import COLUMNS, FormCell, FormRow, PrintedForm, stretch_to_page
 from daibiao.documents.paper import Block, Paper, line
-from daibiao.election_papers.template import PaperContext
-from daibiao.election_papers.words import (
+from daibiao.documents.printed_form import COLUMNS, FormCell, FormRow, PrintedForm, stretch_to_page
+from daibiao.election_papers.blocks import (
     BLANK,
     ROUNDS,
     body,
@@ -24,13 +23,14 @@ from daibiao.election_papers.words import (
     headings,
     label_value_row,
 )
-from daibiao.elections.book import ElectionRecords
+from daibiao.election_papers.template import PaperContext
+from daibiao.elections.district_copy import find_concurrent_election
 from daibiao.elections.kinds.candidates import ProposedBy
 from daibiao.elections.models import Candidate, Contest, Poll, Station
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.results import PollResult, describe_result
 from daibiao.elections.rules.counting import Round
 from daibiao.elections.rules.signers import Signer, read_signers
-from daibiao.elections.together import find_concurrent_election
 
 MIN_SIGNER_ROWS = 15
 NAME_WIDTH = 12

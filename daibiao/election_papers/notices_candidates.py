@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from daibiao.documents.paper import Block, Paper
-from daibiao.election_papers.notices_before import BRING
-from daibiao.election_papers.template import PaperContext
-from daibiao.election_papers.words import (
+from daibiao.election_papers.blocks import (
     FACTS,
     LAW,
     body,
@@ -22,9 +20,11 @@ from daibiao.election_papers.words import (
     table,
     text_or_placeholder,
 )
+from daibiao.election_papers.notices_preparation import BRING
+from daibiao.election_papers.template import PaperContext
+from daibiao.elections.candidate_selection import BY_VOTES
 from daibiao.elections.checks import ALSO_ILL
 from daibiao.elections.models import Candidate, Contest
-from daibiao.elections.nominating import BY_VOTES
 from daibiao.elections.rules.counting import allowed_candidate_counts
 from daibiao.lib.strokes import stroke_sort_key as by_strokes
 

@@ -7,12 +7,12 @@ from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 
-from daibiao.documents.book import PrintedRegister as Roll
-from daibiao.documents.form import PrintedForm
 from daibiao.documents.paper import Paper
-from daibiao.elections.book import ElectionRecords
+from daibiao.documents.printed_form import PrintedForm
+from daibiao.documents.printed_register import PrintedRegister as Roll
 from daibiao.elections.kinds.elections import Issuer
 from daibiao.elections.models import Contest, Election
+from daibiao.elections.records import ElectionRecords
 from daibiao.lib.numerals import in_chinese
 from daibiao.people.kinds.mandates import Level
 from daibiao.places.models import TownshipKind

@@ -11,16 +11,16 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Max, Model
 
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.checks import find_blocking_messages
 from daibiao.elections.corrections import log_contest_correction
 from daibiao.elections.kinds.elections import Issuer
 from daibiao.elections.models import Candidate, Done, Election, Wording
 from daibiao.elections.queries import days_of
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.days import BY_CODE
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
-from daibiao.registers.linking import relink
+from daibiao.registers.related_rows import relink
 
 
 @transaction.atomic

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from datetime import timedelta
 
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.findings import ElectionFinding, Severity
 from daibiao.elections.kinds.elections import ElectionKind
 from daibiao.elections.kinds.voters import Decision
 from daibiao.elections.models import Contest, Proxy, Voter
 from daibiao.elections.nomination_checks import candidates, check_election_staff, check_nominations
-from daibiao.elections.registering import find_possible_duplicates, find_underage_voters
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.ballots import find_invalid_proxies
 from daibiao.elections.rules.days import objections_until
+from daibiao.elections.voter_list import find_possible_duplicates, find_underage_voters
 from daibiao.lib.names import read_names
 from daibiao.people.models import Mandate
 from daibiao.registers.standing import Standing

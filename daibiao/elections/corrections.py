@@ -13,7 +13,7 @@ from daibiao.files.models import Attachment
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
 from daibiao.registers.corrections import log_correction
-from daibiao.registers.linking import relink
+from daibiao.registers.related_rows import relink
 
 
 def log_contest_correction(

@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
 
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.findings import ElectionFinding, Severity
 from daibiao.elections.kinds.candidates import CandidateState, ProposedBy
 from daibiao.elections.kinds.elections import ElectionKind
 from daibiao.elections.models import Candidate, Contest, Voter
-from daibiao.elections.numbers import was_pre_elected
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.counting import allowed_candidate_counts
 from daibiao.elections.rules.signers import (
     MIN_SIGNERS,
@@ -18,6 +17,7 @@ from daibiao.elections.rules.signers import (
     find_duplicate_signers,
     read_signers,
 )
+from daibiao.elections.statistics import was_pre_elected
 from daibiao.lib.names import read_names
 
 GROUP_NOMINATIONS = (ProposedBy.PARTY, ProposedBy.ORGANISATION)

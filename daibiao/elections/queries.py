@@ -10,9 +10,9 @@ from enum import StrEnum
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.elections import ElectionKind
 from daibiao.elections.models import Contest, Election
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.counting import allowed_candidate_counts
 from daibiao.elections.rules.days import (
     PREPARING,

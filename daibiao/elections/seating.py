@@ -1,4 +1,4 @@
-"""After the vote: record credentials, and seat the winners as deputies of the new term."""
+"""After the vote: record credentials, seat the winners and assign them to groups."""
 
 from __future__ import annotations
 
@@ -8,20 +8,29 @@ from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.candidates import Opinion
 from daibiao.elections.kinds.elections import ElectionKind
-from daibiao.elections.models import Candidate, Contest, Credential, Done, ToldApart, Voter
+from daibiao.elections.models import (
+    Candidate,
+    Contest,
+    Credential,
+    Done,
+    Election,
+    ToldApart,
+    Voter,
+)
+from daibiao.elections.records import ElectionRecords
 from daibiao.people.kinds.mandates import Level
-from daibiao.people.models import Mandate, Person
-from daibiao.people.new_term import Elected, NextTerm, TermChangeResult, change_term, last_term
+from daibiao.people.models import Group, GroupRole, Mandate, Person
+from daibiao.people.term_change import Elected, NextTerm, TermChangeResult, change_term, last_term
 from daibiao.places.models import District
 from daibiao.places.queries import districts_now
 from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
-from daibiao.registers.linking import relink
+from daibiao.registers.related_rows import relink
 
 
 @transaction.atomic
@@ -200,4 +209,52 @@ def delete_voter_list(*, records: ElectionRecords, by: Author) -> int:
     delete(rows=pairs, township=election.township_id, by=by, verb="forget")
     rows = list(Voter.objects.filter(election=election).order_by("pk"))
     delete(rows=rows, township=election.township_id, by=by, verb="forget")
+    return len(rows)
+
+
+# Assign the deputies of a new term to the groups of their villages.
+
+
+def seated_mandates(election: Election) -> QuerySet[Mandate]:
+    """The deputies whose mandates this election began."""
+    return Mandate.objects.filter(
+        person__township=election.township,
+        level=election.level,
+        term__number=election.term,
+        standing="confirmed",
+    )
+
+
+def mandates_without_group(election: Election) -> QuerySet[Mandate]:
+    inside = GroupRole.objects.filter(
+        left=False, person__in=seated_mandates(election).values("person")
+    )
+    return seated_mandates(election).exclude(person__in=inside.values("person"))
+
+
+@transaction.atomic
+def join_groups(*, election: Election, by: Author) -> int:
+    """Add each deputy whose district's villages have exactly one group; return how many.
+
+    The others are left for the clerk to assign.
+    """
+    groups = Group.objects.filter(township=election.township, dissolved_on=None)
+    groups_by_village: dict[int, set[int]] = {}
+    for group in groups.prefetch_related("villages"):
+        for village in group.villages.all():
+            groups_by_village.setdefault(village.pk, set()).add(group.pk)
+    rows = []
+    unassigned = mandates_without_group(election).select_related("person", "district")
+    for mandate in unassigned.prefetch_related("district__villages"):
+        villages = (
+            [village.pk for village in mandate.district.villages.all()] if mandate.district else []
+        )
+        matching = {group for village in villages for group in groups_by_village.get(village, ())}
+        if len(matching) == 1:
+            role = GroupRole(
+                group=groups.get(pk=matching.pop()), person=mandate.person, part="member"
+            )
+            role.since = mandate.started_on
+            rows.append(role)
+    save_new(rows=rows, township=election.township_id, by=by)
     return len(rows)

@@ -9,16 +9,16 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.candidates import CandidateState
 from daibiao.elections.models import Candidate, Contest, Poll, Proof, Station, Tally
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.results import ENTRIES, PollResult, box_of
 from daibiao.elections.rules.ballots import CountSheet, find_sheet_errors
 from daibiao.elections.rules.counting import Round, Slate, TurnoutReading, Verdict, further_slate
 from daibiao.places.limits import limits_of
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
-from daibiao.registers.linking import relink
+from daibiao.registers.related_rows import relink
 
 PROOF_READERS = 2
 IMPORTED_MARK = "（Excel）"

@@ -14,19 +14,25 @@ from daibiao.audit.actions import Note
 from daibiao.audit.actions import note as note_in_audit
 from daibiao.audit.queries import history_of
 from daibiao.catalogue import BY_SLUG
-from daibiao.entries.blanks import field_at, get_form_fields, links_of
-from daibiao.entries.book_row import RegisterRow, wrap_row
-from daibiao.entries.cleaning import FieldError, ParsedForm, parse_form
-from daibiao.entries.filling import fill_row, write_new_units, write_own, write_parts
-from daibiao.entries.happened import is_day_reached, update_event_standing
-from daibiao.entries.joined_blanks import write_joined
-from daibiao.entries.known import TownLookups
-from daibiao.entries.meeting_books import update_posts
+from daibiao.entries.edit_conflicts import find_changed_fields, is_same_text, normalize_text
+from daibiao.entries.event_standing import is_day_reached, update_event_standing
+from daibiao.entries.form_fields import field_at, get_form_fields, links_of
+from daibiao.entries.form_parser import FieldError, ParsedForm, parse_form
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.general_register import numbers_of, sync_general_register
+from daibiao.entries.joined_fields import write_joined
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.meeting_results import update_posts
 from daibiao.entries.models import Ticket
-from daibiao.entries.newcomers import build_new_row, find_mandate_conflict
-from daibiao.entries.second_book import numbers_of, sync_general_register
-from daibiao.entries.showing import build_form_texts
-from daibiao.entries.versions import find_changed_fields, is_same_text, normalize_text
+from daibiao.entries.register_row import RegisterRow, wrap_row
+from daibiao.entries.row_writer import (
+    build_new_row,
+    fill_row,
+    find_mandate_conflict,
+    write_new_units,
+    write_own,
+    write_parts,
+)
 from daibiao.matters.history import date_changes
 from daibiao.registers.actions import save_new
 from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author

@@ -7,7 +7,7 @@ from datetime import date
 from django.db.models import Q
 
 from daibiao.congress.models import Session
-from daibiao.congress.preparing import apply_agenda_template
+from daibiao.congress.preparation import apply_agenda_template
 from daibiao.elections.models import Election
 from daibiao.events.models import Event, EventKind
 from daibiao.events.queries import CALLED
@@ -15,7 +15,7 @@ from daibiao.lib.numerals import in_chinese
 from daibiao.people.kinds.mandates import Level
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
 
 

@@ -1,4 +1,4 @@
-"""What happened to a row, in words, newest first: read from the audit log alone."""
+"""A row's change history for display, newest first, read from the audit log."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from django.db.models import Field
 
 from daibiao.audit import queries as audit
 from daibiao.audit.models import Entry
-from daibiao.entries.blanks import FormField, get_form_fields
-from daibiao.entries.book_row import RegisterRow
-from daibiao.exports.showing import format_iso_dates, spelled
+from daibiao.entries.form_fields import FormField, get_form_fields
+from daibiao.entries.register_row import RegisterRow
+from daibiao.exports.cell_formatter import format_iso_dates, spelled
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.masking import mask_value
 from daibiao.registers.standing import Standing

@@ -10,7 +10,7 @@ from decimal import Decimal
 from django.utils import timezone
 
 from daibiao.congress.actions import sitting_of
-from daibiao.congress.sittings import Timetable
+from daibiao.congress.timetable import Timetable
 from daibiao.events.models import Event
 from daibiao.events.presence import Span, half_days
 from daibiao.money.actions import correct_payment

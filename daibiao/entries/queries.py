@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal, InvalidOperation
-from functools import reduce
-from operator import or_
 
-from django.db.models import Q
+from django.db.models import Model
 
 from daibiao.audit.queries import newest_about
-from daibiao.entries.blanks import FormField, InputType, get_form_fields
-from daibiao.entries.book_row import RegisterRow
-from daibiao.exchange.models import ImportedRow
+from daibiao.entries.form_fields import FormField, InputType, get_form_fields
+from daibiao.entries.register_row import RegisterRow
 from daibiao.registers.masking import mask_value
 from daibiao.registers.standing import Standing
 
@@ -71,13 +68,11 @@ def standing_of(entry: RegisterRow) -> Standing:
     return Standing(entry.standing_row.standing)
 
 
-def sources_of(entry: RegisterRow) -> list[ImportedRow]:
-    """Return the imported workbook lines that contributed to the row, newest first."""
-    about_row = reduce(or_, (Q(table=table, row=row) for table, row in entry.places))
-    imported = ImportedRow.objects.filter(about_row, batch__undone_at=None)
-    lines = list(imported.select_related("batch").order_by("-pk"))
-    unique = {(line.file, line.sheet, line.line): line for line in reversed(lines)}
-    return list(unique.values())[::-1]
+def sources_of(entry: RegisterRow) -> Sequence[Model]:
+    """The released name of `exchange.queries.find_source_lines`."""
+    from daibiao.exchange.queries import find_source_lines  # noqa: PLC0415 - forms load no importer
+
+    return find_source_lines(entry.places)
 
 
 def newest_entry_of(entry: RegisterRow) -> int:

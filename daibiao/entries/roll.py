@@ -8,10 +8,10 @@ from datetime import date, timedelta
 
 from django.utils import timezone
 
-from daibiao.congress.dividing import Posts, load_delegations, load_previous_delegations
+from daibiao.congress.delegations import Posts, load_delegations, load_previous_delegations
 from daibiao.congress.queries import missed_before
 from daibiao.congress.rules import quorum
-from daibiao.entries.known import PersonGroup, TownLookups
+from daibiao.entries.lookups import PersonGroup, TownLookups
 from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind, Presence
 from daibiao.homes.models import Reception
 from daibiao.people.kinds.mandates import Level

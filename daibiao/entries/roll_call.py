@@ -9,11 +9,11 @@ from datetime import date, datetime
 from django.db import transaction
 
 from daibiao.congress.models import SessionSitting, Sitting, SittingMark
-from daibiao.congress.sittings import Timetable, write_roll
+from daibiao.congress.timetable import Timetable, write_roll
+from daibiao.entries.attendance_counts import event_register_rows, sync_counts
 from daibiao.entries.meeting_subsidies import updating_subsidies
 from daibiao.entries.roll import RollTally, presences, reception_deputies, tally_of
 from daibiao.entries.sitting_rolls import adding_to_sitting, updating_sitting_roll
-from daibiao.entries.tallies import event_register_rows, sync_counts
 from daibiao.events.actions import Mark, author_by_code, call_roll, check_in, note_correction
 from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind, Presence, Way
 from daibiao.events.queries import CALLED
@@ -21,7 +21,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.people.models import Person
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
-from daibiao.registers.linking import relink
+from daibiao.registers.related_rows import relink
 from daibiao.registers.standing import Standing
 
 

@@ -9,7 +9,7 @@ from datetime import datetime, time
 from django.utils import timezone
 
 from daibiao.congress.models import SessionSitting
-from daibiao.congress.sittings import Timetable, write_roll
+from daibiao.congress.timetable import Timetable, write_roll
 from daibiao.events.actions import come_back
 from daibiao.events.models import Event, EventKind, Outing
 from daibiao.registers.author import Author

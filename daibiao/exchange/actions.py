@@ -10,20 +10,20 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
 from daibiao.audit.queries import newest_entry
-from daibiao.exchange.examining.verdicts import Verdict
-from daibiao.exchange.importing.before_roster import is_first_roster, undo_pre_roster_imports
-from daibiao.exchange.importing.committing import OnWritten, run_with_lock_retry, write_batch
-from daibiao.exchange.importing.evaluation import (
+from daibiao.exchange.resolve.verdicts import Verdict
+from daibiao.exchange.write.before_roster import is_first_roster, undo_pre_roster_imports
+from daibiao.exchange.write.commit import OnWritten, run_with_lock_retry, write_batch
+from daibiao.exchange.write.evaluation import (
     EvaluatedImport,
     ImportRequest,
     evaluate_import,
     preview_import,
 )
-from daibiao.exchange.importing.interrupted import revert_interrupted
-from daibiao.exchange.importing.undoing import undo
-from daibiao.exchange.importing.unpacking import expand_archives
-from daibiao.exchange.storing.conflicts import ConcurrentWrite, check_no_conflict
-from daibiao.lib.calm import reduced_gc
+from daibiao.exchange.write.interrupted_batches import revert_interrupted
+from daibiao.exchange.write.rows.conflicts import ConcurrentWrite, check_no_conflict
+from daibiao.exchange.write.undo import undo
+from daibiao.exchange.write.zip_archives import expand_archives
+from daibiao.lib.gc_tuning import reduced_gc
 from daibiao.registers.author import Author
 
 __all__ = ["ImportRequest", "Wish", "confirm", "preview", "undo"]

@@ -7,8 +7,8 @@ from django.db.models import TextChoices
 
 from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow, JobSheet, JobState
 from daibiao.exchange.kinds.learned import CountyWord, KnownHeading, KnownSheet
-from daibiao.exchange.kinds.left import LeftBook
 from daibiao.exchange.kinds.plans import CountyPlan, ImportSource, SavedPlan
+from daibiao.exchange.kinds.unwritten import LeftBook
 from daibiao.places.models import Township
 from daibiao.registers.sealed import SealedBytes, SealedJSON
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
 from daibiao.exchange.detect.columns import complete
-from daibiao.exchange.detect.contents import CONTENTS, is_table_of_contents
+from daibiao.exchange.detect.contents_sheet import CONTENTS, is_table_of_contents
 from daibiao.exchange.detect.tables import detect, unread_plan
 from daibiao.exchange.execute.rewrites import (
     PreparedSheet,
@@ -16,10 +16,13 @@ from daibiao.exchange.execute.rewrites import (
     prepare_sheet,
 )
 from daibiao.exchange.execute.tables import execute, unread_page
+from daibiao.exchange.layouts.tables.repeated_forms import (
+    find_form_labels,
+    find_stacked_form_labels,
+)
+from daibiao.exchange.layouts.tables.same_headings import collect_sibling_rows
 from daibiao.exchange.plan.model import PlanError, SheetPlan, TablePlan
 from daibiao.exchange.plan.reuse import Fit, PlanLibrary, Reused, take_fingerprint
-from daibiao.exchange.tables.repeated_forms import find_form_labels, find_stacked_form_labels
-from daibiao.exchange.tables.same_headings import collect_sibling_rows
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import Page, UnreadColumn, WorkbookContext
 from daibiao.reading.subjects import registers_named_by

@@ -10,18 +10,18 @@ from django_tasks import task
 
 from daibiao.catalogue import REGISTERS
 from daibiao.exchange.actions import ImportRequest, confirm
-from daibiao.exchange.asking.recording import Recorder
-from daibiao.exchange.asking.trial import record_figures
-from daibiao.exchange.examining.piece import PageState
-from daibiao.exchange.examining.verdicts import Verdict
-from daibiao.exchange.importing import jobfiles
-from daibiao.exchange.importing.committing import summarise_batch
-from daibiao.exchange.importing.evaluation import evaluate_import
-from daibiao.exchange.importing.jobfiles import Interrupted, Reporter, Stopped
-from daibiao.exchange.importing.report_years import find_main_years, sets_year, year_named
 from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow, JobSheet, JobState
 from daibiao.exchange.plan.files import load_plans
-from daibiao.lib.calm import reduced_gc
+from daibiao.exchange.resolve.page_state import PageState
+from daibiao.exchange.resolve.verdicts import Verdict
+from daibiao.exchange.review.questions.preview_store import Recorder
+from daibiao.exchange.review.questions.trial_run import record_figures
+from daibiao.exchange.write import job_files
+from daibiao.exchange.write.commit import summarise_batch
+from daibiao.exchange.write.evaluation import evaluate_import
+from daibiao.exchange.write.job_files import Interrupted, Reporter, Stopped
+from daibiao.exchange.write.report_years import find_main_years, sets_year, year_named
+from daibiao.lib.gc_tuning import reduced_gc
 from daibiao.lib.refusal import Refused
 from daibiao.people.models import User
 from daibiao.people.queries import author_of
@@ -67,7 +67,7 @@ def _run_guarded(job: ImportJob, work: Callable[[ImportJob], None]) -> None:
 
 def stopped(job: ImportJob) -> None:
     """Handle a stop request: a write returns to the preview, a preview is cancelled."""
-    jobfiles.forget_stop(job.folder)
+    job_files.forget_stop(job.folder)
     if job.state == JobState.WRITING:
         ImportJob.objects.filter(pk=job.pk).update(
             state=JobState.READY, words="已经停下，一行也没有写入。"
@@ -83,7 +83,7 @@ def _end_job(job: ImportJob, state: JobState, words: str) -> None:
 
 def clear(job: ImportJob) -> None:
     """Delete the job's uploads, plans and preview."""
-    jobfiles.remove(job.folder)
+    job_files.remove(job.folder)
     ImportJob.objects.filter(pk=job.pk).update(plans=[])
     JobSheet.objects.filter(job=job).delete()
     JobQuestion.objects.filter(job=job).delete()
@@ -94,7 +94,7 @@ def wish_of(job: ImportJob, reporter: Reporter, recorder: Recorder | None = None
         reporter.done += len(done)
         reporter.report_status(f"核对 {piece.file} {piece.page.sheet}")
 
-    place = jobfiles.folder(job.folder)
+    place = job_files.folder(job.folder)
     return ImportRequest(
         township=job.township,
         year=job.year,
@@ -163,7 +163,7 @@ def _publish_round(job: ImportJob, number: int, verdict: Verdict, total: int) ->
     left_out = {(file, sheet) for file, sheet in job.left_out}
     asks = any((s.file, s.sheet) not in left_out for s in unsure)
     # the user has already continued without them
-    asks = asks and job.state != JobState.READY and not jobfiles.is_deferred(job.folder)
+    asks = asks and job.state != JobState.READY and not job_files.is_deferred(job.folder)
     ImportJob.objects.filter(pk=job.pk, state__in=(JobState.READING, *SHOWN)).update(
         state=JobState.ASKING if asks else JobState.READY,
         round=number,

@@ -1,11 +1,11 @@
-"""One cell of a row, by its column, as a clerk would write it."""
+"""Read a row's export cell for each column of its register."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from daibiao.exports.showing import CellFormatter, day
+from daibiao.exports.cell_formatter import CellFormatter, day
 from daibiao.lib.sheets.table import Cell
 from daibiao.registers.columns import Column
 from daibiao.registers.register import Register

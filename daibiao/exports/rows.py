@@ -1,4 +1,4 @@
-"""Which rows a register of one town and year holds, read with a constant number of queries."""
+"""Query a register's rows for one town and year, in a constant number of queries."""
 
 from __future__ import annotations
 

@@ -10,14 +10,14 @@ from typing import Any
 from django.db.models import Model
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
+from daibiao.exports.cell_formatter import CellFormatter
 from daibiao.exports.cells import Reader, follow_path, make_cell_reader, shown_columns
-from daibiao.exports.marking import is_struck, status_marks
 from daibiao.exports.rows import namesakes, rows_of, stream
-from daibiao.exports.showing import CellFormatter
+from daibiao.exports.status_marks import is_struck, status_marks
+from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
-from daibiao.lib.whole_file import write_atomically
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register

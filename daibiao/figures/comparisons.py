@@ -1,4 +1,4 @@
-"""A figure beside another: last year's number, how many more or fewer, how many for each.
+"""Derived figures that compare two numbers: last year's value, difference, growth, average.
 
 `suggestions.received@against=last_year` counts by the same rule a year earlier, `=more` and
 `=fewer` are the difference from it, `=growth` and `=drop` the same in percent;

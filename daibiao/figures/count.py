@@ -1,4 +1,4 @@
-"""All figures at once: one query for each source, however many figures and rows it has."""
+"""Compute many figures at once, with one query per source table."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from django.db.models.aggregates import Aggregate
 from daibiao.audit.versions import Versions
 from daibiao.figures import count_cache
 from daibiao.figures.catalogue import FIGURES
+from daibiao.figures.codes import require_figure
 from daibiao.figures.conditions import PeriodCondition
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, Aggregation, Number, normalize_number
-from daibiao.figures.narrowing import require_figure
-from daibiao.figures.prepared import PLACEHOLDERS, CompiledQuery, CountScope, Values, prepare
 from daibiao.figures.source import Source
+from daibiao.figures.sql_cache import PLACEHOLDERS, CompiledQuery, CountScope, Values, prepare
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable, Iterator
 
 from daibiao.audit.versions import Versions
-from daibiao.figures.prepared import CompiledQuery, Row
-from daibiao.lib.kept import LruCache
+from daibiao.figures.sql_cache import CompiledQuery, Row
+from daibiao.lib.cache import LruCache
 
 MIN_RANGE_ROWS = 1024
 MAX_RANGES = 16  # per table; all but the last are equally long

@@ -1,4 +1,4 @@
-"""Nothing is counted before its date: a period that is still running is counted until today."""
+"""The cut-off day of a period: one that is still running is counted only until today."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The rows behind a figure: what is counted, and that it adds up."""
+"""List the register rows that a figure counts, and recount the figure from them."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from typing import Any
 
 from django.db.models import F, QuerySet
 
+from daibiao.figures.codes import require_figure
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, Number
-from daibiao.figures.narrowing import require_figure
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township

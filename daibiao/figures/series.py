@@ -16,8 +16,8 @@ from django.db.models.functions import Coalesce, TruncMonth
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Aggregation, Number, normalize_number
-from daibiao.figures.prepared import Values, read_prepared
 from daibiao.figures.source import Source
+from daibiao.figures.sql_cache import Values, read_prepared
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township

@@ -9,8 +9,8 @@ from zipfile import BadZipFile, ZipFile
 
 from django.db.models import TextChoices
 
-from daibiao.files.sounds import MEDIA as OF_SOUNDS
-from daibiao.files.sounds import detect_audio_format
+from daibiao.files.audio_formats import MEDIA as OF_SOUNDS
+from daibiao.files.audio_formats import detect_audio_format
 from daibiao.lib.refusal import Refused
 
 MAX_ATTACHMENT_BYTES = 30_000_000  # bytes of one file

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from django.conf import settings
 
-from daibiao.lib.whole_file import atomic_file
+from daibiao.lib.atomic_write import atomic_file
 
 FOLDER = "attached"
 SMALL = ".small"

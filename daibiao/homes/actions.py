@@ -20,7 +20,7 @@ from daibiao.homes.models import (
 from daibiao.people.models import Group
 from daibiao.places.actions import close_home
 from daibiao.places.models import Home, Township
-from daibiao.places.shared import as_shared
+from daibiao.places.shared_rows import as_shared
 from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing

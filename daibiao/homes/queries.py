@@ -1,4 +1,4 @@
-"""What is due at the homes, what they lack, which reception days come, which rules hold."""
+"""Query the homes' due receptions, standards, checks, house rules and duty days."""
 
 from __future__ import annotations
 

@@ -8,7 +8,7 @@ from collections.abc import Hashable, Iterable, Mapping, Sequence
 from datetime import date
 from typing import TypeVar
 
-from daibiao.lib.days import format_days
+from daibiao.lib.date_ranges import format_days
 from daibiao.lib.periods import Period
 
 T = TypeVar("T", bound=Hashable)

@@ -18,7 +18,7 @@ from daibiao.households.models import (
 from daibiao.people.models import Person
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
-from daibiao.registers.linking import save_if_changed
+from daibiao.registers.related_rows import save_if_changed
 
 
 @transaction.atomic

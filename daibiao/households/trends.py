@@ -1,4 +1,4 @@
-"""What contact households earned and lived from over the years, and what they want to learn."""
+"""Income trends of contact households by year and trade, and the training that they request."""
 
 from __future__ import annotations
 

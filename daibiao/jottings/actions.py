@@ -18,7 +18,7 @@ from daibiao.matters.models import Opinion
 from daibiao.matters.notifications import notify_holder
 from daibiao.people.models import Person
 from daibiao.registers.author import Author
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 ACCEPTED_FILE_KINDS = (FileKind.PICTURE, FileKind.VOICE)
 

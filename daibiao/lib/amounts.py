@@ -8,8 +8,8 @@ from decimal import Decimal
 from functools import lru_cache
 from typing import Any
 
+from daibiao.lib.cell_text import is_nothing, remove_spaces
 from daibiao.lib.numerals import to_chinese
-from daibiao.lib.tidy import is_nothing, remove_spaces
 
 
 @dataclass(frozen=True, slots=True)

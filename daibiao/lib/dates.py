@@ -12,8 +12,8 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Any, NamedTuple
 
+from daibiao.lib.cell_text import half_width, is_nothing
 from daibiao.lib.numerals import to_chinese
-from daibiao.lib.tidy import half_width, is_nothing
 
 EPOCH = dt.date(1899, 12, 30)
 MONTHS = 12

@@ -1,4 +1,4 @@
-"""Terms of whole months: they end on the same day of the last month, else on that month's end."""
+"""Calendar arithmetic: add whole months, and find a day's quarter or the end of next week."""
 
 from __future__ import annotations
 

@@ -6,8 +6,8 @@ import re
 from functools import lru_cache
 from typing import NamedTuple
 
+from daibiao.lib.cell_text import NOTHING, half_width, is_nothing
 from daibiao.lib.surnames import SURNAMES
-from daibiao.lib.tidy import NOTHING, half_width, is_nothing
 
 # Ways to write "nobody" in a column of people elected or present.
 _NOBODY = re.compile(r"(?:没有?|未)(?:选举?|人|来人)|无人?(?:当选|选举|参加|缺席)?")

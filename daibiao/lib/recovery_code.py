@@ -1,4 +1,4 @@
-"""Sixteen bytes as people copy them: eight groups of six digits.
+"""Format and parse a 16-byte recovery secret as eight groups of six digits.
 
 Every group is a multiple of 11, as on the recovery sheets of disks: one wrong digit, or two that
 changed places, are found in the group in which they stand.

@@ -1,4 +1,4 @@
-"""The year of a date that a person types without one: one rule for every form and the API.
+"""Parse dates typed into forms or sent to the API, inferring a missing year.
 
 Imports do not use it; their dates take the workbook's year.
 """
@@ -14,9 +14,9 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import Enum, auto
 
+from daibiao.lib.cell_text import half_width, remove_spaces
 from daibiao.lib.dates import PartialDate, read_text
 from daibiao.lib.refusal import Refused
-from daibiao.lib.tidy import half_width, remove_spaces
 
 RELATIVE_DAYS = {"今天": 0, "昨天": -1, "前天": -2, "明天": 1, "后天": 2}
 RELATIVE_YEARS = {"前年": -2, "去年": -1, "今年": 0, "明年": 1, "后年": 2}

@@ -18,7 +18,7 @@ from daibiao.matters.notifications import (
     notify_unit_of_decision,
     notify_unit_of_opinion,
 )
-from daibiao.matters.opinions_due import result_due
+from daibiao.matters.opinion_deadlines import result_due
 from daibiao.matters.selectors import open_opinion_requests
 from daibiao.people.models import HandlingUnit
 from daibiao.places.limits import limits_of

@@ -14,7 +14,7 @@ from daibiao.matters.kinds import disputes, suggestions
 from daibiao.matters.kinds.disputes import SETTLED, Dispute, Outcome
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Fate, Suggestion
-from daibiao.matters.opinions_due import (
+from daibiao.matters.opinion_deadlines import (
     find_feedback_due,
     find_hand_overs_due,
     find_results_due,

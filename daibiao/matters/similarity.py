@@ -14,7 +14,7 @@ from typing import Any
 from django.db.models import Q, QuerySet
 
 from daibiao.lib.bigrams import tokens
-from daibiao.lib.likeness import SIMILARITY_THRESHOLD, find_synonyms, score_similarity
+from daibiao.lib.text_similarity import SIMILARITY_THRESHOLD, find_synonyms, score_similarity
 from daibiao.matters.kinds import opinions, suggestions
 from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.opinions import Opinion

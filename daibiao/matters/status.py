@@ -10,7 +10,7 @@ from django.db.models import Q, QuerySet
 from daibiao.lib.workdays import Calendar
 from daibiao.matters import selectors
 from daibiao.matters.deadlines import DEFAULT_DAYS
-from daibiao.matters.disputes_due import next_dispute_deadline
+from daibiao.matters.dispute_deadlines import next_dispute_deadline
 from daibiao.matters.kinds.disputes import SETTLED, Outcome
 from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.suggestions import Fate

@@ -1,4 +1,4 @@
-"""The accounts behind the holder of a matter."""
+"""Find the accounts to notify for the holder of a matter."""
 
 from __future__ import annotations
 

@@ -23,7 +23,7 @@ CUT = "发送时程序停了，不知道对方收到没有；没有收到的话�
 def deliver(delivery: int) -> None:
     """Send one message. It is marked first, so that two workers never send it twice."""
     # Imported late: it is slow to load, and most processes send nothing.
-    from daibiao.messages.sending import DeliveryUncertain, NotSent, send  # noqa: PLC0415
+    from daibiao.messages.senders import DeliveryUncertain, NotSent, send  # noqa: PLC0415
 
     now = timezone.now()
     mine = Delivery.objects.filter(pk=delivery, state=State.WAITING)

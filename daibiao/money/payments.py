@@ -1,4 +1,4 @@
-"""误工补贴 of one meeting: who is paid for how many days, and why somebody is not."""
+"""Compute a meeting's subsidies (误工补贴): who is paid, for how many days, and why not."""
 
 from __future__ import annotations
 

@@ -17,7 +17,7 @@ from django.db.models import Max, Min
 
 from daibiao.catalogue import REGISTERS
 from daibiao.documents.docx import write as as_word
-from daibiao.exports.noted import log_export
+from daibiao.exports.audit_log import log_export
 from daibiao.exports.sheet import sheet_of
 from daibiao.files.models import Attachment
 from daibiao.files.queries import content_of
@@ -31,7 +31,7 @@ from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.pictures import pictures_of
 from daibiao.reports.queries import draft_of_report, dress_of
 from daibiao.session_papers.facts import load_meeting_facts
-from daibiao.session_papers.folder import meetings_held, papers_of
+from daibiao.session_papers.output import meetings_held, papers_of
 
 PERMANENT_FOLDER = "长期台账"
 ATTACHMENT_FOLDER = "照片和附件"

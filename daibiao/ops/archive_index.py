@@ -1,4 +1,4 @@
-"""The two lists in an archive: a page that opens every file, and a text with their digests."""
+"""Build an archive's two indexes: an HTML page of links and a text file of checksums."""
 
 from __future__ import annotations
 

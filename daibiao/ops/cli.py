@@ -1,4 +1,4 @@
-"""`daibiao NAME …`: find the command, set up only what it needs, turn every refusal into exit 2."""
+"""Command-line entry point: find the command, set up what it needs, map errors to exit 2."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ import django
 
 from daibiao import __version__
 from daibiao.ops.commands import COMMANDS, Command, Needs
-from daibiao.ops.database import require_database
+from daibiao.ops.database_check import require_database
+from daibiao.ops.error_messages import TRACE, describe_error
 from daibiao.ops.output import print_line, progress, use_utf8
 from daibiao.ops.parser import Parser, UsageError
-from daibiao.ops.sentences import TRACE, describe_error
 
 EXIT_ERROR = 2
 EXIT_INTERRUPTED = 130

@@ -11,11 +11,11 @@ from pathlib import Path
 from django.conf import settings
 from django_tasks import task
 
+from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import write_atomically
+from daibiao.ops.error_messages import describe_error
 from daibiao.ops.idle import activity
 from daibiao.ops.language_model import DOWNLOAD_FOLDER, fetch
-from daibiao.ops.sentences import describe_error
 from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 
 FAILURE_FILE = "proofreading.failed"  # in the data folder: the last attempt's error

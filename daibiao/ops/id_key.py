@@ -20,9 +20,9 @@ from daibiao.audit.actions import Note
 from daibiao.audit.actions import note as note_in_audit
 from daibiao.audit.models import Entry
 from daibiao.lib import recovery_code
+from daibiao.lib.atomic_write import copy_atomically
+from daibiao.lib.encryption import Key
 from daibiao.lib.refusal import Refused
-from daibiao.lib.sealing import Key
-from daibiao.lib.whole_file import copy_atomically
 from daibiao.registers.author import Author
 from daibiao.registers.id_keys import (
     MissingKey,

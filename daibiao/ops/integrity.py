@@ -1,12 +1,12 @@
-"""The quick check of the database file that every start makes."""
+"""The quick integrity check of the database file, run at every start."""
 
 from __future__ import annotations
 
 from django.db import DatabaseError, connection
 
-from daibiao.lib.faults import Fault, fault_of
 from daibiao.lib.refusal import Refused
-from daibiao.ops.sentences import DAMAGED
+from daibiao.lib.storage_faults import Fault, fault_of
+from daibiao.ops.error_messages import DAMAGED
 
 INTEGRITY_OK = "ok"
 

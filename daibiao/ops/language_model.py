@@ -6,8 +6,8 @@ import shutil
 from collections.abc import Callable
 from pathlib import Path
 
+from daibiao.lib.atomic_write import copy_atomically
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import copy_atomically
 from daibiao.proofreading.language_model.conversion import SOURCE_FILES, convert_model
 from daibiao.proofreading.language_model.model import load_model
 from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader

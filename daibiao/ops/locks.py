@@ -14,7 +14,7 @@ from contextlib import closing, contextmanager
 from django.conf import settings
 from django.db import connection
 
-from daibiao.lib.alone import exclusive_lock
+from daibiao.lib.file_lock import exclusive_lock
 
 RETRY_SECONDS = 0.5
 # A holder that is cut off notices within 10 s; the database frees its lock only after 30 s.

@@ -1,4 +1,4 @@
-"""The only page process of an office PC: it loads little, and is replaced after a quiet spell.
+"""Single-process mode for an office PC: load lazily, and restart when idle to free memory.
 
 Fonts and word lists take hundreds of megabytes, which only the end of a process gives back.
 """
@@ -14,7 +14,7 @@ from functools import cache
 from django.core.signals import request_finished, request_started
 
 from daibiao.ops.idle import activity
-from daibiao.ops.warming import preload_proofreader
+from daibiao.ops.preload import preload_proofreader
 
 IDLE_SECONDS = 15 * 60
 HEALTH_PATH = "/healthz"

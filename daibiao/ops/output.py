@@ -1,4 +1,4 @@
-"""What a command says: one JSON document or plain lines on stdout, progress on stderr."""
+"""Command output: JSON or plain lines on stdout, progress on stderr."""
 
 from __future__ import annotations
 

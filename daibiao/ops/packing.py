@@ -17,10 +17,10 @@ from django.utils import timezone
 from django_tasks import task
 
 from daibiao.catalogue import REGISTERS
-from daibiao.exchange.importing import jobfiles
-from daibiao.exchange.importing.jobfiles import Interrupted, Progress, Reporter, Stopped
+from daibiao.exchange.write import job_files
+from daibiao.exchange.write.job_files import Interrupted, Progress, Reporter, Stopped
 from daibiao.files.models import Attachment
-from daibiao.lib.whole_file import atomic_file, write_atomically
+from daibiao.lib.atomic_write import atomic_file, write_atomically
 from daibiao.ops.archive import write_archive
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -59,8 +59,10 @@ def archive_status(township: Township) -> ArchiveStatus | None:
         status = file.stat()
         made = timezone.localtime(datetime.fromtimestamp(status.st_mtime, UTC))
         return ArchiveStatus(Progress(), made, status.st_size)
-    silent = min(jobfiles.silent_for(str(workdir)), time.time() - (workdir / BEGUN).stat().st_mtime)
-    return ArchiveStatus(jobfiles.progress_of(str(workdir)), is_silent=silent > STALL_SECONDS)
+    silent = min(
+        job_files.silent_for(str(workdir)), time.time() - (workdir / BEGUN).stat().st_mtime
+    )
+    return ArchiveStatus(job_files.progress_of(str(workdir)), is_silent=silent > STALL_SECONDS)
 
 
 def start_archive(
@@ -86,14 +88,14 @@ def cancel_archive(*, township: Township, by: Author) -> None:
     by.must_write(township.pk)
     current = archive_status(township)
     if current and not (current.made_at or current.failed or current.is_silent):
-        jobfiles.ask_to_stop(str(folder(township)))
+        job_files.ask_to_stop(str(folder(township)))
     else:
         delete_archive(township=township, by=by)
 
 
 def delete_archive(*, township: Township, by: Author) -> None:
     by.must_write(township.pk)
-    jobfiles.remove(str(folder(township)))
+    job_files.remove(str(folder(township)))
 
 
 def delete_old_archives() -> int:
@@ -104,7 +106,7 @@ def delete_old_archives() -> int:
         if begun.stat().st_mtime < time.time() - RETENTION_SECONDS
     ]
     for place in old:
-        jobfiles.remove(str(place))
+        job_files.remove(str(place))
     return len(old)
 
 
@@ -118,7 +120,7 @@ def pack(town: int, years: list[int], with_files: bool, user: int | None, name: 
     try:
         _pack(township, years, Author(user=user, name=name), with_files=with_files)
     except Stopped:
-        jobfiles.remove(str(workdir))
+        job_files.remove(str(workdir))
     except Interrupted:
         raise
     except Exception:

@@ -1,4 +1,4 @@
-"""The work that a running server does by the clock, each kind in a thread of its own."""
+"""Periodic jobs of a running server, each in its own thread: messages, backups, nightly work."""
 
 from __future__ import annotations
 
@@ -6,19 +6,68 @@ import logging
 import threading
 import time
 from collections.abc import Callable
-from datetime import date
+from datetime import date, datetime
+from datetime import time as hour
 
-from django.db import connections
+from django.db import close_old_connections, connections
 from django.utils import timezone
 
-from daibiao.exchange.background.recovering import sweep
+from daibiao.exchange.jobs.crash_recovery import sweep
+from daibiao.messages.tasks import send_waiting
 from daibiao.ops.backup import second_copy
 from daibiao.ops.idle import activity
-from daibiao.ops.nights import run_nightly_if_due
-from daibiao.ops.posting import send_due_messages
+from daibiao.ops.nightly import DUTIES
+from daibiao.ops.nightly.runner import run_duties
+from daibiao.reminders.notifications import send_daily_digests
+
+EARLIEST_TIME = hour(1, 30)
+log = logging.getLogger(__name__)
+
+FIRST_HOUR = 7  # digests go out when the office opens
 
 MINUTE = 60
-log = logging.getLogger(__name__)
+
+
+# The nightly work of an office without cron: done while the program runs, once a day.
+
+
+def run_nightly_if_due(now: datetime) -> None:
+    """Run the duties, unless it is too early or they already ran today, for example from cron."""
+    if now.time() < EARLIEST_TIME:
+        return
+    for result in run_duties(DUTIES, once=True):
+        if result["failed"]:
+            log.error("%s：%s", result["name"], result["failed"])
+
+
+# Send daily digests and queued messages from the running server, without cron.
+
+
+def send_due_messages(last_day: date) -> date:
+    """Send what is due and return the date of the latest digest. Failures are retried next time."""
+    now = timezone.localtime()
+    if (
+        now.hour >= FIRST_HOUR
+        and last_day < now.date()
+        and _try_logged(lambda: send_daily_digests(now.date()))
+    ):
+        last_day = now.date()
+    _try_logged(send_waiting)
+    return last_day
+
+
+def _try_logged(work: Callable[[], object]) -> bool:
+    """Run `work` and return whether it succeeded, logging errors so that other messages go on."""
+    try:
+        work()
+    except Exception:
+        log.exception("messages")
+        close_old_connections()
+        return False
+    return True
+
+
+# The work that a running server does by the clock, each kind in a thread of its own.
 
 
 def start() -> None:

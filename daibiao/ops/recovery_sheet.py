@@ -1,4 +1,4 @@
-"""The sheet that opens the second copy and the sealed numbers after the machine is gone."""
+"""The printable sheet with the recovery code for encrypted backups and ID numbers."""
 
 from __future__ import annotations
 

@@ -16,7 +16,7 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from daibiao.elections.models import Election, Voter
-from daibiao.households.forgetting import anonymize_household
+from daibiao.households.anonymization import anonymize_household
 from daibiao.households.models import Household, Pairing
 from daibiao.lib.refusal import Refused
 from daibiao.matters.anonymization import anonymize_speaker

@@ -11,8 +11,8 @@ from typing import Any, TypeVar
 
 from django.conf import settings
 
-from daibiao.lib.patience import retry_if_locked
-from daibiao.lib.whole_file import write_atomically
+from daibiao.lib.atomic_write import write_atomically
+from daibiao.lib.retry import retry_if_locked
 
 State = TypeVar("State")
 

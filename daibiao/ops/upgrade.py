@@ -13,10 +13,10 @@ from django.utils import timezone
 
 from daibiao.configuration import Configuration
 from daibiao.lib.refusal import Refused
-from daibiao.ops.backup.make import create_backup
-from daibiao.ops.edition import SchemaVersion, require_compatible
-from daibiao.ops.sentences import describe_error
-from daibiao.ops.tables import atomic_schema_change, migrate
+from daibiao.ops.backup.create import create_backup
+from daibiao.ops.error_messages import describe_error
+from daibiao.ops.schema_setup import atomic_schema_change, migrate
+from daibiao.ops.schema_version import SchemaVersion, require_compatible
 from daibiao.registers import search
 
 BACKUP_NAME = "before-upgrade-{day:%Y-%m-%d}.backup"

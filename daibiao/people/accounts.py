@@ -10,7 +10,7 @@ from django.utils import timezone
 from daibiao.audit.actions import Note
 from daibiao.audit.actions import note as note_in_audit
 from daibiao.people import factors, lockout
-from daibiao.people.keeping import AccountManager, get_account_manager
+from daibiao.people.account_permissions import AccountManager, get_account_manager
 from daibiao.people.kinds.logins import OldPassword
 from daibiao.people.kinds.users import Identity, Role, User
 from daibiao.people.logins import end_devices, end_logins

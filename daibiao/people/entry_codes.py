@@ -13,8 +13,8 @@ from django.utils.crypto import salted_hmac
 
 from daibiao.audit.actions import Note, note
 from daibiao.people import factors
+from daibiao.people.account_permissions import get_account_manager
 from daibiao.people.accounts import NOT_YOURS, grant
-from daibiao.people.keeping import get_account_manager
 from daibiao.people.kinds.logins import EntryCode, Login
 from daibiao.people.kinds.mandates import Person
 from daibiao.people.kinds.users import Identity, Role, User

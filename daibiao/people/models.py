@@ -1,4 +1,4 @@
-"""Who: users and what they may do, persons, mandates, groups, handling units."""
+"""Models of users, identities, persons, mandates, groups and handling units."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Who is in office, who may act where."""
+"""Query deputies in office, and the townships that a user may read or write."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Who may make and revoke whose accounts, and what a password must be like."""
+"""Pure rules for account management, passwords, lockout and entry codes."""
 
 from __future__ import annotations
 

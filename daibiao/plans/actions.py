@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from daibiao.events.models import Event
-from daibiao.plans.fitting import CandidateRow
+from daibiao.plans.item_matching import CandidateRow
 from daibiao.plans.kinds.plan_items import PlanState
 from daibiao.plans.models import PlanItem
 from daibiao.registers.actions import save, save_new

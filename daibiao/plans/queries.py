@@ -1,4 +1,4 @@
-"""How far the plan of a year is, and what of it is due."""
+"""Query the progress of an annual plan and its due items."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from daibiao.lib.periods import Period
 from daibiao.people.models import Group
 from daibiao.places.models import Home, HomeState, Township
 from daibiao.plans.kinds.plan_items import REGISTER, PlanItem, PlanState
-from daibiao.plans.windows import parse_time_window
+from daibiao.plans.time_windows import parse_time_window
 from daibiao.registers.due import Due, filter_due_by, format_month_day, shorten
 from daibiao.registers.standing import Standing
 

@@ -9,7 +9,7 @@ from daibiao.proofreading.checks.tidied_text import check_tidied
 from daibiao.proofreading.facts import NO_FACTS, Facts, HouseStyle
 from daibiao.proofreading.rule import Finding, Rule
 from daibiao.proofreading.rules import RULES
-from daibiao.prose.tidying.tidy import tidy_text
+from daibiao.prose.normalization.tidy import tidy_text
 
 
 def proofread(text: str, facts: Facts | None = None) -> tuple[Finding, ...]:

@@ -17,7 +17,7 @@ from pathlib import Path
 from threading import get_ident
 from typing import Any, TypeVar, cast
 
-from daibiao.lib import tidy
+from daibiao.lib import cell_text
 from daibiao.reading import words
 
 T = TypeVar("T")
@@ -64,7 +64,7 @@ def _hash_sources() -> blake2b:
     """Hash every word list and the code that processes them."""
     package, fingerprint = Path(__file__).parent, blake2b(MAGIC_NUMBER, digest_size=DIGEST_BYTES)
     for path in sorted(
-        [*package.glob("*.py"), *package.glob("words/**/*.tsv"), Path(tidy.__file__)]
+        [*package.glob("*.py"), *package.glob("words/**/*.tsv"), Path(cell_text.__file__)]
     ):
         fingerprint.update(path.name.encode() + path.read_bytes())
     return fingerprint

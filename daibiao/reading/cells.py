@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from decimal import Decimal
 from typing import Any
 
-from daibiao.lib import amounts, items
+from daibiao.lib import amounts, numbered_items
+from daibiao.lib.cell_text import is_nothing, remove_spaces
 from daibiao.lib.names import read_name, read_names
 from daibiao.lib.surnames import may_be_names
-from daibiao.lib.tidy import is_nothing, remove_spaces
 from daibiao.reading.choice_cells import parse_choice_cell, question_parser
 from daibiao.reading.choice_matching import parse_congress_levels, parse_yes_no
 from daibiao.reading.document_numbers import parse_document_number
-from daibiao.reading.election_results import elected_in
 from daibiao.reading.identifiers import (
     NOTHING,
     CellParser,
@@ -27,6 +27,21 @@ from daibiao.reading.schemas import Field
 from daibiao.reading.village_names import normalize_village_name
 from daibiao.reading.yes_or_no import yes_no_parser
 from daibiao.registers.columns import Kind
+
+_ELECTED = re.compile(
+    r"(?:会议|大会|依法|差额|等额)*(?:选举产生|选举|补选|选出|票选)了?(.+?)(?:同志|等)?(?:当选)?(?:为|任|当|担任)(.{2,20})"
+)
+_BECAME = re.compile(r"(.+?)\s*(?:同志)?当选(?:为)?(.{2,20})")  # 闵运生 当选副镇长
+# 选出乡长冉正华、副乡长覃开明
+_ONE_POST = r"(?:[^、，]{0,10}?(?:长|主席|主任|书记|委员|代表))[㐀-鿿·]{2,4}"
+_POSTS = re.compile(rf"(?:选举产生|选举|选出|补选|当选)了?({_ONE_POST}(?:[、，和]{_ONE_POST})*)")
+_POST_FIRST = re.compile(r"([^、，]{0,10}?(?:长|主席|主任|书记|委员|代表))([㐀-鿿·]{2,4})")
+_BECOMES = "当选"
+_RESULT_SEPARATOR = re.compile(r"[、，,](?=[^、，,]{2,12}当选)")
+_POST_SEPARATOR = re.compile(r"(?<=[长席任员表])[、，,](?=[^，,为]{2,12}(?:为|担任))")
+_AFTER_A_POST = re.compile(r"(?<=[）)])[\s、，,/]+(?=[㐀-鿿·]{2,6}[（(])")
+_NAME = re.compile(r"[㐀-鿿·]{2,6}")
+_NOBODY = re.compile(r"(?:没有?|无|未)(?:选举|补选|人事|任免)?.{0,4}")
 
 __all__ = [
     "EMPTY_MARKS",
@@ -72,6 +87,43 @@ _CONTINUATION = re.compile(r"[，,：:、！!]\s*\n|[\n；;]\s*(?:请|希望|望
 MIN_WORD_LENGTH = 3  # 是, 否, √; 已化解 says it itself
 MIN_SENTENCE_LENGTH = 5
 _ONLY_A_NUMBER = re.compile(r"([1-9]|[1-4]\d)\s*[项件个条名人位]?")
+
+
+# Who was elected, and to what: 选举妥海龙、哈阿米乃为副乡长 are two people.
+
+
+def elected_in(text: str) -> tuple[str, ...]:
+    """Return each person as 姓名（职务）; unrecognised wording is returned as written."""
+    parts = numbered_items.split(_AFTER_A_POST.sub("；", text))
+    if any(part.count(_BECOMES) > 1 for part in parts):  # 农燕玲当选乡长、覃志勇当选副乡长
+        parts = tuple(one for part in parts for one in _RESULT_SEPARATOR.split(part))
+    parts = tuple(one for part in parts for one in _repeat_shared_verb(part))
+    return tuple(_parse_results(parts))
+
+
+def _repeat_shared_verb(part: str) -> list[str]:
+    """Split 选举王立新为镇长，陈晓东为副镇长, giving each part its own 选举."""
+    first, *others = _POST_SEPARATOR.split(part)
+    if not _ELECTED.fullmatch(first):
+        return [part]
+    return [first, *(other if _ELECTED.match(other) else f"选举{other}" for other in others)]
+
+
+def _posts(text: str) -> Iterator[str]:
+    yield from (f"{match[2]}（{match[1]}）" for match in _POST_FIRST.finditer(text))
+
+
+def _parse_results(parts: tuple[str, ...]) -> Iterator[str]:
+    for part in parts:
+        if several := _POSTS.fullmatch(part.strip("。 ")):
+            yield from _posts(several[1])
+            continue
+        elected = _ELECTED.fullmatch(part.strip("。 ")) or _BECAME.fullmatch(part.strip("。 "))
+        names = [name.text for name in read_names(elected[1])] if elected else []
+        if elected and names and all(map(_NAME.fullmatch, names)):
+            yield from (f"{name}（{elected[2]}）" for name in names)
+        elif not _NOBODY.fullmatch(part.strip("。 ")):
+            yield part
 
 
 def cell_parser_for(field: Field, heading: str = "", unit: str = "") -> CellParser:
@@ -218,7 +270,7 @@ def _parse_item_count(raw: Any) -> ParsedCell:
         or len(as_text(raw)) < MIN_SENTENCE_LENGTH
     ):
         return number
-    return ParsedCell(len(items.split(as_text(raw))) or 1, "counted_items", as_text(raw))
+    return ParsedCell(len(numbered_items.split(as_text(raw))) or 1, "counted_items", as_text(raw))
 
 
 def _parse_head_count(raw: Any) -> ParsedCell:
@@ -243,14 +295,14 @@ def _parse_items_or_count(raw: Any) -> ParsedCell:
 
 
 def _parse_items(raw: Any) -> ParsedCell:
-    parts = items.split(raw if isinstance(raw, str) else as_text(raw))
+    parts = numbered_items.split(raw if isinstance(raw, str) else as_text(raw))
     return ParsedCell(parts) if parts and parts != ("0",) else NOTHING
 
 
 def _parse_matters(raw: Any) -> ParsedCell:
     """Parse one matter per item, keeping a message that spans lines together."""
     parsed = _parse_items(raw)
-    if parsed.value is None or len(parsed.value) == 1 or items.numbered(str(raw)):
+    if parsed.value is None or len(parsed.value) == 1 or numbered_items.numbered(str(raw)):
         return parsed
     is_one_message = (
         _CONTINUATION.search(str(raw)) or min(map(len, parsed.value)) < MIN_SENTENCE_LENGTH

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from daibiao.lib.tidy import is_nothing
+from daibiao.lib.cell_text import is_nothing
 from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no, strip_dates
 from daibiao.reading.identifiers import NOTHING, CellParser, ParsedCell, as_text
 from daibiao.reading.schemas import NO_CHOICE, choice_words, unsure_words

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from daibiao.lib.tidy import remove_spaces
+from daibiao.lib.cell_text import remove_spaces
 from daibiao.reading.embedded_choices import find_embedded_choice, negated_codes
 from daibiao.reading.schemas import choice_words, unsure_words
 from daibiao.reading.spelling import strip_decoration

@@ -10,9 +10,9 @@ from functools import cache
 from typing import Any
 
 from daibiao.lib import dates
+from daibiao.lib.cell_text import is_nothing
+from daibiao.lib.date_ranges import Month, Span
 from daibiao.lib.dates import ParsedDates, PartialDate
-from daibiao.lib.tidy import is_nothing
-from daibiao.lib.when import Month, Span
 from daibiao.reading import cells
 from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.deadlines import resolve_deadline

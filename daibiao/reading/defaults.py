@@ -11,9 +11,9 @@ from typing import Any
 from django.db.models import TextChoices
 
 from daibiao.catalogue import BY_CODE
-from daibiao.lib.when import Month, Span
+from daibiao.lib.date_ranges import Month, Span
+from daibiao.reading.choice_guesses import guess_choice
 from daibiao.reading.choice_matching import level_of, match_choice_codes
-from daibiao.reading.guessing import guess_choice
 from daibiao.reading.lines import Line, Standing, WorkbookContext
 from daibiao.reading.schemas import choice_words, schemas_by_code
 from daibiao.reading.values import as_text

@@ -6,7 +6,7 @@ import re
 from typing import Any
 
 from daibiao.lib import amounts
-from daibiao.lib.tidy import remove_spaces
+from daibiao.lib.cell_text import remove_spaces
 from daibiao.reading.identifiers import NOTHING, ParsedCell, as_text
 
 _OWN_FORMAT = re.compile(r"(?<![\d-])\d{1,2}-\d{1,2}-\d{2,3}(?![\d-])")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from functools import cache
 
-from daibiao.reading.guessing import guess_choice
+from daibiao.reading.choice_guesses import guess_choice
 from daibiao.reading.schemas import choice_words
 
 # Not future: 按要求完成, anything after 后, 将路灯修好 (an object) and 协调解决 (a manner).

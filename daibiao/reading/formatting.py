@@ -6,8 +6,8 @@ import datetime as dt
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
+from daibiao.lib.date_ranges import Month, Span
 from daibiao.lib.names import Name
-from daibiao.lib.when import Month, Span
 from daibiao.reading.lines import Standing
 
 STANDINGS = {

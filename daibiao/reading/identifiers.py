@@ -10,7 +10,7 @@ from collections.abc import Callable
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from daibiao.lib.tidy import is_nothing, remove_spaces, tidy
+from daibiao.lib.cell_text import is_nothing, remove_spaces, tidy
 from daibiao.registers.sealed import ENCRYPTED_LABEL
 
 

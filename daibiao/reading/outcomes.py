@@ -6,8 +6,8 @@ import re
 from typing import Any
 
 from daibiao.catalogue import REGISTERS
+from daibiao.reading.choice_guesses import rank_choices
 from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
-from daibiao.reading.guessing import rank_choices
 from daibiao.reading.lines import Line
 from daibiao.reading.schemas import UNSURE, unsure_words
 from daibiao.reading.values import as_text

@@ -9,9 +9,9 @@ from functools import lru_cache
 from typing import Any
 
 from daibiao.lib import amounts, dates
+from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.dates import PartialDate
-from daibiao.lib.tidy import remove_spaces
-from daibiao.reading.departed import DIED
+from daibiao.reading.departed_people import DIED
 from daibiao.reading.lines import Standing
 
 _DAY = (

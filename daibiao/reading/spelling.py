@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from functools import lru_cache
 from itertools import chain, product
 
-from daibiao.lib.tidy import remove_spaces
+from daibiao.lib.cell_text import remove_spaces
 
 _BRACE_GROUP = re.compile(r"\{([^{}]*)\}")
 _UNIT = re.compile(r"[（(\[【]([^）)\]】]*)[）)\]】]")

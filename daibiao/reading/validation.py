@@ -10,13 +10,12 @@ from dataclasses import dataclass
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
+from daibiao.lib.date_ranges import Month, Span
 from daibiao.lib.dates import PartialDate
-from daibiao.lib.when import Month, Span
 from daibiao.reading.choice_matching import match_choice_codes
-from daibiao.reading.context_guessing import ContextGuesser
-from daibiao.reading.contradictions import check_contradictions
+from daibiao.reading.context_guesses import ContextGuesser
 from daibiao.reading.defaults import DefaultFiller
-from daibiao.reading.departed import drop_departed, has_value_of_type
+from daibiao.reading.departed_people import drop_departed, has_value_of_type
 from daibiao.reading.evidence import NO_EVIDENCE, Evidence
 from daibiao.reading.flaws import (
     ASKED_ONCE_FLAWS,
@@ -29,12 +28,11 @@ from daibiao.reading.flaws import (
     non_blocking_notice,
 )
 from daibiao.reading.formatting import format_for_message, labels_of
+from daibiao.reading.line_checks import check_contradictions, check_multiple_entries, check_sums
 from daibiao.reading.lines import Line, Standing, WorkbookContext
-from daibiao.reading.multiple_entries import check_multiple_entries
 from daibiao.reading.outcomes import infer_from_line
 from daibiao.reading.remarks import Remark
 from daibiao.reading.schemas import RegisterSchema
-from daibiao.reading.sums import check_sums
 from daibiao.reading.unclear_remarks import check_unclear_remark
 from daibiao.reading.years import infer_following_year, to_calendar_date, to_date_or_month
 from daibiao.registers.columns import Kind

@@ -9,8 +9,8 @@ from typing import Any
 
 from django.db.models import CharField, DateField, DecimalField, TextField
 
+from daibiao.lib.date_ranges import Month, Span
 from daibiao.lib.names import Name
-from daibiao.lib.when import Month, Span
 
 PARTS_OF_A_MONTH = {"中旬": 11, "下旬": 21, "下半月": 16}
 LAST_DAYS = ("底", "末")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from daibiao.lib.tidy import remove_spaces
+from daibiao.lib.cell_text import remove_spaces
 
 _VILLAGE_END = re.compile(r"(村民委员会|村委会|村委|行政村|村两委|居委会|居民委员会)$")
 _GROUP_END = re.compile(r"(第?[\d一二三四五六七八九十]+(组|社|队|村民小组))$")

@@ -10,8 +10,8 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from operator import itemgetter
 
+from daibiao.lib.date_ranges import Month
 from daibiao.lib.dates import PartialDate
-from daibiao.lib.when import Month
 
 MAX_DAYS_LATER = 330
 _ORDER_TOLERANCE = dt.timedelta(days=31)

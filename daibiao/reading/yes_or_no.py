@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection
 from typing import Any
 
-from daibiao.lib.tidy import is_nothing, remove_spaces
+from daibiao.lib.cell_text import is_nothing, remove_spaces
 from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.identifiers import NOTHING, CellParser, ParsedCell, as_text
 

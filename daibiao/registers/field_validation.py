@@ -1,4 +1,4 @@
-"""Validate the fields and check constraints of many rows, without a query for each.
+"""Validate the fields and check constraints of many rows in Python, without a query each.
 
 Cheap tests on whole columns come first; `Field.clean` runs only for values that fail them.
 """
@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
 from functools import lru_cache
@@ -22,16 +23,16 @@ from django.db.models import (
     DateField,
     DateTimeField,
     DecimalField,
+    F,
     Field,
     ForeignKey,
     JSONField,
     Model,
     PositiveIntegerField,
     PositiveSmallIntegerField,
+    Q,
     TextField,
 )
-
-from daibiao.registers.constraints import Constraint
 
 MESSAGE_BY_CODE: dict[str, Callable[[str, Any, Any], str]] = {
     "max_length": lambda name, value, most: f"“{name}”最多{most}个字，现在是{len(str(value))}个字",
@@ -56,6 +57,95 @@ MAX_VALUE_BY_FIELD: dict[Any, int] = {
     PositiveSmallIntegerField: 32767,
     PositiveIntegerField: 2147483647,
 }
+
+
+# Evaluate a model's check constraints in Python, without the database.
+
+
+@dataclass(frozen=True, slots=True)
+class Constraint:
+    """A check constraint with the columns that it reads."""
+
+    definition: CheckConstraint
+    columns: tuple[str, ...]
+
+    @classmethod
+    def of(cls, definition: CheckConstraint, table: type[Model]) -> Constraint:
+        fields = _referenced_fields(definition.condition)
+        return cls(
+            definition, tuple(f.attname for f in table._meta.concrete_fields if f.name in fields)
+        )
+
+    def __call__(self, row: Model) -> None:
+        """Raises ValidationError."""
+        if not satisfies_condition(self.definition.condition, row):
+            raise ValidationError(self.definition.get_violation_error_message())
+
+
+def _referenced_fields(condition: Any) -> set[str]:
+    if isinstance(condition, Q):
+        return set[str]().union(*map(_referenced_fields, condition.children))
+    name, other = condition
+    return {name.partition("__")[0], *([_name_of(other)] if isinstance(other, F) else [])}
+
+
+def _name_of(column: F) -> str:
+    return str(column.deconstruct()[1][0])
+
+
+def satisfies_condition(condition: Any, row: Model) -> bool:
+    """Return whether the row satisfies a Q over its own columns; NULL passes, as in SQL."""
+    answer = _evaluate(condition, row)
+    return answer is None or answer
+
+
+def _evaluate(condition: Any, row: Model) -> bool | None:
+    if not isinstance(condition, Q):
+        return _lookup(condition, row)
+    answers = [_evaluate(child, row) for child in condition.children]
+    answer = _all(answers) if condition.connector == Q.AND else _any(answers)
+    return not answer if condition.negated and answer is not None else answer
+
+
+def _all(answers: Iterable[bool | None]) -> bool | None:
+    truths = list(answers)
+    return False if False in truths else None if None in truths else True
+
+
+def _any(answers: Iterable[bool | None]) -> bool | None:
+    truths = list(answers)
+    return True if True in truths else None if None in truths else False
+
+
+COMPARE: dict[str, Callable[[Any, Any], bool]] = {
+    "exact": lambda a, b: bool(a == b),
+    "gte": lambda a, b: bool(a >= b),
+    "lte": lambda a, b: bool(a <= b),
+    "gt": lambda a, b: bool(a > b),
+    "lt": lambda a, b: bool(a < b),
+    "in": lambda a, b: a in b,
+    "range": lambda a, b: bool(b[0] <= a <= b[1]),
+}
+
+
+def _lookup(pair: tuple[str, Any], row: Model) -> bool | None:
+    name, _, lookup = pair[0].partition("__")
+    value, other = _value(name, row), pair[1]
+    if isinstance(other, F):
+        other = _value(_name_of(other), row)
+    if lookup == "isnull":
+        return (value is None) is bool(other)
+    if value is None or other is None:
+        return None
+    return COMPARE[lookup or "exact"](value, other)
+
+
+def _value(name: str, row: Model) -> Any:
+    field = row._meta.get_field(name)
+    return getattr(row, field.attname if isinstance(field, Field) else name)
+
+
+# Validate the fields and check constraints of many rows, without a query for each.
 
 
 def describe_errors(field: Field[Any, Any], value: Any, error: ValidationError) -> list[str]:

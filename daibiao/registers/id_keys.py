@@ -17,9 +17,9 @@ from time import monotonic
 from django.conf import settings
 
 from daibiao.lib import recovery_code
+from daibiao.lib.atomic_write import atomic_file
+from daibiao.lib.encryption import DecryptionFailed, Key
 from daibiao.lib.refusal import Refused
-from daibiao.lib.sealing import DecryptionFailed, Key
-from daibiao.lib.whole_file import atomic_file
 
 MAX_HEADER_BYTES = 16
 CACHE_SECONDS = 0.1

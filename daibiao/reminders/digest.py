@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.documents.book import PrintedColumn, PrintedRegister
+from daibiao.documents.printed_register import PrintedColumn, PrintedRegister
 from daibiao.matters.models import Suggestion
 from daibiao.places.models import Township
 from daibiao.registers.due import Due, Urgency, describe_days_left

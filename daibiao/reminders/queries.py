@@ -7,9 +7,9 @@ from datetime import date
 
 from daibiao.activities import queries as activities
 from daibiao.congress import queries as congress
-from daibiao.elections import clocks as elections
-from daibiao.entries.upcoming import leaves_to_approve
-from daibiao.figures.gaps import COUNTING
+from daibiao.elections import deadlines as elections
+from daibiao.entries.upcoming_events import leaves_to_approve
+from daibiao.figures.required_columns import COUNTING
 from daibiao.homes import queries as homes
 from daibiao.households import queries as households
 from daibiao.lib.periods import Period
@@ -20,7 +20,7 @@ from daibiao.places.models import Township
 from daibiao.places.queries import calendar, period_of
 from daibiao.plans.queries import Planned, carried_over, due_of, year_plan
 from daibiao.registers.due import SOON, Due, Limits
-from daibiao.registers.gaps import find_gaps
+from daibiao.registers.incomplete_rows import find_gaps
 from daibiao.registers.status import Party, Status
 from daibiao.reminders.models import Urging
 from daibiao.reminders.worklists import open_in_town

@@ -1,4 +1,4 @@
-"""Every way in which the text of a report is changed; `starting.py` begins one."""
+"""Actions that change the text of a report. `creation.py` creates one."""
 
 from __future__ import annotations
 
@@ -8,30 +8,30 @@ from dataclasses import asdict, dataclass
 
 from django.db import transaction
 
-from daibiao.figures.narrowing import figure_of
+from daibiao.figures.codes import figure_of
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
 from daibiao.reports.drafts.charts import CHARTS_BY_SLUG, nonzero_bars, with_chart
 from daibiao.reports.drafts.chip_values import number_of, refresh_chips
 from daibiao.reports.drafts.conversion import chip_and_unit
 from daibiao.reports.drafts.draft import Chip, Draft, Piece, chip
-from daibiao.reports.drafts.regrouping import reassign_recipes
-from daibiao.reports.drafts.remarks import Remark
+from daibiao.reports.drafts.findings import Remark
 from daibiao.reports.drafts.serialization import from_stored
+from daibiao.reports.drafts.subject_tracking import reassign_recipes
 from daibiao.reports.facts.queries import confirmed
 from daibiao.reports.facts.scope import DEPUTY, Scope
 from daibiao.reports.facts.store import Facts
-from daibiao.reports.forms.marks import with_edits_unmarked
-from daibiao.reports.meanings import remember_figure
+from daibiao.reports.forms.last_year_marks import with_edits_unmarked
 from daibiao.reports.models import KeptFinding, Report
 from daibiao.reports.paper.letterhead import Dress
+from daibiao.reports.paragraph_edits import rewrite_generated, with_added_subjects
+from daibiao.reports.phrase_meanings import remember_figure
 from daibiao.reports.queries import draft_of_report, review_of, wanted_of
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.phrases import phrase_at
 from daibiao.reports.sentences.catalogue import subjects
-from daibiao.reports.steering import rewrite_generated, with_added_subjects
+from daibiao.reports.storage import UndoableAction, log_report_event, write_draft
 from daibiao.reports.values import FigureValue, format_for_slot
-from daibiao.reports.writing import UndoableAction, log_report_event, write_draft
 
 MAX_FINDING_CHARS = 300
 _CHIP_MARKUP = re.compile("[【】#\\s]")

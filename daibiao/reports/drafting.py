@@ -11,7 +11,7 @@ from daibiao.files.queries import files_of
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.people.models import Person
-from daibiao.people.new_term import terms_until
+from daibiao.people.term_change import terms_until
 from daibiao.reports.drafts.draft import BODY, Draft, Inset, Paragraph
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.facts.details import value_at
@@ -19,11 +19,11 @@ from daibiao.reports.facts.queries import confirmed
 from daibiao.reports.facts.scope import DEPUTY, Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.forms.composing import compose_paper
+from daibiao.reports.forms.composer import compose_paper
 from daibiao.reports.forms.form import OutlineLine, ReportForm
-from daibiao.reports.illustrating import LANDSCAPE_WIDTH_MM, PORTRAIT_WIDTH_MM
 from daibiao.reports.material import main_record
-from daibiao.reports.spans import first_half
+from daibiao.reports.periods import first_half
+from daibiao.reports.picture_edits import LANDSCAPE_WIDTH_MM, PORTRAIT_WIDTH_MM
 from daibiao.reports.uploads.reader import PICTURE_KEY_CHARS
 
 YEARS_OF_A_TERM = 5

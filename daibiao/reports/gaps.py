@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.narrowing import figure_of
+from daibiao.figures.codes import figure_of
 from daibiao.places.models import County
 from daibiao.reports.counting import towns_without_rows
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.forms.composing import subjects_in
+from daibiao.reports.forms.composer import subjects_in
 from daibiao.reports.sentences.catalogue import offered_subjects, subjects
 from daibiao.reports.sentences.paragraphs import new_recipe, write_paragraph
 

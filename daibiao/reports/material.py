@@ -7,8 +7,8 @@ from typing import Any
 
 from django.db import transaction
 
-from daibiao.dossier.books import find_register_row
-from daibiao.entries.book_row import RegisterRow
+from daibiao.dossier.records import find_register_row
+from daibiao.entries.register_row import RegisterRow
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author

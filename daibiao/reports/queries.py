@@ -12,25 +12,23 @@ from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
 
 from daibiao.events.models import Event, EventKind
 from daibiao.figures.catalogue import BY_CODE, FIGURES
+from daibiao.figures.codes import figure_of
 from daibiao.figures.comparisons import AGAINST, YEAR_COMPARISONS
 from daibiao.figures.count import FigureResult
-from daibiao.figures.narrowing import figure_of
-from daibiao.figures.unfilled import unfilled_warnings
+from daibiao.figures.unfilled_columns import unfilled_warnings
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person
-from daibiao.people.new_term import terms_until
+from daibiao.people.term_change import terms_until
 from daibiao.places.models import County, Home, ReportYear, Township, Village
 from daibiao.proofreading.facts import HouseStyle
 from daibiao.prose.document import parse
 from daibiao.prose.lexicon.vocabulary import Names
-from daibiao.prose.tidying.tidy import tidy_text
+from daibiao.prose.normalization.tidy import tidy_text
 from daibiao.registers.columns import Kind as Holds
 from daibiao.registers.standing import Standing
-from daibiao.reports.binding.bind import bind
-from daibiao.reports.classifier.decision import apply_classifier
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Draft, chip
-from daibiao.reports.drafts.earlier import EarlierReport
+from daibiao.reports.drafts.from_earlier import EarlierReport
 from daibiao.reports.drafts.language_model import cached_model_results
 from daibiao.reports.drafts.review import Review, needs_binding, review
 from daibiao.reports.drafts.serialization import from_stored
@@ -39,12 +37,15 @@ from daibiao.reports.facts.name_check import unrecorded_names
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms.sections import outlook_start
-from daibiao.reports.gazetteer.county_wording import to_town_wording
-from daibiao.reports.gazetteer.town_names import load_town_names
 from daibiao.reports.house_style import house_style
-from daibiao.reports.meanings import remembered_figures
 from daibiao.reports.models import Edition, KeptFinding, Report, Template, towns_of
 from daibiao.reports.paper.letterhead import Dress
+from daibiao.reports.periods import Span, spans_of, term_span
+from daibiao.reports.phrase_meanings import remembered_figures
+from daibiao.reports.renewing.binding.binder import bind
+from daibiao.reports.renewing.classifier.decision import apply_classifier
+from daibiao.reports.renewing.gazetteer.county_wording import to_town_wording
+from daibiao.reports.renewing.gazetteer.town_names import load_town_names
 from daibiao.reports.renewing.names import HOMES_FIGURE, KnownNames
 from daibiao.reports.renewing.one_session import parts_by_session
 from daibiao.reports.renewing.phrases import RememberedFigures, phrases_of
@@ -52,7 +53,6 @@ from daibiao.reports.renewing.prior_bindings import NONE_LISTED
 from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.renewing.sessions import parse_sittings
 from daibiao.reports.renewing.tables.numbers import cell_bindings
-from daibiao.reports.spans import Span, spans_of, term_span
 from daibiao.reports.values import FigureValue, Values, format_value
 
 MAX_SIGNED_TEXTS = 24

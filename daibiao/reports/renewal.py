@@ -9,7 +9,7 @@ from daibiao.places.models import County, Township
 from daibiao.reports.drafts.charts import redraw_charts
 from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.earlier import EarlierReport, recognize_sentences
+from daibiao.reports.drafts.from_earlier import EarlierReport, recognize_sentences
 from daibiao.reports.queries import signed_texts, wanted
 from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.report_context import ReportContext

@@ -7,7 +7,7 @@ from django.db import transaction
 from daibiao.files.actions import attach_picture
 from daibiao.files.queries import files_of
 from daibiao.places.models import County, Township
-from daibiao.places.shared import as_shared, save_shared
+from daibiao.places.shared_rows import as_shared, save_shared
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
 from daibiao.reports.models import Template

@@ -16,10 +16,10 @@ from daibiao.lib.periods import Period
 from daibiao.lib.signing import new_key
 from daibiao.places.models import County, Township
 from daibiao.registers.author import Author
-from daibiao.rollup import sealed
-from daibiao.rollup.gathering import collect_figures, collect_registers
+from daibiao.rollup import submission_file
 from daibiao.rollup.models import HandedUp, Sender, TakenIn, TownKey
-from daibiao.rollup.sealed import FileHead, SubmissionRejected
+from daibiao.rollup.submission_content import collect_figures, collect_registers
+from daibiao.rollup.submission_file import FileHead, SubmissionRejected
 
 WRONG_COUNTY = "这是{county}{town}的文件，不是{mine}的，没有收。请送到{county}人大。"
 ALREADY_RECEIVED = "{town}的这一份（{year}年第{number}份）{day}已经收过，没有重复收。"
@@ -73,17 +73,17 @@ def create_submission(*, township: Township, wish: SubmissionRequest, by: Author
         made_with=f"代表之家 {__version__}",
     )
     registers = collect_registers(township, wish.year, wish.period) if wish.with_rows else None
-    content = sealed.SubmissionContent(
+    content = submission_file.SubmissionContent(
         head=head, figures=collect_figures(township, wish.period), books=registers
     )
-    data = sealed.write(content, bytes(key.secret))
+    data = submission_file.write(content, bytes(key.secret))
     file = HandedUp(
         township=township,
         year=wish.year,
         number=head.number,
         cut_off=head.cut_off,
         with_rows=wish.with_rows,
-        digest=sealed.digest_of(data),
+        digest=submission_file.digest_of(data),
         content=data,
         made_at=now,
         made_by=by.name,
@@ -100,7 +100,7 @@ def receive_submission(*, county: County, data: bytes, by: Author) -> TakenIn:
     Raises NotAllowed or NotTaken, and then writes nothing.
     """
     by.must_write_county(county.pk)
-    file = sealed.read(data)
+    file = submission_file.read(data)
     head = file.content.head
     if head.county and head.county != county.name:
         raise SubmissionRejected(
@@ -139,7 +139,7 @@ def _lock_sender(county: County, name: str, key: bytes) -> Sender:
     return sender
 
 
-def _must_be_new(sender: Sender, sealed_file: sealed.VerifiedSubmission) -> None:
+def _must_be_new(sender: Sender, sealed_file: submission_file.VerifiedSubmission) -> None:
     """Raises NotTaken for a file that was taken in before, or that is older by number and by time.
     Both are asked: a restored town counts its files anew, and a clock may be wrong."""
     head = sealed_file.content.head

@@ -9,7 +9,7 @@ from datetime import date
 from typing import Any
 
 from daibiao.entries.actions import InvalidForm
-from daibiao.exports.showing import spelled
+from daibiao.exports.cell_formatter import spelled
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
@@ -18,10 +18,10 @@ from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
-from daibiao.rollup.escalated import REGISTER_SLUG, Reply, write_answer
-from daibiao.rollup.gathering import OBJECTION
+from daibiao.rollup.escalated_opinions import REGISTER_SLUG, Reply, write_answer
 from daibiao.rollup.models import TakenIn
 from daibiao.rollup.queries import content_of
+from daibiao.rollup.submission_content import OBJECTION
 
 NUMBER = "记录号"
 CONTENT_HEADING = "反映内容"

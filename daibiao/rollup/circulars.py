@@ -16,9 +16,9 @@ from daibiao.messages.models import Notice
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.reminders.notifications import find_office_users
-from daibiao.rollup.asking_tables import UploadedTable, save_enclosures, validate_enclosures
 from daibiao.rollup.models import Circular, Receipt
 from daibiao.rollup.queries import can_read_here
+from daibiao.rollup.table_requests import UploadedTable, save_enclosures, validate_enclosures
 
 LINK = "/above/notices/{circular}/"
 # External channels never carry the notice's content.

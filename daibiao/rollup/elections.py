@@ -1,4 +1,4 @@
-"""The elections of a county's townships side by side: how far each is, and what came out."""
+"""The progress and results of the elections in each of a county's townships."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from datetime import date, timedelta
 
 from django.db.models import QuerySet
 
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import Election
-from daibiao.elections.numbers import ElectionStatistics, compute_statistics, sum_statistics
 from daibiao.elections.queries import OPEN, ContestLine, StepState, lines_of
+from daibiao.elections.records import ElectionRecords
+from daibiao.elections.statistics import ElectionStatistics, compute_statistics, sum_statistics
 from daibiao.people.kinds.mandates import Level
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing

@@ -1,4 +1,4 @@
-"""What goes up to the county and what comes down from it."""
+"""Models of towns' submissions to the county, and of the county's notices to them."""
 
 from __future__ import annotations
 

@@ -9,7 +9,7 @@ from django.db.models import Count, F, QuerySet
 from daibiao.people.models import Identity
 from daibiao.people.queries import WRITERS
 from daibiao.places.models import County, Township
-from daibiao.rollup import sealed
+from daibiao.rollup import submission_file
 from daibiao.rollup.models import Circular, HandedUp, Receipt, Sender, TakenIn
 
 DEFERRED_FIELDS = ("content",)  # lists do without the bytes
@@ -56,9 +56,9 @@ def before(taken: TakenIn) -> TakenIn | None:
     return older.filter(made_at__lt=taken.made_at).exclude(pk=taken.pk).first()
 
 
-def content_of(taken: TakenIn | HandedUp) -> sealed.SubmissionContent:
+def content_of(taken: TakenIn | HandedUp) -> submission_file.SubmissionContent:
     """Read from the bytes as they were sent."""
-    return sealed.read(bytes(taken.content)).content
+    return submission_file.read(bytes(taken.content)).content
 
 
 def can_read_here(county: County) -> frozenset[int]:

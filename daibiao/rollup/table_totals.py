@@ -8,7 +8,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from itertools import permutations
 
 from daibiao.lib.sheets.table import Cell, SheetColumn, SheetRow, SheetTable
-from daibiao.rollup.table_reading import Answer, Field, Form, parse_number
+from daibiao.rollup.table_reader import Answer, Field, Form, parse_number
 
 RATE = re.compile(r"率|%|占比|比例")
 AVERAGE = re.compile(r"平均|[人户]均")

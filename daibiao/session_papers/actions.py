@@ -10,18 +10,18 @@ from django.db import transaction
 from daibiao.congress.kinds.agenda import Disposition, Topic
 from daibiao.congress.models import IssuedPaper, StandingText
 from daibiao.congress.nominations import incompatible_winners
-from daibiao.congress.preparing import save_sitting
+from daibiao.congress.preparation import save_sitting
 from daibiao.events.models import Event
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
-from daibiao.registers.linking import save_if_changed
+from daibiao.registers.related_rows import save_if_changed
 from daibiao.session_papers.catalogue import Section
 from daibiao.session_papers.drafts import Draft, format_day
 from daibiao.session_papers.facts import MeetingFacts
 from daibiao.session_papers.minutes import find_contradictions, generated_minutes
 from daibiao.session_papers.reviews import budgets
-from daibiao.session_papers.texts import DEFAULTS, validate
+from daibiao.session_papers.standing_texts import DEFAULTS, validate
 from daibiao.session_papers.versions import PaperState, paper_states
 
 

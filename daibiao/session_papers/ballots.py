@@ -12,7 +12,7 @@ from daibiao.congress.nominations import nominators_of
 from daibiao.congress.results import NextVote, VoteResult, round_after
 from daibiao.congress.rules import Turn
 from daibiao.congress.vote_text import CHOICES, describe_outcome
-from daibiao.documents.form import (
+from daibiao.documents.printed_form import (
     COLUMNS,
     SIZE,
     FormCell,

@@ -11,12 +11,12 @@ from daibiao.congress.kinds.agenda import SLATE_POSTS, Deciding, Topic, VoteWay
 from daibiao.congress.results import VoteResult
 from daibiao.money.models import Subsidy
 from daibiao.money.payments import STANDS
-from daibiao.session_papers import ballots, before, decisions, minutes, reviews
+from daibiao.session_papers import advance_papers, ballots, decisions, minutes, reviews
+from daibiao.session_papers.chair_script import build_script
 from daibiao.session_papers.drafts import (
     Draft,
 )
 from daibiao.session_papers.facts import MeetingFacts
-from daibiao.session_papers.script import build_script
 
 Content = Draft | ballots.Forms
 REVIEWS: dict[str, Callable[[MeetingFacts, VoteResult], Draft]] = {
@@ -59,15 +59,20 @@ def list_meeting_papers(facts: MeetingFacts) -> dict[str, MeetingPaper]:
 def _materials(facts: MeetingFacts) -> Iterator[MeetingPaper]:
     kinds = {result.item.deciding for result in facts.results}
     for key, name, build, applies in (
-        ("notice", "会议通知", before.build_notice, True),
-        ("agenda", "会议议程", before.build_agenda, True),
-        ("timetable", "会议日程", before.build_timetable, bool(facts.timetable.sittings)),
-        ("called", "参会名单", before.build_delegation_list, facts.event.delegations.exists()),
-        ("method", "选举办法", before.build_election_rules, Deciding.ELECTION in kinds),
+        ("notice", "会议通知", advance_papers.build_notice, True),
+        ("agenda", "会议议程", advance_papers.build_agenda, True),
+        ("timetable", "会议日程", advance_papers.build_timetable, bool(facts.timetable.sittings)),
+        (
+            "called",
+            "参会名单",
+            advance_papers.build_delegation_list,
+            facts.event.delegations.exists(),
+        ),
+        ("method", "选举办法", advance_papers.build_election_rules, Deciding.ELECTION in kinds),
         (
             "project-method",
             "票决办法",
-            before.build_project_voting_rules,
+            advance_papers.build_project_voting_rules,
             Deciding.PROJECTS in kinds,
         ),
     ):
@@ -79,7 +84,7 @@ def _item_materials(facts: MeetingFacts) -> Iterator[MeetingPaper]:
     for result in facts.results:
         item = result.item
         is_slate = item.topic in SLATE_POSTS and item.candidates.all()
-        if build := before.build_candidate_list if is_slate else REVIEWS.get(item.topic):
+        if build := advance_papers.build_candidate_list if is_slate else REVIEWS.get(item.topic):
             yield MeetingPaper(
                 item.topic,
                 item.get_topic_display(),

@@ -1,4 +1,4 @@
-"""What a meeting decided: resolutions, the announcement and certificates of election."""
+"""Build a meeting's resolutions, its announcement and its certificates of election."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from daibiao.congress.kinds.agenda import Deciding
 from daibiao.congress.models import Candidate
 from daibiao.congress.results import VoteResult
 from daibiao.congress.vote_text import describe_outcome
-from daibiao.documents.title import MAX_LINE_CHARS
+from daibiao.documents.title_wrapping import MAX_LINE_CHARS
 from daibiao.session_papers.drafts import (
     BLANK,
     Draft,
@@ -14,7 +14,7 @@ from daibiao.session_papers.drafts import (
     numbered,
 )
 from daibiao.session_papers.facts import MeetingFacts
-from daibiao.session_papers.texts import DEFAULTS
+from daibiao.session_papers.standing_texts import DEFAULTS
 
 
 def describe_adoption(facts: MeetingFacts, result: VoteResult | None) -> str:

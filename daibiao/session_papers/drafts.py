@@ -9,9 +9,9 @@ from itertools import groupby, zip_longest
 
 from django.utils import timezone
 
-from daibiao.documents.form import text_width
 from daibiao.documents.outline import parse_numbering
 from daibiao.documents.paper import Block, Header, Kind, Paper, line
+from daibiao.documents.printed_form import text_width
 
 BLANK = "＿＿"
 MAX_COLUMN = 16  # characters; longer cells wrap

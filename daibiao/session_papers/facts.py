@@ -1,4 +1,4 @@
-"""Everything that the papers say about one meeting, read once."""
+"""Load all records of one meeting that its papers need, once."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from daibiao.congress.actions import sitting_of
 from daibiao.congress.kinds.sessions import without_answer_mark
 from daibiao.congress.models import SessionSitting, Sitting
 from daibiao.congress.results import VoteResult, results_of
-from daibiao.congress.sittings import Timetable
-from daibiao.entries.known import TownLookups
-from daibiao.entries.meeting import members_of
-from daibiao.entries.tallies import event_register_rows, main_register_slug
+from daibiao.congress.timetable import Timetable
+from daibiao.entries.attendance_counts import event_register_rows, main_register_slug
+from daibiao.entries.live_attendance import members_of
+from daibiao.entries.lookups import TownLookups
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.registers.standing import Standing
 from daibiao.session_papers.drafts import format_span
-from daibiao.session_papers.texts import DEFAULTS, fill, own_texts
+from daibiao.session_papers.standing_texts import DEFAULTS, fill, own_texts
 
 
 @dataclass(frozen=True, kw_only=True)

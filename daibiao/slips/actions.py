@@ -26,7 +26,7 @@ from daibiao.matters.notifications import notify_holder
 from daibiao.people.models import Person
 from daibiao.places.models import Home, Village
 from daibiao.registers.author import Author
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.slips.models import Slip
 from daibiao.slips.queries import find_rate_limit_error
 from daibiao.slips.rules import (

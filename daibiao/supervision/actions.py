@@ -15,7 +15,7 @@ from daibiao.places.models import Township
 from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
 from daibiao.registers.due import shorten
-from daibiao.registers.linking import save_if_changed
+from daibiao.registers.related_rows import save_if_changed
 from daibiao.registers.status import Holder, Party
 from daibiao.supervision.kinds.special_reports import REGISTER as REPORTS
 from daibiao.supervision.models import FollowUp, Inspection, SpecialReport, Stop

@@ -1,4 +1,4 @@
-"""What is due of supervision: reports on follow-up, findings, answers to inspections."""
+"""Work list items for supervision: follow-up reports, findings and answers to inspections."""
 
 from __future__ import annotations
 

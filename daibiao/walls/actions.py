@@ -17,7 +17,7 @@ from daibiao.places.models import Door, Home
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
-from daibiao.walls.changes import digest_of, serialize_board
+from daibiao.walls.board_contents import digest_of, serialize_board
 from daibiao.walls.queries import BOARD, boards_of, with_photos
 
 

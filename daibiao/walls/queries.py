@@ -16,7 +16,7 @@ from daibiao.consents.queries import Consented, shown_in
 from daibiao.documents.boards import Board, Deputy
 from daibiao.files.models import Attachment
 from daibiao.files.store import path_of
-from daibiao.homes.belonging import Member, members_of
+from daibiao.homes.membership import Member, members_of
 from daibiao.homes.models import BoardPrint, HouseRule, Reception
 from daibiao.homes.queries import rules_on
 from daibiao.homes.rota import describe_days, describe_pattern
@@ -27,7 +27,7 @@ from daibiao.people.models import Person
 from daibiao.places.models import Door, Home, HomeState, Township
 from daibiao.plans.queries import year_plan
 from daibiao.registers.standing import Standing
-from daibiao.walls.changes import describe_changes, serialize_board
+from daibiao.walls.board_contents import describe_changes, serialize_board
 
 BOARD = "代表公示栏"
 MAX_RULES = 5

@@ -1,14 +1,18 @@
-"""The ways in. Keep their imports light: the first page after a start waits for them."""
+"""URLs of login, setup and health. Keep their imports light: the first page waits for them."""
 
 from __future__ import annotations
 
 from django.urls import path
 
-from daibiao.web.account.beginning import set_up_office
-from daibiao.web.account.by_code import log_in_by_code
-from daibiao.web.account.forgotten import reset_password
-from daibiao.web.account.restoring import restore_from_backup
-from daibiao.web.account.views import log_in, log_out, restore_saved_input, verify_second_factor
+from daibiao.web.account.first_setup import restore_from_backup, set_up_office
+from daibiao.web.account.login import (
+    log_in,
+    log_in_by_code,
+    log_out,
+    restore_saved_input,
+    verify_second_factor,
+)
+from daibiao.web.account.password_reset import reset_password
 from daibiao.web.health import healthz
 
 urlpatterns = [

@@ -15,14 +15,14 @@ from django.core.exceptions import (
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 
-from daibiao.lib.faults import Fault, fault_of
+from daibiao.lib.storage_faults import Fault, fault_of
 from daibiao.people.models import User
-from daibiao.web.account.door import LoginAttempt, render_login_page
-from daibiao.web.busy import is_busy, render_busy_page, resubmit_context
+from daibiao.web.account.login import LoginAttempt, render_login_page
+from daibiao.web.database_busy import is_busy, render_busy_page, resubmit_context
 from daibiao.web.desk.access import get_desk
-from daibiao.web.entering import MustChangePassword, NoDesk, NotLoggedIn, start_page_url
-from daibiao.web.kept import SavedInput, capture_input
+from daibiao.web.identity import MustChangePassword, NoDesk, NotLoggedIn, start_page_url
 from daibiao.web.public.qr_codes import CodeRevoked, render_revoked_code
+from daibiao.web.saved_input import SavedInput, capture_input
 
 SESSION_EXPIRED = "登录已经过期。您填的还在这一页上：按保存，登录以后接着做。"
 # Advice for the user, by kind of fault.

@@ -1,4 +1,4 @@
-"""Take up the signing key of a restored backup without a restart."""
+"""Middleware that reloads the signing key after a backup is restored, without a restart."""
 
 from __future__ import annotations
 

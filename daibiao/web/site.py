@@ -1,4 +1,4 @@
-"""The installation's address as pages need it, and the middleware that enforces who may come."""
+"""The installation's public URL, and the middleware that restricts access by network."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The states of a thing as people see them (DESIGN.md §7): class, icon, words."""
+"""The CSS class, icon and label of each status badge (DESIGN.md §7)."""
 
 from __future__ import annotations
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.exchange.importing.running import walk
+from daibiao.exchange.write.import_run import walk
 from tests.clerks.hand import Hand
 from tests.clerks.hands import HANDS
 from tests.clerks.writing import write

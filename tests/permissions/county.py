@@ -10,7 +10,7 @@ from daibiao.matters.kinds.opinion_choices import Route
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.rollup.actions import (
     SubmissionRequest,
     accept_key,

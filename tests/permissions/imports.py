@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from daibiao.exchange.background.jobs import Upload, start, write
+from daibiao.exchange.jobs.lifecycle import Upload, start, write
 from daibiao.exchange.models import ImportJob
 from daibiao.people.queries import author_of
 from tests.permissions.access import Example, Who

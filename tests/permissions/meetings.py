@@ -14,7 +14,7 @@ from daibiao.events.models import Event
 from daibiao.money.models import Subsidy
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.supervision.models import Inspection, SpecialReport
 from tests.permissions.access import Example, Who
 from tests.support.office import WRITERS, TwoTowns

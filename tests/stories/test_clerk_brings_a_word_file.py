@@ -6,7 +6,7 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
-from daibiao.documents.grid import grid_of
+from daibiao.documents.table_grid import grid_of
 from daibiao.reports.models import Report
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.queries import draft_of_report

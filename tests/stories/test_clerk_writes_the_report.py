@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from daibiao.demo.builders import a_training
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.places.models import Township
 from daibiao.reports.models import Report
 from tests.stories.conftest import Desk

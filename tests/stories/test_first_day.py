@@ -11,11 +11,11 @@ from playwright.sync_api import Page, expect
 from pytest_django import Settings
 from pytest_django.live_server_helper import LiveServer
 
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.figures.count import count
 from daibiao.ops.cli import CommandModule
 from daibiao.ops.commands import account, town
-from daibiao.ops.entrance import OneTimePage, issue_url
+from daibiao.ops.one_time_urls import OneTimePage, issue_url
 from daibiao.ops.parser import Parser
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of

@@ -13,7 +13,7 @@ from daibiao.demo.builders import OPERATOR, a_session
 from daibiao.events.models import Invitation, Outing
 from daibiao.money.models import Subsidy
 from daibiao.places.models import Township
-from daibiao.registers.recording import record_all
+from daibiao.registers.row_creation import record_all
 from daibiao.registers.standing import Standing
 from daibiao.supervision.models import LivelihoodProject
 from tests.stories import looks

@@ -7,7 +7,7 @@ from datetime import date
 from pathlib import Path
 
 from daibiao.exchange.actions import ImportRequest, confirm, preview
-from daibiao.exchange.examining.verdicts import RowProblem, SheetVerdict, Verdict
+from daibiao.exchange.resolve.verdicts import RowProblem, SheetVerdict, Verdict
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Home, Township, Village

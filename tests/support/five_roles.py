@@ -18,7 +18,7 @@ from daibiao.demo.builders import (
 from daibiao.matters.models import Suggestion
 from daibiao.people.models import HandlingUnit, Person, Role
 from daibiao.places.models import Home
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.slips.actions import RequestInfo, Submission, store_submission
 from daibiao.slips.models import Slip
 

@@ -23,9 +23,9 @@ from hypothesis import HealthCheck, given, seed, settings
 from hypothesis import strategies as st
 
 from daibiao.documents import docx
-from daibiao.documents.plain import paper_from_text
-from daibiao.documents.reading import read
-from daibiao.documents.unreadable import UnreadableDocument
+from daibiao.documents.errors import UnreadableDocument
+from daibiao.documents.reader import read
+from daibiao.documents.text_to_paper import paper_from_text
 from daibiao.lib.sheets import UnreadableFile, read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable
 from daibiao.lib.sheets.table import write as write_sheet

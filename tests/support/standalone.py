@@ -12,7 +12,7 @@ os.environ["DAIBIAO_DATA"] = FOLDER.name
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "daibiao.settings")
 django.setup()
 
-from daibiao.lib.sealing import SECRET, Key  # noqa: E402 - needs the settings
+from daibiao.lib.encryption import SECRET, Key  # noqa: E402 - needs the settings
 from daibiao.registers.id_keys import KeyRing, save_key_ring  # noqa: E402 - as above
 
 _KEY = Key(bytes(range(SECRET)))  # without one no identity number is written

@@ -8,7 +8,7 @@ from datetime import date
 from random import Random
 from typing import Any
 
-from daibiao.exchange.tables.headers import Header
+from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.lib import dates
 from daibiao.registers.columns import Kind
 

@@ -12,8 +12,8 @@ from typing import Any
 from django.apps import apps
 
 from daibiao.exchange.actions import ImportRequest, confirm
-from daibiao.exchange.examining.verdicts import RowState, Verdict
-from daibiao.exchange.importing.running import walk
+from daibiao.exchange.resolve.verdicts import RowState, Verdict
+from daibiao.exchange.write.import_run import walk
 from daibiao.figures.count import count
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of

@@ -12,10 +12,10 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.drafting.piles import ParsedTable
+from daibiao.exchange.write.rows.direct_load import ParsedTable
 from daibiao.homes.kinds.standards import Evidence, HomeStandard, StandardItem
+from daibiao.lib.date_ranges import Month, Span
 from daibiao.lib.dates import PartialDate
-from daibiao.lib.when import Month, Span
 from daibiao.places.models import County, ReportYear, Township, Village
 from daibiao.reading.lines import Line, Name, Standing
 from tests.support.shared_samples import shared

@@ -31,7 +31,7 @@ from daibiao.places.models import District, ReportYear, Township, Village, Villa
 from daibiao.plans.models import PlanItem
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
 from daibiao.reports.county_tables.workbooks import create_table
 from daibiao.reports.models import CountyTable, Edition, Template

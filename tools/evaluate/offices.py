@@ -36,7 +36,7 @@ def main() -> None:
 
 def measure(town: str, *, show: bool) -> None:
     from tests.support.standalone import FOLDER  # noqa: PLC0415 - sets Django up
-    from daibiao.ops.tables import make_tables  # noqa: PLC0415
+    from daibiao.ops.schema_setup import make_tables  # noqa: PLC0415
     from tests.support import towns, truth  # noqa: PLC0415
 
     make_tables()

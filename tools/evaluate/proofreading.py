@@ -13,7 +13,7 @@ from collections import Counter
 from collections.abc import Sequence
 from pathlib import Path
 
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.proofreading.rule import Level
 from daibiao.proofreading.run import proofread
 from daibiao.proofreading.typos.bigrams import is_installed

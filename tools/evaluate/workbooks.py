@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from daibiao.exchange.examining.verdicts import Verdict
+    from daibiao.exchange.resolve.verdicts import Verdict
     from daibiao.places.models import Township
 
 
@@ -28,7 +28,7 @@ def main() -> None:
     parser.add_argument("--show", action="store_true")
     args = parser.parse_args()
     from tests.support.standalone import FOLDER  # noqa: PLC0415 - sets Django up
-    from daibiao.ops.tables import make_tables  # noqa: PLC0415
+    from daibiao.ops.schema_setup import make_tables  # noqa: PLC0415
 
     make_tables()
     bare, known = town(args.folder, "bare"), town(args.folder, "known")

@@ -9,7 +9,7 @@ from daibiao.activities.models import Activity, Training
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.events.models import Event, EventKind
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

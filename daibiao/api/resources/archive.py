@@ -1,4 +1,4 @@
-"""Everything of some years in one file, as the clerk takes it from the page 工作交接."""
+"""API endpoint that exports a town's records for a range of years as one zip file."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""An activity or a training with who was there, sent in by another system."""
+"""API endpoint that records an activity or a training with its attendance."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from ninja import Field, Router, Schema, Status
 from daibiao.activities.kinds.activities import ActivityKind
 from daibiao.activities.kinds.trainings import TrainingCategory
 from daibiao.activities.models import Activity, Training
-from daibiao.api import names
+from daibiao.api import lookups
 from daibiao.api.access import require_token
 from daibiao.api.actions import author_of, write_once
 from daibiao.api.dates import SentDate, resolve_date
@@ -20,13 +20,13 @@ from daibiao.api.models import Scope, Token
 from daibiao.api.resources.opinions import KNOWN, NEW, Written
 from daibiao.api.schemas import ERROR_RESPONSES, Confirmed, text_field
 from daibiao.catalogue import EVENT_REGISTERS
-from daibiao.entries.book_row import wrap_row
-from daibiao.entries.second_book import event_kind, sync_general_register
+from daibiao.entries.general_register import event_kind, sync_general_register
+from daibiao.entries.register_row import wrap_row
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.events.standing import standing_on
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.author import Author
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
 
 router = Router(tags=["events"])
@@ -91,7 +91,7 @@ def _save_event(token: Token, sent: EventIn) -> models.Model:
         ended_on=ended_on,
         standing=standing_on(timezone.localdate(), Standing.CONFIRMED, held_on),
         place=sent.place,
-        home=names.find_home(token.township, sent.home),
+        home=lookups.find_home(token.township, sent.home),
     )
     roll = [_attendance(event, attendance) for attendance in sent.attendances]
     by = author_of(token, sent.confirmed)
@@ -125,5 +125,5 @@ def _save_with_attendance(
 
 
 def _attendance(event: Event, sent: AttendanceIn) -> Attendance:
-    who = names.find_person(event.township, sent.name, sent.village)
+    who = lookups.find_person(event.township, sent.name, sent.village)
     return Attendance(event=event, person=who, presence=sent.presence, reason=sent.reason)

@@ -1,4 +1,4 @@
-"""Figures of the token's town, and the rows behind one."""
+"""API endpoints for a town's figures and the rows that each figure counts."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from daibiao.api.schemas import ERROR_RESPONSES, Paging, Year, not_found
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.rows import list_counted_rows
-from daibiao.figures.unfilled import unfilled_warnings
+from daibiao.figures.unfilled_columns import unfilled_warnings
 from daibiao.lib.periods import Period
 from daibiao.ops.commands.figures import as_json, document
 from daibiao.ops.commands.rows import weight
-from daibiao.ops.origins import find_origins
+from daibiao.ops.row_origins import find_origins
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 

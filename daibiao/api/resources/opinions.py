@@ -1,4 +1,4 @@
-"""A resident's words, sent in by another system (a hotline, a grid)."""
+"""API endpoint that records a resident's opinion sent by another system, such as a hotline."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Any
 from django.http import HttpRequest
 from ninja import Router, Schema, Status
 
-from daibiao.api import names
+from daibiao.api import lookups
 from daibiao.api.access import require_token
 from daibiao.api.actions import author_of, write_once
 from daibiao.api.dates import SentDate, resolve_date
@@ -17,7 +17,7 @@ from daibiao.api.schemas import ERROR_RESPONSES, Confirmed, text_field
 from daibiao.lib.typed_dates import Timing
 from daibiao.matters.kinds.opinion_choices import Channel, Topic
 from daibiao.matters.models import Opinion
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 router = Router(tags=["opinions"])
 NEW = 201
@@ -79,9 +79,9 @@ def _opinion(token: Token, sent: OpinionIn) -> Opinion:
         received_on=resolve_date("received_on", sent.received_on, Timing.PAST),
         channel=sent.channel,
         topic=sent.topic or "",
-        village=names.find_village(town, sent.village),
-        home=names.find_home(town, sent.home),
-        deputy=names.find_person(town, sent.deputy, sent.village) if sent.deputy else None,
+        village=lookups.find_village(town, sent.village),
+        home=lookups.find_home(town, sent.home),
+        deputy=lookups.find_person(town, sent.deputy, sent.village) if sent.deputy else None,
         speaker=sent.speaker,
         phone=sent.phone,
         secret=sent.secret,

@@ -1,4 +1,4 @@
-"""The registers and their rows, personal data masked."""
+"""API endpoints that list the registers and their rows, with personal data masked."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from daibiao.api.access import require_token
 from daibiao.api.models import Scope
 from daibiao.api.schemas import ERROR_RESPONSES, Paging, Year, not_found
 from daibiao.catalogue import BY_SLUG, REGISTERS
+from daibiao.exports.cell_formatter import CellFormatter
 from daibiao.exports.cells import Reader, follow_path, make_cell_reader, shown_columns
 from daibiao.exports.rows import namesakes, rows_of
-from daibiao.exports.showing import CellFormatter
 from daibiao.lib.sheets.table import Cell
 from daibiao.ops.commands.registers import document
 from daibiao.registers.columns import Column

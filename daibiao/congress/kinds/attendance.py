@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from daibiao.events.models import Attendance, Presence, Way
-from daibiao.lib.tidy import is_nothing
+from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView

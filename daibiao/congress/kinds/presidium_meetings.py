@@ -6,7 +6,7 @@ from django.db import models
 
 from daibiao.events.columns import HOURS, REMARK
 from daibiao.events.models import Event
-from daibiao.lib import items
+from daibiao.lib import numbered_items
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
@@ -53,7 +53,7 @@ def build_title(read: FieldReader) -> str:
 
 def _topics_from_decisions(line: ParsedLineView) -> tuple[str, ...] | None:
     """Return the decisions as topics if the sheet has no topic column; else None."""
-    return None if line.has("topics") else items.split(line.text("decision")) or None
+    return None if line.has("topics") else numbered_items.split(line.text("decision")) or None
 
 
 REGISTER = Register(

@@ -1,4 +1,4 @@
-"""What was counted in one vote. Only an open vote by name records who voted how."""
+"""The counts of one vote. Only an open vote by name records who voted how."""
 
 from __future__ import annotations
 

@@ -9,7 +9,7 @@ from daibiao.congress.kinds.sessions import is_of_next_year
 from daibiao.congress.models import DeputyReport, PresidiumMeeting, Session
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.events.models import Event, EventKind
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from daibiao.congress.days import list_session_deadlines
+from daibiao.congress.session_deadlines import list_session_deadlines
 from daibiao.events.models import Event
 from daibiao.registers.due import Limit
 

@@ -8,7 +8,7 @@ import pytest
 from django.db import transaction
 
 from daibiao.demo.county import DemoOptions, generate_county
-from daibiao.demo.days import (
+from daibiao.demo.dates import (
     REFERENCE_DATE,
     demo_date,
     month_of,

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from random import Random
 
-from daibiao.demo.neighbours import RECORD_KEEPING, RecordKeeping, scale_of, size_of
-from daibiao.demo.words import TOWNS
+from daibiao.demo.town_profiles import RECORD_KEEPING, RecordKeeping, scale_of, size_of
+from daibiao.demo.vocabulary import TOWNS
 
 MOST_SEATS = 3  # of a district; a village has two
 

@@ -12,8 +12,8 @@ import pytest
 
 from daibiao.documents import docx as word
 from daibiao.documents.paper import Paper
-from daibiao.documents.plain import paper_from_text
 from daibiao.documents.tests.sample import SAMPLE
+from daibiao.documents.text_to_paper import paper_from_text
 
 _STAND_INS = {
     "方正小标宋简体": "Noto Serif CJK SC", "仿宋_GB2312": "Noto Serif CJK SC",

@@ -8,7 +8,7 @@ import pytest
 
 from daibiao.documents import docx, html, pdf, txt
 from daibiao.documents.paper import Block, Header, Imprint, Kind, Paper, line
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.documents.tests.sample import NUMBER
 
 WHOLE = Paper(

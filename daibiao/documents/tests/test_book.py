@@ -9,10 +9,15 @@ from itertools import pairwise
 import docx
 import pytest
 
-from daibiao.documents import pdf, word_book
-from daibiao.documents.book import PrintedColumn, PrintedRegister
-from daibiao.documents.book_layout import SIDE, WIDTH, lay_out_tables
-from daibiao.documents.sheet import POINTS_PER_MM
+from daibiao.documents import pdf, word_register
+from daibiao.documents.page_standard import POINTS_PER_MM
+from daibiao.documents.printed_register import (
+    SIDE,
+    WIDTH,
+    PrintedColumn,
+    PrintedRegister,
+    lay_out_tables,
+)
 
 Words = Callable[[bytes], str]
 NARROWEST = 6 * POINTS_PER_MM
@@ -66,7 +71,7 @@ def test_the_paper_has_title_office_signatures_and_pages(words_of: Words) -> Non
 
 
 def test_the_word_file_says_the_same() -> None:
-    document = docx.Document(BytesIO(word_book.write(a_book(6, 5, "两行\n内容 & <标记>"))))
+    document = docx.Document(BytesIO(word_register.write(a_book(6, 5, "两行\n内容 & <标记>"))))
     assert document.tables[0].cell(1, 1).text == "两行\n内容 & <标记>"
     assert len(document.tables[0].rows) == 6
     words = "".join(paragraph.text for paragraph in document.paragraphs)

@@ -14,9 +14,9 @@ from docx.oxml.ns import qn
 
 from daibiao.documents import docx as word
 from daibiao.documents.paper import Block, Header, Kind, Paper, Run, line
-from daibiao.documents.plain import MarkedText, paper_from_text
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.documents.tests.sample import NUMBER, SAMPLE
+from daibiao.documents.text_to_paper import MarkedText, paper_from_text
 
 
 @pytest.fixture

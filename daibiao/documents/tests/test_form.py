@@ -9,7 +9,7 @@ import docx
 import pytest
 
 from daibiao.documents import form_docx, form_pdf
-from daibiao.documents.form import (
+from daibiao.documents.printed_form import (
     TABLE_HEIGHT,
     FormCell,
     FormRow,

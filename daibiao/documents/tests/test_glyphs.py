@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from daibiao.documents.glyphs import UNDRAWABLE, missing_glyphs
+from daibiao.documents.pdf import UNDRAWABLE, missing_glyphs
 
 
 def test_a_character_without_a_glyph_is_found_before_printing() -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from daibiao.documents import html
 from daibiao.documents.paper import Block, Kind, Paper, Run, line
-from daibiao.documents.plain import MarkedText, paper_from_text
+from daibiao.documents.text_to_paper import MarkedText, paper_from_text
 
 
 def test_the_shape_of_a_report(paper: Paper) -> None:

@@ -17,11 +17,11 @@ from PIL import Image, ImageChops, ImageFilter
 
 from daibiao.documents import html, pdf, txt
 from daibiao.documents.paper import Block, Header, Imprint, Kind, Paper, line
-from daibiao.documents.plain import paper_from_text
 from daibiao.documents.posters import write_poster
 from daibiao.documents.tests.conftest import Papers, Printed, program, run
 from daibiao.documents.tests.sample import NUMBER, SAMPLE
 from daibiao.documents.tests.test_posters import POSTER
+from daibiao.documents.text_to_paper import paper_from_text
 from tests.support.browser import BROWSER
 
 APPROVED = Path(__file__).parent / "approved"

@@ -10,11 +10,11 @@ import pytest
 from pypdf import PdfWriter
 
 from daibiao.documents import pdf
+from daibiao.documents.errors import UnreadableDocument
 from daibiao.documents.paper import Paper, line
 from daibiao.documents.parsed_document import describe_omissions
-from daibiao.documents.reading import parse_document, read
-from daibiao.documents.reading_doc import find_converter
-from daibiao.documents.unreadable import UnreadableDocument
+from daibiao.documents.reader import parse_document, read
+from daibiao.documents.reader_doc import find_converter
 from tests.support.shared_samples import shared
 
 FOLDER = shared() / "documents"

@@ -9,11 +9,11 @@ import pytest
 import typst
 
 from daibiao.documents import pdf
+from daibiao.documents.page_standard import BODY_FONT
 from daibiao.documents.paper import Block, Header, Imprint, Kind, Paper, line
-from daibiao.documents.plain import paper_from_text
-from daibiao.documents.sheet import BODY_FONT
 from daibiao.documents.tests.conftest import program, run
 from daibiao.documents.tests.sample import NUMBER, SAMPLE
+from daibiao.documents.text_to_paper import paper_from_text
 
 Words = Callable[[bytes], str]
 

@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 from daibiao.documents import txt
 from daibiao.documents.outline import classify_heading
 from daibiao.documents.paper import Kind, Paper, Run, text_of
-from daibiao.documents.plain import MarkedText, paper_from_text
 from daibiao.documents.tests.sample import SAMPLE
+from daibiao.documents.text_to_paper import MarkedText, paper_from_text
 
 
 def test_the_front_of_a_report_is_known(paper: Paper) -> None:

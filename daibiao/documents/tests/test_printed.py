@@ -11,9 +11,9 @@ import pytest
 
 from daibiao.documents import pdf
 from daibiao.documents.paper import Imprint, Paper, line
-from daibiao.documents.plain import paper_from_text
 from daibiao.documents.tests.conftest import Papers, Printed, program, run
 from daibiao.documents.tests.sample import SAMPLE
+from daibiao.documents.text_to_paper import paper_from_text
 
 _BOX = re.compile(r'<(page|word)[^>]*?(?:xMin="([\d.]+)" yMin="([\d.]+)"[^>]*)?>(?:([^<]*)<)?')
 

@@ -12,9 +12,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from daibiao.documents.errors import UnreadableDocument
 from daibiao.documents.parsed_document import Inset, describe_omissions
-from daibiao.documents.reading import parse_document, read
-from daibiao.documents.unreadable import UnreadableDocument
+from daibiao.documents.reader import parse_document, read
 
 REPORT = "青石镇人大工作汇报\n一、主要工作\n全年开会12次，代表参加146人次。\n"
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + b"\0" * 600

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.documents.paper import Run, line, text_of
-from daibiao.documents.title import MAX_LINE_CHARS, title_lines
+from daibiao.documents.title_wrapping import MAX_LINE_CHARS, title_lines
 
 
 def lines_of(title: str) -> list[str]:

@@ -15,7 +15,7 @@ from daibiao.households.models import Visit
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Suggestion
 from daibiao.people.models import Award, Person
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2025, 11, 20)

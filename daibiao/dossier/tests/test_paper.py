@@ -8,8 +8,8 @@ import pytest
 
 from daibiao.documents import form_pdf
 from daibiao.documents.tests.conftest import program, run
-from daibiao.dossier.paper import build_dossier_form
 from daibiao.dossier.parts import Dossier, DossierRecord
+from daibiao.dossier.printed_form import build_dossier_form
 from daibiao.dossier.queries import dossier_of, mandates_of
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person

@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from daibiao.dossier.reached import Way, reached
+from daibiao.dossier.coverage import Way, reached
 from daibiao.events.models import Attendance, Event, EventKind
 from daibiao.households.models import Visit
 from daibiao.lib.periods import Period

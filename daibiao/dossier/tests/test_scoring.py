@@ -21,12 +21,12 @@ from daibiao.dossier.parts import (
     Suggestions,
     Trainings,
 )
-from daibiao.dossier.ruling import adopt_rules, full_score, save_allowance, score_of
+from daibiao.dossier.score_settings import adopt_rules, full_score, save_allowance, score_of
 from daibiao.dossier.scoring import ScoringRule, compute_score_lines
 from daibiao.households.models import Visit
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person
-from daibiao.registers.recording import record_all
+from daibiao.registers.row_creation import record_all
 
 TODAY = date(2025, 11, 20)
 VISITS = ScoringRule("visits", Decimal(2), Decimal(20), 50)

@@ -9,17 +9,17 @@ from django.core.exceptions import ValidationError
 
 from daibiao.demo.an_election import a_first_round, an_election
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.election_papers.candidate_lists import read_candidates, write_candidate
-from daibiao.election_papers.count_lists import build_count_template, read_counts, write_count
-from daibiao.election_papers.district_lists import (
+from daibiao.election_papers.candidate_import import read_candidates, write_candidate
+from daibiao.election_papers.count_import import build_count_template, read_counts, write_count
+from daibiao.election_papers.district_import import (
     read_districts,
     read_stations,
     write_district,
     write_station,
 )
-from daibiao.election_papers.questions import entry_from_json, find_unanswered, is_skipped
+from daibiao.election_papers.import_preview import entry_from_json, find_unanswered, is_skipped
 from daibiao.elections.models import Candidate, Tally
-from daibiao.exchange.tables.election_tables import election_skip_reason
+from daibiao.exchange.layouts.tables.election_tables import election_skip_reason
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 
 pytestmark = pytest.mark.django_db

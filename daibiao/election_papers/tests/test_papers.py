@@ -13,8 +13,7 @@ from daibiao.demo.an_election import a_first_round, an_election, counted, declar
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.documents.paper import Paper
 from daibiao.election_papers.catalogue import FORMS, NOTICES, TEMPLATES
-from daibiao.election_papers.template import PaperContext
-from daibiao.election_papers.writing import (
+from daibiao.election_papers.output import (
     PDF,
     WORD,
     find_changed_blocks,
@@ -22,8 +21,9 @@ from daibiao.election_papers.writing import (
     serialize_notice,
     write,
 )
-from daibiao.elections.book import ElectionRecords
+from daibiao.election_papers.template import PaperContext
 from daibiao.elections.models import Candidate, Contest, Voter
+from daibiao.elections.records import ElectionRecords
 from daibiao.registers.actions import save
 
 pytestmark = pytest.mark.django_db

@@ -11,9 +11,9 @@ from django.core.exceptions import ValidationError
 
 from daibiao.demo.an_election import an_election
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.election_papers.voter_lists import VoterList, read_list
+from daibiao.election_papers.voter_import import VoterList, read_list
 from daibiao.elections.models import Contest, Election, Voter
-from daibiao.elections.registering import (
+from daibiao.elections.voter_list import (
     add_voters,
     find_possible_duplicates,
     find_underage_voters,

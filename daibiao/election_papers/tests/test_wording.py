@@ -11,18 +11,18 @@ from django.core.exceptions import ValidationError
 from daibiao.demo.an_election import an_election
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.documents.paper import Paper
+from daibiao.election_papers.blocks import table
 from daibiao.election_papers.catalogue import BY_CODE
-from daibiao.election_papers.template import PaperContext
-from daibiao.election_papers.wording import (
+from daibiao.election_papers.output import find_changed_blocks, serialize_notice
+from daibiao.election_papers.rewordings import (
     build_paper,
     find_stale_rewordings,
     list_editable_paragraphs,
 )
-from daibiao.election_papers.words import table
-from daibiao.election_papers.writing import find_changed_blocks, serialize_notice
+from daibiao.election_papers.template import PaperContext
 from daibiao.elections.actions import Published, publish, reword
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import Election
+from daibiao.elections.records import ElectionRecords
 
 pytestmark = pytest.mark.django_db
 ON = date(2026, 11, 18)

@@ -1,4 +1,4 @@
-"""代表候选人, and what the credentials committee found of those who were elected."""
+"""Models of candidates (代表候选人) and of the credentials review of those elected."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""One election of deputies by voters, and what of it has been done and published."""
+"""Models of a direct election, its completed steps and its reworded notices."""
 
 from __future__ import annotations
 

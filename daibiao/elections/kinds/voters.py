@@ -1,4 +1,4 @@
-"""选民登记, where the town keeps it by name, and what people objected to.
+"""Models of registered voters (选民登记) and of objections to the voter list.
 
 Nothing here says whether or how somebody voted.
 """

@@ -1,4 +1,4 @@
-"""The calendar of an election of deputies by voters: every day follows from the election day."""
+"""The legal timetable of a direct election: every deadline follows from the election day."""
 
 from __future__ import annotations
 

@@ -17,10 +17,10 @@ from daibiao.demo.an_election import DAY, a_first_round, an_election, counted, d
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.elections import models as tables
 from daibiao.elections.actions import Published, delete_step_done, publish
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.candidates import Opinion
 from daibiao.elections.models import Candidate, Contest, Credential, Election, Poll, Tally, Voter
 from daibiao.elections.queries import StepState, days_of, lines_of, moves
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.ballots import CountSheet
 from daibiao.elections.rules.counting import Round
 from daibiao.elections.seating import (
@@ -44,8 +44,8 @@ from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.people.models import Mandate, Person, Term
 from daibiao.people.queries import mandates_in_office
-from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.places.models import District, Township
+from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.registers.actions import save
 from daibiao.registers.search_schema import indexed_fields
 

@@ -6,7 +6,7 @@ import time
 from dataclasses import replace
 from datetime import date, timedelta
 
-from daibiao.elections.comparing import ListedVoter, compare_voter_lists
+from daibiao.elections.voter_comparison import ListedVoter, compare_voter_lists
 
 WANG = ListedVoter("王五", "622701197805120012", date(1978, 5, 12), 1, "柳湾村")
 TWIN = replace(WANG, id_number="622701197805120039")

@@ -8,14 +8,14 @@ import pytest
 
 from daibiao.demo.an_election import a_first_round, an_election, counted, declared
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.checks import run_checks
-from daibiao.elections.clocks import due
+from daibiao.elections.deadlines import due
 from daibiao.elections.models import Done, Election, Objection
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.voting import begin_round, next_round
 from daibiao.people.models import Term
 from daibiao.registers.actions import save
-from daibiao.web.desk.leading import due_item_url
+from daibiao.web.desk.row_urls import due_item_url
 
 pytestmark = pytest.mark.django_db
 LATER = date(2027, 2, 5)

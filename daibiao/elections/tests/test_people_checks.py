@@ -8,13 +8,13 @@ import pytest
 
 from daibiao.demo.an_election import an_election
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.checks import run_checks
 from daibiao.elections.findings import Severity
 from daibiao.elections.models import Candidate, Election, Proxy, Station, Voter
 from daibiao.elections.queries import days_of
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.signers import Signer, find_duplicate_signers, read_signers
-from daibiao.places.local import ParameterInput, set_parameter
+from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.registers.actions import save, save_new
 
 pytestmark = pytest.mark.django_db

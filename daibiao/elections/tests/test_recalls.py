@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.elections.models import Recall
-from daibiao.elections.recalling import end_mandate, is_carried, list_recall_stages, save_recall
+from daibiao.elections.recalls import end_mandate, is_carried, list_recall_stages, save_recall
 from daibiao.people.models import Mandate
 
 pytestmark = pytest.mark.django_db

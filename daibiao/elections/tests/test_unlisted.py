@@ -10,8 +10,8 @@ from django.core.exceptions import ValidationError
 from daibiao.demo.an_election import a_first_round, an_election
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.elections.models import Contest, Election, Voter
-from daibiao.elections.registering import save_voter
-from daibiao.elections.unlisted import KnownPerson, find_unlisted_adults
+from daibiao.elections.voter_comparison import KnownPerson, find_unlisted_adults
+from daibiao.elections.voter_list import save_voter
 from daibiao.registers.actions import save
 
 pytestmark = pytest.mark.django_db

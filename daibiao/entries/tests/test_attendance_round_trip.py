@@ -11,7 +11,7 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.demo.builders import OPERATOR, a_training
 from daibiao.events.actions import Mark, call_roll
 from daibiao.events.models import Attendance
-from daibiao.exchange.examining.verdicts import RowState
+from daibiao.exchange.resolve.verdicts import RowState
 from daibiao.exports.sheet import export
 from daibiao.people.models import Person
 from tests.support.desk import imported, office

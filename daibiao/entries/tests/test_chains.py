@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.entries.chains import MatchedChain, match_chain
-from daibiao.entries.known import TownLookups
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.sign_up_chains import MatchedChain, match_chain
 from tests.support.desk import office
 
 pytestmark = pytest.mark.django_db

@@ -9,8 +9,8 @@ import pytest
 from daibiao.audit.versions import versions
 from daibiao.catalogue import REGISTERS
 from daibiao.entries.actions import SubmittedForm, load, register_row
-from daibiao.entries.known import TownLookups
-from daibiao.entries.showing import build_form_texts
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.lookups import TownLookups
 from daibiao.entries.tests.test_form_round_trip import BY, TODAY, made_new, rows
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count_periods

@@ -9,11 +9,11 @@ import pytest
 from daibiao.audit.models import Entry
 from daibiao.catalogue import REGISTERS
 from daibiao.entries.actions import SubmittedForm, change_row, load, register_row
-from daibiao.entries.blanks import get_form_fields
-from daibiao.entries.carrying import build_prefill, follow_up_registers
-from daibiao.entries.known import TownLookups
-from daibiao.entries.showing import build_form_texts
-from daibiao.entries.versions import digest_fields, is_same_text
+from daibiao.entries.edit_conflicts import digest_fields, is_same_text
+from daibiao.entries.form_fields import get_form_fields
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.prefill import build_prefill, follow_up_registers
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 

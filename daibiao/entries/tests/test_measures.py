@@ -8,11 +8,11 @@ import pytest
 
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.entries.actions import SubmittedForm, change_row, load
-from daibiao.entries.known import TownLookups
-from daibiao.entries.showing import build_form_texts
-from daibiao.entries.versions import digest_fields
+from daibiao.entries.edit_conflicts import digest_fields
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.lookups import TownLookups
 from daibiao.households.models import AssistancePlan
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

@@ -9,8 +9,8 @@ from django.db import transaction
 
 from daibiao.demo.builders import a_county, a_deputy, a_township, some_opinions
 from daibiao.entries.actions import SubmittedForm, register_row
-from daibiao.entries.book_row import RegisterRow
-from daibiao.entries.known import TownLookups
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.register_row import RegisterRow
 from daibiao.entries.tests.test_stepping import BEGUN, BY, TODAY, a_matter, a_step, go, way_to
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import Value, count

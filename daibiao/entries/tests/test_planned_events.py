@@ -8,11 +8,11 @@ import pytest
 
 from daibiao.demo.builders import OPERATOR, a_county, a_township
 from daibiao.entries.actions import SubmittedForm, change_row, load, register_row
-from daibiao.entries.book_row import RegisterRow
-from daibiao.entries.known import TownLookups
+from daibiao.entries.edit_conflicts import digest_fields
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.lookups import TownLookups
 from daibiao.entries.queries import standing_of
-from daibiao.entries.showing import build_form_texts
-from daibiao.entries.versions import digest_fields
+from daibiao.entries.register_row import RegisterRow
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period

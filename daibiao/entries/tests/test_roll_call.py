@@ -11,7 +11,7 @@ from django.utils import timezone
 from daibiao.activities.models import Activity, Training
 from daibiao.congress.models import Session
 from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township, a_training
-from daibiao.entries.known import TownLookups
+from daibiao.entries.lookups import TownLookups
 from daibiao.entries.roll import roll_of, tally_of
 from daibiao.entries.roll_call import RollConflict, SubmittedRoll, save_roll, sign_in
 from daibiao.events.actions import CheckInClosed, Mark
@@ -21,7 +21,7 @@ from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
 
 pytestmark = pytest.mark.django_db

@@ -14,12 +14,12 @@ from daibiao.entries.actions import (
     change_row,
     register_row,
 )
-from daibiao.entries.blanks import InputType, get_form_field
-from daibiao.entries.book_row import RegisterRow
-from daibiao.entries.known import TownLookups
-from daibiao.entries.showing import build_form_texts
-from daibiao.entries.stepping import apply_step
-from daibiao.entries.versions import digest_fields
+from daibiao.entries.edit_conflicts import digest_fields
+from daibiao.entries.form_fields import InputType, get_form_field
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.register_row import RegisterRow
+from daibiao.entries.workflow_steps import apply_step
 from daibiao.matters.steps import WORKFLOWS, step_of
 from daibiao.matters.steps.step import Step, StepUnavailable
 from daibiao.matters.steps.suggestions import SuggestionState

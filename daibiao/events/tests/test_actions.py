@@ -9,7 +9,7 @@ from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
 
 pytestmark = pytest.mark.django_db
 

@@ -8,23 +8,24 @@ from dataclasses import replace
 from typing import Literal
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.columns.match import Match
-from daibiao.exchange.columns.rules import RuleSet
-from daibiao.exchange.columns.timed_blocks import is_dated
 from daibiao.exchange.detect.related import detect_related
 from daibiao.exchange.detect.scoring.matching import Choice, match_as
 from daibiao.exchange.detect.scoring.remaining_columns import assign_villages
 from daibiao.exchange.detect.scoring.user_register import resolve_register
 from daibiao.exchange.detect.sentences import detect_splits
 from daibiao.exchange.detect.totals import is_event_tally
-from daibiao.exchange.detect.unknown import unread_page
+from daibiao.exchange.detect.unknown_sheets import unread_page
 from daibiao.exchange.execute.choices import cell_text
 from daibiao.exchange.execute.operators import COUNT_COLUMN, name_columns
 from daibiao.exchange.execute.pages import PageBuilder
 from daibiao.exchange.execute.presets import PRESET_LABELS, SPLIT_CLAUSES
 from daibiao.exchange.execute.related import build_pages
 from daibiao.exchange.execute.rewrites import PreparedSheet
-from daibiao.exchange.execute.shaping import Shaped, cut_table, reshape, shape, split_sentences
+from daibiao.exchange.execute.table_shape import Shaped, cut_table, reshape, shape, split_sentences
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.columns.rules import RuleSet
+from daibiao.exchange.layouts.columns.timed_blocks import is_dated
+from daibiao.exchange.layouts.tables.same_headings import sibling_rows
 from daibiao.exchange.plan.model import (
     CROSS,
     EXTRA,
@@ -36,7 +37,6 @@ from daibiao.exchange.plan.model import (
     Step,
     TablePlan,
 )
-from daibiao.exchange.tables.same_headings import sibling_rows
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import WorkbookContext

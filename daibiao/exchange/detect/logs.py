@@ -5,10 +5,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Literal
 
-from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.matching import match_as
-from daibiao.exchange.splitting.logbook import ON_DUTY, OPINIONS, RECEPTIONS, VISITOR_COUNT_HEADING
-from daibiao.exchange.tables.fitting import sample_column
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.splitters.logbook import (
+    ON_DUTY,
+    OPINIONS,
+    RECEPTIONS,
+    VISITOR_COUNT_HEADING,
+)
+from daibiao.exchange.layouts.tables.column_fit import sample_column
 from daibiao.lib import amounts
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import Hints

@@ -6,16 +6,22 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_SLUG, EVENT_REGISTERS, REGISTERS
-from daibiao.exchange.columns.headcounts import headcount_page
-from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.logs import detect_log
 from daibiao.exchange.detect.scoring.matching import match_as
 from daibiao.exchange.execute.pages import PageBuilder
+from daibiao.exchange.layouts.columns.headcounts import headcount_page
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.splitters.selection import (
+    ACTIVITIES,
+    SESSIONS,
+    TITLE,
+    is_session,
+    word_at,
+)
 from daibiao.exchange.plan.model import RelatedPlan
-from daibiao.exchange.splitting.selection import ACTIVITIES, SESSIONS, TITLE, is_session, word_at
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
-from daibiao.reading.known.events import is_congress
+from daibiao.reading.lookups.events import is_congress
 from daibiao.reading.schemas import schemas_by_code
 from daibiao.reading.subjects import registers_named_by
 from daibiao.registers.columns import Kind

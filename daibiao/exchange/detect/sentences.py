@@ -8,14 +8,14 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.related import embedded_registers
 from daibiao.exchange.detect.scoring.matching import choose, match_as
 from daibiao.exchange.execute.operators import name_columns
-from daibiao.exchange.execute.shaping import Shaped, split_sentences
+from daibiao.exchange.execute.table_shape import Shaped, split_sentences
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.presets.sentences import HOW_MANY, RESULT, WHETHER
+from daibiao.exchange.layouts.tables.headers import is_known
 from daibiao.exchange.plan.model import SentenceSplit
-from daibiao.exchange.reshaping.sentences import HOW_MANY, RESULT, WHETHER
-from daibiao.exchange.tables.headers import is_known
 from daibiao.reading.clauses import AnsweringClause, clauses_of
 from daibiao.reading.colloquial import is_colloquial
 from daibiao.reading.headings import Heading

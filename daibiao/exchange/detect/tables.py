@@ -8,31 +8,36 @@ from typing import Any
 
 from daibiao.exchange.detect.columns import identify
 from daibiao.exchange.detect.totals import TOTALS, is_summary_table
-from daibiao.exchange.detect.unknown import EMPTY, HIDDEN, describe_unknown_sheet, is_unwanted
+from daibiao.exchange.detect.unknown_sheets import (
+    EMPTY,
+    HIDDEN,
+    describe_unknown_sheet,
+    is_unwanted,
+)
 from daibiao.exchange.execute.rewrites import PreparedSheet
 from daibiao.exchange.execute.tables import FIXED_LAYOUTS
-from daibiao.exchange.explained.code_tables import EXPLAINED, is_code_table
-from daibiao.exchange.explained.legends import is_legend
-from daibiao.exchange.plan.model import CROSS, UNWANTED, Layout, TablePlan
-from daibiao.exchange.sheets.sideways import (
+from daibiao.exchange.layouts.legends.code_tables import EXPLAINED, is_code_table
+from daibiao.exchange.layouts.legends.legend_sheets import is_legend
+from daibiao.exchange.layouts.sheets.sideways import (
     has_row_headings,
     headers_of,
     sideways_ranges,
     transpose,
 )
-from daibiao.exchange.tables.election_tables import election_skip_reason
-from daibiao.exchange.tables.finding import (
+from daibiao.exchange.layouts.tables.boundaries import (
     diary_header,
     end_of,
     find_headers,
     likely_header,
     list_header,
 )
-from daibiao.exchange.tables.headers import Header
-from daibiao.exchange.tables.obsolete_sheets import obsolete_skip_reason
-from daibiao.exchange.tables.shape import header_by_shape
-from daibiao.exchange.tables.titles import title_text
-from daibiao.exchange.tables.top import top_of
+from daibiao.exchange.layouts.tables.election_tables import election_skip_reason
+from daibiao.exchange.layouts.tables.first_rows import top_of
+from daibiao.exchange.layouts.tables.header_by_shape import header_by_shape
+from daibiao.exchange.layouts.tables.headers import Header
+from daibiao.exchange.layouts.tables.obsolete_sheets import obsolete_skip_reason
+from daibiao.exchange.layouts.tables.titles import title_text
+from daibiao.exchange.plan.model import CROSS, UNWANTED, Layout, TablePlan
 from daibiao.lib.sheets import Sheet
 
 MIN_FORMS = 3

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.catalogue import EVENT_REGISTERS
-from daibiao.exchange.columns.match import Match
 from daibiao.exchange.kinds.jobs import ONLY_TOTALS
+from daibiao.exchange.layouts.columns.match import Match
 from daibiao.lib.surnames import may_be_a_name
 
 TOTALS = (

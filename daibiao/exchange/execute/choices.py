@@ -6,11 +6,11 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Any
 
-from daibiao.exchange.execute.shaping import Shaped
-from daibiao.exchange.layouts.body import Body
+from daibiao.exchange.execute.table_shape import Shaped
+from daibiao.exchange.layouts.parsers.table_body import Body
+from daibiao.exchange.layouts.tables.region import TableRegion
+from daibiao.exchange.layouts.tables.title_dates import parse_date_text
 from daibiao.exchange.plan.model import IGNORE, REMARK, USES, ColumnPlan, PlanError, TablePlan
-from daibiao.exchange.tables.region import TableRegion
-from daibiao.exchange.tables.title_dates import parse_date_text
 from daibiao.reading.cells import as_text, cell_parser_for
 from daibiao.reading.formatting import FLAGS, labels_of
 from daibiao.reading.lines import Line

@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 
 from daibiao.exchange.plan.model import PlanError, Step
 from daibiao.lib import amounts
+from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.sheets.detection import MAX_COLUMNS
-from daibiao.lib.tidy import is_nothing
 from daibiao.reading.cells import as_text
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import cell_name

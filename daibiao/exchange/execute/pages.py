@@ -5,20 +5,20 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from daibiao.exchange.columns.match import Match
-from daibiao.exchange.columns.rules import RuleSet
-from daibiao.exchange.columns.surroundings import parse_surroundings
-from daibiao.exchange.columns.timed_blocks import parse_block_time
 from daibiao.exchange.execute.choices import Choices
 from daibiao.exchange.execute.rewrites import PreparedSheet
-from daibiao.exchange.execute.shaping import Shaped
-from daibiao.exchange.layouts.blocks import Blocks, unread_in
-from daibiao.exchange.layouts.matrix import Matrix
-from daibiao.exchange.layouts.table import Table
+from daibiao.exchange.execute.table_shape import Shaped
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.columns.rules import RuleSet
+from daibiao.exchange.layouts.columns.surroundings import parse_surroundings
+from daibiao.exchange.layouts.columns.timed_blocks import parse_block_time
+from daibiao.exchange.layouts.parsers.matrix import Matrix
+from daibiao.exchange.layouts.parsers.side_by_side import Blocks, unread_in
+from daibiao.exchange.layouts.parsers.table import Table
+from daibiao.exchange.layouts.presets.dates import use_displayed_dates
+from daibiao.exchange.layouts.tables.first_rows import top_of
+from daibiao.exchange.layouts.tables.titles import parse_title, title_kinds
 from daibiao.exchange.plan.model import CROSS, EXTRA, PlanError, RelatedPlan, TablePlan
-from daibiao.exchange.reshaping.date_parts import use_displayed_dates
-from daibiao.exchange.tables.titles import parse_title, title_kinds
-from daibiao.exchange.tables.top import top_of
 from daibiao.reading.lines import Page, RowKind
 from daibiao.reading.schemas import schemas_by_code
 

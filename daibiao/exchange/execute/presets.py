@@ -6,35 +6,43 @@ from collections.abc import Callable, Collection
 from dataclasses import replace
 from typing import Any
 
-from daibiao.exchange.reshaping.answer_columns import join_answers
-from daibiao.exchange.reshaping.colours import add_colour_columns
-from daibiao.exchange.reshaping.combined_columns import split_combined_columns
-from daibiao.exchange.reshaping.compact_dates import expand_compact_dates
-from daibiao.exchange.reshaping.condition_pairs import keep_usable_counts
-from daibiao.exchange.reshaping.continuation_rows import join_follow_up_rows
-from daibiao.exchange.reshaping.date_parts import add_years, join_days
-from daibiao.exchange.reshaping.day_of_meeting import extract_meeting_date
-from daibiao.exchange.reshaping.duty_names import resolve_attendee_names
-from daibiao.exchange.reshaping.equipment_by_condition import spread_equipment
-from daibiao.exchange.reshaping.grouped_names import ungroup_names
-from daibiao.exchange.reshaping.item_rows import spread_items
-from daibiao.exchange.reshaping.kind_prefixes import split_kind_prefix
-from daibiao.exchange.reshaping.labelled_cells import split_labelled_cells
-from daibiao.exchange.reshaping.letters import expand_letter_codes
-from daibiao.exchange.reshaping.line_numbers import rename_serial_column
-from daibiao.exchange.reshaping.marked_months import join_month_marks
-from daibiao.exchange.reshaping.measure_columns import join_measure_columns
-from daibiao.exchange.reshaping.member_rows import count_members
-from daibiao.exchange.reshaping.money_direction import split_by_direction, split_by_sign
-from daibiao.exchange.reshaping.monthly_progress import join_months
-from daibiao.exchange.reshaping.numbered_columns import join_numbered
-from daibiao.exchange.reshaping.payment_totals import add_payment_total
-from daibiao.exchange.reshaping.presence_columns import join_presence
-from daibiao.exchange.reshaping.ticked_group import join_ticked
-from daibiao.exchange.reshaping.total_columns import rename_totals_by_unit
-from daibiao.exchange.reshaping.two_row_records import join_two_row_records
-from daibiao.exchange.tables.headers import Header
-from daibiao.exchange.tables.rowkinds import RowClassifier
+from daibiao.exchange.layouts.presets.amounts import (
+    add_payment_total,
+    rename_totals_by_unit,
+    split_by_direction,
+    split_by_sign,
+)
+from daibiao.exchange.layouts.presets.answer_columns import join_answers
+from daibiao.exchange.layouts.presets.attendance import (
+    join_presence,
+    resolve_attendee_names,
+    ungroup_names,
+)
+from daibiao.exchange.layouts.presets.coded_cells import add_colour_columns, expand_letter_codes
+from daibiao.exchange.layouts.presets.combined_columns import (
+    split_combined_columns,
+    split_kind_prefix,
+)
+from daibiao.exchange.layouts.presets.dates import (
+    add_years,
+    expand_compact_dates,
+    extract_meeting_date,
+    join_days,
+)
+from daibiao.exchange.layouts.presets.equipment import keep_usable_counts, spread_equipment
+from daibiao.exchange.layouts.presets.labelled_cells import split_labelled_cells
+from daibiao.exchange.layouts.presets.measure_columns import join_measure_columns
+from daibiao.exchange.layouts.presets.month_columns import join_month_marks, join_months
+from daibiao.exchange.layouts.presets.multi_row_records import (
+    count_members,
+    join_follow_up_rows,
+    join_two_row_records,
+    spread_items,
+)
+from daibiao.exchange.layouts.presets.numbered_columns import join_numbered, rename_serial_column
+from daibiao.exchange.layouts.presets.ticked_group import join_ticked
+from daibiao.exchange.layouts.tables.headers import Header
+from daibiao.exchange.layouts.tables.row_kinds import RowClassifier
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.headings import Heading
 

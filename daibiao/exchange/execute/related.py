@@ -4,14 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from daibiao.exchange.columns.headcounts import ATTENDANCE as ATTENDANCE_BOOK
-from daibiao.exchange.columns.headcounts import headcount_page, is_absentee_list
-from daibiao.exchange.columns.match import Match
 from daibiao.exchange.execute.pages import PageBuilder
-from daibiao.exchange.plan.model import RelatedPlan
-from daibiao.exchange.splitting.furnishings import with_furnishings
-from daibiao.exchange.splitting.logbook import LOG, OPINIONS, OpenDays, count_rows_as_visitors
-from daibiao.exchange.splitting.selection import (
+from daibiao.exchange.layouts.columns.headcounts import ATTENDANCE as ATTENDANCE_BOOK
+from daibiao.exchange.layouts.columns.headcounts import headcount_page, is_absentee_list
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.splitters.furnishings import with_furnishings
+from daibiao.exchange.layouts.splitters.logbook import (
+    LOG,
+    OPINIONS,
+    OpenDays,
+    count_rows_as_visitors,
+)
+from daibiao.exchange.layouts.splitters.registry import apply_splitters
+from daibiao.exchange.layouts.splitters.selection import (
     SESSIONS,
     TITLE,
     NamedLines,
@@ -19,11 +24,11 @@ from daibiao.exchange.splitting.selection import (
     is_session,
     word_at,
 )
-from daibiao.exchange.splitting.signed_activities import with_activities
-from daibiao.exchange.splitting.splitters import apply_splitters
-from daibiao.exchange.splitting.visit_days import with_visits
-from daibiao.reading.known.events import is_congress
+from daibiao.exchange.layouts.splitters.signed_activities import with_activities
+from daibiao.exchange.layouts.splitters.visit_days import with_visits
+from daibiao.exchange.plan.model import RelatedPlan
 from daibiao.reading.lines import Line, Page
+from daibiao.reading.lookups.events import is_congress
 from daibiao.reading.subjects import registers_named_by
 from daibiao.reading.values import as_text
 

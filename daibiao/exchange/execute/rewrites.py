@@ -6,17 +6,19 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from daibiao.exchange.explained.abbreviations import expand_abbreviations
-from daibiao.exchange.explained.bilingual import keep_chinese
-from daibiao.exchange.explained.code_tables import expand_codes
-from daibiao.exchange.explained.colour_keys import copy_colour_keys
-from daibiao.exchange.explained.corners import fill_corner_heading
-from daibiao.exchange.explained.glossaries import expand_glossaries
-from daibiao.exchange.explained.legends import expand_legend_sheets
+from daibiao.exchange.layouts.legends.code_tables import expand_codes
+from daibiao.exchange.layouts.legends.colour_keys import copy_colour_keys
+from daibiao.exchange.layouts.legends.glossaries import expand_glossaries
+from daibiao.exchange.layouts.legends.legend_sheets import expand_legend_sheets
+from daibiao.exchange.layouts.legends.short_forms import (
+    expand_abbreviations,
+    fill_corner_heading,
+    keep_chinese,
+)
+from daibiao.exchange.layouts.tables.other_towns import filter_by_town
+from daibiao.exchange.layouts.tables.row_kinds import without_column_marks
+from daibiao.exchange.layouts.tables.stacked_labels import align_header, unstack_labels
 from daibiao.exchange.plan.model import Edit, SheetPlan
-from daibiao.exchange.tables.other_towns import filter_by_town
-from daibiao.exchange.tables.rowkinds import without_column_marks
-from daibiao.exchange.tables.stacked_labels import align_header, unstack_labels
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.sheets.detection import MAX_COLUMNS
 from daibiao.reading.lines import WorkbookContext

@@ -9,23 +9,23 @@ from daibiao.exchange.execute.choices import cell_text
 from daibiao.exchange.execute.pages import PageBuilder
 from daibiao.exchange.execute.related import build_pages
 from daibiao.exchange.execute.rewrites import PreparedSheet
-from daibiao.exchange.execute.shaping import Shaped, cut_range, shape
-from daibiao.exchange.layouts.form import Record
+from daibiao.exchange.execute.table_shape import Shaped, cut_range, shape
+from daibiao.exchange.layouts.parsers.form import Record
+from daibiao.exchange.layouts.sheets.group_cards import read_group_cards
+from daibiao.exchange.layouts.sheets.monthly_counts import read_monthly_counts
+from daibiao.exchange.layouts.sheets.sideways import restore_addresses
+from daibiao.exchange.layouts.sheets.sign_up_chains import read_chain_sheet
+from daibiao.exchange.layouts.tables.first_rows import top_of
+from daibiao.exchange.layouts.tables.stacked_labels import OriginalAddresses
+from daibiao.exchange.layouts.tables.titles import title_kinds
 from daibiao.exchange.plan.model import UNWANTED, PlanError, TablePlan
-from daibiao.exchange.sheets.chains import read_chain
-from daibiao.exchange.sheets.group_cards import read_group_cards
-from daibiao.exchange.sheets.monthly_counts import read_monthly_counts
-from daibiao.exchange.sheets.sideways import restore_addresses
-from daibiao.exchange.tables.stacked_labels import OriginalAddresses
-from daibiao.exchange.tables.titles import title_kinds
-from daibiao.exchange.tables.top import top_of
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Line, Page, RowKind, UnreadColumn, cell_name
 from daibiao.reading.schemas import schemas_by_code
 
 FIXED_LAYOUTS: dict[str, Callable[[PreparedSheet], Iterable[Page]]] = {
     "cards": lambda s: read_group_cards(s.sheet, s.workbook),
-    "chain": lambda s: read_chain(s.sheet, s.workbook),
+    "chain": lambda s: read_chain_sheet(s.sheet, s.workbook),
     "months": lambda s: filter(None, [read_monthly_counts(s.sheet, s.workbook, s.tab)]),
 }
 

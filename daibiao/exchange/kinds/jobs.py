@@ -1,4 +1,4 @@
-"""An import on its way: from the files that were uploaded to the rows that were written."""
+"""Models of an import job, from the uploaded files to the written rows."""
 
 from __future__ import annotations
 

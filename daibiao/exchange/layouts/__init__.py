@@ -1,1 +1,1 @@
-"""Line parsers for tables, matrices and forms, and the row rules that they apply."""
+"""Knowledge of table layouts that detection and execution share."""

@@ -14,7 +14,7 @@ from django.db.models import Model
 from rapidfuzz.fuzz import ratio
 
 from daibiao.events.models import Event
-from daibiao.exchange.drafting.context import UNSAVED_UID_BASE
+from daibiao.exchange.drafts.context import UNSAVED_UID_BASE
 from daibiao.exchange.merge.similarity import (
     BLANK,
     LOOKUP_KEYS,

@@ -11,8 +11,8 @@ from typing import Any
 from django.db.models import Field, ForeignKey, Model, TextField
 
 from daibiao.events.models import Event
-from daibiao.exchange.drafting.context import ImportContext
-from daibiao.exchange.drafting.drafts import Draft
+from daibiao.exchange.drafts.context import ImportContext
+from daibiao.exchange.drafts.draft import Draft
 from daibiao.exchange.merge.questions import (
     TAKE_FILE,
     conflict_question,
@@ -22,8 +22,8 @@ from daibiao.exchange.merge.questions import (
 )
 from daibiao.exchange.merge.state import Merge
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.reading.known.spelling import plain
 from daibiao.reading.lines import Problem
+from daibiao.reading.lookups.spelling import plain
 
 # columns moved aside on a confidential row, and where they go
 HIDDEN: dict[type[Model], dict[str, str]] = {

@@ -16,9 +16,9 @@ from django.db.models import Model
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.events.models import Event
-from daibiao.exchange.drafting.context import UNSAVED_UID_BASE
-from daibiao.exchange.drafting.drafts import Draft, Source
-from daibiao.exchange.drafting.keys import CHILD_IDENTITY, identity_of, part_of_key
+from daibiao.exchange.drafts.context import UNSAVED_UID_BASE
+from daibiao.exchange.drafts.draft import Draft, Source
+from daibiao.exchange.drafts.identity_keys import CHILD_IDENTITY, identity_of, part_of_key
 from daibiao.exchange.merge.baseline import Baseline, in_chunks
 from daibiao.exchange.merge.candidates import (
     MIN_LIKENESS,

@@ -1,4 +1,4 @@
-"""What a merge asks, and the words for records and values in it."""
+"""The questions that a merge asks, and how records and values are named in them."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Any
 
 from django.db.models import ForeignKey, Model
 
-from daibiao.exchange.drafting.drafts import Source
+from daibiao.exchange.drafts.draft import Source
 from daibiao.exchange.merge.similarity import key_columns
 from daibiao.reading.formatting import format_suggestion
 from daibiao.reading.lines import Problem, Severity

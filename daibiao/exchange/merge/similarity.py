@@ -13,11 +13,11 @@ from typing import Any
 from django.db.models import Model
 
 from daibiao.events.models import Event
-from daibiao.exchange.drafting.keys import identity_of, part_of_key
+from daibiao.exchange.drafts.identity_keys import identity_of, part_of_key
 from daibiao.households.models import Household
 from daibiao.people.models import Group, Person
 from daibiao.places.models import Home
-from daibiao.reading.known.spelling import plain
+from daibiao.reading.lookups.spelling import plain
 from daibiao.registers.registry import register_of
 
 Values = Mapping[str, Any]  # by column name (Django's attname)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from django.db.models import Model
 
-from daibiao.exchange.drafting.drafts import Source
+from daibiao.exchange.drafts.draft import Source
 from daibiao.exchange.merge.baseline import Baseline
 from daibiao.exchange.merge.pairing import Origin, SheetId
 from daibiao.exchange.merge.questions import Ask

@@ -12,7 +12,7 @@ from typing import Any
 from pydantic import TypeAdapter, ValidationError
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.columns.rules import RULE_LABELS
+from daibiao.exchange.layouts.columns.rules import RULE_LABELS
 from daibiao.exchange.plan.model import (
     CROSS,
     USES,

@@ -10,17 +10,17 @@ from typing import Any
 from django.db.models import Model
 
 from daibiao.exchange.actions import confirm, preview
-from daibiao.exchange.drafting.context import ImportContext
-from daibiao.exchange.editing.changes import PlanEditor
-from daibiao.exchange.examining.decisions import all_rows_place
-from daibiao.exchange.examining.verdicts import RowProblem, Verdict
-from daibiao.exchange.importing.remembering import plans_for
-from daibiao.exchange.importing.retained_workbooks import digest_of
-from daibiao.exchange.importing.running import build_workbook_context, with_file_name
+from daibiao.exchange.drafts.context import ImportContext
 from daibiao.exchange.pipeline import read_workbook
 from daibiao.exchange.plan.files import dump_plans, load_plans
 from daibiao.exchange.plan.model import SheetPlan
 from daibiao.exchange.plan.reuse import PlanLibrary
+from daibiao.exchange.resolve.decisions import all_rows_place
+from daibiao.exchange.resolve.verdicts import RowProblem, Verdict
+from daibiao.exchange.review.editor.changes import PlanEditor
+from daibiao.exchange.write.import_run import build_workbook_context, with_file_name
+from daibiao.exchange.write.retained_workbooks import digest_of
+from daibiao.exchange.write.saved_choices import plans_for
 from daibiao.lib.sheets import read
 from daibiao.places.models import Township
 from daibiao.registers.actions import save

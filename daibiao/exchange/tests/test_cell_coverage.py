@@ -7,11 +7,11 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.layouts.unmapped_columns import is_auxiliary_heading
+from daibiao.exchange.layouts.parsers.unmapped_columns import is_auxiliary_heading
 from daibiao.exchange.pipeline import pages
 from daibiao.exchange.tests.samples import TOWNS, lines, page, town
+from daibiao.lib.cell_text import is_ditto, is_nothing
 from daibiao.lib.sheets import read
-from daibiao.lib.tidy import is_ditto, is_nothing
 from daibiao.reading.cells import as_text
 from daibiao.reading.lines import Line, Page, UnreadColumn
 from tests.support.shared_samples import shared

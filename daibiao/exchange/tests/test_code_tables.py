@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from daibiao.exchange.explained.code_tables import EXPLAINED
+from daibiao.exchange.layouts.legends.code_tables import EXPLAINED
 from daibiao.exchange.pipeline import pages
 from daibiao.exchange.tests.samples import BOOK
 from daibiao.exchange.tests.test_informal_layouts import read

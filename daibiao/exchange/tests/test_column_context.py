@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from daibiao.exchange.detect.scoring.matching import match_as, measure_contradiction
-from daibiao.exchange.tables.fitting import sample_column
+from daibiao.exchange.layouts.tables.column_fit import sample_column
 from daibiao.exchange.tests.test_informal_layouts import read
 from daibiao.exchange.tests.test_unusual_tables import values
 from daibiao.reading.headings import Heading

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from daibiao.exchange.detect.totals import is_summary_table
-from daibiao.exchange.tables import outcomes
+from daibiao.exchange.layouts.tables import outcomes
 from daibiao.exchange.tests.samples import BOOK, lines, page
 from daibiao.reading.lines import Standing
 

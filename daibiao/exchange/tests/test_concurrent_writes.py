@@ -13,11 +13,11 @@ from django.db import close_old_connections, connection
 from django.utils import timezone
 
 from daibiao.exchange.actions import confirm
-from daibiao.exchange.importing import interrupted, running
-from daibiao.exchange.importing.jobfiles import Interrupted, Stopped
 from daibiao.exchange.models import ImportBatch
+from daibiao.exchange.write import import_run, interrupted_batches
+from daibiao.exchange.write.job_files import Interrupted, Stopped
 from daibiao.matters.models import Opinion
-from daibiao.ops.checks.interrupted import check_interrupted_imports
+from daibiao.ops.checks.imports import check_interrupted_imports
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from tests.support import desk
@@ -90,7 +90,7 @@ def many(tmp_path: Path) -> Path:
 def test_nobody_ever_sees_half_an_import(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, end: type[Exception]
 ) -> None:
-    monkeypatch.setattr(running, "CHUNK", 2)
+    monkeypatch.setattr(import_run, "CHUNK", 2)
     town, file, seen = desk.office(), many(tmp_path), list[int]()
 
     def dies(words: str) -> None:
@@ -108,7 +108,7 @@ def test_nobody_ever_sees_half_an_import(
 def test_a_batch_cut_under_an_earlier_release_is_removed_or_named(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, edited: bool
 ) -> None:
-    monkeypatch.setattr(interrupted, "ROWS_PER_TRANSACTION", 3)
+    monkeypatch.setattr(interrupted_batches, "ROWS_PER_TRANSACTION", 3)
     town, file = desk.office(), many(tmp_path)
     desk.imported(town, file)
     ImportBatch.objects.update(going_since=timezone.now(), told={})
@@ -116,7 +116,7 @@ def test_a_batch_cut_under_an_earlier_release_is_removed_or_named(
         row = Opinion.objects.earliest("pk")
         row.remark = "已电话联系"
         save(row=row, township=town.pk, by=desk.BY)
-    interrupted.revert_interrupted(desk.BY)
+    interrupted_batches.revert_interrupted(desk.BY)
     assert Opinion.objects.count() == 8 * edited
     assert ["已写入 8 行" in message for message in check_interrupted_imports()] == [True] * edited
     desk.imported(town, file)

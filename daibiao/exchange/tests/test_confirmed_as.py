@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from pytest_django import Settings
 
-from daibiao.exchange.background import jobs
+from daibiao.exchange.jobs import lifecycle
 from daibiao.exchange.models import JobState
 from daibiao.exchange.tests.test_jobs import GOOD, UNCLEAR, book, started
 from daibiao.matters.kinds.opinions import Opinion
@@ -30,10 +30,10 @@ def test_the_worker_writes_under_the_identity_that_confirmed(
     second = Identity.objects.create(user=user, role=Role.CLERK, township=town)
     user.acting_as = second.pk
     by = author_of(user)
-    job = jobs.write(job=started(town, by, book(tmp_path, GOOD)), by=by)
+    job = lifecycle.write(job=started(town, by, book(tmp_path, GOOD)), by=by)
     assert (job.state, job.done, job.confirmed_as) == (JobState.DONE, 1, second.pk)
     lost = started(town, by, book(tmp_path, (*UNCLEAR[:3], "东坡村", *UNCLEAR[4:])), ticket="t2")
     second.delete()
-    lost = jobs.write(job=lost, by=by)
+    lost = lifecycle.write(job=lost, by=by)
     assert (lost.state, Opinion.objects.count()) == (JobState.FAILED, 1)
     assert scope_of(user).identity == first

@@ -6,16 +6,16 @@ import datetime as dt
 
 import pytest
 
+from daibiao.exchange.layouts.tables import outcomes
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tables import outcomes
 from daibiao.exchange.tests.samples import BOOK, page
 from daibiao.exchange.tests.test_unusual_tables import read, values
 from daibiao.lib.sheets import Sheet
 from daibiao.places.models import Home, HomeLevel, Village
 from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
-from daibiao.reading.known.homes import Homes
-from daibiao.reading.known.villages import Villages
 from daibiao.reading.lines import Standing
+from daibiao.reading.lookups.homes import Homes
+from daibiao.reading.lookups.villages import Villages
 
 
 def test_a_running_balance_tells_which_column_is_which() -> None:

@@ -13,11 +13,11 @@ from typing import Any
 
 import pytest
 
+from daibiao.exchange.layouts.splitters.logbook import LOG
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.splitting.logbook import LOG
 from daibiao.exchange.tests.samples import NAMES, TOWNS, town
+from daibiao.lib.date_ranges import Month, Span
 from daibiao.lib.sheets import read
-from daibiao.lib.when import Month, Span
 from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.lines import Line, Name, Page
 from tests.support.shared_samples import shared

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 import time_machine
 
-from daibiao.exchange.importing import running
-from daibiao.exchange.recovery.finding import find_overwrites
+from daibiao.exchange.review.recovery.detection import find_overwrites
+from daibiao.exchange.write import import_run
 from daibiao.households.models import Visit
 from daibiao.matters.models import Opinion
 from daibiao.places.models import District, Township
@@ -57,7 +57,7 @@ def visits(month: int) -> list[str]:
 def test_moved_rows_correct_their_own_records(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, chunk: int
 ) -> None:
-    monkeypatch.setattr(running, "CHUNK", chunk)
+    monkeypatch.setattr(import_run, "CHUNK", chunk)
     load(tmp_path, OPINIONS, *THREE)
     assert load(tmp_path, OPINIONS, *FIXED) == {"changed": 3}
     stored = Opinion.objects.order_by("pk").values_list("received_on__day", "speaker", "content")
@@ -126,7 +126,7 @@ def test_one_corrected_cell_is_a_change(
 def test_a_record_further_down_is_not_missing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(running, "CHUNK", 1)
+    monkeypatch.setattr(import_run, "CHUNK", 1)
     load(tmp_path, OPINIONS, *THREE)
     assert load(tmp_path, OPINIONS, FIXED[2], *THREE) == {"new": 1, "same": 3}
 

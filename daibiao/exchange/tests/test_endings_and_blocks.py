@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.exchange.builders.common import _split_election_results
-from daibiao.exchange.layouts.endings import extract_ending, is_void, was_returned
-from daibiao.exchange.layouts.form import find_forms
-from daibiao.exchange.tables.finding import stacked_ranges
-from daibiao.exchange.tables.title_dates import day_in
+from daibiao.exchange.layouts.parsers.ending_columns import extract_ending, is_void, was_returned
+from daibiao.exchange.layouts.parsers.form import find_forms
+from daibiao.exchange.layouts.tables.boundaries import stacked_ranges
+from daibiao.exchange.layouts.tables.title_dates import day_in
+from daibiao.exchange.resolve.builders.common import _split_election_results
 from daibiao.lib import dates
 from daibiao.lib.dates import PartialDate
 from daibiao.reading.choice_matching import match_choice_codes

@@ -7,13 +7,13 @@ from operator import methodcaller as do
 
 import pytest
 
-from daibiao.exchange.editing.changes import PlanEditor
-from daibiao.exchange.editing.overlay import Overlay
 from daibiao.exchange.execute.tables import execute
 from daibiao.exchange.pipeline import SheetReading, read_workbook
 from daibiao.exchange.plan.files import dump_plans, load_plans
 from daibiao.exchange.plan.model import IGNORE, REMARK
 from daibiao.exchange.plan.reuse import PlanLibrary
+from daibiao.exchange.review.editor.changes import PlanEditor
+from daibiao.exchange.review.editor.overlay import Overlay
 from daibiao.exchange.tests.clerk import Change
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import WorkbookContext

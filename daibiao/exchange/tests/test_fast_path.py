@@ -10,9 +10,9 @@ import pytest
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.exchange.actions import ImportRequest, preview
-from daibiao.exchange.drafting.drafts import Draft, Source
-from daibiao.exchange.examining.fast_path import PlainLines
-from daibiao.exchange.examining.line import Examined, Examiner
+from daibiao.exchange.drafts.draft import Draft, Source
+from daibiao.exchange.resolve.fast_path import PlainLines
+from daibiao.exchange.resolve.line import Examined, Examiner
 from daibiao.places.models import Township, Village
 from daibiao.reading.lines import Line
 from tests.support import ledger, more_books, towns, truth

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.explained.corners import fill_corner_heading
-from daibiao.exchange.explained.glossaries import expand_glossaries, parse_glossary
+from daibiao.exchange.layouts.legends.glossaries import expand_glossaries, parse_glossary
+from daibiao.exchange.layouts.legends.short_forms import fill_corner_heading
 from daibiao.exchange.pipeline import pages
 from daibiao.exchange.tests.test_informal_layouts import BOOK, read
 from daibiao.lib.sheets import Sheet, Workbook

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.exchange.sheets.group_cards import read_group_cards
+from daibiao.exchange.layouts.sheets.group_cards import read_group_cards
 from daibiao.exchange.tests.test_informal_layouts import BOOK, read
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.values import as_text

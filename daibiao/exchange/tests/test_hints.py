@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.exchange.importing.learning import hints_of, learn, leave_out
 from daibiao.exchange.models import KnownSheet
 from daibiao.exchange.plan.model import UNWANTED
+from daibiao.exchange.write.learned_headings import hints_of, learn, leave_out
 from daibiao.places.models import Township
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import header_fingerprint

@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 
 from daibiao.exchange.actions import confirm, undo
-from daibiao.exchange.importing import running
-from daibiao.exchange.importing.undoing import LaterEdits, NoSuchBatch
 from daibiao.exchange.models import Did, ImportBatch, ImportedRow
 from daibiao.exchange.pipeline import SheetReading, read_workbook
+from daibiao.exchange.write import import_run
+from daibiao.exchange.write.undo import LaterEdits, NoSuchBatch
 from daibiao.lib.sheets import UnreadableFile, Workbook
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Group
@@ -254,10 +254,10 @@ def test_a_fault_in_one_book_leaves_the_others(
         if book.called == "a":
             raise KeyError(book.called)
 
-    monkeypatch.setattr(running, "read_workbook", faulty)
+    monkeypatch.setattr(import_run, "read_workbook", faulty)
     books = (desk.opinions(tmp_path / "a.xlsx", FIRST), desk.opinions(tmp_path / "b.xlsx", SECOND))
     verdict = desk.imported(desk.office(), *books)
-    assert [file.why for file in verdict.files] == [running.NOT_READ, ""]
+    assert [file.why for file in verdict.files] == [import_run.NOT_READ, ""]
     assert verdict.to_look_at
     assert [opinion.speaker for opinion in Opinion.objects.all()] == ["孙二"]
 

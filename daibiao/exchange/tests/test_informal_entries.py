@@ -7,7 +7,7 @@ import datetime as dt
 import pytest
 
 from daibiao.exchange.tests.samples import lines, page
-from daibiao.lib.when import Month
+from daibiao.lib.date_ranges import Month
 
 ASKING = [
     ("G05", ["各站东西清单"], ["哪个站", "东西", "几件", "好着没"], ["松坪站", "桌子", 4, "好着"]),

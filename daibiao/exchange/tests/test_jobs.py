@@ -10,11 +10,11 @@ import pytest
 from pytest_django import Settings
 
 from daibiao.exchange import tasks
-from daibiao.exchange.background import jobs
-from daibiao.exchange.background.answering import NotUnderstood, answer
-from daibiao.exchange.background.jobs import NotNow, NotUploaded, Upload
-from daibiao.exchange.importing import jobfiles
+from daibiao.exchange.jobs import lifecycle
+from daibiao.exchange.jobs.answers import NotUnderstood, answer
+from daibiao.exchange.jobs.lifecycle import NotNow, NotUploaded, Upload
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobState
+from daibiao.exchange.write import job_files
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Suggestion
 from daibiao.people.models import Identity, Role, User
@@ -54,7 +54,7 @@ def sent(path: Path) -> Upload:
 
 def started(town: Township, by: Author, *files: Path, ticket: str = "t1") -> ImportJob:
     uploads = [sent(file) for file in files]
-    return jobs.start(township=town, year=2025, uploads=uploads, ticket=ticket, by=by)
+    return lifecycle.start(township=town, year=2025, uploads=uploads, ticket=ticket, by=by)
 
 
 def book(folder: Path, *rows: Sequence[str]) -> Path:
@@ -74,7 +74,7 @@ def test_files_are_kept_under_random_names_for_their_owner_only(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
     job = started(town, clerk, book(tmp_path, GOOD))
-    (name, stored, _), place = job.files[0], jobfiles.folder(job.folder)
+    (name, stored, _), place = job.files[0], job_files.folder(job.folder)
     assert name == "意见.xlsx"
     assert stat.S_IMODE((place / stored).stat().st_mode) == 0o600
     assert stat.S_IMODE(place.stat().st_mode) == 0o700
@@ -97,9 +97,9 @@ def test_an_answer_is_counted_and_written_by_who_confirmed(
     row = rows_of(job, "doubtful")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="上河村", alike=False, by=clerk)
     assert fresh(job).is_stale
-    job = jobs.refresh_preview(job=job, by=clerk)
+    job = lifecycle.refresh_preview(job=job, by=clerk)
     assert (len(rows_of(job, "new")), job.is_stale) == (2, False)
-    job = jobs.write(job=job, by=clerk)
+    job = lifecycle.write(job=job, by=clerk)
     assert (job.state, job.done) == (JobState.DONE, 2)
     assert ImportBatch.objects.get(pk=job.batch or 0).made_by == "马晓芸"
     assert str(Opinion.objects.get(speaker="孙二").village) == "上河村"
@@ -114,7 +114,7 @@ def test_an_answer_given_once_is_remembered_for_the_next_import(
     job = started(town, clerk, file)
     row = rows_of(job, "doubtful")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="上河村", alike=False, by=clerk)
-    jobs.write(job=jobs.refresh_preview(job=job, by=clerk), by=clerk)
+    lifecycle.write(job=lifecycle.refresh_preview(job=job, by=clerk), by=clerk)
     again = started(town, clerk, file, ticket="t2")
     assert (len(rows_of(again, "same")), len(rows_of(again, "doubtful"))) == (1, 0)
 
@@ -125,7 +125,7 @@ def test_one_answer_serves_all_that_ask_the_same(
     job = started(town, clerk, book(tmp_path, UNCLEAR, GOOD, ALIKE))
     row = rows_of(job, "doubtful")[0]
     assert answer(row=row, cell=row.problems[0]["cell"], reply="下河村", alike=True, by=clerk) == 2
-    job = jobs.refresh_preview(job=job, by=clerk)
+    job = lifecycle.refresh_preview(job=job, by=clerk)
     assert len(rows_of(job, "new")) == 3
 
 
@@ -134,7 +134,7 @@ def test_a_wrong_cell_is_mended_in_place(town: Township, clerk: Author, tmp_path
     job = started(town, clerk, desk.book(tmp_path / "a.xlsx", "代表建议办理台账", PAPERS, *papers))
     row = rows_of(job, "wrong")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="王春生", alike=False, by=clerk)
-    job = jobs.write(job=jobs.refresh_preview(job=job, by=clerk), by=clerk)
+    job = lifecycle.write(job=lifecycle.refresh_preview(job=job, by=clerk), by=clerk)
     assert job.state == JobState.DONE
     assert str(Suggestion.objects.get().lead) == "王春生"
 
@@ -145,14 +145,14 @@ def test_a_mended_cell_is_remembered_too(town: Township, clerk: Author, tmp_path
     job = started(town, clerk, file)
     row = rows_of(job, "wrong")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="王春生", alike=False, by=clerk)
-    jobs.write(job=jobs.refresh_preview(job=job, by=clerk), by=clerk)
+    lifecycle.write(job=lifecycle.refresh_preview(job=job, by=clerk), by=clerk)
     assert len(rows_of(started(town, clerk, file, ticket="t2"), "same")) == 1
 
 
 def test_a_row_may_be_left_out(town: Township, clerk: Author, tmp_path: Path) -> None:
     job = started(town, clerk, book(tmp_path, GOOD, UNCLEAR))
     answer(row=rows_of(job, "new")[0], cell="", reply="不登记", alike=False, by=clerk)
-    job = jobs.refresh_preview(job=job, by=clerk)
+    job = lifecycle.refresh_preview(job=job, by=clerk)
     assert (len(rows_of(job, "ignored")), len(rows_of(job, "new"))) == (1, 0)
 
 
@@ -176,8 +176,8 @@ def test_a_second_press_neither_uploads_nor_writes_twice(
     first, second = started(town, clerk, file), started(town, clerk, file)
     assert first.pk == second.pk
     assert len(list((uploads / "imports").iterdir())) == 1
-    jobs.write(job=first, by=clerk)
-    jobs.write(job=second, by=clerk)
+    lifecycle.write(job=first, by=clerk)
+    lifecycle.write(job=second, by=clerk)
     assert (ImportBatch.objects.count(), Opinion.objects.count()) == (1, 1)
 
 
@@ -186,17 +186,17 @@ def test_two_clerks_with_one_book_write_it_once(
 ) -> None:
     file = book(tmp_path, GOOD)
     first, second = started(town, clerk, file), started(town, clerk, file, ticket="t2")
-    jobs.write(job=first, by=clerk)
-    assert jobs.write(job=second, by=clerk).done == 0
+    lifecycle.write(job=first, by=clerk)
+    assert lifecycle.write(job=second, by=clerk).done == 0
     assert Opinion.objects.count() == 1
 
 
 def test_too_many_too_large_and_nothing_are_refused(town: Township, clerk: Author) -> None:
     small = Upload("a.xlsx", 1, lambda: [b"x"])
-    large = Upload("b.xlsx", jobs.MAX_FILE_BYTES + 1, list)
-    for uploads in ([], [small] * (jobs.MAX_FILES + 1), [small, large]):
+    large = Upload("b.xlsx", lifecycle.MAX_FILE_BYTES + 1, list)
+    for uploads in ([], [small] * (lifecycle.MAX_FILES + 1), [small, large]):
         with pytest.raises(NotUploaded):
-            jobs.start(township=town, year=2025, uploads=uploads, ticket="t", by=clerk)
+            lifecycle.start(township=town, year=2025, uploads=uploads, ticket="t", by=clerk)
     assert not ImportJob.objects.exists()
 
 
@@ -210,7 +210,7 @@ def test_a_stranger_may_not_upload_answer_write_or_stop(
     row = rows_of(job, "doubtful")[0]
     with pytest.raises(NotAllowed):
         answer(row=row, cell=row.problems[0]["cell"], reply="上河村", alike=False, by=stranger)
-    for act in (jobs.write, jobs.stop, jobs.refresh_preview):
+    for act in (lifecycle.write, lifecycle.stop, lifecycle.refresh_preview):
         with pytest.raises(NotAllowed):
             act(job=job, by=stranger)
 
@@ -220,24 +220,24 @@ def test_who_lost_the_right_meanwhile_writes_nothing(
 ) -> None:
     job = started(town, clerk, book(tmp_path, GOOD))
     Identity.objects.all().delete()
-    job = jobs.write(job=job, by=clerk)
+    job = lifecycle.write(job=job, by=clerk)
     assert (job.state, Opinion.objects.count()) == (JobState.FAILED, 0)
 
 
 def test_what_was_given_up_is_removed(
     town: Township, clerk: Author, tmp_path: Path, uploads: Path
 ) -> None:
-    job = jobs.stop(job=started(town, clerk, book(tmp_path, GOOD)), by=clerk)
+    job = lifecycle.stop(job=started(town, clerk, book(tmp_path, GOOD)), by=clerk)
     assert job.state == JobState.CANCELLED
     assert not list((uploads / "imports").iterdir())
     with pytest.raises(NotNow):
-        jobs.save_answers(job=job, answers=[("a", "b", 1, "A1", "x")], by=clerk)
+        lifecycle.save_answers(job=job, answers=[("a", "b", 1, "A1", "x")], by=clerk)
 
 
 def test_a_preview_stops_when_asked_to(town: Township, clerk: Author, tmp_path: Path) -> None:
     job = started(town, clerk, book(tmp_path, GOOD))
     ImportJob.objects.filter(pk=job.pk).update(state=JobState.READING)
-    jobs.stop(job=fresh(job), by=clerk)
+    lifecycle.stop(job=fresh(job), by=clerk)
     tasks.look.call(job.pk)
     assert fresh(job).state == JobState.CANCELLED
 
@@ -247,10 +247,10 @@ def test_writing_stops_when_asked_to_and_leaves_nothing(
 ) -> None:
     job = started(town, clerk, book(tmp_path, GOOD))
     ImportJob.objects.filter(pk=job.pk).update(state=JobState.WRITING, confirmed_by=clerk.user or 0)
-    jobs.stop(job=fresh(job), by=clerk)
+    lifecycle.stop(job=fresh(job), by=clerk)
     tasks.write.call(job.pk)
     assert (fresh(job).state, Opinion.objects.count()) == (JobState.READY, 0)
-    assert jobs.write(job=fresh(job), by=clerk).state == JobState.DONE
+    assert lifecycle.write(job=fresh(job), by=clerk).state == JobState.DONE
 
 
 def test_a_refused_change_of_year_changes_nothing(
@@ -259,5 +259,5 @@ def test_a_refused_change_of_year_changes_nothing(
     job = started(town, clerk, book(tmp_path, GOOD))
     ImportJob.objects.update(state=JobState.WAITING)
     with pytest.raises(NotNow):
-        jobs.change_year(job=job, year=2024, by=clerk)
+        lifecycle.change_year(job=job, year=2024, by=clerk)
     assert fresh(job).year == 2025

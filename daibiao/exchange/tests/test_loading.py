@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from daibiao.exchange.models import Did, ImportedRow
-from daibiao.exchange.storing.loading import load
+from daibiao.exchange.write.rows.direct_load import load
 from daibiao.registers.author import Author
 from tests.support import towns, truth
 

@@ -10,7 +10,6 @@ import pytest
 
 from daibiao.events.models import Event
 from daibiao.exchange.actions import preview, undo
-from daibiao.exchange.examining.decisions import all_rows_place
 from daibiao.exchange.merge.questions import (
     KEEP_RECORD,
     OTHER_RECORD,
@@ -19,7 +18,8 @@ from daibiao.exchange.merge.questions import (
     summarize,
 )
 from daibiao.exchange.models import ImportSource
-from daibiao.exchange.recovery.finding import find_overwrites
+from daibiao.exchange.resolve.decisions import all_rows_place
+from daibiao.exchange.review.recovery.detection import find_overwrites
 from daibiao.exchange.tests.clerk import Clerk, counts, questions
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.models import HandlingUnit, Mandate, Person

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.exchange.layouts.item_results import ITEM_STATES
+from daibiao.exchange.layouts.parsers.item_results import ITEM_STATES
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.tests.samples import BOOK
 from daibiao.exchange.tests.test_unusual_tables import read, values

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.matching import match
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.tables.boundaries import find_headers
+from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tables.finding import find_headers
-from daibiao.exchange.tables.headers import Header
 from daibiao.exchange.tests.samples import TOWNS, town
 from daibiao.lib.sheets import Sheet, read
 from daibiao.reading.headings import Heading

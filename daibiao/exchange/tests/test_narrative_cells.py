@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.detect.unknown import LETTER
+from daibiao.exchange.detect.unknown_sheets import LETTER
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.tests.test_informal_layouts import BOOK, read
 from daibiao.lib.sheets import Sheet

@@ -9,8 +9,8 @@ from random import Random
 
 import pytest
 
+from daibiao.exchange.layouts.tables.boundaries import find_headers
 from daibiao.exchange.pipeline import pages
-from daibiao.exchange.tables.finding import find_headers
 from daibiao.lib.sheets import Sheet, Workbook, read
 from daibiao.lib.sheets.model import trim_rows
 from daibiao.reading.lines import Page, RowKind, WorkbookContext

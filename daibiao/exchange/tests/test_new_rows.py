@@ -8,9 +8,9 @@ import pytest
 from django.db.models import Model
 
 from daibiao.catalogue import REGISTERS
-from daibiao.exchange.builders.common import new_row
-from daibiao.exchange.drafting.drafts import Draft, Source
-from daibiao.exchange.storing.packing import pack
+from daibiao.exchange.drafts.draft import Draft, Source
+from daibiao.exchange.resolve.builders.common import new_row
+from daibiao.exchange.write.rows.packed_rows import pack
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Person
 from daibiao.places.models import Township

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from daibiao.exchange.actions import ImportRequest, confirm, preview
-from daibiao.exchange.editing.changes import Frame
-from daibiao.exchange.examining.decisions import all_rows_place
 from daibiao.exchange.plan.model import IGNORE, Edit, Step
+from daibiao.exchange.resolve.decisions import all_rows_place
+from daibiao.exchange.review.editor.changes import Frame
 from daibiao.exchange.tests.clerk import edited_plans, questions
 from tests.support import desk, towns, truth
 

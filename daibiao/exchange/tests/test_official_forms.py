@@ -6,13 +6,13 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.detect.contents import CONTENTS
+from daibiao.exchange.detect.contents_sheet import CONTENTS
 from daibiao.exchange.pipeline import pages
 from daibiao.exchange.tests.samples import BOOK, lines, page, values
 from daibiao.lib.dates import PartialDate
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading import remarks
-from daibiao.reading.election_results import elected_in
+from daibiao.reading.cells import elected_in
 from daibiao.reading.lines import POSSIBLY_UNREAD_FACT, Standing
 
 ROSTER = [["代表底册"], ["姓名", "性别", "所在村"], ["王春生", "男", "松坪村"]]

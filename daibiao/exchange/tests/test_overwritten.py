@@ -16,13 +16,13 @@ from daibiao.activities.models import Training
 from daibiao.audit.models import Entry
 from daibiao.events.models import Attendance, Event
 from daibiao.exchange.actions import undo
-from daibiao.exchange.drafting.context import ImportContext
-from daibiao.exchange.importing import running
-from daibiao.exchange.importing.undoing import LaterEdits
+from daibiao.exchange.drafts.context import ImportContext
 from daibiao.exchange.models import ImportBatch
-from daibiao.exchange.recovery.finding import find_overwrites
-from daibiao.exchange.recovery.restoring import Outcome, dismiss, restore
+from daibiao.exchange.review.recovery.detection import find_overwrites
+from daibiao.exchange.review.recovery.restore import Outcome, dismiss, restore
 from daibiao.exchange.tests.test_corrections import OPINIONS, THREE, TRAININGS, VISITS, load, visits
+from daibiao.exchange.write import import_run
+from daibiao.exchange.write.undo import LaterEdits
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.models import Attachment
 from daibiao.households.models import Visit
@@ -51,7 +51,7 @@ def overwrite(row: Model, folder: Path, sheet: str, line: str) -> None:
     def by_position(_: object, context: ImportContext, __: object) -> None:
         context.corrections = pairs
 
-    with patch.object(running, "settle_pairings", by_position):
+    with patch.object(import_run, "settle_pairings", by_position):
         assert load(folder, sheet, line) == {"changed": 1}
     row.refresh_from_db()
 

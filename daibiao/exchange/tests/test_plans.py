@@ -15,17 +15,17 @@ from daibiao.exchange import pipeline
 from daibiao.exchange.actions import undo
 from daibiao.exchange.detect.evidence import IMPORT_IT
 from daibiao.exchange.detect.tables import detect
-from daibiao.exchange.editing.changes import Frame
 from daibiao.exchange.execute.operators import Grid, GridRow, run_step
-from daibiao.exchange.importing.learning import learn
-from daibiao.exchange.importing.remembering import forget, list_remembered, share_plan
-from daibiao.exchange.importing.sources import current_sources
 from daibiao.exchange.models import SavedPlan
 from daibiao.exchange.plan.files import read_plan_file, write_plan_file
 from daibiao.exchange.plan.model import IGNORE, Edit, PlanError, Step
 from daibiao.exchange.plan.reuse import PlanLibrary
+from daibiao.exchange.review.editor.changes import Frame
 from daibiao.exchange.tests.clerk import Clerk, counts, questions
 from daibiao.exchange.tests.samples import BOOK, page
+from daibiao.exchange.write.learned_headings import learn
+from daibiao.exchange.write.saved_choices import forget, list_remembered, share_plan
+from daibiao.exchange.write.source_workbooks import current_sources
 from daibiao.lib.sheets import Sheet, Workbook, read
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.money.models import FundEntry

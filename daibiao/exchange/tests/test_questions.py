@@ -8,10 +8,15 @@ from pathlib import Path
 import pytest
 
 from daibiao.exchange.actions import confirm
-from daibiao.exchange.asking.grouping import group_questions
-from daibiao.exchange.asking.workbook import HEADING, NotOurQuestions, read_answers, write_questions
-from daibiao.exchange.examining.decisions import all_rows_place, parse_reply
-from daibiao.exchange.examining.verdicts import RowProblem
+from daibiao.exchange.resolve.decisions import all_rows_place, parse_reply
+from daibiao.exchange.resolve.verdicts import RowProblem
+from daibiao.exchange.review.questions.grouping import group_questions
+from daibiao.exchange.review.questions.question_workbook import (
+    HEADING,
+    NotOurQuestions,
+    read_answers,
+    write_questions,
+)
 from daibiao.lib.sheets import read
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Suggestion

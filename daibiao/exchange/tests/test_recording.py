@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.exchange.asking.recording import serialize_problem
+from daibiao.exchange.review.questions.preview_store import serialize_problem
 from daibiao.reading.lines import Problem, Severity
 
 MESSAGE = "“日期”写的是“{}”，说不清。"

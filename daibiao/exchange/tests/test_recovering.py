@@ -9,11 +9,11 @@ import pytest
 from django.utils import timezone
 
 from daibiao.exchange import tasks
-from daibiao.exchange.background import jobs, recovering
-from daibiao.exchange.importing import jobfiles
-from daibiao.exchange.importing.jobfiles import Ending, Interrupted
+from daibiao.exchange.jobs import crash_recovery, lifecycle
 from daibiao.exchange.models import ImportJob, JobState
 from daibiao.exchange.tests.test_jobs import GOOD, book, clerk, fresh, started, town, uploads
+from daibiao.exchange.write import job_files
+from daibiao.exchange.write.job_files import Ending, Interrupted
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -32,7 +32,7 @@ def test_a_job_that_was_cut_off_is_taken_up_again(
         tasks.write.call(job.pk)
     assert (fresh(job).state, Opinion.objects.count()) == (JobState.WRITING, 0)
     monkeypatch.setattr(Ending, "now", False)
-    assert recovering.resume() == 1
+    assert crash_recovery.resume() == 1
     assert (fresh(job).state, Opinion.objects.count()) == (JobState.DONE, 1)
 
 
@@ -42,9 +42,9 @@ def test_a_job_killed_after_a_stop_request_is_not_resumed(
 ) -> None:
     job = started(town, clerk, book(tmp_path, GOOD))
     ImportJob.objects.filter(pk=job.pk).update(state=JobState.WRITING, confirmed_by=clerk.user or 0)
-    jobs.stop(job=fresh(job), by=clerk)
-    assert jobfiles.stop_is_overdue(0, -1)
-    assert recovering.resume() == 0
+    lifecycle.stop(job=fresh(job), by=clerk)
+    assert job_files.stop_is_overdue(0, -1)
+    assert crash_recovery.resume() == 0
     assert (fresh(job).state, Opinion.objects.count()) == (JobState.READY, 0)
 
 
@@ -52,8 +52,10 @@ def test_a_job_that_keeps_being_interrupted_fails(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
     job = started(town, clerk, book(tmp_path, GOOD))
-    ImportJob.objects.filter(pk=job.pk).update(state=JobState.READING, tries=recovering.MAX_TRIES)
-    assert recovering.resume() == 0
+    ImportJob.objects.filter(pk=job.pk).update(
+        state=JobState.READING, tries=crash_recovery.MAX_TRIES
+    )
+    assert crash_recovery.resume() == 0
     assert fresh(job).state == JobState.FAILED
 
 
@@ -61,9 +63,9 @@ def test_what_nobody_wrote_for_two_weeks_is_removed(
     town: Township, clerk: Author, tmp_path: Path, uploads: Path
 ) -> None:
     job = started(town, clerk, book(tmp_path, GOOD))
-    assert recovering.sweep() == 0
-    old = timezone.now() - timedelta(days=recovering.RETENTION_DAYS + 1)
+    assert crash_recovery.sweep() == 0
+    old = timezone.now() - timedelta(days=crash_recovery.RETENTION_DAYS + 1)
     ImportJob.objects.filter(pk=job.pk).update(made_at=old, changed_at=old)
-    assert recovering.sweep() == 1
+    assert crash_recovery.sweep() == 1
     assert fresh(job).state == JobState.CANCELLED
     assert not list((uploads / "imports").iterdir())

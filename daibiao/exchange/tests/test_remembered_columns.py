@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.exchange.asking.column_questions import find_column_questions
 from daibiao.exchange.detect.scoring.matching import choose, match_as
-from daibiao.exchange.importing.learning import hints_of, learn
 from daibiao.exchange.kinds.jobs import JobSheet
-from daibiao.figures.unfilled import counted_by_figures
+from daibiao.exchange.review.questions.column_questions import find_column_questions
+from daibiao.exchange.write.learned_headings import hints_of, learn
+from daibiao.figures.unfilled_columns import counted_by_figures
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import Hints, hint_key
 from daibiao.reading.schemas import schemas_by_code

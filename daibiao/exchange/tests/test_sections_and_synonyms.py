@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.layouts.section_values import SECTION_TITLES_LABEL
+from daibiao.exchange.layouts.parsers.section_values import SECTION_TITLES_LABEL
 from daibiao.exchange.tests.samples import lines, page, values
 from daibiao.lib.names import Name
 from daibiao.reading import remarks

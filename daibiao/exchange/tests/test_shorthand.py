@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.explained.abbreviations import expand_abbreviations
+from daibiao.exchange.layouts.legends.short_forms import expand_abbreviations
+from daibiao.exchange.layouts.splitters.furnishings import parse_equipment
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.splitting.furnishings import parse_equipment
 from daibiao.exchange.tests.test_informal_layouts import BOOK, read
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.choice_matching import match_choice_codes

@@ -6,7 +6,7 @@ import datetime as dt
 from typing import Any
 
 from daibiao.exchange.tests.samples import lines, page
-from daibiao.lib.when import Month
+from daibiao.lib.date_ranges import Month
 
 SUBSIDIES = ["序号", "姓名", "误工天数", "标准（元/天）", "金额（元）"]
 

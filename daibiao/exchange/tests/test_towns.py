@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from daibiao.exchange.actions import undo
-from daibiao.exchange.examining.verdicts import RowState
 from daibiao.exchange.models import KeptBook
+from daibiao.exchange.resolve.verdicts import RowState
 from daibiao.reading.lines import Severity
 from daibiao.registers.author import Author
 from tests.support import towns, truth

@@ -10,9 +10,9 @@ import pytest
 
 from daibiao.events.models import Event
 from daibiao.exchange.actions import confirm
-from daibiao.exchange.examining.question_keys import question_of
-from daibiao.exchange.examining.shared_words import hand_down, meanings
-from daibiao.exchange.examining.verdicts import Verdict
+from daibiao.exchange.resolve.question_keys import question_of
+from daibiao.exchange.resolve.verdicts import Verdict
+from daibiao.exchange.resolve.word_meanings import hand_down, meanings
 from daibiao.households.kinds.visits import Visit
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.places.models import County, ReportYear, Township

@@ -9,10 +9,10 @@ import pytest
 from django.utils import timezone
 
 from daibiao.exchange.actions import confirm, undo
-from daibiao.exchange.examining.verdicts import RowState
-from daibiao.exchange.importing.retained_workbooks import REPLACED_RETENTION, digest_of, sweep
-from daibiao.exchange.importing.undoing import LaterEdits
 from daibiao.exchange.models import BookBytes, ImportBatch, KeptBook
+from daibiao.exchange.resolve.verdicts import RowState
+from daibiao.exchange.write.retained_workbooks import REPLACED_RETENTION, digest_of, sweep
+from daibiao.exchange.write.undo import LaterEdits
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Suggestion
 from daibiao.people.models import Person

@@ -7,13 +7,13 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.tables import outcomes
+from daibiao.exchange.layouts.tables import outcomes
 from daibiao.exchange.tests.test_informal_layouts import read
 from daibiao.lib import amounts
 from daibiao.places.models import Home, HomeState
 from daibiao.reading.choice_matching import match_choice_codes
-from daibiao.reading.known.homes import Homes
 from daibiao.reading.lines import Line, Standing
+from daibiao.reading.lookups.homes import Homes
 
 
 def values(lines: list[Line], name: str) -> list[Any]:

@@ -5,8 +5,8 @@ from __future__ import annotations
 import datetime as dt
 from typing import Any
 
+from daibiao.exchange.layouts.tables.sections import parse_event
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tables.sections import parse_event
 from daibiao.exchange.tests.samples import BOOK
 from daibiao.lib.dates import PartialDate
 from daibiao.lib.sheets import Sheet

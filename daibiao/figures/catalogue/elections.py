@@ -24,10 +24,10 @@ from django.db.models import (
 )
 from django.db.models.functions import Coalesce
 
-from daibiao.elections.book import PROPOSED
 from daibiao.elections.kinds.candidates import CandidateState
 from daibiao.elections.kinds.elections import ElectionKind
 from daibiao.elections.models import Candidate, Contest, Poll, Tally
+from daibiao.elections.records import PROPOSED
 from daibiao.elections.rules.counting import TurnoutReading
 from daibiao.figures.conditions import exists, has
 from daibiao.figures.cut_off import counted_until

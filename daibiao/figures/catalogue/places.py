@@ -1,4 +1,4 @@
-"""What the settings of the township say: its name and its villages."""
+"""Figures from the township's settings: its name and its villages."""
 
 from __future__ import annotations
 

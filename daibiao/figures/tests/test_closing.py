@@ -21,7 +21,7 @@ from daibiao.households.models import Household, Pairing
 from daibiao.people.actions import begin_term
 from daibiao.people.kinds.groups import GroupPart
 from daibiao.people.models import Group, GroupRole, Mandate, Term
-from daibiao.people.new_term import NextTerm, change_term
+from daibiao.people.term_change import NextTerm, change_term
 from daibiao.places.models import Home
 from daibiao.registers.actions import save
 

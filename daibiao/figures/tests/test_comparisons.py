@@ -6,8 +6,8 @@ from datetime import date
 
 import pytest
 
+from daibiao.figures.codes import figure_of, require_figure
 from daibiao.figures.count import count
-from daibiao.figures.narrowing import figure_of, require_figure
 from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.matters.models import Opinion

@@ -8,10 +8,15 @@ import pytest
 
 from daibiao.demo.an_election import a_first_round, an_election, counted, declared
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import Election
-from daibiao.elections.numbers import ElectionStatistics, compute_statistics, share, sum_statistics
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.counting import TurnoutReading
+from daibiao.elections.statistics import (
+    ElectionStatistics,
+    compute_statistics,
+    share,
+    sum_statistics,
+)
 from daibiao.elections.voting import begin_round, next_round
 from daibiao.figures.catalogue import elections
 from daibiao.figures.count import Counts, count

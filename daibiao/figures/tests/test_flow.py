@@ -16,8 +16,8 @@ from daibiao.congress.models import (
 )
 from daibiao.events.models import Attendance, EventKind
 from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count, count_each, rate
-from daibiao.figures.narrowing import require_figure
 from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.homes.models import Reception

@@ -4,10 +4,10 @@ import pytest
 
 from daibiao.activities.kinds.trainings import Training
 from daibiao.demo.builders import a_township, a_training, some_opinions
-from daibiao.figures.gaps import COUNTING
+from daibiao.figures.required_columns import COUNTING
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
-from daibiao.registers.gaps import find_gaps
+from daibiao.registers.incomplete_rows import find_gaps
 
 pytestmark = pytest.mark.django_db
 

@@ -8,10 +8,10 @@ import pytest
 
 from daibiao.demo.builders import a_training
 from daibiao.figures.catalogue import FIGURES
+from daibiao.figures.codes import as_number, figure_of, filtered_code, require_figure
 from daibiao.figures.count import count
 from daibiao.figures.figure import Kind
-from daibiao.figures.listing import FORMS, forms_of
-from daibiao.figures.narrowing import as_number, figure_of, filtered_code, require_figure
+from daibiao.figures.list_figures import FORMS, forms_of
 from daibiao.figures.rows import list_counted_rows
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.lib.periods import Period

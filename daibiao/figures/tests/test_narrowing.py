@@ -9,9 +9,7 @@ from pytest_django import DjangoAssertNumQueries
 
 from daibiao.catalogue import REGISTERS
 from daibiao.figures.catalogue import FIGURES
-from daibiao.figures.count import count
-from daibiao.figures.figure import Kind
-from daibiao.figures.narrowing import (
+from daibiao.figures.codes import (
     MUTABLE_FIELDS,
     figure_of,
     filter_columns,
@@ -19,6 +17,8 @@ from daibiao.figures.narrowing import (
     filters_of,
     require_figure,
 )
+from daibiao.figures.count import count
+from daibiao.figures.figure import Kind
 from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.series import by_part
 from daibiao.figures.subperiods import TIME, days_of

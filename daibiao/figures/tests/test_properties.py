@@ -14,6 +14,7 @@ from hypothesis.extra.django import TestCase
 from daibiao.activities.models import Activity, Training
 from daibiao.events.models import Attendance, EventKind
 from daibiao.figures.catalogue import FIGURES
+from daibiao.figures.control_sums import CONTROL_SUMS
 from daibiao.figures.count import Value, count, count_each, count_periods
 from daibiao.figures.figure import Kind, RollUp
 from daibiao.figures.rows import list_counted_rows, recount_rows
@@ -25,7 +26,6 @@ from daibiao.figures.series import (
     date_path_of,
     parts_add_up,
 )
-from daibiao.figures.sums import CONTROL_SUMS
 from daibiao.figures.tests.office import YEAR, Office, an_office
 from daibiao.homes.models import Reception
 from daibiao.households.models import Visit

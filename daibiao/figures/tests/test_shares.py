@@ -9,9 +9,9 @@ import pytest
 
 from daibiao.activities.models import Bulletin
 from daibiao.demo import builders
+from daibiao.figures.codes import require_figure
+from daibiao.figures.contributions import share_code
 from daibiao.figures.count import Value, count
-from daibiao.figures.narrowing import require_figure
-from daibiao.figures.share import share_code
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Bill, Suggestion
 from daibiao.money.models import FundEntry

@@ -16,13 +16,13 @@ from django.core.exceptions import ValidationError
 from daibiao.catalogue import BY_SLUG
 from daibiao.demo.builders import OPERATOR
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.gaps import COUNTING
+from daibiao.figures.required_columns import COUNTING
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.disputes import Outcome
 from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.status import DeadlineContext, status_of
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from tests.support.counted_states import COUNTED_STATES
 from tests.support.five_roles import Roles
 

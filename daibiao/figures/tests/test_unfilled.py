@@ -5,9 +5,9 @@ from django.test import Client
 
 from daibiao.demo.builders import OPERATOR, a_township, an_account, some_opinions
 from daibiao.figures.catalogue import BY_CODE, FIGURES
+from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
-from daibiao.figures.narrowing import require_figure
-from daibiao.figures.unfilled import EMPTY_MEANS_NONE, input_columns, unfilled_warnings
+from daibiao.figures.unfilled_columns import EMPTY_MEANS_NONE, input_columns, unfilled_warnings
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role
@@ -15,7 +15,7 @@ from daibiao.places.actions import set_report_year
 from daibiao.places.models import ReportYear, Township
 from daibiao.reports.queries import wanted
 from daibiao.reports.renewing.compose import compose
-from daibiao.web.desk.imports.uncountable import find_uncountable_figures
+from daibiao.web.desk.imports.job import find_uncountable_figures
 
 pytestmark = pytest.mark.django_db
 

@@ -8,6 +8,7 @@ import pytest
 from PIL import Image
 
 from daibiao.files import pictures
+from daibiao.files.audio_formats import AUDIO_TRACK, VIDEO_TRACK
 from daibiao.files.pictures import SHORT_SIDE, normalize_picture
 from daibiao.files.rules import FileKind, FileRejected, clean_file_name, kind_of, mime_type_of
 from daibiao.files.tests.samples import (
@@ -19,7 +20,6 @@ from daibiao.files.tests.samples import (
     a_webm,
     an_office_file,
 )
-from daibiao.files.webm import AUDIO_TRACK, VIDEO_TRACK
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from io import BytesIO
 import pytest
 from PIL import Image, ImageDraw
 
-from daibiao.files.straighten import deskew_picture
+from daibiao.files.deskew import deskew_picture
 
 
 @pytest.mark.parametrize("tilt", [0, 1, -3.5])

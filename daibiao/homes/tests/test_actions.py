@@ -9,7 +9,7 @@ from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township
 from daibiao.events.models import Event, EventKind
 from daibiao.homes.actions import put_up_boards, take_board_down
 from daibiao.homes.models import Reception, WallBoard
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

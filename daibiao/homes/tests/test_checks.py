@@ -22,7 +22,7 @@ from daibiao.homes.queries import last_checks
 from daibiao.lib.periods import Period
 from daibiao.people.models import Group
 from daibiao.places.models import Home, HomeState, Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 DAY = date(2025, 11, 20)

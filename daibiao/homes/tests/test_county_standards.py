@@ -9,9 +9,9 @@ from django.core.exceptions import ValidationError
 
 from daibiao.demo.builders import OPERATOR, a_county, a_home, a_township, an_account
 from daibiao.homes.actions import check_home, drop_standard, save_standard
-from daibiao.homes.items import lines_of, read_items
 from daibiao.homes.models import HomeCheck, HomeStandard
 from daibiao.homes.queries import offered_to, standards_for
+from daibiao.homes.standard_items import lines_of, read_items
 from daibiao.people.models import Role
 from daibiao.people.queries import author_of
 from daibiao.places.models import County

@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township
 from daibiao.homes.models import Reception
 from daibiao.homes.queries import coming_days, duties_of_year
-from daibiao.homes.receiving import ReceptionDuty, arrange_rota, swap_duty
+from daibiao.homes.reception_days import ReceptionDuty, arrange_rota, swap_duty
 from daibiao.people.models import Person
 from daibiao.places.models import Home
 from daibiao.registers.author import Author, NotAllowed

@@ -13,8 +13,8 @@ from django.utils import timezone
 from daibiao.people.models import Person
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import ColumnImportHints
-from daibiao.registers.joined import WriteContext, as_list
-from daibiao.registers.linking import save_if_changed
+from daibiao.registers.joined_fields import WriteContext, as_list
+from daibiao.registers.related_rows import save_if_changed
 
 
 class Pairing(models.Model):

@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.households.actions import unlink_household
 from daibiao.households.models import Household, Pairing
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

@@ -13,7 +13,7 @@ from daibiao.figures.count import count
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.models import Attachment
 from daibiao.households.actions import carry_out, reassign_household, survey_income
-from daibiao.households.forgetting import anonymize_household
+from daibiao.households.anonymization import anonymize_household
 from daibiao.households.kinds.pairings import read_pairings, write_pairings
 from daibiao.households.models import AssistancePlan, Household, IncomeSurvey, Pairing, Visit
 from daibiao.households.queries import due, load_history
@@ -22,8 +22,8 @@ from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.joined import WriteContext
-from daibiao.registers.recording import record
+from daibiao.registers.joined_fields import WriteContext
+from daibiao.registers.row_creation import record
 from daibiao.registers.voiding import NeedsReason
 
 pytestmark = pytest.mark.django_db

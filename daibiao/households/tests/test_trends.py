@@ -17,7 +17,7 @@ from daibiao.households.trends import (
     teaches_skill,
 )
 from daibiao.lib.periods import Period
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
 
 pytestmark = pytest.mark.django_db
 

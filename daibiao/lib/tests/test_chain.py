@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.lib.chain import ReplyKind, is_chain, read_chain
+from daibiao.lib.sign_up_chain import ReplyKind, is_chain, read_chain
 
 PASTED = """#接龙
 明天上午9点在上堡村代表之家培训，请接龙报名

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.lib.items import listed, numbered, split
+from daibiao.lib.numbered_items import listed, numbered, split
 
 
 @pytest.mark.parametrize(

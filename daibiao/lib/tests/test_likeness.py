@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.lib.likeness import SIMILARITY_THRESHOLD, find_synonyms, read, score_similarity
+from daibiao.lib.text_similarity import SIMILARITY_THRESHOLD, find_synonyms, read, score_similarity
 
 LAMP = "村口那几盏路灯黑了半个月了"
 OTHERS = (

@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from daibiao.lib.page import lead_of, render_html, title_of
+from daibiao.lib.markdown_html import lead_of, render_html, title_of
 
 
 def shown(text: str) -> str:

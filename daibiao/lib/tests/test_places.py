@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.lib.places import names_in
+from daibiao.lib.place_names import names_in
 
 THREE = ["柳湾村", "上堡村", "下滩社区"]
 

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.lib.seats import seats_of
+from daibiao.lib.seat_count import seats_of
 
 
 @pytest.mark.parametrize(

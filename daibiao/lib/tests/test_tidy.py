@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.lib.tidy import is_ditto
+from daibiao.lib.cell_text import is_ditto
 
 DITTO = (
     "〃 ″ “ ” \" '' ′′ ’’ `` 、、 〞 〟 ＂ 々 ～〃～ —〃— -〃- --〃-- ……〃…… 〃〃 （〃） 同上 同前"

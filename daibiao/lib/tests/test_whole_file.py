@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.lib.whole_file import (
+from daibiao.lib.atomic_write import (
     atomic_file,
     copy_atomically,
     delete_temporary_files,

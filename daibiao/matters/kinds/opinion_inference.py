@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from daibiao.lib.tidy import is_nothing
+from daibiao.lib.cell_text import is_nothing
 from daibiao.matters.kinds.opinion_choices import Channel, Result, Route
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.import_hints import ChoiceEvidence

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.matters.models import Dispute
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 DAY = date(2025, 1, 16)

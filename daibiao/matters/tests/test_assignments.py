@@ -22,7 +22,7 @@ from daibiao.matters.selectors import load_handlings, suggestions_of_unit
 from daibiao.matters.steps.step import StepUnavailable
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from tests.support.step_inputs import hands, unit_of
 
 pytestmark = pytest.mark.django_db

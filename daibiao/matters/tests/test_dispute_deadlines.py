@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from daibiao.demo.builders import OPERATOR, a_township, a_village
-from daibiao.matters.disputes_due import START_DAYS, confirmation_deadline
+from daibiao.matters.dispute_deadlines import START_DAYS, confirmation_deadline
 from daibiao.matters.models import Dispute
 from daibiao.matters.status import DeadlineContext
 from daibiao.matters.steps.disputes import DisputeState, state_of_dispute
@@ -16,7 +16,7 @@ from daibiao.places.models import Township
 from daibiao.places.queries import calendar
 from daibiao.registers.actions import save
 from daibiao.registers.due import Due, Limit, Limits, Urgency
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.reminders.worklists import open_in_town
 
 pytestmark = pytest.mark.django_db

@@ -15,7 +15,7 @@ from daibiao.matters.numbering import next_number
 from daibiao.people.actions import begin_term
 from daibiao.people.models import Mandate, Person, Term
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
 
 pytestmark = pytest.mark.django_db

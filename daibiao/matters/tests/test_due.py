@@ -18,7 +18,7 @@ from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.matters.queries import due
 from daibiao.places.models import Township
 from daibiao.registers.due import Due, Limit, Limits, Urgency
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

@@ -20,7 +20,7 @@ from daibiao.matters.queries import due
 from daibiao.messages.models import Notice
 from daibiao.people.models import Role
 from daibiao.places.limits import limits_of
-from daibiao.places.local import ParameterInput, set_parameter
+from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.registers.actions import save
 from daibiao.registers.due import Due, Urgency
 

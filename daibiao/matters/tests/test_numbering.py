@@ -13,7 +13,7 @@ from daibiao.matters.numbering import next_number
 from daibiao.people.actions import begin_term
 from daibiao.people.models import Term
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 DECEMBER, JANUARY = date(2026, 12, 20), date(2027, 1, 4)

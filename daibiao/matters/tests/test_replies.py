@@ -22,7 +22,7 @@ from daibiao.matters.replies import (
 )
 from daibiao.matters.selectors import load_rounds, promises_of
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from tests.support.step_inputs import DISSATISFIED, SATISFIED, hands
 
 pytestmark = pytest.mark.django_db

@@ -13,7 +13,7 @@ from daibiao.demo.builders import OPERATOR, a_deputy, a_township, a_village, som
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.similarity import find_duplicates, find_similar, query_for
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.entries.blanks import get_form_fields
+from daibiao.entries.form_fields import get_form_fields
 from daibiao.matters.steps import WORKFLOWS, step_of
 from daibiao.matters.steps.step import Step, Workflow
 

@@ -18,11 +18,11 @@ from daibiao.matters.workday_deadlines import (
     SCREEN,
     next_workday_deadline,
 )
-from daibiao.places.calendars import fill_known_holidays
+from daibiao.places.holiday_table import fill_known_holidays
 from daibiao.places.models import Township
 from daibiao.places.queries import calendar
 from daibiao.registers.due import Due, Limit, Limits, Urgency
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.reminders.worklists import open_in_town
 
 pytestmark = pytest.mark.django_db

@@ -13,11 +13,10 @@ from django.utils import timezone
 
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.messages import sending
+from daibiao.messages import senders
 from daibiao.messages.actions import save_channel, send_again, send_out, send_test_message
-from daibiao.messages.error_codes import ROBOT_ERRORS, describe_code
-from daibiao.messages.gateway_reply import is_accepted
 from daibiao.messages.models import Channel, Delivery, Means, Notice, State
+from daibiao.messages.senders import ROBOT_ERRORS, describe_code, is_accepted
 from daibiao.messages.tasks import send_waiting
 from daibiao.messages.tests.servers import KEY, SECRET, Robots, post, robots
 from daibiao.places.models import Township
@@ -136,7 +135,7 @@ def test_a_long_text_counts_for_all_its_parts(town: Township, service: Robots) -
 def test_what_may_have_arrived_is_not_sent_again(
     town: Township, service: Robots, monkeypatch: pytest.MonkeyPatch, noon: Any
 ) -> None:
-    monkeypatch.setattr(sending, "TIMEOUT_SECONDS", 0.2)
+    monkeypatch.setattr(senders, "TIMEOUT_SECONDS", 0.2)
     service.silent = True
     texts(town, service, "13800000001")
     row = sent(town)

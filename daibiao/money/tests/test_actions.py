@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.money.models import FundEntry, Subsidy
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 

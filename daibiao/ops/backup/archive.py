@@ -18,8 +18,8 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import IO
 
+from daibiao.lib.atomic_write import atomic_file, delete_temporary_files
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import atomic_file, delete_temporary_files
 
 KIND = "daibiao-backup"
 FORMAT = 1

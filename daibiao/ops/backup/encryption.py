@@ -16,8 +16,8 @@ from typing import IO
 from django.conf import settings
 
 from daibiao.lib import recovery_code
+from daibiao.lib.encryption import DecryptionFailed, Key
 from daibiao.lib.refusal import Refused
-from daibiao.lib.sealing import DecryptionFailed, Key
 from daibiao.ops.backup.archive import ENCRYPTED_MAGIC as MAGIC
 from daibiao.ops.backup.archive import NotABackup
 from daibiao.registers.id_keys import reload_key_ring

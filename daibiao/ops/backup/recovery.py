@@ -14,17 +14,17 @@ from django.db import connections
 from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
+from daibiao.lib.atomic_write import copy_atomically
 from daibiao.lib.drives import drives
-from daibiao.lib.patience import retry_if_locked
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import copy_atomically
-from daibiao.ops.backup import replacing, second_copy
+from daibiao.lib.retry import retry_if_locked
+from daibiao.ops.backup import manual, second_copy
 from daibiao.ops.backup.archive import BackupReader, open_reader, read_manifest
+from daibiao.ops.backup.create import KEY
 from daibiao.ops.backup.encryption import decrypted
-from daibiao.ops.backup.make import KEY
 from daibiao.ops.backup.restore import load_tables, restore_files
-from daibiao.ops.edition import require_compatible
 from daibiao.ops.id_key import select_key
+from daibiao.ops.schema_version import require_compatible
 from daibiao.people.models import User
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -63,7 +63,7 @@ def newest_valid_backup() -> BackupCandidate | None:
 
 def _candidates(folders: set[Path]) -> list[BackupCandidate]:
     found = []
-    local = replacing.folder()
+    local = manual.folder()
     for path in (*local.glob("daibiao-*.backup"), *local.glob("before-upgrade-*.backup")):
         with suppress(Refused, OSError):
             manifest = read_manifest(path)
@@ -83,7 +83,7 @@ def restore_new_computer(path: Path, code: str) -> datetime:
     with decrypted(path, code) as plain, open_reader(plain) as backup:
         _verify(backup)
         if Township.objects.exists():
-            replacing.create_manual_backup()
+            manual.create_manual_backup()
         _install(backup, path)
         # Check-in codes, login slips and spare second-factor codes derive from this key.
         if KEY in backup.manifest.digests:
@@ -132,4 +132,4 @@ def _install(backup: BackupReader, path: Path) -> None:
     restore_files(backup, settings.CONFIGURATION)
     load_tables(backup)
     select_key()
-    replacing.log_use("restore", path, Author.operator())
+    manual.log_use("restore", path, Author.operator())

@@ -1,4 +1,4 @@
-"""Put a backup into an empty data folder: everything, or nothing."""
+"""Restore a backup into an empty data folder, atomically."""
 
 from __future__ import annotations
 
@@ -15,27 +15,27 @@ from django.db.migrations.loader import MigrationLoader
 
 from daibiao.audit.queries import first_broken, head_matches
 from daibiao.configuration import Configuration
+from daibiao.lib.atomic_write import atomic_file, copy_atomically
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import atomic_file, copy_atomically
 from daibiao.ops.backup.archive import BackupReader, Manifest, NotABackup, open_reader
-from daibiao.ops.backup.make import KEY, MANY, UPLOADS
-from daibiao.ops.backup.tables import Table, all_models, delete_all_rows, load, reset_sequences
-from daibiao.ops.backup.unfinished import (
+from daibiao.ops.backup.create import KEY, MANY, UPLOADS
+from daibiao.ops.backup.restore_marker import (
     HALF_IN_POSTGRESQL,
     RestoreInterrupted,
     clear_marker,
     is_unfinished,
     set_marker,
 )
-from daibiao.ops.edition import require_compatible
+from daibiao.ops.backup.tables import Table, all_models, delete_all_rows, load, reset_sequences
 from daibiao.ops.id_key import decrypt_uploads, select_key
-from daibiao.ops.tables import (
+from daibiao.ops.schema_setup import (
     atomic_schema_change,
     drop_tables,
     make_tables,
     make_tables_of,
     migrate,
 )
+from daibiao.ops.schema_version import require_compatible
 from daibiao.people.models import User
 from daibiao.places.models import Township
 from daibiao.registers import search

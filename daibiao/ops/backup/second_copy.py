@@ -14,15 +14,15 @@ from django.conf import settings
 from django.utils import timezone
 
 from daibiao.audit.actions import Note, note
-from daibiao.lib.alone import exclusive_lock
+from daibiao.lib.atomic_write import atomic_file, delete_temporary_files
 from daibiao.lib.drives import drives, is_folder, on_same_disk
+from daibiao.lib.encryption import Key
+from daibiao.lib.file_lock import exclusive_lock
 from daibiao.lib.refusal import Refused
-from daibiao.lib.sealing import Key
-from daibiao.lib.whole_file import atomic_file, delete_temporary_files
-from daibiao.ops.backup import replacing, shelf
+from daibiao.ops.backup import manual, rotation
 from daibiao.ops.backup.archive import NotABackup, open_reader, read_manifest
 from daibiao.ops.backup.encryption import decrypt, encrypt
-from daibiao.ops.sentences import describe_error
+from daibiao.ops.error_messages import describe_error
 from daibiao.ops.state_files import read_state, write_state
 from daibiao.people.models import User
 from daibiao.registers.author import Author
@@ -66,8 +66,10 @@ def off_disk_age() -> int | None:
     state = load()
     days = [timezone.localdate(state.made)] if state.made and not state.same_disk else []
     with suppress(OSError):
-        if (nightly := shelf.folder()) and not on_same_disk(nightly, settings.CONFIGURATION.data):
-            days += shelf.backups_by_day()
+        if (nightly := rotation.folder()) and not on_same_disk(
+            nightly, settings.CONFIGURATION.data
+        ):
+            days += rotation.backups_by_day()
     return max(0, (timezone.localdate() - max(days)).days) if days else None
 
 
@@ -95,7 +97,7 @@ def set_destination(place: Path, by: Author) -> CopyState:
     folder = parent / f"{FOLDER_PREFIX}{_key().mark}"
     folder.mkdir(exist_ok=True)
     with exclusive_lock(data / LOCK_FILE, LOCK_SECONDS):
-        state = _copy(replacing.create_manual_backup(), folder)
+        state = _copy(manual.create_manual_backup(), folder)
         write_state(STATE_FILE, state)
     _log(state.folder, by)
     return state
@@ -155,7 +157,7 @@ def copies_in(folder: Path) -> dict[Path, datetime]:
 
 def _newest_backup() -> Path | None:
     """Skip those of an installation that waits to be restored: they would pass for the latest."""
-    paths = (replacing.folder() / backup.name for backup in replacing.list_backups())
+    paths = (manual.folder() / backup.name for backup in manual.list_backups())
     return next((p for p in paths if read_manifest(p).rows.get(User._meta.db_table)), None)
 
 
@@ -216,7 +218,7 @@ def _thin_out(folder: Path, newest: Path) -> None:
     retained = {
         newest,
         *list(copies)[:MIN_COPIES],
-        *(by_day[day] for day in shelf.retained_days(by_day)),
+        *(by_day[day] for day in rotation.retained_days(by_day)),
     }
     for path in copies.keys() - retained:
         path.unlink(missing_ok=True)

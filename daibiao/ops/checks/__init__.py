@@ -5,22 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
-from daibiao.ops.checks import (
-    attached,
-    chain,
-    channels,
-    database,
-    figures,
-    files,
-    id_key,
-    interrupted,
-    overwritten,
-    paper,
-    schema,
-    shelf,
-    sqlite_version,
-    words,
-)
+from daibiao.ops.checks import backups, channels, database, figures, files, imports
 
 Problems = Iterator[str]
 
@@ -39,20 +24,20 @@ class Check:
 
 
 CHECKS = (
-    Check("schema", "表结构", schema.check_schema),
+    Check("schema", "表结构", database.check_schema),
     Check("database", "数据库文件和表间关系", database.check_integrity),
     Check("figures", "每个数等于它背后的行", figures.check_figures),
-    Check("search", "检索索引", words.check_search_index),
-    Check("audit", "操作记录", chain.check_audit_chain),
+    Check("search", "检索索引", database.check_search_index),
+    Check("audit", "操作记录", database.check_audit_chain),
     Check("files", "文件和文件夹", files.check_files),
-    Check("attached", "照片和附件", attached.check_attachments),
-    Check("interrupted", "中断的导入", interrupted.check_interrupted_imports, advises=True),
-    Check("overwritten", "被导入覆盖的记录", overwritten.check_overwritten_records, advises=True),
-    Check("id_key", "身份证号恢复码", id_key.check_id_key, advises=True),
+    Check("attached", "照片和附件", files.check_attachments),
+    Check("interrupted", "中断的导入", imports.check_interrupted_imports, advises=True),
+    Check("overwritten", "被导入覆盖的记录", imports.check_overwritten_records, advises=True),
+    Check("id_key", "身份证号恢复码", backups.check_id_key, advises=True),
     Check("channels", "消息渠道", channels.check_channels, advises=True),
-    Check("sqlite", "SQLite 版本", sqlite_version.check_sqlite_version, advises=True),
-    Check("paper", "中文字体", paper.check_pdf_font, advises=True),
-    Check("backup", "备份", shelf.check_backup_age, advises=True),
-    Check("second_copy", "第二份备份", shelf.check_second_copy, advises=True),
-    Check("newest_backup", "最近一份备份的内容", shelf.check_newest_backup),
+    Check("sqlite", "SQLite 版本", database.check_sqlite_version, advises=True),
+    Check("paper", "中文字体", files.check_pdf_font, advises=True),
+    Check("backup", "备份", backups.check_backup_age, advises=True),
+    Check("second_copy", "第二份备份", backups.check_second_copy, advises=True),
+    Check("newest_backup", "最近一份备份的内容", backups.check_newest_backup),
 )

@@ -1,13 +1,21 @@
-"""Run the database's integrity and foreign key checks."""
+"""Health checks of the database: schema, integrity, SQLite version, search index, audit log."""
 
 from __future__ import annotations
 
+import sqlite3
 from collections.abc import Iterator
 
 from django.db import IntegrityError, connection
 
+from daibiao.audit.models import OlderLog
+from daibiao.audit.queries import first_broken, head_matches, is_chain_intact
+from daibiao.ops.backup.tables import all_models, columns_of
+from daibiao.ops.error_messages import DAMAGED, one_line
 from daibiao.ops.integrity import INTEGRITY_OK
-from daibiao.ops.sentences import DAMAGED, one_line
+from daibiao.registers.search import compare
+
+FIXED_IN = (3, 51, 3)
+BACKPORTS = ((3, 44, 6), (3, 50, 7))
 
 
 def check_integrity() -> Iterator[str]:
@@ -28,3 +36,64 @@ def _first_integrity_error() -> str:
         cursor.execute("PRAGMA integrity_check(1)")
         (answer,) = cursor.fetchone()
     return "" if answer == INTEGRITY_OK else one_line(answer)
+
+
+# Every table has the columns that the program writes.
+
+
+def check_schema() -> Iterator[str]:
+    with connection.cursor() as cursor:
+        table_names = set(connection.introspection.table_names(cursor))
+        for table in all_models():
+            name = table._meta.db_table
+            if name not in table_names:
+                yield f"缺少表 {name}。请从备份恢复。"
+                continue
+            # Django's own description reads the SQL of each table again: seconds for all of them
+            cursor.execute(f"SELECT * FROM {connection.ops.quote_name(name)} LIMIT 0")  # noqa: S608 - names of our own
+            described = {column[0] for column in cursor.description}
+            missing = {str(f.column) for f in columns_of(table)} - described
+            if missing:
+                yield f"表 {name} 缺少 {'、'.join(sorted(missing))}。请从备份恢复。"
+
+
+# Whether this SQLite has the WAL-reset bug: https://sqlite.org/wal.html#walresetbug.
+
+
+def is_affected(version: tuple[int, int, int]) -> bool:
+    has_backport = any(version[:2] == fix[:2] and version >= fix for fix in BACKPORTS)
+    return version < FIXED_IN and not has_backport
+
+
+def check_sqlite_version() -> Iterator[str]:
+    if connection.vendor == "sqlite" and is_affected(sqlite3.sqlite_version_info):
+        yield (
+            f"SQLite {sqlite3.sqlite_version} 在几个进程同时写入时，极少数情况下会损坏数据库"
+            "（操作系统另行修补过的除外）。请改用安装包，或者把 SQLite 升级到 3.51.3 以上。"
+        )
+
+
+# Check that the search index matches the rows.
+
+
+def check_search_index() -> Iterator[str]:
+    comparison = compare()
+    if comparison.missing or comparison.surplus:
+        yield (
+            f"检索索引和{comparison.rows}行台账不一致（缺{comparison.missing}处，多{comparison.surplus}处），"
+            "有的行会查不到。请运行 daibiao doctor --mend。"
+        )
+
+
+# Check that no audit log entry was changed, removed or inserted.
+
+
+def check_audit_chain() -> Iterator[str]:
+    broken = first_broken()
+    if broken is not None:
+        yield f"操作记录从第 {broken.pk} 条起接不上，可能被改动过。请保留现场并和备份比对。"
+    elif not head_matches():
+        yield "操作记录的最后一条和链头对不上，末尾可能被删过。请保留现场并和备份比对。"
+    for log in OlderLog.objects.all():
+        if not is_chain_intact(log):
+            yield f"{log}并入时带来的操作记录接不上，可能被改动过。请和它当时的备份比对。"

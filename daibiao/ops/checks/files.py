@@ -1,4 +1,4 @@
-"""Check folder and key permissions, free space and the stored workbooks."""
+"""Health checks of files: permissions, free space, workbooks, attachments and fonts."""
 
 from __future__ import annotations
 
@@ -13,7 +13,10 @@ from pathlib import Path
 from django.conf import settings
 
 from daibiao.configuration import Configuration
+from daibiao.documents.pdf import NoChineseFont, available_families, system_fonts
 from daibiao.exchange.models import BookBytes
+from daibiao.files.models import Attachment
+from daibiao.files.store import is_intact
 
 LEAST_FREE = 500_000_000
 GROUP_AND_OTHER_BITS = stat.S_IRWXG | stat.S_IRWXO
@@ -56,3 +59,29 @@ def _check_workbooks() -> Iterator[str]:
             content = b""
         if hashlib.sha256(content).hexdigest() != workbook.digest:
             yield f"留存的台账 {workbook} 已经损坏。请把那本台账再导入一次。"
+
+
+# Check that every attachment exists and matches its digest.
+
+
+def check_attachments() -> Iterator[str]:
+    checked: dict[str, bool] = {}
+    rows = Attachment.objects.select_related("township").order_by("digest", "pk")
+    for file in rows.iterator():
+        if file.digest not in checked:
+            checked = {file.digest: is_intact(file.digest)}  # in order: only the last need be known
+        if not checked[file.digest]:
+            yield (
+                f"{file.township}的“{file.name}”丢失或损坏（{file.table} 第{file.row}号）。"
+                "请从备份恢复，或移除后重新加。"
+            )
+
+
+# Check that a Chinese font is available for PDFs.
+
+
+def check_pdf_font() -> Iterator[str]:
+    try:
+        available_families(system_fonts())
+    except NoChineseFont as error:
+        yield str(error)

@@ -1,4 +1,4 @@
-"""`daibiao account LOGIN --role ROLE`: the first account of an office, made at its machine."""
+"""`daibiao account LOGIN --role ROLE`: create an account from the command line."""
 
 from __future__ import annotations
 

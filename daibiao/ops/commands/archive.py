@@ -1,15 +1,15 @@
-"""`daibiao archive --town CODE -o FILE.zip`: everything of some years, to keep or to take along."""
+"""`daibiao archive --town CODE -o FILE.zip`: export a town's records for a range of years."""
 
 from __future__ import annotations
 
 import argparse
 from pathlib import Path
 
+from daibiao.lib.atomic_write import atomic_file, delete_temporary_files
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import atomic_file, delete_temporary_files
 from daibiao.ops.archive import write_archive, years_with_rows
 from daibiao.ops.output import print_line, progress
-from daibiao.ops.town import find_town, parse_year
+from daibiao.ops.town_arguments import find_town, parse_year
 from daibiao.registers.author import Author
 
 

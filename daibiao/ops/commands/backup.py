@@ -6,7 +6,7 @@ import argparse
 from pathlib import Path
 
 from daibiao.lib.refusal import Refused
-from daibiao.ops.backup.make import create_backup
+from daibiao.ops.backup.create import create_backup
 from daibiao.ops.output import print_json, print_line, progress
 
 

@@ -9,11 +9,11 @@ from django.db import transaction
 from django.utils import timezone
 
 from daibiao.documents.boards import SIZES, write
+from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import write_atomically
 from daibiao.ops.network import Reach, reach_of, site_address
 from daibiao.ops.output import print_line, progress
-from daibiao.ops.town import find_town
+from daibiao.ops.town_arguments import find_town
 from daibiao.registers.author import Author
 from daibiao.walls.actions import print_board
 from daibiao.walls.queries import home_named

@@ -1,4 +1,4 @@
-"""`daibiao doctor`: is everything sound?"""
+"""`daibiao doctor`: run the health checks and report problems."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from collections.abc import Iterator
 
 from django.db import DatabaseError
 
-from daibiao.exchange.recovery.finding import find_overwrites
-from daibiao.exchange.recovery.restoring import dismiss, restore
+from daibiao.exchange.review.recovery.detection import find_overwrites
+from daibiao.exchange.review.recovery.restore import dismiss, restore
 from daibiao.ops.checks import CHECKS, Check
+from daibiao.ops.error_messages import describe_error
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.ops.sentences import describe_error
 from daibiao.registers import search
 from daibiao.registers.author import Author
 

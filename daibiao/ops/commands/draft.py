@@ -1,4 +1,4 @@
-"""`daibiao draft FORM -o OUT`: a paper written from the registers alone."""
+"""`daibiao draft FORM -o OUT`: generate a document from the registers."""
 
 from __future__ import annotations
 
@@ -8,17 +8,17 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from daibiao.exchange.importing.left_over import left_in
+from daibiao.exchange.write.unwritten_rows import left_in
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands.figures import warn_of_unwritten
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.ops.town import add_town_year, find_town, period_from_args
+from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
 from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.reports.drafting import DraftedPaper, draft_paper
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.drafts.review import review
-from daibiao.reports.drafts.splitting import chips_of, plain_text, split_sentences
+from daibiao.reports.drafts.sentences import chips_of, plain_text, split_sentences
 from daibiao.reports.facts.citations import Citation
 from daibiao.reports.facts.scope import DEPUTY, Scope
 from daibiao.reports.facts.store import STATED

@@ -1,4 +1,4 @@
-"""`daibiao draft --list`: the kinds of paper; it needs no database."""
+"""`daibiao draft --list`: list the kinds of document; it needs no database."""
 
 from __future__ import annotations
 

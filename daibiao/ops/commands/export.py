@@ -8,11 +8,11 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from daibiao.exports.blank import export_blank
-from daibiao.exports.noted import log_export
+from daibiao.exports.audit_log import log_export
+from daibiao.exports.blank_sheet import export_blank
 from daibiao.exports.sheet import export, register_named
 from daibiao.ops.output import print_line
-from daibiao.ops.town import find_town, parse_year
+from daibiao.ops.town_arguments import find_town, parse_year
 from daibiao.registers.author import Author
 
 

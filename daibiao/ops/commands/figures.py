@@ -7,16 +7,16 @@ from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from typing import Any
 
-from daibiao.exchange.importing.left_over import Left, left_in
+from daibiao.exchange.write.unwritten_rows import Left, left_in
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import FigureResult, Value, count
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.unfilled import unfilled_warnings
+from daibiao.figures.unfilled_columns import unfilled_warnings
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.ops.aligned import align_columns
 from daibiao.ops.output import print_json, print_line
-from daibiao.ops.town import add_town_year, find_town, period_from_args
+from daibiao.ops.text_table import align_columns
+from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
 from daibiao.places.models import Township
 
 NONE = "—"

@@ -8,14 +8,18 @@ from collections.abc import Callable
 from pathlib import Path
 
 from daibiao.exchange.actions import ImportRequest, confirm, preview
-from daibiao.exchange.asking.grouping import GroupedQuestion, GroupedQuestions, group_questions
-from daibiao.exchange.asking.workbook import read_answers, write_questions
-from daibiao.exchange.examining.verdicts import SheetVerdict, Verdict
-from daibiao.exchange.importing.running import walk
 from daibiao.exchange.plan.files import read_plan_file, write_plan_file
+from daibiao.exchange.resolve.verdicts import SheetVerdict, Verdict
+from daibiao.exchange.review.questions.grouping import (
+    GroupedQuestion,
+    GroupedQuestions,
+    group_questions,
+)
+from daibiao.exchange.review.questions.question_workbook import read_answers, write_questions
+from daibiao.exchange.write.import_run import walk
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.ops.town import find_town, parse_year
+from daibiao.ops.town_arguments import find_town, parse_year
 from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.lines import Severity
 from daibiao.registers.author import Author

@@ -1,4 +1,4 @@
-"""`daibiao init`: the folder, the key, the tables."""
+"""`daibiao init`: create the data folder, the secret key and the database tables."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from pathlib import Path
 from django.conf import settings
 
 from daibiao.configuration import Configuration
-from daibiao.ops.backup.unfinished import require_finished
+from daibiao.ops.backup.restore_marker import require_finished
 from daibiao.ops.id_key import select_key
 from daibiao.ops.locks import exclusive
 from daibiao.ops.output import print_line, progress
-from daibiao.ops.tables import make_tables
+from daibiao.ops.schema_setup import make_tables
 from daibiao.ops.upgrade import upgrade
-from daibiao.places.calendars import fill_known_holidays
+from daibiao.places.holiday_table import fill_known_holidays
 from daibiao.registers.author import Author
 from daibiao.registers.search import build_if_lost
 

@@ -1,4 +1,4 @@
-"""`daibiao join FILE`: a town's backup joins a county's database that has other towns."""
+"""`daibiao join FILE`: merge a town's backup into a county's database."""
 
 from __future__ import annotations
 
@@ -8,9 +8,9 @@ from pathlib import Path
 from daibiao.lib import recovery_code
 from daibiao.ops.commands.key import describe_key_state
 from daibiao.ops.id_key import add_recovery_code, key_state
-from daibiao.ops.joining.join import merge_backup, preview_merge
-from daibiao.ops.joining.telling import describe_plan
 from daibiao.ops.output import print_json, print_line, progress
+from daibiao.ops.town_merge.merge import merge_backup, preview_merge
+from daibiao.ops.town_merge.plan import describe_plan
 from daibiao.registers.author import Author
 
 

@@ -8,8 +8,8 @@ from pathlib import Path
 
 from daibiao.documents import docx, pdf
 from daibiao.documents.paper import Paper
+from daibiao.lib.atomic_write import atomic_file
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import atomic_file
 from daibiao.ops.id_key import KeyState, add_recovery_code
 from daibiao.ops.id_key import key_state as state
 from daibiao.ops.output import print_json, print_line

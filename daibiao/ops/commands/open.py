@@ -1,4 +1,4 @@
-"""`daibiao open`: what the icon on the desktop does: start if need be, wait, open the browser."""
+"""`daibiao open`: the desktop launcher; start the server if needed and open the browser."""
 
 from __future__ import annotations
 
@@ -18,17 +18,22 @@ from django.db import DatabaseError, connections
 from django.utils.html import escape
 
 from daibiao import __version__
-from daibiao.lib.alone import exclusive_lock
+from daibiao.lib.file_lock import exclusive_lock
 from daibiao.lib.refusal import Refused
 from daibiao.ops import network
 from daibiao.ops.commands import init
 from daibiao.ops.commands.serve import port
-from daibiao.ops.entrance import OneTimePage, is_empty, issue_url
+from daibiao.ops.error_messages import DAMAGED, describe_error
 from daibiao.ops.integrity import DatabaseDamaged, is_intact
 from daibiao.ops.network import LOOPBACK_HOST, Listener
+from daibiao.ops.one_time_urls import OneTimePage, is_empty, issue_url
 from daibiao.ops.output import print_line, progress
-from daibiao.ops.running import RunningServer, ask_to_stop, clear_stale_record, recorded_server
-from daibiao.ops.sentences import DAMAGED, describe_error
+from daibiao.ops.server_process import (
+    RunningServer,
+    ask_to_stop,
+    clear_stale_record,
+    recorded_server,
+)
 
 PORTS_TRIED = 20
 PORT_RELEASE_SECONDS = 2  # a server that has just stopped may still hold its port
@@ -80,7 +85,7 @@ def _open(args: argparse.Namespace) -> int:
         print_line("已停止。")
         return 0
     if _is_damaged():
-        from daibiao.ops.rescue import offer_restore  # noqa: PLC0415 - would slow every start
+        from daibiao.ops.rescue_server import offer_restore  # noqa: PLC0415 - would slow every start
 
         show = partial(_browse, args, "数据库有损坏，请在这一页恢复")
         if args.icon and offer_restore(show, partial(_repair, args.port)):

@@ -1,4 +1,4 @@
-"""`daibiao proofread FILE`: what is wrong with a text; without `--town` no database is needed."""
+"""`daibiao proofread FILE`: proofread a text; without `--town` no database is needed."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import asdict, replace
 from pathlib import Path
 
 from daibiao.documents.parsed_document import ParsedDocument, describe_omissions
-from daibiao.documents.reading import parse_document
+from daibiao.documents.reader import parse_document
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line, progress
 from daibiao.proofreading.facts import Facts, HouseStyle

@@ -6,9 +6,9 @@ import argparse
 
 from django.utils import timezone
 
-from daibiao.documents.reading import parse_document
+from daibiao.documents.reader import parse_document
 from daibiao.ops.commands import proofread as without_town
-from daibiao.ops.town import find_town, parse_day, parse_year, period_from_args
+from daibiao.ops.town_arguments import find_town, parse_day, parse_year, period_from_args
 from daibiao.prose.document import parse
 from daibiao.reports.evidence.outside_text import facts_of
 from daibiao.reports.queries import wanted

@@ -1,4 +1,4 @@
-"""`daibiao report FILE -o OUT`: a past report becomes this year's."""
+"""`daibiao report FILE -o OUT`: update a past report with this year's figures."""
 
 from __future__ import annotations
 
@@ -10,22 +10,22 @@ from typing import Any
 
 from daibiao.documents.paper import Paper
 from daibiao.events.columns import CAMPAIGN
-from daibiao.exchange.importing.left_over import left_in
-from daibiao.figures.narrowing import base_of, filters_of
+from daibiao.exchange.write.unwritten_rows import left_in
+from daibiao.figures.codes import base_of, filters_of
 from daibiao.ops.commands.figures import warn_of_unwritten
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.ops.town import add_town_year, find_town, period_from_args
-from daibiao.ops.warming import preload_fonts
+from daibiao.ops.preload import preload_fonts
+from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
 from daibiao.proofreading.typos.bigrams import reduced_notice
 from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.review import open_places
 from daibiao.reports.evidence.effects import Effect, find_effects
 from daibiao.reports.evidence.proofs import Ground, Sentence, assess_sentences
-from daibiao.reports.matching.result import Binding
 from daibiao.reports.paper.exporting import export, writer_for
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.renewal import renew_text
 from daibiao.reports.renewing.compose import Composed
+from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
 from daibiao.reports.values import as_json, format_number

@@ -1,4 +1,4 @@
-"""`daibiao restore FILE`: a backup into an empty data folder."""
+"""`daibiao restore FILE`: restore a backup into an empty data folder."""
 
 from __future__ import annotations
 

@@ -11,11 +11,11 @@ from daibiao.figures.count import FigureResult, count
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Aggregation
 from daibiao.figures.rows import CountedRow, counted_by, list_counted_rows, recount_rows
-from daibiao.ops.aligned import align_columns
 from daibiao.ops.commands.figures import as_json, find_figure, format_value
-from daibiao.ops.origins import Origin, find_origins
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.ops.town import add_town_year, find_town, period_from_args
+from daibiao.ops.row_origins import Origin, find_origins
+from daibiao.ops.text_table import align_columns
+from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
 from daibiao.places.models import Township
 
 HEADINGS = ("编号", "日期", "内容", "计入", "出处")

@@ -18,15 +18,20 @@ from granian.server import Server
 from daibiao.configuration import LOOPBACK, Configuration
 from daibiao.lib.refusal import Refused
 from daibiao.ops import network
-from daibiao.ops.entrance import OneTimePage, is_empty, issue_url
 from daibiao.ops.integrity import require_intact
-from daibiao.ops.keeper import WorkerSupervisor
 from daibiao.ops.locks import exclusive
+from daibiao.ops.one_time_urls import OneTimePage, is_empty, issue_url
 from daibiao.ops.output import print_line, progress
-from daibiao.ops.pending import has_pending_work
-from daibiao.ops.running import call_when_ready, clear_own_record, record_server, watch_stop_request
-from daibiao.ops.serving import collect_static
-from daibiao.places.calendars import fill_known_holidays
+from daibiao.ops.pending_tasks import has_pending_work
+from daibiao.ops.server_process import (
+    call_when_ready,
+    clear_own_record,
+    record_server,
+    watch_stop_request,
+)
+from daibiao.ops.static_files import collect_static
+from daibiao.ops.worker_supervisor import WorkerSupervisor
+from daibiao.places.holiday_table import fill_known_holidays
 from daibiao.registers.author import Author
 
 THREADS = 4

@@ -1,4 +1,4 @@
-"""`daibiao slots FILE --json`: the quantity slots of a text; no database."""
+"""`daibiao slots FILE --json`: list the quantities found in a text; it needs no database."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.ops.output import print_json, print_line
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.binding.original_text import bind_original
+from daibiao.reports.renewing.binding.original_text import bind_original
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 
 from daibiao.ops.nightly import DUTIES
-from daibiao.ops.nightly.doing import run_duties
+from daibiao.ops.nightly.runner import run_duties
 from daibiao.ops.output import print_json, print_line
 
 LOOK = 1

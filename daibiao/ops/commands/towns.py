@@ -1,4 +1,4 @@
-"""`daibiao towns`: which towns are there; nothing at all in an empty database."""
+"""`daibiao towns`: list the towns in the database."""
 
 from __future__ import annotations
 

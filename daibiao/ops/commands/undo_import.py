@@ -1,4 +1,4 @@
-"""`daibiao undo-import BATCH`: one import taken back as a whole."""
+"""`daibiao undo-import BATCH`: undo one whole import."""
 
 from __future__ import annotations
 

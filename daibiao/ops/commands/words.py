@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import argparse
 
-from daibiao.exchange.examining.shared_words import hand_down, meanings
+from daibiao.exchange.resolve.word_meanings import hand_down, meanings
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line
-from daibiao.ops.town import find_town
+from daibiao.ops.town_arguments import find_town
 from daibiao.registers.author import Author
 
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
 
-from daibiao.ops.nightly import attached, backups, sessions, telling, years
+from daibiao.ops.nightly import duties
 
 
 @dataclass(frozen=True)
@@ -19,9 +19,9 @@ class NightlyDuty:
 
 
 DUTIES = (
-    NightlyDuty("backup", "备份", backups.make_daily_backup),
-    NightlyDuty("files", "清理没有人用的照片和附件", attached.delete_unused_attachments),
-    NightlyDuty("due", "说一说今天要办的", telling.create_daily_digests),
-    NightlyDuty("sessions", "清理过期的登录", sessions.delete_expired_data),
-    NightlyDuty("year", "开启新年度", years.store_report_years),
+    NightlyDuty("backup", "备份", duties.make_daily_backup),
+    NightlyDuty("files", "清理没有人用的照片和附件", duties.delete_unused_attachments),
+    NightlyDuty("due", "说一说今天要办的", duties.create_daily_digests),
+    NightlyDuty("sessions", "清理过期的登录", duties.delete_expired_data),
+    NightlyDuty("year", "开启新年度", duties.store_report_years),
 )

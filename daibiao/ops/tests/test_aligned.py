@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from daibiao.ops.aligned import align_columns, display_width
+from daibiao.ops.text_table import align_columns, display_width
 
 
 def test_a_chinese_sign_is_two_letters_wide() -> None:

@@ -18,7 +18,7 @@ from django.conf import settings
 from django.db import connection
 
 from daibiao.ops.backup.archive import read_manifest
-from daibiao.ops.backup.unfinished import MARK
+from daibiao.ops.backup.restore_marker import MARK
 from tests.support.corrected_figures import CORRECTED
 from tests.support.data_folders import empty_office, told_office
 from tests.support.shared_samples import SAMPLES

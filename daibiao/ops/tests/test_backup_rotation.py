@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.ops.backup.shelf import DAYS, MONTHS, WEEKS, retained_days
+from daibiao.ops.backup.rotation import DAYS, MONTHS, WEEKS, retained_days
 
 DAY = st.dates(min_value=date(2020, 1, 1), max_value=date(2030, 12, 31))
 

@@ -16,7 +16,7 @@ from daibiao.exchange.tests.test_overwritten import an_overwritten_opinion
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.store import path_of
 from daibiao.matters.models import Opinion
-from daibiao.ops.checks import CHECKS, overwritten, schema
+from daibiao.ops.checks import CHECKS, database, imports
 from daibiao.ops.commands import doctor
 from daibiao.ops.parser import Parser
 from daibiao.ops.tests.test_archive import a_backup
@@ -82,7 +82,7 @@ def test_a_lost_column_is_found(capsys: pytest.CaptureFixture[str]) -> None:
     with connection.cursor() as cursor:
         cursor.execute("ALTER TABLE matters_opinion RENAME COLUMN remark TO remarks")
     try:
-        assert any("remark" in problem for problem in schema.check_schema())
+        assert any("remark" in problem for problem in database.check_schema())
     finally:
         with connection.cursor() as cursor:
             cursor.execute("ALTER TABLE matters_opinion RENAME COLUMN remarks TO remark")
@@ -118,9 +118,9 @@ def test_an_overwritten_record_is_restored_unless_dismissed(
     Township.objects.update(code="other", name="别山镇")
     desk.office()
     number = an_overwritten_opinion(tmp_path)
-    (problem,) = overwritten.check_overwritten_records()
+    (problem,) = imports.check_overwritten_records()
     assert f"--restore-overwritten {number}" in problem
     options = ["--dismiss-overwritten", str(number)] if deliberate else []
     assert not {"audit", "figures"} & {*unsound(capsys, *options, "--restore-overwritten")}
-    assert not list(overwritten.check_overwritten_records())
+    assert not list(imports.check_overwritten_records())
     assert Opinion.objects.filter(speaker="高田").exists() is not deliberate

@@ -15,7 +15,7 @@ from pytest_django import Settings
 from daibiao.ops import integrity
 from daibiao.ops.checks import Check, database
 from daibiao.ops.commands.doctor import run_check
-from daibiao.ops.sentences import describe_error
+from daibiao.ops.error_messages import describe_error
 from daibiao.web.health import IntegrityCache
 
 pytestmark = pytest.mark.django_db

@@ -20,9 +20,9 @@ from daibiao.exchange.models import BookBytes, ImportBatch, ImportedRow
 from daibiao.lib.recovery_code import format_code
 from daibiao.money.actions import save_card
 from daibiao.money.models import BankCard
-from daibiao.ops.backup.make import create_backup
+from daibiao.ops.backup.create import create_backup
 from daibiao.ops.backup.recovery import restore_new_computer
-from daibiao.ops.checks.id_key import check_id_key
+from daibiao.ops.checks.backups import check_id_key
 from daibiao.ops.id_key import WrongKey, add_recovery_code, key_state, reset_key, select_key
 from daibiao.ops.recovery_sheet import recovery_sheet
 from daibiao.people.models import Person, Role

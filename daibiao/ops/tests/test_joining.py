@@ -26,9 +26,9 @@ from daibiao.demo.builders import (
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
-from daibiao.ops.backup.make import create_backup
-from daibiao.ops.joining.join import merge_backup, preview_merge
-from daibiao.ops.joining.meeting import MergeConflict
+from daibiao.ops.backup.create import create_backup
+from daibiao.ops.town_merge.merge import merge_backup, preview_merge
+from daibiao.ops.town_merge.plan import MergeConflict
 from daibiao.people.models import Role, User
 from daibiao.places.actions import create_wall_code
 from daibiao.places.models import County, Township

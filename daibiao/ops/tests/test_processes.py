@@ -17,10 +17,10 @@ from pytest_django import Settings
 
 from daibiao.demo.builders import a_township
 from daibiao.ops.backup.tables import reset_sequences
-from daibiao.ops.checks import sqlite_version
+from daibiao.ops.checks import database
 from daibiao.ops.idle import Activity
 from daibiao.ops.locks import exclusive
-from daibiao.ops.pending import has_pending_work
+from daibiao.ops.pending_tasks import has_pending_work
 from daibiao.ops.tests.test_serving import daibiao, environ, serving, status, wait_for
 from daibiao.ops.tests.test_windows import is_alive
 from daibiao.ops.tests.test_worker import until
@@ -142,4 +142,4 @@ def test_counters_are_set_without_reading_a_table_in_the_same_statement() -> Non
 def test_sqlite_versions_with_the_wal_reset_bug() -> None:
     affected = [(3, 40, 1), (3, 44, 5), (3, 45, 9), (3, 50, 6), (3, 51, 2)]
     fixed = [(3, 44, 6), (3, 50, 7), (3, 51, 3), (3, 53, 0)]
-    assert list(filter(sqlite_version.is_affected, affected + fixed)) == affected
+    assert list(filter(database.is_affected, affected + fixed)) == affected

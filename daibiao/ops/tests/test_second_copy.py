@@ -15,15 +15,15 @@ from django.utils import timezone
 from pytest_django import Settings
 
 from daibiao.demo.builders import OPERATOR, a_township, an_account
+from daibiao.lib.encryption import Key
 from daibiao.lib.recovery_code import format_code
 from daibiao.lib.refusal import Refused
-from daibiao.lib.sealing import Key
-from daibiao.ops.backup import encryption, recovery, replacing, second_copy
+from daibiao.ops.backup import encryption, manual, recovery, second_copy
 from daibiao.ops.backup.archive import NotABackup
 from daibiao.ops.backup.encryption import NeedsCode, decrypt, decrypted, encrypt
-from daibiao.ops.checks.shelf import check_second_copy
+from daibiao.ops.checks.backups import check_second_copy
 from daibiao.ops.id_key import key_for_printing, select_key
-from daibiao.ops.nightly import backups
+from daibiao.ops.nightly import duties
 from daibiao.ops.state_files import write_state
 from daibiao.people.models import Role
 
@@ -54,7 +54,7 @@ def test_cut_reordered_or_altered_chunks_do_not_open(monkeypatch: pytest.MonkeyP
 
 
 def test_elsewhere_only_the_sheet_opens_the_copy(stick: Path, settings: Settings) -> None:
-    (copy,), (original,) = stick.glob("*/*"), replacing.folder().iterdir()
+    (copy,), (original,) = stick.glob("*/*"), manual.folder().iterdir()
     code = format_code(key_for_printing(by=OPERATOR).secret)
     settings.CONFIGURATION.id_key_file.unlink()
     assert not is_zipfile(copy)
@@ -71,7 +71,7 @@ def test_an_absent_stick_is_caught_up_under_another_drive_letter(
 ) -> None:
     before, elsewhere = second_copy.load().made_at, stick.rename(stick.with_name("F"))
     stick.mkdir()  # the empty mount point
-    assert second_copy.ABSENT in backups.make_daily_backup(timezone.localdate())
+    assert second_copy.ABSENT in duties.make_daily_backup(timezone.localdate())
     assert (second_copy.load().made_at, list(stick.iterdir())) == (before, [])
     monkeypatch.setattr(second_copy, "drives", lambda: [elsewhere])
     state = second_copy.synchronize()
@@ -86,7 +86,7 @@ def test_a_copy_that_reads_back_wrong_does_not_count(
         return (chunk[:-1] for chunk in encrypt(source, key))
 
     before = (second_copy.load().made_at, list(stick.glob("*/*")))
-    replacing.create_manual_backup()
+    manual.create_manual_backup()
     monkeypatch.setattr(second_copy, "encrypt", losing_bytes)
     state = second_copy.synchronize()
     assert "读回来不一样" in state.problem
@@ -109,21 +109,21 @@ def test_old_copies_are_thinned_and_other_files_stay(stick: Path) -> None:
         moment = timezone.localtime() - timedelta(days=day)
         (folder / moment.strftime(second_copy.FILE_NAME)).touch()
     (foreign := folder / "daibiao-2020-01-01.backup").touch()
-    backups.make_daily_backup(timezone.localdate())
+    duties.make_daily_backup(timezone.localdate())
     assert 7 < len(second_copy.copies_in(folder)) < 17
     assert foreign.exists()
 
 
 def test_an_unusable_place_leaves_the_former(stick: Path) -> None:
     before = second_copy.load()
-    for place in (Path("relative"), stick / "missing", replacing.folder()):
+    for place in (Path("relative"), stick / "missing", manual.folder()):
         with pytest.raises(Refused):
             second_copy.set_destination(place, OPERATOR)
     assert second_copy.load() == before
 
 
 def test_a_damaged_local_backup_gives_way_to_the_copy(stick: Path) -> None:
-    (local,) = replacing.folder().iterdir()
+    (local,) = manual.folder().iterdir()
     with local.open("r+b") as file:
         file.write(bytes(200))
     offered = recovery.newest_valid_backup()

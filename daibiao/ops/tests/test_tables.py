@@ -21,7 +21,7 @@ import pytest
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
-from daibiao.ops.tables import atomic_schema_change, make_tables, migrate
+from daibiao.ops.schema_setup import atomic_schema_change, make_tables, migrate
 from daibiao.ops.tests.test_backup import Installation
 from tests.support.data_folders import told_office
 

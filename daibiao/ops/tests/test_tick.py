@@ -18,7 +18,7 @@ from daibiao.demo.builders import a_township, an_account
 from daibiao.exchange.tasks import look
 from daibiao.ops import nightly
 from daibiao.ops.backup.archive import read_manifest
-from daibiao.ops.backup.make import LAST, create_backup
+from daibiao.ops.backup.create import LAST, create_backup
 from daibiao.ops.commands import tick
 from daibiao.ops.commands.tick import run
 from daibiao.people.models import Role

@@ -5,7 +5,7 @@ from threading import enumerate as threads
 import pytest
 
 from daibiao.documents import pdf
-from daibiao.ops import warming
+from daibiao.ops import preload
 
 
 def wait() -> None:
@@ -16,7 +16,7 @@ def wait() -> None:
 
 def test_the_fonts_are_there_before_anybody_asks_for_a_paper() -> None:
     pdf.scan_fonts.cache_clear()
-    warming.preload_fonts()
+    preload.preload_fonts()
     wait()
     assert pdf.scan_fonts.cache_info().currsize == 1
 
@@ -27,5 +27,5 @@ def test_a_machine_without_chinese_fonts_serves_all_the_same(
     def without(*_: object) -> bytes:
         raise pdf.NoChineseFont
 
-    monkeypatch.setattr(warming, "write", without)
-    warming._typeset_sample()
+    monkeypatch.setattr(preload, "write", without)
+    preload._typeset_sample()

@@ -13,12 +13,12 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.lib import patience, whole_file
-from daibiao.lib.alone import exclusive_lock
+from daibiao.lib import atomic_write, retry
+from daibiao.lib.file_lock import exclusive_lock
 from daibiao.lib.user_folder import find_data_folder, user_data_folder
 from daibiao.ops.checks import files
 from daibiao.ops.commands import serve
-from daibiao.ops.keeper import _exit_on_request
+from daibiao.ops.worker_supervisor import _exit_on_request
 
 
 def test_a_taken_port_is_asked_for_alone(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -58,10 +58,10 @@ def test_what_was_left_half_written_goes_where_nothing_is_locked(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """There the system itself keeps a file that somebody writes."""
-    monkeypatch.setattr(whole_file, "NEEDS_LOCK", False)
-    whole_file.write_atomically(tmp_path / "whole", b"whole")
-    (tmp_path / f".a.backup.1{whole_file.TEMP_SUFFIX}").touch()
-    assert whole_file.delete_temporary_files(tmp_path) == 1
+    monkeypatch.setattr(atomic_write, "NEEDS_LOCK", False)
+    atomic_write.write_atomically(tmp_path / "whole", b"whole")
+    (tmp_path / f".a.backup.1{atomic_write.TEMP_SUFFIX}").touch()
+    assert atomic_write.delete_temporary_files(tmp_path) == 1
     assert [path.name for path in tmp_path.iterdir()] == ["whole"]
 
 
@@ -73,9 +73,9 @@ def test_a_file_that_a_scanner_looks_at_is_waited_for(monkeypatch: pytest.Monkey
             raise refusals.pop()
 
     with pytest.raises(PermissionError):
-        patience.retry_if_locked(remove)
-    monkeypatch.setattr(patience, "RETRY_TIMEOUT", 60)
-    patience.retry_if_locked(remove)
+        retry.retry_if_locked(remove)
+    monkeypatch.setattr(retry, "RETRY_TIMEOUT", 60)
+    retry.retry_if_locked(remove)
     assert not refusals
 
 

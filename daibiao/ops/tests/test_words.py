@@ -11,8 +11,8 @@ from django.test import Client
 
 from daibiao.demo.builders import an_account
 from daibiao.exchange.actions import confirm
-from daibiao.exchange.examining.question_keys import question_of
 from daibiao.exchange.models import CountyWord
+from daibiao.exchange.resolve.question_keys import question_of
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands import words
 from daibiao.ops.parser import Parser

@@ -14,9 +14,9 @@ from daibiao.people.kinds.mandates import Level, Person
 from daibiao.places.models import Home, Township, Village
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints, Stage
-from daibiao.registers.joined import FormerMember, JoinedFields, WriteContext, as_list
-from daibiao.registers.linking import relink, save_if_changed
+from daibiao.registers.joined_fields import FormerMember, JoinedFields, WriteContext, as_list
 from daibiao.registers.register import Register
+from daibiao.registers.related_rows import relink, save_if_changed
 from daibiao.registers.standing import Row
 
 

@@ -13,9 +13,9 @@ from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import District, Township, Village
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints, Stage
-from daibiao.registers.joined import JoinedFields, WriteContext, by_key
-from daibiao.registers.linking import save_if_changed
+from daibiao.registers.joined_fields import JoinedFields, WriteContext, by_key
 from daibiao.registers.register import Register
+from daibiao.registers.related_rows import save_if_changed
 from daibiao.registers.sealed import SealedText
 from daibiao.registers.standing import Row
 

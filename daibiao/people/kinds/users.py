@@ -1,4 +1,4 @@
-"""Accounts, and as whom their holder acts: one account may hold several identities."""
+"""User accounts and their identities (a role in a place); an account may hold several."""
 
 from __future__ import annotations
 

@@ -6,8 +6,8 @@ from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, PASSWORD, a_county, a_township, an_account
+from daibiao.people.account_permissions import accounts_of, get_account_manager
 from daibiao.people.actions import close_account, grant, open_account, revoke
-from daibiao.people.keeping import accounts_of, get_account_manager
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import author_of, scope_of
 from daibiao.registers.author import Author, NotAllowed

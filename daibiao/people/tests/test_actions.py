@@ -9,7 +9,7 @@ from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.people.kinds.groups import GroupPart
 from daibiao.people.models import Group, GroupRole
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

@@ -8,9 +8,9 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township
-from daibiao.people.group_days import members_of, save_membership_dates
+from daibiao.people.group_memberships import members_of, save_membership_dates
 from daibiao.people.models import Group, GroupRole
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 CAME, LEFT = date(2022, 3, 1), date(2024, 5, 6)

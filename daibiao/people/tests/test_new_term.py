@@ -10,11 +10,11 @@ from daibiao.people.actions import begin_term
 from daibiao.people.kinds.groups import GroupPart
 from daibiao.people.kinds.mandates import EndReason, Level
 from daibiao.people.models import Group, GroupRole, Mandate, Person, Term
-from daibiao.people.new_term import NextTerm, change_term
 from daibiao.people.queries import mandates_in_office
+from daibiao.people.term_change import NextTerm, change_term
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 FIRST_SESSION = date(2026, 12, 10)

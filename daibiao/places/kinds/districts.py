@@ -10,9 +10,9 @@ from django.db.models import Q
 
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import RegisterImportHints, Stage
-from daibiao.registers.joined import JoinedFields, WriteContext, by_key
-from daibiao.registers.linking import save_if_changed
+from daibiao.registers.joined_fields import JoinedFields, WriteContext, by_key
 from daibiao.registers.register import Register
+from daibiao.registers.related_rows import save_if_changed
 from daibiao.registers.standing import Row, Standing
 
 

@@ -1,4 +1,4 @@
-"""Sessions of the congress and meetings of its presidium."""
+"""Local parameters for sessions of the congress and meetings of its presidium."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a deputy is asked to do in a year or a term, and what they are paid."""
+"""Local parameters: a deputy's duties per year or term, and their subsidies."""
 
 from __future__ import annotations
 

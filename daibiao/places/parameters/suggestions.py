@@ -1,6 +1,4 @@
-"""Time limits for a deputy's suggestion (代表建议); most that the law leaves open have no
-default.
-"""
+"""Local parameters: time limits for a deputy's suggestion (代表建议)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Activities, supervision and the homes."""
+"""Local parameters for activities, supervision and the deputies' homes."""
 
 from __future__ import annotations
 

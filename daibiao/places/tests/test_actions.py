@@ -13,7 +13,7 @@ from daibiao.places.actions import (
 )
 from daibiao.places.models import District, Home, HomeState, ReportYear, Township
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 
 from daibiao.audit.queries import first_broken
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.places.calendars import (
+from daibiao.places.holiday_table import (
     apply_holiday_notice,
     delete_holiday,
     fill_known_holidays,

@@ -7,8 +7,8 @@ from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_county, a_township
-from daibiao.places.changing import order_townships
 from daibiao.places.models import County, Township
+from daibiao.places.place_edits import order_townships
 from daibiao.registers.author import Author, NotAllowed
 
 pytestmark = pytest.mark.django_db

@@ -9,8 +9,8 @@ from pytest_django import DjangoAssertNumQueries
 
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_county, a_township
-from daibiao.places.local import ParameterInput, set_parameter, withdraw_parameter
 from daibiao.places.models import LocalValue, Township
+from daibiao.places.parameter_values import ParameterInput, set_parameter, withdraw_parameter
 from daibiao.places.parameters import BY_CODE, PARAMETERS, Basis, Parameter, Unit
 from daibiao.places.queries import parameter, parameters
 from daibiao.registers.author import Author, NotAllowed

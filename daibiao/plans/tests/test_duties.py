@@ -4,8 +4,8 @@ import pytest
 
 from daibiao.demo.builders import a_home, a_township
 from daibiao.people.models import Group
-from daibiao.plans.duties import DUTIES, PlanContext, build_statutory_items, divide_year
-from daibiao.plans.windows import parse_time_window
+from daibiao.plans.legal_duties import DUTIES, PlanContext, build_statutory_items, divide_year
+from daibiao.plans.time_windows import parse_time_window
 from daibiao.registers.due import Limit
 
 pytestmark = pytest.mark.django_db

@@ -5,12 +5,12 @@ from datetime import date
 import pytest
 
 from daibiao.activities.kinds.trainings import REGISTER
-from daibiao.catalogue.planned import match_register
+from daibiao.catalogue.plan_matching import match_register
 from daibiao.demo.builders import OPERATOR, a_township, a_training
 from daibiao.people.models import Group
 from daibiao.places.models import Township
 from daibiao.plans.actions import fulfil, plan_year, reopen
-from daibiao.plans.fitting import as_candidate_row, candidate_rows, find_related_items
+from daibiao.plans.item_matching import as_candidate_row, candidate_rows, find_related_items
 from daibiao.plans.models import PlanItem
 from daibiao.plans.queries import Progress, copy_previous_items, find_missing_items, year_plan
 from daibiao.registers.standing import Standing

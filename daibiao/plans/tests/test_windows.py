@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from daibiao.lib.periods import Period
-from daibiao.plans.windows import parse_time_window
+from daibiao.plans.time_windows import parse_time_window
 
 
 @pytest.mark.parametrize(

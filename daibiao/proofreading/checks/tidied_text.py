@@ -1,4 +1,4 @@
-"""Run the rules on the tidied text and map their findings back to the original.
+"""Run the rules on the normalised text and map their findings back to the original.
 
 A line break inside a sentence would otherwise hide a wrong sum and look like a missing word.
 """
@@ -12,10 +12,11 @@ from dataclasses import replace
 from itertools import accumulate
 
 from daibiao.proofreading.facts import Facts
-from daibiao.proofreading.helpers.replacements import difference
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Finding, Rule
-from daibiao.prose.tidying.tidy import Tidied
+from daibiao.prose.normalization.tidy import Tidied
+
+_NUMBER_CHARACTERS = frozenset("0123456789.")
 
 _SPACE_IN_A_WORD = "C105"
 _HALF_WIDTH_THROUGHOUT = "C107"
@@ -25,6 +26,34 @@ _TYPOGRAPHY_CODES = _PUNCTUATION_CODES | frozenset(
     {_HALF_WIDTH_THROUGHOUT, _SPACE_IN_A_WORD, "D104", "D105", "W113"}
 )
 _LINE = re.compile(".+\n?")
+
+
+# Build and compare replacements that change only part of a quote.
+
+
+def replace_part(text: str, quote: tuple[int, int], part: tuple[int, int], words: str) -> str:
+    """Return the `quote` span of the text with its `part` span replaced by `words`."""
+    return text[quote[0] : part[0]] + words + text[part[1] : quote[1]]
+
+
+def difference(typed: str, right: str) -> tuple[int, str, int]:
+    """Return (common prefix length, new middle, common suffix length).
+
+    A number is never split.
+    """
+    head, tail, shortest = 0, 0, min(len(typed), len(right))
+    while head < shortest and typed[head] == right[head]:
+        head += 1
+    while tail < shortest - head and typed[-1 - tail] == right[-1 - tail]:
+        tail += 1
+    while head and typed[head - 1] in _NUMBER_CHARACTERS:
+        head -= 1
+    while tail and typed[-tail] in _NUMBER_CHARACTERS:
+        tail -= 1
+    return head, right[head : len(right) - tail], tail
+
+
+# Run the rules on the tidied text and map their findings back to the original.
 
 
 def check_tidied(tidy: Tidied, facts: Facts, rules: Sequence[Rule]) -> Iterator[Finding]:

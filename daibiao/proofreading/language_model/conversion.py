@@ -11,8 +11,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from daibiao.lib.atomic_write import atomic_file
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import atomic_file
 from daibiao.proofreading.language_model.tokenizer import SPECIAL_TOKENS, Tokenizer, is_retained
 
 WEIGHTS_FILE = "model.safetensors"

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.prose.tidying.symbols import widen_punctuation
+from daibiao.prose.normalization.symbols import widen_punctuation
 
 _MIN_MARKS = 3
 

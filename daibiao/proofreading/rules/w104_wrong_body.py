@@ -7,8 +7,11 @@ from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.wordlists import entries_for
-from daibiao.proofreading.names.cppcc import find_misused_cppcc_terms, mentions_cppcc
-from daibiao.proofreading.names.offices import find_misspelt_offices
+from daibiao.proofreading.names.bodies import (
+    find_misspelt_offices,
+    find_misused_cppcc_terms,
+    mentions_cppcc,
+)
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 

@@ -10,10 +10,12 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.facts import Facts
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.times.future_years import find_past_years_as_future
 from daibiao.proofreading.times.outlook import find_ending_year_as_coming, find_past_years_in_plans
-from daibiao.proofreading.times.signatures import find_signature_conflicts
 from daibiao.proofreading.times.stray_years import find_stray_years, find_transposed_years
+from daibiao.proofreading.times.year_order import (
+    find_past_years_as_future,
+    find_signature_conflicts,
+)
 from daibiao.proofreading.times.years import YEAR
 from daibiao.prose.claims.outline import is_plan
 from daibiao.prose.reported_year import ReportYear

@@ -10,8 +10,11 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.times.sessions import find_wrong_sessions
-from daibiao.proofreading.times.terms import find_wrong_meeting, find_wrong_terms
+from daibiao.proofreading.times.sessions import (
+    find_wrong_meeting,
+    find_wrong_sessions,
+    find_wrong_terms,
+)
 
 _NUMBER = r"[一二三四五六七八九十]+|\d+"
 _SESSION = lazy_re(

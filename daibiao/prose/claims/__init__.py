@@ -7,10 +7,8 @@ about them.
 Context above a line comes from headings (`outline.py`, `heading_subjects.py`), opening paragraphs
 (`introductions.py`) and subjects that may restrict a number (`subjects.py`, `lead_ins.py`).
 
-Within a line: `clauses.py` splits it, `actors.py` finds who acts, `trackers.py` and `occasions.py`
-end temporary scopes, `labels.py` reads list labels, `references.py` resolves 该村,
-`distribution.py` handles 两村分别, and `ellipsis.py` restores omitted words.
+Within a line: `clauses.py` splits it, `trackers.py` and `occasions.py` end temporary scopes,
+`references.py` resolves 该村, and `completion.py` adds what a number shares with its neighbours.
 
-At a number: `content.py` collects what is counted, without `asides.py` and `origins.py`; `basis.py`
-separates totals from rates and limits.
+At a number: `content.py` collects what is counted, without `asides.py` and `origins.py`.
 """

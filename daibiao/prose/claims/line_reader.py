@@ -5,11 +5,22 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
-from daibiao.prose.claims.actors import apply_actor
-from daibiao.prose.claims.basis import names_top_performer, scope_after_rate, scope_at_number
 from daibiao.prose.claims.claim import UNCLEAR, Claim
 from daibiao.prose.claims.clause import Clause, ClausePart
 from daibiao.prose.claims.clauses import clauses_of
+from daibiao.prose.claims.completion import (
+    apply_actor,
+    begins_an_item,
+    distribute,
+    find_parallel_claim,
+    inherit_list_verb,
+    label_above,
+    label_of,
+    latest_names,
+    names_top_performer,
+    scope_after_rate,
+    scope_at_number,
+)
 from daibiao.prose.claims.content import (
     KIND_WORDS,
     adjacent_claim,
@@ -29,9 +40,6 @@ from daibiao.prose.claims.content import (
     unknown_words,
     words_from_verb,
 )
-from daibiao.prose.claims.distribution import distribute, latest_names
-from daibiao.prose.claims.ellipsis import find_parallel_claim, inherit_list_verb
-from daibiao.prose.claims.labels import begins_an_item, label_above, label_of
 from daibiao.prose.claims.occasions import is_new_topic, is_too_often, occasion_of
 from daibiao.prose.claims.outline import is_plan
 from daibiao.prose.claims.references import (

@@ -12,9 +12,8 @@ from enum import StrEnum
 from functools import cached_property
 from itertools import zip_longest
 
-from daibiao.prose.lexicon.comments import find_comments
 from daibiao.prose.lexicon.endings import expand_shared_endings
-from daibiao.prose.lexicon.officialese import find_officialese
+from daibiao.prose.lexicon.filler import find_comments, find_officialese
 from daibiao.prose.lexicon.times import find_times
 from daibiao.prose.words import families, inflected_verbs, rows
 

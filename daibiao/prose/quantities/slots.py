@@ -1,18 +1,53 @@
-"""The quantity slots of a report: every place where a counted number stands or should stand."""
+"""Find the quantity slots of a report: every place where a counted number stands or should."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from daibiao.lib.numerals import to_number
-from daibiao.prose.quantities.bare import find_bare_numbers
+from daibiao.lib.numerals import NUMERAL, to_number
 from daibiao.prose.quantities.candidate import CONTEXT_LENGTH, Candidate
 from daibiao.prose.quantities.counted import SlotReader
-from daibiao.prose.quantities.nonslots import rejection_reason
-from daibiao.prose.quantities.notation import GAP, PERCENT_IN_WORDS, Writing, quantities, writing_of
-from daibiao.prose.quantities.regulations import flag_articles
+from daibiao.prose.quantities.notation import (
+    ARABIC,
+    GAP,
+    PERCENT_IN_WORDS,
+    Writing,
+    quantities,
+    writing_of,
+)
+from daibiao.prose.quantities.rejections import rejection_reason
+
+_SUM = re.compile(
+    rf"(?<=[计数额为：:])(?P<before>)(?P<number>(?P<arabic>{ARABIC}))(?P<measure>)"
+    r"(?=[，。；、）,;)\s]|$)"
+)
+_SUM_WORD = re.compile(r"(?:合计|共计|总计|小计|累计|总数|总额)[为：:]?\s*$")
+_NOUN = re.compile(
+    r"(?<=[\u4e00-\u9fff])(?P<before>)"
+    r"(?P<number>(?P<arabic>[0-9]{1,4}(?:\.[0-9]+)?))(?P<measure>)(?=[，。；、](?![0-9]))"
+)
+_PLUS = re.compile(
+    r"(?P<number>(?P<mark>\+{2,}))(?P<measure>)(?=[\u4e00-\u9fff])(?![镇乡县区市村街年月日号届某])"
+)
+_IDENTIFIER_LABEL = re.compile(
+    r"(?:[第年月日号类图表注例附件卷册版编之其期届十百千万至到]"
+    r"|电话|邮编|热线|编号|证号|号码|代码|手机|传真|文号|型号)[：:]?$"
+)
+_YEAR = re.compile(r"(?:19|20)\d\d")
+# a shorter clause is a label or a heading mark
+_MIN_CLAUSE_LENGTH = 4
+
+_ARTICLE = re.compile(
+    rf"[\s#*]*第[{NUMERAL}0-9]+条(?:之[{NUMERAL}]+)?(?:[\s:：、]|[^，。的款第和至、]|$)"
+)
+_LAST_ARTICLE = re.compile(r"自[^，。]{0,24}(?:起)?(?:施行|执行|实施|生效)")
+_TITLE = re.compile(r"(?:规定|办法|条例|细则|规则|决定|制度|守则)(?:[（(][^）)]*[)）])?$")
+_TITLE_LINES = 3
+_MIN_OBLIGATIONS = 5
+# one line that begins so may be a quotation
+_MIN_ARTICLES = 2
 
 # 七八十 is a range; 1-2, 3至5 are written as one
 _ADJACENT_NUMERALS = re.compile("([二三四五六七八])([三四五六七八九])([十百千]?)")
@@ -22,6 +57,56 @@ _ROUNDED_GROUPS = ("before", "more", "myriad", "over")
 _APPROXIMATE_GROUPS = ("before", "more", "over", "odd", "after")
 Groups = dict[str, str | None]
 Value = int | float | str | list[int | float]
+
+
+# Numbers whose measure word is missing: 合计：2110, 收集意见156，, +++选举经费.
+
+
+def find_bare_numbers(line: str) -> list[re.Match[str]]:
+    """Return the numbers that count something despite having no measure word."""
+    sums = [m for m in _SUM.finditer(line) if _is_total(line, m)]
+    nouns = [m for m in _NOUN.finditer(line) if _is_count(line, m)]
+    return sums + nouns + list(_PLUS.finditer(line))
+
+
+def _is_count(line: str, match: re.Match[str]) -> bool:
+    before = line[max(0, match.start() - 8) : match.start()]
+    plain = not _YEAR.fullmatch(match["number"]) and not _IDENTIFIER_LABEL.search(before)
+    return plain and len(before) >= _MIN_CLAUSE_LENGTH
+
+
+def _is_total(line: str, match: re.Match[str]) -> bool:
+    return bool(_SUM_WORD.search(line[max(0, match.start() - 6) : match.start()]))
+
+
+# Find the articles of a regulation, whose numbers are thresholds rather than counts.
+
+
+def flag_articles(paragraphs: Iterable[str]) -> list[bool]:
+    """Return, for each paragraph, whether it is part of a regulation.
+
+    A regulation runs from its first article to the one that puts it in force. Without numbered
+    articles it is recognised by its title and wording, and covers the whole text.
+    """
+    lines = list(paragraphs)
+    if sum(1 for line in lines if _ARTICLE.match(line)) < _MIN_ARTICLES:
+        return [_is_regulation(lines)] * len(lines)
+    inside, flags = False, []
+    for line in lines:
+        opens = bool(_ARTICLE.match(line))
+        inside = inside or opens
+        flags.append(inside)
+        if opens and _LAST_ARTICLE.search(line):
+            inside = False
+    return flags
+
+
+def _is_regulation(lines: list[str]) -> bool:
+    named = any(_TITLE.search(line.strip()) for line in lines[:_TITLE_LINES])
+    return named and sum(line.count("应当") for line in lines) >= _MIN_OBLIGATIONS
+
+
+# The quantity slots of a report: every place where a counted number stands or should stand.
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.prose.tidying.tidy import tidy_text
+from daibiao.prose.normalization.tidy import tidy_text
 
 FULL = "镇人大主席团组织代表深入选区，听取群众的意见"
 PAGE = f"{FULL}\n{FULL}\n{FULL}\n"

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from daibiao.reading import words
+from daibiao.reading.choice_guesses import guess_choice, leading_code, rank_choices
 from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
-from daibiao.reading.guessing import guess_choice, leading_code, rank_choices
 
 
 def test_leave_one_out_guesses_are_rarely_wrong() -> None:

@@ -9,10 +9,10 @@ import pytest
 from daibiao.events.models import Event, EventKind
 from daibiao.people.models import Person
 from daibiao.places.models import Home, HomeLevel, Village
-from daibiao.reading.known.events import EventLookup, are_similar_titles, is_congress
-from daibiao.reading.known.homes import Homes
-from daibiao.reading.known.people import People, PersonHints
-from daibiao.reading.known.villages import Villages
+from daibiao.reading.lookups.events import EventLookup, are_similar_titles, is_congress
+from daibiao.reading.lookups.homes import Homes
+from daibiao.reading.lookups.people import People, PersonHints
+from daibiao.reading.lookups.villages import Villages
 
 EAST, UPPER, LOWER = (
     Village(pk=n, name=x) for n, x in enumerate(("东坡村", "上河村", "下河村"), 1)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.reading.phrases import shorten_heading
+from daibiao.reading.colloquial import shorten_heading
 
 
 @pytest.mark.parametrize(

@@ -60,7 +60,7 @@ def test_a_form_does_not_load_the_import_vocabularies() -> None:
 import os, django
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "daibiao.settings")
 django.setup()
-import daibiao.entries.cleaning
+import daibiao.entries.form_parser
 from daibiao.reading.schemas import register_schema
 from daibiao.reading import words
 register_schema("G13")

@@ -16,9 +16,9 @@ from daibiao.messages.models import Channel, Means, Notice
 from daibiao.messages.queries import inbox
 from daibiao.messages.tests.servers import KEY, robots
 from daibiao.people.models import Identity, Role
-from daibiao.places.calendars import fill_known_holidays
+from daibiao.places.holiday_table import fill_known_holidays
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.reminders.notifications import send_daily_digests
 
 pytestmark = pytest.mark.django_db

@@ -13,7 +13,7 @@ from daibiao.matters.models import Suggestion
 from daibiao.people.models import HandlingUnit
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
 from daibiao.reminders.actions import urge
 from daibiao.reminders.digest import MAX_PRINTED_ITEMS, build_message, build_sheet
 from daibiao.reminders.models import Urging, Way

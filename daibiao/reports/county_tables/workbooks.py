@@ -11,14 +11,14 @@ from django.db.models import QuerySet
 
 from daibiao.audit.actions import Note
 from daibiao.audit.actions import note as note_in_audit
+from daibiao.figures.codes import figure_of, require_figure
 from daibiao.figures.count import count
-from daibiao.figures.narrowing import figure_of, require_figure
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.queries import content_of, files_of
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import Workbook, read_bytes
-from daibiao.lib.sheets.filling import fill_cells
+from daibiao.lib.sheets.cell_writer import fill_cells
 from daibiao.places.models import Township
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author

@@ -1,8 +1,8 @@
 """The editable text of a report: paragraphs of text and chips (`draft.py`).
 
-`conversion.py` builds a draft from a renewed text, and `earlier.py` reuses an earlier draft.
+`conversion.py` builds a draft from a renewed text, and `from_earlier.py` reuses an earlier draft.
 `serialization.py` stores it and parses the editor's untrusted input. `chip_values.py` recounts
-chips, also those of `charts.py`. `review.py` checks the draft against the registers, `remarks.py`
+chips, also those of `charts.py`. `review.py` checks the draft against the registers, `findings.py`
 locates each finding, `fixes.py` applies one-click fixes and `language_model.py` adds the model's
 findings. `diff.py` compares two drafts.
 """

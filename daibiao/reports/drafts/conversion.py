@@ -7,8 +7,8 @@ from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from daibiao.documents.parts import classify_lines
-from daibiao.figures.narrowing import AS
+from daibiao.documents.line_roles import classify_lines
+from daibiao.figures.codes import AS
 from daibiao.prose.document import parse
 from daibiao.reports.drafts.draft import (
     BODY,

@@ -1,13 +1,39 @@
-"""One-click fixes for findings that have a single correction. Chips are never split."""
+"""One-click fixes and explanations for the findings in a draft."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 
 from daibiao.proofreading.rule import Finding
+from daibiao.prose.lexicon.times import SESSION
 from daibiao.reports.drafts.draft import Chip, CutsAChip, Draft, Piece
 from daibiao.reports.renewing.captions import CAPTION
 from daibiao.reports.renewing.last_years import KIND, MARK
+from daibiao.reports.renewing.period_words import ANY_TIME
+from daibiao.reports.renewing.rough_shares import ROUGH_SHARE, ROUGH_SHARE_MESSAGE
+from daibiao.reports.renewing.source_town import NOT_OURS
+from daibiao.reports.renewing.tables.unstructured import BARE_NUMBER, NO_MEASURE
+
+_N = "[0-9一二三四五六七八九十]{1,3}"
+_WHO = "请写明由谁报告"
+_A_NAME = re.compile("[\u4e00-\u9fff·]{2,8}")
+_PATTERNS_AND_MESSAGES = (
+    (re.compile("(?<=[席任])[ \u3000]*[\u4e00-\u9fff·]{2,4}$"), _WHO),
+    (re.compile(f"{SESSION}$"), "台账里没有登记下一次会议，请写明是第几次"),
+    (re.compile(f"第?{_N}届(?:人大)?第?{_N}次$|之{_N}$"), "这是去年的会次或材料编号，请写今年的"),
+    (re.compile("[0-9〇○零一二三四五六七八九十]{4}年[^年]{2,6}日$"), "请写明是哪一天"),
+    (re.compile(r"20\d\d[./-]\d{1,2}[./-]\d{1,2}$"), "请写明是哪一天"),
+    (re.compile(r"[〔\[【（(]20\d\d[〕\]】）)]第?\d{1,4}号$"), "这是去年的文号，请写今年的"),
+    (re.compile(rf"(?:{ANY_TIME}|20\d\d年)$"), "请核对说的是不是这份报告的时间"),
+    (re.compile(f"{ROUGH_SHARE}$"), ROUGH_SHARE_MESSAGE),
+    (
+        re.compile("图[ \u3000]?[0-9一二三四五六七八九十]{1,2}$"),
+        "原来的图没有带过来，请补上图，或者删去这一行",
+    ),
+    (re.compile("(?:(?!在)[\u4e00-\u9fff]){2,3}[镇乡]$"), NOT_OURS),
+    (re.compile(f"{BARE_NUMBER}[\u4e00-\u9fff]{{0,2}}$"), NO_MEASURE),
+)
 
 
 def apply_fix(draft: Draft, finding: Finding) -> Draft | None:
@@ -67,3 +93,16 @@ def _with_chips(replacement: str, chips: Sequence[Chip]) -> Iterator[Piece]:
         yield chip
         at = start + len(chip.text)
     yield replacement[at:]
+
+
+# Explain a 【待核】 mark that follows something other than a number.
+
+
+def explain_mark(before: str, *, is_subtitle: bool) -> tuple[str, str] | None:
+    """Return the marked words at the end of `before` and a message, or None if unrecognised."""
+    for pattern, message in _PATTERNS_AND_MESSAGES:
+        if match := pattern.search(before):
+            return match[0].lstrip(
+                "镇乡 \u3000"
+            ), message  # of the town's name, which may be a chip
+    return (before, _WHO) if is_subtitle and _A_NAME.fullmatch(before) else None

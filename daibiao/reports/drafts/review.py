@@ -16,19 +16,18 @@ from daibiao.proofreading.run import proofread
 from daibiao.prose.document import parse
 from daibiao.prose.quantities.blanks import find_name_blanks
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.binding.original_text import bind_original
-from daibiao.reports.classifier.decision import apply_classifier
 from daibiao.reports.drafts.chip_values import current_text
 from daibiao.reports.drafts.draft import MARKS, Chip, Draft, Placed
-from daibiao.reports.drafts.fixes import apply_fix, remove_marks
-from daibiao.reports.drafts.marked_words import explain_mark
-from daibiao.reports.drafts.remarks import Remark, remark_of
-from daibiao.reports.drafts.splitting import written_spans
-from daibiao.reports.matching.reasons import Evidence, Reason
-from daibiao.reports.matching.result import Binding
+from daibiao.reports.drafts.findings import Remark, remark_of
+from daibiao.reports.drafts.fixes import apply_fix, explain_mark, remove_marks
+from daibiao.reports.drafts.sentences import written_spans
+from daibiao.reports.renewing.binding.original_text import bind_original
+from daibiao.reports.renewing.classifier.decision import apply_classifier
 from daibiao.reports.renewing.doubts import find_doubts
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.last_years import remaining_mark_findings
+from daibiao.reports.renewing.matching.reasons import Evidence, Reason
+from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.numbers import withholding_reason
 from daibiao.reports.renewing.one_session import narrow_to_sessions
 from daibiao.reports.renewing.phrases import ChoiceSource, RememberedFigures, phrases_of

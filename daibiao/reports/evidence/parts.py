@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.figures.narrowing import filter_columns, filtered_code, require_figure
+from daibiao.figures.codes import filter_columns, filtered_code, require_figure
 from daibiao.prose.lexicon.vocabulary import Names
-from daibiao.reports.binding.clause_patterns import column_values
+from daibiao.reports.renewing.binding.clause_patterns import column_values
 
 NARROWED_BY = {
     "attendance.participation": "event__campaign",

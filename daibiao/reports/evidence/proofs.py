@@ -12,7 +12,7 @@ from itertools import zip_longest
 from django.db.models import TextChoices
 
 from daibiao.events.columns import CAMPAIGN
-from daibiao.figures.narrowing import base_of
+from daibiao.figures.codes import base_of
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
 from daibiao.prose.segmentation import SENTENCE
 from daibiao.reports.evidence.effects import OUTLOOK, find_effects

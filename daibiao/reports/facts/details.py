@@ -11,7 +11,7 @@ from typing import Any
 
 from daibiao.congress.kinds.fiscal import budget_of
 from daibiao.events.models import Presence
-from daibiao.figures.narrowing import require_figure
+from daibiao.figures.codes import require_figure
 from daibiao.figures.rounding import scale_amount
 from daibiao.registers.standing import Standing
 from daibiao.reports.facts import phrases

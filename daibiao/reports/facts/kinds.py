@@ -13,7 +13,7 @@ from functools import partial
 
 from django.db.models import Q
 
-from daibiao.dossier.books import visited_by
+from daibiao.dossier.records import visited_by
 from daibiao.events.models import Presence
 from daibiao.lib.numerals import in_chinese
 from daibiao.people.models import Person

@@ -11,9 +11,9 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.congress.kinds.fiscal import Side
 from daibiao.congress.models import ElectionResult, Session, Tenure
 from daibiao.congress.queries import office_holders
-from daibiao.dossier.reached import Way, reached
+from daibiao.dossier.coverage import Way, reached
 from daibiao.events.models import Attendance, Event, Presence
-from daibiao.figures.narrowing import require_figure
+from daibiao.figures.codes import require_figure
 from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.mandates import Level

@@ -11,7 +11,7 @@ from daibiao.figures.cut_off import counted_until
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
 from daibiao.reports.models import Report, towns_of
-from daibiao.reports.spans import first_half
+from daibiao.reports.periods import first_half
 
 DEPUTY = "deputies"
 

@@ -11,9 +11,9 @@ from typing import Any
 from django.db.models import F
 
 from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.codes import figure_of, require_figure
 from daibiao.figures.count import Counts
-from daibiao.figures.narrowing import figure_of, require_figure
-from daibiao.figures.unfilled import unfilled_warnings
+from daibiao.figures.unfilled_columns import unfilled_warnings
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Chip, chip
 from daibiao.reports.facts.citations import COUNT, Citation

@@ -12,13 +12,13 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from itertools import chain
 
-from daibiao.figures.narrowing import figure_of
+from daibiao.figures.codes import figure_of
 from daibiao.reports.drafts.draft import BODY, MARKS, Draft, Inset, Paragraph, Piece, merge_text
 from daibiao.reports.drafts.recipe import Length
-from daibiao.reports.drafts.splitting import Pieces, chips_of, plain_text, split_sentences
+from daibiao.reports.drafts.sentences import Pieces, chips_of, plain_text, split_sentences
 from daibiao.reports.facts.store import Facts
-from daibiao.reports.forms.composing import subjects_in
-from daibiao.reports.forms.marks import strip_marks
+from daibiao.reports.forms.composer import subjects_in
+from daibiao.reports.forms.last_year_marks import strip_marks
 from daibiao.reports.forms.sections import (
     MAX_HEADING,
     SHORTCOMINGS,

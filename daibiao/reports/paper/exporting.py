@@ -7,8 +7,8 @@ from pathlib import Path
 
 from daibiao.documents import docx, html, pdf, txt
 from daibiao.documents.paper import Paper
+from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
-from daibiao.lib.whole_file import write_atomically
 
 WRITERS: dict[str, Callable[[Paper], bytes]] = {
     ".docx": docx.write,

@@ -8,8 +8,8 @@ from dataclasses import replace
 from itertools import groupby
 from types import MappingProxyType
 
+from daibiao.documents.page_standard import TEXT_HEIGHT, TEXT_WIDTH
 from daibiao.documents.paper import Block, Join, Kind, Line, Picture, Run, text_of
-from daibiao.documents.sheet import TEXT_HEIGHT, TEXT_WIDTH
 from daibiao.reports.drafts.draft import NOTE, Inset, Paragraph
 
 Pair = tuple[Paragraph, Line]

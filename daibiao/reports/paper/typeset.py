@@ -7,10 +7,10 @@ from dataclasses import replace
 from itertools import groupby, pairwise
 
 from daibiao.documents.assembly import assemble_paper
-from daibiao.documents.grid import grid_of
+from daibiao.documents.column_widths import choose_orientation, column_shares
 from daibiao.documents.outline import classify_heading
 from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, cells_of, split_line
-from daibiao.documents.widths import choose_orientation, column_shares
+from daibiao.documents.table_grid import grid_of
 from daibiao.reports.drafts.draft import (
     BODY,
     MARKS,

@@ -12,17 +12,17 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from daibiao.documents.paper import Paper
-from daibiao.documents.plain import MarkedText, paper_from_text
+from daibiao.documents.text_to_paper import MarkedText, paper_from_text
 from daibiao.proofreading.facts import BoundNumber
 from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.run import find_debris, proofread
 from daibiao.prose.document import parse
+from daibiao.prose.normalization.tidy import Tidied, tidy_text
 from daibiao.prose.quantities.blanks import NameBlank, find_name_blanks
-from daibiao.prose.tidying.tidy import Tidied, tidy_text
-from daibiao.reports.matching.result import Binding
 from daibiao.reports.renewing.captions import caption_edits
-from daibiao.reports.renewing.cleaning import cleaning_edits, is_cleaned
+from daibiao.reports.renewing.cleanup import cleaning_edits, is_cleaned
 from daibiao.reports.renewing.edits import UNCHECKED, Edit, Edited, apply_edits, mask_edited
+from daibiao.reports.renewing.front_matter import opening_edits
 from daibiao.reports.renewing.last_years import (
     MARK,
     dated_findings,
@@ -30,9 +30,9 @@ from daibiao.reports.renewing.last_years import (
     mark_edits,
     old_picture_finding,
 )
+from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.names import TOWN_FIGURE, name_edits
 from daibiao.reports.renewing.numbers import bindings_of, number_edit
-from daibiao.reports.renewing.opening import opening_edits
 from daibiao.reports.renewing.prior_bindings import NO_PRIOR_BINDINGS, PriorBindings, word_edits
 from daibiao.reports.renewing.rate_bases import base_edits
 from daibiao.reports.renewing.redundant_findings import drop_redundant_findings

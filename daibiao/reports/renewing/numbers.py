@@ -1,23 +1,25 @@
-"""The numbers of a past report: the figure of each, and what is written in its place."""
+"""Replace the numbers of a past report with the values of their figures."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
+from daibiao.lib.numerals import to_number
 from daibiao.prose.document import parse
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.binding.bind import bind
-from daibiao.reports.binding.comparisons import comparison_problem, past_report_value
-from daibiao.reports.binding.completion import NOT_VERIFIABLE
-from daibiao.reports.classifier.decision import apply_classifier
-from daibiao.reports.matching.reasons import Evidence, Reason
-from daibiao.reports.matching.result import Binding
+from daibiao.reports.renewing.binding.binder import bind
+from daibiao.reports.renewing.binding.comparisons import comparison_problem, past_report_value
+from daibiao.reports.renewing.binding.completion import NOT_VERIFIABLE
+from daibiao.reports.renewing.classifier.decision import apply_classifier
 from daibiao.reports.renewing.doubts import find_doubts
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
+from daibiao.reports.renewing.matching.figure_words import unit_score
+from daibiao.reports.renewing.matching.reasons import Evidence, Reason
+from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.one_session import narrow_to_sessions
 from daibiao.reports.renewing.prior_bindings import PriorBindings, apply_prior_bindings
-from daibiao.reports.renewing.repeats import bind_repeats
 from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.renewing.standing_rules import is_standing_rule
 from daibiao.reports.renewing.tables.numbers import with_cells
@@ -29,7 +31,39 @@ from daibiao.reports.values import (
     format_number,
 )
 
+_BACK_REFERENCE = re.compile(
+    r"(?:这|该|上述|以上|前述)的?(?P<at>(?P<number>\d{1,6}|[两二三四五六七八九十百]{1,5})"
+    r"(?P<unit>人次|户次|场次|[件条名人位个项起户次场期份]))"
+)
+_MAX_LOOKBACK = 600  # characters
+
 _ONE_MONTH = re.compile(r"@in=\d{1,2}(?![\d-])")
+
+
+# Numbers that refer back to an earlier one (上述22件建议) and must change with it.
+
+
+def bind_repeats(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
+    """Yield, for each back reference, a copy of the binding that it repeats."""
+    taken = {binding.slot.start for binding in bindings}
+    for match in _BACK_REFERENCE.finditer(text):
+        start, end = match.span("at")
+        near = [b for b in bindings if start - _MAX_LOOKBACK <= b.slot.start < start]
+        same = [b for b in near if _is_repeated(b, match)]
+        if same and start not in taken:
+            first = same[-1]
+            slot = replace(first.slot, start=start, end=end, text=match["at"], unit=match["unit"])
+            yield replace(first, slot=slot)
+
+
+def _is_repeated(binding: Binding, reference: re.Match[str]) -> bool:
+    slot = binding.slot
+    return slot.value == to_number(reference["number"]) and bool(
+        unit_score(reference["unit"], (slot.unit,))
+    )
+
+
+# The numbers of a past report: the figure of each, and what is written in its place.
 
 
 def ambiguity_message(binding: Binding, values: Values) -> str:

@@ -12,9 +12,9 @@ from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.lexicon.times import SESSION
-from daibiao.reports.classifier.decision import UNLIKELY_WHOLE, UNUSUAL_SIZE
-from daibiao.reports.matching.reasons import Evidence, Reason
-from daibiao.reports.matching.result import Binding
+from daibiao.reports.renewing.classifier.decision import UNLIKELY_WHOLE, UNUSUAL_SIZE
+from daibiao.reports.renewing.matching.reasons import Evidence, Reason
+from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.renewing.sessions import resolve_sitting
 

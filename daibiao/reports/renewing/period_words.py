@@ -13,8 +13,8 @@ from daibiao.lib.periods import Period
 from daibiao.prose.document import parse
 from daibiao.prose.lexicon.times import SESSION
 from daibiao.prose.reported_year import YEAR
+from daibiao.reports.periods import QUARTERS, format_day, quarter_of
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
-from daibiao.reports.spans import QUARTERS, format_day, quarter_of
 
 OTHER_PERIOD_MESSAGE = "原来那份写的是另一段时间，请核对这里说的时间"
 _N = "[0-9一二三四五六七八九十两]{1,3}"

@@ -10,13 +10,13 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from daibiao.figures.narrowing import AS
+from daibiao.figures.codes import AS
 from daibiao.prose.quantities.blanks import NameBlank
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.binding.completion import NOT_VERIFIABLE
-from daibiao.reports.matching.reasons import Evidence, Reason
-from daibiao.reports.matching.result import Binding
+from daibiao.reports.renewing.binding.completion import NOT_VERIFIABLE
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
+from daibiao.reports.renewing.matching.reasons import Evidence, Reason
+from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE, name_edits
 from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.values import factor_of

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import permutations
 
+from daibiao.figures.codes import figure_of
 from daibiao.figures.count import rate
 from daibiao.figures.figure import Kind
-from daibiao.figures.narrowing import figure_of
-from daibiao.reports.matching.result import Binding
 from daibiao.reports.renewing.edits import Edit
+from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.values import FigureValue, Values, format_number
 
 _NAMES = {

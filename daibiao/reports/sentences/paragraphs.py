@@ -7,7 +7,7 @@ from itertools import chain
 
 from daibiao.reports.drafts.draft import BODY, RECORD_PREFIX, Paragraph, merge_text
 from daibiao.reports.drafts.recipe import Length, Recipe
-from daibiao.reports.drafts.splitting import Pieces, fingerprint, split_sentences
+from daibiao.reports.drafts.sentences import Pieces, fingerprint, split_sentences
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.sentences.catalogue import subjects
 from daibiao.reports.sentences.planning import Sentence, plan_sentences

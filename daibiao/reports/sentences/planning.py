@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from itertools import chain, islice
 
 from daibiao.reports.drafts.recipe import Recipe
-from daibiao.reports.drafts.splitting import Pieces, chips_of
+from daibiao.reports.drafts.sentences import Pieces, chips_of
 from daibiao.reports.facts.scope import DEPUTY
 from daibiao.reports.facts.selection import day_of, most_varied
 from daibiao.reports.facts.store import NOTE, STATED, Facts, Record

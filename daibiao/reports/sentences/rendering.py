@@ -1,29 +1,36 @@
-"""Fill one pattern with facts. Every name, date and number becomes a chip."""
+"""Parse a sentence pattern and fill it with facts; each name, date and number is a chip.
+
+`{…}` is a placeholder. `[a|b]` is the first alternative whose placeholders are all known, or else
+nothing; `<a|b>` is the same, but one of them is required. Groups nest.
+"""
 
 from __future__ import annotations
 
 import operator
 import re
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
+from functools import cache
 from typing import Any, ClassVar
 
-from daibiao.figures.narrowing import filter_columns, filtered_code, require_figure
+from daibiao.figures.codes import filter_columns, filtered_code, require_figure
+from daibiao.figures.contributions import share_code
 from daibiao.figures.rounding import scale_amount
-from daibiao.figures.share import share_code
 from daibiao.reports.drafts.draft import Chip, Piece, chip, merge_text
 from daibiao.reports.drafts.recipe import Length
-from daibiao.reports.drafts.splitting import Pieces
+from daibiao.reports.drafts.sentences import Pieces
 from daibiao.reports.facts.citations import COUNT, Citation
 from daibiao.reports.facts.details import MYRIAD
 from daibiao.reports.facts.kinds import KINDS
 from daibiao.reports.facts.selection import most_varied
 from daibiao.reports.facts.store import NOTE, STATED, Facts, Record
 from daibiao.reports.renewing.names import TOWN_FIGURE
-from daibiao.reports.sentences.patterns import Group, Node, Placeholder, parse
 from daibiao.reports.sentences.time_words import scope_words
 from daibiao.reports.values import format_number
+
+_TOKEN = re.compile(r"\{[^{}]*\}|[^{}\[\]<>|]+|.")
+_CLOSERS = {"[": "]", "<": ">"}
 
 Filled = Sequence[Piece] | None  # None: the fact is not known
 LISTED_ITEMS = {Length.SHORT: 2, Length.USUAL: 3, Length.LONG: 4, Length.FULL: 6}
@@ -32,6 +39,58 @@ MIN_SORTED_SHARE = Decimal("0.8")  # with fewer rows sorted, the largest group i
 _FIGURE = r"(\w+(?:\.\w+)+)"
 _COMPARISONS = {"=": operator.eq, ">": operator.gt}
 _DOUBLED_STOPS = re.compile("[，、；]+(?=[，；。])|(?<=[：；])[，、；]+")
+
+
+# Parse a sentence pattern. The placeholders are listed in docs/howto/add-a-report.md.
+
+
+@dataclass(frozen=True)
+class Placeholder:
+    name: str
+
+
+@dataclass(frozen=True)
+class Group:
+    alternatives: tuple[tuple[str | Placeholder | Group, ...], ...]
+    is_optional: bool
+
+
+Node = str | Placeholder | Group
+
+
+@cache
+def parse(pattern: str) -> Group:
+    """Return the pattern as one required group. Raises ValueError for unbalanced brackets."""
+    try:
+        return _parse_group(iter([*_TOKEN.findall(pattern), ""]), closer="")
+    except ValueError as error:
+        raise ValueError(f"unbalanced brackets in {pattern!r}") from error
+
+
+def _parse_group(tokens: Iterator[str], closer: str) -> Group:
+    alternatives: list[list[Node]] = [[]]
+    while (token := next(tokens)) != closer:
+        if token in {"", "]", ">", "{", "}"}:
+            raise ValueError(token)
+        if token == "|":  # noqa: S105 - a token of the syntax
+            alternatives.append([])
+        elif token in _CLOSERS:
+            alternatives[-1].append(_parse_group(tokens, _CLOSERS[token]))
+        else:
+            alternatives[-1].append(Placeholder(token[1:-1]) if token[0] == "{" else token)
+    return Group(tuple(map(tuple, alternatives)), is_optional=closer == "]")
+
+
+def placeholders(node: Node) -> Iterator[str]:
+    if isinstance(node, Placeholder):
+        yield node.name
+    elif isinstance(node, Group):
+        for alternative in node.alternatives:
+            for child in alternative:
+                yield from placeholders(child)
+
+
+# Fill one pattern with facts. Every name, date and number becomes a chip.
 
 
 @dataclass

@@ -29,7 +29,7 @@ from daibiao.reports.signing.editions import (
     sign_off_blockers,
 )
 from daibiao.reports.signing.typed_numbers import numbers_needing_source
-from daibiao.reports.writing import Conflict, log_report_event
+from daibiao.reports.storage import Conflict, log_report_event
 
 SIGNERS_LIMIT = "report.signers"
 MAX_NOTE_CHARS = 200

@@ -6,8 +6,8 @@ import re
 from dataclasses import dataclass
 
 from daibiao.prose.claims.scope import Mood
-from daibiao.reports.binding.original_text import bind_original
 from daibiao.reports.drafts.review import OpenPlace, Review
+from daibiao.reports.renewing.binding.original_text import bind_original
 from daibiao.reports.renewing.standing_rules import is_standing_rule
 
 _STOP = re.compile("[。！？；\n]")

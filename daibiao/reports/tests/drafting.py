@@ -11,13 +11,13 @@ from daibiao.lib.periods import Period
 from daibiao.matters.models import Suggestion
 from daibiao.people.models import Person
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.reports.actions import save_text
+from daibiao.reports.creation import Start, start_report
 from daibiao.reports.drafts.draft import Draft, Paragraph, read_line
 from daibiao.reports.models import Report
+from daibiao.reports.paragraph_edits import Decision, decide
 from daibiao.reports.queries import draft_of_report
-from daibiao.reports.starting import Start, start_report
-from daibiao.reports.steering import Decision, decide
 from daibiao.supervision.models import Inspection
 
 LAST_YEARS_SPEECH = """\

@@ -8,16 +8,16 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.reports.binding.original_text import bind_original
-from daibiao.reports.classifier import decision, figure_features
-from daibiao.reports.classifier.weights import LIKENESS, USUAL, load_weights
 from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.draft import Draft, Paragraph
 from daibiao.reports.drafts.review import review
 from daibiao.reports.evidence.outside_text import facts_of
-from daibiao.reports.matching.result import Binding
+from daibiao.reports.renewing.binding.original_text import bind_original
+from daibiao.reports.renewing.classifier import decision, figure_features
+from daibiao.reports.renewing.classifier.weights import LIKENESS, USUAL, load_weights
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.edits import UNCHECKED
+from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.tests.test_compose import wanted
 from daibiao.reports.values import FigureValue

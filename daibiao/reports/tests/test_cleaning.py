@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from daibiao.proofreading.run import proofread
-from daibiao.reports.renewing.cleaning import cleaning_edits
+from daibiao.reports.renewing.cleanup import cleaning_edits
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.tests.test_compose import written
 

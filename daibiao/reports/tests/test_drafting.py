@@ -25,8 +25,9 @@ from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.plans.models import PlanItem
 from daibiao.proofreading.run import proofread
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.reports.actions import NoNumber, refresh, save_text, take_back
+from daibiao.reports.creation import Start, start_report
 from daibiao.reports.drafting import NoSuchRecord
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
@@ -34,14 +35,12 @@ from daibiao.reports.forms.outline import outdated_paragraphs
 from daibiao.reports.gaps import missing_towns
 from daibiao.reports.material import NamesResident, save_note
 from daibiao.reports.models import RecordNote, Report
-from daibiao.reports.offers import last_years_words
 from daibiao.reports.paper.masking import mask_draft
+from daibiao.reports.paragraph_edits import NothingToDo
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.sentences.paragraphs import unused_sentences
 from daibiao.reports.signing.sign_off import NotReady, SignOff, sign_off
-from daibiao.reports.starting import Start, start_report
-from daibiao.reports.steering import NothingToDo
 from daibiao.reports.tests.drafting import (
     LAST_YEARS_SPEECH,
     a_suggestion,
@@ -52,6 +51,7 @@ from daibiao.reports.tests.drafting import (
     steer,
     text_of,
 )
+from daibiao.reports.text_suggestions import last_years_words
 from daibiao.supervision.models import Appraisal, Inspection, LivelihoodProject
 
 pytestmark = pytest.mark.django_db

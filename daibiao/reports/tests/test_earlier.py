@@ -12,14 +12,14 @@ from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.author import NotAllowed
 from daibiao.reports.actions import add_chart, save_text
+from daibiao.reports.creation import Start, start_report
 from daibiao.reports.drafts.serialization import from_lines
 from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.models import Report
+from daibiao.reports.periods import quarter
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.renewal import renew_text
 from daibiao.reports.signing.sign_off import SignOff, sign_off
-from daibiao.reports.spans import quarter
-from daibiao.reports.starting import Start, start_report
 
 LAST, THIS = Period.year(2025), Period.year(2026)
 TITLE = "青山镇2025年人大工作报告"

@@ -16,8 +16,8 @@ from hypothesis import strategies as st
 
 from daibiao.demo.builders import OPERATOR
 from daibiao.events.models import Event
+from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
-from daibiao.figures.narrowing import require_figure
 from daibiao.households.models import Household
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Suggestion
@@ -31,8 +31,8 @@ from daibiao.reports.facts.citations import Citation
 from daibiao.reports.facts.details import value_at
 from daibiao.reports.facts.kinds import KINDS
 from daibiao.reports.facts.scope import Scope
+from daibiao.reports.paragraph_edits import Decision, NothingToDo, decide
 from daibiao.reports.queries import draft_of_report
-from daibiao.reports.steering import Decision, NothingToDo, decide
 from daibiao.reports.tests.drafting import drafted
 from daibiao.supervision.models import Inspection
 

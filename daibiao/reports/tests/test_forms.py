@@ -26,8 +26,7 @@ from daibiao.reports.forms.form import ReportForm, parts_in
 from daibiao.reports.queries import wanted_for_draft
 from daibiao.reports.sentences.catalogue import subjects
 from daibiao.reports.sentences.paragraphs import new_recipe, write_paragraph
-from daibiao.reports.sentences.patterns import parse, placeholders
-from daibiao.reports.sentences.rendering import Renderer
+from daibiao.reports.sentences.rendering import Renderer, parse, placeholders
 from daibiao.reports.sentences.time_words import scope_words
 
 BROKEN = re.compile(

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from daibiao.documents import html, txt
+from daibiao.documents.line_roles import classify_lines
 from daibiao.documents.paper import Header, Kind, line, text_of
-from daibiao.documents.parts import classify_lines
-from daibiao.documents.plain import paper_from_text
+from daibiao.documents.text_to_paper import paper_from_text
 from daibiao.reports.paper.letterhead import Dress
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.tests.test_merged_cells import printed

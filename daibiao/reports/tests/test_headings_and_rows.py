@@ -6,8 +6,8 @@ import pytest
 
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Named, Names
 from daibiao.prose.quantities.slots import find_slots
-from daibiao.reports.binding.bind import bind
-from daibiao.reports.gazetteer.town_names import SESSION
+from daibiao.reports.renewing.binding.binder import bind
+from daibiao.reports.renewing.gazetteer.town_names import SESSION
 
 TOURS = "inspections.tours"
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from daibiao.prose.quantities.slots import find_slots
-from daibiao.reports.binding.bind import bind
+from daibiao.reports.renewing.binding.binder import bind
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.reports.renewing.tables.numbers import with_cells
 from daibiao.reports.tests.test_word_tables import NAMES, TITLE

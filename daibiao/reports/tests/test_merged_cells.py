@@ -9,8 +9,8 @@ from docx.document import Document
 from docx.shared import Mm, Twips
 
 from daibiao.documents import html, pdf
-from daibiao.documents.grid import grid_of
 from daibiao.documents.paper import Paper
+from daibiao.documents.table_grid import grid_of
 from daibiao.documents.word_xml import val
 from daibiao.reports.drafts.draft import MARKS
 from daibiao.reports.drafts.serialization import as_stored, from_page, from_stored

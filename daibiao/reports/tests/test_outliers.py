@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from decimal import Decimal
 
-from daibiao.reports.classifier.decision import UNUSUAL_SIZE
 from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.review import review
+from daibiao.reports.renewing.classifier.decision import UNUSUAL_SIZE
 from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.tests.test_compose import wanted

@@ -10,13 +10,13 @@ from textwrap import wrap
 import pytest
 
 from daibiao.documents import pdf
-from daibiao.documents.plain import paper_from_text
+from daibiao.documents.text_to_paper import paper_from_text
 from daibiao.proofreading.run import proofread
 from daibiao.prose.lexicon.vocabulary import Names
-from daibiao.reports.binding.original_text import bind_original
 from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.draft import Inset
 from daibiao.reports.evidence.outside_text import facts_of
+from daibiao.reports.renewing.binding.original_text import bind_original
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.tests.test_compose import wanted
 from daibiao.reports.tests.test_reading import names, passages

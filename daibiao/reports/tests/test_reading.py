@@ -10,11 +10,11 @@ from typing import Any
 from daibiao.figures.comparisons import AGAINST
 from daibiao.prose.lexicon.vocabulary import Named, NameIndex
 from daibiao.prose.quantities.slots import find_slots
-from daibiao.reports.binding.bind import bind
+from daibiao.reports.renewing.binding.binder import bind
 from daibiao.reports.tests.test_compose import written
 from tests.support.shared_samples import shared
 
-# what a filter of the labels names, as `town_names.py` has it
+# what a filter of the labels names, as `reports/renewing/gazetteer/town_names.py` has it
 KINDS = {
     "village": "village",
     "home": "home",

@@ -6,13 +6,13 @@ from dataclasses import replace
 
 import pytest
 
-from daibiao.reports.binding.original_text import bind_original
-from daibiao.reports.classifier.decision import apply_classifier
-from daibiao.reports.classifier.weights import load_weights
-from daibiao.reports.matching.reasons import Evidence, Reason
-from daibiao.reports.matching.result import Binding
+from daibiao.reports.renewing.binding.original_text import bind_original
+from daibiao.reports.renewing.classifier.decision import apply_classifier
+from daibiao.reports.renewing.classifier.weights import load_weights
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.last_years import MARK
+from daibiao.reports.renewing.matching.reasons import Evidence, Reason
+from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.tests.test_ambiguous_figures import counting
 from tests.support.labelled import labelled_in
 from tests.support.shared_samples import shared

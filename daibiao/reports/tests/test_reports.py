@@ -12,12 +12,12 @@ from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.reports import actions
 from daibiao.reports.actions import Gone, NoNumber, VersionedSpan
+from daibiao.reports.creation import Start, start_report
 from daibiao.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.reports.drafts.serialization import NoDraft
 from daibiao.reports.models import KeptFinding, Report
 from daibiao.reports.queries import draft_of_report, review_of
-from daibiao.reports.starting import Start, start_report
-from daibiao.reports.writing import Conflict
+from daibiao.reports.storage import Conflict
 
 pytestmark = pytest.mark.django_db
 

@@ -7,8 +7,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.reports.drafts.draft import Draft, Paragraph, read_line
-from daibiao.reports.revisions.comparing import Change, compare, lines_of
-from daibiao.reports.revisions.relinking import Revision, apply_revisions, relink
+from daibiao.reports.revisions.chip_restore import Revision, apply_revisions, relink
+from daibiao.reports.revisions.comparison import Change, compare, lines_of
 
 LINES = (
     "一、主要工作",

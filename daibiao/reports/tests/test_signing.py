@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 
 from daibiao.demo.builders import OPERATOR, a_report, a_township, a_training
 from daibiao.lib.periods import Period
-from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.places.models import Township
+from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.proofreading.run import proofread
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.standing import Standing
@@ -23,11 +23,12 @@ from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.signing.editions import (
     changed_figures,
     find_drifts,
+    format_ranges,
     frozen_figures_of,
     is_seal_intact,
+    parse_ranges,
     rows_since,
 )
-from daibiao.reports.signing.frozen_figures import format_ranges, parse_ranges
 from daibiao.reports.signing.sign_off import (
     SIGNERS_LIMIT,
     AlreadySigned,
@@ -37,7 +38,7 @@ from daibiao.reports.signing.sign_off import (
     SignOff,
     sign_off,
 )
-from daibiao.reports.writing import Conflict
+from daibiao.reports.storage import Conflict
 
 WORDS = "青山镇2025年人大工作报告\n组织培训XX场次，现场观摩7次。"
 

@@ -8,9 +8,9 @@ import pytest
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.reports.facts.scope import Scope
+from daibiao.reports.periods import custom_span, spans_of, term_span
 from daibiao.reports.sentences.time_words import scope_words
-from daibiao.reports.spans import custom_span, spans_of, term_span
-from daibiao.web.desk.numbers.term import years_in
+from daibiao.web.desk.figures.term_review import years_in
 
 OFFICE = Period(date(2025, 1, 1), date(2025, 11, 20))
 SESSIONS = (date(2024, 1, 16), date(2025, 1, 17))

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from daibiao.prose.quantities.slots import find_slots
-from daibiao.reports.binding.bind import bind
-from daibiao.reports.matching.result import Binding
+from daibiao.reports.renewing.binding.binder import bind
+from daibiao.reports.renewing.matching.result import Binding
 
 LEAST_FILLED, MOST_ASTRAY = 0.9, 0.03
 

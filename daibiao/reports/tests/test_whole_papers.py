@@ -10,8 +10,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from daibiao.reports.binding.original_text import bind_original
-from daibiao.reports.classifier.decision import apply_classifier
+from daibiao.reports.renewing.binding.original_text import bind_original
+from daibiao.reports.renewing.classifier.decision import apply_classifier
 from tests.support.labelled import Labelled, labelled_in
 from tests.support.shared_samples import shared
 

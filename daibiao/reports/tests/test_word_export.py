@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.documents.plain import paper_from_text
+from daibiao.documents.text_to_paper import paper_from_text
 from daibiao.reports.tests.word_files import TITLE, in_word, read
 
 

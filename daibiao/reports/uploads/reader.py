@@ -11,9 +11,9 @@ from pathlib import Path
 
 from daibiao.documents.paper import Picture as PaperPicture
 from daibiao.documents.parsed_document import describe_omissions
-from daibiao.documents.reading import parse_document
-from daibiao.documents.reading_docx import read_picture_part
-from daibiao.documents.reading_insets import EmbeddedPicture, Omission
+from daibiao.documents.reader import parse_document
+from daibiao.documents.reader_docx import read_picture_part
+from daibiao.documents.reader_insets import EmbeddedPicture, Omission
 from daibiao.files.pictures import Picture, convert_document_picture
 from daibiao.files.rules import MAX_FILES_PER_ROW, FileRejected
 from daibiao.reports.uploads.structure import SourceInset, SourceStructure

@@ -1,4 +1,4 @@
-"""What goes along with a notice, and the table that a town sends back filled in."""
+"""Models of a notice's attachments, and of the tables that towns return filled in."""
 
 from __future__ import annotations
 

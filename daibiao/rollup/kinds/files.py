@@ -1,4 +1,4 @@
-"""Sealed files: those a town made, and those a county took in."""
+"""Models of signed submission files, as made by a town and as received by a county."""
 
 from __future__ import annotations
 

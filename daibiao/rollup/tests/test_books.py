@@ -10,7 +10,7 @@ from daibiao.demo.builders import a_township
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.plans.kinds.plan_items import REGISTER, PlanItem
-from daibiao.rollup.books import count_register_rows
+from daibiao.rollup.register_counts import count_register_rows
 
 
 @pytest.mark.django_db

@@ -24,7 +24,7 @@ from daibiao.people.queries import author_of
 from daibiao.places.models import Township
 from daibiao.registers.author import NotAllowed
 from daibiao.rollup.answer_sheets import InvalidAnswerSheet, build_answer_sheet, import_answers
-from daibiao.rollup.escalated import Reply, answer, escalated_to
+from daibiao.rollup.escalated_opinions import Reply, answer, escalated_to
 from tests.permissions.county import a_taken_file
 
 pytestmark = pytest.mark.django_db

@@ -29,12 +29,12 @@ from daibiao.registers.author import NotAllowed
 from daibiao.registers.voiding import void_all
 from daibiao.reports.counting import counts_of, values_by_town
 from daibiao.rollup.actions import accept_key, forget_key, receive_submission, send_back
-from daibiao.rollup.comparing import compare_figures, compare_rows
+from daibiao.rollup.county_table import build_county_table
 from daibiao.rollup.models import Sender, TakenIn, TownKey
 from daibiao.rollup.queries import before, content_of, newest_of, sent_by
-from daibiao.rollup.reported import load_submitted_figures
-from daibiao.rollup.sealed import SubmissionRejected
-from daibiao.rollup.table import build_county_table
+from daibiao.rollup.submission_diff import compare_figures, compare_rows
+from daibiao.rollup.submission_file import SubmissionRejected
+from daibiao.rollup.submitted_figures import load_submitted_figures
 from daibiao.rollup.tests.files import YEAR, a_handed_up, members_of, taken, trusted
 
 pytestmark = pytest.mark.django_db

@@ -10,7 +10,7 @@ from daibiao.figures.tests.office import YEAR, Office, an_office
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.places.models import Township
-from daibiao.rollup.behind import COUNTED, TownBacklog, find_backlogs
+from daibiao.rollup.overdue import COUNTED, TownBacklog, find_backlogs
 
 SPRING = Period(YEAR.first, date(2023, 4, 30))
 

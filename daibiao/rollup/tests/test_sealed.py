@@ -16,8 +16,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.lib.signing import new_key, public_of, sign
-from daibiao.rollup import sealed
-from daibiao.rollup.sealed import (
+from daibiao.rollup import submission_file
+from daibiao.rollup.submission_file import (
     FileHead,
     SubmissionContent,
     SubmissionRejected,
@@ -69,7 +69,7 @@ def test_what_was_written_is_read_again() -> None:
 def test_a_town_may_keep_its_rows() -> None:
     file = write(SubmissionContent(head=HEAD, figures=[TRAININGS]), SECRET)
     assert read(file).content.books is None
-    assert sealed.ROWS not in members_of(file)
+    assert submission_file.ROWS not in members_of(file)
 
 
 def test_anybody_can_check_it_with_openssl(tmp_path: Path) -> None:
@@ -91,10 +91,10 @@ def changed(name: str, change: Callable[[bytes], bytes]) -> bytes:
 def signed_anew(change: Callable[[dict[str, object]], object]) -> bytes:
     """Another manifest with a right signature: made by somebody who has a key."""
     members = members_of(FILE)
-    fields = json.loads(members[sealed.MANIFEST])
+    fields = json.loads(members[submission_file.MANIFEST])
     change(fields)
     manifest = json.dumps(fields, ensure_ascii=False).encode()
-    signed = {sealed.MANIFEST: manifest, sealed.SIGNATURE: sign(SECRET, manifest)}
+    signed = {submission_file.MANIFEST: manifest, submission_file.SIGNATURE: sign(SECRET, manifest)}
     return packed({**members, **signed})
 
 
@@ -106,55 +106,66 @@ def without(name: str) -> bytes:
 
 def bomb() -> bytes:
     """60 KB that unpack to 64 MB of blanks."""
-    return packed({sealed.MANIFEST: b" " * (sealed.MAX_UNPACKED_BYTES + 5_000_000)})
+    return packed(
+        {submission_file.MANIFEST: b" " * (submission_file.MAX_UNPACKED_BYTES + 5_000_000)}
+    )
 
 
 def twice() -> bytes:
     out = io.BytesIO(FILE)
     with zipfile.ZipFile(out, "a") as file, pytest.warns(UserWarning, match="Duplicate name"):
-        file.writestr(sealed.FIGURES, b"[]")
+        file.writestr(submission_file.FIGURES, b"[]")
     return out.getvalue()
 
 
 REFUSED: dict[str, tuple[Callable[[], bytes], str]] = {
-    "nothing": (lambda: b"", sealed.FOREIGN),
-    "a text": (lambda: "青山镇报告".encode(), sealed.FOREIGN),  # noqa: PLW0108 - reads as the others
-    "a Word file": (lambda: packed({"word/document.xml": b"<w/>"}), sealed.FOREIGN),
-    "an empty zip": (lambda: packed({}), sealed.FOREIGN),
+    "nothing": (lambda: b"", submission_file.FOREIGN),
+    "a text": (lambda: "青山镇报告".encode(), submission_file.FOREIGN),  # noqa: PLW0108 - reads as the others
+    "a Word file": (lambda: packed({"word/document.xml": b"<w/>"}), submission_file.FOREIGN),
+    "an empty zip": (lambda: packed({}), submission_file.FOREIGN),
     "a backup": (
-        lambda: packed({sealed.MANIFEST: b'{"kind": "daibiao-backup"}'}),
-        sealed.FOREIGN,
+        lambda: packed({submission_file.MANIFEST: b'{"kind": "daibiao-backup"}'}),
+        submission_file.FOREIGN,
     ),
-    "a list in lists": (lambda: packed({sealed.MANIFEST: b"[" * 200_000}), sealed.DAMAGED),
-    "half of it": (lambda: FILE[: len(FILE) // 2], sealed.DAMAGED),
+    "a list in lists": (
+        lambda: packed({submission_file.MANIFEST: b"[" * 200_000}),
+        submission_file.DAMAGED,
+    ),
+    "half of it": (lambda: FILE[: len(FILE) // 2], submission_file.DAMAGED),
     "another number": (
-        lambda: changed(sealed.FIGURES, lambda b: b.replace(b"14", b"41")),
-        sealed.DAMAGED,
+        lambda: changed(submission_file.FIGURES, lambda b: b.replace(b"14", b"41")),
+        submission_file.DAMAGED,
     ),
     "another year": (
-        lambda: changed(sealed.MANIFEST, lambda b: b.replace(b"2025", b"2024")),
-        sealed.UNSIGNED,
+        lambda: changed(submission_file.MANIFEST, lambda b: b.replace(b"2025", b"2024")),
+        submission_file.UNSIGNED,
     ),
-    "another signature": (lambda: changed(sealed.SIGNATURE, lambda b: b[::-1]), sealed.UNSIGNED),
-    "no signature": (lambda: without(sealed.SIGNATURE), sealed.UNSIGNED),
-    "no rows": (lambda: without(sealed.ROWS), sealed.DAMAGED),
-    "the next format": (lambda: signed_anew(lambda fields: fields.update(format=2)), sealed.NEWER),
+    "another signature": (
+        lambda: changed(submission_file.SIGNATURE, lambda b: b[::-1]),
+        submission_file.UNSIGNED,
+    ),
+    "no signature": (lambda: without(submission_file.SIGNATURE), submission_file.UNSIGNED),
+    "no rows": (lambda: without(submission_file.ROWS), submission_file.DAMAGED),
+    "the next format": (
+        lambda: signed_anew(lambda fields: fields.update(format=2)),
+        submission_file.NEWER,
+    ),
     "a long name": (
         lambda: signed_anew(lambda fields: fields.update(town="x" * 41)),
-        sealed.DAMAGED,
+        submission_file.DAMAGED,
     ),
     "a name with a nought": (
         lambda: signed_anew(lambda fields: fields.update(town="青山\x00镇")),
-        sealed.DAMAGED,
+        submission_file.DAMAGED,
     ),
     "an end before its begin": (
         lambda: signed_anew(lambda fields: fields.update(cut_off="2024-01-01")),
-        sealed.DAMAGED,
+        submission_file.DAMAGED,
     ),
-    "no key": (lambda: signed_anew(lambda fields: fields.pop("key")), sealed.DAMAGED),
-    "a bomb": (bomb, sealed.HUGE),
-    "a huge one": (lambda: b"PK" + bytes(sealed.MAX_FILE_BYTES), sealed.HUGE),
-    "figures twice": (twice, sealed.DAMAGED),
+    "no key": (lambda: signed_anew(lambda fields: fields.pop("key")), submission_file.DAMAGED),
+    "a bomb": (bomb, submission_file.HUGE),
+    "a huge one": (lambda: b"PK" + bytes(submission_file.MAX_FILE_BYTES), submission_file.HUGE),
+    "figures twice": (twice, submission_file.DAMAGED),
 }
 
 

@@ -17,8 +17,8 @@ from daibiao.figures.tests.office import YEAR, Office, an_office
 from daibiao.figures.tests.test_properties import Fact, books, written
 from daibiao.matters.models import Dispute, Opinion
 from daibiao.places.models import County, Township
-from daibiao.rollup.books import count_register_rows
-from daibiao.rollup.table import CountyTable, TownCell, build_county_table
+from daibiao.rollup.county_table import CountyTable, TownCell, build_county_table
+from daibiao.rollup.register_counts import count_register_rows
 
 NUMBERS = [figure for figure in FIGURES if figure.kind is not Kind.NAME]
 

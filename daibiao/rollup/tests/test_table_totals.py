@@ -14,9 +14,14 @@ from daibiao.demo.builders import (
 )
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
-from daibiao.rollup.asking_tables import SummedTables, UploadedTable, send_back, sum_returned_tables
 from daibiao.rollup.circulars import send_circular
 from daibiao.rollup.models import Circular
+from daibiao.rollup.table_requests import (
+    SummedTables,
+    UploadedTable,
+    send_back,
+    sum_returned_tables,
+)
 
 pytestmark = pytest.mark.django_db
 Rows = list[list[Any]]

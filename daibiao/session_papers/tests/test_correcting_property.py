@@ -27,11 +27,11 @@ from daibiao.congress.actions import (
     withdraw_vote,
 )
 from daibiao.congress.models import AgendaItem, Session
-from daibiao.congress.preparing import save_candidate, save_item
+from daibiao.congress.preparation import save_candidate, save_item
 from daibiao.congress.queries import office_holders
 from daibiao.congress.results import result_of
 from daibiao.demo.builders import OPERATOR, a_session, a_township
-from daibiao.entries.meeting_books import (
+from daibiao.entries.meeting_results import (
     rename_project,
     updating_meeting_results,
     write_meeting_results,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.session_papers.merging import merge_edits
+from daibiao.session_papers.minutes import merge_edits
 
 BASE = "会议记录\n地点：会议室\n得票：魏东升54票。\n结果：魏东升当选副镇长。\n签字："
 CURRENT = "会议记录\n地点：会议室\n得票：魏东升24票。\n结果：还缺1名。\n签字："

@@ -4,7 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.registers.recording import record_all
+from daibiao.registers.row_creation import record_all
 from daibiao.supervision.models import Appraisal, LivelihoodProject
 
 pytestmark = pytest.mark.django_db

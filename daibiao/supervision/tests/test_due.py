@@ -8,7 +8,7 @@ from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.events.models import Event, EventKind
 from daibiao.places.models import Township
 from daibiao.registers.due import Limit
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
 from daibiao.supervision.models import Finding, Inspection, SpecialReport
 from daibiao.supervision.queries import FEEDBACK_DAYS, due
 

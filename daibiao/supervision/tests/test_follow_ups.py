@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.events.models import Event, EventKind
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.supervision.actions import (
     close,
     count_sheets,

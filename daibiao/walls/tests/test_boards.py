@@ -12,12 +12,12 @@ from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township, a_vill
 from daibiao.documents.boards import Board
 from daibiao.homes.actions import hang_board
 from daibiao.homes.models import BoardPrint, HouseRule, WallBoard
-from daibiao.homes.receiving import arrange_rota
+from daibiao.homes.reception_days import arrange_rota
 from daibiao.households.models import Household, Pairing
 from daibiao.people.models import Mandate
 from daibiao.places.models import Door, Home
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.recording import record_all
+from daibiao.registers.row_creation import record_all
 from daibiao.walls.actions import print_board
 from daibiao.walls.queries import UnknownHome, boards_of, home_named, stale_boards
 

@@ -9,7 +9,7 @@ import pytest
 from daibiao.demo.builders import a_township, a_training, some_opinions
 from daibiao.documents.posters import PosterSize, write_poster
 from daibiao.lib.periods import Period
-from daibiao.walls.year import build_poster
+from daibiao.walls.annual_poster import build_poster
 
 pytestmark = pytest.mark.django_db
 YEAR = Period(date(2025, 1, 1), date(2025, 11, 20))

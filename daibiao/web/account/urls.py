@@ -1,18 +1,18 @@
-"""The addresses under which everybody looks after their own account."""
+"""URLs of a user's own account pages."""
 
 from __future__ import annotations
 
 from django.urls import path
 
-from daibiao.web.account import factor, notices, pages, password
+from daibiao.web.account import profile
 
 urlpatterns = [
-    path("", pages.show_account, name="account"),
-    path("notices/", notices.show_inbox, name="notices"),
-    path("identity/", pages.switch_identity, name="identity"),
-    path("logins/end/", pages.end_login, name="end-login"),
-    path("password/", password.change_own_password, name="own-password"),
-    path("factor/", factor.set_up_second_factor, name="factor"),
-    path("factor/codes/", factor.renew_recovery_codes, name="factor-codes"),
-    path("factor/stop/", factor.disable_second_factor, name="factor-stop"),
+    path("", profile.show_account, name="account"),
+    path("notices/", profile.show_inbox, name="notices"),
+    path("identity/", profile.switch_identity, name="identity"),
+    path("logins/end/", profile.end_login, name="end-login"),
+    path("password/", profile.change_own_password, name="own-password"),
+    path("factor/", profile.set_up_second_factor, name="factor"),
+    path("factor/codes/", profile.renew_recovery_codes, name="factor-codes"),
+    path("factor/stop/", profile.disable_second_factor, name="factor-stop"),
 ]

@@ -16,8 +16,8 @@ from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import County, Township
 from daibiao.places.queries import years_of
 from daibiao.registers.author import Author
-from daibiao.reports.season import most_reported_year
-from daibiao.web.entering import NoDesk, get_user_scope
+from daibiao.reports.reporting_year import most_reported_year
+from daibiao.web.identity import NoDesk, get_user_scope
 
 NO_COUNTY = "这里是县人大看各乡镇的地方，您现在的身份不是县人大。"
 CUT_OFF_OUT_OF_RANGE = "截至日要在{first}到{last}之间，现在仍按{now}算。"

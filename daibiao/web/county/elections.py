@@ -9,7 +9,7 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from daibiao.elections.numbers import ElectionStatistics
+from daibiao.elections.statistics import ElectionStatistics
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.sheets.table import Cell, SheetColumn, SheetRow, SheetTable, write
 from daibiao.people.kinds.mandates import Level

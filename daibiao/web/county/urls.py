@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from django.urls import include, path
 
-from daibiao.web.county import elections, matters, ordering, reporting, views
+from daibiao.web.county import elections, escalated_opinions, reports, views
 
 urlpatterns = [
     path("", views.compare_towns, name="county"),
     path("export/", views.export_figures, name="county-export"),
     path("figures/<str:code>/", views.show_figure, name="county-figure"),
     path("missing/", views.list_missing_data, name="county-missing"),
-    path("report/", reporting.list_reports, name="county-report"),
-    path("matters/", matters.list_escalated, name="county-matters"),
-    path("matters/<int:pk>/", matters.answer_escalated, name="county-matter"),
+    path("report/", reports.list_reports, name="county-report"),
+    path("matters/", escalated_opinions.list_escalated, name="county-matters"),
+    path("matters/<int:pk>/", escalated_opinions.answer_escalated, name="county-matter"),
     path("elections/", elections.list_elections, name="county-elections"),
     path("elections/export/", elections.export_elections, name="county-elections-export"),
-    path("order/", ordering.edit_town_order, name="county-order"),
+    path("order/", views.edit_town_order, name="county-order"),
     path("files/", include("daibiao.web.county.files.urls")),
     path("rules/", include("daibiao.web.county.rules.urls")),
     path("notices/", include("daibiao.web.county.notices.urls")),

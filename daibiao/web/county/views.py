@@ -1,32 +1,128 @@
-"""The figures of a county's townships side by side, and one figure over all of them."""
+"""The county's comparison of its townships' figures: tables, export and township order."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from io import BytesIO
 from urllib.parse import urlencode
 
+from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
-from django.shortcuts import render
-from django.views.decorators.http import require_safe
+from django.shortcuts import redirect, render
+from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.figure import Kind
+from daibiao.figures.catalogue import BY_CODE, FIGURES
+from daibiao.figures.count import Value
+from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
-from daibiao.lib.sheets.table import write
-from daibiao.rollup.behind import find_backlogs
-from daibiao.rollup.escalated import held_by, with_status
-from daibiao.rollup.reported import SubmittedFigures, load_submitted_figures
-from daibiao.rollup.table import build_county_table
+from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable, write
+from daibiao.places.models import County, Township
+from daibiao.places.place_edits import order_townships
+from daibiao.rollup.county_table import CountyTable, build_county_table
+from daibiao.rollup.escalated_opinions import held_by, with_status
+from daibiao.rollup.overdue import find_backlogs
+from daibiao.rollup.submitted_figures import SubmittedFigures, load_submitted_figures
 from daibiao.web.county.access import CountyContext, get_county_context
-from daibiao.web.county.groups import GROUPS, NUMBERS, find_group
-from daibiao.web.county.sheet import build_sheet
-from daibiao.web.subjects import KIND_LABELS, subject_of
+from daibiao.web.figure_subjects import KIND_LABELS, SUBJECTS, subject_of
+from daibiao.web.formatting import format_chinese_day
+
+MAIN = (
+    "deputies.persons",
+    "homes.built",
+    "homes.accepted",
+    "opinions.received",
+    "opinions.concluded",
+    "suggestions.received",
+    "suggestions.replied",
+    "training.sessions",
+    "visits.household_visits",
+    "disputes.found",
+    "disputes.settled",
+)
+
+NOT_REPORTED = "未报"
 
 MAX_TABLE_COLUMNS = 12  # as many figures as fit a desktop window or an A4 sheet
 MONTHS_PER_YEAR = 12
 MAX_HELD = 3
 WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+
+HTTP_UNPROCESSABLE = 422
+NO_NUMBER = "{town}的序号“{said}”不是数字，请写 1、2、3 这样的数。"
+
+
+# The groups of figures shown together: the main ones, then one group per subject.
+
+
+@dataclass(frozen=True)
+class FigureGroup:
+    slug: str
+    name: str
+    figures: Sequence[Figure]
+
+
+NUMBERS = [figure for figure in FIGURES if figure.kind is not Kind.NAME]
+GROUPS = (
+    FigureGroup("main", f"主要{len(MAIN)}项", [BY_CODE[code] for code in MAIN]),
+    *(
+        FigureGroup(prefixes[0], name, [figure for figure in NUMBERS if subject_of(figure) == name])
+        for name, _, prefixes in SUBJECTS
+    ),
+)
+
+
+def find_group(slug: str) -> FigureGroup:
+    """Return the group with this slug, by default the main figures."""
+    return next((group for group in GROUPS if group.slug == slug), GROUPS[0])
+
+
+# The county's table as a workbook: a line for each figure, a column for each township.
+
+
+def build_sheet(county: County, period: Period, table: CountyTable) -> SheetTable:
+    """Build the sheet, townships in official order; unreported values read 未报, never 0."""
+    days = f"{format_chinese_day(period.first)}—{format_chinese_day(period.last)}"
+    return SheetTable(
+        tab="各乡镇数字",
+        title=f"{county}{period.last.year}年各乡镇人大工作数字",
+        lines=(f"{days}；由各乡镇台账逐条统计；{NOT_REPORTED}：这本台账期内没有登记",),
+        columns=(
+            SheetColumn(heading="内容", width=14),
+            SheetColumn(heading="名称", width=24),
+            SheetColumn(heading="单位", width=6),
+            *(
+                SheetColumn(heading=str(town), cell_format=CellFormat.NUMBER, width=9)
+                for town, _ in table.rows
+            ),
+            SheetColumn(heading="全县", cell_format=CellFormat.NUMBER, width=10),
+            SheetColumn(heading="已报乡镇", cell_format=CellFormat.NUMBER, width=8),
+            SheetColumn(heading="怎么数", width=48),
+        ),
+        rows=_lines(table),
+    )
+
+
+def _lines(table: CountyTable) -> Iterator[SheetRow]:
+    for at, figure in enumerate(table.figures):
+        town_cells = [
+            _cell(cells[at].value) if cells[at].is_reported else NOT_REPORTED
+            for _, cells in table.rows
+        ]
+        total = table.totals[at]
+        whole = _cell(total.value) if total.towns else NOT_REPORTED
+        names = (subject_of(figure), figure.name, figure.unit)
+        yield SheetRow(cells=(*names, *town_cells, whole, total.towns, figure.counts))
+
+
+def _cell(value: Value) -> Cell:
+    """A rate without a base is an empty cell."""
+    return "、".join(value) if isinstance(value, list) else value
+
+
+# The figures of a county's townships side by side, and one figure over all of them.
 
 
 @require_safe
@@ -108,3 +204,40 @@ def _period_query(office: CountyContext) -> str:
     return urlencode(
         {"year": office.year, "from": office.period.first, "until": office.period.last}
     )
+
+
+# The official order of the townships, which the county sets once.
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def edit_town_order(request: HttpRequest) -> HttpResponse:
+    office = get_county_context(request)
+    numbers = {town.pk: request.POST.get(f"at-{town.pk}", "").strip() for town in office.towns}
+    error_message = ""
+    if request.method == "POST":
+        try:
+            moved = order_townships(
+                county=office.county, towns=_sort_towns(office, numbers), by=office.author
+            )
+            messages.success(
+                request, f"顺序已定，{moved}个乡镇换了位置。" if moved else "顺序没有变。"
+            )
+            return redirect("county")
+        except ValidationError as error:
+            error_message = error.messages[0]
+    rows = [
+        (town, numbers[town.pk] if error_message else number)
+        for number, town in enumerate(office.towns, 1)
+    ]
+    context = {"here": office, "rows": rows, "wrong": error_message}
+    return render(
+        request, "county/order.html", context, status=HTTP_UNPROCESSABLE if error_message else 200
+    )
+
+
+def _sort_towns(office: CountyContext, positions: dict[int, str]) -> list[Township]:
+    """Sort stably by the typed positions. Raises ValidationError if one is not a number."""
+    for town in office.towns:
+        if not (positions[town.pk].isascii() and positions[town.pk].isdecimal()):
+            raise ValidationError(NO_NUMBER.format(town=town, said=positions[town.pk][:10]))
+    return sorted(office.towns, key=lambda town: int(positions[town.pk][:9]))

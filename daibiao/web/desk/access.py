@@ -1,4 +1,4 @@
-"""The access check of every desk view, and the township and year that it shows."""
+"""Access check of the desk (the township office's interface), with its selected town and year."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import ReportYear, Township
 from daibiao.places.queries import report_years
 from daibiao.registers.author import Author
-from daibiao.web.entering import NoDesk, get_user_scope
-from daibiao.web.only_reading import mark_read_only
+from daibiao.web.identity import NoDesk, get_user_scope
+from daibiao.web.masking import mark_read_only
 
 NO_DESK = "您的账号没有乡镇工作台。需要的话请找系统管理员开通。"
 EMPTY_OFFICE = (

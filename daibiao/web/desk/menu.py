@@ -11,7 +11,7 @@ from django.urls import NoReverseMatch, reverse
 
 from daibiao.places.models import Township
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.first_day.steps import get_progress
+from daibiao.web.desk.onboarding import get_progress
 
 CACHE_SECONDS = 60  # seconds
 

@@ -1,76 +1,75 @@
-"""The addresses of the desk."""
+"""URLs of the desk, the township office's interface."""
 
 from __future__ import annotations
 
 from django.urls import include, path
 
-from daibiao.web.desk.calendar import feed as calendar_feed
-from daibiao.web.desk.calendar import views as calendar
-from daibiao.web.desk.design import views as design
-from daibiao.web.desk.dossier import codes as dossier_codes
-from daibiao.web.desk.dossier import distributing, objecting, reached, scores
-from daibiao.web.desk.dossier import exports as dossier_exports
+from daibiao.web.desk import api_tokens as tokens
+from daibiao.web.desk import calendar, promises, search
+from daibiao.web.desk import calendar as calendar_feed
+from daibiao.web.desk import deadlines as due
+from daibiao.web.desk import design_gallery as design
+from daibiao.web.desk import onboarding as first_day
+from daibiao.web.desk.dossier import announcements, scores, views
 from daibiao.web.desk.dossier import views as dossier
-from daibiao.web.desk.due import views as due
-from daibiao.web.desk.first_day import views as first_day
-from daibiao.web.desk.handover import packing
+from daibiao.web.desk.dossier import views as dossier_codes
+from daibiao.web.desk.dossier import views as dossier_exports
+from daibiao.web.desk.figures import term_review as term_figures
+from daibiao.web.desk.figures import views as numbers
 from daibiao.web.desk.handover import views as handover
+from daibiao.web.desk.handover import views as handover_views
 from daibiao.web.desk.help import views as help_pages
-from daibiao.web.desk.home import deciding, late
+from daibiao.web.desk.home import decisions
 from daibiao.web.desk.home import views as home
-from daibiao.web.desk.households import rights as household_rights
-from daibiao.web.desk.households import trends as household_trends
+from daibiao.web.desk.home import views as home_views
+from daibiao.web.desk.households import data_rights as household_rights
+from daibiao.web.desk.households import views as household_trends
+from daibiao.web.desk.households import views as household_writing
 from daibiao.web.desk.households import views as households
-from daibiao.web.desk.households import writing as household_writing
-from daibiao.web.desk.imports import asked as import_asked
-from daibiao.web.desk.imports import columns as import_columns
-from daibiao.web.desk.imports import cuts as import_cuts
-from daibiao.web.desk.imports import grid as import_grid
+from daibiao.web.desk.imports import column_mapping as import_asked
+from daibiao.web.desk.imports import column_mapping as import_columns
 from daibiao.web.desk.imports import job as import_job
-from daibiao.web.desk.imports import overwritten as import_overwritten
-from daibiao.web.desk.imports import remembered as import_remembered
-from daibiao.web.desk.imports import undoing as import_undoing
+from daibiao.web.desk.imports import photo_crops as import_cuts
+from daibiao.web.desk.imports import plan_editor as import_grid
+from daibiao.web.desk.imports import views as import_overwritten
+from daibiao.web.desk.imports import views as import_remembered
+from daibiao.web.desk.imports import views as import_undoing
 from daibiao.web.desk.imports import views as imports
-from daibiao.web.desk.numbers import term as term_figures
-from daibiao.web.desk.numbers import views as numbers
-from daibiao.web.desk.plans import items as plan_items
-from daibiao.web.desk.plans import starting as plan_starting
+from daibiao.web.desk.plans import views as plan_items
+from daibiao.web.desk.plans import views as plan_starting
 from daibiao.web.desk.plans import views as plans
-from daibiao.web.desk.promises import views as promises
-from daibiao.web.desk.registers import choosing, handing, printing
+from daibiao.web.desk.registers import bulk_actions, printing
 from daibiao.web.desk.registers import views as registers
-from daibiao.web.desk.registers.suggestion_fields import review_suggestion_topics
+from daibiao.web.desk.registers import views as registers_views
+from daibiao.web.desk.registers.views import review_suggestion_topics
 from daibiao.web.desk.report.evidence import show_evidence as report_evidence
-from daibiao.web.desk.roll import papers as roll_papers
-from daibiao.web.desk.roll import pasting as roll_pasting
-from daibiao.web.desk.roll import signed as roll_signed
-from daibiao.web.desk.roll import views as roll
+from daibiao.web.desk.roll_call import sign_in_sheet as roll_papers
+from daibiao.web.desk.roll_call import views as roll
+from daibiao.web.desk.roll_call import views as roll_pasting
+from daibiao.web.desk.roll_call import views as roll_signed
 from daibiao.web.desk.rows import (
-    attaching,
-    case,
-    contacts,
-    letters,
-    members,
+    attachments,
+    detail,
+    dispute_documents,
+    edit,
+    group_members,
     publicity,
-    reading,
-    same,
-    stepping,
-    writing,
+    similar_rows,
+    suggestion_details,
+    workflow_steps,
 )
-from daibiao.web.desk.search import views as search
-from daibiao.web.desk.supervision import following, stops
-from daibiao.web.desk.tokens import views as tokens
+from daibiao.web.desk.supervision import follow_up, inspection_stops
 
 urlpatterns = [
     path("", home.show_dashboard, name="home"),
-    path("late/", late.get_menu_badges, name="late"),
-    path("leaves/<int:pk>/approve/", deciding.approve_leave_request, name="leave-approve"),
-    path("longer/<slug:slug>/<int:pk>/", deciding.grant_extension_request, name="longer-grant"),
+    path("late/", home_views.get_menu_badges, name="late"),
+    path("leaves/<int:pk>/approve/", decisions.approve_leave_request, name="leave-approve"),
+    path("longer/<slug:slug>/<int:pk>/", decisions.grant_extension_request, name="longer-grant"),
     path("due/", due.list_deadlines, name="dues"),
     path("due/urged/", due.record_reminder, name="due-urged"),
     path("due/settled/", due.close_backlog, name="due-settled"),
-    path("to-deputies/", distributing.manage_announcements, name="distributing"),
-    path("contacts/<int:pk>/", contacts.edit_contact, name="suggestion-contacts"),
+    path("to-deputies/", announcements.manage_announcements, name="distributing"),
+    path("contacts/<int:pk>/", suggestion_details.edit_contact, name="suggestion-contacts"),
     path("due/digest/", due.print_digest, name="due-digest"),
     path("figures/", numbers.list_figures, name="figures"),
     path("figures/export/", numbers.export_figures, name="figures-export"),
@@ -105,7 +104,7 @@ urlpatterns = [
     path("import/<int:pk>/sheets/<int:sheet>/grid/", import_grid.edit_plan, name="import-grid"),
     path("import/batches/<int:pk>/undo/", import_undoing.undo_import, name="import-undo"),
     path("dossier/", dossier.list_dossiers, name="dossiers"),
-    path("dossier/unreached/", reached.list_unreached, name="unreached"),
+    path("dossier/unreached/", views.list_unreached, name="unreached"),
     path("dossier/rules/", scores.edit_score_rules, name="score-rules"),
     path("dossier/codes/", dossier_codes.print_qr_labels, name="deputy-codes"),
     path("dossier/<int:person>/", dossier.show_dossier, name="dossier"),
@@ -117,10 +116,10 @@ urlpatterns = [
     ),
     path(
         "dossier/<int:person>/<slug:slug>/<int:row>/object/",
-        objecting.create_objection,
+        views.create_objection,
         name="objection-new",
     ),
-    path("dossier/objections/<int:pk>/", objecting.answer_objection, name="objection-answer"),
+    path("dossier/objections/<int:pk>/", views.answer_objection, name="objection-answer"),
     path("calendar/", calendar.show_calendar, name="calendar"),
     path("calendar/link/", calendar_feed.manage_feed_url, name="calendar-link"),
     path("calendar/feed/<str:word>/", calendar_feed.serve_feed, name="calendar-feed"),
@@ -138,51 +137,53 @@ urlpatterns = [
     path("registers/<slug:slug>/", registers.show_register, name="register"),
     path("settings/accounts/", include("daibiao.web.desk.accounts.urls")),
     path("registers/suggestions/fields/", review_suggestion_topics, name="suggestion_fields"),
-    path("registers/<slug:slug>/bulk/", handing.run_bulk_action, name="register-bulk"),
-    path("registers/<slug:slug>/columns/", choosing.choose_columns, name="register-columns"),
-    path("registers/<slug:slug>/export/", handing.export_rows, name="register-export"),
+    path("registers/<slug:slug>/bulk/", bulk_actions.run_bulk_action, name="register-bulk"),
+    path("registers/<slug:slug>/columns/", registers_views.choose_columns, name="register-columns"),
+    path("registers/<slug:slug>/export/", bulk_actions.export_rows, name="register-export"),
     path("registers/<slug:slug>/print/", printing.print_register, name="register-print"),
     path("registers/<slug:slug>/template/", printing.download_template, name="register-template"),
-    path("registers/<slug:slug>/new/", writing.create_row, name="row-new"),
-    path("registers/<slug:slug>/same/", same.list_duplicates, name="same"),
-    path("registers/<slug:slug>/counts/", writing.show_figure_impact, name="row-counts"),
-    path("registers/<slug:slug>/<int:pk>/", reading.show_row, name="row"),
-    path("registers/<slug:slug>/<int:pk>/edit/", writing.edit_row, name="row-edit"),
+    path("registers/<slug:slug>/new/", edit.create_row, name="row-new"),
+    path("registers/<slug:slug>/same/", similar_rows.list_duplicates, name="same"),
+    path("registers/<slug:slug>/counts/", edit.show_figure_impact, name="row-counts"),
+    path("registers/<slug:slug>/<int:pk>/", detail.show_row, name="row"),
+    path("registers/<slug:slug>/<int:pk>/edit/", edit.edit_row, name="row-edit"),
     path("registers/<slug:slug>/<int:pk>/public/", publicity.edit_consent, name="row-public"),
-    path("registers/<slug:slug>/<int:pk>/void/", writing.void_or_restore_row, name="row-void"),
-    path("registers/<slug:slug>/<int:pk>/same/", same.list_similar_rows, name="row-same"),
-    path("registers/<slug:slug>/<int:pk>/show/", reading.unmask_row, name="row-show"),
-    path("registers/<slug:slug>/<int:pk>/step/<slug:verb>/", stepping.run_step, name="row-step"),
+    path("registers/<slug:slug>/<int:pk>/void/", edit.void_or_restore_row, name="row-void"),
+    path("registers/<slug:slug>/<int:pk>/same/", similar_rows.list_similar_rows, name="row-same"),
+    path("registers/<slug:slug>/<int:pk>/show/", detail.unmask_row, name="row-show"),
+    path(
+        "registers/<slug:slug>/<int:pk>/step/<slug:verb>/", workflow_steps.run_step, name="row-step"
+    ),
     path(
         "registers/<slug:slug>/<int:pk>/letter/<slug:kind>/",
-        letters.download_letter,
+        suggestion_details.download_letter,
         name="row-letter",
     ),
-    path("registers/groups/<int:pk>/members/", members.edit_members, name="group-members"),
+    path("registers/groups/<int:pk>/members/", group_members.edit_members, name="group-members"),
     path(
         "registers/disputes/<int:pk>/paper/<slug:kind>/",
-        case.download_document,
+        dispute_documents.download_document,
         name="dispute-paper",
     ),
-    path("registers/<slug:slug>/<int:pk>/files/", attaching.add_attachments, name="row-files"),
+    path("registers/<slug:slug>/<int:pk>/files/", attachments.add_attachments, name="row-files"),
     path(
         "registers/<slug:slug>/<int:pk>/files/<int:file>/",
-        attaching.show_attachment,
+        attachments.show_attachment,
         name="row-file",
     ),
     path(
         "registers/<slug:slug>/<int:pk>/files/<int:file>/content/",
-        attaching.serve_attachment,
+        attachments.serve_attachment,
         name="row-file-content",
     ),
     path(
         "registers/<slug:slug>/<int:pk>/files/<int:file>/words/",
-        attaching.edit_caption,
+        attachments.edit_caption,
         name="row-file-words",
     ),
     path(
         "registers/<slug:slug>/<int:pk>/files/<int:file>/remove/",
-        attaching.remove_attachment,
+        attachments.remove_attachment,
         name="row-file-remove",
     ),
     path("promises/", promises.list_promises, name="promises"),
@@ -216,14 +217,18 @@ urlpatterns = [
         roll_papers.download_sign_in_sheet,
         name="roll-sheet",
     ),
-    path("registers/<slug:slug>/<int:pk>/follow/", following.manage_follow_ups, name="follow-ups"),
-    path("inspections/<int:pk>/stops/", stops.edit_stops, name="stops"),
-    path("inspections/<int:pk>/stops/sheet/", stops.download_score_sheet, name="stop-sheet"),
+    path("registers/<slug:slug>/<int:pk>/follow/", follow_up.manage_follow_ups, name="follow-ups"),
+    path("inspections/<int:pk>/stops/", inspection_stops.edit_stops, name="stops"),
+    path(
+        "inspections/<int:pk>/stops/sheet/",
+        inspection_stops.download_score_sheet,
+        name="stop-sheet",
+    ),
     path("chain/", roll_pasting.paste_sign_up_list, name="chain"),
     path("opinions/", include("daibiao.web.desk.opinions.urls")),
     path("homes/", include("daibiao.web.desk.homes.urls")),
     path("meetings/", include("daibiao.web.desk.meeting.urls")),
-    path("above/", include("daibiao.web.desk.above.urls")),
+    path("above/", include("daibiao.web.desk.county_link.urls")),
     path("report/", include("daibiao.web.desk.report.urls")),
     path("search/", search.show_results, name="search"),
     path("evidence/<str:code>/", report_evidence, name="evidence"),
@@ -233,10 +238,10 @@ urlpatterns = [
     path("", include("daibiao.web.desk.settings.urls")),
     path("handover/", handover.show_handover, name="handover"),
     path("handover/list.docx", handover.download_summary, name="handover-paper"),
-    path("handover/pack/", packing.start_export, name="handover-pack"),
-    path("handover/pack/progress/", packing.show_export_progress, name="handover-progress"),
-    path("handover/pack/end/", packing.cancel_export, name="handover-end"),
-    path("handover/pack/file/", packing.download_export, name="handover-file"),
+    path("handover/pack/", handover_views.start_export, name="handover-pack"),
+    path("handover/pack/progress/", handover_views.show_export_progress, name="handover-progress"),
+    path("handover/pack/end/", handover_views.cancel_export, name="handover-end"),
+    path("handover/pack/file/", handover_views.download_export, name="handover-file"),
     path("handover/archive/", handover.download_archive, name="handover-archive"),
     path("first-day/", first_day.show_onboarding, name="first-day"),
     path("help/", help_pages.show_help_page, name="help"),

@@ -1,4 +1,4 @@
-"""Units and deputies typed or ticked by name."""
+"""Form fields that select handling units and deputies by name."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from daibiao.entries.known import TownLookups, UnknownName
+from daibiao.entries.lookups import TownLookups, UnknownName
 from daibiao.people.models import HandlingUnit
 from daibiao.people.queries import members_on
 

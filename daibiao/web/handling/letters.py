@@ -1,4 +1,4 @@
-"""The letters that a deputy's suggestion needs: handed over, urged, answered (代表法 51)."""
+"""Build the hand-over, reminder and reply letters of a deputy's suggestion (代表法 51)."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from daibiao.matters.selectors import assisting_units
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.places.limits import limits_of
 from daibiao.registers.due import Limits
-from daibiao.web.wording import format_chinese_day
+from daibiao.web.formatting import format_chinese_day
 
 Write = Callable[[Suggestion, date, Limits], Paper]
 

@@ -8,26 +8,26 @@ from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.http import HttpRequest
 
 from daibiao.registers.author import Author
-from daibiao.web.handling import forms, rating, units
-from daibiao.web.handling.forms import StepContext, StepForm
-from daibiao.web.handling.opinions import OpinionForm
-from daibiao.web.kept import posted_or_saved
+from daibiao.web.handling import suggestion_forms, unit_forms
+from daibiao.web.handling.opinion_forms import OpinionForm
+from daibiao.web.handling.suggestion_forms import StepContext, StepForm
+from daibiao.web.saved_input import posted_or_saved
 
 FORMS: Mapping[str, type[StepForm]] = {
-    "cosign": forms.CosignForm,
-    "submit": forms.SubmitForm,
-    "hand-over": forms.HandOverForm,
-    "reassign": forms.ReassignForm,
-    "extend": forms.ExtendForm,
-    "refuse": forms.RefuseForm,
-    "accept": units.AcceptForm,
-    "ask-return": units.ReturnForm,
-    "ask-longer": units.ExtensionRequestForm,
-    "consult": units.ConsultForm,
-    "assist": units.AssistForm,
-    "reply": units.ReplyForm,
-    "rate": rating.RateForm,
-    "again": rating.ReworkForm,
+    "cosign": suggestion_forms.CosignForm,
+    "submit": suggestion_forms.SubmitForm,
+    "hand-over": suggestion_forms.HandOverForm,
+    "reassign": suggestion_forms.ReassignForm,
+    "extend": suggestion_forms.ExtendForm,
+    "refuse": suggestion_forms.RefuseForm,
+    "accept": unit_forms.AcceptForm,
+    "ask-return": unit_forms.ReturnForm,
+    "ask-longer": unit_forms.ExtensionRequestForm,
+    "consult": unit_forms.ConsultForm,
+    "assist": unit_forms.AssistForm,
+    "reply": unit_forms.ReplyForm,
+    "rate": suggestion_forms.RateForm,
+    "again": suggestion_forms.ReworkForm,
 }
 
 

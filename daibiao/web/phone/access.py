@@ -15,7 +15,7 @@ from daibiao.people.models import Person, Role, User
 from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
-from daibiao.web.entering import NoDesk, get_user_scope
+from daibiao.web.identity import NoDesk, get_user_scope
 
 NO_SEAT = "这里是代表本人用的，您现在的身份不是代表。"
 

@@ -1,4 +1,4 @@
-"""The deputy's first page: where to go next, what waits, what was done this year."""
+"""The deputy's home page: upcoming events, pending tasks and this year's totals."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.dossier.models import Acknowledgement
 from daibiao.entries.roll_call import LeaveNotPossible, request_leave
-from daibiao.entries.upcoming import upcoming_for
+from daibiao.entries.upcoming_events import upcoming_for
 from daibiao.events.actions import Mark
 from daibiao.events.models import Event, Presence
 from daibiao.matters.selectors import opinions_of_deputy, suggestions_for_deputy
 from daibiao.messages.queries import unread
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
-from daibiao.web.phone.me import year_counts, year_period
-from daibiao.web.phone.papers import build_row, drafts_to_cosign
+from daibiao.web.phone.my_record import year_counts, year_period
+from daibiao.web.phone.opinions import build_heard_opinion
+from daibiao.web.phone.suggestions import build_row, drafts_to_cosign
 from daibiao.web.phone.voting import open_polls
-from daibiao.web.phone.words import build_heard_opinion
 
 MAX_RECENT = 3
 # Button code: (presence, reason)

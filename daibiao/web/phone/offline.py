@@ -11,7 +11,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from daibiao.web.phone.access import get_deputy_context
-from daibiao.web.worker import CacheManifest, service_worker_response
+from daibiao.web.service_worker import CacheManifest, service_worker_response
 
 # Every file that PAGES load; a test checks this list.
 FILES = (

@@ -15,10 +15,10 @@ from django.views.decorators.http import require_http_methods
 from daibiao.congress.models import PhonePoll
 from daibiao.congress.polls import ENDED, cast_ballot
 from daibiao.congress.vote_text import CHOICES
-from daibiao.entries.meeting import members_of, present_for
+from daibiao.entries.live_attendance import members_of, present_for
 from daibiao.lib.refusal import Refused
-from daibiao.web.kept import SECRET_PREFIX
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
+from daibiao.web.saved_input import SECRET_PREFIX
 
 
 def open_polls(seat: DeputyContext) -> list[PhonePoll]:

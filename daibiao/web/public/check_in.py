@@ -7,7 +7,7 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.entries.known import TownLookups
+from daibiao.entries.lookups import TownLookups
 from daibiao.entries.roll import Roll, RollPerson, roll_of
 from daibiao.entries.roll_call import sign_in
 from daibiao.events.actions import CheckInClosed

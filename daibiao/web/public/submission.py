@@ -21,7 +21,7 @@ from daibiao.places.models import Home, Village
 from daibiao.slips.actions import RateLimitReached, RequestInfo, Submission, store_submission
 from daibiao.slips.proof import create_challenge, verify_solution
 from daibiao.slips.rules import MAX_NAME_LENGTH, MAX_PHONE_LENGTH, MAX_TEXT_LENGTH
-from daibiao.web.account.address import rate_limit_key
+from daibiao.web.account.client_ip import rate_limit_key
 from daibiao.web.public.qr_codes import CodeTarget, is_closed, public_phone_of, resolve_code
 
 MAX_REQUEST_BYTES = 25_000_000

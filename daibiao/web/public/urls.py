@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from django.urls import path
 
-from daibiao.web.public import check_in, screen, slip, submission, views
+from daibiao.web.public import check_in, hall_screen, receipt, submission, views
 
 urlpatterns = [
     path("d/<str:token>/", views.show_landing_page, name="door"),
     path("d/<str:token>/say/", submission.submit_opinion, name="say"),
-    path("d/<str:token>/screen/", screen.show_screen, name="screen"),
+    path("d/<str:token>/screen/", hall_screen.show_screen, name="screen"),
     path("d/<str:token>/answers/", views.list_answers, name="answers"),
     path("d/<str:token>/reports/<int:pk>/", views.show_report, name="public-report"),
     path("d/<str:token>/photos/<str:digest>/", views.serve_photo, name="public-photo"),
-    path("slip/", slip.find_slip, name="find-slip"),
-    path("slip/<str:code>/", slip.show_slip, name="slip"),
+    path("slip/", receipt.find_slip, name="find-slip"),
+    path("slip/<str:code>/", receipt.show_slip, name="slip"),
     path("q/<str:code>/", check_in.check_in, name="check-in"),
 ]

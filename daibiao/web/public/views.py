@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
@@ -9,31 +10,36 @@ from django.db.models import Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
-from django.views.decorators.cache import cache_control
+from django.views.decorators.cache import cache_control, never_cache
 from django.views.decorators.http import require_safe
 
 from daibiao.consents.models import Part
 from daibiao.consents.queries import Consented, shown_in
 from daibiao.events.models import Event
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.count import count
+from daibiao.figures.measure import Number
 from daibiao.files.models import Attachment
-from daibiao.homes.belonging import Member, members_of
+from daibiao.homes.membership import Member, members_of
 from daibiao.homes.queries import coming_days, receptions_of
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Letter, Suggestion
 from daibiao.matters.selectors import published_suggestions
 from daibiao.people.models import Person
 from daibiao.people.queries import mandates_in_office
-from daibiao.places.models import Home
+from daibiao.places.models import Home, Township
+from daibiao.places.queries import year_so_far
 from daibiao.registers.standing import Standing
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.models import Publication
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.signing.publishing import published_reports
-from daibiao.slips.publication import list_published_opinions
+from daibiao.slips.publication import SettledOpinion, latest_settled, list_published_opinions
 from daibiao.walls.queries import boards_of
-from daibiao.web.attached import attachment_response
+from daibiao.web.downloads import attachment_response
 from daibiao.web.public.qr_codes import is_closed, public_phone_of, resolve_code
-from daibiao.web.public.summary import summarize_opinions
+
+FIGURE_CODES = ("opinions.received", "opinions.closed", "opinions.open", "opinions.concluded")
 
 MAX_REPORTS = 3
 MAX_RECEPTION_DAYS = 3
@@ -41,6 +47,38 @@ MAX_SUGGESTIONS = 5
 MAX_PHOTOS = 6
 UPCOMING_PERIOD = timedelta(days=180)
 CACHE_SECONDS = 300  # every visitor gets the same page
+
+
+# This year's opinion totals for public pages, from the same figures as the report.
+
+
+@dataclass(frozen=True)
+class OpinionSummary:
+    """The year's opinions by outcome, and the most recently settled ones."""
+
+    received: Number
+    done: Number
+    open: Number
+    concluded: Number
+    latest: tuple[SettledOpinion, ...]
+
+    @property
+    def answered(self) -> Number:
+        """The number that were answered on the spot or explained."""
+        return self.concluded - self.done
+
+    @property
+    def referred(self) -> Number:
+        return self.received - self.concluded - self.open
+
+
+def summarize_opinions(town: Township, today: date, public: Consented) -> OpinionSummary:
+    period = year_so_far(town, today)
+    counts = count(Township.objects.filter(pk=town.pk), period, [BY_CODE[c] for c in FIGURE_CODES])
+    received, done, still_open, concluded = (counts[code].rows for code in FIGURE_CODES)
+    return OpinionSummary(
+        received, done, still_open, concluded, latest_settled(town, today, public)
+    )
 
 
 @cache_control(public=True, max_age=CACHE_SECONDS)
@@ -178,3 +216,12 @@ def show_report(request: HttpRequest, token: str, pk: int) -> HttpResponse:
         "blocks": [(block.kind.level, block.text) for block in paper.blocks],
     }
     return render(request, "public/report.html", context)
+
+
+# The page behind the test code of the network settings.
+
+
+@never_cache
+@require_safe
+def confirm_connection(request: HttpRequest) -> HttpResponse:
+    return render(request, "public/reached.html")

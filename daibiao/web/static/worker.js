@@ -1,5 +1,5 @@
 /* 代表之家 worker.js: pages and files of one door, kept on the telephone or the office's computer.
-   The server writes SAID before this text: see web/worker.py. */
+   The server writes SAID before this text: see web/service_worker.py. */
 "use strict";
 /* global SAID */
 var STORE = "daibiao-" + (SAID.store ? SAID.store + "-" : "") + "files-", FILES = STORE + SAID.edition, PAGES = "daibiao-pages", PATIENCE = 10000;

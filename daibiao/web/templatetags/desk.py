@@ -1,10 +1,10 @@
-"""How values are written on a page."""
+"""Template filters that format numbers and dates."""
 
 from __future__ import annotations
 
 from django import template
 
-from daibiao.web.wording import format_chinese_day, format_value
+from daibiao.web.formatting import format_chinese_day, format_value
 
 register = template.Library()
 register.filter(format_value)

@@ -1,4 +1,4 @@
-"""The note on the first page of the desk while an office is new."""
+"""Template tags for the onboarding hints of a new office."""
 
 from __future__ import annotations
 
@@ -10,14 +10,13 @@ from django.template.context import Context
 from django.utils import timezone
 
 from daibiao.events.models import Event
-from daibiao.homes.proposing import proposed_items
+from daibiao.homes.standard_templates import proposed_items
 from daibiao.matters.models import Opinion
-from daibiao.ops.entrance import is_empty
+from daibiao.ops.one_time_urls import is_empty
 from daibiao.reports.models import Report
-from daibiao.reports.season import awaiting_session
+from daibiao.reports.reporting_year import awaiting_session
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.first_day.steps import get_progress
-from daibiao.web.desk.first_day.views import HIDDEN_COOKIE
+from daibiao.web.desk.onboarding import HIDDEN_COOKIE, get_progress
 
 register = template.Library()
 

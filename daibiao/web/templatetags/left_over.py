@@ -1,4 +1,4 @@
-"""Rows that imports left unwritten, for the pages whose figures therefore undercount."""
+"""Template tag that warns of rows that imports left unwritten, so figures undercount."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from django import template
 from django.template.context import Context
 
 if TYPE_CHECKING:
-    from daibiao.exchange.importing.left_over import Left
+    from daibiao.exchange.write.unwritten_rows import Left
 
 register = template.Library()
 
@@ -17,7 +17,7 @@ register = template.Library()
 def left_over(context: Context, year: int | None = None) -> list[Left]:
     """Return the desk township's unwritten rows, by year or for one year."""
     # Django loads all tags for the first page, which should not wait for the importer
-    from daibiao.exchange.importing.left_over import left_by_year, left_in  # noqa: PLC0415
+    from daibiao.exchange.write.unwritten_rows import left_by_year, left_in  # noqa: PLC0415
 
     town = context["desk"].town
     if year is None:

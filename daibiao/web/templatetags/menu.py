@@ -1,4 +1,4 @@
-"""The menu of the desk, for its template."""
+"""Template tag that supplies the desk's menu."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The warning shown wherever a code or link for phones is handed out."""
+"""Template tag that warns when phones may be unable to open a code or link."""
 
 from __future__ import annotations
 

@@ -12,9 +12,9 @@ from django.template.loader import render_to_string
 from django.urls import NoReverseMatch, reverse
 from django.utils.safestring import SafeString
 
-from daibiao.web import drawing
-from daibiao.web.draw_once import render_cached
-from daibiao.web.drawing import Lane, Scale
+from daibiao.web import chart_geometry
+from daibiao.web.chart_geometry import Lane, Scale
+from daibiao.web.fragment_cache import render_cached
 from daibiao.web.states import STATES
 
 register = template.Library()
@@ -57,12 +57,12 @@ def message_icon(level: str) -> str:
 
 @register.filter
 def percent(value: float | None) -> float:
-    return drawing.percent_of(float(value or 0), 100)
+    return chart_geometry.percent_of(float(value or 0), 100)
 
 
 @register.filter
 def ticks(months: int | None) -> list[float]:
-    return drawing.ticks(months or 1)
+    return chart_geometry.ticks(months or 1)
 
 
 @register.filter
@@ -105,9 +105,9 @@ def inline(which: str, **given: Any) -> str:
 def law_clock(began: date, ends: date, today: date, left: str = "", right: str = "") -> Any:
     """The clock of a duty: how much of its time is over, late when the day has passed."""
     return {
-        "percent": drawing.elapsed_percent(began, ends, today),
-        "kind": drawing.urgency(ends, today),
-        "months": drawing.months_between(began, ends),
+        "percent": chart_geometry.elapsed_percent(began, ends, today),
+        "kind": chart_geometry.urgency(ends, today),
+        "months": chart_geometry.months_between(began, ends),
         "left": left or f"{began.month}月{began.day}日",
         "right": right or f"{ends.month}月{ends.day}日",
     }
@@ -123,9 +123,10 @@ def threshold(
     """A count against the number the law asks for; parts are (a, b or c, how many)."""
     return {
         "says": says,
-        "segments": drawing.segments(parts, total),
+        "segments": chart_geometry.segments(parts, total),
         "marks": [
-            {"x": drawing.percent_of(at, total), "top": top, "low": low} for at, top, low in marks
+            {"x": chart_geometry.percent_of(at, total), "top": top, "low": low}
+            for at, top, low in marks
         ],
     }
 
@@ -133,9 +134,9 @@ def threshold(
 @register.inclusion_tag("parts/lanes.html")
 def lanes(first: date, last: date, today: date, rows: Sequence[Lane]) -> Any:
     return {
-        "axis": drawing.month_labels(first, last),
-        "today": drawing.elapsed_percent(first, last, today),
-        "rows": [drawing.place_lane(row, first, last, today) for row in rows],
+        "axis": chart_geometry.month_labels(first, last),
+        "today": chart_geometry.elapsed_percent(first, last, today),
+        "rows": [chart_geometry.place_lane(row, first, last, today) for row in rows],
     }
 
 
@@ -151,8 +152,8 @@ def spark(
     return {
         "width": width,
         "height": 24,
-        "line": drawing.line(now, scale),
-        "before": drawing.line(last, scale),
+        "line": chart_geometry.line(now, scale),
+        "before": chart_geometry.line(last, scale),
         "end": scale.point(len(now) - 1, now[-1]) if now else (0, 0),
     }
 

@@ -14,10 +14,10 @@ from pytest_django import Settings
 
 from daibiao.demo.builders import OPERATOR, a_county, a_township, an_account
 from daibiao.matters.models import Opinion
-from daibiao.ops.backup import replacing
+from daibiao.ops.backup import manual
 from daibiao.ops.id_key import select_key
 from daibiao.people.models import Person, Role
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.web.account.sessions import STAMP
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -36,7 +36,7 @@ def test_what_was_typed_since_is_gone_and_lies_in_a_backup_of_its_own(
     record(row=person, by=OPERATOR)
     client.post("/settings/backups/")
     there.id_key_file.unlink()  # as on another machine
-    (kept,) = replacing.list_backups()
+    (kept,) = manual.list_backups()
     assert kept.name in client.get("/settings/backups/").content.decode()
     record(row=Opinion(township=town, received_on=date(2025, 5, 1), content="新"), by=OPERATOR)
 
@@ -51,7 +51,7 @@ def test_what_was_typed_since_is_gone_and_lies_in_a_backup_of_its_own(
     assert "1个身份证号、银行卡号还打不开" in page.content.decode()
     assert [opinion.content for opinion in Opinion.objects.all()] == ["旧"]
     assert client.get("/settings/backups/").status_code == 302
-    assert len(replacing.list_backups()) == 2
+    assert len(manual.list_backups()) == 2
 
 
 def test_a_clerk_beside_another_town_is_refused(client: Client) -> None:

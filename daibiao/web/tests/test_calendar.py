@@ -14,7 +14,7 @@ from daibiao.people.actions import close_account
 from daibiao.people.models import Role, User
 from daibiao.places.models import Township
 from daibiao.plans.models import CalendarLink
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

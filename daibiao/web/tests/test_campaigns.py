@@ -8,12 +8,12 @@ from django.test import Client
 from daibiao.activities.models import Campaign
 from daibiao.demo.builders import a_deputy, a_township, a_training, an_account
 from daibiao.events.models import Attendance, Event
+from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
-from daibiao.figures.narrowing import require_figure
 from daibiao.lib.periods import Period
 from daibiao.people.models import Role
 from daibiao.places.models import Township
-from daibiao.web.desk.report.narrowing import build_filters
+from daibiao.web.desk.report.evidence import build_filters
 
 
 @pytest.mark.django_db

@@ -25,7 +25,7 @@ from daibiao.matters.models import Opinion
 from daibiao.people.models import Role
 from daibiao.places.actions import set_report_year
 from daibiao.places.models import ReportYear, Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

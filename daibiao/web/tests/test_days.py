@@ -6,7 +6,7 @@ import pytest
 import time_machine
 
 from daibiao.lib.typed_dates import Timing
-from daibiao.web.days import DayField
+from daibiao.web.date_fields import DayField
 
 
 @pytest.mark.parametrize(

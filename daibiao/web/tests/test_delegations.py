@@ -8,13 +8,13 @@ import pytest
 import time_machine
 from django.test import Client
 
-from daibiao.congress.dividing import load_delegations
+from daibiao.congress.delegations import load_delegations
 from daibiao.congress.models import PresidiumMeeting, PresidiumTopic
 from daibiao.demo.builders import OPERATOR, a_deputy, a_session, a_township, an_account
 from daibiao.events.models import Event, EventKind, Invitation
 from daibiao.people.models import Person, Role
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.supervision.models import FollowUp
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]

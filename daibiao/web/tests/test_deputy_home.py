@@ -10,13 +10,13 @@ from django.utils import timezone
 
 from daibiao.demo.builders import OPERATOR, a_home, a_township, a_training, an_account
 from daibiao.dossier.models import Objection
-from daibiao.entries.upcoming import leaves_to_approve, upcoming_for
+from daibiao.entries.upcoming_events import leaves_to_approve, upcoming_for
 from daibiao.events.actions import Mark, call_roll
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.homes.models import Reception
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Person, Role, User
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
 
 pytestmark = pytest.mark.django_db

@@ -12,11 +12,11 @@ from django.test import Client
 
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_township, a_village, an_account
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.matters.models import Dispute
 from daibiao.people.models import Role
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

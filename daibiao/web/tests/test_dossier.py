@@ -11,10 +11,10 @@ from daibiao.dossier.models import Objection
 from daibiao.events.models import Attendance, Presence
 from daibiao.people.models import Person, Role
 from daibiao.places.actions import set_report_year
-from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.places.models import ReportYear, Township
+from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.plans.models import PlanItem
-from daibiao.registers.recording import record_all
+from daibiao.registers.row_creation import record_all
 
 pytestmark = pytest.mark.django_db
 

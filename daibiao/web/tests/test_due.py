@@ -14,9 +14,9 @@ from daibiao.matters.models import Suggestion
 from daibiao.people.models import HandlingUnit, Role
 from daibiao.people.queries import WRITERS
 from daibiao.places.actions import set_report_year
-from daibiao.places.calendars import fill_known_holidays
+from daibiao.places.holiday_table import fill_known_holidays
 from daibiao.places.models import ReportYear, Township
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
 from daibiao.reminders.models import Urging
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("today")]

@@ -14,12 +14,12 @@ from daibiao.demo.an_election import DAY, a_first_round, an_election, counted, d
 from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.election_papers.forms_voting import build_count_sheets
 from daibiao.election_papers.template import PaperContext
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import Candidate, Election, Poll, Voter
 from daibiao.elections.queries import done_day
-from daibiao.elections.registering import add_voters, remove_voter
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.results import describe_result
 from daibiao.elections.tests.test_an_election import all_confirmed, voted
+from daibiao.elections.voter_list import add_voters, remove_voter
 from daibiao.events.models import Event
 from daibiao.people.models import Person, Role
 

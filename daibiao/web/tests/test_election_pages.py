@@ -15,10 +15,10 @@ from pytest_django import Settings
 
 from daibiao.demo.an_election import a_first_round, an_election
 from daibiao.demo.builders import OPERATOR, a_township, an_account
-from daibiao.election_papers.candidate_lists import build_candidate_template
+from daibiao.election_papers.candidate_import import build_candidate_template
 from daibiao.elections.models import Candidate, Election, Tally
-from daibiao.exchange.importing.jobfiles import new_name, store_upload
 from daibiao.exchange.models import ImportJob, JobState
+from daibiao.exchange.write.job_files import new_name, store_upload
 from daibiao.files.models import Attachment
 from daibiao.files.tests.samples import a_photo
 from daibiao.lib.sheets.table import SheetRow, write

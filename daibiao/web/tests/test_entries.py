@@ -15,7 +15,7 @@ from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Mandate, Person, Role
 from daibiao.places.models import Township, Village
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 NEW = "/registers/opinions/new/"

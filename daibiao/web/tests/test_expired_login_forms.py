@@ -16,9 +16,9 @@ from pytest_django import Settings
 
 from daibiao.demo.builders import PASSWORD, a_township, an_account
 from daibiao.people.models import Role, User
-from daibiao.web import kept
+from daibiao.web import saved_input
 from daibiao.web.desk.access import get_desk
-from daibiao.web.kept import pop_saved_input
+from daibiao.web.saved_input import pop_saved_input
 
 pytestmark = pytest.mark.django_db
 SAVED: list[dict[str, list[str]]] = []
@@ -173,7 +173,7 @@ def test_passwords_are_not_carried_and_files_are_to_be_chosen_again() -> None:
 
 @pytest.mark.usefixtures("clerk")
 def test_what_is_too_long_is_said_to_be_too_long(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(kept, "MAX_SIGNED_LENGTH", 10)
+    monkeypatch.setattr(saved_input, "MAX_SIGNED_LENGTH", 10)
     answer = expired(inside(), TYPED)
     assert "太长" in answer.content.decode()
     assert 'name="kept"' not in answer.content.decode()

@@ -9,7 +9,7 @@ from daibiao.exchange.models import ImportBatch
 from daibiao.people.actions import begin_term
 from daibiao.people.models import Role, Term
 from daibiao.places.models import Township, Village
-from daibiao.web.desk.first_day.steps import STEPS, get_progress
+from daibiao.web.desk.onboarding import STEPS, get_progress
 
 pytestmark = pytest.mark.django_db
 

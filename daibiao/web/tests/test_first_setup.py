@@ -18,11 +18,11 @@ from daibiao.demo.builders import a_home, an_account
 from daibiao.figures.count import count
 from daibiao.homes.models import Equipment
 from daibiao.lib.periods import Period
-from daibiao.ops.entrance import OneTimePage, issue_url
+from daibiao.ops.one_time_urls import OneTimePage, issue_url
 from daibiao.people.models import Role, Term, User
 from daibiao.places.models import ReportYear, Township, Village
 from daibiao.registers.author import Author
-from daibiao.reports.starting import Start, start_report
+from daibiao.reports.creation import Start, start_report
 
 pytestmark = pytest.mark.django_db
 OWN = "Liuwan-hebian-2025"

@@ -21,7 +21,7 @@ from daibiao.demo.builders import (
     an_account,
     some_opinions,
 )
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.queries import content_of
 from daibiao.files.tests.samples import a_photo

@@ -9,7 +9,7 @@ from pytest_django import Settings
 from daibiao.demo.builders import a_township, an_account
 from daibiao.people.models import Role
 from daibiao.web.headers import CONTENT_SECURITY_POLICY
-from daibiao.web.logged import RequestLogFormatter
+from daibiao.web.log_format import RequestLogFormatter
 
 
 def test_every_answer_forbids_scripts_and_styles_inside_a_page(client: Client) -> None:

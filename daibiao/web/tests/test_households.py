@@ -7,7 +7,7 @@ from django.test import Client
 
 from daibiao.audit.queries import history_of
 from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township, an_account
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.households.models import (
     AssistancePlan,
     Household,
@@ -18,7 +18,7 @@ from daibiao.households.models import (
 )
 from daibiao.people.models import Role
 from daibiao.registers.actions import save
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 INCOME = {

@@ -13,7 +13,7 @@ from django.test import Client
 from pytest_django import Settings
 
 from daibiao.demo.builders import a_township, an_account
-from daibiao.exchange.background import jobs
+from daibiao.exchange.jobs import lifecycle
 from daibiao.exchange.models import ImportJob, JobState
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Role
@@ -102,7 +102,7 @@ def test_where_nothing_is_good_nothing_can_be_written(clerk: Client, good: bytes
 def test_a_file_over_the_limit_is_named_and_nothing_is_kept(
     clerk: Client, good: bytes, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    monkeypatch.setattr(jobs, "MAX_FILE_BYTES", len(good))
+    monkeypatch.setattr(lifecycle, "MAX_FILE_BYTES", len(good))
     page = send(clerk, ("太大.xlsx", good + b"x"), ("意见.xlsx", good))
     assert "太大.xlsx" in page
     assert "意见.xlsx 超过" not in page

@@ -6,7 +6,7 @@ import pytest
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.exchange.models import JobQuestion
-from daibiao.web.desk.imports.wording import format_question
+from daibiao.web.desk.imports.question_text import format_question
 
 FEW = "“接待人次”写的是“未统计”，不是数字"
 

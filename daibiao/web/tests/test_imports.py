@@ -18,9 +18,9 @@ from pytest_django import Settings
 
 from daibiao.demo.builders import a_report, a_township, an_account
 from daibiao.exchange import tasks
-from daibiao.exchange.importing.left_over import left_in
 from daibiao.exchange.models import ImportBatch, ImportJob, ImportSource, JobRow, JobState
 from daibiao.exchange.tests.test_overwritten import an_overwritten_opinion
+from daibiao.exchange.write.unwritten_rows import left_in
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Role
 from daibiao.places.models import ReportYear, Township

@@ -19,7 +19,7 @@ from pytest_django import Settings
 from daibiao.activities.models import Activity
 from daibiao.activities.queries import due
 from daibiao.demo.builders import OPERATOR, a_township, a_village, an_account
-from daibiao.entries.upcoming import upcoming_for
+from daibiao.entries.upcoming_events import upcoming_for
 from daibiao.figures.count import count
 from daibiao.files.models import Attachment
 from daibiao.households.models import Household, Pairing, Visit
@@ -28,7 +28,7 @@ from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Mandate, Person, Role, User
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.web.phone.offline import FILES, PAGES
 
 pytestmark = pytest.mark.django_db

@@ -12,7 +12,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from daibiao.demo.builders import a_report, an_account
-from daibiao.ops.second_looks import process_batch
+from daibiao.ops.model_proofreading import process_batch
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.proofreading.language_model import proofreader

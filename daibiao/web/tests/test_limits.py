@@ -10,7 +10,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client, RequestFactory
 
 from daibiao.demo.builders import a_home, a_township, an_account, some_opinions
-from daibiao.documents.reading import MAX_TEXT_CHARS, UnreadableDocument, read
+from daibiao.documents.reader import MAX_TEXT_CHARS, UnreadableDocument, read
 from daibiao.files import pictures
 from daibiao.files.actions import IncomingFile, store_file
 from daibiao.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
@@ -23,9 +23,9 @@ from daibiao.places.models import Home
 from daibiao.slips.actions import InvalidSubmission, Submission, store_submission
 from daibiao.slips.rules import MAX_TEXT_LENGTH, MAX_VOICE_BYTES
 from daibiao.slips.tests.test_submission import sent
-from daibiao.web.desk.registers import handing, printing
-from daibiao.web.limits import build_limits_page
-from daibiao.web.phone import jotting
+from daibiao.web.desk.registers import bulk_actions, printing
+from daibiao.web.limits_docs import build_limits_page
+from daibiao.web.phone import entries
 
 PROJECT = Path(__file__).parents[3]
 HERE = "daibiao/web/tests/test_limits.py"
@@ -125,7 +125,7 @@ def test_more_rows_than_anybody_reads_are_neither_printed_nor_taken_back(
     client.force_login(an_account(Role.CLERK, town))
     some_opinions(town, 2)
     monkeypatch.setattr(printing, "MAX_PRINTED_ROWS", 1)
-    monkeypatch.setattr(handing, "MAX_VOID_ROWS", 1)
+    monkeypatch.setattr(bulk_actions, "MAX_VOID_ROWS", 1)
     here = "/registers/opinions/{}/?all=1"
     printed = client.post(here.format("print"), {"as": "pdf"}).content.decode()
     assert "一次最多打印 1 条" in printed
@@ -136,5 +136,5 @@ def test_more_rows_than_anybody_reads_are_neither_printed_nor_taken_back(
 
 def test_a_fourth_photo_is_left_out() -> None:
     files = [SimpleUploadedFile(f"{number}.jpg", b"1") for number in range(5)]
-    taken = jotting._files(RequestFactory().post("/", {"photo": files}))
+    taken = entries._files(RequestFactory().post("/", {"photo": files}))
     assert [photo.name for photo in taken] == ["0.jpg", "1.jpg", "2.jpg"]

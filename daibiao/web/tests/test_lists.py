@@ -19,8 +19,8 @@ from daibiao.places.models import ReportYear, Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.web.desk.registers import listing
-from daibiao.web.desk.registers.asking import RESERVED_PARAMS
 from daibiao.web.desk.registers.facets import build_facets
+from daibiao.web.desk.registers.list_query import RESERVED_PARAMS
 
 pytestmark = pytest.mark.django_db
 LIST = "/registers/opinions/"

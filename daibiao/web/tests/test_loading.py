@@ -11,8 +11,8 @@ import pytest
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.ops.entrance import OneTimePage, issue_url
-from daibiao.web.loading import is_loading
+from daibiao.ops.one_time_urls import OneTimePage, issue_url
+from daibiao.web.lazy_startup import is_loading
 
 pytestmark = pytest.mark.django_db
 

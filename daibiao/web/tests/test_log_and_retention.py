@@ -12,8 +12,8 @@ from daibiao.households.models import Household, Pairing
 from daibiao.matters.models import Opinion
 from daibiao.money.actions import save_card
 from daibiao.money.models import BankCard
-from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.places.models import Township
+from daibiao.places.parameter_values import ParameterInput, set_parameter
 
 pytestmark = pytest.mark.django_db
 RETENTION = "/settings/retention/"

@@ -26,10 +26,10 @@ from daibiao.lib.periods import Period
 from daibiao.matters.models import Bill
 from daibiao.money.models import BudgetLine, Subsidy
 from daibiao.people.models import Mandate, Person, Role
-from daibiao.places.local import ParameterInput, set_parameter
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
-from daibiao.session_papers.folder import meetings_held
+from daibiao.places.parameter_values import ParameterInput, set_parameter
+from daibiao.registers.row_creation import record
+from daibiao.session_papers.output import meetings_held
 from daibiao.supervision.models import LivelihoodProject
 
 pytestmark = pytest.mark.django_db

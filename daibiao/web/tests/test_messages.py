@@ -19,7 +19,7 @@ from daibiao.messages.models import Channel, Notice
 from daibiao.messages.tests.servers import KEY, robots
 from daibiao.people.models import HandlingUnit, Role
 from daibiao.places.models import Township
-from daibiao.registers.recording import record, record_all
+from daibiao.registers.row_creation import record, record_all
 from daibiao.reminders.models import Urging
 
 pytestmark = pytest.mark.django_db

@@ -15,12 +15,12 @@ from pytest_django import Settings
 from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_training
 from daibiao.documents.pdf import NoChineseFont
 from daibiao.ops import network
-from daibiao.ops.reprints import pending_papers
+from daibiao.ops.address_change import pending_papers
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from daibiao.walls.actions import print_board
+from daibiao.walls.annual_poster import build_poster
 from daibiao.walls.queries import stale_boards
-from daibiao.walls.year import build_poster
 
 pytestmark = pytest.mark.django_db
 PAGE = "/settings/network/"

@@ -15,20 +15,20 @@ from daibiao.api.models import Scope
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.demo import builders
 from daibiao.demo.builders import OPERATOR, an_account, some_opinions
-from daibiao.entries.blanks import InputType, get_form_fields
-from daibiao.entries.cleaning import parse_form
-from daibiao.entries.known import TownLookups
+from daibiao.entries.form_fields import InputType, get_form_fields
+from daibiao.entries.form_parser import parse_form
+from daibiao.entries.lookups import TownLookups
 from daibiao.events.models import Event
 from daibiao.figures.count import count
+from daibiao.lib.date_ranges import Month, Span
 from daibiao.lib.periods import Period
-from daibiao.lib.when import Month, Span
 from daibiao.matters.models import Opinion
-from daibiao.ops.nightly import years
+from daibiao.ops.nightly import duties
 from daibiao.people.models import Role
 from daibiao.places.models import ReportYear, Township
 from daibiao.places.queries import DEMO_COUNTY, period_of
 from daibiao.plans.models import PlanItem
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.rollup.models import Circular
 from daibiao.supervision.models import SpecialReport
 
@@ -79,8 +79,8 @@ def test_the_new_year_keeps_the_offices_cut_off_day_and_is_stored_once(town: Tow
     ReportYear.objects.update(cut_off=date(2026, 11, 20))
     usual = Period(date(2027, 1, 1), date(2027, 11, 20))
     assert period_of(town, 2027) == usual
-    assert years.store_report_years(TODAY)
-    assert not years.store_report_years(TODAY)
+    assert duties.store_report_years(TODAY)
+    assert not duties.store_report_years(TODAY)
     with time_machine.travel("2029-03-01"):
         assert period_of(town, 2027) == usual
 
@@ -234,7 +234,7 @@ def test_the_county_opens_on_the_year_that_most_towns_report(officer, town) -> N
     others = [builders.a_township(code, f"{code}镇", town.county) for code in ("dong", "xi")]
     for other in others:
         store_year(other, 2026)
-    years.store_report_years(date(2027, 2, 20))
+    duties.store_report_years(date(2027, 2, 20))
     hold_session(town, date(2027, 1, 20))
     assert officer.get("/county/").context["here"].year == 2026
     hold_session(others[0], date(2027, 2, 18))
@@ -260,5 +260,5 @@ def test_plan_items_keep_their_year_and_stay_due_after_it(clerk: Client, town: T
 
 def test_an_empty_office_is_given_no_year_at_night() -> None:
     builders.a_township()
-    years.store_report_years(TODAY)
+    duties.store_report_years(TODAY)
     assert not ReportYear.objects.exists()

@@ -20,8 +20,8 @@ from daibiao.places.actions import set_report_year
 from daibiao.places.models import ReportYear, Township
 from daibiao.registers.actions import delete
 from daibiao.registers.due import describe_days_left
-from daibiao.registers.recording import record
-from daibiao.web.desk.numbers.charts import TOPICS
+from daibiao.registers.row_creation import record
+from daibiao.web.desk.figures.charts import TOPICS
 
 pytestmark = pytest.mark.django_db
 

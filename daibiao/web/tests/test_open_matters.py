@@ -26,7 +26,7 @@ from daibiao.demo.builders import (
     some_opinions,
 )
 from daibiao.demo.photos import PICTURES
-from daibiao.documents.reading import read as read_document
+from daibiao.documents.reader import read as read_document
 from daibiao.dossier.models import Acknowledgement, Announcement, Handout
 from daibiao.events.models import Event
 from daibiao.figures.catalogue import BY_CODE, FIGURES
@@ -40,7 +40,7 @@ from daibiao.matters.status import DeadlineContext
 from daibiao.messages.models import Notice
 from daibiao.people.models import Term
 from daibiao.places.models import Door, Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.reminders.notifications import send_digest
 from daibiao.reminders.worklists import open_in_town
 from daibiao.session_papers.actions import issue_paper

@@ -30,7 +30,7 @@ from daibiao.matters.notifications import LINKS, link_for
 from daibiao.matters.status import REOPENED, DeadlineContext, status_of
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.registers.status import Party, Status
 from daibiao.reminders.worklists import open_in_town
 from tests.support.counted_states import COUNTED_STATES

@@ -11,8 +11,8 @@ from daibiao.demo.builders import OPERATOR
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
-from daibiao.web.public.progress import build_progress
+from daibiao.registers.row_creation import record
+from daibiao.web.public.receipt import build_progress
 
 pytestmark = pytest.mark.django_db
 

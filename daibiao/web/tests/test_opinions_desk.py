@@ -13,7 +13,7 @@ from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.models import Opinion, Rework
 from daibiao.people.models import Role
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.slips.models import Slip
 
 pytestmark = pytest.mark.django_db

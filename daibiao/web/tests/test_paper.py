@@ -13,7 +13,7 @@ from openpyxl import load_workbook
 from daibiao.audit.models import Entry
 from daibiao.catalogue import REGISTERS
 from daibiao.demo.builders import a_county, a_deputy, a_township, an_account, some_opinions
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.exchange.actions import ImportRequest, confirm
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role

@@ -12,11 +12,11 @@ from django.test.utils import CaptureQueriesContext
 
 from daibiao.congress.actions import WrongMeetingState
 from daibiao.congress.models import Candidate, PhonePoll, PollTotal, PollVoter, Vote
-from daibiao.congress.preparing import delete_item, save_item
+from daibiao.congress.preparation import delete_item, save_item
 from daibiao.congress.results import result_of
 from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.people.models import Identity, Role, User
-from daibiao.web.kept import capture_input
+from daibiao.web.saved_input import capture_input
 from daibiao.web.tests.test_meeting import MORNING, Day
 
 pytestmark = pytest.mark.django_db

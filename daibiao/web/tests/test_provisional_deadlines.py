@@ -14,9 +14,9 @@ from daibiao.matters.models import Opinion
 from daibiao.matters.workday_deadlines import SCREEN
 from daibiao.messages.models import Notice
 from daibiao.people.models import Role
-from daibiao.places.calendars import apply_holiday_notice
-from daibiao.places.local import ParameterInput, set_parameter
-from daibiao.registers.recording import record
+from daibiao.places.holiday_table import apply_holiday_notice
+from daibiao.places.parameter_values import ParameterInput, set_parameter
+from daibiao.registers.row_creation import record
 from daibiao.reminders.digest import build_message, build_sheet
 from daibiao.reminders.notifications import notify_deputies
 from daibiao.reminders.queries import dues_on

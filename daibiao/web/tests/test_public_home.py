@@ -14,9 +14,9 @@ from daibiao.matters.kinds.opinion_choices import Result, Route, Topic
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role
 from daibiao.places.models import Door, Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 from daibiao.reports.models import Publication
-from daibiao.web.public.summary import summarize_opinions
+from daibiao.web.public.views import summarize_opinions
 from tests.support.url_examples import an_edition
 
 pytestmark = pytest.mark.django_db

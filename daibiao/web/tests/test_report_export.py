@@ -12,7 +12,7 @@ from daibiao.demo.builders import (
     OPERATOR,
     a_report,
 )
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.places.models import Township
 from daibiao.reports.actions import VersionedSpan, bind_place
 from daibiao.reports.models import Report

@@ -12,7 +12,7 @@ from django.test import Client
 from daibiao.activities.models import Training
 from daibiao.demo.builders import some_opinions
 from daibiao.documents import docx
-from daibiao.documents.plain import paper_from_text
+from daibiao.documents.text_to_paper import paper_from_text
 from daibiao.places.models import Township
 from daibiao.reports.models import RecordNote, Report, StatedFact
 from daibiao.reports.queries import draft_of_report

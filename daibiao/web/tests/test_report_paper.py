@@ -10,7 +10,7 @@ from django.test import Client
 
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import a_county, a_report, a_township, a_training, an_account
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.reports.models import Report

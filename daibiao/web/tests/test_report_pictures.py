@@ -17,7 +17,7 @@ from pytest_django import Settings
 from daibiao.demo.builders import a_township, an_account
 from daibiao.documents.docx import write as as_word
 from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, line
-from daibiao.documents.reading import parse_document
+from daibiao.documents.reader import parse_document
 from daibiao.ops.archive import iter_documents
 from daibiao.people.models import Role
 from daibiao.places.models import Township

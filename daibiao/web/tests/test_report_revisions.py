@@ -22,7 +22,7 @@ from daibiao.places.models import Township
 from daibiao.reports.actions import add_chart
 from daibiao.reports.models import Report, Template
 from daibiao.reports.queries import draft_of_report, review_of
-from daibiao.reports.revisions import polishing
+from daibiao.reports.revisions import model_rewrite
 from daibiao.reports.tests.drafting import an_inspection, drafted, index_of, retype, text_of
 from daibiao.reports.tests.word_files import edited_in_word
 
@@ -199,7 +199,7 @@ def test_a_bad_answer_is_refused(
     behaviour, message = failure
     vars(model).update(behaviour)
     if model.is_silent:
-        monkeypatch.setattr(polishing, "TIMEOUT_SECONDS", 0.2)
+        monkeypatch.setattr(model_rewrite, "TIMEOUT_SECONDS", 0.2)
     polish = polisher(clerk, report)
     answer = polish(shown=polish().context["outgoing"])
     assert answer.status_code == 422

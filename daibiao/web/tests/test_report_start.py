@@ -13,10 +13,10 @@ from daibiao.documents.docx import write as as_word
 from daibiao.documents.paper import Block, Kind, Paper, line
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
+from daibiao.reports.creation import Start, start_report
 from daibiao.reports.models import Report, Template
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.renewing.last_years import MARK
-from daibiao.reports.starting import Start, start_report
 from daibiao.web.tests.reporting import PAST, TIMES
 
 pytestmark = pytest.mark.django_db

@@ -13,7 +13,7 @@ from daibiao.matters.models import Opinion
 from daibiao.places.actions import create_wall_code
 from daibiao.places.models import Home, Township, Village
 from daibiao.registers.actions import save_new
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 CODE = "k7f3"

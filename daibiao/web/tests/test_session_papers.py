@@ -10,14 +10,14 @@ from django.test import Client
 
 from daibiao.congress.models import AgendaItem
 from daibiao.demo.builders import OPERATOR, a_deputy, a_session, a_township, a_unit, an_account
-from daibiao.entries.meeting_books import write_meeting_results
+from daibiao.entries.meeting_results import write_meeting_results
 from daibiao.events.models import Event
 from daibiao.matters.drafts import save_draft, submit
 from daibiao.matters.models import Bill, Suggestion
 from daibiao.people.models import Role
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
-from daibiao.web.desk.meeting.offline import FILES
+from daibiao.registers.row_creation import record
+from daibiao.web.desk.meeting.day import FILES
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 DAY = date(2026, 1, 20)

@@ -9,9 +9,9 @@ from django.urls import reverse
 from daibiao.demo.builders import OPERATOR, a_county, a_township, an_account
 from daibiao.homes.kinds.standards import HomeStandard
 from daibiao.people.models import HandlingUnit, Role, Term
-from daibiao.places.calendars import fill_known_holidays
-from daibiao.places.local import ParameterInput, set_parameter
+from daibiao.places.holiday_table import fill_known_holidays
 from daibiao.places.models import District, Holiday, LocalValue, ReportYear, Township, Village
+from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.places.queries import parameter
 from daibiao.web.desk.settings.sections import SECTIONS
 

@@ -10,12 +10,12 @@ from django.test import Client
 
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township, an_account
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.actions import save_unit
 from daibiao.people.models import HandlingUnit, Role
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = pytest.mark.django_db
 

@@ -12,7 +12,7 @@ from daibiao.plans.actions import plan_year
 from daibiao.plans.models import PlanItem
 from daibiao.registers.actions import save
 from daibiao.supervision.models import Finding
-from daibiao.web.desk.numbers.term import count_term
+from daibiao.web.desk.figures.term_review import count_term
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 TERM = Period(date(2022, 1, 10), date(2026, 12, 20))

@@ -8,13 +8,13 @@ import pytest
 from django.test import Client
 
 from daibiao.demo.builders import OPERATOR, PASSWORD, a_county, a_deputy, a_township, an_account
-from daibiao.documents.reading import read
+from daibiao.documents.reader import read
 from daibiao.matters.assignments import Assignment, assign_units
 from daibiao.matters.feedback import reopen_opinion
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.models import HandlingUnit, Role
 from daibiao.places.models import Township
-from daibiao.registers.recording import record
+from daibiao.registers.row_creation import record
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 HANDED = date(2026, 11, 20)

@@ -27,7 +27,7 @@ from daibiao.congress.models import (
     Vote,
 )
 from daibiao.congress.queries import office_holders
-from daibiao.congress.sittings import Timetable
+from daibiao.congress.timetable import Timetable
 from daibiao.demo.builders import OPERATOR
 from daibiao.demo.first_session import hold_session, prepare_session
 from daibiao.entries.meeting_subsidies import days_attended
@@ -35,7 +35,7 @@ from daibiao.lib.sheets import read_bytes
 from daibiao.matters.models import Bill
 from daibiao.money.actions import create_payment_list
 from daibiao.money.models import Subsidy
-from daibiao.places.local import ParameterInput, set_parameter
+from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.supervision.models import LivelihoodProject
 from daibiao.web.tests.test_meeting import MORNING, Day, whole
 

@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 
 from daibiao.figures.count import Value
-from daibiao.web.wording import format_chinese_day, format_value
+from daibiao.web.formatting import format_chinese_day, format_value
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""The access check of every unit view."""
+"""The access check of the pages for handling units, the agencies that answer suggestions."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from daibiao.people.models import HandlingUnit, Role, User
 from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
-from daibiao.web.entering import NoDesk, get_user_scope
+from daibiao.web.identity import NoDesk, get_user_scope
 
 NO_UNIT = "这里是承办单位办理交办事项的地方，您现在的身份不是承办单位。"
 

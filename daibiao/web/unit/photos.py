@@ -1,4 +1,4 @@
-"""Photographs of the finished work, kept with the matter that was handed over."""
+"""Attach a unit's photographs of the finished work to the assigned matter."""
 
 from __future__ import annotations
 

@@ -1,14 +1,14 @@
-"""The addresses of the units that handle what was handed to them."""
+"""URLs of the handling units' pages."""
 
 from __future__ import annotations
 
 from django.urls import path
 
-from daibiao.web.unit import asking, items, opinions, views
+from daibiao.web.unit import opinions, outcomes, views
 
 urlpatterns = [
     path("", views.list_tasks, name="unit"),
-    path("items/<slug:kind>/<int:pk>/", items.report_outcome, name="unit-item"),
+    path("items/<slug:kind>/<int:pk>/", outcomes.report_outcome, name="unit-item"),
     path("suggestions/<int:pk>/", views.show_suggestion, name="unit-paper"),
     path("suggestions/<int:pk>/letter/", views.download_reply_letter, name="unit-letter"),
     path("suggestions/<int:pk>/<slug:verb>/", views.run_step, name="unit-step"),
@@ -17,7 +17,7 @@ urlpatterns = [
         "opinions/<int:pk>/files/<int:file>/", opinions.serve_attachment, name="unit-opinion-file"
     ),
     path("suggestions/<int:pk>/files/<int:file>/", views.serve_attachment, name="unit-paper-file"),
-    path("opinions/<int:pk>/ask/", asking.send_request, name="unit-opinion-ask"),
+    path("opinions/<int:pk>/ask/", opinions.send_request, name="unit-opinion-ask"),
     path("opinions/<int:pk>/anew/", opinions.record_rework_result, name="unit-opinion-anew"),
     path("opinions/<int:pk>/<slug:verb>/", opinions.run_step, name="unit-opinion-step"),
 ]

@@ -1,4 +1,4 @@
-"""What was handed to a unit: the list, one suggestion, its steps and its letter."""
+"""A handling unit's task list, and the page, steps and reply letter of one suggestion."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.entries.known import TownLookups
+from daibiao.entries.lookups import TownLookups
 from daibiao.files.models import Attachment
 from daibiao.files.queries import files_of
 from daibiao.files.rules import FileRejected
@@ -31,13 +31,13 @@ from daibiao.registers.due import Limits
 from daibiao.registers.status import Party
 from daibiao.reminders.queries import clock_of, urged_lately
 from daibiao.reminders.worklists import open_at_unit
-from daibiao.web.attached import attachment_response
-from daibiao.web.handling.forms import StepContext, StepForm
+from daibiao.web.downloads import attachment_response
 from daibiao.web.handling.letters import build_letter, required_letters
 from daibiao.web.handling.steps import build_step_form, try_step
-from daibiao.web.handling.units import PATTERNS
+from daibiao.web.handling.suggestion_forms import StepContext, StepForm
+from daibiao.web.handling.unit_forms import PATTERNS
 from daibiao.web.unit.access import UnitContext, get_unit_context
-from daibiao.web.unit.items import item_url
+from daibiao.web.unit.outcomes import item_url
 from daibiao.web.unit.photos import MAX_PHOTOS, add_photos
 
 HTTP_UNPROCESSABLE = 422

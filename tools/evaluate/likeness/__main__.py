@@ -15,7 +15,7 @@ from pathlib import Path
 
 from rapidfuzz import fuzz
 
-from daibiao.lib.likeness import SIMILARITY_THRESHOLD, score_similarity
+from daibiao.lib.text_similarity import SIMILARITY_THRESHOLD, score_similarity
 
 Scorer = Callable[[str, Sequence[str]], list[float]]
 KNOWN = Path(__file__).with_name("matters.txt")

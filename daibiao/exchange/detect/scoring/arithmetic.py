@@ -9,7 +9,7 @@ from itertools import combinations, permutations
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.columns.match import MONEY_FIELDS, Match
+from daibiao.exchange.layouts.columns.match import MONEY_FIELDS, Match
 from daibiao.lib import amounts
 from daibiao.reading.headings import Heading, is_auxiliary_heading
 from daibiao.registers.columns import Kind

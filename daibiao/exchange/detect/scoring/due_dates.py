@@ -6,8 +6,8 @@ import re
 from collections.abc import Sequence
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.columns.match import Match
-from daibiao.exchange.tables.fitting import Samples
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.tables.column_fit import Samples
 from daibiao.lib import dates
 from daibiao.reading.headings import Heading
 from daibiao.reading.schemas import Field

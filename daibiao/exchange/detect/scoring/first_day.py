@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.columns.match import Match
-from daibiao.exchange.tables.fitting import is_date
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.tables.column_fit import is_date
 from daibiao.lib import dates
 from daibiao.reading.date_cells import is_historic_field
 from daibiao.reading.headings import Heading, is_auxiliary_heading

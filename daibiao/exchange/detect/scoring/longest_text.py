@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 
-from daibiao.exchange.columns.match import Match
-from daibiao.exchange.detect.scoring.misplaced import Cells
-from daibiao.exchange.tables.fitting import Samples
+from daibiao.exchange.detect.scoring.misplaced_columns import Cells
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.tables.column_fit import Samples
 from daibiao.reading.headings import Heading
 from daibiao.reading.schemas import EQUIPMENT
 

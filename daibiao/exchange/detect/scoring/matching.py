@@ -11,16 +11,14 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
-from daibiao.exchange.columns.headcounts import adapt_to_group_counts, counts_groups
-from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.arithmetic import assign_by_arithmetic, fix_rate_and_total
-from daibiao.exchange.detect.scoring.claims import (
+from daibiao.exchange.detect.scoring.due_dates import assign_due_and_done
+from daibiao.exchange.detect.scoring.first_day import assign_first_date
+from daibiao.exchange.detect.scoring.heading_claims import (
     match_headings,
     prefer_filled_date_column,
     unassign_tick_columns,
 )
-from daibiao.exchange.detect.scoring.due_dates import assign_due_and_done
-from daibiao.exchange.detect.scoring.first_day import assign_first_date
 from daibiao.exchange.detect.scoring.matrices import detect_matrix
 from daibiao.exchange.detect.scoring.numbered_lists import (
     assign_completed_count,
@@ -37,7 +35,9 @@ from daibiao.exchange.detect.scoring.selection import (
 )
 from daibiao.exchange.detect.scoring.unknown_columns import guess_columns
 from daibiao.exchange.detect.scoring.user_columns import restore_user_columns
-from daibiao.exchange.tables.fitting import Samples, sample_column
+from daibiao.exchange.layouts.columns.headcounts import adapt_to_group_counts, counts_groups
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.tables.column_fit import Samples, sample_column
 from daibiao.lib import amounts, dates
 from daibiao.reading.cells import counts_items
 from daibiao.reading.headings import Heading, is_auxiliary_heading

@@ -7,13 +7,13 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.columns.match import Match
-from daibiao.exchange.tables.fitting import Samples
-from daibiao.exchange.tables.times import is_month
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.tables.column_fit import Samples
+from daibiao.exchange.layouts.tables.time_headings import is_month
 from daibiao.reading.cells import are_people
 from daibiao.reading.choice_matching import parse_yes_no
+from daibiao.reading.clerical_columns import is_needless
 from daibiao.reading.headings import LEVEL_HEADING, Heading
-from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.schemas import EQUIPMENT, Field, all_known_headings, choice_words
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind

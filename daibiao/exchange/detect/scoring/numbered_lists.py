@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from daibiao.exchange.columns.match import Match
-from daibiao.exchange.detect.scoring.misplaced import Cells
-from daibiao.lib import amounts, items
+from daibiao.exchange.detect.scoring.misplaced_columns import Cells
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.lib import amounts, numbered_items
 from daibiao.reading.headings import Heading
 from daibiao.reading.schemas import SEQ
 from daibiao.registers.columns import Kind
@@ -85,7 +85,7 @@ def assign_completed_count(match: Match, rows: Sequence[Sequence[Any]]) -> None:
 
 def _counts_listed_items(rows: Sequence[Sequence[Any]], listed: int, heading: Heading) -> bool:
     pairs = [
-        (number, len(items.split(str(row[listed]))))
+        (number, len(numbered_items.split(str(row[listed]))))
         for row in rows
         if max(listed, heading.column) < len(row) and row[listed] not in ("", None)
         if (number := amounts.read(row[heading.column]).value) is not None

@@ -10,11 +10,11 @@ from collections.abc import Collection, Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.first_day import comes_first, is_step_heading
-from daibiao.exchange.detect.scoring.misplaced import Cells
+from daibiao.exchange.detect.scoring.misplaced_columns import Cells
 from daibiao.exchange.detect.scoring.numbered_lists import are_lists
-from daibiao.exchange.tables.fitting import sample_column
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.tables.column_fit import sample_column
 from daibiao.reading.headings import Heading
 from daibiao.reading.schemas import Field
 from daibiao.reading.similarity import is_due

@@ -6,7 +6,7 @@ import re
 from typing import NamedTuple
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
-from daibiao.exchange.columns.match import Match, is_signature_heading
+from daibiao.exchange.layouts.columns.match import Match, is_signature_heading
 from daibiao.reading.schemas import RegisterSchema, register_schemas
 from daibiao.reading.subjects import registers_mentioned_in, registers_named_by
 

@@ -5,27 +5,19 @@ from __future__ import annotations
 import re
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.columns.match import NAMED_BELOW, PERIOD_HEADING, Match
-from daibiao.exchange.detect.scoring.claims import is_opposite_date
-from daibiao.exchange.detect.scoring.dated_states import (
-    assign_step_dates,
-    assign_submission_date,
-    is_date_column,
-)
 from daibiao.exchange.detect.scoring.due_dates import (
     assign_end_date,
     assign_months,
     fix_due_and_done,
 )
-from daibiao.exchange.detect.scoring.group_counts import assign_composition
-from daibiao.exchange.detect.scoring.grouped_sums import assign_grouped_sums
+from daibiao.exchange.detect.scoring.heading_claims import is_opposite_date
 from daibiao.exchange.detect.scoring.longest_text import (
     is_date_or_equipment,
     is_mostly_unique,
     subject_candidates,
     wordiest,
 )
-from daibiao.exchange.detect.scoring.misplaced import (
+from daibiao.exchange.detect.scoring.misplaced_columns import (
     Cells,
     best_fitting_choice,
     fits_ignoring_pending,
@@ -34,21 +26,28 @@ from daibiao.exchange.detect.scoring.misplaced import (
     reassign_yes_no,
     second_units,
 )
-from daibiao.exchange.detect.scoring.name_columns import assign_people
-from daibiao.exchange.detect.scoring.place_columns import PLACES, assign_places
-from daibiao.exchange.detect.scoring.remark_columns import assign_remark
-from daibiao.exchange.detect.scoring.session_columns import assign_session_title
-from daibiao.exchange.detect.scoring.subject import reassign_subject
-from daibiao.exchange.detect.scoring.text_columns import assign_texts
+from daibiao.exchange.detect.scoring.name_columns import PLACES, assign_people, assign_places
+from daibiao.exchange.detect.scoring.number_columns import assign_composition, assign_grouped_sums
+from daibiao.exchange.detect.scoring.text_columns import (
+    assign_remark,
+    assign_session_title,
+    assign_step_dates,
+    assign_submission_date,
+    assign_texts,
+    assign_yes_no,
+    is_date_column,
+    reassign_subject,
+    shares_character,
+)
 from daibiao.exchange.detect.scoring.vague_headings import (
     find_misnamed_columns,
     has_exact_choice_words,
 )
-from daibiao.exchange.detect.scoring.yes_no_columns import assign_yes_no, shares_character
-from daibiao.exchange.tables.fitting import Samples
+from daibiao.exchange.layouts.columns.match import NAMED_BELOW, PERIOD_HEADING, Match
+from daibiao.exchange.layouts.tables.column_fit import Samples
 from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
+from daibiao.reading.clerical_columns import is_needless
 from daibiao.reading.headings import Heading, is_auxiliary_heading
-from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.schemas import (
     REMARK,
     SEQ,

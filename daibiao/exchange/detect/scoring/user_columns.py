@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from daibiao.exchange.columns.match import Match
+from daibiao.exchange.layouts.columns.match import Match
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import LEFT_OUT, hint_key
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.columns.match import Match
-from daibiao.exchange.tables.fitting import Samples
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.tables.column_fit import Samples
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.schemas import Field, choice_words

@@ -12,7 +12,7 @@ from openpyxl.styles import Font, PatternFill
 from openpyxl.worksheet.worksheet import Worksheet
 
 from daibiao.lib.sheets import UnreadableFile
-from daibiao.lib.sheets.filling import fill_cells
+from daibiao.lib.sheets.cell_writer import fill_cells
 
 
 @pytest.fixture

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 
+from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.sheets import table as sheet_table
 from daibiao.lib.sheets.table import (
     Cell,
@@ -21,7 +22,6 @@ from daibiao.lib.sheets.table import (
     TableTooLarge,
     write,
 )
-from daibiao.lib.whole_file import write_atomically
 
 
 def table(*rows: list[Cell], columns: int = 1, look: CellFormat = CellFormat.TEXT) -> SheetTable:

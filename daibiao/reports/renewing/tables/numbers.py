@@ -1,4 +1,4 @@
-"""Numbers in the tables of a past report: row and heading of a cell are read as a sentence.
+"""Bind the numbers in a past report's tables, reading row and heading as one sentence.
 
 上滩村 under 接待选民（人次） asks what 上滩村接待选民XX人次 asks, so that no word is passed over.
 """
@@ -7,10 +7,11 @@ from __future__ import annotations
 
 import re
 from bisect import bisect
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from operator import itemgetter
 
+from daibiao.figures.codes import figure_of
 from daibiao.figures.comparisons import AGAINST, MORE
 from daibiao.prose.cells import (
     PLAIN_NUMBER,
@@ -26,24 +27,136 @@ from daibiao.prose.claims.scope import ClaimScope, Mood, Time
 from daibiao.prose.document import parse
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.gazetteer.index import as_town_names
-from daibiao.reports.matching.reasons import Evidence, Reason
-from daibiao.reports.matching.result import Binding
-from daibiao.reports.renewing.tables.headings import MEASURES, figure_for_headings, nouns_in
-from daibiao.reports.renewing.tables.labels import NIL_MARKS, is_among_numbers, labelled_numbers
-from daibiao.reports.renewing.tables.measures import (
-    apply_money_scale,
-    in_yuan,
-    measured_cells,
-    unit_heading,
-    without_measures,
+from daibiao.reports.renewing.edits import Edit, apply_edits
+from daibiao.reports.renewing.gazetteer.index import as_town_names
+from daibiao.reports.renewing.matching.reasons import Evidence, Reason
+from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.tables.headings import (
+    HOMES_LABEL,
+    MEASURES,
+    figure_for_headings,
+    is_informative,
+    nouns_in,
 )
-from daibiao.reports.renewing.tables.sums import total_column_figures, total_row_figures
+from daibiao.reports.renewing.tables.labels import NIL_MARKS, is_among_numbers, labelled_numbers
+
+_IN_WAN = re.compile("^万元$|(?<=[（(])万元(?=[）)])")
+_MIN_CERTAIN_YUAN = 1000
+
+_SUM = re.compile(r"(?:合\s*计|总\s*计)")
+_REST = ("其他", "其它", "其余")
+_MONTHS = re.compile(r"(?P<figure>[^@+]+)@in=(?P<first>\d+)(?:-(?P<last>\d+))?")
+_A_YEAR = list(range(1, 13))
+MIN_ADDENDS = 2
+SumCell = tuple[int, str]  # offset and text
 
 _SIGNS = frozenset("+-＋－−")  # before what changed since last year
 _A_CHANGE = re.compile("^[+＋↑↓▲▼]|持平")
 _COMPARED = "这是去年比出来的，请按今年的数改写"
 _NOT_OF_THE_YEAR = "这张表说的不是全镇全年做了多少"
+
+
+# The units of a table: in each cell (30人次, 90%), or stated once as 万元.
+
+
+def measured_cells(text: str, slots: Sequence[Slot]) -> Iterator[Slot]:
+    """Yield the slots that fill a cell under informative headings: 上半年, 去年, 办结率.
+
+    Under 数量 a row is read as a sentence instead, unless its label is only 代表之家.
+    """
+    by_span = {(slot.start, slot.text): slot for slot in slots if PLAIN_NUMBER.match(slot.text)}
+    for heads, *rows in tables_in(text):
+        if any((head.start, head.text) in by_span for head in heads):
+            continue
+        cells = (pair for row in rows for pair in zip(heads[1:], row[1:], strict=False))
+        filled = [(head, at) for head, cell in cells if (at := (cell.start, cell.text)) in by_span]
+        has_informative_heading = any(head.text and is_informative(head.text) for head, _ in filled)
+        if has_informative_heading or any(
+            not row[0].text for row in rows
+        ):  # a first cell over several rows
+            yield from (by_span[at] for _, at in filled)
+        else:
+            named = (cell for row in rows if HOMES_LABEL.fullmatch(row[0].text) for cell in row[1:])
+            yield from filter(None, (by_span.get((cell.start, cell.text)) for cell in named))
+
+
+def without_measures(text: str, slots: Iterable[Slot]) -> str:
+    """Return the text with the slots' units replaced by spaces, keeping offsets."""
+    numbers = ((slot, PLAIN_NUMBER.match(slot.text)) for slot in slots)
+    edits = [
+        Edit(start=slot.start, end=slot.end, text=number[0].ljust(len(slot.text)))
+        for slot, number in numbers
+        if number
+    ]
+    return apply_edits(text, edits).text
+
+
+def unit_heading(slot: Slot) -> str:
+    return f"（{slot.unit.lstrip('余多万')}）"
+
+
+def in_yuan(label: str) -> str:
+    return _IN_WAN.sub("元", label)
+
+
+def apply_money_scale(binding: Binding, labels: Sequence[str], text_above: str) -> Binding:
+    """Scale money by 万 if the table says so; reject a small amount that has no unit."""
+    figure = figure_of(binding.figure or "")
+    if figure is None or figure.unit != "元":
+        return binding
+    unit_text = next((words for words in ("\n".join(labels), text_above) if "元" in words), "")
+    if "万元" in unit_text:
+        return replace(binding, per="万")
+    value = binding.slot.value
+    if not unit_text and isinstance(value, int | float) and value < _MIN_CERTAIN_YUAN:
+        why = "表里没有写是元还是万元，请核对"
+        return binding.rejected(Evidence(Reason.TABLE_HEADINGS, why), alternatives=(figure.code,))
+    return binding
+
+
+# 合计 in a table: it adds up the rows above it, or is the whole town's or year's number.
+
+
+def total_row_figures(
+    rows: Sequence[Sequence[SumCell]], figures_above: Mapping[int, str]
+) -> Iterator[tuple[int, str]]:
+    """Yield (offset, code) for the cells of a final 合计 row.
+
+    With a row such as 其他单位 the total is the unfiltered figure, otherwise the sum of the rows.
+    """
+    if not rows or not rows[-1] or not _SUM.fullmatch(rows[-1][0][1]):
+        return
+    above = rows[1:-1]
+    has_rest = any(row and row[0][1].startswith(_REST) for row in above)
+    named = [row for row in above if row and not row[0][1].startswith(_REST)]
+    for column, (start, _) in enumerate(rows[-1]):
+        codes = [figures_above.get(row[column][0], "") for row in named if column < len(row)]
+        if column == 0 or len(codes) < MIN_ADDENDS or not all("@" in code for code in codes):
+            continue
+        filters = {code.rpartition("=")[0] for code in codes}  # opinions.received@home
+        base = min(codes).partition("@")[0]
+        code = base if has_rest else "+".join(codes)
+        if len(filters) == 1 and len(set(codes)) == len(codes) and figure_of(code):
+            yield start, code
+
+
+def total_column_figures(
+    rows: Sequence[Sequence[SumCell]], figures: Mapping[int, str]
+) -> Iterator[tuple[int, str]]:
+    """For the column 合计 the year's figure, where the other columns are its twelve months."""
+    column = next((at for at, (_, head) in enumerate(rows[0]) if at and _SUM.fullmatch(head)), 0)
+    for row in rows[1:] if column else ():
+        parts = [*filter(None, (_MONTHS.fullmatch(figures.get(start, "")) for start, _ in row))]
+        months = [
+            month
+            for part in parts
+            for month in range(int(part["first"]), int(part["last"] or part["first"]) + 1)
+        ]
+        if column < len(row) and months == _A_YEAR and len({part["figure"] for part in parts}) == 1:
+            yield row[column][0], parts[0]["figure"]
+
+
+# Numbers in the tables of a past report: row and heading of a cell are read as a sentence.
 
 
 def with_cells(text: str, from_prose: Sequence[Binding], names: Names = NO_NAMES) -> list[Binding]:

@@ -1,4 +1,4 @@
-"""通知: list the county's notices with their read counts, and send a new one."""
+"""通知: send county notices, track read receipts, and collect the tables that towns return."""
 
 from __future__ import annotations
 
@@ -8,26 +8,29 @@ from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse, QueryDict
-from django.shortcuts import redirect, render
+from django.http.response import HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.lib.sheets.model import UnreadableFile
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Township
-from daibiao.rollup.asking_tables import (
+from daibiao.rollup.circulars import record_offline_receipt, remind, send_circular
+from daibiao.rollup.models import Circular, Enclosure, Returned
+from daibiao.rollup.queries import can_read_here, circulars_of, receipts_of
+from daibiao.rollup.table_requests import (
     MAX_FILES,
     EnclosureRejected,
     UploadedTable,
     build_request_form,
+    sum_returned_tables,
 )
-from daibiao.rollup.circulars import send_circular
-from daibiao.rollup.models import Circular
-from daibiao.rollup.queries import can_read_here, circulars_of
 from daibiao.web.county.access import CountyContext, get_county_context
-from daibiao.web.days import DayField
-from daibiao.web.kept import posted_or_saved
+from daibiao.web.date_fields import DayField
+from daibiao.web.downloads import download_response
 from daibiao.web.paging import Page
+from daibiao.web.saved_input import posted_or_saved
 
 NOTICES_A_PAGE = 30
 
@@ -148,3 +151,98 @@ def _table_to_fill(form: NoticeForm) -> UploadedTable | None:
         return _read_upload(file)
     items = [line.strip() for line in form.cleaned_data["items"].splitlines() if line.strip()]
     return build_request_form(form.instance.title, items) if items else None
+
+
+# One county notice: its text, read receipts and reminders.
+
+
+@require_safe
+def show_notice(request: HttpRequest, pk: int) -> HttpResponse:
+    office = get_county_context(request)
+    circular = get_object_or_404(circulars_of(office.county), pk=pk)
+    reached = can_read_here(office.county)
+    receipts = list(receipts_of(circular))
+    waiting = [receipt for receipt in receipts if receipt.read_at is None]
+    form = next((enclosure for enclosure in circular.enclosures.all() if enclosure.is_form), None)
+    context = {
+        "here": office,
+        "notice": circular,
+        "kept_at": "county-notice-file",
+        "form": form,
+        "returned": [receipt for receipt in receipts if hasattr(receipt, "returned")],
+        "lacking": [receipt for receipt in receipts if not hasattr(receipt, "returned")],
+        "added": sum_returned_tables(circular) if form else None,
+        "read": [receipt for receipt in receipts if receipt.read_at],
+        "waiting": [receipt for receipt in waiting if receipt.township_id in reached],
+        "away": [receipt for receipt in waiting if receipt.township_id not in reached],
+    }
+    return render(request, "county/notices/one.html", context)
+
+
+@require_POST
+def remind_towns(request: HttpRequest, pk: int) -> HttpResponse:
+    """Remind the towns that have not read the notice."""
+    office = get_county_context(request)
+    circular = get_object_or_404(circulars_of(office.county), pk=pk)
+    if towns := remind(circular=circular, by=office.author):
+        messages.success(request, f"已提醒{'、'.join(town.name for town in towns)}。")
+    else:
+        messages.info(request, "今天已提醒过，或者均已阅知，没有再发。急事请打电话。")
+    return redirect("county-notice", pk=pk)
+
+
+@require_POST
+def mark_notified(request: HttpRequest, pk: int) -> HttpResponse:
+    """Record that a town was informed by telephone or on paper."""
+    office = get_county_context(request)
+    circular = get_object_or_404(circulars_of(office.county), pk=pk)
+    town_code = request.POST.get("town", "")
+    receipts = receipts_of(circular).select_related("township", "circular")
+    receipt = get_object_or_404(receipts, township__code=town_code)
+    try:
+        record_offline_receipt(
+            receipt=receipt, heard=request.POST.get("heard", ""), by=office.author
+        )
+    except ValidationError as error:
+        messages.error(request, f"{receipt.township}：{error.messages[0]}")
+    else:
+        messages.success(request, f"记下了：{receipt.township}已告诉{receipt.reader}。")
+    return redirect("county-notice", pk=pk)
+
+
+# Download a notice's enclosures, the tables that towns returned, and their total.
+
+
+@require_safe
+def download_enclosure(request: HttpRequest, pk: int, file: int) -> HttpResponseBase:
+    office = get_county_context(request)
+    enclosure = get_object_or_404(Enclosure, pk=file, circular=pk, circular__county=office.county)
+    return download_response(enclosure.name, enclosure.content)
+
+
+@require_safe
+def download_returned_table(request: HttpRequest, pk: int, town: str) -> HttpResponseBase:
+    office = get_county_context(request)
+    returned_tables = Returned.objects.filter(
+        receipt__circular=pk, receipt__circular__county=office.county
+    )
+    table = get_object_or_404(
+        returned_tables.select_related("receipt__township"), receipt__township__code=town
+    )
+    return download_response(f"{table.receipt.township}-{table.name}", table.content)
+
+
+@require_safe
+def download_total(request: HttpRequest, pk: int) -> HttpResponseBase:
+    """A row for each town and a total; without `?towns`, a form of items keeps its own layout."""
+    office = get_county_context(request)
+    circular = get_object_or_404(circulars_of(office.county), pk=pk)
+    try:
+        summary = sum_returned_tables(circular)
+    except (EnclosureRejected, UnreadableFile) as error:
+        messages.error(request, str(error))
+        return redirect("county-notice", pk=pk)
+    return download_response(
+        summary.name,
+        summary.content if "towns" in request.GET else summary.in_form or summary.content,
+    )

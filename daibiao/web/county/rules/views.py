@@ -1,4 +1,4 @@
-"""全县规定: the numbers, standards and report templates that the county gives to its towns."""
+"""全县规定: parameters, standards, templates and import vocabulary that a county sets for towns."""
 
 from __future__ import annotations
 
@@ -7,21 +7,48 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
+from django.core.exceptions import ValidationError
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.documents.reading import MAX_FILE_BYTES
+from daibiao.documents.reader import MAX_FILE_BYTES
+from daibiao.exchange.models import CountyPlan
+from daibiao.exchange.resolve.word_meanings import (
+    WordMeaning,
+    collect_county_answers,
+    hand_down,
+    handed_down,
+    withdraw_county_word,
+)
+from daibiao.exchange.write.saved_choices import newest_plans, share_plan, unshare_plan
+from daibiao.homes.actions import drop_standard, save_standard
+from daibiao.homes.kinds.standards import Evidence, HomeStandard
 from daibiao.homes.queries import standards_given_by
+from daibiao.homes.standard_items import AN_ITEM, lines_of, read_items
 from daibiao.lib.refusal import Refused
-from daibiao.places.parameters import PARAMETERS
-from daibiao.places.queries import set_by
+from daibiao.lib.typed_dates import Timing
+from daibiao.places.models import LocalValue
+from daibiao.places.parameter_values import ParameterInput, set_parameter, withdraw_parameter
+from daibiao.places.parameters import BY_CODE, PARAMETERS, Parameter
+from daibiao.places.queries import held_in, set_by
+from daibiao.registers.actions import StillUsed
 from daibiao.reports.queries import templates_given_by
 from daibiao.reports.templates import save_county_template, withdraw_template
 from daibiao.reports.uploads.reader import read_uploaded_report
 from daibiao.web.county.access import CountyContext, get_county_context
+from daibiao.web.date_fields import DayField
+from daibiao.web.parameter_field import value_field
+from daibiao.web.saved_input import posted_or_saved
+
+OPEN = "open"
+FIXED = "fixed"
+OVERRIDE_CHOICES = ((FIXED, "都按这个数"), (OPEN, "乡镇可以另定"))
+
+BINDING_CHOICES = ((True, "统一执行"), (False, "参照执行"))
+STANDARD_IN_USE = "已经有代表之家按“{name}”检查过，不能删。改成“参照执行”，就不再算数。"
 
 
 class TemplateForm(forms.Form):
@@ -88,3 +115,187 @@ def delete_template(request: HttpRequest, pk: int) -> HttpResponse:
     withdraw_template(template=template, by=office.author)
     messages.success(request, f"《{name}》已收回。已经用它写起的报告不受影响。")
     return redirect("county-rules")
+
+
+# Set one parameter for the county, and whether towns may override it.
+
+
+class ParameterForm(forms.Form):
+    value = forms.IntegerField(label="数值")
+    since = DayField(
+        label="生效日期", timing=Timing.EITHER, help_text="这一天以前的期限仍按原来的数"
+    )
+    source = forms.CharField(
+        label="依据文件", max_length=120, help_text="文件名和文号，如：云人发〔2025〕3号第五条"
+    )
+    may = forms.ChoiceField(label="乡镇", choices=OVERRIDE_CHOICES, widget=forms.RadioSelect)
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def edit_parameter(request: HttpRequest, parameter: str) -> HttpResponse:
+    office, declared = get_county_context(request), BY_CODE.get(parameter)
+    if declared is None:
+        raise Http404
+    local_values = list(held_in(office.county, declared.code))
+    if request.method == "POST" and "withdraw" in request.POST:
+        county_values = {str(row.pk): row for row in local_values if row.county_id}
+        return _withdraw(request, office, declared, county_values.get(request.POST["withdraw"]))
+    initial = {"since": timezone.localdate(), "may": FIXED}
+    form = ParameterForm(posted_or_saved(request), initial=initial)
+    form.fields["value"] = value_field(declared)
+    if request.method == "POST" and form.is_valid() and _try_save_parameter(office, declared, form):
+        messages.success(request, f"{declared.name}：各乡镇已看到。")
+        return redirect("county-rules")
+    context = {
+        "here": office,
+        "parameter": declared,
+        "form": form,
+        "held": [row for row in local_values if row.county_id],
+        "towns": [row for row in local_values if row.township_id],
+    }
+    status = 422 if form.errors else 200
+    return render(request, "county/rules/number.html", context, status=status)
+
+
+def _try_save_parameter(office: CountyContext, declared: Parameter, form: ParameterForm) -> bool:
+    cleaned = form.cleaned_data
+    wanted = ParameterInput(
+        code=declared.code,
+        value=cleaned["value"],
+        source=cleaned["source"],
+        since=cleaned["since"],
+        is_fixed=cleaned["may"] == FIXED,
+    )
+    try:
+        set_parameter(place=office.county, wanted=wanted, by=office.author)
+    except ValidationError as error:
+        form.add_error(None, error)
+        return False
+    return True
+
+
+def _withdraw(
+    request: HttpRequest, office: CountyContext, declared: Parameter, row: LocalValue | None
+) -> HttpResponse:
+    if row is None:
+        messages.info(request, "这个数已经撤回。")
+    else:
+        withdraw_parameter(row=row, by=office.author)
+        messages.success(request, f"{declared.name}：{declared.in_words(row.value)}已撤回。")
+    return redirect("county-number", declared.code)
+
+
+# A county standard for homes, either binding on towns or theirs to adapt.
+
+
+class StandardForm(forms.ModelForm[HomeStandard]):
+    items = forms.CharField(
+        label="条目", widget=forms.Textarea(attrs={"rows": 12}), help_text=AN_ITEM
+    )
+    is_fixed = forms.TypedChoiceField(
+        label="乡镇",
+        choices=BINDING_CHOICES,
+        coerce=lambda choice: choice == "True",
+        widget=forms.RadioSelect,
+        help_text="统一执行：各项达标才算“配齐”。参照执行：乡镇修改为本地标准后生效。",
+    )
+
+    class Meta:
+        model = HomeStandard
+        fields = ("name",)
+        help_texts = {"name": "如：十有"}
+
+    def clean_items(self) -> dict[str, Evidence]:
+        return read_items(self.cleaned_data["items"])
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def edit_standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
+    office = get_county_context(request)
+    standards = standards_given_by(office.county)
+    stored = get_object_or_404(standards, pk=pk) if pk else HomeStandard(county=office.county)
+    initial = {"items": lines_of(stored), "is_fixed": stored.is_fixed} if pk else {"is_fixed": True}
+    form = StandardForm(posted_or_saved(request), instance=stored, initial=initial)
+    if request.method == "POST" and form.is_valid() and _try_save_standard(office, form):
+        messages.success(request, f"“{form.instance}”已保存，各乡镇已看到。")
+        return redirect("county-rules")
+    status = 422 if form.errors else 200
+    context = {"here": office, "form": form, "pk": pk}
+    return render(request, "county/rules/standard.html", context, status=status)
+
+
+def _try_save_standard(office: CountyContext, form: StandardForm) -> bool:
+    form.instance.is_fixed = form.cleaned_data["is_fixed"]
+    try:
+        save_standard(standard=form.instance, wanted=form.cleaned_data["items"], by=office.author)
+    except ValidationError as error:
+        form.add_error(None, error.messages)
+        return False
+    return True
+
+
+@require_POST
+def delete_standard(request: HttpRequest, pk: int) -> HttpResponse:
+    office = get_county_context(request)
+    stored = get_object_or_404(standards_given_by(office.county), pk=pk)
+    name = stored.name
+    try:
+        drop_standard(standard=stored, by=office.author)
+    except StillUsed:
+        messages.error(request, STANDARD_IN_USE.format(name=name))
+        return redirect("county-standard", pk)
+    messages.success(request, f"“{name}”已删。")
+    return redirect("county-rules")
+
+
+# Share one township's import plans and word meanings with the whole county.
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def share_vocabulary(request: HttpRequest) -> HttpResponse:
+    office = get_county_context(request)
+    if (saved := request.POST.get("share", "")[:18]).isdecimal():
+        share_plan(county=office.county, saved=int(saved), by=office.author)
+        messages.success(request, "这份读法供全县各乡镇共用了。")
+        return redirect("county-words")
+    if (shared := request.POST.get("unshare", "")[:18]).isdecimal():
+        unshare_plan(county=office.county, shared=int(shared), by=office.author)
+        messages.success(request, "这份读法已收回。")
+        return redirect("county-words")
+    return _handle_meanings(request, office)
+
+
+def _handle_meanings(request: HttpRequest, office: CountyContext) -> HttpResponse:
+    shared_meanings, meanings = handed_down(office.county), collect_county_answers(office.county)
+    unshared = {
+        _key(meaning): meaning for meaning in meanings if meaning not in shared_meanings.values()
+    }
+    if request.method == "POST":
+        withdrawn_key = request.POST.get("gone", "")
+        if withdrawn_key.isdecimal():
+            withdraw_county_word(county=office.county, word=int(withdrawn_key), by=office.author)
+            messages.success(request, "收回了，各乡镇以后自己认。")
+            return redirect("county-words")
+        chosen = [unshared[key] for key in request.POST.getlist("word") if key in unshared]
+        if chosen:
+            number = hand_down(county=office.county, words=chosen, by=office.author)
+            messages.success(request, f"{number} 个写法供全县各乡镇共用了。")
+        else:
+            messages.error(request, "还没有选。请在要共用的写法前面打勾。")
+        return redirect("county-words")
+    context = {
+        "here": office,
+        "plans": [p for p in newest_plans(batch__township__county=office.county) if p.plan],
+        "shared_plans": CountyPlan.objects.filter(county=office.county).defer("plan"),
+        "held": [(pk, meaning.in_words()) for pk, meaning in shared_meanings.items()],
+        "shared_words": [
+            (key, meaning.in_words(), meanings[meaning]) for key, meaning in unshared.items()
+        ],
+    }
+    return render(request, "county/rules/words.html", context)
+
+
+def _key(meaning: WordMeaning) -> str:
+    return f"{meaning.mark}={meaning.value}"

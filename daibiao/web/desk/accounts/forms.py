@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from django.core.validators import RegexValidator
 from django.utils import timezone
 
-from daibiao.people.keeping import AccountManager
+from daibiao.people.account_permissions import AccountManager
 from daibiao.people.models import HandlingUnit, Identity, Person, Role, User
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Township

@@ -1,31 +1,36 @@
-"""Create accounts, grant and revoke identities, and unlock users."""
+"""List and create accounts, grant and revoke identities, and unlock users."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from datetime import datetime
 from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
+from django.db.models import Max, Q, QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.people import actions
+from daibiao.people import actions, factors
+from daibiao.people.account_permissions import accounts_of, get_account_manager
 from daibiao.people.entry_codes import why_no_code
-from daibiao.people.keeping import accounts_of, get_account_manager
+from daibiao.people.lockout import locked_among
 from daibiao.people.logins import open_logins
 from daibiao.people.models import Identity, User
 from daibiao.people.passwords import generate_password
 from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.access import Desk
+from daibiao.web.desk.accounts.access import get_managed_account, require_account_manager
 from daibiao.web.desk.accounts.forms import AccountForm, IdentityForm
-from daibiao.web.desk.accounts.keepers import get_managed_account, require_account_manager
-from daibiao.web.desk.accounts.listing import STATES, build_account_rows, filter_accounts
-from daibiao.web.kept import pop_saved_input
 from daibiao.web.paging import Page
+from daibiao.web.saved_input import pop_saved_input
+
+STATES = (("", "全部"), ("open", "在用"), ("locked", "已锁定"), ("closed", "已停用"))
 
 ROWS_A_PAGE = 50
 # URL verb: (action, success message)
@@ -35,6 +40,58 @@ VERBS: dict[str, tuple[Callable[..., object], str]] = {
     "unlock": (actions.unlock_account, "账号 {login} 已解锁，可以马上再试。"),
     "factor": (actions.reset_second_factor, "账号 {login} 的动态口令已停用，登录只要密码。"),
 }
+
+
+# The lines of the list of accounts: a fixed number of queries, however many there are.
+
+
+@dataclass(frozen=True)
+class AccountRow:
+    user: User
+    identities: tuple[Identity, ...]
+    last: datetime | None
+    locked: bool
+    second_factor: bool
+
+
+def filter_accounts(accounts: QuerySet[User], search: str, state: str) -> QuerySet[User]:
+    """Filter accounts by name or username, and by state."""
+    if search:
+        accounts = accounts.filter(Q(username__icontains=search) | Q(name__icontains=search))
+    if state in {"open", "closed"}:
+        return accounts.filter(is_active=state == "open")
+    if state == "locked":
+        logins = list(accounts.values_list("username", flat=True))
+        return accounts.filter(username__in=locked_among(logins))
+    return accounts
+
+
+def build_account_rows(accounts: QuerySet[User], stretch: slice) -> list[AccountRow]:
+    users = list(accounts.annotate(last=Max("logins__at"))[stretch])
+    identities = identities_by_user(users)
+    locked = locked_among([user.username for user in users])
+    protected = factors.users_with_second_factor([user.pk for user in users])
+    return [
+        AccountRow(
+            user=user,
+            identities=tuple(identities.get(user.pk, ())),
+            last=getattr(user, "last", None),
+            locked=user.username in locked,
+            second_factor=user.pk in protected,
+        )
+        for user in users
+    ]
+
+
+def identities_by_user(users: Iterable[User]) -> dict[int, list[Identity]]:
+    linked = Identity.objects.filter(user__in=[user.pk for user in users])
+    by_user: dict[int, list[Identity]] = {}
+    for identity in linked.select_related("county", "township", "unit").order_by("pk"):
+        by_user.setdefault(identity.user_id, []).append(identity)
+    return by_user
+
+
+# Create accounts, grant and revoke identities, and unlock users.
 
 
 @require_safe

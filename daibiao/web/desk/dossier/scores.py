@@ -17,11 +17,17 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.audit.actions import Note, note
 from daibiao.dossier.models import Allowance, RuleSet
-from daibiao.dossier.ruling import adopt_rules, full_score, items_of, save_allowance, score_of
+from daibiao.dossier.score_settings import (
+    adopt_rules,
+    full_score,
+    items_of,
+    save_allowance,
+    score_of,
+)
 from daibiao.dossier.scoring import MEASURES, ScoringRule
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.dossier.access import DossierAccess, get_dossier_access
-from daibiao.web.desk.settings.rows import must_write
+from daibiao.web.desk.settings.list_views import must_write
 
 HTTP_UNPROCESSABLE = 422
 COLUMNS = ("points", "cap", "weight")

@@ -1,29 +1,65 @@
-"""代表与履职档案: the list of deputies and one deputy's dossier, both only to be read."""
+"""代表与履职档案: deputies' dossiers, their export, QR labels and objections to their rows."""
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
+from functools import partial
+from typing import Any
+from urllib.parse import quote
 
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import Http404, HttpRequest, HttpResponse
+from django.http.response import HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils import timezone
-from django.views.decorators.http import require_safe
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.dossier.models import Objection
+from daibiao.activities.models import Campaign
+from daibiao.documents import form_docx, form_pdf
+from daibiao.documents.pdf import NoChineseFont
+from daibiao.dossier.actions import answer, object_to
+from daibiao.dossier.coverage import Way, reached
+from daibiao.dossier.heat_map import build_heat_maps
+from daibiao.dossier.models import Objection, Outcome
+from daibiao.dossier.overview import DOSSIER_GAPS, DossierGap, OverviewRow, build_overview
 from daibiao.dossier.parts import Basics, Dossier, DossierRecord
+from daibiao.dossier.printed_form import build_dossier_form
 from daibiao.dossier.queries import objections_of
-from daibiao.dossier.roll import DOSSIER_GAPS, DossierGap, OverviewRow, build_overview
-from daibiao.dossier.strip import build_heat_maps
+from daibiao.dossier.training_certificate import training_certificate
+from daibiao.files.rules import MEDIA, FileKind
+from daibiao.lib.periods import Period
+from daibiao.people.actions import create_deputy_codes
 from daibiao.people.composition import composition
+from daibiao.people.models import Person
+from daibiao.people.queries import mandates_in_office
+from daibiao.registers.standing import Standing
+from daibiao.walls.qr_labels import build_deputy_labels
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.dossier.access import get_dossier_access, year_period
+from daibiao.web.desk.dossier.access import DossierAccess, get_dossier_access, year_period
 from daibiao.web.desk.dossier.scores import is_scored
+from daibiao.web.desk.homes.pdf_responses import labels_response
+from daibiao.web.desk.settings.list_views import must_write
+from daibiao.web.saved_input import pop_saved_input
 
 MAX_RECENT = 6
 NUMBERS = "一二三四五六七八"
 ABSENCES_THAT_END = 2
+
+WRITERS = {
+    "docx": (
+        form_docx.write,
+        MEDIA[FileKind.WORD],
+        "attachment",
+    ),
+    "pdf": (form_pdf.write, "application/pdf", "inline"),  # the browser shows it, ready to print
+}
+
+HTTP_UNPROCESSABLE = 422
 
 
 @require_safe
@@ -151,3 +187,168 @@ def find_gaps(dossier: Dossier) -> list[tuple[str, str]]:
     if empty:
         gaps.append(("这段时间", f"没有记录：{'、'.join(empty)}。"))
     return gaps
+
+
+# QR labels of one deputy, or of all in office.
+
+
+@require_POST
+def print_qr_labels(request: HttpRequest) -> HttpResponseBase:
+    """Print labels that link to the deputies' public pages, creating any missing codes."""
+    desk = get_desk(request)
+    must_write(desk)
+    mandates = mandates_in_office(timezone.localdate()).filter(person__township=desk.town)
+    persons = Person.objects.filter(pk__in=mandates.values("person"))
+    if key := request.POST.get("person", ""):
+        number = int(key) if key.isdecimal() and len(key) < len("1" * 18) else 0
+        persons = persons.filter(pk=get_object_or_404(persons, pk=number).pk)
+    if not persons:
+        messages.warning(request, "还没有在任的代表。请先登记代表名册。")
+        return redirect("dossiers")
+    doors = create_deputy_codes(persons=list(persons), township=desk.town.pk, by=desk.author)
+    name = f"{doors[0].person}代表二维码" if key else f"{desk.town}代表二维码"
+    back = reverse("dossiers")
+    return labels_response(request, partial(build_deputy_labels, doors), name, back) or redirect(
+        back
+    )
+
+
+# The dossier as a file: one page, for Word or ready to print.
+
+
+@require_safe
+def export_dossier(request: HttpRequest, person: int, ending: str) -> HttpResponse:
+    access = get_dossier_access(request, person)
+    if ending not in WRITERS:
+        raise Http404
+    write, content_type, disposition = WRITERS[ending]
+    if "training" in request.GET:
+        title, form = "学时证明", training_certificate(access.person, access.period)
+    else:
+        title, form = "履职档案", build_dossier_form(access.dossier(), str(access.desk.town))
+    try:
+        data = write(form)
+    except NoChineseFont as error:
+        messages.error(request, str(error))
+        return redirect("dossier", person=person)
+    name = quote(f"{access.person}{title}（{access.period_label}）.{ending}")
+    response = HttpResponse(data, content_type=content_type)
+    response["Content-Disposition"] = (
+        f"{disposition}; filename=\"dossier.{ending}\"; filename*=UTF-8''{name}"
+    )
+    return response
+
+
+# Who has not been reached this year; for the office only, never for display.
+
+
+@require_safe
+def list_unreached(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    requested = request.GET.get("by", "")
+    way = Way(requested) if requested in Way.values else Way.ANY
+    confirmed = Campaign.objects.filter(township=desk.town, standing=Standing.CONFIRMED)
+    campaigns = list(confirmed.values_list("name", flat=True))
+    campaign = request.GET.get("campaign", "")
+    if campaign not in campaigns:
+        campaign = ""
+    context = {
+        "desk": desk,
+        "ways": Way.choices,
+        "way": way.value,
+        "campaigns": campaigns,
+        "campaign": campaign,
+        "wholes": reached(desk.town, year_period(desk, timezone.localdate()), way, campaign),
+    }
+    return render(request, "desk/dossier/unreached.html", context)
+
+
+# Record and answer a deputy's objection to a row of their dossier.
+
+
+class ObjectionForm(forms.Form):
+    said = forms.CharField(
+        label="代表怎么说",
+        max_length=1000,
+        widget=forms.Textarea(attrs={"rows": 4}),
+        help_text="照本人的话写，例如：这次培训我去了，签到表上有名字。",
+    )
+
+
+class AnswerForm(forms.Form):
+    outcome = forms.ChoiceField(
+        label="核实的结果",
+        choices=[(o.value, o.label) for o in (Outcome.CORRECTED, Outcome.KEPT)],
+        widget=forms.RadioSelect,
+        help_text="要更正的，先到原台账里改好，再来答复。",
+    )
+    answer = forms.CharField(
+        label="答复", max_length=1000, widget=forms.Textarea(attrs={"rows": 4})
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def create_objection(request: HttpRequest, person: int, slug: str, row: int) -> HttpResponse:
+    """Record the deputy's objection to one row."""
+    access = get_dossier_access(request, person)
+    must_write(access.desk)
+    deed = _deed(access, slug, row)
+    form = ObjectionForm(request.POST or pop_saved_input(request))
+    if request.method == "POST" and form.is_valid():
+        objection = Objection(
+            township=access.desk.town,
+            deputy=access.person,
+            register=slug,
+            row=row,
+            about=f"{deed.day or '未定日期'} {deed.kind}：{deed.title}"[:300],
+            said=form.cleaned_data["said"],
+            said_on=timezone.localdate(),
+        )
+        try:
+            object_to(objection=objection, by=access.desk.author)
+        except ValidationError as error:
+            form.add_error("said", error.messages)
+        else:
+            messages.success(request, f"已记下{access.person}代表的异议，核实后请答复。")
+            return redirect(f"{reverse('dossier', args=[person])}#objections")
+    context: dict[str, Any] = {"desk": access.desk, "asked": access, "deed": deed, "form": form}
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    return render(request, "desk/dossier/object.html", context, status=status)
+
+
+def _deed(access: DossierAccess, slug: str, row: int) -> DossierRecord:
+    """The row as the dossier shows it, whatever its year. Raises Http404 where it is not theirs."""
+    whole = Period(min(access.period.first, access.held.term.first), timezone.localdate())
+    dossier = DossierAccess(access.desk, access.person, access.held, whole, is_term=True).dossier()
+    chosen = next((deed for deed in dossier.deeds if deed.key == (slug, row)), None)
+    if chosen is None:
+        raise Http404("这位代表的履职档案里没有这一条。")
+    return chosen
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def answer_objection(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    must_write(desk)
+    objection = get_object_or_404(
+        Objection.objects.select_related("deputy"), pk=pk, township=desk.town
+    )
+    form = AnswerForm(request.POST or pop_saved_input(request))
+    if request.method == "POST" and form.is_valid():
+        cleaned = form.cleaned_data
+        try:
+            answer(
+                objection=objection,
+                outcome=cleaned["outcome"],
+                words=cleaned["answer"],
+                on=timezone.localdate(),
+                by=desk.author,
+            )
+        except ValidationError as error:
+            form.add_error("answer", error.messages)
+        else:
+            messages.success(request, "已答复，答复留在这一条旁边。")
+            return redirect(f"{reverse('dossier', args=[objection.deputy_id])}#objections")
+    context = {"desk": desk, "objection": objection, "form": form}
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    return render(request, "desk/dossier/answer.html", context, status=status)

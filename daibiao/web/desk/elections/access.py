@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.models import Contest, Election
 from daibiao.elections.queries import elections_of
+from daibiao.elections.records import ElectionRecords
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.settings.rows import must_write
+from daibiao.web.desk.settings.list_views import must_write
 
 
 @dataclass(frozen=True)

@@ -1,4 +1,4 @@
-"""One district: its candidates, its ballot, its rounds of voting."""
+"""The page of one electoral district: candidates, ballot and rounds of voting."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.documents.pdf import NoChineseFont
-from daibiao.election_papers.ballots import BallotProof, load_ballot_proof
+from daibiao.election_papers.ballot_proofs import BallotProof, load_ballot_proof
 from daibiao.election_papers.notices_candidates import order_of
 from daibiao.election_papers.template import PaperContext
+from daibiao.elections.candidate_selection import check_name, move_up, select_final_candidates
 from daibiao.elections.models import Contest, Poll
-from daibiao.elections.nominating import check_name, move_up, select_final_candidates
 from daibiao.elections.results import PollResult, describe_result
 from daibiao.elections.rules.counting import allowed_candidate_counts
 from daibiao.elections.voting import (
@@ -33,13 +33,13 @@ from daibiao.web.desk.elections.access import (
     get_election_access,
     get_writable_election,
 )
-from daibiao.web.desk.elections.counting import (
+from daibiao.web.desk.elections.count_sheets import district_photos
+from daibiao.web.desk.elections.rounds import (
     DeclareForm,
     ReadingForm,
     RoundForm,
     initial_declaration,
 )
-from daibiao.web.desk.elections.sheets import district_photos
 
 
 @require_safe

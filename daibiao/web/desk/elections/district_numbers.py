@@ -15,10 +15,10 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.elections.actions import save_election_row
+from daibiao.elections.district_copy import copy_current_districts
 from daibiao.elections.models import Contest
-from daibiao.elections.together import copy_current_districts
 from daibiao.web.desk.elections.access import get_writable_election
-from daibiao.web.kept import posted_or_saved
+from daibiao.web.saved_input import posted_or_saved
 
 HTTP_UNPROCESSABLE = 422
 NUMBER_FIELDS = ("population", "seats", "listed", "came_of_age", "voters")

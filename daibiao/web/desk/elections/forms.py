@@ -10,11 +10,11 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.forms.boundfield import BoundField
 
-from daibiao.election_papers.lists import parse_month_cell
+from daibiao.election_papers.import_tables import parse_month_cell
 from daibiao.elections.models import Election
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Village
-from daibiao.web.days import DayField
+from daibiao.web.date_fields import DayField
 
 YES_NO = (("unknown", "还没有问"), ("true", "是"), ("false", "否"))
 # An election's other dates are fixed ahead, in its timetable.

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 
 from django.urls import reverse
 
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.kinds.elections import ElectionKind
 from daibiao.elections.models import Contest
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.counting import allowed_candidate_counts
 from daibiao.people.kinds.mandates import Level
 from daibiao.places.queries import districts_now

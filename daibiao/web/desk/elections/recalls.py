@@ -11,7 +11,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.elections.models import Recall
-from daibiao.elections.recalling import (
+from daibiao.elections.recalls import (
     MIN_SIGNERS,
     end_mandate,
     is_carried,
@@ -24,10 +24,10 @@ from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import NeedsReason, StandingChange, set_standing
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.elections.forms import build_form, layout_fields
+from daibiao.web.desk.settings.form_saving import save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
-from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.settings.writing import save_if_unchanged
-from daibiao.web.kept import posted_or_saved
+from daibiao.web.desk.settings.list_views import must_write
+from daibiao.web.saved_input import posted_or_saved
 
 HTTP_UNPROCESSABLE = 422
 FIELD_WIDTHS = {

@@ -1,4 +1,4 @@
-"""The steps of an election as the page shows them: when, by which notice, what to do next."""
+"""Build the timeline of an election's steps: dates, notices and next actions."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from datetime import date
 
 from daibiao.documents.paper import Paper
 from daibiao.election_papers.catalogue import BY_CODE
+from daibiao.election_papers.output import find_changed_blocks, serialize_notice
+from daibiao.election_papers.rewordings import build_paper
 from daibiao.election_papers.template import PaperContext, PaperTemplate
-from daibiao.election_papers.wording import build_paper
-from daibiao.election_papers.writing import find_changed_blocks, serialize_notice
-from daibiao.elections.book import ElectionRecords
 from daibiao.elections.queries import ENDING, OPEN, ContestLine, StepState
+from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.days import SESSION_MONTHS
 from daibiao.lib.laws import NoSuchArticle, article
 from daibiao.web.desk.elections.guide import Guide, build_guide

@@ -15,31 +15,31 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from daibiao.elections.actions import move_election, save_election
 from daibiao.elections.checks import run_checks
-from daibiao.elections.findings import ElectionFinding, Severity
-from daibiao.elections.models import Election, Recall
-from daibiao.elections.numbers import compute_statistics, sum_statistics
-from daibiao.elections.queries import elections_of, lines_of, moves
-from daibiao.elections.together import (
+from daibiao.elections.district_copy import (
     MAX_SEATS,
     copy_concurrent_districts,
     find_concurrent_election,
 )
-from daibiao.elections.unlisted import find_unlisted_adults
+from daibiao.elections.findings import ElectionFinding, Severity
+from daibiao.elections.models import Election, Recall
+from daibiao.elections.queries import elections_of, lines_of, moves
+from daibiao.elections.statistics import compute_statistics, sum_statistics
+from daibiao.elections.voter_comparison import find_unlisted_adults
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.kinds.mandates import Level
-from daibiao.people.new_term import last_term
+from daibiao.people.term_change import last_term
 from daibiao.registers.standing import Standing
-from daibiao.web.days import DayField
+from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.elections.access import get_election_access, get_writable_election
-from daibiao.web.desk.elections.books import ELECTION_LISTS
 from daibiao.web.desk.elections.forms import build_form, layout_fields
-from daibiao.web.desk.elections.known_people import iter_known_residents
+from daibiao.web.desk.elections.list_definitions import ELECTION_LISTS
 from daibiao.web.desk.elections.steps import build_timeline, stale_notices
+from daibiao.web.desk.elections.voters import iter_known_residents
+from daibiao.web.desk.settings.form_saving import add_form_errors, save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
-from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.settings.writing import add_form_errors, save_if_unchanged
-from daibiao.web.kept import posted_or_saved
+from daibiao.web.desk.settings.list_views import must_write
+from daibiao.web.saved_input import posted_or_saved
 
 HTTP_UNPROCESSABLE = 422
 INITIAL_FIELDS = {

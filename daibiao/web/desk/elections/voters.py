@@ -1,7 +1,8 @@
-"""The named voter list: for writers only, with masked numbers, and not in the global search."""
+"""The voter list and its edit pages: for writers only, masked, and not in the global search."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any
 
 from django import forms
@@ -10,13 +11,16 @@ from django.core.exceptions import ValidationError
 from django.db.models import Q
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.election_papers.voter_lists import VoterList, read_list
+from daibiao.election_papers.voter_import import VoterList, read_list
 from daibiao.elections.kinds.voters import Exclusion
 from daibiao.elections.models import Voter
-from daibiao.elections.registering import (
+from daibiao.elections.seating import delete_voter_list
+from daibiao.elections.voter_comparison import KnownPerson, find_unlisted_adults
+from daibiao.elections.voter_list import (
     add_voters,
     clear_distinct_marks,
     find_possible_duplicates,
@@ -24,14 +28,20 @@ from daibiao.elections.registering import (
     mark_distinct,
     remove_voter,
     restore_voter,
+    save_voter,
 )
-from daibiao.elections.seating import delete_voter_list
-from daibiao.elections.unlisted import find_unlisted_adults
+from daibiao.households.models import Household
 from daibiao.lib.masks import mask_number
 from daibiao.lib.refusal import Refused
+from daibiao.people.queries import mandates_in_office
+from daibiao.places.models import Township
+from daibiao.registers.standing import Standing
 from daibiao.web.desk.elections.access import ElectionAccess, get_writable_election
-from daibiao.web.desk.elections.known_people import iter_known_residents
+from daibiao.web.desk.elections.forms import build_form, layout_fields, limit_choices
+from daibiao.web.desk.settings.form_saving import save_if_unchanged
+from daibiao.web.desk.settings.history import version_of
 from daibiao.web.paging import Page
+from daibiao.web.saved_input import posted_or_saved
 
 PAGE_SIZE = 50
 MAX_PROBLEMS_SHOWN = 50
@@ -42,6 +52,58 @@ FILTERS: dict[str, tuple[str, Q]] = {
     "proof": ("缺选民资格证明", Q(state="listed", ground__in=FROM_ELSEWHERE, proof="")),
     "out": ("暂不登记、除名、不列入", ~Q(state="listed")),
 }
+
+FIELD_WIDTHS = {
+    "contest": "c4",
+    "name": "c4",
+    "number": "c4",
+    "sex": "c4",
+    "birth": "c4",
+    "id_number": "c4",
+    "village": "c6",
+    "group": "c6",
+    "household_at": "c6",
+    "living_at": "c6",
+    "ground": "c4",
+    "proof": "c4",
+    "proof_on": "c4",
+    "phone": "c4",
+    "way": "c4",
+    "is_away": "c4",
+    "called_on": "c4",
+    "called_by": "c4",
+    "is_reached": "c4",
+    "state": "c4",
+    "reason": "c4",
+    "evidence": "c4",
+}
+HELPS = {
+    "number": "不填的，接着本选区最后一号编",
+    "proof": "户籍在外地的：哪个选区开的证明",
+    "reason": "只在除名、不列入时填，不公布",
+    "phone": "只供联系，不公布",
+}
+
+
+# Residents known from the registers: deputies and heads of households.
+
+
+def iter_known_residents(town: Township) -> Iterator[KnownPerson]:
+    """Yield them in two queries. Those without a village are skipped: they may live elsewhere."""
+    sitting = mandates_in_office(timezone.localdate()).filter(
+        person__township=town, person__village__isnull=False
+    )
+    people = sitting.values_list("person__name", "person__village__name", "person__birth")
+    for name, village, born in people.distinct():
+        yield KnownPerson(name, "代表名册", village, born)
+    heads = Household.objects.filter(
+        township=town, village__isnull=False, standing=Standing.CONFIRMED
+    )
+    for name, village in heads.values_list("head", "village__name"):
+        yield KnownPerson(name, "联系户", village)
+
+
+# The named voter list: for writers only, with masked numbers, and not in the global search.
 
 
 class ListForm(forms.Form):
@@ -166,3 +228,38 @@ def erase_voters(request: HttpRequest, election: int) -> HttpResponse:
     except ValidationError as error:
         messages.error(request, "；".join(error.messages))
     return redirect("election", election)
+
+
+# Add a late voter by hand, or correct one.
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def edit_voter(request: HttpRequest, election: int, pk: int | None = None) -> HttpResponse:
+    """`?name=` and `?village=` prefill a person whom the list page flagged as missing."""
+    access = get_writable_election(request, election)
+    if not access.election.by_name:
+        raise Http404
+    voters = Voter.objects.filter(election=access.election)
+    row = get_object_or_404(voters, pk=pk) if pk else Voter(election=access.election)
+    villages = access.desk.town.village_set.filter(name=request.GET.get("village", ""))
+    initial = {"name": request.GET.get("name", ""), "village": villages.first()} if not pk else {}
+    form = build_form(row, FIELD_WIDTHS, posted_or_saved(request), HELPS, initial)
+    limit_choices(form, access.election)
+
+    def write() -> None:
+        save_voter(voter=form.instance, by=access.desk.author)
+
+    if request.method == "POST" and save_if_unchanged(form, request.POST.get("seen", ""), write):
+        messages.success(request, f"选民名单：{form.instance}已保存。")
+        return redirect("election-voters", election)
+    context = {
+        "desk": access.desk,
+        "election": access.election,
+        "form": form,
+        "fields": layout_fields(form, FIELD_WIDTHS),
+        "row": voters.filter(pk=pk).first() if pk else None,
+        "seen": version_of(row) if pk else 0,
+    }
+    status = HTTP_UNPROCESSABLE if form.errors else 200
+    return render(request, "desk/elections/voter.html", context, status=status)

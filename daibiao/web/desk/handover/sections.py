@@ -1,4 +1,4 @@
-"""What a new clerk must know of the office: the same sections for the page and for the paper."""
+"""Build the sections of the hand-over summary, shared by the page and the printed list."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from daibiao.catalogue import REGISTERS
 from daibiao.documents.paper import Block, Kind, Paper, line
-from daibiao.people.keeping import can_manage_accounts
+from daibiao.people.account_permissions import can_manage_accounts
 from daibiao.people.models import Identity
 from daibiao.places.limits import limits_of
 from daibiao.places.queries import parameters
@@ -20,7 +20,7 @@ from daibiao.plans.queries import year_plan
 from daibiao.registers.due import Urgency
 from daibiao.reminders.queries import dues_of
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.home.dues import build_due_line as due_line
+from daibiao.web.desk.home.due_items import build_due_line as due_line
 
 MAX_DUES_LISTED = 200
 URGENCY_ORDER = (Urgency.LATE, Urgency.SOON, Urgency.NEXT, Urgency.GAP, Urgency.BACKLOG)

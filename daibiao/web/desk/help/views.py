@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.utils.safestring import mark_safe
 from django.views.decorators.http import require_safe
 
-from daibiao.lib.page import lead_of, render_html, title_of
+from daibiao.lib.markdown_html import lead_of, render_html, title_of
 from daibiao.web.desk.access import get_desk
 
 TASKS = {

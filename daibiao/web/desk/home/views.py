@@ -1,30 +1,62 @@
-"""The desk's home page: due items, the year's figures and quick entry links."""
+"""The desk's home page: due items, the year's figures, plan progress and the menu's badges."""
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import datetime
+from decimal import Decimal
 
-from django.http import HttpRequest, HttpResponse
+from django.core.cache import cache
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.urls import NoReverseMatch, reverse
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
+from daibiao.audit.queries import newest_entry
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.figure import Figure
+from daibiao.figures.measure import Number, normalize_number
+from daibiao.figures.series import MonthValue, by_months
+from daibiao.lib.periods import Period
+from daibiao.messages.queries import unread
 from daibiao.ops import network
 from daibiao.ops.backup import second_copy
-from daibiao.ops.backup.shelf import days_since_backup
+from daibiao.ops.backup.rotation import days_since_backup
 from daibiao.ops.id_key import must_be_printed
 from daibiao.places.limits import limits_of
+from daibiao.places.models import Township
 from daibiao.places.queries import year_without_holidays
-from daibiao.plans.queries import year_plan
-from daibiao.registers.due import ActionPage
+from daibiao.plans.queries import Planned, Progress, year_plan
+from daibiao.registers.due import ActionPage, Urgency
 from daibiao.reminders.queries import dues_of, urged_lately
 from daibiao.rollup.queries import unread_by
-from daibiao.web.desk.access import get_desk, may_manage_backups
-from daibiao.web.desk.home.deciding import pending_decisions
-from daibiao.web.desk.home.dues import group_due_items
-from daibiao.web.desk.home.year import plan_progress, year_lines
-from daibiao.web.desk.leading import row_url
+from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
+from daibiao.web.desk.home.decisions import pending_decisions
+from daibiao.web.desk.home.due_items import group_due_items
+from daibiao.web.desk.row_urls import row_url
+
+# flows that add up by month, with the short words of a narrow table
+SHOWN_FIGURES = (
+    ("opinions.received", "群众意见"),
+    ("opinions.concluded", "已办结"),
+    ("suggestions.received", "代表建议"),
+    ("training.sessions", "培训"),
+    ("reception.visitors", "接待选民"),
+    ("visits.household_visits", "走访"),
+    ("disputes.settled", "化解纠纷"),
+    ("activities.held", "代表活动"),
+)
+PROGRESS = (
+    (Progress.DONE, "完成", "done", "done"),
+    (Progress.DOING, "进行中", "doing", "doing"),
+    (Progress.TODO, "未到期", "todo", "faint"),
+    (Progress.LATE, "逾期", "late", "late"),
+)
+Points = Sequence[MonthValue]
+QUARTERS = ("一季度", "二季度", "三季度", "四季度")
 
 MAX_ALIKE = 20
 QUICK_ENTRY_LINKS = (
@@ -36,6 +68,93 @@ QUICK_ENTRY_LINKS = (
     ("disputes", "矛盾纠纷", "scales"),
     ("suggestions", "代表建议", "flow"),
 )
+
+
+# The side of the first page: the year's figures by month, and how far the plan is.
+
+
+@dataclass(frozen=True)
+class YearLine:
+    """`before` is None if the town has no records of the previous year."""
+
+    figure: Figure
+    name: str
+    value: Number
+    before: Number | None
+    now: Sequence[Number]
+    then: Sequence[Number]
+    months: str
+
+    @property
+    def more(self) -> Number:
+        return (
+            0 if self.before is None else normalize_number(abs(Decimal(self.value) - self.before))
+        )
+
+    @property
+    def way(self) -> str:
+        if self.before is None or self.value == self.before:
+            return "same"
+        return "rise" if self.value > self.before else "fall"
+
+
+def year_lines(town: Township, period: Period, before: Period | None) -> list[YearLine]:
+    """One query for each source: this year's months and last year's."""
+    figures = [BY_CODE[code] for code, _ in SHOWN_FIGURES]
+    towns = Township.objects.filter(pk=town.pk)
+    current, *last = by_months(figures, towns, [period, before] if before else [period])
+    previous = last[0] if last else {}
+    return [
+        _line(BY_CODE[code], name, current[code], previous.get(code))
+        for code, name in SHOWN_FIGURES
+    ]
+
+
+def _line(figure: Figure, name: str, current: Points, previous: Points | None) -> YearLine:
+    months = "，".join(f"{point.month.month}月{point.value}" for point in current)
+    return YearLine(
+        figure=figure,
+        name=name,
+        value=_sum(current),
+        before=None if previous is None else _sum(previous),
+        now=[p.value for p in current],
+        then=[p.value for p in previous or ()],
+        months=months,
+    )
+
+
+def _sum(points: Sequence[MonthValue]) -> Number:
+    return normalize_number(sum(point.value for point in points))
+
+
+@dataclass(frozen=True)
+class Quarter:
+    name: str
+    marks: Sequence[tuple[str, str, str]]  # icon, class, words
+
+
+@dataclass(frozen=True)
+class PlanProgress:
+    quarters: Sequence[Quarter]
+    legend: Sequence[tuple[str, str, str, int]]  # icon, class, words, how many
+    total: int
+
+
+def plan_progress(plan: Sequence[Planned]) -> PlanProgress:
+    """Items by the quarter in which they end; those without a time have a column of their own."""
+    styles = {progress: (icon, css, label) for progress, label, icon, css in PROGRESS}
+    columns: dict[str, list[tuple[str, str, str]]] = {name: [] for name in (*QUARTERS, "未写时间")}
+    for planned in plan:
+        name = QUARTERS[(planned.when.last.month - 1) // 3] if planned.when else "未写时间"
+        icon, css, label = styles[planned.progress]
+        columns[name].append((icon, css, f"{planned.item.content}：{label}"))
+    counted = Counter(planned.progress for planned in plan)
+    quarters = [Quarter(name, marks) for name, marks in columns.items() if marks]
+    legend = [(icon, css, label, counted[p]) for p, label, icon, css in PROGRESS if counted[p]]
+    return PlanProgress(quarters, legend, len(plan))
+
+
+# The desk's home page: due items, the year's figures and quick entry links.
 
 
 @require_safe
@@ -90,3 +209,25 @@ def _computer_status() -> dict[str, object]:
         "must_print_code": must_be_printed() or second_copy.lacks_sheet(),
         "is_unreachable": bool(setting.address) and (setting.has_moved or network.needs_restart()),
     }
+
+
+# The menu's overdue and unread badges, loaded after the page.
+
+
+@require_safe
+def get_menu_badges(request: HttpRequest) -> HttpResponse:
+    """Return badge texts by URL; overdue counts are cached until the next write."""
+    desk = get_desk(request)
+    key = f"late:{desk.town.pk}:{desk.year}:{timezone.localdate()}:{newest_entry()}"
+    late = cache.get_or_set(key, lambda: _overdue_badges(desk)) or {}
+    new = unread(desk.user)
+    return JsonResponse(late | ({reverse("notices"): f"{new} 新"} if new else {}))
+
+
+def _overdue_badges(desk: Desk) -> dict[str, str]:
+    today = timezone.localdate()
+    plan = year_plan(desk.town, today)
+    dues = dues_of(desk.town, today, plan, desk.period, limits_of(desk.town, today))
+    counts = Counter(due.register for due in dues if due.urgency(today) is Urgency.LATE)
+    badges = {reverse("register", args=[slug]): f"{n} 逾期" for slug, n in counts.items()}
+    return badges | ({reverse("dues"): f"{counts.total()} 逾期"} if counts else {})

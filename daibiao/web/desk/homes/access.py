@@ -1,4 +1,4 @@
-"""Look up a home of the desk's township."""
+"""Look up a deputies' home (a liaison station for residents) in the desk's township."""
 
 from __future__ import annotations
 

@@ -1,11 +1,11 @@
-"""Preview, print and hang a home's wall board, and print all door codes."""
+"""Preview and print the wall board and QR codes of a deputies' home."""
 
 from __future__ import annotations
 
 from functools import partial
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -17,19 +17,22 @@ from daibiao.documents.pdf import NoChineseFont
 from daibiao.homes.actions import hang_board
 from daibiao.homes.models import BoardPrint
 from daibiao.ops.network import site_address
-from daibiao.places.models import Home, HomeState
+from daibiao.places.models import Door, Home, HomeState
 from daibiao.registers.standing import Standing
-from daibiao.walls.actions import create_wall_codes, print_board
-from daibiao.walls.codes import build_home_labels
+from daibiao.walls.actions import change_code, create_wall_codes, print_board
+from daibiao.walls.qr_labels import build_home_labels
 from daibiao.walls.queries import boards_of, is_private, stale_boards, with_photos
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.homes.access import get_desk_and_home
-from daibiao.web.desk.homes.files import labels_response, pdf_response
-from daibiao.web.desk.settings.rows import must_write
+from daibiao.web.desk.homes.pdf_responses import labels_response, pdf_response
+from daibiao.web.desk.settings.list_views import must_write
 from daibiao.web.site import site_url
 
 NO_HOME = "还没有建成的代表之家，没有门牌码可印。"
 NO_CODE = "还没有门牌码，请人大干事在这一页点“印全部门牌码”。"
+
+CHANGED = "旧码已停用，新码已经有了。请打印出来，换下墙上的。"
+HAD_ENDED = "这个码先前已经停用了，没有再换。"
 
 
 @require_safe
@@ -112,3 +115,39 @@ def print_door_codes(request: HttpRequest) -> HttpResponseBase:
     if response is None:
         messages.warning(request, NO_HOME if request.method == "POST" else NO_CODE)
     return response or redirect("homes")
+
+
+# Print a home's QR code, or replace it after misuse.
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def replace_qr_code(request: HttpRequest, home: int) -> HttpResponse:
+    """Replace the code. The form names the old one, so a double post spares the new one."""
+    desk, home_row = get_desk_and_home(request, home)
+    must_write(desk)
+    if request.method == "POST":
+        on, old = timezone.localdate(), request.POST.get("code", "")
+        changed = change_code(home=home_row, old=old, on=on, by=desk.author)
+        messages.success(request, CHANGED) if changed else messages.warning(request, HAD_ENDED)
+        return redirect("home-code", home=home_row.pk)
+    doors = Door.objects.filter(home=home_row)
+    context = {
+        "desk": desk,
+        "home": home_row,
+        "door": doors.filter(closed_on=None).order_by("pk").first(),
+        "ended": doors.exclude(closed_on=None).order_by("-closed_on", "-pk"),
+    }
+    return render(request, "desk/homes/code.html", context)
+
+
+@require_safe
+def print_code(request: HttpRequest, home: int) -> HttpResponseBase:
+    """Raises Http404 where the home has no code yet."""
+    _, home_row = get_desk_and_home(request, home)
+    back = reverse("one-home", args=[home_row.pk])
+    response = labels_response(
+        request, partial(build_home_labels, [home_row]), f"{home_row}门牌码", back
+    )
+    if response is None:
+        raise Http404
+    return response

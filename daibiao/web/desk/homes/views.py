@@ -1,29 +1,203 @@
-"""The list of homes with their open issues, and the page of one home."""
+"""Deputies' homes (liaison stations): the list, one home's activity and budget, and closing."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
+from typing import Any
 
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.db.models import Count, Max, Q, Sum
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils import timezone
-from django.views.decorators.http import require_safe
+from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.homes.belonging import members_of
+from daibiao.activities.kinds.activities import ActivityKind
+from daibiao.activities.kinds.trainings import TrainingCategory
+from daibiao.catalogue import REGISTERS
+from daibiao.events.models import Event, EventKind
+from daibiao.homes.actions import retire_home
+from daibiao.homes.membership import members_of
 from daibiao.homes.models import Equipment, WallBoard
 from daibiao.homes.queries import Checked, coming_days, last_checks, rules_on
+from daibiao.lib.months import months_after
+from daibiao.lib.periods import Period
+from daibiao.lib.typed_dates import Timing
+from daibiao.matters.models import Opinion
+from daibiao.money.models import BudgetLine, FundEntry
 from daibiao.ops.network import site_address
 from daibiao.people.models import Group
-from daibiao.places.models import Home, HomeState
+from daibiao.places.models import Home, HomeState, Township
+from daibiao.places.queries import parameter
+from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
 from daibiao.walls.queries import Stale, stale_boards
+from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.homes.access import get_desk_and_home
-from daibiao.web.desk.homes.ledger import idle_threshold, last_activity_dates, summarise_registers
-from daibiao.web.desk.homes.uses import get_budget, list_uses
+from daibiao.web.desk.settings.form_saving import add_form_errors
+from daibiao.web.desk.settings.list_views import must_write
+
+MAX_EXPANDED = 3
+MAX_LISTED = 60
+IDLE_MONTHS_PARAMETER = "home.idle_months"
+
+STUDY = (
+    TrainingCategory.LAW,
+    TrainingCategory.PARTY,
+    TrainingCategory.DUTIES,
+    TrainingCategory.HOME_RULES,
+)
+A_COURSE = Q(kind=EventKind.TRAINING)
+DELIBERATION = Q(kind=EventKind.INSPECTION) | Q(activity__kind=ActivityKind.FORUM)
 
 WALL = (Standing.CONFIRMED, Standing.PLANNED)  # hanging, and printed to hang
+
+
+# A home's records of the year from every register, and its last activity.
+
+
+@dataclass(frozen=True)
+class LedgerEntry:
+    day: date | None
+    title: str
+    href: str
+
+
+@dataclass(frozen=True)
+class RegisterSummary:
+    """What one register holds of a home in a period: all rows counted, the latest first."""
+
+    name: str
+    number: int
+    latest: Sequence[LedgerEntry]
+    folded: Sequence[LedgerEntry]
+
+
+def summarise_registers(home: Home, period: Period) -> list[RegisterSummary]:
+    """Summarise each register that names homes, with one query each."""
+    return [
+        _summarise(register, register.home_field, home, period)
+        for register in REGISTERS
+        if register.home_field
+    ]
+
+
+def _summarise(register: Register, path: str, home: Home, period: Period) -> RegisterSummary:
+    rows = register.model._default_manager.filter(
+        **{
+            path: home,
+            register.standing: Standing.CONFIRMED,
+            f"{register.day}__range": (period.first, period.last),
+        }
+    ).order_by(f"-{register.day}", "-pk")
+    listed = list(rows.values_list("pk", register.day, register.title))
+    entries = [
+        LedgerEntry(day, title, reverse("row", args=[register.slug, pk]))
+        for pk, day, title in listed[:MAX_LISTED]
+    ]
+    return RegisterSummary(
+        register.name, len(listed), entries[:MAX_EXPANDED], entries[MAX_EXPANDED:]
+    )
+
+
+@dataclass(frozen=True)
+class IdleThreshold:
+    """A home without events from `since` on is idle; `months` is None if not configured."""
+
+    since: date
+    months: int | None
+
+    def is_idle(self, last: date | None) -> bool:
+        return last is None or last < self.since
+
+
+def idle_threshold(town: Township, today: date, period: Period) -> IdleThreshold:
+    """Return the configured idle threshold, by default the start of the period."""
+    months = parameter(IDLE_MONTHS_PARAMETER, town, today).value
+    return IdleThreshold(months_after(today, -months) if months else period.first, months)
+
+
+def last_activity_dates(town: Township, until: date) -> dict[int, date]:
+    """When something last happened at each home; one query."""
+    held = Event.objects.filter(
+        township=town, home__isnull=False, standing=Standing.CONFIRMED, held_on__lte=until
+    )
+    return dict(held.values_list("home").annotate(last=Max("held_on")).order_by())
+
+
+# The five uses of a home with what proves each this year; its budget beside its spending.
+
+
+@dataclass(frozen=True)
+class HomeUse:
+    """`proof` says in words what happened; empty where nothing did."""
+
+    name: str
+    proof: str
+
+
+def list_uses(home: Home, period: Period) -> list[HomeUse]:
+    """Return the five uses with their evidence, in two queries."""
+    events = Event.objects.filter(
+        home=home, standing=Standing.CONFIRMED, held_on__range=(period.first, period.last)
+    ).aggregate(
+        activities=Count("pk", filter=Q(kind=EventKind.ACTIVITY)),
+        courses=Count("pk", filter=A_COURSE & ~Q(training__category__in=STUDY)),
+        studies=Count("pk", filter=A_COURSE & Q(training__category__in=STUDY)),
+        debates=Count("pk", filter=DELIBERATION),
+        receptions=Count("pk", filter=Q(kind=EventKind.RECEPTION)),
+    )
+    opinions = Opinion.objects.filter(
+        home=home, standing=Standing.CONFIRMED, received_on__range=(period.first, period.last)
+    ).count()
+    return [
+        HomeUse("活动有场所", _format_counts((events["activities"], "次活动"))),
+        HomeUse("培训有基地", _format_counts((events["courses"], "场培训"))),
+        HomeUse("学习有课堂", _format_counts((events["studies"], "场学习"))),
+        HomeUse(
+            "议政有舞台", _format_counts((events["debates"], "次座谈视察"), (opinions, "条意见"))
+        ),
+        HomeUse("交流有平台", _format_counts((events["receptions"], "个接待日"))),
+    ]
+
+
+def _format_counts(*counted: tuple[int, str]) -> str:
+    return "，".join(f"{number} {what}" for number, what in counted if number)
+
+
+@dataclass(frozen=True)
+class HomeBudget:
+    """Amounts in yuan; `budget` is None if the home has no budget line."""
+
+    budget: Decimal | None
+    spent: Decimal
+
+    @property
+    def is_over(self) -> bool:
+        return self.budget is not None and self.spent > self.budget
+
+
+def get_budget(home: Home, period: Period) -> HomeBudget:
+    """Return the home's budget and spending, in two queries."""
+    within = (period.first, period.last)
+    lines = BudgetLine.objects.filter(
+        home=home, standing=Standing.CONFIRMED, approved_on__range=within
+    )
+    entries = FundEntry.objects.filter(
+        home=home, standing=Standing.CONFIRMED, entered_on__range=within
+    )
+    spent = entries.aggregate(sum=Sum("expense"))["sum"]
+    return HomeBudget(lines.aggregate(sum=Sum("amount"))["sum"], spent or Decimal(0))
+
+
+# The list of homes with their open issues, and the page of one home.
 
 
 @dataclass(frozen=True)
@@ -105,3 +279,43 @@ def show_home(request: HttpRequest, home: int) -> HttpResponse:
         "merged": Home.objects.filter(merged_into=home_row),
     }
     return render(request, "desk/homes/one.html", context)
+
+
+# Close a home or merge it into another; its records remain.
+
+
+class CloseForm(forms.Form):
+    on = DayField(label="停用日期", timing=Timing.EITHER, help_text="可写 1118、昨天")
+    merged_into = forms.ModelChoiceField(
+        Home.objects.none(),
+        label="并入的代表之家",
+        required=False,
+        empty_label="不并入，直接停用",
+        help_text="并入以后，原来在这里活动的代表小组改到那一家",
+    )
+
+    def __init__(self, *args: Any, home: Home, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        others = Home.objects.filter(township=home.township_id).exclude(pk=home.pk)
+        chosen = self.fields["merged_into"]
+        if isinstance(chosen, forms.ModelChoiceField):
+            chosen.queryset = others.exclude(state=HomeState.CLOSED).exclude(standing=Standing.VOID)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def close_or_merge_home(request: HttpRequest, home: int) -> HttpResponse:
+    desk, home_row = get_desk_and_home(request, home)
+    must_write(desk)
+    form = CloseForm(request.POST or None, home=home_row, initial={"on": timezone.localdate()})
+    if request.method == "POST" and form.is_valid():
+        on, into = form.cleaned_data["on"], form.cleaned_data["merged_into"]
+        try:
+            retire_home(home=home_row, on=on, into=into, by=desk.author)
+        except ValidationError as error:
+            add_form_errors(form, error)
+        else:
+            message = f"已并入{into}" if into else "已停用"
+            messages.success(request, f"{home_row}{message}，以前登记的都留着。")
+            return redirect("one-home", home=home_row.pk)
+    context = {"desk": desk, "home": home_row, "form": form}
+    return render(request, "desk/homes/close.html", context)

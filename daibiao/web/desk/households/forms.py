@@ -8,12 +8,12 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from daibiao.entries.known import TownLookups, UnknownName
+from daibiao.entries.lookups import TownLookups, UnknownName
 from daibiao.households.models import IncomeSurvey, Visit
 from daibiao.households.queries import HouseholdHistory
 from daibiao.lib.names import read_names
 from daibiao.people.models import Person
-from daibiao.web.days import DayField
+from daibiao.web.date_fields import DayField
 
 if TYPE_CHECKING:
     RowForm = forms.ModelForm[Any]

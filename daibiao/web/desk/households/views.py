@@ -1,27 +1,35 @@
-"""The page of a household: its deputies, income, visits and plans."""
+"""A contact household's page and its forms (deputies, income, visits), and income trends."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
 from django import forms
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
 from django.utils import timezone
-from django.views.decorators.http import require_safe
+from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.entries.book_row import RegisterRow
-from daibiao.entries.known import TownLookups
+from daibiao.entries.lookups import TownLookups
 from daibiao.entries.queries import standing_of
-from daibiao.households.models import Household, IncomeSurvey, Visit
+from daibiao.entries.register_row import RegisterRow
+from daibiao.households.actions import carry_out, reassign_household, survey_income
+from daibiao.households.models import Household, IncomeSurvey, PlanMeasure, Visit
 from daibiao.households.queries import HouseholdHistory, load_history, total_of
+from daibiao.households.trends import compute_income_trends, find_requested_trainings
 from daibiao.registers.masking import ANONYMOUS, mask_value
+from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.households.forms import DoneForm, IncomeForm, PairingForm, VisitForm
-from daibiao.web.desk.rows.asking import get_row, is_unmasked, lookups_for, may_unmask
+from daibiao.web.desk.rows.access import get_row, is_unmasked, lookups_for, may_unmask, must_write
+from daibiao.web.desk.settings.form_saving import add_form_errors
 
 REGISTER_SLUG = "households"
 SENT = 422
@@ -114,3 +122,107 @@ def get_or_new_survey(row: Household, year: str) -> IncomeSurvey:
     """The survey of that year, a new one where none was made."""
     known = IncomeSurvey.objects.filter(household=row, year=year) if year.isdecimal() else None
     return (known.first() if known else None) or IncomeSurvey(household=row)
+
+
+# POST handlers of the forms on a household's page.
+
+
+def _try_save(form: forms.BaseForm, write: Callable[[], object]) -> bool:
+    """Validate and write atomically; return False with the errors on the form."""
+    if not form.is_valid():
+        return False
+    try:
+        with transaction.atomic():
+            write()
+    except ValidationError as error:
+        add_form_errors(form, error)
+        return False
+    return True
+
+
+def _writable_household(request: HttpRequest, pk: int) -> HouseholdContext:
+    home = get_household_context(request, pk)
+    must_write(home.desk)
+    return home
+
+
+@require_POST
+def save_pairing(request: HttpRequest, pk: int) -> HttpResponse:
+    home = _writable_household(request, pk)
+    history = load_history(home.row, timezone.localdate())
+    form = PairingForm(lookups_for(home.desk), history, request.POST)
+
+    def write() -> None:
+        cleaned = form.cleaned_data
+        reassign_household(
+            household=home.row,
+            deputy=cleaned["deputy"],
+            on=cleaned["since"],
+            instead_of=cleaned.get("instead_of"),
+            by=home.desk.author,
+        )
+
+    if not _try_save(form, write):
+        return render_household_page(request, home, pairing_form=form)
+    messages.success(request, f"这一户改由{form.cleaned_data['deputy']}联系。")
+
+    return redirect("household", pk=pk)
+
+
+@require_POST
+def save_income(request: HttpRequest, pk: int) -> HttpResponse:
+    home = _writable_household(request, pk)
+    survey = get_or_new_survey(home.row, request.POST.get("income-year", ""))
+    form = IncomeForm(request.POST, instance=survey)
+    if not _try_save(form, lambda: survey_income(survey=form.instance, by=home.desk.author)):
+        return render_household_page(request, home, income_form=form)
+    messages.success(request, f"{form.instance.year}年收入已登记，本人同意的日子也记下了。")
+    return redirect("household", pk=pk)
+
+
+@require_POST
+def save_visit(request: HttpRequest, pk: int) -> HttpResponse:
+    home = _writable_household(request, pk)
+    form = VisitForm(lookups_for(home.desk), request.POST, instance=new_visit(home.row))
+
+    def write() -> None:
+        record(row=form.instance, companions=form.others, by=home.desk.author)
+
+    if not _try_save(form, write):
+        return render_household_page(request, home, visit_form=form)
+    messages.success(request, "走访已登记，同时记入联系选民登记簿。")
+    return redirect("household", pk=pk)
+
+
+@require_POST
+def complete_measure(request: HttpRequest, pk: int, measure: int) -> HttpResponse:
+    home = _writable_household(request, pk)
+    row = PlanMeasure.objects.filter(plan__household=home.row, pk=measure).first()
+    if row is None:
+        raise Http404
+    form = DoneForm(request.POST)
+
+    def write() -> None:
+        carry_out(measure=row, on=form.cleaned_data["done_on"], by=home.desk.author)
+
+    if not _try_save(form, write):
+        return render_household_page(request, home, done_form=form)
+    messages.success(request, f"“{row}”已落实。")
+    return redirect("household", pk=pk)
+
+
+# 联系户发展: incomes and trades over the years, and wishes beside the trainings that meet them.
+
+
+@require_safe
+def show_trends(request: HttpRequest) -> HttpResponse:
+    """Show only means and counts, which identify no household."""
+    desk = get_desk(request)
+    years, trades = compute_income_trends(desk.town)
+    context = {
+        "desk": desk,
+        "years": years,
+        "trades": trades,
+        "wishes": find_requested_trainings(desk.town, desk.period),
+    }
+    return render(request, "desk/households/trends.html", context)

@@ -13,9 +13,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.elections.queries import elections_of
-from daibiao.exchange.asking.workbook import read_answers
-from daibiao.exchange.background import jobs
-from daibiao.exchange.background.answering import (
+from daibiao.exchange.detect.contents_sheet import CONTENTS
+from daibiao.exchange.detect.unknown_sheets import EMPTY
+from daibiao.exchange.jobs import lifecycle
+from daibiao.exchange.jobs.answers import (
     SKIPPED,
     answer,
     answer_everywhere,
@@ -24,12 +25,13 @@ from daibiao.exchange.background.answering import (
     take_suggestions,
     workbook_of,
 )
-from daibiao.exchange.detect.contents import CONTENTS
-from daibiao.exchange.detect.unknown import EMPTY
-from daibiao.exchange.examining.decisions import WHOLE_ROW
-from daibiao.exchange.explained.code_tables import EXPLAINED
-from daibiao.exchange.importing import jobfiles
-from daibiao.exchange.importing.jobfiles import (
+from daibiao.exchange.layouts.legends.code_tables import EXPLAINED
+from daibiao.exchange.layouts.tables.election_tables import election_table_kind
+from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet, JobState
+from daibiao.exchange.resolve.decisions import WHOLE_ROW
+from daibiao.exchange.review.questions.question_workbook import read_answers
+from daibiao.exchange.write import job_files
+from daibiao.exchange.write.job_files import (
     folder,
     new_name,
     progress_of,
@@ -37,25 +39,44 @@ from daibiao.exchange.importing.jobfiles import (
     silent_for,
     store_upload,
 )
-from daibiao.exchange.importing.retained_workbooks import digest_of
-from daibiao.exchange.importing.sources import superseded_digests
-from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet, JobState
-from daibiao.exchange.tables.election_tables import election_table_kind
+from daibiao.exchange.write.retained_workbooks import digest_of
+from daibiao.exchange.write.source_workbooks import superseded_digests
+from daibiao.figures.catalogue import BY_CODE, FIGURES
+from daibiao.figures.count import count
+from daibiao.figures.figure import Figure
+from daibiao.figures.unfilled_columns import unfilled_warnings
 from daibiao.lib.refusal import Refused
+from daibiao.places.models import Township
+from daibiao.places.queries import period_of
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.imports.access import get_job
-from daibiao.web.desk.imports.asked import column_questions
-from daibiao.web.desk.imports.cuts import find_crop
-from daibiao.web.desk.imports.listing import summarise_batch
+from daibiao.web.desk.imports.column_mapping import column_questions
+from daibiao.web.desk.imports.photo_crops import find_crop
 from daibiao.web.desk.imports.preview import StateTally, build_tables, count_states, select_rows
-from daibiao.web.desk.imports.uncountable import find_uncountable_figures
-from daibiao.web.desk.imports.views import STEPS
-from daibiao.web.desk.imports.wording import add_question_texts
+from daibiao.web.desk.imports.question_text import add_question_texts
+from daibiao.web.desk.imports.views import STEPS, summarise_batch
 
 WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 SILENT_SECONDS = 60
 QUESTIONS_SHOWN = 40
 MAX_ANSWER_FILE_BYTES = 20 * 1024 * 1024
+
+
+# Figures of the imported registers that are 0 only because a column is empty.
+
+
+def find_uncountable_figures(
+    town: Township, year: int, slugs: Collection[str]
+) -> list[tuple[str, list[Figure]]]:
+    """Return (reason, figures) pairs, one per reason."""
+    figures = [f for f in FIGURES if f.source.register and f.source.register.slug in slugs]
+    towns, period = Township.objects.filter(pk=town.pk), period_of(town, year)
+    by_reason: dict[str, list[Figure]] = {}
+    for code, reason in unfilled_warnings(
+        count(towns, period, figures).values(), towns, period
+    ).items():
+        by_reason.setdefault(reason, []).append(BY_CODE[code])
+    return [*by_reason.items()]
 
 
 @never_cache
@@ -66,7 +87,7 @@ def show_job(request: HttpRequest, pk: int) -> HttpResponse:
     if job.is_running:
         return render(request, "desk/imports/running.html", context | _progress(job))
     if job.state == JobState.ASKING:
-        open_sheets = jobs.open_sheets(job)
+        open_sheets = lifecycle.open_sheets(job)
         return render(request, "desk/imports/asking.html", context | {"sheets": open_sheets})
     if job.state == JobState.READY:
         return render(
@@ -102,7 +123,7 @@ def _progress(job: ImportJob) -> dict[str, object]:
 
 
 def _old_versions(job: ImportJob) -> list[str]:
-    superseded, folder = superseded_digests(job.township), jobfiles.folder(job.folder)
+    superseded, folder = superseded_digests(job.township), job_files.folder(job.folder)
     paths = {name: folder / stored for name, stored, _ in job.files} if superseded else {}
     return [name for name, path in paths.items() if path.exists() and digest_of(path) in superseded]
 
@@ -191,7 +212,7 @@ def show_progress(request: HttpRequest, pk: int) -> HttpResponse:
 @require_POST
 def stop_job(request: HttpRequest, pk: int) -> HttpResponse:
     _, job, by = get_job(request, pk)
-    job = jobs.stop(job=job, by=by)
+    job = lifecycle.stop(job=job, by=by)
     if job.state == JobState.CANCELLED:
         messages.info(request, "放弃了这次导入，一行也没有写入，上传的文件已经删除。")
         return redirect("import")
@@ -207,7 +228,7 @@ def commit_job(request: HttpRequest, pk: int) -> HttpResponse:
     elif job.state == JobState.READY and not counts.may_write:
         messages.error(request, "没有要写入的行。")
     else:
-        jobs.write(job=job, wrong=counts.wrong, by=by)
+        lifecycle.write(job=job, wrong=counts.wrong, by=by)
     return redirect("import-job", pk=pk)
 
 
@@ -216,9 +237,9 @@ def continue_job(request: HttpRequest, pk: int) -> HttpResponse:
     """Continue with unknown sheets deferred, or preview the workbooks again for the likely year."""
     _, job, by = get_job(request, pk)
     if "year" in request.POST and job.likely_year:
-        jobs.change_year(job=job, year=job.likely_year, by=by)
+        lifecycle.change_year(job=job, year=job.likely_year, by=by)
     else:
-        jobs.defer_unknown_sheets(job=job, by=by)
+        lifecycle.defer_unknown_sheets(job=job, by=by)
     return redirect("import-job", pk=pk)
 
 
@@ -248,7 +269,7 @@ def answer_question(request: HttpRequest, pk: int, row: int) -> HttpResponse:
         return redirect(_return_url(request, pk))
     rows = f"{row_count} 行" if row_count > 1 else f"第{job_row.line}行"
     messages.success(request, f"{rows}{'不登记' if skip else f'记下“{reply}”'}。")
-    jobs.refresh_preview(job=job, by=by)
+    lifecycle.refresh_preview(job=job, by=by)
     return redirect(_return_url(request, pk))
 
 
@@ -290,7 +311,7 @@ def answer_all(request: HttpRequest, pk: int) -> HttpResponse:
         messages.error(request, str(error))
         return redirect(_return_url(request, pk))
     messages.success(request, message)
-    jobs.refresh_preview(job=job, by=by)
+    lifecycle.refresh_preview(job=job, by=by)
     return redirect(_return_url(request, pk))
 
 
@@ -326,12 +347,12 @@ def upload_answers(request: HttpRequest, pk: int) -> HttpResponse:
         stored, _ = store_upload(folder_name, upload.chunks())
         replies = read_answers(folder(folder_name) / stored)
         answer_rows = [[*where, reply] for where, reply in replies.items()]
-        jobs.save_answers(job=job, answers=answer_rows, by=by)
+        lifecycle.save_answers(job=job, answers=answer_rows, by=by)
     except Refused as error:
         messages.error(request, str(error).replace(stored, upload.name or ""))
         return redirect("import-job", pk=pk)
     finally:
         remove(folder_name)
     messages.success(request, f"收下了 {len(replies)} 条答复，正在重新核对。")
-    jobs.refresh_preview(job=job, by=by)
+    lifecycle.refresh_preview(job=job, by=by)
     return redirect("import-job", pk=pk)

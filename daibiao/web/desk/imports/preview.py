@@ -12,10 +12,10 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.background.answering import collect_answers
-from daibiao.exchange.examining.decisions import WHOLE_ROW, all_rows_place
+from daibiao.exchange.jobs.answers import collect_answers
 from daibiao.exchange.models import ImportJob, JobRow, JobSheet
-from daibiao.web.desk.imports.cuts import PhotoCrop, find_crop
+from daibiao.exchange.resolve.decisions import WHOLE_ROW, all_rows_place
+from daibiao.web.desk.imports.photo_crops import PhotoCrop, find_crop
 from daibiao.web.paging import Page
 
 AnswerLabels = dict[tuple[Any, ...], str]

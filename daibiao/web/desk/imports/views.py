@@ -1,37 +1,111 @@
-"""Uploading, and the list of imports."""
+"""Upload workbooks, list and undo imports, and review overwritten records."""
 
 from __future__ import annotations
 
 import secrets
 from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime, timedelta
 from itertools import islice
 from typing import Any
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, QueryDict
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.exchange.background import jobs
-from daibiao.exchange.background.jobs import NotUploaded, Upload
-from daibiao.exchange.importing.interrupted import describe_incomplete, incomplete_batches
-from daibiao.exchange.importing.left_over import close, files_of, left_by_year, left_in
-from daibiao.exchange.models import ImportBatch
-from daibiao.exchange.recovery.finding import find_overwrites
+from daibiao.catalogue import BY_SLUG
+from daibiao.exchange.actions import undo as take_back
+from daibiao.exchange.jobs import lifecycle
+from daibiao.exchange.jobs.lifecycle import NotUploaded, Upload
+from daibiao.exchange.jobs.plan_changes import reopen
+from daibiao.exchange.kinds.jobs import OPEN
+from daibiao.exchange.models import ImportBatch, ImportJob, JobState
+from daibiao.exchange.review.recovery.detection import changes, find_overwrites
+from daibiao.exchange.review.recovery.restore import dismiss, restore
+from daibiao.exchange.write.interrupted_batches import describe_incomplete, incomplete_batches
+from daibiao.exchange.write.saved_choices import forget, list_remembered
+from daibiao.exchange.write.source_workbooks import current_sources
+from daibiao.exchange.write.unwritten_rows import close, files_of, left_by_year, left_in
 from daibiao.lib.refusal import Refused
+from daibiao.places.models import Township
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.imports.access import get_writable_desk
-from daibiao.web.desk.imports.listing import abandoned_jobs, open_jobs, summarise_batch
-from daibiao.web.kept import pop_saved_input
+from daibiao.web.desk.imports.access import get_batch, get_writable_desk
 from daibiao.web.paging import Page
+from daibiao.web.saved_input import pop_saved_input
+
+UNDO_DAYS = 7
+SETTLED_SHOWN = 5
+TOO_LATE = f"已过 {UNDO_DAYS} 天，不能在这里撤销"
 
 BATCHES_A_PAGE = 20
 OVERWRITTEN_SHOWN = 20
 STEPS = ("选文件", "对列名", "核对", "写入")
 MIN_YEAR = 1980
 YEARS_AHEAD = 1
+
+MAX_DIGITS = 18
+
+SOURCES_A_PAGE = 20
+
+
+# Open, written and abandoned imports, as shown in the list.
+
+
+@dataclass(frozen=True)
+class WrittenBatch:
+    """`registers` are (slug, name, new, changed) of what was written."""
+
+    batch: ImportBatch
+    files: list[str]
+    registers: list[tuple[str, str, int, int]]
+    until: datetime
+
+    @property
+    def new(self) -> int:
+        return int(self.batch.told.get("counts", {}).get("new", 0))
+
+    @property
+    def changed(self) -> int:
+        return int(self.batch.told.get("counts", {}).get("changed", 0))
+
+    @property
+    def same(self) -> int:
+        return int(self.batch.told.get("counts", {}).get("same", 0))
+
+    @property
+    def may_undo(self) -> bool:
+        return self.batch.undone_at is None and timezone.now() < self.until
+
+    @property
+    def name(self) -> str:
+        return "、".join(self.files[:2]) + (f" 等 {len(self.files)} 个" if self.files[2:] else "")
+
+
+def summarise_batch(batch: ImportBatch) -> WrittenBatch:
+    """Summarise a batch's files, counts per register and undo deadline."""
+    summary: dict[str, Any] = batch.told or {}
+    registers = [
+        (slug, BY_SLUG[slug].name, counts.get("new", 0), counts.get("changed", 0))
+        for slug, counts in summary.get("registers", {}).items()
+        if slug in BY_SLUG and (counts.get("new") or counts.get("changed"))
+    ]
+    until = batch.made_at + timedelta(days=UNDO_DAYS)
+    return WrittenBatch(batch, list(summary.get("files", [])), registers, until)
+
+
+def open_jobs(town: Township) -> list[ImportJob]:
+    return list(ImportJob.objects.filter(township=town, state__in=OPEN))
+
+
+def abandoned_jobs(town: Township) -> list[ImportJob]:
+    ended = (JobState.CANCELLED, JobState.FAILED)
+    return list(ImportJob.objects.filter(township=town, state__in=ended)[:SETTLED_SHOWN])
+
+
+# Uploading, and the list of imports.
 
 
 @never_cache
@@ -53,7 +127,11 @@ def list_imports(request: HttpRequest) -> HttpResponse:
         "steps": STEPS,
         "ticket": secrets.token_urlsafe(24),
         "year": (pop_saved_input(request) or QueryDict()).get("year") or desk.year,
-        "limits": (jobs.MAX_FILES, jobs.MAX_FILE_BYTES >> 20, jobs.MAX_UPLOAD_BYTES >> 20),
+        "limits": (
+            lifecycle.MAX_FILES,
+            lifecycle.MAX_FILE_BYTES >> 20,
+            lifecycle.MAX_UPLOAD_BYTES >> 20,
+        ),
         "unsettled": open_jobs(desk.town) if desk.may_write else [],
         "lefts": left_by_year(desk.town),
         "given_up": abandoned_jobs(desk.town) if desk.may_write else [],
@@ -78,7 +156,7 @@ def resume_unwritten(request: HttpRequest) -> HttpResponse:
             Upload(name, len(content), _single_chunk(content)) for name, content in files_of(left)
         ]
         ticket = secrets.token_urlsafe(24)
-        job = jobs.start(township=desk.town, year=year, uploads=uploads, ticket=ticket, by=by)
+        job = lifecycle.start(township=desk.town, year=year, uploads=uploads, ticket=ticket, by=by)
     except Refused as error:
         messages.error(request, str(error))
         return redirect("import")
@@ -99,7 +177,7 @@ def _upload(request: HttpRequest) -> HttpResponse:
     uploads = [read_upload(file) for file in files]
     ticket = request.POST.get("ticket", "")[:64] or secrets.token_urlsafe(24)
     try:
-        job = jobs.start(township=desk.town, year=year, uploads=uploads, ticket=ticket, by=by)
+        job = lifecycle.start(township=desk.town, year=year, uploads=uploads, ticket=ticket, by=by)
     except NotUploaded as error:
         messages.error(request, str(error))
         return redirect("import")
@@ -113,3 +191,82 @@ def read_upload(file: Any) -> Upload:
 def _parse_year(text: str) -> int | None:
     year = int(text) if text.isdecimal() and len(text) == len("2025") else 0
     return year if MIN_YEAR <= year <= timezone.localdate().year + YEARS_AHEAD else None
+
+
+# Restore or dismiss the overwritten records listed on the import page.
+
+
+@require_POST
+def review_overwritten(request: HttpRequest) -> HttpResponse:
+    """Restore each posted `number` of the user's township, or dismiss it if `dismiss` is set."""
+    desk, by = get_writable_desk(request)
+    posted = [n for n in request.POST.getlist("number") if n.isdecimal() and len(n) <= MAX_DIGITS]
+    own = changes().filter(batch__township=desk.town, pk__in=posted)
+    numbers = list(own.values_list("pk", flat=True))
+    if "dismiss" in request.POST:
+        count, failures = dismiss(numbers=numbers, by=by), list[str]()
+        success = f"已确认{count}条记录无需恢复，不再提醒。"
+    else:
+        outcome = restore(numbers=numbers, by=by)
+        count, failures = outcome.restored, outcome.failures
+        success = f"已恢复{count}条记录。现记录可能沿用了原记录的电话、办理情况等内容，请核对。"
+    for failure in failures:
+        messages.error(request, failure)
+    if count:
+        messages.success(request, success)
+    elif not failures:
+        messages.info(request, "所选记录已处理，无需重复操作。")
+    return redirect("import")
+
+
+# Imported workbooks, whose reading can be corrected, and what imports remember.
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def list_sources(request: HttpRequest) -> HttpResponse:
+    desk, by = get_writable_desk(request)
+    current = current_sources(desk.town).select_related("batch")
+    if (chosen := request.POST.get("source", "")[:18]).isdecimal():
+        try:
+            job = reopen(source=get_object_or_404(current, pk=int(chosen)), by=by)
+        except Refused as error:
+            messages.error(request, str(error))
+        else:
+            return redirect("import-job", pk=job.pk)
+    elif key := request.POST.get("forget"):
+        forget(township=desk.town, key=key, by=by)
+        messages.success(request, "已删除，下次导入不再采用。已写入的记录不变。")
+    if request.method == "POST":
+        return redirect("import-sources")
+    page = Page.asked(request, current.count(), SOURCES_A_PAGE)
+    context = {
+        "desk": desk,
+        "page": page,
+        "sources": current.defer("plans", "batch__answers")[page.stretch],
+        "remembered": list(list_remembered(desk.town)),
+    }
+    return render(request, "desk/imports/sources.html", context)
+
+
+# Undo a whole import within seven days.
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def undo_import(request: HttpRequest, pk: int) -> HttpResponse:
+    desk, batch, by = get_batch(request, pk)
+    outcome = summarise_batch(batch)
+    if request.method != "POST":
+        return render(request, "desk/imports/undo.html", {"desk": desk, "outcome": outcome})
+    if batch.undone_at is None and not outcome.may_undo:
+        message = f"{TOO_LATE}。确实要撤销，请系统管理员在本机运行 daibiao undo-import {pk}。"
+        messages.error(request, message)
+        return redirect("import")
+    try:
+        take_back(batch=pk, by=by)
+    except Refused as error:
+        messages.error(request, str(error))
+    else:
+        messages.success(request, f"第 {pk} 批导入已经整批撤销，它写入的行都收回了。")
+    return redirect("import")

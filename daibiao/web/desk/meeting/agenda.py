@@ -1,4 +1,4 @@
-"""会前准备: the agenda from a template, item by item; when it begins, who is invited."""
+"""会前准备: build a meeting's agenda from a template, and edit its items and candidates."""
 
 from __future__ import annotations
 
@@ -12,12 +12,11 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.congress.actions import sitting_of
-from daibiao.congress.agendas import TEMPLATES
-from daibiao.congress.days import SessionDeadline, list_session_deadlines
+from daibiao.congress.agenda_templates import TEMPLATES
 from daibiao.congress.kinds.agenda import Deciding
 from daibiao.congress.models import AgendaItem, Candidate
 from daibiao.congress.nominations import check_nominations
-from daibiao.congress.preparing import (
+from daibiao.congress.preparation import (
     apply_agenda_template,
     create_typed_agenda,
     delete_item,
@@ -28,13 +27,14 @@ from daibiao.congress.preparing import (
     typed_agenda,
 )
 from daibiao.congress.results import results_of
-from daibiao.entries.meeting import members_of
-from daibiao.entries.meeting_books import rename_project, updating_meeting_results
+from daibiao.congress.session_deadlines import SessionDeadline, list_session_deadlines
+from daibiao.entries.live_attendance import members_of
+from daibiao.entries.meeting_results import rename_project, updating_meeting_results
 from daibiao.events.models import Event, EventKind
 from daibiao.lib.refusal import Refused
 from daibiao.places.limits import limits_of
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.meeting.asking import (
+from daibiao.web.desk.meeting.access import (
     get_meeting,
     get_writable_meeting,
     refusal_message,
@@ -48,8 +48,8 @@ from daibiao.web.desk.meeting.forms import (
     TemplateForm,
     undecided_projects,
 )
-from daibiao.web.desk.settings.writing import add_form_errors
-from daibiao.web.kept import posted_or_saved
+from daibiao.web.desk.settings.form_saving import add_form_errors
+from daibiao.web.saved_input import posted_or_saved
 
 HTTP_UNPROCESSABLE = 422
 

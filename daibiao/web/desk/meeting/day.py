@@ -1,27 +1,41 @@
-"""会议日: the clerk's live page, its refreshed fragments and the hall screen."""
+"""会议日: the clerk's live page, its fragments, the hall screen and offline support."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from typing import Any
 
-from django.http import Http404, HttpRequest, HttpResponse
+from django.core.exceptions import PermissionDenied
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.middleware.csrf import get_token
 from django.shortcuts import render
+from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from daibiao.events.models import Event
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.meeting.asking import get_meeting, register_row_key
-from daibiao.web.desk.meeting.drawing import seats_context, votes_context
-from daibiao.web.desk.roll.papers import check_in_context
-from daibiao.web.desk.rows.asking import get_row
+from daibiao.web.desk.meeting.access import get_meeting, register_row_key
+from daibiao.web.desk.meeting.day_context import seats_context, votes_context
+from daibiao.web.desk.roll_call.sign_in_sheet import check_in_context
+from daibiao.web.desk.rows.access import get_row
+from daibiao.web.service_worker import CacheManifest, service_worker_response
 
 PARTS: dict[str, Callable[[Desk, Event], dict[str, Any]]] = {
     "seats": seats_context,
     "votes": lambda _, event: votes_context(event),
 }
+
+# Every file that the day page and hall screen load; a test checks this list.
+FILES = (
+    "built/base.css",
+    *(f"{name}.css" for name in ("tokens", "icons", "app", "parts", "desk", "pages")),
+    *(f"{name}.css" for name in ("rows", "roll", "meeting", "screen", "hall")),
+    "built/htmx.min.js",
+    *(f"{name}.js" for name in ("theme", "app", "desk", "outbox", "rounds", "meeting", "screen")),
+    "logo.svg",
+)
 
 
 @require_safe
@@ -63,3 +77,26 @@ def show_hall_screen(request: HttpRequest, pk: int) -> HttpResponse:
     event = get_meeting(desk, pk)
     context = {"desk": desk, "event": event, "at": timezone.localtime(), **votes_context(event)}
     return render(request, "desk/meeting/hall.html", context)
+
+
+# Offline support of the meeting day: the service worker and the outbox's session check.
+
+
+@require_safe
+def serve_service_worker(request: HttpRequest) -> HttpResponse:
+    """Serve the service worker; an uncached page falls back to its meeting's day page."""
+    del request
+    under = reverse("meeting-worker").rpartition("/")[0] + "/"
+    config = CacheManifest(under=under, store="desk", files=FILES, otherwise=rf"^{under}\d+/")
+    return service_worker_response(config)
+
+
+@never_cache
+@require_safe
+def check_outbox_session(request: HttpRequest) -> HttpResponse:
+    """Return the user and a CSRF token for queued posts, or 401."""
+    try:
+        desk = get_desk(request)
+    except PermissionDenied:
+        return JsonResponse({"who": None}, status=401)
+    return JsonResponse({"who": f"desk-{desk.user.pk}", "token": get_token(request)})

@@ -7,15 +7,15 @@ from typing import Any
 
 from django import forms
 
-from daibiao.congress.agendas import TEMPLATES
+from daibiao.congress.agenda_templates import TEMPLATES
 from daibiao.congress.kinds.agenda import Deciding, VoteWay
 from daibiao.congress.models import AgendaItem, Candidate, SessionSitting, Sitting
-from daibiao.congress.preparing import format_candidate_line, last_day
+from daibiao.congress.preparation import format_candidate_line, last_day
 from daibiao.matters.models import Bill, Suggestion
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 from daibiao.supervision.models import LivelihoodProject, SpecialReport
-from daibiao.web.wording import format_chinese_day
+from daibiao.web.formatting import format_chinese_day
 
 MAX_CHOICES = 60  # of the newest papers on offer
 SUBJECT_REGISTERS = (

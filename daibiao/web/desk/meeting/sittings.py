@@ -10,22 +10,22 @@ from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.models import SessionSitting
-from daibiao.congress.preparing import delete_session_sitting, save_session_sitting
-from daibiao.congress.sittings import Timetable
-from daibiao.entries.meeting import members_of
-from daibiao.entries.meeting_books import updating_meeting_results
+from daibiao.congress.preparation import delete_session_sitting, save_session_sitting
+from daibiao.congress.timetable import Timetable
+from daibiao.entries.live_attendance import members_of
+from daibiao.entries.meeting_results import updating_meeting_results
 from daibiao.entries.roll import roll_of
 from daibiao.entries.roll_call import save_sitting_roll
 from daibiao.lib.refusal import Refused
-from daibiao.web.desk.meeting.asking import (
+from daibiao.web.desk.meeting.access import (
     get_writable_meeting,
     parse_key,
     refusal_message,
     render_page,
 )
 from daibiao.web.desk.meeting.forms import SessionSittingForm
-from daibiao.web.desk.roll.asking import lookups_for_event
-from daibiao.web.kept import posted_or_saved
+from daibiao.web.desk.roll_call.access import lookups_for_event
+from daibiao.web.saved_input import posted_or_saved
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

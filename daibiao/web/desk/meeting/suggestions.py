@@ -12,17 +12,17 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.actions import sitting_of
-from daibiao.entries.known import TownLookups, UnknownName
+from daibiao.entries.lookups import TownLookups, UnknownName
 from daibiao.matters.assignments import Assignment, assign_units
 from daibiao.matters.models import Suggestion
 from daibiao.matters.session_suggestions import suggestions_of_session
 from daibiao.matters.steps.step import StepUnavailable
 from daibiao.matters.steps.suggestions import AWAITING_HAND_OVER, state_of_suggestion
 from daibiao.registers.author import Author
-from daibiao.web.days import read_day
+from daibiao.web.date_fields import read_day
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.meeting.asking import get_meeting, get_writable_meeting
-from daibiao.web.desk.roll.asking import lookups_for_event
+from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting
+from daibiao.web.desk.roll_call.access import lookups_for_event
 
 HTTP_UNPROCESSABLE = 422
 MAX_UNIT_NAME_LENGTH = 60

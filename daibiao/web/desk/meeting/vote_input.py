@@ -14,9 +14,9 @@ from daibiao.congress.kinds.agenda import VoteWay
 from daibiao.congress.models import AgendaItem
 from daibiao.congress.rules import Turn
 from daibiao.congress.vote_text import CHOICES
-from daibiao.entries.known import TownLookups
-from daibiao.entries.meeting import present_for
-from daibiao.web.desk.meeting.asking import parse_key
+from daibiao.entries.live_attendance import present_for
+from daibiao.entries.lookups import TownLookups
+from daibiao.web.desk.meeting.access import parse_key
 
 MAX_KEY = 40
 MAX_DIGITS = 8

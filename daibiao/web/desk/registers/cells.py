@@ -10,10 +10,10 @@ from typing import Any
 from django.core.exceptions import FieldDoesNotExist
 from django.db.models import Model
 
-from daibiao.exports.showing import format_iso_dates, yes_or_no
+from daibiao.exports.cell_formatter import format_iso_dates, yes_or_no
 from daibiao.lib.masks import mask_phones
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.joined import FormerMember
+from daibiao.registers.joined_fields import FormerMember
 from daibiao.registers.masking import mask_value
 
 

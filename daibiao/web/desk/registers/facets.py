@@ -12,7 +12,7 @@ from typing import Any
 
 from django.db.models import Case, CharField, F, ForeignKey, Model, Q, Value, When
 
-from daibiao.exports.showing import yes_or_no
+from daibiao.exports.cell_formatter import yes_or_no
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register

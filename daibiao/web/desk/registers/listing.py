@@ -31,10 +31,8 @@ from django.db.models.functions import Cast, Coalesce
 from django.http import HttpRequest
 
 from daibiao.places.models import Township
-from daibiao.registers.index_order import prefer_index_order
-from daibiao.registers.keys import Keys
+from daibiao.registers.query_helpers import Keys, prefer_index_order
 from daibiao.registers.register import Register
-from daibiao.web.desk.registers.asking import ListQuery
 from daibiao.web.desk.registers.cells import field_path
 from daibiao.web.desk.registers.facets import (
     Facet,
@@ -45,7 +43,8 @@ from daibiao.web.desk.registers.facets import (
     counts,
     load_names,
 )
-from daibiao.web.desk.registers.finding import MANY, SearchResult, search_paths, search_rows
+from daibiao.web.desk.registers.list_query import ListQuery
+from daibiao.web.desk.registers.search import MANY, SearchResult, search_paths, search_rows
 from daibiao.web.paging import Page
 
 Rows = QuerySet[Model]

@@ -9,28 +9,28 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.documents import pdf, word_book
-from daibiao.documents.book import PrintedColumn, PrintedRegister
-from daibiao.exports.blank import build_blank_sheet
-from daibiao.exports.noted import log_export
-from daibiao.exports.printed import PrintedRows, format_printed_rows
+from daibiao.documents import pdf, word_register
+from daibiao.documents.printed_register import PrintedColumn, PrintedRegister
+from daibiao.exports.audit_log import log_export
+from daibiao.exports.blank_sheet import build_blank_sheet
+from daibiao.exports.cell_formatter import spelled
+from daibiao.exports.printed_rows import PrintedRows, format_printed_rows
 from daibiao.exports.sheet import SheetPart
-from daibiao.exports.showing import spelled
 from daibiao.lib.sheets.table import write
 from daibiao.people.queries import author_of
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.registers.asked_book import get_register
-from daibiao.web.desk.registers.asking import ListQuery
+from daibiao.web.desk.registers.access import get_register
+from daibiao.web.desk.registers.list_query import ListQuery
 from daibiao.web.desk.registers.listing import all_keys, year_path
-from daibiao.web.desk.rows.asking import may_unmask
+from daibiao.web.desk.rows.access import may_unmask
 
 MAX_PRINTED_ROWS = 3000  # rows: about 150 sheets; nobody reads more on paper
 NUMBERED = PrintedColumn(heading="序号", is_number=True, is_key=True)
 FORM_SUFFIXES = ("簿", "账", "登记", "表", "名册", "记录", "计划", "安排")
-WRITERS = {"pdf": pdf.write_register, "docx": word_book.write}
+WRITERS = {"pdf": pdf.write_register, "docx": word_register.write}
 
 
 @require_http_methods(["GET", "POST"])

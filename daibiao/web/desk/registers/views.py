@@ -1,25 +1,42 @@
-"""All registers, and one of them as a list."""
+"""The register index and one register's list, with its column chooser and topic review."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied, ValidationError
 from django.db.models import Count, Value
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.urls import reverse
-from django.views.decorators.http import require_safe
+from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.catalogue import REGISTERS
+from daibiao.matters.kinds.suggestions import REGISTER, Suggestion, SuggestionTopic
+from daibiao.matters.topics import confirm_topics, propose_topic
+from daibiao.places.models import Village
+from daibiao.registers.columns import Column
 from daibiao.registers.register import Register
+from daibiao.registers.standing import Standing
 from daibiao.reminders.worklists import count_carried_over
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.registers.asked_book import get_register
-from daibiao.web.desk.registers.asking import PAGE_SIZES, ListQuery
-from daibiao.web.desk.registers.choosing import chosen_columns
-from daibiao.web.desk.registers.finding import MANY, search_hint
-from daibiao.web.desk.registers.heads import build_headings
-from daibiao.web.desk.registers.lines import build_rows, shown_columns
+from daibiao.web.desk.registers.access import get_register
+from daibiao.web.desk.registers.filter_groups import build_filter_bar
+from daibiao.web.desk.registers.list_query import PAGE_SIZES, ListQuery
+from daibiao.web.desk.registers.list_query import sortable_columns as sortable
 from daibiao.web.desk.registers.listing import ListedRows, query_page, rows_of_town, year_path
-from daibiao.web.desk.registers.shelves import build_filter_bar
+from daibiao.web.desk.registers.search import MANY, search_hint
+from daibiao.web.desk.registers.table_rows import (
+    NUMBERS,
+    build_rows,
+    default_columns,
+    shown_columns,
+)
+from daibiao.web.desk.registers.table_rows import hidden_in_large_print as spared
+
+COOKIE_MAX_AGE = 400 * 24 * 60 * 60  # seconds: the longest a browser keeps one
 
 # Computed from the other registers, never entered.
 DERIVED_REGISTERS = (("G36", "履职档案", "dossiers"), ("G38", "报告版本库", "report"))
@@ -30,6 +47,89 @@ RELATED_PAGES = {
     "wall-boards": ("homes", "印展板", "board"),
     "plan-items": ("plans", "按季度看", "plan"),
 }
+
+MAX_KEY_DIGITS = 9
+
+
+# Which columns of a register are shown: chosen on this device, kept in a cookie.
+
+
+def _cookie_name(register: Register) -> str:
+    return f"columns-{register.slug}"
+
+
+def chosen_columns(register: Register, request: HttpRequest) -> tuple[Column, ...]:
+    """Return the chosen columns in register order, or the default ones."""
+    requested = request.COOKIES.get(_cookie_name(register), "").split(".")
+    chosen = tuple(column for column in shown_columns(register) if column.field in requested)
+    return chosen or default_columns(register)
+
+
+@require_http_methods(["GET", "POST"])
+def choose_columns(request: HttpRequest, slug: str) -> HttpResponse:
+    get_desk(request)
+    register = get_register(slug)
+    query = ListQuery.read(register, request.GET)
+    response = redirect(f"{reverse('register', args=[slug])}{query.address}")
+    if request.method == "POST":
+        requested = request.POST.getlist("column")
+        fields = [column.field for column in shown_columns(register) if column.field in requested]
+        if fields and "usual" not in request.POST:
+            response.set_cookie(
+                _cookie_name(register),
+                ".".join(fields),
+                COOKIE_MAX_AGE,
+                httponly=True,
+                samesite="Lax",
+            )
+        else:
+            response.delete_cookie(_cookie_name(register))
+    return response
+
+
+# The column headings of a list, with their sort links.
+
+
+@dataclass(frozen=True)
+class ColumnHead:
+    """`address` is empty where the column does not sort; `sorts` is a word of aria-sort.
+
+    `look` is the class of the heading.
+    """
+
+    column: Column
+    address: str
+    sorts: str
+    look: str = ""
+
+
+def build_headings(
+    register: Register, wanted: ListQuery, columns: Sequence[Column], *, sorts: bool
+) -> list[ColumnHead]:
+    sortable_columns = sortable(register) if sorts else []
+    hidden_in_large_print = spared(register, tuple(columns))
+    return [
+        ColumnHead(
+            column,
+            wanted.sorted_by(column) if column in sortable_columns else "",
+            _aria_sort(register, wanted, column, sorts=sorts),
+            ("n " if column.kind in NUMBERS else "")
+            + ("std-only" if column.field in hidden_in_large_print else ""),
+        )
+        for column in columns
+    ]
+
+
+def _aria_sort(register: Register, query: ListQuery, column: Column, *, sorts: bool) -> str:
+    """A dated register is sorted newest first by default."""
+    order = query.sort if sorts else ""
+    order = order or (f"-{register.day}" if register.day else "")
+    if order.removeprefix("-") != column.field:
+        return ""
+    return "descending" if order.startswith("-") else "ascending"
+
+
+# All registers, and one of them as a list.
 
 
 @require_safe
@@ -101,3 +201,54 @@ def _context(
         "everything": ListQuery(every_year=query.every_year, size=query.size).address,
         "has_masked": any(column.restricted for column in columns),
     }
+
+
+# Confirm or change the fields (领域) of a year's suggestions on one page.
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def review_suggestion_topics(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    if not desk.may_write:
+        raise PermissionDenied("您的账号只能看，不能登记。")
+    chosen, error = _changed_topics(request), ""
+    if request.method == "POST":
+        try:
+            changed = confirm_topics(township=desk.town, topics=chosen, by=desk.author)
+        except ValidationError as invalid:
+            error = "没有保存：" + "；".join(invalid.messages)
+        else:
+            messages.success(request, f"已保存 {changed} 件建议的领域。")
+            return redirect("suggestion_fields")
+    suggestions = Suggestion.objects.filter(
+        township=desk.town,
+        standing=Standing.CONFIRMED,
+        received_on__range=(desk.period.first, desk.period.last),
+    )
+    villages = Village.objects.filter(township=desk.town).values_list("name", flat=True)
+    places = [desk.town.name, *villages]
+    rows = [
+        (row, chosen.get(row.pk, row.topic or propose_topic(row.title, places)))
+        for row in sorted(suggestions, key=lambda row: bool(row.topic))
+    ]
+    context = {
+        "desk": desk,
+        "book": REGISTER,
+        "rows": rows,
+        "unconfirmed": sum(not row.topic for row in suggestions),
+        "topics": SuggestionTopic.choices,
+        "error": error,
+    }
+    status = 422 if error else 200
+    return render(request, "desk/registers/suggestion_fields.html", context, status=status)
+
+
+def _changed_topics(request: HttpRequest) -> dict[int, str]:
+    """Each select is named `topic-KEY-STORED`, so an untouched one undoes nobody's later edit."""
+    changed = {}
+    for name in request.POST:
+        key, _, stored = name.removeprefix("topic-").partition("-")
+        topic = request.POST.get(name, "")
+        if key.isdecimal() and len(key) <= MAX_KEY_DIGITS and topic != stored:
+            changed[int(key)] = topic
+    return changed

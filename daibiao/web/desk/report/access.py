@@ -1,4 +1,4 @@
-"""Which report a page is about, and whether this user may see it."""
+"""Look up the report of a request and check that the user may see it."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest
 
 from daibiao.reports.models import Report
+from daibiao.reports.periods import Span
 from daibiao.reports.queries import spans
-from daibiao.reports.spans import Span
 from daibiao.web.desk.access import OTHER_TOWN, Desk, get_desk
-from daibiao.web.desk.report.of_county import get_county_desk
+from daibiao.web.desk.report.county_scope import get_county_desk
 
 
 def get_desk_and_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:

@@ -1,4 +1,4 @@
-"""Bulletins in Word files become events, once the clerk has confirmed what was read."""
+"""Create events from uploaded Word bulletins, after the clerk confirms what was extracted."""
 
 from __future__ import annotations
 
@@ -16,18 +16,18 @@ from django.views.decorators.http import require_POST
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.documents.parsed_document import describe_omissions
-from daibiao.documents.reading import MAX_FILE_BYTES, parse_document
+from daibiao.documents.reader import MAX_FILE_BYTES, parse_document
 from daibiao.entries.actions import InvalidForm, SubmittedForm, load, register_row
-from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.register_row import RegisterRow
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.reports.facts.queries import confirmed
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.material import note_of, save_note
 from daibiao.reports.uploads.bulletins import EVENT_TYPES, propose_event
-from daibiao.web.days import DayField, fix_year
+from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.rows.asking import lookups_for, must_write
+from daibiao.web.desk.rows.access import lookups_for, must_write
 
 MAX_FILES = 30
 MAX_CHARACTERS = 10_000

@@ -1,14 +1,21 @@
-"""A signed-off edition: its text, frozen and current figures, and changes from the last one."""
+"""定稿: sign off a report as a frozen edition, then view, export or publish it."""
 
 from __future__ import annotations
 
-from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import render
-from django.urls import reverse
-from django.views.decorators.http import require_safe
+from typing import Any
 
-from daibiao.figures.narrowing import figure_of
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils import timezone
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from daibiao.figures.codes import figure_of
+from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
+from daibiao.registers.author import NotAllowed
 from daibiao.reports.actions import note_export
 from daibiao.reports.drafts.diff import diff_drafts
 from daibiao.reports.drafts.draft import Draft, Placed
@@ -16,25 +23,29 @@ from daibiao.reports.drafts.review import Review, ShownChip
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts, valid_citation
-from daibiao.reports.models import Edition, Publication
+from daibiao.reports.models import Edition, Publication, Report
 from daibiao.reports.paper.exporting import WRITERS
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.pictures import pictures_of
-from daibiao.reports.queries import dress_of
-from daibiao.reports.revising import remember_export
+from daibiao.reports.queries import dress_of, review_of
+from daibiao.reports.returned_files import remember_export
 from daibiao.reports.signing.editions import (
     changed_figures,
     find_drifts,
     frozen_figures_of,
     is_seal_intact,
     rows_since,
+    sign_off_blockers,
 )
+from daibiao.reports.signing.publishing import publish, unpublish
+from daibiao.reports.signing.sign_off import AlreadySigned, SignOff, sign_off
+from daibiao.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import get_desk_and_report
+from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.citations import citation_context
+from daibiao.web.desk.report.draft_html import RenderedDraft, render_draft
 from daibiao.web.desk.report.exports import NAMES, TYPES, file_response
 from daibiao.web.desk.report.paragraphs import render_part
-from daibiao.web.desk.report.screen import RenderedDraft, render_draft
 
 MAX_ROWS_SHOWN = 200
 
@@ -144,3 +155,82 @@ def export_edition(request: HttpRequest, report: int, edition: int, ending: str)
         report=row.report, ending=f"（第{row.number}版）.{ending}", by=author_of(request.user)
     )
     return file_response(data, f"{row.name}（第{row.number}版）", ending)
+
+
+# Publish an edition behind the QR code on a home's wall, or withdraw it.
+
+
+@require_POST
+def publish_edition(request: HttpRequest, report: int, edition: int) -> HttpResponse:
+    desk, row = get_edition(request, report, edition)
+    is_withdrawal = request.POST.get("do") == "back"
+    try:
+        if is_withdrawal:
+            unpublish(edition=row, by=desk.author)
+        else:
+            publish(edition=row, on=timezone.localdate(), by=desk.author)
+    except NotAllowed as refused:
+        raise PermissionDenied(str(refused)) from refused
+    message = (
+        "不再公开，几分钟后群众就看不到了。"
+        if is_withdrawal
+        else "已公开：扫代表之家的码就能看到。"
+    )
+    messages.success(request, message)
+    return redirect("report-edition", report, edition)
+
+
+# 定稿: list the blockers, ask for the sources of typed numbers, and freeze an edition.
+
+
+@require_http_methods(["GET", "POST"])
+def sign_off_report(request: HttpRequest, report: int) -> HttpResponse:
+    desk, row = get_desk_and_report(request, report)
+    if not row.is_written_by(desk.author):
+        raise PermissionDenied("您的账号只能看，不能定稿。")
+    if request.method == "POST":
+        return _handle_post(request, desk, row)
+    return _page(request, desk, row)
+
+
+def _handle_post(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
+    submission = SignOff(
+        version=parse_number(request.POST.get("version", "")),
+        source=request.POST.get("source", ""),
+        sources=request.POST.getlist("own"),
+        why=request.POST.get("why", ""),
+    )
+    try:
+        edition = sign_off(report=report, wish=submission, by=author_of(request.user))
+    except AlreadySigned as error:
+        messages.info(request, str(error))
+        return redirect("report-page", report.pk)
+    except Refused as error:
+        return _page(request, desk, report, submission, str(error))
+    messages.success(request, f"已定稿：第 {edition.number} 版。数字、依据和文字都封存了。")
+    return redirect("report-edition", report.pk, edition.number)
+
+
+def _page(
+    request: HttpRequest,
+    desk: Desk,
+    report: Report,
+    submission: SignOff | None = None,
+    error: str = "",
+) -> HttpResponse:
+    reviewed = review_of(report)
+    sources = list(submission.sources) if submission else []
+    context: dict[str, Any] = {
+        "desk": desk,
+        "report": report,
+        "before": report.editions.defer("paragraphs", "figures").first(),
+        "reviewed": reviewed,
+        "lacking": sign_off_blockers(reviewed),
+        "typed": [
+            (p, sources[n] if n < len(sources) else "")
+            for n, p in enumerate(numbers_needing_source(reviewed))
+        ],
+        "wish": submission,
+        "trouble": error,
+    }
+    return render(request, "desk/report/sign.html", context, status=422 if error else 200)

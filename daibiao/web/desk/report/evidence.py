@@ -1,9 +1,10 @@
-"""The evidence for a figure: definition, rows, recount, last year and alternatives."""
+"""The evidence panel of a figure: definition, rows, filters, recount and alternatives."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from decimal import Decimal
 
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
@@ -11,44 +12,156 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
+from daibiao.figures.codes import (
+    as_number,
+    base_of,
+    figure_of,
+    filter_columns,
+    filtered_code,
+    filters_of,
+    parts_of,
+    require_figure,
+)
 from daibiao.figures.comparisons import AGAINST
-from daibiao.figures.count import FigureResult
+from daibiao.figures.count import FigureResult, count
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number
-from daibiao.figures.narrowing import figure_of, filtered_code, filters_of, require_figure
 from daibiao.figures.rows import list_counted_rows, recount_rows
+from daibiao.figures.series import BreakdownPart, by_part
+from daibiao.figures.subperiods import TIME, Stretch
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
 from daibiao.prose.lexicon.vocabulary import Names
-from daibiao.reports.binding.bind import suggest_figures
-from daibiao.reports.binding.original_text import bind_original
-from daibiao.reports.classifier.decision import apply_classifier
+from daibiao.registers.columns import Column
+from daibiao.registers.columns import Kind as Holds
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.conversion import NAME_FIGURES
 from daibiao.reports.drafts.draft import Draft, Placed
-from daibiao.reports.drafts.splitting import written_spans
+from daibiao.reports.drafts.sentences import written_spans
 from daibiao.reports.facts.citations import Citation
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts, valid_citation
-from daibiao.reports.gazetteer.county_wording import to_county_wording, to_town_wording
-from daibiao.reports.gazetteer.town_names import load_town_names
-from daibiao.reports.matching.result import Binding
-from daibiao.reports.meanings import remembered_figures
 from daibiao.reports.models import Report, towns_of
+from daibiao.reports.phrase_meanings import remembered_figures
 from daibiao.reports.queries import draft_of_report, listed, period_of
+from daibiao.reports.renewing.binding.binder import suggest_figures
+from daibiao.reports.renewing.binding.original_text import bind_original
+from daibiao.reports.renewing.classifier.decision import apply_classifier
+from daibiao.reports.renewing.gazetteer.county_wording import to_county_wording, to_town_wording
+from daibiao.reports.renewing.gazetteer.town_names import load_town_names
+from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.phrases import phrase_at
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.numbers.evidence import page_of_rows
+from daibiao.web.desk.figures.evidence import page_of_rows
 from daibiao.web.desk.report.access import get_desk_and_report, get_span, parse_number
 from daibiao.web.desk.report.citations import citation_context
-from daibiao.web.desk.report.narrowing import build_filters
-from daibiao.web.desk.report.of_county import town_shares
+from daibiao.web.desk.report.county_scope import town_shares
 from daibiao.web.desk.report.paragraphs import render_part
 from daibiao.web.desk.report.views import figure_choices
+
+MAX_COLUMNS = 6
+ALWAYS_OFFERED = frozenset({"topic", "area", "event__campaign", "event__industry"})
+PREFERRED_KINDS = (Holds.VILLAGE, Holds.HOME, Holds.PERSON, Holds.PERSONS, Holds.UNIT, Holds.CHOICE)
 
 FIRST_ROWS = 5
 MAX_ALTERNATIVES = 5
 MAX_ROWS_TO_RECOUNT = 5_000
+
+
+# The filters offered for a figure: its register's columns with their values in the period.
+
+
+@dataclass(frozen=True)
+class PartChoice:
+    """`number` is what the part alone would count; None for a part of a rate."""
+
+    value: str
+    label: str
+    number: Number | None
+    is_chosen: bool
+
+
+@dataclass(frozen=True)
+class ColumnFilter:
+    field: str
+    heading: str
+    choices: Sequence[PartChoice]
+
+
+def build_filters(figure: Figure, towns: QuerySet[Township], period: Period) -> list[ColumnFilter]:
+    """Return the filters, time and owner first, without columns that have only one value."""
+    if len(parts_of(figure.code)) > 1 or AGAINST in figure.code:
+        return []  # each of its figures has columns of its own
+    figure = require_figure(as_number(figure.code))
+    whole = require_figure(base_of(figure.code))
+    kinds = [*PREFERRED_KINDS, *Holds]
+    columns = sorted(filter_columns(whole), key=lambda c: (c != TIME, kinds.index(c.kind)))
+    chosen = [only.column for only in filters_of(figure.code)]
+    shown = [
+        c
+        for n, c in enumerate(columns)
+        if n < MAX_COLUMNS or c in chosen or c.field in ALWAYS_OFFERED
+    ]
+    candidates = ((c, list(_choices(figure, c, towns, period))) for c in shown)
+    return [
+        ColumnFilter(column.field, column.heading, choices)
+        for column, choices in candidates
+        if len(choices) > 1 or any(choice.is_chosen for choice in choices)
+    ]
+
+
+def _choices(
+    figure: Figure, column: Column, towns: QuerySet[Township], period: Period
+) -> Iterator[PartChoice]:
+    """Yield the column's values, counted under the filters on the other columns."""
+    filters = {only.column.field: only for only in filters_of(figure.code)}
+    chosen = filters.pop(column.field, None)
+    within = require_figure(
+        filtered_code(figure.code, {name: only.value for name, only in filters.items()})
+    )
+    if column == TIME:
+        yield from _time_choices(within, chosen.value if chosen else "", towns, period)
+        return
+    is_rate = within.kind is Kind.RATE
+    sides = map(require_figure, (within.denominator, within.numerator)) if is_rate else [within]
+    side = next(side for side in sides if column in filter_columns(side))
+    parts = by_part(side, towns, period, column)
+    by_value = {_value(column, part): part for part in parts if part.key is not None}
+    if chosen and chosen.value not in by_value:
+        yield PartChoice(chosen.value, chosen.label, None if is_rate else 0, is_chosen=True)
+    for value, part in by_value.items():
+        is_chosen = chosen is not None and chosen.value == value
+        yield PartChoice(value, part.label, None if is_rate else part.value, is_chosen)
+
+
+def _time_choices(
+    within: Figure, chosen: str, towns: QuerySet[Township], period: Period
+) -> Iterator[PartChoice]:
+    """Yield the parts of the period that have rows, and the chosen one."""
+    codes = {
+        value: filtered_code(within.code, _filters_with_time(within, value))
+        for value in Stretch.values
+    }
+    counted = count(towns, period, [require_figure(code) for code in codes.values()])
+    for value, code in codes.items():
+        part = counted[code]
+        if part.rows or value == chosen:
+            number = part.value if isinstance(part.value, int | Decimal) else None
+            shown = None if within.kind is Kind.RATE else number
+            yield PartChoice(value, str(Stretch(value).label), shown, value == chosen)
+
+
+def _filters_with_time(within: Figure, stretch: str) -> dict[str, str]:
+    return {only.column.field: only.value for only in filters_of(within.code)} | {
+        TIME.field: stretch
+    }
+
+
+def _value(column: Column, part: BreakdownPart) -> str:
+    return str(part.key) if column.kind is Holds.CHOICE else part.label
+
+
+# The evidence for a figure: definition, rows, recount, last year and alternatives.
 
 
 @dataclass(frozen=True)

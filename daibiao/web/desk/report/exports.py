@@ -19,7 +19,7 @@ from daibiao.reports.paper.masking import mask_draft
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.pictures import pictures_of
 from daibiao.reports.queries import draft_of_report, dress_of, names_of
-from daibiao.reports.revising import remember_export
+from daibiao.reports.returned_files import remember_export
 from daibiao.web.desk.report.access import get_desk_and_report
 
 TYPES = {

@@ -10,22 +10,22 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from daibiao.documents.reading import MAX_FILE_BYTES
+from daibiao.documents.reader import MAX_FILE_BYTES
 from daibiao.files.queries import files_of
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
+from daibiao.reports.creation import Start
 from daibiao.reports.drafting import EventChoice, events_for
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.models import Report, Template
+from daibiao.reports.periods import Span, custom_span
 from daibiao.reports.queries import period_of, reports_until, spans, templates_of
-from daibiao.reports.spans import Span, custom_span
-from daibiao.reports.starting import Start
 from daibiao.reports.templates import save_town_template
 from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
 from daibiao.reports.uploads.structure import load_structure
-from daibiao.web.days import DayField, fix_year
+from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import parse_number
 

@@ -20,11 +20,11 @@ from daibiao.reports.facts.store import Facts
 from daibiao.reports.gaps import unknown_subjects
 from daibiao.reports.material import NamesResident, state_facts
 from daibiao.reports.models import Report
-from daibiao.reports.offers import sentences_about
 from daibiao.reports.sentences.catalogue import offered_subjects, subject_of_register
+from daibiao.reports.text_suggestions import sentences_about
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
-from daibiao.web.desk.rows.asking import must_write
+from daibiao.web.desk.rows.access import must_write
 
 MAX_STATED_NUMBER = 999_999
 MAX_NOTES_SHOWN = 60

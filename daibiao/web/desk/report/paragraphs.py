@@ -1,4 +1,4 @@
-"""Steering a report by paragraph: the choices beside one, and the cards that await a decision."""
+"""Per-paragraph choices in the report editor, and the cards of paragraphs awaiting a decision."""
 
 from __future__ import annotations
 
@@ -13,22 +13,22 @@ from django.views.decorators.http import require_POST, require_safe
 from daibiao.registers.author import Author
 from daibiao.reports.drafts.draft import MARKS, ROWS, Draft
 from daibiao.reports.drafts.review import Review
-from daibiao.reports.drafts.splitting import plain_text
+from daibiao.reports.drafts.sentences import plain_text
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.forms.composing import follows_outline, subjects_in
+from daibiao.reports.forms.composer import follows_outline, subjects_in
 from daibiao.reports.forms.outline import outdated_paragraphs
 from daibiao.reports.gaps import missing_towns, unknown_subjects, unused_subjects, usual_subjects
 from daibiao.reports.models import Report
-from daibiao.reports.offers import bulletin_sentences, last_years_words
+from daibiao.reports.paragraph_edits import Decision, decide
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.sentences.catalogue import offered_subjects, subjects
 from daibiao.reports.sentences.paragraphs import slotted_sentences, unused_sentences
 from daibiao.reports.sentences.planning import CASE_SEPARATOR
-from daibiao.reports.steering import Decision, decide
+from daibiao.reports.text_suggestions import bulletin_sentences, last_years_words
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
-from daibiao.web.desk.report.presses import run_quick_edit
+from daibiao.web.desk.report.quick_edits import run_quick_edit
 
 
 @dataclass(frozen=True)

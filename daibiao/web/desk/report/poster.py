@@ -11,9 +11,9 @@ from django.views.decorators.http import require_safe
 
 from daibiao.documents.pdf import NoChineseFont
 from daibiao.documents.posters import POSTER_SIZES, preview_poster, write_poster
-from daibiao.walls.year import build_poster
+from daibiao.walls.annual_poster import build_poster
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.homes.files import pdf_response
+from daibiao.web.desk.homes.pdf_responses import pdf_response
 from daibiao.web.site import site_url
 
 

@@ -1,4 +1,4 @@
-"""Text that comes back from Word, the clipboard or the polishing service: shown, then accepted."""
+"""Preview and accept revised text from Word, the clipboard or the polishing service."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_http_methods, require_POST
 from pydantic import ValidationError
 
-from daibiao.documents.reading import MAX_FILE_BYTES
+from daibiao.documents.reader import MAX_FILE_BYTES
 from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.registers.author import Author
@@ -19,16 +19,16 @@ from daibiao.reports.drafts.diff import compared_words
 from daibiao.reports.drafts.draft import Paragraph
 from daibiao.reports.facts.privacy import ResidentNames
 from daibiao.reports.models import Report
+from daibiao.reports.paragraph_edits import NOT_THERE
 from daibiao.reports.queries import draft_of_report, names_of
-from daibiao.reports.revising import apply_changes, compare_returned
-from daibiao.reports.revisions import polishing
-from daibiao.reports.revisions.comparing import Change, Comparison, lines_of
-from daibiao.reports.revisions.relinking import relink
-from daibiao.reports.steering import NOT_THERE
-from daibiao.reports.writing import Conflict, log_report_event
+from daibiao.reports.returned_files import apply_changes, compare_returned
+from daibiao.reports.revisions import model_rewrite
+from daibiao.reports.revisions.chip_restore import relink
+from daibiao.reports.revisions.comparison import Change, Comparison, lines_of
+from daibiao.reports.storage import Conflict, log_report_event
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.paragraphs import render_part
-from daibiao.web.desk.report.presses import run_quick_edit
+from daibiao.web.desk.report.quick_edits import run_quick_edit
 
 Context = dict[str, Any]
 MAX_PASTED_CHARACTERS = 3000
@@ -111,18 +111,18 @@ def _preview_polish(request: HttpRequest, report: Report) -> Context:
     if service is None:
         raise Refused("管理员没有开通润色服务。可以把改写好的段落粘贴回来。")
     index, old = _chosen_paragraph(request, report)
-    masked = polishing.mask(old, [*names_of(report.place), *ResidentNames(report.towns).names])
+    masked = model_rewrite.mask(old, [*names_of(report.place), *ResidentNames(report.towns).names])
     if request.POST.get("shown") != masked.text:
         return {
             "outgoing": masked.text,
-            "instruction": polishing.INSTRUCTION,
+            "instruction": model_rewrite.INSTRUCTION,
             "service": service,
             "index": index,
         }
     log_report_event(
         report, "export", author_of(request.user), {"file": f"第{index + 1}段（发送润色）"}
     )
-    return _preview_rewrite(report, index, old, polishing.polish(masked, service))
+    return _preview_rewrite(report, index, old, model_rewrite.polish(masked, service))
 
 
 @require_POST

@@ -1,7 +1,9 @@
-"""The report list, the new-report form and the editor page."""
+"""The report list, the new-report form, and the editor page with each sentence's evidence."""
 
 from __future__ import annotations
 
+from collections import Counter
+from dataclasses import dataclass
 from typing import Any
 
 from django.contrib import messages
@@ -13,21 +15,23 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure
+from daibiao.lib.excerpts import excerpt
 from daibiao.people.queries import author_of
-from daibiao.reports.binding.search import search_figures
 from daibiao.reports.counting import counts_of
+from daibiao.reports.creation import start_report
 from daibiao.reports.drafting import NoSuchRecord
-from daibiao.reports.drafts.draft import chip
+from daibiao.reports.drafts.draft import Draft, chip
 from daibiao.reports.drafts.language_model import cached_model_results, queue_model_check
 from daibiao.reports.drafts.review import OpenPlace, review
+from daibiao.reports.drafts.sentences import written_spans
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.editing_lock import holder_of
+from daibiao.reports.evidence.proofs import Ground, Sentence, assess_sentences
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG, FORMS
 from daibiao.reports.forms.form import parts_in
 from daibiao.reports.models import Report
-from daibiao.reports.offers import sentences_for
 from daibiao.reports.queries import (
     draft_of_report,
     kept_of,
@@ -38,21 +42,94 @@ from daibiao.reports.queries import (
     templates_of,
     wanted_of,
 )
-from daibiao.reports.starting import start_report
-from daibiao.reports.values import format_value
+from daibiao.reports.renewing.binding.search import search_figures
+from daibiao.reports.renewing.report_context import ReportContext
+from daibiao.reports.text_suggestions import sentences_for
+from daibiao.reports.values import format_number, format_value
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
-from daibiao.web.desk.report.document import build_editor_payload
+from daibiao.web.desk.report.draft_html import evidence_url_builder, render_draft
+from daibiao.web.desk.report.editor_payload import build_editor_payload
 from daibiao.web.desk.report.forms import NewReportForm
 from daibiao.web.desk.report.paragraphs import decisions_context
-from daibiao.web.desk.report.proved import group_by_evidence
-from daibiao.web.desk.report.screen import evidence_url_builder, render_draft
-from daibiao.web.desk.report.side import build_sidebar, figure_options
-from daibiao.web.kept import pop_saved_input
-from daibiao.web.past_report import add_past_report_messages
-from daibiao.web.subjects import SUBJECTS, subject_of
+from daibiao.web.desk.report.sidebar import build_sidebar, figure_options
+from daibiao.web.figure_subjects import SUBJECTS, subject_of
+from daibiao.web.past_report_messages import add_past_report_messages
+from daibiao.web.saved_input import pop_saved_input
+
+MAX_QUOTE_LENGTH = 60
+CSS_BY_GROUND = {
+    Ground.CLAIM: "is-hand",
+    Ground.RELATED: "is-none",
+    Ground.PROVED: "is-done",
+    Ground.PLAN: "is-none",
+}
 
 MAX_LISTED = 100
+
+
+# Each sentence of the draft with the figures behind it, or marked as a claim.
+
+
+@dataclass(frozen=True)
+class SentenceEvidence:
+    """`start` and `end` of the sentence; `figures` are code, name, number with its measure word."""
+
+    start: int
+    end: int
+    paragraph: int
+    quote: str
+    figures: tuple[tuple[str, str, str], ...]
+
+
+@dataclass(frozen=True)
+class SentenceGroup:
+    ground: Ground
+    css: str
+    lines: list[SentenceEvidence]
+
+
+def group_by_evidence(draft: Draft, context: ReportContext) -> list[SentenceGroup]:
+    """Group sentences by their evidence; unsupported claims come first, as they need checking."""
+    placed = ((place.start, place.chip.code) for place in draft.chips)
+    # What was written from the records, or quotes one, needs no search for figures behind it.
+    backed = [
+        *(start for start, _ in written_spans(draft)),
+        *(p.start for p in draft.chips if p.chip.cites_record),
+    ]
+    grounded = [
+        sentence
+        for sentence in assess_sentences(draft.text, placed, context.values, context.names)
+        if not any(sentence.start <= start < sentence.end for start in backed)
+    ]
+    tally = Counter(sentence.ground for sentence in grounded)
+    return [
+        SentenceGroup(
+            ground,
+            css,
+            [_line(sentence, draft, context) for sentence in grounded if sentence.ground is ground],
+        )
+        for ground, css in CSS_BY_GROUND.items()
+        if tally[ground]
+    ]
+
+
+def _line(sentence: Sentence, draft: Draft, context: ReportContext) -> SentenceEvidence:
+    counted = ((code, context.values[code]) for code in sentence.figures)
+    figures = tuple(
+        (code, figure.name, f"{format_number(figure.value)}{figure.unit}")
+        for code, figure in counted
+        if figure.value is not None
+    )
+    quote = excerpt(sentence.quote, MAX_QUOTE_LENGTH) + (
+        f"（{sentence.note}）" if sentence.note else ""
+    )
+    return SentenceEvidence(
+        sentence.start, sentence.end, draft.paragraph_at(sentence.start), quote, figures
+    )
+
+
+# The report list, the new-report form and the editor page.
 
 
 @require_safe

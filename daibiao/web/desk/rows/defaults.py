@@ -6,11 +6,11 @@ from collections.abc import Mapping
 
 from django.utils import timezone
 
-from daibiao.entries.blanks import FormField, InputType, get_form_fields, links_of
-from daibiao.entries.book_row import RegisterRow, build_unsaved_row, wrap_row
-from daibiao.entries.known import TownLookups
-from daibiao.entries.showing import build_form_texts
-from daibiao.exports.showing import spelled
+from daibiao.entries.form_fields import FormField, InputType, get_form_fields, links_of
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.register_row import RegisterRow, build_unsaved_row, wrap_row
+from daibiao.exports.cell_formatter import spelled
 from daibiao.places.models import HomeState
 
 # which choices go on unchanged when many rows are entered one after the other

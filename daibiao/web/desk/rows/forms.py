@@ -12,21 +12,21 @@ from django.utils import timezone
 from django.utils.crypto import get_random_string
 
 from daibiao.entries.actions import NON_FIELD, EditConflict, InvalidForm, SubmittedForm
-from daibiao.entries.blanks import get_form_field, get_form_fields
-from daibiao.entries.book_row import RegisterRow
-from daibiao.entries.cleaning import FieldError
-from daibiao.entries.happened import is_day_reached
+from daibiao.entries.edit_conflicts import digest_fields, find_changed_fields
+from daibiao.entries.event_standing import is_day_reached
+from daibiao.entries.form_fields import get_form_field, get_form_fields
+from daibiao.entries.form_parser import FieldError
+from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.history import HistoryEntry, history_of, history_since
-from daibiao.entries.known import TownLookups
+from daibiao.entries.lookups import TownLookups
 from daibiao.entries.queries import format_field_text, newest_entry_of
-from daibiao.entries.showing import build_form_texts
-from daibiao.entries.versions import digest_fields, find_changed_fields
+from daibiao.entries.register_row import RegisterRow
 from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
 from daibiao.registers.sealed import ENCRYPTED_LABEL
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.rows.asking import may_unmask, pop_saved_draft, title_of
-from daibiao.web.desk.rows.counting import FigureImpact
+from daibiao.web.desk.rows.access import may_unmask, pop_saved_draft, title_of
+from daibiao.web.desk.rows.figure_impact import FigureImpact
 from daibiao.web.desk.rows.widgets import EditConflict as Clash
 from daibiao.web.desk.rows.widgets import (
     FormFeedback,

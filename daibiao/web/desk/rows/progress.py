@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from daibiao.entries.blanks import get_form_field
-from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.form_fields import get_form_field
 from daibiao.entries.queries import standing_of
+from daibiao.entries.register_row import RegisterRow
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.matters.steps import WORKFLOWS
@@ -16,7 +16,7 @@ from daibiao.matters.steps.step import Step
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.home.dues import DueLine, build_due_line
+from daibiao.web.desk.home.due_items import DueLine, build_due_line
 
 
 @dataclass(frozen=True)

@@ -18,7 +18,7 @@ from django.views.decorators.http import require_http_methods
 from daibiao.consents.actions import grant_consent, mark_reviewed, withdraw_consent
 from daibiao.consents.models import Consent, Part
 from daibiao.consents.queries import consents_of
-from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.register_row import RegisterRow
 from daibiao.events.models import Event
 from daibiao.files.queries import files_of
 from daibiao.matters.anonymization import anonymize_speaker
@@ -27,10 +27,10 @@ from daibiao.people.models import Person
 from daibiao.places.models import Home
 from daibiao.registers.masking import ANONYMOUS
 from daibiao.registers.voiding import NeedsReason
-from daibiao.web.days import DayField
+from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.rows.asking import ONLY_READ, get_row, may_unmask, title_of
-from daibiao.web.desk.rows.attached import owner_of
+from daibiao.web.desk.rows.access import ONLY_READ, get_row, may_unmask, title_of
+from daibiao.web.desk.rows.attachments import owner_of
 
 HTTP_UNPROCESSABLE = 422
 

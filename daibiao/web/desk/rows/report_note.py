@@ -10,7 +10,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST
 
-from daibiao.entries.book_row import RegisterRow
+from daibiao.entries.register_row import RegisterRow
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.reports.facts.details import value_at
@@ -19,9 +19,9 @@ from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import FORMS
 from daibiao.reports.material import note_of, save_note
 from daibiao.reports.models import RecordNote
-from daibiao.reports.offers import sentences_about
+from daibiao.reports.text_suggestions import sentences_about
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.rows.asking import get_row, must_write
+from daibiao.web.desk.rows.access import get_row, must_write
 
 
 class NoteForm(forms.ModelForm):  # type: ignore[type-arg]

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from daibiao.entries.blanks import FormField, InputType, get_form_fields
-from daibiao.entries.cleaning import FieldError
-from daibiao.entries.known import TownLookups
+from daibiao.entries.form_fields import FormField, InputType, get_form_fields
+from daibiao.entries.form_parser import FieldError
+from daibiao.entries.lookups import TownLookups
 from daibiao.lib.names import read_names
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Question

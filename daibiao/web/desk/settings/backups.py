@@ -12,10 +12,10 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.lib.refusal import Refused
-from daibiao.ops.backup import replacing, second_copy
+from daibiao.ops.backup import manual, second_copy
 from daibiao.ops.backup.encryption import decrypted
+from daibiao.ops.error_messages import describe_error
 from daibiao.ops.id_key import try_code
-from daibiao.ops.sentences import describe_error
 from daibiao.registers.author import Author
 from daibiao.registers.id_keys import get_key_ring
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
@@ -37,7 +37,7 @@ def require_backup_manager(request: HttpRequest) -> Desk:
 def list_backups(request: HttpRequest) -> HttpResponse:
     desk = require_backup_manager(request)
     if request.method == "POST":
-        path = replacing.create_manual_backup()
+        path = manual.create_manual_backup()
         copy = second_copy.synchronize()
         is_copied = copy.folder and not copy.problem
         advice = "第二份也已存好。" if is_copied else "请下载一份，存到U盘或另一台电脑上。"
@@ -49,9 +49,9 @@ def list_backups(request: HttpRequest) -> HttpResponse:
 def _page(request: HttpRequest, desk: Desk, status: int = 200) -> HttpResponse:
     context = {
         "desk": desk,
-        "kept": replacing.list_backups(),
+        "kept": manual.list_backups(),
         "phrase": CONFIRMATION_WORD,
-        "room": replacing.free_bytes(),
+        "room": manual.free_bytes(),
         "copy": second_copy.load(),
         "places": second_copy.suggested_places(),
         "place": request.POST.get("place", ""),
@@ -84,10 +84,10 @@ def choose_second_place(request: HttpRequest) -> HttpResponse:
 @require_safe
 def download_backup(request: HttpRequest, name: str) -> FileResponse:
     desk = require_backup_manager(request)
-    path = replacing.find_backup(name)
+    path = manual.find_backup(name)
     if path is None:
         raise Http404
-    replacing.log_use("export", path, desk.author)
+    manual.log_use("export", path, desk.author)
     return FileResponse(path.open("rb"), as_attachment=True, filename=path.name)
 
 
@@ -103,23 +103,23 @@ def restore_backup(request: HttpRequest) -> HttpResponse:
     code = request.POST.get("code", "").strip()
     upload = request.FILES.get("file")
     path = (
-        replacing.save_upload(upload.chunks())
+        manual.save_upload(upload.chunks())
         if upload
-        else replacing.find_backup(request.POST.get("name", ""))
+        else manual.find_backup(request.POST.get("name", ""))
     )
     if path is None:
         messages.error(request, "没有恢复：请选一份备份。")
         return redirect("settings-backups")
     try:
         with decrypted(path, code) as plain:
-            _, before = replacing.replace_with(plain)
+            _, before = manual.replace_with(plain)
     except Refused as error:
         messages.error(request, f"没有恢复，现在的台账没有变。{error}")
         return redirect("settings-backups")
     finally:
         if upload:
             path.unlink(missing_ok=True)
-    replacing.log_use("restore", path, by)
+    manual.log_use("restore", path, by)
     request.session.flush()  # its row is gone, and saving it would turn this page into a 400
     closed, wrong = try_code(code, by)
     context = {"before": before.name, "closed": closed, "wrong": wrong}

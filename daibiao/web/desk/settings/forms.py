@@ -1,4 +1,4 @@
-"""One form for each kind of row that the settings keep; the actions check it again."""
+"""Model forms of the settings: town, terms, villages, groups, districts, units and years."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from django import forms
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import HandlingUnit, Term
 from daibiao.places.models import District, ReportYear, Township, Village, VillageGroup
-from daibiao.places.pasted import parse_village_names
-from daibiao.web.days import DayField, fix_year
+from daibiao.places.village_names import parse_village_names
+from daibiao.web.date_fields import DayField, fix_year
 
 if TYPE_CHECKING:
     RowForm = forms.ModelForm[Any]

@@ -1,4 +1,4 @@
-"""谁、何时、改了什么: the audit log of one row in words, and whether it changed meanwhile."""
+"""Show a setting's change history from the audit log, and detect concurrent edits."""
 
 from __future__ import annotations
 

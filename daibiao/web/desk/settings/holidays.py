@@ -17,7 +17,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.lib.holiday_notice import Notice, read_notice
 from daibiao.people.queries import author_of
-from daibiao.places.calendars import (
+from daibiao.places.holiday_table import (
     apply_holiday_notice,
     delete_holiday,
     may_edit_holidays,
@@ -26,10 +26,10 @@ from daibiao.places.calendars import (
 from daibiao.places.models import Holiday
 from daibiao.places.queries import calendar
 from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.settings.form_saving import save_if_unchanged
 from daibiao.web.desk.settings.forms import RowForm
 from daibiao.web.desk.settings.history import load_history, version_of
-from daibiao.web.desk.settings.writing import save_if_unchanged
-from daibiao.web.kept import posted_or_saved
+from daibiao.web.saved_input import posted_or_saved
 
 FIRST_YEAR = 2004
 LAST_YEAR = 2100

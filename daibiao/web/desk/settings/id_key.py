@@ -15,7 +15,7 @@ from daibiao.documents.html import fragment
 from daibiao.documents.paper import Paper
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.refusal import Refused
-from daibiao.ops.backup import replacing
+from daibiao.ops.backup import manual
 from daibiao.ops.id_key import add_recovery_code, key_state, reset_key
 from daibiao.ops.recovery_sheet import recovery_sheet
 from daibiao.places.models import Township
@@ -91,7 +91,7 @@ def reset_id_key(request: HttpRequest) -> HttpResponse:
     if request.POST.get("said", "").strip() != CONFIRMATION_WORD:
         messages.error(request, f"没有清空：请在框里写上“{CONFIRMATION_WORD}”两个字。")
         return redirect("settings-id-key")
-    backup = replacing.create_manual_backup()
+    backup = manual.create_manual_backup()
     erased = reset_key(by=desk.author)
     messages.success(
         request,

@@ -16,7 +16,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.qr import svg
-from daibiao.ops import network, reprints
+from daibiao.ops import address_change, network
 from daibiao.ops.network import NetworkSetting, Reach
 from daibiao.walls.queries import stale_boards
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
@@ -111,7 +111,7 @@ def edit_network(request: HttpRequest) -> HttpResponse:
     if is_post and not may_change:
         raise PermissionDenied(NOT_YOURS)
     if "replaced" in request.POST:
-        reprints.mark_replaced(request.POST["replaced"], desk.author)
+        address_change.mark_replaced(request.POST["replaced"], desk.author)
         return redirect("settings-network")
     is_managed = bool(settings.ADDRESS) or settings.CONFIGURATION.https
     form = NetworkForm(request.POST if is_post else None) if may_change and not is_managed else None
@@ -119,7 +119,7 @@ def edit_network(request: HttpRequest) -> HttpResponse:
         if _locks_out(request, form.setting):
             form.add_error(None, "这样改以后，您现在用的网址就打不开了。请到装着系统的电脑上改。")
         else:
-            reprints.change_network(form.setting, desk.author)
+            address_change.change_network(form.setting, desk.author)
             messages.success(request, "访问范围已保存。")
             return redirect("settings-network")
     context = {"desk": desk, "form": form, "is_keeper": may_change, **_status(request, desk)}
@@ -147,5 +147,5 @@ def _status(request: HttpRequest, desk: Desk) -> dict[str, object]:
             for board in stale
             if not board.print.contents["address"].startswith(f"{site}/")
         ],
-        "papers": [(paper, *PAPERS[paper]) for paper in reprints.pending_papers() if site],
+        "papers": [(paper, *PAPERS[paper]) for paper in address_change.pending_papers() if site],
     }

@@ -15,12 +15,12 @@ from django.views.decorators.http import require_http_methods
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Group, GroupRole, Mandate, Term
-from daibiao.people.new_term import NextTerm, change_term, last_term, mandates_before
-from daibiao.web.days import DayField
+from daibiao.people.term_change import NextTerm, change_term, last_term, mandates_before
+from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.settings.writing import add_form_errors
-from daibiao.web.kept import pop_saved_input
+from daibiao.web.desk.settings.form_saving import add_form_errors
+from daibiao.web.desk.settings.list_views import must_write
+from daibiao.web.saved_input import pop_saved_input
 
 STEPS = ("届次、日期和连任的代表", "核对", "换好了")
 

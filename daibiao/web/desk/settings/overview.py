@@ -1,17 +1,23 @@
-"""The settings index, with the current state of each section."""
+"""The settings index with the state of each section, and the About page."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
+from importlib.metadata import PackageNotFoundError, version
+from pathlib import Path
 
+from django.conf import settings
+from django.db import connection
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import NoReverseMatch, reverse
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
+from daibiao.audit.models import Entry
 from daibiao.homes.queries import standards_for
-from daibiao.people.keeping import can_manage_accounts
+from daibiao.ops.backup import rotation
+from daibiao.people.account_permissions import can_manage_accounts
 from daibiao.people.models import Role
 from daibiao.places.queries import calendar, parameters
 from daibiao.registers.id_keys import get_key_ring
@@ -135,3 +141,37 @@ def _system(desk: Desk) -> list[SettingsPart]:
         except NoReverseMatch:  # a page of another part of the desk that is not there
             continue
     return parts
+
+
+# Version, size of the database, last backup, licence.
+
+
+@require_safe
+def show_about(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    context = {
+        "desk": desk,
+        "version": _version(),
+        "database": "PostgreSQL" if connection.vendor == "postgresql" else "SQLite（本机文件）",
+        "bytes": _database_bytes(),
+        "backup": rotation.last_made(),
+        "backup_is_late": rotation.days_since_backup() > 0,
+        "entries": Entry.objects.count(),
+    }
+    return render(request, "desk/settings/about.html", context)
+
+
+def _version() -> str:
+    try:
+        return version("daibiao")
+    except PackageNotFoundError:
+        return "未安装（从源代码运行）"
+
+
+def _database_bytes() -> int:
+    if connection.vendor == "postgresql":
+        with connection.cursor() as cursor:
+            cursor.execute("SELECT pg_database_size(current_database())")
+            return int(cursor.fetchone()[0])
+    file = Path(str(settings.DATABASES["default"]["NAME"]))
+    return file.stat().st_size if file.is_file() else 0

@@ -16,18 +16,18 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.lib.refusal import Refused
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.queries import author_of
-from daibiao.places.local import ParameterInput, set_parameter, withdraw_parameter
 from daibiao.places.models import County, LocalValue, Township
+from daibiao.places.parameter_values import ParameterInput, set_parameter, withdraw_parameter
 from daibiao.places.parameters import BY_CODE, Parameter
 from daibiao.places.queries import parameter as setting_of
 from daibiao.places.queries import parameters, values_of_place
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.web.days import DayField
+from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.settings.history import ChangedMeanwhile, load_history
-from daibiao.web.desk.settings.writing import add_form_errors
-from daibiao.web.kept import posted_or_saved
-from daibiao.web.local_value import value_field
+from daibiao.web.parameter_field import value_field
+from daibiao.web.saved_input import posted_or_saved
 
 TOWN = "town"
 COUNTY = "county"

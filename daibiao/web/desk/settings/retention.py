@@ -13,8 +13,8 @@ from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.refusal import Refused
+from daibiao.ops.error_messages import describe_error
 from daibiao.ops.retention import Category, erase, expired_rows, retention_periods
-from daibiao.ops.sentences import describe_error
 from daibiao.people.models import Role
 from daibiao.web.desk.access import Desk, get_desk
 

@@ -12,7 +12,7 @@ from django.db.models import Model, QuerySet
 
 from daibiao.people import actions as people
 from daibiao.people.models import HandlingUnit, Term
-from daibiao.places import changing
+from daibiao.places import place_edits
 from daibiao.places.models import District, ReportYear, Township, Village, VillageGroup
 from daibiao.places.queries import districts_now, next_report_year
 from daibiao.registers.author import Author
@@ -65,14 +65,14 @@ def _district_cells(row: District) -> Line:
 
 def _save_district(form: forms.ModelForm[Any], by: Author) -> Model:
     chosen = form.cleaned_data["villages"]
-    return changing.save_district(district=form.instance, villages=chosen, by=by)
+    return place_edits.save_district(district=form.instance, villages=chosen, by=by)
 
 
 def _save_villages(form: forms.ModelForm[Any], by: Author) -> Model:
     first: Village = form.instance
     others = form.others if isinstance(form, NewVillagesForm) else ()
     more = [Village(township=first.township, name=name) for name in others]
-    changing.save_villages(villages=[first, *more], by=by)
+    place_edits.save_villages(villages=[first, *more], by=by)
     return first
 
 
@@ -128,7 +128,7 @@ SECTIONS: tuple[SettingsSection, ...] = (
         ),
         cells=lambda row: (row.village.name,),
         fresh=lambda town: VillageGroup(),
-        save=lambda form, by: changing.save_village_group(group=form.instance, by=by),
+        save=lambda form, by: place_edits.save_village_group(group=form.instance, by=by),
     ),
     SettingsSection(
         slug="districts",
@@ -170,7 +170,7 @@ SECTIONS: tuple[SettingsSection, ...] = (
         rows=lambda town: ReportYear.objects.filter(township=town).order_by("-year"),
         cells=lambda row: (day_text(row.first), day_text(row.cut_off)),
         fresh=next_report_year,
-        save=lambda form, by: changing.save_report_year(report_year=form.instance, by=by),
+        save=lambda form, by: place_edits.save_report_year(report_year=form.instance, by=by),
     ),
 )
 BY_SLUG = {section.slug: section for section in SECTIONS}

@@ -1,4 +1,4 @@
-"""What a home must have (十有, 八有 …): the county's own list, or one taken as a beginning."""
+"""Edit the equipment standards of deputies' homes (十有, 八有 …)."""
 
 from __future__ import annotations
 
@@ -12,19 +12,18 @@ from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.homes.actions import demand_equipment, save_standard
-from daibiao.homes.items import AN_ITEM, as_lines, lines_of, read_items
 from daibiao.homes.kinds.standards import Evidence, HomeStandard
-from daibiao.homes.proposing import proposed_items
 from daibiao.homes.queries import offered_to, standards_for
-from daibiao.homes.templates_of_standards import BY_NAME, TEMPLATES
+from daibiao.homes.standard_items import AN_ITEM, as_lines, lines_of, read_items
+from daibiao.homes.standard_templates import BY_NAME, TEMPLATES, proposed_items
 from daibiao.people.queries import author_of
 from daibiao.registers.author import Author
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.settings.form_saving import save_if_unchanged
 from daibiao.web.desk.settings.forms import RowForm
 from daibiao.web.desk.settings.history import load_history, version_of
-from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.settings.writing import save_if_unchanged
-from daibiao.web.kept import posted_or_saved
+from daibiao.web.desk.settings.list_views import must_write
+from daibiao.web.saved_input import posted_or_saved
 
 
 class StandardForm(RowForm):

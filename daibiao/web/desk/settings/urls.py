@@ -1,33 +1,31 @@
-"""The addresses of the settings (accounts have their own)."""
+"""URLs of the settings pages; accounts have their own."""
 
 from __future__ import annotations
 
 from django.urls import path
 
 from daibiao.web.desk.settings import (
-    about,
+    audit_log,
     backups,
     channels,
     holidays,
     id_key,
-    joining,
-    log,
+    language_model,
+    list_views,
     network,
     next_term,
     overview,
     parameters,
     proofreading,
     retention,
-    rows,
-    second_look,
     standards,
-    town,
+    town_merge,
 )
 from daibiao.web.desk.settings.sections import SECTIONS
 
 urlpatterns = [
     path("settings/", overview.show_overview, name="settings"),
-    path("settings/town/", town.edit_town, name="settings-town"),
+    path("settings/town/", list_views.edit_town, name="settings-town"),
     path("settings/parameters/", parameters.list_parameters, name="settings-parameters"),
     path(
         "settings/parameters/<str:parameter>/", parameters.show_parameter, name="settings-parameter"
@@ -58,27 +56,34 @@ urlpatterns = [
     path("settings/backups/restore/", backups.restore_backup, name="settings-restore"),
     path("settings/backups/<str:name>/", backups.download_backup, name="settings-backup"),
     path("settings/proofreading/", proofreading.edit_proofreading, name="settings-proofreading"),
-    path("settings/second-look/", second_look.manage_model, name="settings-second-look"),
+    path("settings/second-look/", language_model.manage_model, name="settings-second-look"),
     path(
-        "settings/second-look/file/", second_look.download_model, name="settings-second-look-file"
+        "settings/second-look/file/",
+        language_model.download_model,
+        name="settings-second-look-file",
     ),
-    path("settings/join/", joining.merge_town, name="settings-join"),
+    path("settings/join/", town_merge.merge_town, name="settings-join"),
     path("settings/id-key/", id_key.enter_recovery_code, name="settings-id-key"),
     path("settings/id-key/sheet/", id_key.show_recovery_sheet, name="settings-id-sheet"),
     path("settings/id-key/anew/", id_key.reset_id_key, name="settings-id-anew"),
     path("settings/network/", network.edit_network, name="settings-network"),
-    path("settings/log/", log.list_operations, name="settings-log"),
+    path("settings/log/", audit_log.list_operations, name="settings-log"),
     path("settings/retention/", retention.review_expired_data, name="settings-retention"),
-    path("settings/about/", about.show_about, name="settings-about"),
+    path("settings/about/", overview.show_about, name="settings-about"),
 ]
 for section in SECTIONS:
     here, arguments = f"settings/{section.slug}/", {"section": section.slug}
     urlpatterns += [
-        path(here, rows.list_section_rows, arguments, name=f"settings-{section.slug}"),
-        path(f"{here}new/", rows.edit_section_row, arguments, name=f"settings-{section.slug}-new"),
+        path(here, list_views.list_section_rows, arguments, name=f"settings-{section.slug}"),
+        path(
+            f"{here}new/",
+            list_views.edit_section_row,
+            arguments,
+            name=f"settings-{section.slug}-new",
+        ),
         path(
             f"{here}<int:pk>/",
-            rows.edit_section_row,
+            list_views.edit_section_row,
             arguments,
             name=f"settings-{section.slug}-row",
         ),

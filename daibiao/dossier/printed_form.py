@@ -1,0 +1,127 @@
+"""The dossier as a printed form of exactly one page."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from datetime import date
+
+from daibiao.documents.printed_form import (
+    FormCell,
+    FormRow,
+    PrintedForm,
+    cell_capacity,
+    fit_items,
+    truncate,
+)
+from daibiao.dossier.parts import Basics, Dossier, DossierRecord
+from daibiao.dossier.queries import AROUND
+
+PART_NUMERALS = "二三四五六七八"
+NO_RECORDS = "没有记录。"
+# columns of the grid
+LABEL_WIDTH = 4
+TEXT_WIDTH = 20
+LINES_PER_PART = (5, 3, 5, 8, 6, 3, 3)  # of the parts two to eight
+
+
+def build_dossier_form(dossier: Dossier, town: str) -> PrintedForm:
+    first, last = dossier.period.first, dossier.period.last
+    parts = zip(
+        PART_NUMERALS, dossier.parts[1:], part_summaries(dossier), LINES_PER_PART, strict=True
+    )
+    return PrintedForm(
+        title=f"{town}人大代表履职档案",
+        under=(f"{_format_day(first)}—{_format_day(last)}", "由台账汇总；不打分，不排名"),
+        rows=(
+            *_basics_rows(dossier.basics),
+            *(
+                _part_row(f"{number}、{title}", sentence, part.deeds, lines)
+                for number, (title, part), sentence, lines in parts
+            ),
+        ),
+        signs=("核对人：", "代表本人：", "　　年　　月　　日"),
+    )
+
+
+def part_summaries(dossier: Dossier) -> tuple[str, ...]:
+    """Return one summary sentence for each of parts two to eight."""
+    meetings, activities, suggestions = dossier.meetings, dossier.activities, dossier.suggestions
+    absent = f"，未经批准缺席{meetings.absences}次" if meetings.absences else ""
+    leave = f"，请假获准{meetings.leaves}次" if meetings.leaves else ""
+    together = (
+        f"参加活动{activities.together}次，接待选民{activities.receptions}次，"
+        f"走访联系{activities.visits}户次"
+    )
+    part_summaries = (
+        f"本届人代会{len(meetings.sessions)}次，出席{meetings.present}次{leave}{absent}。",
+        f"参加{_count_attended(dossier.inspections.deeds)}次。",
+        f"参加{_count_attended(dossier.trainings.deeds)}场次。",
+        f"{together}，收到群众意见{activities.opinions}条；联系户{len(activities.households)}户。",
+        f"领衔{suggestions.led}件，附议{suggestions.cosponsored}件。",
+        f"向选民述职{len(dossier.reports.deeds)}次，本届共{dossier.reports.in_term}次。",
+        f"{len(dossier.awards.deeds)}项。",
+    )
+    always_shown = (meetings, activities)  # these count what has no row of its own
+    parts = (part for _, part in dossier.parts[1:])
+    return tuple(
+        sentence if part.deeds or part in always_shown else NO_RECORDS
+        for sentence, part in zip(part_summaries, parts, strict=True)
+    )
+
+
+def _count_attended(deeds: Iterable[DossierRecord]) -> int:
+    return sum(deed.was_there for deed in deeds)
+
+
+def _part_row(label: str, summary: str, deeds: Sequence[DossierRecord], lines: int) -> FormRow:
+    """Build one part's row. Visits are only counted, because listing them would fill the page."""
+    years = {deed.day.year for deed in deeds if deed.day}
+    shown = [deed for deed in deeds if deed.register != "visits"]
+    listed = [_format_deed(deed, with_year=len(years) > 1) for deed in shown]
+    text = fit_items(summary, listed, TEXT_WIDTH, lines)
+    return FormRow((FormCell(label, LABEL_WIDTH, is_label=True), FormCell(text, TEXT_WIDTH)), lines)
+
+
+def _format_deed(deed: DossierRecord, *, with_year: bool) -> str:
+    day = f"{deed.day.month}月{deed.day.day}日" if deed.day else ""
+    year = f"{deed.day.year}年" if deed.day and with_year else ""
+    return f"{year}{day}{deed.title}{'' if deed.was_there else f'（{deed.note}）'}"
+
+
+def _basics_rows(basics: Basics) -> tuple[FormRow, ...]:
+    seats = "；".join(
+        f"{seat.level}代表，{_format_month(seat.since)}{'补选' if seat.by_election else '当选'}"
+        + (f"，{_format_month(seat.until)}离任" if seat.until else "")
+        for seat in basics.seats
+    )
+    district = next((seat.district for seat in basics.seats if seat.district), "")
+    return (
+        _label_value_row(("姓名", basics.name), ("性别", basics.sex), ("出生年月", basics.birth)),
+        _label_value_row(
+            ("民族", basics.ethnicity), ("政治面貌", basics.party), ("文化程度", basics.education)
+        ),
+        _label_value_row(
+            ("单位职务", basics.post), ("选区", f"{district} {basics.village}".strip())
+        ),
+        _label_value_row(
+            ("代表小组", "、".join(basics.groups)), ("代表之家", "、".join(basics.homes))
+        ),
+        _label_value_row(("任职", seats)),
+    )
+
+
+def _label_value_row(*pairs: tuple[str, str]) -> FormRow:
+    width = 24 // len(pairs) - LABEL_WIDTH
+    cells = []
+    for label, text in pairs:
+        value = truncate(text or "—", cell_capacity(width, 1))
+        cells += [FormCell(label, LABEL_WIDTH, is_label=True), FormCell(value, width)]
+    return FormRow(tuple(cells))
+
+
+def _format_day(day: date) -> str:
+    return f"{day.year}年{day.month}月{day.day}日"
+
+
+def _format_month(day: date | None) -> str:
+    return f"{day.year}年{day.month}月" if day and day != AROUND else ""

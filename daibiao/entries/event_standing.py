@@ -1,0 +1,34 @@
+"""An event is planned until its day; saving it from that day on marks it as held."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from daibiao.entries.register_row import RegisterRow
+from daibiao.events.models import Event
+from daibiao.events.standing import standing_on
+from daibiao.registers.standing import Standing
+
+
+def is_planned(entry: RegisterRow) -> bool:
+    return isinstance(entry.shared, Event) and entry.shared.standing == Standing.PLANNED
+
+
+def is_day_reached(entry: RegisterRow, today: date) -> bool:
+    """Return whether the row is a planned event whose day has come, so that saving confirms it."""
+    held_on = entry.shared.held_on if is_planned(entry) else None
+    return held_on is not None and held_on <= today
+
+
+def update_event_standing(entry: RegisterRow, today: date) -> bool:
+    """Set the event's standing for `today`; a cancelled event stays cancelled.
+
+    Return whether this confirmed a stored plan, whose rules have not been enforced yet.
+    """
+    event = entry.shared
+    if not isinstance(event, Event):
+        return False
+    held = is_day_reached(entry, today)
+    standing = Standing.CONFIRMED if held else Standing(event.standing)
+    event.standing = standing_on(today, standing, event.held_on)
+    return held and entry.row.pk is not None

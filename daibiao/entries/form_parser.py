@@ -1,0 +1,385 @@
+"""Parse a form's texts into values, with the parsers that imported cells use."""
+
+from __future__ import annotations
+
+import datetime as dt
+import re
+from calendar import monthrange
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from daibiao.catalogue import BY_SLUG
+from daibiao.entries.form_fields import (
+    FormField,
+    InputType,
+    field_at,
+    get_form_field,
+    get_form_fields,
+)
+from daibiao.entries.lookups import TownLookups, UnknownName
+from daibiao.entries.register_row import RegisterRow
+from daibiao.lib import dates, numbered_items
+from daibiao.lib.cell_text import remove_spaces, tidy
+from daibiao.lib.date_ranges import Month, Span
+from daibiao.lib.names import read_name, read_names
+from daibiao.lib.typed_dates import (
+    DateContext,
+    InvalidDate,
+    Timing,
+    expand_shorthand,
+    infer_year,
+    validate_day,
+)
+from daibiao.reading import cells
+from daibiao.reading.date_cells import DateCellReader
+from daibiao.reading.flaws import ACCEPTED_FLAW_NOTICES, MESSAGES
+from daibiao.reading.lines import Line, Name
+from daibiao.reading.schemas import Field, register_schema
+from daibiao.reading.values import as_text, first_of
+from daibiao.reading.years import YearGuide
+from daibiao.registers.columns import Kind
+from daibiao.registers.rules import Question
+
+_DIGITS = re.compile(r"\d+")
+EMPTY_TEXTS = frozenset({"", "—"})
+MONTHS = range(1, 13)
+
+
+@dataclass(frozen=True)
+class FieldError:
+    """A field's error. `instead` holds (suggestion, the field's text with it applied)."""
+
+    message: str
+    instead: tuple[tuple[str, str], ...] = ()
+
+
+@dataclass
+class ParsedForm:
+    """A parsed form: its raw texts, values and errors, each by field name.
+
+    `questions` must be confirmed before it is saved.
+    """
+
+    texts: dict[str, str]
+    values: dict[str, Any] = field(default_factory=dict)
+    wrong: dict[str, FieldError] = field(default_factory=dict)
+    questions: tuple[Question, ...] = ()
+
+    @property
+    def is_right(self) -> bool:
+        return not self.wrong
+
+
+@dataclass(frozen=True)
+class ParseContext:
+    """The state of parsing one form. Relative dates such as 昨天 count from `today`."""
+
+    slug: str
+    known: TownLookups
+    today: dt.date
+    typed: ParsedForm
+    stored: RegisterRow | None = None
+
+
+def parse_form(
+    slug: str,
+    texts: Mapping[str, str],
+    known: TownLookups,
+    today: dt.date,
+    stored: RegisterRow | None = None,
+) -> ParsedForm:
+    """Parse every blank that is among the texts; an empty one becomes None.
+
+    `stored` is the record being changed: its dates tell the year of those typed without one.
+    """
+    typed = ParsedForm(dict(texts))
+    reading = ParseContext(slug, known, today, typed, stored)
+    day = BY_SLUG[slug].day
+    # the row's own day is read first: the years of the others follow it
+    for form_field in sorted(get_form_fields(slug), key=lambda form_field: form_field.name != day):
+        if form_field.name in texts:
+            _parse_field(reading, form_field, texts[form_field.name])
+    return typed
+
+
+def _parse_field(reading: ParseContext, form_field: FormField, text: str) -> None:
+    typed = reading.typed
+    typed.values[form_field.name] = None
+    stripped = text.strip()
+    if stripped in EMPTY_TEXTS:
+        return
+    try:
+        value = PARSERS[form_field.how](reading, form_field, stripped)
+        _check_length(reading, form_field, value)
+        typed.values[form_field.name] = value
+        typed.questions += _ask_about_shortened_number(form_field, stripped, value)
+    except UnknownName as error:
+        suggestions = (
+            (suggestion, _apply_suggestion(stripped, error.name, suggestion))
+            for suggestion in error.near
+        )
+        typed.wrong[form_field.name] = FieldError(error.message, tuple(suggestions))
+
+
+def _ask_about_shortened_number(
+    form_field: FormField, text: str, value: Any
+) -> tuple[Question, ...]:
+    """Ask before 2025-05 is registered as number 5 of this year."""
+    is_part = isinstance(value, str) and value.isdecimal() and _DIGITS.findall(text) != [text]
+    if form_field.name != "number" or not is_part or len(_DIGITS.findall(text)) == 1:
+        return ()
+    message = f"“{text}”会登记为本年第{value}号"
+    return (Question("number_shortened", message, form_field.name),)
+
+
+def _apply_suggestion(text: str, wrong_name: str, suggestion: str) -> str:
+    """Replace only the wrong name, so that the rest of a list survives."""
+    return (
+        text.replace(wrong_name, suggestion, 1) if wrong_name and wrong_name in text else suggestion
+    )
+
+
+def _check_length(reading: ParseContext, form_field: FormField, value: Any) -> None:
+    """Raises Unknown for a text that is longer than its column."""
+    if isinstance(value, str) and not form_field.together:
+        model_field = field_at(BY_SLUG[reading.slug].model, form_field.name)
+        max_length = getattr(model_field, "max_length", None)
+        if max_length and len(value) > max_length:
+            raise UnknownName(
+                f"“{form_field.column.heading}”最多{max_length}个字，现在是{len(value)}个字"
+            )
+
+
+def _parse_cell(reading: ParseContext, form_field: FormField, text: str) -> Any:
+    """Parse the text as an imported cell. Raises Unknown with the error message."""
+    column = _schema_field(reading.slug, form_field)
+    cell = cells.cell_parser_for(column, form_field.column.heading)(text)
+    if cell.flaw and cell.flaw not in ACCEPTED_FLAW_NOTICES:
+        message = MESSAGES[cell.flaw].format(name=form_field.column.heading, note=cell.note)
+        raise UnknownName(message, _suggest_label(form_field, cell.value))
+    return cell.value
+
+
+def _schema_field(slug: str, form_field: FormField) -> Field:
+    field = register_schema(BY_SLUG[slug].code).field(form_field.name)
+    if field is not None:
+        return field
+    return Field(form_field.name, form_field.column.heading, form_field.column.kind, frozenset())
+
+
+def _suggest_label(form_field: FormField, value: Any) -> tuple[str, ...]:
+    return () if value is None else (form_field.column.label(value),)
+
+
+def _parse_text(reading: ParseContext, form_field: FormField, text: str) -> Any:
+    """Tidy free text; phone, identity and document numbers go through the cell parser."""
+    if form_field.column.kind in {Kind.PHONE, Kind.ID_NUMBER} or form_field.name == "number":
+        return as_text(_parse_cell(reading, form_field, text))
+    if form_field.column.kind is Kind.PERSON:
+        name = read_name(text)
+        return name.text if name else None
+    return "\n".join(tidy(part) for part in text.splitlines()).strip()
+
+
+def _parse_choice(reading: ParseContext, form_field: FormField, text: str) -> Any:
+    choices = form_field.column.choices
+    if choices is not None and text in choices.values:
+        return text
+    return _parse_cell(reading, form_field, text)
+
+
+def _parse_yes_no(reading: ParseContext, form_field: FormField, text: str) -> Any:
+    return (
+        {"yes": True, "no": False}[text]
+        if text in {"yes", "no"}
+        else _parse_cell(reading, form_field, text)
+    )
+
+
+def _parse_items(_: ParseContext, __: FormField, text: str) -> Any:
+    return numbered_items.split(text)
+
+
+def _parse_person(reading: ParseContext, form_field: FormField, text: str) -> Any:
+    names = read_names(text)
+    if len(names) > 1:
+        others = form_field.column.import_hints.overflow_field and get_form_field(
+            reading.slug, form_field.column.import_hints.overflow_field
+        )
+        hint = f"写在“{others.column.heading}”" if others else "另记"
+        raise UnknownName(f"“{form_field.column.heading}”只写一位，其余的请{hint}")
+    return reading.known.person(names[0] if names else Name(text))
+
+
+def _parse_persons(reading: ParseContext, _: FormField, text: str) -> Any:
+    """Accept any separator, so that a sign-in list can be pasted as it is."""
+    persons = {}
+    for name in read_names(text):
+        person = reading.known.person(name)
+        persons[person.pk] = person
+    return tuple(persons.values())
+
+
+def _parse_village(reading: ParseContext, _: FormField, text: str) -> Any:
+    return reading.known.village(text)
+
+
+def _parse_villages(reading: ParseContext, _: FormField, text: str) -> Any:
+    """Villages by their names; other words (全镇) stay as they are typed."""
+    parts = [part for part in re.split(r"[、,，;；/\s]+", text) if part]
+    return tuple(dict.fromkeys(_parse_area(reading, part) for part in parts))
+
+
+def _parse_area(reading: ParseContext, text: str) -> Any:
+    try:
+        return reading.known.village(text)
+    except UnknownName as error:
+        if error.near:
+            raise
+        return text
+
+
+def _parse_home(reading: ParseContext, _: FormField, text: str) -> Any:
+    return reading.known.home(remove_spaces(text))
+
+
+def _parse_unit(reading: ParseContext, _: FormField, text: str) -> Any:
+    return reading.known.unit(remove_spaces(text))
+
+
+def _parse_groups(reading: ParseContext, _: FormField, text: str) -> Any:
+    parts = [part for part in re.split(r"[、,，;；]+", text) if part.strip()]
+    return tuple(dict.fromkeys(reading.known.group(part.strip()) for part in parts))
+
+
+def _parse_event(reading: ParseContext, _: FormField, text: str) -> Any:
+    return reading.known.event(text)
+
+
+def _parse_day(reading: ParseContext, form_field: FormField, text: str) -> Any:
+    """Return the day, month or span typed into a date column. Raises Unknown."""
+    context = _date_context(reading, form_field)
+    try:
+        value = _parse_date_cell(reading, form_field, text, context)
+        if isinstance(value, dt.date):
+            validate_day(value, context)
+        elif isinstance(value, Month):
+            validate_day(value.first if context.timing is Timing.PAST else value.last, context)
+    except InvalidDate as error:
+        raise UnknownName(str(error), error.choices) from error
+    return _to_storable_date(reading, form_field, value)
+
+
+def _parse_date_cell(
+    reading: ParseContext, form_field: FormField, text: str, context: DateContext
+) -> Any:
+    """Read the text as an imported cell is read, but with the year of a typed date."""
+    kind = register_schema(BY_SLUG[reading.slug].code)
+    expanded = expand_shorthand(text, reading.today)
+    written = dates.read_text(expanded)
+    year = reading.today.year
+    others = {
+        name: value for name, value in reading.typed.values.items() if name != form_field.name
+    }
+    if written.days and written.days[0].month and not (written.days[0].year or written.impossible):
+        # without the other dates, from which the cell reader would guess a year of its own
+        year, others = infer_year(text, written.days[0], context), {}
+    line = Line(kind.code, 1, others, {})
+    days = DateCellReader(kind.day, YearGuide.of(year, []))
+    flaw = days.read(line, _schema_field(reading.slug, form_field), expanded, {})
+    value = line.values.get(form_field.name)
+    if flaw is not None and flaw.code == "impossible_date":
+        raise UnknownName(_describe_impossible_date(text), _suggest_month_end(expanded, year))
+    if flaw is not None or value is None:
+        raise UnknownName(f"“{text}”看不出是哪一天，可写 1118、11月18日、2025-11-18、昨天")
+    return value
+
+
+def _date_context(reading: ParseContext, form_field: FormField) -> DateContext:
+    start, is_typed = max(_start_dates(reading, form_field), default=(None, False))
+    stored = (
+        reading.stored.value(form_field.name)
+        if reading.stored and not form_field.together
+        else None
+    )
+    return DateContext(
+        today=reading.today,
+        timing=form_field.column.timing,
+        selected_year=reading.known.year,
+        start=start,
+        start_is_typed=is_typed,
+        replaces=first_of(stored),
+    )
+
+
+def _start_dates(reading: ParseContext, form_field: FormField) -> Iterator[tuple[dt.date, bool]]:
+    """Yield the dates that this one follows, each with whether it was typed in the same form."""
+    register = BY_SLUG[reading.slug]
+    if register.is_roll:  # leave is approved before the event
+        return
+    if (
+        hasattr(register.model, "year") and form_field.column.timing is Timing.EITHER
+    ):  # a yearly plan
+        yield (
+            dt.date(reading.stored.row.year if reading.stored else reading.known.year, 1, 1),
+            False,
+        )
+    for name in {register.day, form_field.column.runs_from} - {"", form_field.name}:
+        is_typed = name in reading.typed.values
+        stored = reading.stored.value(name) if reading.stored else None
+        if start := first_of(reading.typed.values.get(name, stored)):
+            yield start, is_typed
+
+
+def _to_storable_date(reading: ParseContext, form_field: FormField, value: Any) -> Any:
+    if isinstance(value, tuple):
+        raise UnknownName("一条只写一个日期，其余的日期请再记一条")
+    if form_field.column.kind is Kind.MONTH:
+        return cells.as_text(str(value))
+    is_main_date = form_field.name == BY_SLUG[reading.slug].day
+    if isinstance(value, Span) and not (is_main_date and form_field.name == "event__held_on"):
+        raise UnknownName("这里只写一天")
+    if isinstance(value, Month) and not is_main_date:
+        raise UnknownName("请写明是哪一天")
+    return value
+
+
+def _describe_impossible_date(text: str) -> str:
+    day = dates.read_text(text).impossible
+    if day is None or day.month not in MONTHS:
+        return f"没有“{text}”这一天"
+    return f"{day.month}月没有{day.day}日"
+
+
+def _suggest_month_end(text: str, year: int) -> tuple[str, ...]:
+    day = dates.read_text(text).impossible
+    if day is None or day.month is None or day.month not in MONTHS:
+        return ()
+    last = monthrange(day.year or year, day.month)[1]
+    year_text = f"{day.year}年" if day.year else ""
+    return (f"{year_text}{day.month}月{last}日",)
+
+
+PARSERS: dict[InputType, Callable[[ParseContext, FormField, str], Any]] = {
+    InputType.LINE: _parse_text,
+    InputType.TEXT: _parse_text,
+    InputType.NUMBER: _parse_cell,
+    InputType.DAY: _parse_day,
+    InputType.ONE: _parse_choice,
+    InputType.YES_NO: _parse_yes_no,
+    InputType.ITEMS: _parse_items,
+    InputType.PERSON: _parse_person,
+    InputType.PERSONS: _parse_persons,
+    InputType.VILLAGE: _parse_village,
+    InputType.VILLAGES: _parse_villages,
+    InputType.HOME: _parse_home,
+    InputType.UNIT: _parse_unit,
+    InputType.GROUPS: _parse_groups,
+    InputType.EVENT: _parse_event,
+}
+
+
+# Names of earlier releases.
+Typed = ParsedForm
+Wrong = FieldError

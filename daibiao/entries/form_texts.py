@@ -1,0 +1,87 @@
+"""Format a stored row as the texts of its form, worded as in an export."""
+
+from __future__ import annotations
+
+import datetime as dt
+from decimal import Decimal
+from typing import Any
+
+from django.db.models import Model
+
+from daibiao.entries.form_fields import FormField, InputType, get_form_fields
+from daibiao.entries.joined_fields import joined_values
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.register_row import RegisterRow
+from daibiao.exports.cell_formatter import day, format_iso_dates, numbered, spelled
+from daibiao.people.models import Person
+from daibiao.registers.columns import Kind
+
+
+def build_form_texts(entry: RegisterRow, known: TownLookups) -> dict[str, str]:
+    """Return each form field's text; parsing it gives back the stored value."""
+    joined = joined_values(entry)
+    texts = {}
+    for form_field in get_form_fields(entry.slug):
+        value = (
+            joined[form_field.name]
+            if form_field.name in joined
+            else _stored_value(entry, form_field)
+        )
+        texts[form_field.name] = as_text(form_field, value, known, entry)
+    return texts
+
+
+def _stored_value(entry: RegisterRow, form_field: FormField) -> Any:
+    owner, name = entry.owner(form_field.name)
+    value: Any = getattr(owner, name, None) if _is_readable(owner, name) else None
+    if not hasattr(value, "all"):
+        return value
+    return list(value.all()) if owner.pk is not None else []
+
+
+def _is_readable(owner: Any, name: str) -> bool:
+    """A new row has no links yet, and asking it for them would raise."""
+    if owner.pk is not None:
+        return True
+    field = owner._meta.get_field(name)
+    return not (field.many_to_many or field.one_to_many) and (
+        not field.is_relation or getattr(owner, field.attname) is not None or field.is_cached(owner)
+    )
+
+
+def as_text(form_field: FormField, value: Any, known: TownLookups, entry: RegisterRow) -> str:
+    if value is None or value == "":
+        return ""
+    if isinstance(value, list | tuple):
+        return _format_list(form_field, list(value), known)
+    if isinstance(value, Person):
+        return known.called(value)
+    if form_field.how is InputType.EVENT:
+        return str(value.pk)
+    return str(value) if isinstance(value, Model) else _format_scalar(form_field, value, entry)
+
+
+def _format_list(form_field: FormField, values: list[Any], known: TownLookups) -> str:
+    if form_field.how is InputType.ITEMS:
+        return numbered([str(value) for value in values])
+    names = (known.called(v) if isinstance(v, Person) else str(v) for v in values)
+    return "、".join(names)
+
+
+def _format_scalar(form_field: FormField, value: Any, entry: RegisterRow) -> str:
+    if isinstance(value, bool):
+        return "yes" if value else "no"
+    if isinstance(value, dt.date):
+        return _format_day(form_field, value, entry)
+    if isinstance(value, Decimal):
+        return f"{value.normalize():f}"
+    return format_iso_dates(str(value)) if form_field.column.kind is Kind.MONTH else str(value)
+
+
+def _format_day(form_field: FormField, value: dt.date, entry: RegisterRow) -> str:
+    if form_field.name != entry.register.day:
+        return spelled(value)
+    owner, _ = entry.owner(form_field.name)
+    month_only = getattr(owner, "month_only", False)
+    when = day(value, month_only=month_only, until=getattr(owner, "ended_on", None))
+    return spelled(when) if isinstance(when, dt.date) else str(when)

@@ -1,0 +1,252 @@
+"""Look up a township's persons, villages, homes, units and events for form fields."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from django.db.models import Model
+from django.utils import timezone
+
+from daibiao.catalogue import REGISTERS
+from daibiao.events.models import Event
+from daibiao.households.models import Household
+from daibiao.lib.names import Name
+from daibiao.people.models import Group, GroupRole, HandlingUnit, Person
+from daibiao.people.queries import mandates_in_office
+from daibiao.places.models import Home, Township, Village
+from daibiao.reading.lookups.events import EventLookup
+from daibiao.reading.lookups.homes import Homes
+from daibiao.reading.lookups.people import People, PersonHints
+from daibiao.reading.lookups.spelling import SimilarNames, plain
+from daibiao.reading.lookups.villages import Villages
+from daibiao.registers.standing import Standing
+
+MAX_SUGGESTIONS = 4
+MAX_RECALLED_VALUES = 60
+NO_GROUP = "未编组"
+
+
+class UnknownName(Exception):
+    """A name that is not registered, or that several share.
+
+    `near` are names that may be meant instead of `name`.
+    """
+
+    def __init__(self, message: str, near: Iterable[str] = (), text: str = "") -> None:
+        super().__init__(message)
+        self.message = message
+        self.name = text
+        self.near = tuple(dict.fromkeys(near))[:MAX_SUGGESTIONS]
+
+
+@dataclass(frozen=True)
+class PersonGroup:
+    """A group and who may be ticked in it."""
+
+    name: str
+    persons: tuple[Person, ...]
+
+
+class TownLookups:
+    """Lookups by name in one township. Each list is loaded lazily, once."""
+
+    def __init__(self, township: Township, year: int) -> None:
+        self.township = township
+        self.year = year
+
+    @cached_property
+    def persons(self) -> tuple[Person, ...]:
+        rows = Person.objects.filter(township=self.township).select_related("village")
+        return tuple(rows.order_by("pk"))
+
+    @cached_property
+    def in_office(self) -> frozenset[int]:
+        mandates = mandates_in_office(timezone.localdate())
+        rows = mandates.filter(person__township=self.township)
+        return frozenset(rows.values_list("person", flat=True))
+
+    @cached_property
+    def namesakes(self) -> frozenset[str]:
+        counted = Counter(person.name for person in self.persons)
+        return frozenset(name for name, number in counted.items() if number > 1)
+
+    @cached_property
+    def villages(self) -> tuple[Village, ...]:
+        return tuple(Village.objects.filter(township=self.township))
+
+    @cached_property
+    def homes(self) -> tuple[Home, ...]:
+        rows = Home.objects.filter(township=self.township)
+        return tuple(rows.exclude(standing=Standing.VOID))
+
+    @cached_property
+    def units(self) -> tuple[HandlingUnit, ...]:
+        return tuple(HandlingUnit.objects.filter(township=self.township))
+
+    @cached_property
+    def groups(self) -> tuple[Group, ...]:
+        rows = Group.objects.filter(township=self.township, dissolved_on=None)
+        return tuple(rows.exclude(standing=Standing.VOID))
+
+    @cached_property
+    def events(self) -> tuple[Event, ...]:
+        rows = Event.objects.filter(township=self.township)
+        return tuple(rows.exclude(standing=Standing.VOID).order_by("-held_on", "-pk")[:300])
+
+    @cached_property
+    def teams(self) -> tuple[PersonGroup, ...]:
+        """Who is in office, by group; who is in none comes last."""
+        return self.teams_of(self.in_office)
+
+    def teams_of(self, persons: frozenset[int]) -> tuple[PersonGroup, ...]:
+        """These persons by group; who is in none comes last."""
+        persons_by_key = {p.pk: p for p in self.persons if p.pk in persons}
+        roles = GroupRole.objects.filter(
+            group__in=self.groups, left=False, person__in=persons_by_key
+        )
+        by_group: dict[int, list[Person]] = {group.pk: [] for group in self.groups}
+        placed = set()
+        for group, person in roles.order_by("pk").values_list("group", "person"):
+            if person not in placed:
+                placed.add(person)
+                by_group[group].append(persons_by_key[person])
+        teams = [PersonGroup(g.name, tuple(by_group[g.pk])) for g in self.groups if by_group[g.pk]]
+        rest = tuple(person for pk, person in persons_by_key.items() if pk not in placed)
+        return tuple([*teams, PersonGroup(NO_GROUP, rest)] if rest else teams)
+
+    def written(self, name: str) -> list[str]:
+        """Return the values that the town has used in columns with this `recalled` name; one
+        query.
+        """
+        columns = (
+            (register, column)
+            for register in REGISTERS
+            for column in register.columns
+            if column.suggestion_group == name
+        )
+        first, *others = (
+            register.model._default_manager.filter(**{register.township: self.township})
+            .exclude(**{column.field: ""})
+            .order_by()
+            .values_list(column.field)
+            for register, column in columns
+        )
+        return [word for (word,) in first.union(*others)[:MAX_RECALLED_VALUES]]
+
+    def called(self, person: Person) -> str:
+        """Return the person's display name, adding the village or post for namesakes."""
+        if person.name not in self.namesakes:
+            return person.name
+        qualifier = person.village.name if person.village else person.post or f"编号{person.pk}"
+        return f"{person.name}（{qualifier}）"
+
+    def person(self, name: Name) -> Person:
+        """Return the person with this name. Raises Unknown if there is none, or several."""
+        named = [p for p in self.persons if p.name == name.text]
+        if len(named) > 1:
+            matching = [p for p in named if name.note and self._matches_note(p, name.note)]
+            if len(matching) != 1:
+                message = f"名册中有{len(named)}位“{name.text}”，请选是哪一位"
+                raise UnknownName(message, map(self.called, named), name.text)
+            named = matching
+        if not named:
+            message = f"名册中没有“{name.text}”，请核对姓名，或先登记名册"
+            raise UnknownName(message, self._suggest_persons(name), name.text)
+        return named[0]
+
+    def _matches_note(self, person: Person, note: str) -> bool:
+        return f"（{note}）" in self.called(person) or (
+            person.village is not None and plain(note) in plain(person.village.name)
+        )
+
+    def _suggest_persons(self, name: Name) -> list[str]:
+        match = People(self.persons).find(name.text, PersonHints())
+        persons = [match.person] if match.person else list(match.several)
+        near = SimilarNames(person.name for person in self.persons).to(name.text)
+        persons += [person for person in self.persons if person.name in near]
+        return [self.called(person) for person in persons]
+
+    def village(self, text: str) -> Village:
+        """Return the village, which its committee or a group may also name. Raises Unknown."""
+        match = Villages(self.villages, self.township.name).find(text)
+        if match.village is not None and not match.repaired:
+            return match.village
+        near = [match.village] if match.village else match.several
+        raise UnknownName(
+            f"没有登记过“{text}”这个村（社区）", (village.name for village in near), text
+        )
+
+    def home(self, text: str) -> Home:
+        """Return the home by its full name or its distinctive part. Raises Unknown."""
+        exact = [home for home in self.homes if home.name == text]
+        match = exact[0] if exact else Homes(self.homes, self.township.name).named(text)
+        if match is not None:
+            return match
+        near = Homes(self.homes, self.township.name).find(text)
+        message = f"没有登记过“{text}”这个代表之家"
+        raise UnknownName(message, [near.name] if near else _overlapping_names(text, self.homes))
+
+    def unit(self, text: str) -> HandlingUnit:
+        """Return the named unit or an unsaved new one. Raises Unknown if a similar name exists."""
+        for unit in self.units:
+            if plain(unit.name) == plain(text):
+                return unit
+        near = SimilarNames(unit.name for unit in self.units).to(text)
+        if near:
+            raise UnknownName(f"没有登记过“{text}”这个单位，有相近的", near)
+        return HandlingUnit(township=self.township, name=text)
+
+    def household(
+        self, head: str, village: Village | None, deputy: Person | None
+    ) -> Household | None:
+        """Return the household with this head in the village, or None.
+
+        Without a village the name suffices if it is unique in the town, or among the deputy's.
+        """
+        named = Household.objects.filter(township=self.township, head=head).order_by("pk")
+        if village is None and len(named) > 1 and deputy is not None:
+            named = named.filter(pairings__deputy=deputy, pairings__until=None)
+        if village is None and len(named) == 1:
+            return named[0]
+        return next(
+            (household for household in named if household.village_id == (village and village.pk)),
+            None,
+        )
+
+    def attended(self, day: date, occasion: str) -> Event | None:
+        """Return the event of that day that a payroll's `occasion` refers to, or None."""
+        same_day = Event.objects.filter(township=self.township, held_on=day)
+        return EventLookup(same_day).attended(day, occasion)
+
+    def group(self, text: str) -> Group:
+        for group in self.groups:
+            if plain(group.name) == plain(text):
+                return group
+        near = SimilarNames(group.name for group in self.groups).to(text)
+        message = f"没有登记过“{text}”这个小组"
+        raise UnknownName(message, [*near, *_overlapping_names(text, self.groups)])
+
+    def event(self, text: str) -> Event:
+        events = [event for event in self.events if str(event.pk) == text]
+        if not events:
+            raise UnknownName("请从列表里选一场会议或活动")
+        return events[0]
+
+
+def _overlapping_names(text: str, rows: Iterable[Any]) -> list[str]:
+    """The names that hold the text or lie within it."""
+    bare = plain(text)
+    return [str(row) for row in rows if bare in plain(str(row)) or plain(str(row)) in bare]
+
+
+def named(row: Model | None) -> str:
+    return "" if row is None else str(row)
+
+
+# Names of earlier releases.
+Known = TownLookups

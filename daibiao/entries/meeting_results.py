@@ -1,0 +1,263 @@
+"""Write a meeting's results to its own register and to the rows that it decided on."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any
+
+from django.db import transaction
+
+from daibiao.congress.kinds.agenda import Deciding
+from daibiao.congress.models import (
+    AgendaItem,
+    Candidate,
+    ElectionResult,
+    Official,
+    Resolution,
+    Sitting,
+    Vote,
+)
+from daibiao.congress.results import VoteResult, results_of
+from daibiao.congress.tenures import write_tenures
+from daibiao.entries.attendance_counts import event_register_rows
+from daibiao.entries.register_row import RegisterRow, wrap_row
+from daibiao.entries.roll_call import is_closed
+from daibiao.entries.row_writer import write_parts
+from daibiao.events.models import Event, EventKind
+from daibiao.matters.kinds.bills import BillResult
+from daibiao.matters.models import Bill, Suggestion
+from daibiao.matters.session_suggestions import mark_in_session
+from daibiao.places.models import Township
+from daibiao.registers.actions import delete
+from daibiao.registers.author import Author
+from daibiao.registers.related_rows import save_if_changed
+from daibiao.registers.standing import Standing
+from daibiao.supervision.models import LivelihoodProject, SpecialReport
+
+DECISION_NUMBER = re.compile(r"〔(\d{4})〕(\d+)号")
+LEADING_VERBS = re.compile(r"^(?:(?:研究|讨论|审议|审查|听取)和?)*(?:通过|批准)?")
+# Matches the lines of a guest list that name a government official.
+GOVERNMENT_POST = re.compile(
+    r"^(?!.*(?:人大|党委|纪委|法院|检察)).*(?:[镇乡所站局队]长|办(?:公室)?主任|中心主任)"
+)
+NOT_PASSED = "未通过"
+
+
+@transaction.atomic
+def write_meeting_results(*, event: Event, by: Author) -> None:
+    """Write the meeting's results into the registers; what was typed beside them stays.
+
+    Raises NotAllowed.
+    """
+    by.must_write(event.township_id)
+    results = results_of(event)
+    _number_decisions(event, results, by)
+    for slug, row in event_register_rows(event).items():
+        if slug in WRITERS:
+            WRITERS[slug](wrap_row(slug, row, event.township, _year(event)), results, by)
+    for result in results:
+        _update_decided_rows(result, event.township_id, by)
+    if event.kind == EventKind.SESSION:
+        mark_in_session(event=event, by=by)
+
+        write_tenures(event=event, results=results, by=by)
+
+
+@contextmanager
+def updating_meeting_results(event: Event, by: Author) -> Iterator[None]:
+    """Run a change of agenda, names or votes; once the meeting is closed, the registers follow."""
+    with transaction.atomic():
+        if not is_closed(event):
+            yield
+            return
+        Event.objects.select_for_update().get(pk=event.pk)
+        titles, names = _decision_titles_and_winners(event)
+        yield
+        # Under an old spelling these lines would pass for ones that the clerk typed.
+        new_titles, new_names = _decision_titles_and_winners(event)
+        resolutions = Resolution.objects.filter(session__event=event, title__in=titles - new_titles)
+        elected = ElectionResult.objects.filter(session__event=event, name__in=names - new_names)
+        for rows in (resolutions, elected):
+            delete(rows=rows, township=event.township_id, by=by, verb="drop")
+        write_meeting_results(event=event, by=by)
+
+
+def _decision_titles_and_winners(event: Event) -> tuple[set[str], set[str]]:
+    results = results_of(event)
+    names = {row.name for result in results if result.item.post for row in result.elected}
+    return {result.item.decision for result in decisions(results)}, names
+
+
+def rename_project(*, candidate: Candidate, old: str, by: Author) -> None:
+    """Carry a corrected name to the project's row, unless it has another name there."""
+    township = candidate.item.event.township_id
+    for project in LivelihoodProject.objects.filter(
+        township=township, pk=candidate.row or 0, name=old
+    ):
+        project.name = candidate.name
+        save_if_changed(project, township, by)
+
+
+def update_posts(event: object, by: Author) -> None:
+    """Let posts follow a closed session whose date, title or standing was changed."""
+    if isinstance(event, Event) and event.kind == EventKind.SESSION and is_closed(event):
+        write_tenures(event=event, results=results_of(event), by=by)
+
+
+def _year(event: Event) -> int:
+    return event.held_on.year if event.held_on else 0
+
+
+def decisions(results: Iterable[VoteResult]) -> list[VoteResult]:
+    """Return the adopted items that have a decision title; procedure and elections have none."""
+    return [result for result in results if result.passed and result.item.decision]
+
+
+def _number_decisions(event: Event, results: Sequence[VoteResult], by: Author) -> None:
+    """Number new decisions in agenda order, continuing through the year. Numbers never change."""
+    Township.objects.select_for_update(no_key=True).get(pk=event.township_id)
+    items = AgendaItem.objects.filter(event__township=event.township_id)
+    matches = (
+        DECISION_NUMBER.fullmatch(number)
+        for number in items.values_list("number", flat=True)
+        if number
+    )
+    year = _year(event)
+    last = max((int(match[2]) for match in matches if match and int(match[1]) == year), default=0)
+    for result in decisions(results):
+        if not result.item.number:
+            last += 1
+            result.item.number = f"〔{year}〕{last}号"
+            save_if_changed(result.item, event.township_id, by)
+
+
+def _write_session(entry: RegisterRow, results: Sequence[VoteResult], by: Author) -> None:
+    agenda_decisions = {result.item.decision for result in results}
+    manual_resolutions = [
+        str(resolution)
+        for resolution in entry.row.resolutions.all()
+        if str(resolution) not in agenda_decisions
+    ]
+    adopted = [result.item.decision for result in decisions(results)]
+    elections = [result for result in results if result.item.post]
+    candidates = {
+        str(person) for election in elections for person in election.item.candidates.all()
+    }
+    manual_winners = [str(row) for row in entry.row.elected.all() if row.name not in candidates]
+    winners = [
+        f"{person}（{election.item.post}）" for election in elections for person in election.elected
+    ]
+    parts = {
+        "resolutions": [*manual_resolutions, *adopted],
+        "elected": [*manual_winners, *winners],
+        "officials": _merge_officials(entry.row),
+    }
+    write_parts(entry, parts, by)
+    _write_agenda(entry, "agenda", results, by)
+
+
+def _merge_officials(session: Any) -> list[str]:
+    """Return the stored officials, followed by the guests who belong to the government."""
+    stored = list(session.officials.all())
+    sitting = Sitting.objects.filter(event=session.event).first()
+    lines = sitting.guests.splitlines() if sitting else []
+    guests = [Official.from_text(line) for line in lines if GOVERNMENT_POST.search(line)]
+    names = {official.name for official in stored}
+    return [
+        str(official)
+        for official in (*stored, *(guest for guest in guests if guest.name not in names))
+    ]
+
+
+def _write_presidium_meeting(entry: RegisterRow, results: Sequence[VoteResult], by: Author) -> None:
+    if not results:
+        return  # without an agenda, keep what the clerk typed in the register
+    write_parts(entry, {"topics": [result.item.title for result in results]}, by)
+    adopted = [
+        result.item.text or f"通过{_decision_subject(result.item)}"
+        for result in results
+        if result.passed
+    ]
+    if adopted:
+        entry.row.decision = "；".join(adopted)
+        save_if_changed(entry.row, entry.township.pk, by)
+
+
+def _decision_subject(item: AgendaItem) -> str:
+    return item.decision or LEADING_VERBS.sub("", item.title)
+
+
+def _write_agenda(entry: RegisterRow, name: str, results: Sequence[VoteResult], by: Author) -> None:
+    lines = [f"{number}、{result.item.title}" for number, result in enumerate(results, 1)]
+    if lines:
+        setattr(entry.row, name, "\n".join(lines))
+        save_if_changed(entry.row, entry.township.pk, by)
+
+
+WRITERS: dict[str, Callable[[RegisterRow, Sequence[VoteResult], Author], None]] = {
+    "sessions": _write_session,
+    "presidium-meetings": _write_presidium_meeting,
+}
+
+
+def _update_decided_rows(result: VoteResult, township: int, by: Author) -> None:
+    """Write the outcome to the town's bill, report, key suggestion or projects that were voted
+    on.
+    """
+    by = by.asked_already()
+    item = result.item
+    if result.passed is None and not Vote.objects.filter(item=item).exists():
+        return  # never voted on: whatever its register says was typed there
+    if item.book in OUTCOME_FIELDS and item.row:
+        table, field, yes, no = OUTCOME_FIELDS[item.book]
+        row = table._default_manager.filter(township=township, pk=item.row).first()
+        if row is not None:
+            undecided = table._meta.get_field(field).get_default()
+            setattr(row, field, {True: yes, False: no, None: undecided}[result.passed])
+            save_if_changed(row, township, by)
+    if item.deciding == Deciding.PROJECTS:
+        _register_projects(item, by)
+        _write_project_results(result, township, by)
+
+
+OUTCOME_FIELDS: dict[str, tuple[type[Any], str, object, object]] = {
+    "bills": (Bill, "result", str(BillResult.ADOPTED), str(BillResult.REJECTED)),
+    "special-reports": (SpecialReport, "vote", "通过", NOT_PASSED),
+    "suggestions": (Suggestion, "is_key", True, False),
+}
+
+
+def _register_projects(item: AgendaItem, by: Author) -> None:
+    """Link each project on the ballot to its row of the year, creating the row if needed."""
+    event = item.event
+    rows = LivelihoodProject.objects.filter(township=event.township_id, standing=Standing.CONFIRMED)
+    undecided = rows.filter(chosen=False, votes=None)
+    rows = (
+        undecided | rows.filter(collected_on__year=event.held_on.year)
+        if event.held_on
+        else undecided
+    )
+    for candidate in item.candidates.all():
+        if candidate.row is None:
+            project = rows.filter(name=candidate.name).last() or LivelihoodProject(
+                township=event.township, name=candidate.name, collected_on=event.held_on
+            )
+            save_if_changed(project, event.township_id, by)
+            candidate.row = project.pk
+            save_if_changed(candidate, event.township_id, by)
+
+
+def _write_project_results(result: VoteResult, township: int, by: Author) -> None:
+    """Store each project's votes from its first count, and whether any round chose it."""
+    first_votes: dict[int, int] = {}
+    for vote in result.votes:
+        for row in () if vote.ballots.is_void else vote.voices.all():
+            first_votes.setdefault(row.candidate_id, row.yes)
+    rows = {candidate.row: candidate for candidate in result.item.candidates.all() if candidate.row}
+    for project in LivelihoodProject.objects.filter(township=township, pk__in=rows):
+        candidate = rows[project.pk]
+        project.candidate, project.chosen = True, candidate in result.elected
+        project.votes = first_votes.get(candidate.pk)
+        save_if_changed(project, township, by)

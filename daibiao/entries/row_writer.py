@@ -1,0 +1,193 @@
+"""Build a row from parsed form values, and write its derived values and related rows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from django.db import connection
+from django.db.models import DateField, Field
+
+from daibiao.entries.form_fields import FormField, get_form_fields
+from daibiao.entries.form_parser import FieldError, ParsedForm
+from daibiao.entries.general_register import event_kind
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.register_row import RegisterRow, build_unsaved_row
+from daibiao.events.models import Event, EventKind
+from daibiao.lib.date_ranges import Month
+from daibiao.matters.numbering import next_number
+from daibiao.people.models import HandlingUnit, Mandate
+from daibiao.places.models import Township
+from daibiao.reading.lookups.homes import Homes
+from daibiao.reading.lookups.people import People
+from daibiao.reading.values import as_text, converter, last_of
+from daibiao.registers.actions import delete, save, save_new
+from daibiao.registers.author import Author
+from daibiao.registers.child_rows import inherit_details
+from daibiao.registers.related_rows import relink, save_if_changed
+from daibiao.registers.standing import Standing
+
+PERSON_PREFIX = "person__"
+
+
+# Set parsed form values on a row, with the values that its register derives from them.
+
+
+def own_form_fields(entry: RegisterRow, values: dict[str, Any]) -> list[FormField]:
+    """The blanks among the values whose value a single field of the row holds."""
+    return [b for b in get_form_fields(entry.slug) if b.name in values and not b.together]
+
+
+def fill_row(entry: RegisterRow, values: dict[str, Any], known: TownLookups) -> None:
+    """Put the values that are fields on the row and on the row it shares; nothing is written."""
+    for form_field in own_form_fields(entry, values):
+        owner, name = entry.owner(form_field.name)
+        field = owner._meta.get_field(name)
+        if isinstance(field, Field) and not field.many_to_many:
+            _set_field(entry, owner, field, values[form_field.name])
+    for name in entry.register.joined_fields.field_names if entry.register.joined_fields else ():
+        if name in values and name in {field.name for field in entry.row._meta.concrete_fields}:
+            setattr(entry.row, name, "、".join(str(value) for value in values[name] or ()))
+    if entry.register.link_related:
+        entry.register.link_related(entry.row, known)
+    if entry.register.auto_numbered:
+        _assign_number(entry)
+    if isinstance(entry.shared, Event):
+        _fill_event(entry, values, known)
+
+
+def _set_field(entry: RegisterRow, owner: Any, field: Any, value: Any) -> None:
+    if field.is_relation:
+        setattr(owner, field.name, value)
+        return
+    setattr(owner, field.name, _convert_value(field, value))
+    if isinstance(field, DateField) and entry.register.day.endswith(field.name):
+        _set_date_extent(entry, owner, value)
+
+
+def _convert_value(field: Any, value: Any) -> Any:
+    if value is None:
+        return None if field.null else field.get_default()
+    return converter(field)(value)
+
+
+def _set_date_extent(entry: RegisterRow, owner: Any, value: Any) -> None:
+    names = {field.name for field in owner._meta.concrete_fields}
+    if "month_only" in names:
+        owner.month_only = isinstance(value, Month)
+    if "ended_on" in names and owner is entry.shared:
+        owner.ended_on = last_of(value)
+
+
+def write_parts(entry: RegisterRow, values: dict[str, Any], by: Author) -> None:
+    """Save the row's related lists: linked persons, topics, resolutions, measures."""
+    for form_field in own_form_fields(entry, values):
+        owner, name = entry.owner(form_field.name)
+        field = owner._meta.get_field(name)
+        if field.many_to_many:
+            relink(owner, name, values[form_field.name] or (), entry.township.pk, by)
+        elif field.one_to_many:
+            _replace_parts(entry, owner, name, values[form_field.name] or (), by)
+
+
+def _replace_parts(
+    entry: RegisterRow, owner: Any, name: str, texts: Iterable[str], by: Author
+) -> None:
+    """Rewrite the list from its first changed item on, to preserve the order."""
+    stored = list(getattr(owner, name).order_by("pk"))
+    make, link = dict(entry.register.child_parsers)[name], owner._meta.get_field(name).field.name
+    wanted = [make(as_text(text)) for text in texts]
+    for part in wanted:
+        setattr(part, link, owner)
+        inherit_details(part, stored)
+    unchanged = 0
+    while unchanged < min(len(stored), len(wanted)) and str(stored[unchanged]) == str(
+        wanted[unchanged]
+    ):
+        unchanged += 1
+    delete(rows=stored[unchanged:], township=entry.township.pk, by=by)
+    save_new(rows=wanted[unchanged:], township=entry.township.pk, by=by)
+
+
+def write_new_units(entry: RegisterRow, by: Author) -> None:
+    """Save any handling unit that the row names for the first time."""
+    for field in entry.row._meta.concrete_fields:
+        if field.related_model is HandlingUnit:
+            unit = getattr(entry.row, field.name)
+            if unit is not None and unit.pk is None:
+                save(row=unit, township=entry.township.pk, by=by)
+                setattr(entry.row, field.name, unit)
+
+
+def write_own(entry: RegisterRow, by: Author) -> None:
+    """Save the shared row and then the row that points to it."""
+    if entry.shared is not None:
+        save_if_changed(entry.shared, entry.township.pk, by)
+    save_if_changed(entry.row, entry.township.pk, by)
+
+
+def _fill_event(entry: RegisterRow, values: dict[str, Any], known: TownLookups) -> None:
+    """Derive the event's title, kind and home, as an import does."""
+    register, event = entry.register, entry.shared
+    if register.default_title:
+        event.title = register.default_title(lambda path: getattr(*entry.owner(path), None))
+    if entry.row.pk is None:
+        event.kind = event_kind(entry)
+    if "event__place" in values:
+        homes = Homes(known.homes, known.township.name)
+        at_home = homes.of_village(event.place) if event.kind == EventKind.TRAINING else None
+        event.home = at_home or homes.as_place(event.place)
+
+
+def _assign_number(entry: RegisterRow) -> None:
+    """Give a new, unnumbered document the next number, unless it is a draft."""
+    row = entry.row
+    if row.pk is None and not row.number and row.received_on and row.standing != Standing.PLANNED:
+        row.number = next_number(type(row), entry.township, row.received_on)
+    elif row.number and connection.in_atomic_block:
+        # Two clerks who type the same number take turns, so that the second is asked about it.
+        Township.objects.select_for_update(no_key=True).get(pk=entry.township.pk)
+
+
+# Start a new row from a form, reusing a person who is already in the roster.
+
+
+def build_new_row(slug: str, typed: ParsedForm, known: TownLookups) -> RegisterRow:
+    """Return an unsaved row for the form's values."""
+    entry = build_unsaved_row(slug, known.township, known.year)
+    return _reuse_person(entry, typed, known) if slug == "deputies" else entry
+
+
+def _reuse_person(entry: RegisterRow, typed: ParsedForm, known: TownLookups) -> RegisterRow:
+    """Link the row to the matching person, if any: a second seat is only another mandate."""
+    details = {
+        n.removeprefix(PERSON_PREFIX): v
+        for n, v in typed.values.items()
+        if n.startswith(PERSON_PREFIX)
+    }
+    person = People(known.persons).same(
+        details.get("name") or "",
+        details.get("village"),
+        details.get("phone") or "",
+        details.get("id_number") or "",
+    )
+    if person is None:
+        return entry
+    for name in list(typed.values):
+        if name.startswith(PERSON_PREFIX) and typed.values[name] is None:
+            typed.values.pop(name)  # an empty field keeps the stored value
+    entry.row.person = person
+    return RegisterRow(entry.slug, entry.row, person, entry.township, entry.year)
+
+
+def find_mandate_conflict(register_row: RegisterRow, typed: ParsedForm) -> FieldError | None:
+    """Return an error if the person already holds an open mandate of that level, else None."""
+    if register_row.slug != "deputies" or register_row.shared.pk is None:
+        return None
+    level = typed.values.get("level")
+    mandates = Mandate.objects.filter(
+        person=register_row.shared, level=level, ended_on=None, standing=Standing.CONFIRMED
+    )
+    if not mandates.exists():
+        return None
+    return FieldError(f"名册中已有{register_row.shared}的同级代表资格，不必再登记一次")

@@ -1,0 +1,153 @@
+"""Match the lines of a pasted sign-up chain (接龙) to deputies, asking about unclear ones."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from daibiao.entries.lookups import TownLookups, UnknownName
+from daibiao.events.models import Presence
+from daibiao.lib.names import Name, read_names
+from daibiao.lib.sign_up_chain import ChainEntry, ReplyKind, read_chain
+from daibiao.people.models import Person
+
+PRESENCES = {
+    ReplyKind.COMES: Presence.PRESENT,
+    ReplyKind.LEAVE: Presence.LEAVE,
+    ReplyKind.SICK: Presence.SICK,
+    ReplyKind.PRIVATE: Presence.PRIVATE,
+    ReplyKind.STAYS_AWAY: Presence.LEAVE,
+}
+# words that people write around a name and that name nobody
+FILLER_WORDS = (
+    "已到",
+    "收到",
+    "参加",
+    "报名",
+    "准时",
+    "代表",
+    "同志",
+    "组长",
+    "到",
+    "好的",
+    "好",
+    "A",
+    "a",
+)
+
+
+@dataclass(frozen=True)
+class ChainMatch:
+    """A person matched to a line of the chain, with the attendance that it states."""
+
+    person: Person
+    presence: str
+    reason: str = ""
+
+
+@dataclass(frozen=True)
+class ChainQuestion:
+    """An unclear line of the chain; `may_be` holds the answers on offer."""
+
+    line: str
+    why: str
+    may_be: tuple[ChainMatch, ...] = ()
+
+
+@dataclass(frozen=True)
+class MatchedChain:
+    """A parsed chain. `guests` counts unnamed companions (+2), who are not on the roll."""
+
+    meant: tuple[ChainMatch, ...]
+    asked: tuple[ChainQuestion, ...]
+    guests: int = 0
+
+
+def match_chain(text: str, known: TownLookups) -> MatchedChain:
+    """Return the deputies that the chain clearly names, and questions about the other lines."""
+    matches: dict[int, ChainMatch] = {}
+    questions: list[ChainQuestion] = []
+    links = read_chain(text)
+    for link in links:
+        for reading in _read_link(link, known):
+            if isinstance(reading, ChainQuestion):
+                questions.append(reading)
+                continue
+            before = matches.setdefault(reading.person.pk, reading)
+            if before.presence != reading.presence:
+                questions.append(_ask_about_conflict(link, reading, known))
+    return MatchedChain(
+        tuple(matches.values()), tuple(questions), sum(link.guests for link in links)
+    )
+
+
+def _ask_about_conflict(link: ChainEntry, match: ChainMatch, known: TownLookups) -> ChainQuestion:
+    return ChainQuestion(
+        link.line, f"{known.called(match.person)}写了两次，说法不一样，照哪一次？", (match,)
+    )
+
+
+def _read_link(link: ChainEntry, known: TownLookups) -> Iterator[ChainMatch | ChainQuestion]:
+    persons, unknown = _resolve_names(link, known)
+    if _is_substitution(link, persons):
+        why = "代表不能由别人代替到会，是哪位本人到了？"
+        yield ChainQuestion(link.line, why, _matches(link, _guess_persons(link, unknown, known)))
+    elif link.kind is ReplyKind.STAYS_AWAY and persons:
+        yield ChainQuestion(link.line, f"写着“{link.words}”，是请假吗？", _matches(link, persons))
+    elif persons:
+        yield from _matches(link, persons)
+    else:
+        why = unknown[0].message if unknown else "没有看出姓名"
+        yield ChainQuestion(link.line, why, _matches(link, _guess_persons(link, unknown, known)))
+
+
+def _is_substitution(link: ChainEntry, people: Sequence[Person]) -> bool:
+    """Return whether one person comes for another: 代 or 替, other than as part of a name."""
+    return link.by_proxy and bool(people) and not any(set("代替") & set(p.name) for p in people)
+
+
+def _guess_persons(
+    link: ChainEntry, unknown: Sequence[UnknownName], known: TownLookups
+) -> list[Person]:
+    """Return the persons with a similar name, or whose name occurs inside other words."""
+    near = {name for error in unknown for name in error.near}
+    return [p for p in known.persons if known.called(p) in near or p.name in link.names]
+
+
+def _matches(link: ChainEntry, persons: Sequence[Person]) -> tuple[ChainMatch, ...]:
+    return tuple(ChainMatch(person, PRESENCES[link.kind], link.reason) for person in persons)
+
+
+def _resolve_names(link: ChainEntry, known: TownLookups) -> tuple[list[Person], list[UnknownName]]:
+    """Return (persons, unknown names), or only the ambiguous names if there are any."""
+    persons, unknown = [], []
+    for name in read_names(link.names):
+        try:
+            persons.append(known.person(_extract_name(name, known)))
+        except UnknownName as error:
+            unknown.append(error)
+    ambiguous = [error for error in unknown if error.name in known.namesakes]
+    return ([], ambiguous) if ambiguous else (persons, unknown)
+
+
+def _extract_name(name: Name, known: TownLookups) -> Name:
+    """Return the registered name inside 果业组马占林 or 李玉梅到.
+
+    平安是福王建国 is returned unchanged, so that it is asked about.
+    """
+    names = {person.name for person in known.persons}
+    if name.text in names:
+        return name
+    for inner in sorted((n for n in names if n in name.text), key=len, reverse=True):
+        rest = name.text.replace(inner, "", 1)
+        if not _strip_places_and_fillers(rest, known):
+            return Name(inner, name.note or rest)
+    return name
+
+
+def _strip_places_and_fillers(text: str, known: TownLookups) -> str:
+    places = [group.name for group in known.groups] + [village.name for village in known.villages]
+    short = [place.removesuffix("村").removesuffix("组") for place in places]
+    for word in sorted((*places, *short, *FILLER_WORDS), key=len, reverse=True):
+        text = text.replace(word, "") if word else text
+    return text.strip("组村-—_·")

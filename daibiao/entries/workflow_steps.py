@@ -1,0 +1,73 @@
+"""Apply a workflow step to a matter: save the fields that it asks for and those that it sets."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from django.db import transaction
+
+from daibiao.entries.actions import NON_FIELD, InvalidForm, SubmittedForm, change_row, lock
+from daibiao.entries.form_fields import get_form_field
+from daibiao.entries.form_parser import FieldError, ParsedForm
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.register_row import RegisterRow
+from daibiao.matters.feedback import reopen_opinion
+from daibiao.matters.kinds.bills import too_few_signers
+from daibiao.matters.kinds.satisfaction import Satisfaction
+from daibiao.matters.models import Opinion
+from daibiao.matters.notifications import notify_holder, notify_of_result, notify_unit_of_opinion
+from daibiao.matters.steps import WORKFLOWS
+from daibiao.matters.steps.step import Step, StepUnavailable
+from daibiao.registers.author import Author
+
+TO_A_UNIT = "to-unit"
+RESULT_STEPS = {("opinions", "close"), ("opinions", "explain"), ("disputes", "hear-back")}
+# the step by which the presidium lists a bill
+BILLS = "bills"
+LIST_VERB = "list"
+
+
+@transaction.atomic
+def apply_step(
+    *, entry: RegisterRow, step: Step, form: SubmittedForm, known: TownLookups, by: Author
+) -> tuple[str, ...]:
+    """Apply the step and return the names of the changed fields.
+
+    Raises StepGone, NotRight, ChangedMeanwhile, NotAllowed; then nothing is written.
+    """
+    step.check_permission(by, known.township.pk)
+    stored = lock(entry)
+    if WORKFLOWS[entry.slug].state_of(stored.row) not in step.sources:
+        raise StepUnavailable(StepUnavailable.__doc__)
+    if (entry.slug, step.verb) == (BILLS, LIST_VERB) and (
+        why := too_few_signers(stored.row, form.today)
+    ):
+        raise InvalidForm(ParsedForm(dict(form.texts), wrong={NON_FIELD: FieldError(why)}))
+    empty = [name for name in step.required_fields if not form.texts.get(name, "").strip()]
+    if empty:
+        headings = {name: get_form_field(entry.slug, name).column.heading for name in empty}
+        errors = {name: FieldError(f"请填“{heading}”") for name, heading in headings.items()}
+        raise InvalidForm(ParsedForm(dict(form.texts), wrong=errors))
+    texts = {name: text for name, text in form.texts.items() if name in step.fields}
+    form = replace(form, texts=texts | dict(step.sets))
+    changed = change_row(entry=stored, form=form, known=known, by=by, has_happened=True)
+    row = type(stored.row).objects.get(pk=entry.row.pk)
+    if (entry.slug, step.verb) in RESULT_STEPS:
+        notify_of_result(row)
+    if isinstance(row, Opinion):
+        _pass_on(row, step, form, by)
+    return changed
+
+
+def _pass_on(opinion: Opinion, step: Step, form: SubmittedForm, by: Author) -> None:
+    """Notify the next holder; a rating of 不满意 first reopens the opinion."""
+    is_rejected = (
+        "satisfaction" in step.fields and opinion.satisfaction == Satisfaction.DISSATISFIED
+    )
+    if is_rejected and not opinion.reworks.exists():
+        on = opinion.told_on or opinion.resulted_on or form.today
+        reopen_opinion(opinion=opinion, why="反馈时反映人表示不满意", on=on, by=by)
+    elif step.verb == TO_A_UNIT:
+        notify_unit_of_opinion(opinion)
+    else:
+        notify_holder(opinion, by)

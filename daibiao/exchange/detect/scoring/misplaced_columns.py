@@ -1,0 +1,325 @@
+"""Reassigns columns whose heading suggests one field but whose cells fit another."""
+
+from __future__ import annotations
+
+import re
+
+from daibiao.exchange.detect.scoring.vague_headings import (
+    assign_levels,
+    has_several_choices,
+    prefer_full_title_column,
+    prefer_richer_choice_column,
+)
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.tables.column_fit import Samples
+from daibiao.lib.names import read_names
+from daibiao.reading.choice_guesses import guess_choice
+from daibiao.reading.choice_matching import parse_yes_no
+from daibiao.reading.headings import Heading
+from daibiao.reading.schemas import EQUIPMENT, Field, choice_words
+from daibiao.reading.words import plain_cell
+from daibiao.registers.columns import Kind
+
+_NOT_YET = re.compile(r"(?:[未没无]|尚未|还没|暂[未无])")
+_QUESTION_AFFIX = re.compile(r"^(?:是否|有无|列为|列入|确定)+|(?:确定|结果|情况)$")
+_GENERIC_SUBJECTS = frozenset({"项目", "正式项目", "实施项目"})
+MIN_GOOD_FIT = 0.9
+Cells = dict[int, Samples]
+MIN_FIT = 0.6
+MIN_CERTAIN_FIT = 0.95
+MIN_CELLS = 4  # cells; fewer prove nothing
+MIN_SENTENCE_LENGTH = 5  # characters on average; shorter cells are choices
+_DUE_DEPUTIES = re.compile(r"应[到参出][^，。]{0,3}代表")
+_COUNTS = re.compile(r"(?:数|合计|共计)$")
+
+
+def reassign_misplaced(match: Match, cells: Cells) -> None:
+    """Move columns to the fields that their cells fit."""
+    _unassign_counts(match, cells)
+    _unassign_equipment(match, cells)
+    prefer_richer_choice_column(match, cells)
+    prefer_full_title_column(match, cells)
+    _reassign_ambiguous_choice(match, cells)
+    _separate_choice_from_narrative(match, cells)
+    _reassign_narrative(match, cells)
+    _reassign_non_dates(match, cells)
+    _reassign_kinds(match, cells)
+    _reassign_names(match, cells)
+    assign_levels(match, cells)
+    _reassign_name_lists(match, cells)
+    reassign_yes_no(match, cells)
+    _reassign_attending_deputies(match)
+
+
+def _reassign_attending_deputies(match: Match) -> None:
+    """Read 实际参加 beside 应参加代表 as deputies who came, not as all people."""
+    current = match.headings.get("attended")
+    deputies = next((field for field in match.open if field.name == "deputies"), None)
+    if current and deputies and any(map(_DUE_DEPUTIES.search, (h.text for h in match.rest))):
+        match.free("attended")
+        match.find(deputies, current)
+
+
+def _unassign_counts(match: Match, cells: Cells) -> None:
+    """Unassign columns of counts (到会次数) from choice fields."""
+    for field in [field for field in match.kind.fields if field.kind is Kind.CHOICE]:
+        current = match.headings.get(field.name)
+        if current is not None and _COUNTS.search(current.spellings[-1]):
+            sample = cells[current.column]
+            if (
+                len(sample.cells) >= MIN_CELLS
+                and not sample.texts.cells
+                and sample.fit(field) < 1 - MIN_FIT
+            ):
+                match.free(field.name)
+
+
+def _unassign_equipment(match: Match, cells: Cells) -> None:
+    """Unassign 公示栏 beside 桌椅: with cells such as 1 and 有 it is equipment too."""
+    if not any(heading.spellings[-1] in EQUIPMENT for heading in match.rest):
+        return
+    for field in [field for field in match.kind.fields if field.kind in (Kind.TEXT, Kind.NUMBER)]:
+        current = match.headings.get(field.name)
+        if current is not None and current.spellings[-1] in EQUIPMENT:
+            sample = cells[current.column].cells
+            if sum(map(_is_quantity_or_tick, sample)) > MIN_FIT * len(sample):
+                match.free(field.name)
+
+
+def _is_quantity_or_tick(cell: object) -> bool:
+    return (
+        isinstance(cell, int | float) or str(cell).isdigit() or parse_yes_no(str(cell)) is not None
+    )
+
+
+def _reassign_ambiguous_choice(match: Match, cells: Cells) -> None:
+    """Move an ambiguous heading to its other field if an unknown column fits the choice. 会议类别
+    may be a meeting's kind or its body: beside an unknown column of kinds it is the body.
+    """
+    for heading in [h for h in match.unknown_headings if cells[h.column].has_enough]:
+        sample = cells[heading.column]
+        for field in [field for field in match.kind.fields if field.kind is Kind.CHOICE]:
+            current = match.headings.get(field.name)
+            if (
+                current is None
+                or not sample.texts.cells
+                or sample.texts.fit(field) < MIN_CERTAIN_FIT
+            ):
+                continue
+            other = next((f for f in match.open if current.spellings[-1] in f.words), None)
+            if other is not None and cells[current.column].fit(other) >= MIN_CERTAIN_FIT:
+                match.assign(other, current, 0.0)
+                match.find(field, heading)
+                break
+
+
+def _separate_choice_from_narrative(match: Match, cells: Cells) -> None:
+    """Give a choice the repetitive column (状态), and the text field the narrative (办理情况).
+
+    Applies only if the register has exactly one free text field.
+    """
+    for heading in match.unknown_headings:
+        sample = cells[heading.column].texts
+        if len(sample.cells) < MIN_CELLS or len(set(sample.cells)) * 2 > len(sample.cells):
+            continue
+        text_fields = _free_text_fields(match)
+        for field in [field for field in match.kind.fields if field.kind is Kind.CHOICE]:
+            current = match.headings.get(field.name)
+            if current is None or len(text_fields) != 1 or sample.fit(field) < MIN_CERTAIN_FIT:
+                continue
+            if _is_narrative(cells[current.column].texts):
+                match.free(field.name)
+                match.find(field, heading)
+                match.find(text_fields[0], current)
+                return
+
+
+def _reassign_narrative(match: Match, cells: Cells) -> None:
+    """Give sentences to the field of text: 换了两盏灯，已亮 is no degree of satisfaction."""
+    for field in [field for field in match.kind.fields if field.kind is Kind.CHOICE]:
+        current, text_fields = match.headings.get(field.name), _free_text_fields(match)
+        sample = cells[current.column].texts if current else None
+        if (
+            current is None
+            or sample is None
+            or len(sample.cells) < MIN_CELLS
+            or len(text_fields) != 1
+        ):
+            continue
+        if _is_narrative(sample) and not sample.fit(field):
+            match.free(field.name)
+            match.find(text_fields[0], current)
+
+
+def _free_text_fields(match: Match) -> list[Field]:
+    texts = (field for field in match.open if field.kind is Kind.TEXT and not field.required)
+    return [field for field in texts if not field.name.endswith("remark")]
+
+
+def _is_narrative(samples: Samples) -> bool:
+    """Whether the cells are sentences, nearly all different."""
+    mostly_unique = len(set(samples.cells)) * 4 > len(samples.cells) * 3
+    return (
+        mostly_unique
+        and sum(map(len, samples.cells)) >= MIN_SENTENCE_LENGTH * len(samples.cells) > 0
+    )
+
+
+def _reassign_non_dates(match: Match, cells: Cells) -> None:
+    """Move text columns from date fields to a choice or a unit. 反馈 with 落实了 is an outcome;
+    交办 with 水利站 and 民政所 is the unit in charge.
+    """
+    for field in [field for field in match.kind.fields if field.kind is Kind.DATE]:
+        current = match.headings.get(field.name)
+        sample = cells[current.column] if current else None
+        if (
+            current is None
+            or sample is None
+            or len(sample.cells) < MIN_CELLS
+            or sample.fit(field)
+            or _are_ticks(sample)
+        ):
+            continue
+        units = [f for f in match.open if f.kind is Kind.UNIT and sample.fit(f) >= MIN_FIT]
+        target = best_fitting_choice(sample.texts, match.open) or (
+            units[0] if len(units) == 1 else None
+        )
+        if target is not None:
+            match.columns.pop(field.name)
+            match.headings.pop(field.name)
+            match.assign(target, current, 0.0)
+
+
+def _are_ticks(sample: Samples) -> bool:
+    """Whether the cells only say that it took place: 见, √ or 是, but not 满意."""
+    return all(len(str(cell)) == 1 or parse_yes_no(str(cell)) is not None for cell in sample.cells)
+
+
+def _reassign_names(match: Match, cells: Cells) -> None:
+    """Move names from a choice to a person field: 代表参加 with 韩雅娟 and 高永发."""
+    for field in [f for f in match.kind.fields if f.kind in (Kind.CHOICE, Kind.YES_NO)]:
+        current = match.headings.get(field.name)
+        sample = cells[current.column] if current else None
+        if (
+            current is None
+            or sample is None
+            or len(sample.cells) < MIN_CELLS
+            or not sample.names_people
+        ):
+            continue
+        people = [one for one in match.open if one.kind in (Kind.PERSON, Kind.PERSONS)]
+        is_exact = current.spellings[-1] == field.heading
+        if len(people) == 1 and not is_exact and sample.texts.fit(field) < 1 - MIN_FIT:
+            match.free(field.name)
+            match.find(people[0], current)
+
+
+def _reassign_kinds(match: Match, cells: Cells) -> None:
+    """Give a column of few words to the choice that knows them: 集中视察 under 活动 is a kind."""
+    for name, current in list(match.headings.items()):
+        field, sample = match.kind.field(name), cells[current.column]
+        if field is None or field.kind is not Kind.TEXT or field.required:
+            continue
+        words = {plain_cell(str(cell)) for cell in sample.cells}
+        if len(sample.cells) < MIN_CELLS or len(words) * 2 > len(sample.cells):
+            continue
+        choices = [choice for choice in match.open if choice.kind is Kind.CHOICE]
+        target = [choice for choice in choices if words <= choice_words(choice.choices).keys()]
+        if not target and current.spellings[-1] not in field.words:  # cells before mere likeness
+            target = [choice for choice in choices if has_several_choices(sample, choice)]
+        if any(
+            _fits_choice(cells[h.column].texts, choice)
+            for h in match.unknown_headings
+            for choice in target
+        ):
+            continue  # 党委会议 under 会议 is the body, beside a column that says 列席 or 听取汇报
+        if len(target) == 1:
+            match.free(name)
+            match.find(target[0], current)
+
+
+def _fits_choice(texts: Samples, choice: Field) -> bool:
+    return len(texts.cells) >= MIN_CELLS and texts.fit(choice) >= MIN_CERTAIN_FIT
+
+
+def reassign_yes_no(match: Match, cells: Cells) -> None:
+    """Give answers to the question that they name: 列为候选项目 is not whether it was chosen."""
+    questions = [field for field in match.kind.fields if field.kind is Kind.YES_NO]
+    for field in [field for field in questions if field.name in match.columns]:
+        current = match.headings[field.name]
+        texts = [str(cell) for cell in cells[current.column].cells]
+        if len(texts) < MIN_CELLS or _mentions_subject(field, current.text):
+            continue
+        free = [question for question in questions if question in match.open]
+        asked = [
+            question
+            for question in free
+            if any(_mentions_subject(question, cell) for cell in texts)
+        ]
+        if len(asked) == 1 and not any(_mentions_subject(field, cell) for cell in texts):
+            match.free(field.name)
+            match.find(asked[0], current)
+
+
+def _mentions_subject(question: Field, text: str) -> bool:
+    subjects = {_QUESTION_AFFIX.sub("", word) for word in question.words} - _GENERIC_SUBJECTS
+    return any(len(subject) > 1 and subject in text for subject in subjects)
+
+
+def _reassign_name_lists(match: Match, cells: Cells) -> None:
+    """Give a column that names several people in most lines to the field of all members."""
+    for field in [field for field in match.kind.fields if field.kind is Kind.PERSON]:
+        current = match.headings.get(field.name)
+        lists = [f for f in match.open if f.kind is Kind.PERSONS and f.name.startswith(field.name)]
+        names = cells[current.column].texts.cells if current else ()
+        if current is None or len(lists) != 1 or not names:
+            continue
+        if sum(len(read_names(cell)) > 1 for cell in names) * 2 > len(names):
+            match.free(field.name)
+            match.find(lists[0], current)
+
+
+def second_units(match: Match) -> list[Heading]:
+    """Return unknown columns that suit an already assigned unit field: 交给谁办, 具体承办."""
+    units = [f for f in match.kind.fields if f.kind is Kind.UNIT and f.name in match.columns]
+    return [h for h in match.unknown_headings if any(h.spellings[-1] in f.words for f in units)]
+
+
+def best_fitting_choice(texts: Samples, among: list[Field]) -> Field | None:
+    """Return the choice field that clearly fits the cells best, or None."""
+    fits = {field.name: texts.fit(field) for field in among if field.kind is Kind.CHOICE}
+    best, second = (*sorted(fits.values(), reverse=True)[:2], 0.0, 0.0)[:2]
+    is_repetitive = len(texts.cells) >= MIN_CELLS * 2 and len(set(texts.cells)) * 3 <= len(
+        texts.cells
+    )
+    if best < (MIN_FIT if is_repetitive else MIN_CERTAIN_FIT) or second > best / 2:
+        return None
+    return next(field for field in among if fits.get(field.name) == best)
+
+
+def nearest_choice(texts: Samples, among: list[Field]) -> Field | None:
+    """Return the choice field that most unknown words resemble (争议排摸, 探望帮困), or None."""
+    words = {plain_cell(str(cell)) for cell in texts.cells}
+    if len(texts.cells) < MIN_CELLS * 2 or not MIN_CELLS <= len(words) <= len(texts.cells) / 2:
+        return None
+    near = {
+        field.name: sum(
+            word in choice_words(field.choices) or guess_choice(field.choices, word) is not None
+            for word in words
+        )
+        / len(words)
+        for field in among
+        if field.kind is Kind.CHOICE
+    }
+    best, second = (*sorted(near.values(), reverse=True)[:2], 0.0, 0.0)[:2]
+    if best < MIN_FIT or second > best * MIN_FIT:
+        return None
+    return next(field for field in among if near.get(field.name) == best)
+
+
+def fits_ignoring_pending(sample: Samples, field: Field) -> bool:
+    """Whether the cells fit the field, allowing 未反馈 in place of a date."""
+    waiting = sum(map(bool, (_NOT_YET.match(str(cell)) for cell in sample.cells)))
+    is_day = field.kind is Kind.DATE and waiting < len(sample.cells) - 1
+    min_fit = MIN_GOOD_FIT * (1 - waiting / len(sample.cells)) if is_day else MIN_GOOD_FIT
+    return sample.fit(field) >= min_fit

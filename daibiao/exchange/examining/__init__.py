@@ -1,1 +1,0 @@
-"""Examines each line: looks up its names, raises questions and applies users' decisions."""

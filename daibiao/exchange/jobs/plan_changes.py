@@ -1,0 +1,87 @@
+"""Change how a job reads a sheet, and reopen a written workbook for that."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Callable
+from contextlib import suppress
+
+from django.db import transaction
+from django.db.models import F
+
+from daibiao.exchange.drafts.context import ImportContext
+from daibiao.exchange.jobs.lifecycle import NotNow, Upload, refresh_preview, start
+from daibiao.exchange.layouts.legends.code_tables import expand_codes, may_define_codes
+from daibiao.exchange.models import ImportJob, ImportSource, JobState
+from daibiao.exchange.pipeline import SheetReading, read_workbook
+from daibiao.exchange.plan.files import dump_plans, load_plans
+from daibiao.exchange.plan.reuse import PlanLibrary
+from daibiao.exchange.review.editor.changes import PlanEditor
+from daibiao.exchange.write import job_files
+from daibiao.exchange.write.import_run import build_workbook_context, with_file_name
+from daibiao.exchange.write.retained_workbooks import digest_of
+from daibiao.exchange.write.saved_choices import plans_for
+from daibiao.exchange.write.source_workbooks import content_of
+from daibiao.lib.sheets import UnreadableFile, read
+from daibiao.registers.author import Author
+
+EDITABLE = (JobState.READY, JobState.ASKING)
+CLOSED = "这次导入现在不能修改读法。已经写入的，请在“导入 Excel”的“导入过的文件”里修改。"
+
+
+def read_sheet(job: ImportJob, file: str, sheet: str) -> SheetReading:
+    """Return one sheet as the job's present plans read it. Raises NotNow, UnreadableFile."""
+    paths = {name: job_files.folder(job.folder) / stored for name, stored, _ in job.files}
+    if job.state not in EDITABLE or file not in paths:
+        raise NotNow(CLOSED)
+    workbook_context = build_workbook_context(ImportContext(job.township, job.year))
+    for name in filter(may_define_codes, paths.keys() - {file}):
+        with suppress(UnreadableFile):
+            expand_codes(read(paths[name], called=name).sheets, workbook_context.codes)
+    library = PlanLibrary(load_plans(job.plans), plans_for(job.township))
+    workbook, digest = read(paths[file], called=file), digest_of(paths[file])
+    for reading in read_workbook(
+        workbook, with_file_name(workbook_context, file), library, file, digest, sheet
+    ):
+        return reading
+    raise NotNow("文件里没有这张表。")
+
+
+def change_plan(
+    *,
+    job: ImportJob,
+    reading: SheetReading,
+    table: int,
+    change: Callable[[PlanEditor], None],
+    by: Author,
+) -> int:
+    """Apply a change and preview the job again; return the table's new place in the plan.
+
+    Raises NotAllowed, NotNow, PlanError.
+    """
+    by.must_write(job.township_id)
+    editor = PlanEditor(reading, table)
+    change(editor)
+    plan = editor.result()
+    with transaction.atomic():
+        locked = ImportJob.objects.select_for_update().get(pk=job.pk)
+        if locked.state not in EDITABLE:
+            raise NotNow(CLOSED)
+        others = [p for p in locked.plans if (p["file"], p["sheet"]) != (plan.file, plan.sheet)]
+        plans = [*dump_plans([plan]), *others]
+        ImportJob.objects.filter(pk=job.pk).update(plans=plans, answered=F("answered") + 1)
+    refresh_preview(job=job, by=by)
+    return next((at for at, one in enumerate(plan.tables) if one is editor.table), 0)
+
+
+def reopen(*, source: ImportSource, by: Author) -> ImportJob:
+    """Start a job on a written workbook, read as it was then. Raises NotAllowed, NotKept."""
+    content, batch = content_of(source), source.batch
+    return start(
+        township=batch.township,
+        year=batch.year,
+        uploads=[Upload(source.file, len(content), lambda: [content])],
+        ticket=secrets.token_urlsafe(24),
+        by=by,
+        plans=source.plans,
+    )

@@ -1,0 +1,250 @@
+"""Parse the cells of one column, with a cache of the values already seen."""
+
+from __future__ import annotations
+
+import dataclasses
+import itertools
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from daibiao.catalogue import BY_CODE
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.parsers.legend import Legend
+from daibiao.exchange.layouts.parsers.notice import TableNotice
+from daibiao.exchange.layouts.parsers.table_body import Body
+from daibiao.lib.sheets import ERRORS
+from daibiao.reading.cells import CellParser, ParsedCell, cell_parser_for
+from daibiao.reading.choice_matching import match_choice_codes, preferred_label
+from daibiao.reading.headings import Heading
+from daibiao.reading.schemas import Field, choice_words
+from daibiao.reading.similarity import is_due
+from daibiao.registers.columns import Kind
+
+# (choices, word) → its meaning if another word of the column has the usual one
+_SECOND_MEANINGS = {("Topic", "卫生"): "environment"}
+MAX_WORD_LENGTH = 8
+MAX_CONTEXT_WORDS = 40
+
+MIN_BLANKS = 2
+_EMPTY = ("", None)
+
+MAX_WORDS = 10_000
+FieldValues = tuple[tuple[str, Any], ...]
+_AS_LEFT = frozenset({"同左", "同左栏", "同前栏", "同前一栏", "同左边"})
+_PLACE = "event__place"
+_HOMES = ("之家", "站")
+# choices that group a table's rows; a blank outcome instead means "not finished"
+_GROUPING_CHOICES = ("Kind", "Category", "Level", "Topic", "Channel", "Form", "Status", "Source")
+MIN_BLANKS_PER_GROUP = 2  # empty cells to a filled one; fewer are cells that somebody did not fill
+_AS_ABOVE = "“{}”只写在每组的第一行，下面空着的按同一组登记"
+_CARRIED = frozenset({Kind.VILLAGE, Kind.HOME, Kind.PERSON})
+
+
+# Interprets a word by the others in its column: 卫生 beside 看病, 赞同 beside 大体赞同.
+
+
+def with_column_context(
+    read: CellParser, field: Field, cells: Callable[[], Iterable[Any]]
+) -> CellParser:
+    """Return `read` wrapped with the meanings that the column's other words imply."""
+    if not field.choices:
+        return read
+    others = {raw.strip() for raw in {*cells()} if isinstance(raw, str) and raw}
+    meanings = {
+        **_second_meanings(field.choices, others),
+        **infer_graded_words(field.choices, others),
+    }
+
+    def known(raw: Any) -> ParsedCell:
+        code = meanings.get(raw.strip()) if isinstance(raw, str) else None
+        return ParsedCell(code) if code else read(raw)
+
+    return known if meanings else read
+
+
+def _second_meanings(choices: str, others: set[str]) -> Mapping[str, str]:
+    """Return the second meanings that apply: none if 环境 is there besides 看病 and 卫生."""
+    words = {word: code for (own, word), code in _SECOND_MEANINGS.items() if own == choices}
+    taken = {code for word in others - words.keys() for code in match_choice_codes(choices, word)}
+    return {
+        word: code
+        for word, code in words.items()
+        if {*match_choice_codes(choices, word)} <= taken and code not in taken
+    }
+
+
+def infer_graded_words(choices: str, words: set[str]) -> dict[str, str]:
+    """Map unknown words by analogy with a known scale: 称心, 大体称心, 不称心 like 满意."""
+    known = choice_words(choices)
+    short = {word for word in words if len(word) <= MAX_WORD_LENGTH}
+    unknown = [word for word in short if word not in known and len(word) > 1]
+    if not unknown or len(words) > MAX_CONTEXT_WORDS:
+        return {}
+    meanings: dict[str, str] = {}
+    for root in unknown:
+        grades = {word.removesuffix(root) for word in short if word.endswith(root)}
+        if len(grades) == 1:
+            continue
+        scales = {
+            model: [known[grade + model] for grade in grades]
+            for model in known
+            if len(model) > 1 and all(grade + model in known for grade in grades)
+        }
+        scales = {m: scale for m, scale in scales.items() if len({*scale}) == len(grades)}
+        # of several the one by which the choice itself is called: 满意, not 可以
+        preferred = [m for m in scales if m == preferred_label(choices, known[m])] or [*scales]
+        if len({tuple(scales[model]) for model in preferred}) == 1:
+            meanings |= dict(zip((g + root for g in grades), scales[preferred[0]], strict=True))
+    return meanings
+
+
+# One column's parser and cache while its table is read.
+
+
+def is_blank_within_groups(body: Body, index: int, groups: Iterable[int]) -> bool:
+    """Whether a cell is empty just where the line above is of the same group.
+
+    Single empty cells prove nothing: a board that does not hang yet has no day either.
+    """
+    column = body.column(index)
+    if not column or column[0] in _EMPTY or column.count("") + column.count(None) < MIN_BLANKS:
+        return False
+    empty = [cell in _EMPTY for cell in column]
+    for group in groups:
+        names = body.column(group)
+        continues_group = [False, *(a == b or b in _EMPTY for a, b in itertools.pairwise(names))]
+        if continues_group == empty and continues_group.count(False) >= MIN_BLANKS:
+            return True
+    return False
+
+
+@dataclass(slots=True)
+class Column:
+    """A column's parser; `clean_values` caches the field values of cells without a flaw."""
+
+    field: Field
+    index: int
+    read: CellParser
+    is_date: bool
+    carry: bool = False
+    memo: dict[Any, ParsedCell] = dataclasses.field(default_factory=dict)
+    clean_values: dict[Any, FieldValues] = dataclasses.field(default_factory=dict)
+
+    def parse(self, raw: Any) -> ParsedCell:
+        """Return the parsed cell, from the cache if possible."""
+        reading = self.memo.get(raw)
+        if reading is None:
+            reading = self.read(raw)
+            if len(self.memo) >= MAX_WORDS:
+                self.memo.clear()
+            self.memo[raw] = reading
+        return reading
+
+    def learn(self, new: set[Any], chunk: Iterable[Any]) -> None:
+        """Parse and cache a chunk's new values; doubtful ones are left to each line."""
+        if len(self.clean_values) + len(new) > MAX_WORDS:
+            self.clean_values.clear()
+            new = {*chunk}
+        for raw in new:
+            if (values := self._parse_clean(raw)) is not None:
+                self.clean_values[raw] = values
+
+    def _parse_clean(self, raw: Any) -> FieldValues | None:
+        if raw == "" or raw is None:
+            return ()
+        if type(raw) is str and raw in ERRORS:
+            return None
+        if self.is_date:
+            return ((self.field.name, raw),)
+        reading = self.read(raw)
+        if reading.flaw or (reading.note and reading.value is None):
+            return None
+        return () if reading.value is None else ((self.field.name, reading.value),)
+
+
+def columns_of(match: Match, body: Body, legend: Legend, unit: str) -> list[Column]:
+    """Return the columns with the main date first, and deadlines, which may be relative, last.
+
+    `unit` is the default unit of amounts.
+    """
+    columns = []
+    for name, index in match.columns.items():
+        if (field := match.kind.field(name)) is None:
+            continue
+        heading = match.headings[name]
+        read = legend.wrap_reader(cell_parser_for(field, heading.text, heading.unit or unit))
+        parser = with_column_context(read, field, partial(body.column, index))
+        columns.append(Column(field, index, parser, field.kind in (Kind.DATE, Kind.MONTH)))
+    day = match.kind.day or "due"
+    return sorted(columns, key=lambda c: (c.field.name != day, is_due(c.field.heading)))
+
+
+def resolve_cell_reference(
+    raw: str, row: Sequence[Any], headings: Mapping[str, Heading], at: int
+) -> Any:
+    """Return the cell that `raw` refers to: 同排班 is the one under 排班代表, 同左 the left one."""
+    if raw.strip() in _AS_LEFT:
+        return row[at - 1] if 0 < at <= len(row) else raw
+    word = raw.strip()[1:]
+    named = [h for h in headings.values() if len(word) > 1 and word in h.text]
+    if raw[:1] != "同" or len(named) != 1 or named[0].column >= len(row):
+        return raw
+    return row[named[0].column]
+
+
+def mark_fill_down(match: Match, columns: Iterable[Column], body: Body) -> TableNotice:
+    """Mark the columns whose blanks repeat the cell above, and return the notice.
+
+    A category may simply have been omitted, so filling it down is reported.
+    """
+    words = {}
+    register = BY_CODE[match.kind.code]
+    merged = body.merged_down()
+    over_rows = {
+        column.field for column in register.columns if column.import_hints.from_section_title
+    }
+    columns = [*columns]
+    groups = [column.index for column in columns if column.field.kind in _CARRIED]
+    for column in columns:
+        # a line without a name of its own is none of the one above
+        carried = column.field.kind in _CARRIED and column.field.name != register.title
+        if column.index in merged:
+            continue
+        if carried or column.field.name in over_rows:
+            column.carry = body.leaves_blanks(column.index)
+        elif _heads_groups(column.field, body, column.index):
+            column.carry = True
+            words[column.field.name] = _AS_ABOVE.format(column.field.heading)
+        elif column.field.name == register.day:
+            column.carry = body.leaves_days_blank(column.index)
+        if column.is_date and column.field.name in {
+            register.day,
+            register.import_hints.matrix_field,
+        }:
+            column.carry = column.carry or is_blank_within_groups(body, column.index, groups)
+        column.carry = column.carry and match.rules.use(f"carry:{column.field.name}")
+    return TableNotice({n: text for n, text in words.items() if match.rules.allows(f"carry:{n}")})
+
+
+def _heads_groups(field: Field, body: Body, index: int) -> bool:
+    """Whether each category or home appears once, on the first row of its group."""
+    sorts = field.choices.endswith(_GROUPING_CHOICES)
+    if not sorts and field.name != _PLACE:
+        return False
+    named = [str(raw) for raw in body.column(index) if raw not in ("", None)]
+    is_each_once = 1 < len({*named}) == len(named) <= body.empty(index) / MIN_BLANKS_PER_GROUP
+    is_a_group = sorts or sum(n.endswith(_HOMES) for n in named) * 2 > len(named)
+    return is_each_once and is_a_group and body.leaves_blanks(index)
+
+
+# Not methods of Table: a bound method would keep all its rows alive in a reference cycle.
+def cells_of(match: Match, body: Body, name: str) -> Iterator[Any]:
+    """A field's column."""
+    return (cell for _, cell in body.cells(match.columns[name]))
+
+
+def cells_by_row(match: Match, body: Body, name: str) -> Iterable[tuple[int, Any]]:
+    """Return a field's cells with their row indexes; nothing if it has no column."""
+    return body.cells(match.columns[name]) if name in match.columns else ()

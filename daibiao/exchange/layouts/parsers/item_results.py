@@ -1,0 +1,113 @@
+"""Rules for cells that list several items, such as the results ①移走了 ②还在等."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from daibiao.catalogue import BY_CODE
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.tables import outcomes
+from daibiao.lib import numbered_items
+from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
+from daibiao.reading.lines import Line
+from daibiao.reading.validation import Flaw
+from daibiao.registers.columns import Kind
+from daibiao.registers.rules import ListLengthRule
+
+_WHETHER_DONE = re.compile(
+    r"(?:是否|有无|有没有)(?:已|得到)?(?:落实|完成|实施|到位|兑现)|^落实(?:与否|没有)?$"
+)
+_SEPARATOR = re.compile(r"\s*[、,，;；]\s*")
+_NUMBERS = re.compile(r"\d{1,4}(?:\s*[、,，;；]\s*\d{1,4})+")
+NUMBERS = "numbers"  # key of a line's facts: all document numbers in its cell
+ITEM_STATES = "each"  # key of a line's facts: (state field, its value for each item)
+
+
+class ItemResultsRule:
+    """Reads one numbered result for each listed item."""
+
+    def __init__(self, match: Match) -> None:
+        state = BY_CODE[match.kind.code].state
+        self.state = match.kind.field(state) if state in match.columns else None
+        self.column_index = match.columns.get(state, -1)
+        listed = [f.name for f in match.kind.fields if f.kind is Kind.ITEMS]
+        self.listed = next((name for name in listed if name in match.columns), "")
+
+    @property
+    def applies(self) -> bool:
+        return self.state is not None and bool(self.listed)
+
+    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+        listed = line.values.get(self.listed)
+        if self.state is None or not isinstance(listed, tuple) or len(listed) < 2:
+            return
+        raw = row[self.column_index] if self.column_index < len(row) else ""
+        answers = numbered_items.numbered(raw) if isinstance(raw, str) else ()
+        if len(answers) != len(listed):
+            return
+        name, choices = self.state.name, self.state.choices
+        codes = [
+            outcomes.infer_outcome(choices, answer) or _sole_choice(choices, answer)
+            for answer in answers
+        ]
+        flaws[:] = [flaw for flaw in flaws if flaw.field != name]
+        line.values.pop(name, None)
+        unknown = [answer for answer, code in zip(answers, codes, strict=True) if code is None]
+        flaws += [Flaw(name, "unknown_word", answer) for answer in unknown[:1]]
+        line.facts[ITEM_STATES] = name, tuple(codes)
+
+
+class ItemsDoneRule:
+    """是否落实 beside a measure: how many of those listed were carried out."""
+
+    def __init__(self, match: Match) -> None:
+        among = (
+            rule for rule in BY_CODE[match.kind.code].rules if isinstance(rule, ListLengthRule)
+        )
+        rule = next((r for r in among if r.listed in match.columns), None)
+        self.number = rule.number if rule and rule.number not in match.columns else ""
+        self.listed = rule.listed if rule else ""
+        headings = (h.column for h in match.rest if _WHETHER_DONE.search(h.spellings[-1]))
+        self.column_index = next(headings, None) if self.number else None
+
+    @property
+    def applies(self) -> bool:
+        return self.column_index is not None
+
+    def read(self, line: Line, row: Sequence[Any], _: object) -> None:
+        cell = (
+            row[self.column_index]
+            if self.column_index is not None and self.column_index < len(row)
+            else ""
+        )
+        done = parse_yes_no(cell) if isinstance(cell, str) else None
+        if done is not None:
+            line.values[self.number] = len(line.values.get(self.listed) or ()) if done else 0
+
+
+class SeveralNumbersRule:
+    """7、12 under 编号: two papers that are handled as one stand on one line."""
+
+    def __init__(self, match: Match) -> None:
+        numbered = BY_CODE[match.kind.code].auto_numbered
+        self.column_index = match.columns.get("number") if numbered else None
+
+    @property
+    def applies(self) -> bool:
+        return self.column_index is not None
+
+    def read(self, line: Line, row: Sequence[Any], _: object) -> None:
+        cell = (
+            row[self.column_index]
+            if self.column_index is not None and self.column_index < len(row)
+            else ""
+        )
+        if isinstance(cell, str) and _NUMBERS.fullmatch(cell.strip()):
+            line.facts[NUMBERS] = tuple(_SEPARATOR.split(cell.strip()))
+
+
+def _sole_choice(choices: str, text: str) -> str | None:
+    codes = match_choice_codes(choices, text)
+    return codes[0] if len(codes) == 1 else None

@@ -1,0 +1,119 @@
+"""A second column of states: 处置状态 beside 化解方式, 当前状态 beside 答复类型."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from daibiao.catalogue import BY_CODE
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.tables import outcomes
+from daibiao.lib.cell_text import is_nothing, remove_spaces
+from daibiao.reading.choice_matching import match_choice_codes
+from daibiao.reading.headings import Heading
+from daibiao.reading.lines import Line
+from daibiao.reading.schemas import choice_words
+from daibiao.reading.similarity import is_due
+from daibiao.reading.validation import Flaw
+from daibiao.reading.values import first_of
+from daibiao.registers.columns import Kind
+
+_A_STATE = re.compile(
+    r"(?:状态|阶段|环节|节点|步骤|进度|进展|去向|使用情况|协议形式|协议类型|协议方式)$"
+)
+# 书面协议 and 当事人撤回 beside 已办结; of a matter that goes on such a column says nothing
+_METHOD_HEADING = re.compile(
+    r"(?:办结|化解|结案|了结|处理|处置|解决|调处|调解|办理|终结|销号|关闭)(?:方式|形式|途径|办法|方法|类型|原因)$"
+)
+_ALREADY = re.compile(r"^已经?")
+FATE = "fate"
+_UNKNOWN_WORD = "unknown_word"
+_CLOSED = "closed"
+
+
+class SecondStateRule:
+    """Fills the outcome, fate or step date that the main state column leaves open."""
+
+    def __init__(self, match: Match) -> None:
+        fields = [] if match.matrix else match.kind.fields
+        state = match.kind.field(BY_CODE[match.kind.code].state or "state")
+        words = state.words if state else frozenset()
+        self.headings = [
+            h for h in match.rest if _A_STATE.search(h.spellings[-1]) or h.spellings[-1] in words
+        ]
+        methods = [h for h in match.rest if _METHOD_HEADING.search(h.spellings[-1])]
+        self.method_headings = [h for h in methods if h not in self.headings]
+        read = state if state and state.name in match.columns else None
+        self.state = read if read and read.choices in outcomes.state_choices() else None
+        may_end = read and _CLOSED in choice_words(read.choices).values()
+        self.may_close = read if may_end else None
+        free_fields = [field for field in fields if field.name not in match.columns]
+        self.fate = next((field for field in fields if field.name == FATE), None)
+        days = [field for field in fields if field.kind is Kind.DATE and not is_due(field.heading)]
+        self.days = {word: f for f in days if f in free_fields for word in f.words}
+        self.day_fields = [field for field in days if field not in free_fields]
+
+    @property
+    def read_from(self) -> list[Heading]:
+        return self.headings + self.method_headings if self.state or self.fate else []
+
+    @property
+    def applies(self) -> bool:
+        return bool(self.headings or self.method_headings)
+
+    def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+        asked = self.state is not None and any(flaw.field == self.state.name for flaw in flaws)
+        for heading in self.method_headings if asked else ():
+            method = row[heading.column] if heading.column < len(row) else ""
+            if isinstance(method, str) and method:
+                self._read_state(line, remove_spaces(method), flaws)
+        for heading in self.headings:
+            raw = row[heading.column] if heading.column < len(row) else ""
+            text = remove_spaces(raw) if isinstance(raw, str) else ""
+            if text and not is_nothing(text):
+                self._read_state(line, text, flaws)
+                if self.may_close and match_choice_codes(self.may_close.choices, text) == (
+                    _CLOSED,
+                ):
+                    line.values[self.may_close.name] = _CLOSED  # 已停用 beside 验收合格
+                self._read_fate(line, text)
+                self._read_step_date(line, text, heading.text.strip())
+
+    def _read_state(self, line: Line, text: str, flaws: list[Flaw]) -> None:
+        field = self.state
+        asked = [flaw for flaw in flaws if field and flaw.field == field.name]
+        codes = match_choice_codes(field.choices, text) if field else ()
+        if (
+            field is None
+            or field.name in line.values
+            or any(f.code != _UNKNOWN_WORD for f in asked)
+        ):
+            return
+        code = codes[0] if len(codes) == 1 else outcomes.infer_outcome(field.choices, text)
+        if asked and code is not None:  # 成了 says less than 签了协议 beside it
+            flaws[:] = [flaw for flaw in flaws if flaw not in asked]
+        if code is None and not asked:
+            flaws.append(Flaw(field.name, "unknown_word", text))
+        elif code is not None:
+            line.values[field.name] = code
+
+    def _read_fate(self, line: Line, text: str) -> None:
+        codes = match_choice_codes(self.fate.choices, text) if self.fate else ()
+        if len(codes) == 1:
+            line.values.setdefault(FATE, codes[0])
+
+    def _read_step_date(self, line: Line, text: str, heading: str) -> None:
+        """Give a step that is only named (办结) the latest date of the line."""
+        field = self.days.get(_ALREADY.sub("", text))
+        days = {
+            day_field.heading: day
+            for day_field in self.day_fields
+            if (day := first_of(line.values.get(day_field.name)))
+        }
+        if field is None or field.name in line.values or not days:
+            return
+        last = max(days, key=lambda name: days[name])
+        line.values[field.name] = days[last]
+        words = f"“{heading}”写的是“{text}”，没有写日子，按{last}登记"
+        line.repair("ticked", words, field=field.name)

@@ -1,0 +1,398 @@
+"""Parse an ordinary table: one header, one line per row, and the notes between the rows."""
+
+from __future__ import annotations
+
+import dataclasses
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from daibiao.catalogue import BY_CODE
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.parsers.amount_checks import (
+    BalanceCheck,
+    RateCheck,
+    SignatureCheck,
+    find_outliers,
+    find_signature_checks,
+)
+from daibiao.exchange.layouts.parsers.chunk_reader import ChunkReader
+from daibiao.exchange.layouts.parsers.clauses import ELSEWHERE
+from daibiao.exchange.layouts.parsers.column import (
+    Column,
+    cells_by_row,
+    cells_of,
+    columns_of,
+    mark_fill_down,
+)
+from daibiao.exchange.layouts.parsers.composite_columns import CompositeColumns, ask_signature
+from daibiao.exchange.layouts.parsers.continuations import ContinuationRule
+from daibiao.exchange.layouts.parsers.count_columns import Tally, find_tallies
+from daibiao.exchange.layouts.parsers.duplicate_rows import RepeatRule
+from daibiao.exchange.layouts.parsers.empty_cells import BlankAnswers, GapCheck
+from daibiao.exchange.layouts.parsers.ending_columns import is_ending_heading
+from daibiao.exchange.layouts.parsers.evidence import EvidenceCollector
+from daibiao.exchange.layouts.parsers.ledger import LedgerRule, read_opening_balance
+from daibiao.exchange.layouts.parsers.legend import Legend
+from daibiao.exchange.layouts.parsers.narratives import OWN_WORDS
+from daibiao.exchange.layouts.parsers.nil_rows import (
+    find_empty_entries,
+    find_nil_returns,
+    find_office_rows,
+)
+from daibiao.exchange.layouts.parsers.notice import TableNotice
+from daibiao.exchange.layouts.parsers.row_rules import RowRules
+from daibiao.exchange.layouts.parsers.section_values import SECTION_TITLES_LABEL, SectionValues
+from daibiao.exchange.layouts.parsers.table_body import Body
+from daibiao.exchange.layouts.parsers.totals import TotalCheck
+from daibiao.exchange.layouts.parsers.unmapped_columns import UnmappedColumns, take_void_remarks
+from daibiao.exchange.layouts.tables.headers import Header
+from daibiao.lib.sheets import ERRORS, Sheet
+from daibiao.reading import cells, deadlines
+from daibiao.reading.context_guesses import ContextGuesser
+from daibiao.reading.date_cells import DateCellReader
+from daibiao.reading.lines import (
+    INHERITED_FIELDS_FACT,
+    POSSIBLY_UNREAD_FACT,
+    Line,
+    RowKind,
+    Standing,
+    UnreadColumn,
+    WorkbookContext,
+    cell_name,
+)
+from daibiao.reading.spelling import plain
+from daibiao.reading.validation import Flaw, LineValidator
+from daibiao.registers.columns import Kind
+
+_LEVEL = "level"
+_ANOTHER_LEVEL = re.compile(r"^[^县市区州]{0,4}[县市区州].{0,3}(?:级|代表|人大)|^.?[县市区州]$")
+SAMPLE_ROWS = 500
+
+CHUNK_ROWS = 1000
+RETAINED_ROWS = 5000
+_HEAD_COUNTS = frozenset({"due", "present", "leave", "absent"})
+
+
+# Flags rosters whose unread text mentions another level, so that no default is assumed.
+
+
+def flag_unread_levels(match: Match, body: Body) -> dict[str, tuple[str, ...]]:
+    """Return the fact for every line if unread text mentions a county or city, else {}."""
+    is_open = any(field.name == _LEVEL and field.required for field in match.open)
+    mentions_level = is_open and any(map(_ANOTHER_LEVEL.search, _unread_texts(match, body)))
+    return {POSSIBLY_UNREAD_FACT: (_LEVEL,)} if mentions_level else {}
+
+
+def _unread_texts(match: Match, body: Body) -> Iterator[str]:
+    yield body.sheet.name
+    for heading in match.rest:
+        yield heading.text.strip()
+        yield from (str(raw).strip() for raw in {*body.column(heading.column)[:SAMPLE_ROWS]})
+    between = (body.rows[at] for at, kind in body.kinds.items() if kind is RowKind.SECTION)
+    yield from (str(raw).strip() for row in between for raw in row)
+
+
+# A table: one header, one line per row, with what clerks put between the rows.
+
+
+def uncertain_cell_flaws(sheet: Sheet, at: int, fields: Mapping[int, str]) -> Iterator[Flaw]:
+    """Yield flaws for uncomputed formulas and unclear photo cells in the mapped `fields`."""
+    for spots, code in (sheet.unsolved, "unsolved_formula"), (sheet.unclear, "unclear_picture"):
+        for column in (column for row, column in spots if row == at and column in fields):
+            yield Flaw(fields[column], code, cells.as_text(sheet.rows[at][column]))
+
+
+@dataclass
+class Table:
+    """The rows of one header, up to ``end``; ``context`` holds what the title says."""
+
+    sheet: Sheet
+    header: Header
+    match: Match
+    workbook: WorkbookContext
+    end: int
+    context: dict[str, Any] = dataclasses.field(default_factory=dict)
+    releases_rows: bool = False  # free rows once read, except the first ones
+
+    def __post_init__(self) -> None:
+        self.kind = self.match.kind
+        self.code = self.kind.code
+        self.body = Body(self.sheet, self.header, self.end)
+        self._find_records()
+        year = self.context.get("_year") or self.workbook.year
+        guide = self.body.guide(self.match.columns.get(self.kind.day), year)
+        self.sections = SectionValues(
+            self.match, self.body, self.workbook, guide
+        )  # it may free a column
+        self.facts = self.context.get("_facts", {}) | flag_unread_levels(self.match, self.body)
+        self.legend = Legend(self.body)
+        self.columns = columns_of(self.match, self.body, self.legend, self.context.get("_unit", ""))
+        self.by_index = {column.index: column.field.name for column in self.columns}
+        self.content_columns = (*self.by_index, *self.match.content_columns)
+        carried = mark_fill_down(self.match, self.columns, self.body)
+        self.days = DateCellReader(self.kind.day, guide, partial(cells_of, self.match, self.body))
+        named = "_year" in self.context or str(self.workbook.year) in self.workbook.called
+        self.row_rules = RowRules(self.match, self.days, self.body, names_year=named)
+        self.filled = self.body.filled_down(set(self.by_index))
+        self.dated = [column.field.name for column in self.columns if column.is_date]
+        self._choose_markers(carried)
+        self._prepare_defaults()
+        self._prepare_other_columns()
+        names = {c.field.name: c.field.heading for c in self.columns}
+        self.judge = LineValidator(
+            self.kind,
+            self.workbook,
+            names,
+            ContextGuesser(self.kind, partial(cells_by_row, self.match, self.body)),
+        )
+
+    def _choose_markers(self, carried: TableNotice) -> None:
+        ticked, use = BlankAnswers(self.code, self.columns, self.body), self.match.rules.use
+        markers: dict[str, RepeatRule | LedgerRule | TableNotice] = {
+            "repeats": RepeatRule(self.code),
+            "reversals": LedgerRule(self.match, self.body),
+            "blank_is_no": ticked,
+        }
+        self.markers = [one for name, one in markers.items() if one.applies and use(name)]
+        self.markers += [carried] if carried.applies else []
+        self.blanks = ticked.usual if ticked in self.markers else {}
+        self.continuations = ContinuationRule(self.match, self.sheet.rows)
+        self.joins = bool(self.continuations.items) and use("continuations")
+        self.has_opening_balance = any(self._opening_balance()) and use("opening_balance")
+
+    def _opening_balance(self) -> Iterator[Line]:
+        unit = self.context.get("_unit", "")
+        return read_opening_balance(self.match, self.body, self.days.guide.year, unit)
+
+    def _find_records(self) -> None:
+        nil = find_empty_entries(self.match, self.body) | find_office_rows(self.match, self.body)
+        nil |= find_nil_returns(self.match, self.body)
+        if nil and self.match.rules.use("nil_rows"):
+            self.body.kinds |= nil
+        for at in self.match.records:
+            self.body.kinds.pop(at, None)
+
+    def _prepare_defaults(self) -> None:
+        """Compute cell addresses, amount outliers and the default values of every line."""
+        moved, below = dict(self.header.moved), dict(self.header.below)
+        self.places = {n: moved.get(c, c) for n, c in self.match.columns.items()}
+        self.below = [(n, below[c]) for n, c in self.match.columns.items() if c in below]
+        sums = [c.field for c in self.columns if c.field.kind is Kind.MONEY]
+        money = {f.name: self.match.headings[f.name] for f in sums if f.name != "balance"}
+        self.outliers = find_outliers(money, self.body, self.context.get("_unit", ""))
+        register = BY_CODE[self.code]
+        blank_is_no = {
+            column.field for column in register.columns if column.import_hints.empty_is_no
+        }
+        unmarked = dict.fromkeys(blank_is_no & self.match.columns.keys(), False) | self.blanks
+        # 候选项目 over names says of each that it is a candidate
+        title = self.match.headings.get(register.title)
+        title_words = {plain(title.text)} if title else set()
+        free_fields = [f for f in self.kind.fields if f.name not in self.match.columns]
+        listed = [f.name for f in free_fields if f.kind is Kind.YES_NO and title_words & f.words]
+        title_values = (
+            (n, v) for n, v in self.context.items() if n[0] != "_" and n not in _HEAD_COUNTS
+        )
+        usual = dict.fromkeys(listed, True) | unmarked
+        self.defaults = [*(usual | dict(title_values)).items()]
+        self.evidence_collector = EvidenceCollector(
+            self.body, self.match, self.by_index, self.workbook.year
+        )
+        self.is_marked = bool(self.sheet.unsolved or self.sheet.unclear)
+
+    def _prepare_other_columns(self) -> None:
+        """Set up the unmapped columns: some check others, the rest go into the remark."""
+        self.extras = CompositeColumns(self.match, self.context, self.body, self.days.guide.year)
+        self.has_extras = self.extras.applies
+        taken = {*self.match.columns.values(), *self.extras.columns}
+        unclaimed = self.match.row_headings if self.match.matrix else self.match.rest
+        sides = self.match.rest if self.match.matrix else []
+        taken |= {side.column for side in sides}
+        counting = [] if sides else list(find_tallies(self.match, self.columns, self.body))
+        taken |= {tally.column for tally in counting}
+        gaps, balance = GapCheck(self.match, self.body), BalanceCheck(self.match, self.body)
+        rate = RateCheck(self.match, self.body)
+        self.checks: list[Tally | SignatureCheck | GapCheck | BalanceCheck | RateCheck] = [
+            *([rate] if rate.rate else []),
+            *([gaps] if gaps.by_row else []),
+            *([balance] if balance.moved or balance.unmoved else []),
+            *counting,
+            *find_signature_checks(self.code, self.match.rest, self.body),
+        ]
+        self.unmapped = UnmappedColumns(self.body, unclaimed, taken, self.kind.noted)
+        summed = [c for c in self.columns if c.field.name not in self.extras.summed]
+        self.total = TotalCheck(self.body, [] if self.match.matrix else summed)
+        self.unmapped.read_elsewhere(self.row_rules.headings)
+        self.unmapped.unread += [UnreadColumn(SECTION_TITLES_LABEL, self.sections.unread)] * bool(
+            self.sections.unread
+        )
+        parted = {source for _, source in self.header.moved}  # their answers are columns now
+        self.unmapped.read_elsewhere(
+            h for h in unclaimed if h.column in parted and "是否" in h.text
+        )
+        if self.evidence_collector.may_end:
+            self.unmapped.read_elsewhere(h for h in unclaimed if is_ending_heading(h.text))
+        outside = (
+            self.has_extras,
+            self.unmapped.columns,
+            self.defaults,
+            self.outliers,
+            self.is_marked,
+        )
+        self.uses_other_cells = any(outside) or bool(self.sheet.struck)
+
+    def __iter__(self) -> Iterator[Line]:
+        lines = self._lines()
+        return self.total.checked(self.continuations.joined(lines) if self.joins else lines)
+
+    def _lines(self) -> Iterator[Line]:
+        month = self.context.get("_month")
+        section: dict[str, Any] = {"_month": month} if month else {}
+        year_section: dict[str, Any] = {}  # a line with a year alone, and lines of months below it
+        chunks = ChunkReader(self.body, self.columns, self.match.headings, self.filled, self.days)
+        yield from self._opening_balance() if self.has_opening_balance else ()
+        for at in range(self.body.start, self.end):
+            if self.releases_rows and at % CHUNK_ROWS == 0 and at > self.body.start + RETAINED_ROWS:
+                gone = slice(max(self.body.start + RETAINED_ROWS, at - CHUNK_ROWS), at)
+                self.sheet.rows[gone] = [[]] * len(self.sheet.rows[gone])
+            kind = self.body.kinds.get(at)
+            if kind is None:
+                if self._has_content(at):
+                    yield self._line(at, section, chunks)
+                    year_section = year_section if "_month" in section else {}
+            elif kind is RowKind.SECTION:
+                section = year_section | self.sections.values[at]
+                year_section = {name: section[name] for name in ("_year",) if name in section}
+                if "due" in section:
+                    yield Line(self.code, at + 1, dict(section), {}, kind=RowKind.SECTION)
+
+    def _has_content(self, at: int) -> bool:
+        """Whether a mapped column is filled; ticks and formulas may run on below a table."""
+        row = self.sheet.rows[at]
+        for place in self.content_columns:  # runs for every row: any() takes twice as long
+            if place < len(row) and row[place] not in ("", None):
+                return True
+        return False
+
+    def _line(self, at: int, section: dict[str, Any], chunks: ChunkReader) -> Line:
+        line = Line(self.code, at + 1, {}, self.places, hidden=at in self.sheet.hidden_rows)
+        if self.facts:
+            line.facts |= self.facts
+        if self.below:
+            line.cells = self._cells_below(line.row)
+        flaws: list[Flaw] = []
+        if not self._use_cached_values(line, chunks.plain(at), section, flaws):
+            line.values, flaws = {}, []
+            for column, raw in chunks.cells(at):
+                if flaw := self._cell(line, column, raw, section):
+                    flaws.append(flaw)
+        self._finish(line, at, section, flaws)
+        return line
+
+    def _use_cached_values(
+        self, line: Line, cached: dict[str, Any] | None, section: dict[str, Any], flaws: list[Flaw]
+    ) -> bool:
+        """Fill the line from cached values; return False if its cells must be read one by one."""
+        if cached is None or self.sheet.half_struck:
+            return False
+        line.values = values = cached
+        days = self.days
+        for name in self.dated:
+            if (raw := values.get(name)) is None:
+                continue
+            if section:
+                return False
+            if name != days.day and (day := days.whole.get(raw)) is not None:
+                values[name] = day
+            elif not days.again(line, name, raw, flaws):
+                return False
+        return True
+
+    def _cells_below(self, row: int) -> dict[str, str] | None:
+        return {n: cell_name(row + by, self.places[n]) for n, by in self.below} or None
+
+    def _cell(self, line: Line, column: Column, raw: Any, section: dict[str, Any]) -> Flaw | None:
+        """Read a cell by itself."""
+        name = column.field.name
+        if isinstance(raw, str) and raw in ERRORS:
+            return Flaw(name, "broken_formula", raw)
+        if self.sheet.half_struck.get((line.row - 1, column.index)) == raw:
+            words = f"“{column.field.heading}”里画了删除线的部分没有读入，读作“{raw}”。"
+            line.repair("half_struck", words, field=name)
+        if column.is_date:
+            return self.row_rules.read_date(line, column.field, raw, section)
+        if (cached := column.clean_values.get(raw)) is not None:
+            line.values.update(cached)
+            return None
+        reading = column.parse(raw)
+        if reading.value is not None:
+            line.values[name] = reading.value
+        elif reading.note and not reading.flaw:
+            self._keep_words(line, column, reading)
+        return Flaw(name, reading.flaw, reading.note) if reading.flaw else None
+
+    def _keep_words(self, line: Line, column: Column, reading: cells.ParsedCell) -> None:
+        """Keep unparsed text for the remark: 票决通过 under 到哪一步 is no percentage."""
+        text = f"{column.field.heading}：{reading.note}"
+        line.facts[OWN_WORDS] = (*line.facts.get(OWN_WORDS, ()), text)
+
+    def _finish(self, line: Line, at: int, section: dict[str, Any], flaws: list[Flaw]) -> None:
+        row = self.sheet.rows[at]
+        if section or self.uses_other_cells:
+            self._apply_other_cells(line, at, section, flaws)
+        self.row_rules.fill(line, row, flaws, section)
+        more = take_void_remarks(flaws, self.row_rules.state) if flaws else []
+        if self.row_rules.may_be_cancelled or ELSEWHERE in line.facts:
+            more += self.row_rules.find_cancellations(line, row)
+        evidence = self.evidence_collector.of(line, at, row, more)
+        line.unmapped_cells += line.facts.pop(OWN_WORDS, ())
+        self.judge.judge(line, flaws, evidence)
+        for marker in self.markers:
+            marker.mark(line)
+        for check in self.checks if line.standing is Standing.CONFIRMED else ():
+            check.check(line, row)
+        if self.context.get("_signed"):
+            ask_signature(line)
+        if self.match.enforce:
+            self.match.enforce(line, self.match.columns)
+
+    def _apply_other_cells(self, line: Line, at: int, section: Any, flaws: list[Flaw]) -> None:
+        """Add values from composite columns, the section title and the table's defaults."""
+        row = self.sheet.rows[at]
+        if self.has_extras:
+            self.extras.add(line, row, section)
+        if self.unmapped.columns:
+            line.unmapped_cells = self.unmapped.of(row)
+        if section:
+            self._apply_section(line, section)
+            flaws += self.sections.flaws_of(section)
+        if self.defaults and (inherited := deadlines.resolve_defaults(self.defaults, line.values)):
+            line.values |= inherited
+            line.facts[INHERITED_FIELDS_FACT] = (
+                *line.facts.get(INHERITED_FIELDS_FACT, ()),
+                *inherited,
+            )
+        if self.sheet.struck:
+            line.struck = self.evidence_collector.is_struck_out(at, row)
+        if self.outliers or self.is_marked:
+            self._flag_suspect_cells(line, at, flaws)
+
+    def _apply_section(self, line: Line, section: dict[str, Any]) -> None:
+        """Fill empty fields from the section title, which takes precedence over defaults."""
+        values = line.values
+        if inherited := [n for n in section if n[0] != "_" and n not in {*values, *_HEAD_COUNTS}]:
+            values |= {name: section[name] for name in inherited}
+            line.facts[INHERITED_FIELDS_FACT] = tuple(inherited)
+
+    def _flag_suspect_cells(self, line: Line, at: int, flaws: list[Flaw]) -> None:
+        """An amount far from its column, and a formula without its result."""
+        odd = self.outliers.get(at)
+        if odd and not any(flaw.field == odd.field for flaw in flaws):
+            note = cells.as_text(self.sheet.rows[at][self.match.columns[odd.field]])
+            why = "换成同列的单位就和其他各行相近" if odd.likely else ""
+            flaws.append(Flaw(odd.field, "unit_suspect", note, odd.likely, why))
+        if self.is_marked:
+            flaws += uncertain_cell_flaws(self.sheet, at, self.by_index)

@@ -1,0 +1,189 @@
+"""Keeps the cells of unmapped columns for the remark, and reads cancellations from them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
+from functools import lru_cache
+from typing import Any
+
+from daibiao.exchange.layouts.parsers.table_body import Body
+from daibiao.lib.cell_text import is_nothing
+from daibiao.reading import cells, remarks
+from daibiao.reading.choice_matching import parse_yes_no
+from daibiao.reading.clerical_columns import is_needless
+from daibiao.reading.headings import Heading, is_auxiliary_heading
+from daibiao.reading.lines import Standing, UnreadColumn, cell_name
+from daibiao.reading.remarks import Remark
+from daibiao.reading.validation import Flaw
+
+MAX_COLUMNS = 60
+MAX_REASON_LENGTH = 24  # characters
+_PUT_OFF = (Standing.CANCELLED, Standing.POSTPONED)
+_NOT_HELD = (Standing.CANCELLED, Standing.PLANNED, Standing.POSTPONED)
+_STAYED_AWAY = re.compile(r"未到场|没来|没到|爽约")
+_FAILED = re.compile(r"失败|[未不]成功|退[汇票回]|撤[销回消]|[中终]止|驳回|关闭|作罢")
+_NOT_DONE = re.compile(
+    r"(?:^|[，,；;。\s])([^，,；;。\s]{0,4}(?:没有?能?(?:[开上办搞]成?|接待|走访|去成|组织)|未能?(?:召开|举行|开展|举办)|取消|流会)了?)[。！]?$"
+)
+_NOT_OPENED = re.compile(
+    r"(?:^|[，,；;。])(?:会议?|本次会议?)?(?:未|没|没有|没能|未能)(?:开成?会?|召开|举行|开展|成行|办成)(?:[，,；;。]|$)"
+)
+# informal wording → the standard word
+_INFORMAL_WORDS = (
+    (re.compile(r"没有?[上讲听学评]成?课?(?=$|[，,。；;])"), "没有举行"),
+    (re.compile(r"[推拖挪](?=[到至])"), "推迟"),
+)
+_REMOVED = re.compile(r"已(移出|移除|退出|取消|作废|删除|撤销)")
+_HELD = re.compile(r"[开办搞做]成")
+_EXAMINED = re.compile(r"审[查核议]|立案|受理")
+MAX_TICK_LENGTH = 8
+NAME_AND_REASON_CELLS = 2
+_LEFT = frozenset({"移出", "移除", "退出"})
+_NEEDS_PARENT = re.compile(
+    r"(?:是否|有无)?(?:已经?)?(?:通过|合格|达标|完成)?(?:与否|情况|结果|结论|意见|等次)?(?:时间|日期|年月|年份)?"
+)
+_SYSTEM_SUFFIX = re.compile(r"(?:名称|描述)?(?:[（(][A-Za-z]+[)）])?$")  # 活动状态名称(stateName)
+_WHETHER = re.compile(r"是否(?:已)?(?:为|属于?)?(.{2,6})：(.{1,5})")
+_ACTION = re.compile(r"(?:实际|如期)?(?:述职|开展|召开|举行|举办|走访|接待|听取|评议|发放|领取)")
+_STATE = re.compile(
+    r".{0,6}(?:状态|流程节点|情况|现状|标记|变动|(?:交易|发放|付款|转账|支付|打款|代发|处理)结果|[是与在职任]否)：(.{1,12})"
+    r"|.{0,4}(?:状态|现状|状况)：(.{1,40})"
+)
+
+
+class UnmappedColumns:
+    """`headings` are the unassigned columns, and `taken` the indexes that are read.
+
+    Headings in `noted` are not reported as unread.
+    """
+
+    def __init__(
+        self, body: Body, headings: Iterable[Heading], taken: set[int], noted: Collection[str]
+    ) -> None:
+        named = {h.column: h for h in headings if h.column not in taken}
+        self.columns: list[tuple[int, str]] = []
+        self.unread: list[UnreadColumn] = []
+        for index in sorted({*named, *_unheaded_columns(body, taken)}):
+            heading = named.get(index)
+            word = heading.spellings[-1] if heading else ""
+            if heading and is_auxiliary_heading(word):
+                continue
+            text = " ".join(heading.text.split()) if heading else f"{cell_name(0, index)[:-1]}列"
+            filled = sum(raw not in ("", None) for _, raw in body.cells(index))
+            if filled:
+                label = _SYSTEM_SUFFIX.sub("", text) or text
+                # 是否通过 and 时间 say of what only with 县级验收 over them
+                parent = heading.parent if heading and _NEEDS_PARENT.fullmatch(word) else ""
+                self.columns.append((index, f"{''.join(parent.split())}{label}"))
+                if not is_needless(word) and word not in noted:
+                    self.unread.append(UnreadColumn(text, filled))
+
+    def read_elsewhere(self, headings: Iterable[Heading]) -> None:
+        """Stop reporting these columns as unread, because a rule reads them."""
+        elsewhere = {" ".join(heading.text.split()) for heading in headings}
+        self.unread = [column for column in self.unread if column.heading not in elsewhere]
+
+    def of(self, row: Sequence[Any]) -> tuple[str, ...]:
+        """Return the row's unmapped cells as "heading：text"."""
+        width = len(row)
+        return tuple(
+            f"{text}：{cells.as_text(row[index])}"
+            for index, text in self.columns
+            if index < width and _has_value(row[index])
+        )
+
+
+@lru_cache(maxsize=4096)
+def extract_state(note: str, *, only_asked: bool, has_state: bool = True) -> str:
+    """Return the state in an unmapped cell (状态：已取消), or "".
+
+    With `only_asked`, only yes/no cells such as 是否重复件：是 count, since the register has its
+    own state field. Without `has_state`, a failure (交易失败) cancels the line.
+    """
+    if not only_asked and (match := _STATE.fullmatch(note)) is not None:
+        state = match[1] or match[2]
+        failed = not has_state and _FAILED.search(state)
+        return "取消" if failed or _STAYED_AWAY.search(state) else state
+    if asked := _WHETHER.fullmatch(note):
+        is_undone = (
+            not has_state and parse_yes_no(asked[2]) is False and _ACTION.fullmatch(asked[1])
+        )
+        return asked[1] if parse_yes_no(asked[2]) else "没有举行" if is_undone else ""
+    return _state_from_checkbox(note)
+
+
+def _state_from_checkbox(note: str) -> str:
+    """已移出名单：True and 开成了吗：False, which an online sheet asks with boxes to tick."""
+    heading, _, tick = note.partition("：")
+    if (
+        len(tick) <= MAX_TICK_LENGTH or _EXAMINED.search(heading)
+    ) and "fate" in remarks.parse_remark(tick).facts:
+        return tick  # 流程节点：代表撤回
+    if tick == "True" and (out := _REMOVED.search(heading)):
+        return "已退出" if out[1] in _LEFT else out[0]
+    return "没有举行" if tick == "False" and _HELD.search(heading) else ""
+
+
+def take_void_remarks(flaws: list[Flaw], state: str) -> list[Remark]:
+    """Remove the flaws for voiding words (无效, 重复件) in the state column; return remarks."""
+    void = []
+    for flaw in [flaw for flaw in flaws if flaw.field == state and flaw.note]:
+        if (remark := remarks.parse_remark(flaw.note)).standing is Standing.VOID:
+            void.append(remark)
+            flaws.remove(flaw)
+    return void
+
+
+def extract_cancellation(note: str) -> str:
+    """Words that call an event off, of a line that says nobody came: 照片编号：下雨没搞，取消."""
+    text = note.partition("：")[2]
+    return text if remarks.parse_remark(text).standing in _NOT_HELD else ""
+
+
+def extract_not_held(raw: Any) -> str:
+    """Return the words by which an event was not held (封路，没有开), or ""."""
+    match = _NOT_DONE.search(raw) if isinstance(raw, str) else None
+    return match[1] if match else ""
+
+
+def extract_postponement(raw: Any) -> str:
+    """Return the cell if it postpones or cancels an event (因暴雨预警改期), or ""."""
+    if not isinstance(raw, str):
+        return ""
+    put_off = len(raw) <= MAX_REASON_LENGTH and remarks.parse_remark(raw).standing in _PUT_OFF
+    return raw if put_off else ""
+
+
+def extract_lone_note(row: Sequence[Any]) -> str:
+    """Return a cancellation that is the only text beside a name: 机关组 | 去年底取消."""
+    filled = [cell for cell in row if cell not in ("", None)]
+    alone = len(filled) == NAME_AND_REASON_CELLS < len(row) - 1 and isinstance(filled[-1], str)
+    return filled[-1] if alone and remarks.parse_remark(filled[-1]).standing in _PUT_OFF else ""
+
+
+def was_not_opened(raw: Any) -> bool:
+    """Whether the cell says that a meeting was not opened: 到会不足半数，未开会."""
+    return isinstance(raw, str) and bool(_NOT_OPENED.search(raw))
+
+
+@lru_cache(maxsize=4096)
+def parse_informal_remark(text: str) -> Remark:
+    """A remark, in whatever words: 停电，没有上 and 推到明年一月."""
+    written = text
+    for pattern, word in _INFORMAL_WORDS:
+        written = pattern.sub(word, written)
+    remark = remarks.parse_remark(written)
+    return remark if written == text else replace(remark, text=text.strip())
+
+
+def _has_value(raw: Any) -> bool:
+    return raw not in ("", None) and not (isinstance(raw, str) and is_nothing(raw))
+
+
+def _unheaded_columns(body: Body, taken: set[int]) -> Iterable[int]:
+    headed = {heading.column for heading in body.header.headings} | body.header.apart
+    headed |= {index for index, text in enumerate(body.header.texts) if text}
+    width = min(max((len(row) for _, row in body.data()), default=0), MAX_COLUMNS)
+    return (index for index in range(width) if index not in headed and index not in taken)

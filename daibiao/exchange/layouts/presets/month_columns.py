@@ -1,0 +1,162 @@
+"""Presets for tables with one column per month."""
+
+from __future__ import annotations
+
+import datetime as dt
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import cache
+from typing import Any, NamedTuple
+
+from daibiao.catalogue import REGISTERS
+from daibiao.exchange.layouts.parsers.legend import Legend
+from daibiao.exchange.layouts.parsers.table_body import Body
+from daibiao.exchange.layouts.tables.headers import Header
+from daibiao.exchange.layouts.tables.time_headings import is_month
+from daibiao.lib import dates
+from daibiao.lib.sheets import Sheet
+from daibiao.reading.choice_matching import match_choice_codes
+from daibiao.reading.headings import Heading
+
+_TO_DO = re.compile(r"工作|任务|事项|内容|活动|项目|计划|要点|安排|[做干办]什么|什么事")
+_NOT_YET = re.compile(r"[未没]|尚|还在|正在|推[迟后]|延期")
+_INTENDED = re.compile(r"打算|计划|预计|准备|安排|拟|要[做办干]|应[做办]|待")
+_DONE = re.compile(r"完成|[做办搞开干]完|办结|办好|做好|落实|开展|结束|已|了$")
+_OPEN_SIGNS = frozenset("○◯〇oO△☆□◇")
+_FULL_SIGNS = frozenset("●√✓✔▲★■◆")
+_STATE_HEADING = re.compile(r"(?:状态|进度|进展|完成情况|落实情况|完成(?:时间|日期))$")
+_DONE_HEADING = re.compile(r"(?:是否|有没有|有无).{0,2}(?:完成|落实|开展|办结)")
+_NAMES = ("计划时间", "完成情况", "完成时间")
+MIN_MONTHS = 3
+MIN_KNOWN_SHARE = 0.7
+
+_MONTH = re.compile(r"(?:\d{4}年)?(\d{1,2})月份?")
+_STATE = "进展情况"
+_ENDED = "完成时间"
+MIN_FINISHED_SHARE = 0.3
+_IN_PART = re.compile(
+    r"(?<!\d)\d{1,2}(?:\.\d+)?[%％]|主体|部分|[一过大]半|即将|快要?|计划|预计|[未没]"
+)
+
+
+# A column for each month with signs for what is planned and what is done: ○ in May, ● in June.
+
+
+class _Mark(NamedTuple):
+    when: str  # the month, or the day that stands there
+    done: bool
+    unknown: str = ""
+
+
+def join_month_marks(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Replace the month columns with planned date, state and completion date."""
+    months = [h for h in header.headings if is_month(h.text)]
+    others = [h for h in header.headings if h not in months]
+    if len(months) < MIN_MONTHS or not any(_TO_DO.search(h.text) for h in others):
+        return sheet, header
+    body = Body(sheet, header, end)
+    legend = Legend(body)
+    marks_at: dict[int, list[_Mark]] = {}
+    for at, row in body.data():
+        cells = [(h, row[h.column]) for h in months if h.column < len(row)]
+        marks_at[at] = [
+            _parse_mark(h.text.strip(), raw, legend) for h, raw in cells if raw not in ("", None)
+        ]
+    known = [not mark.unknown for marks in marks_at.values() for mark in marks]
+    if sum(known) < max(MIN_KNOWN_SHARE * len(known), 1):
+        return sheet, header  # these columns say something else
+    rows = list(sheet.rows)
+    columns = [heading.column for heading in months]
+    # beside 是否完成 a tick only says when it was planned
+    answered = any(_DONE_HEADING.search(h.text) or _STATE_HEADING.search(h.text) for h in others)
+    names = _NAMES[:1] if answered else _NAMES
+    for at, marks in marks_at.items():
+        rows[at] = [*rows[at], *[""] * (max(columns) + 1 - len(rows[at]))]
+        for column in columns:
+            rows[at][column] = ""
+        for column, value, _ in zip(columns, _summarize_marks(marks), names, strict=False):
+            rows[at][column] = value
+    new = [Heading(column, name) for column, name in zip(columns, names, strict=False)]
+    headings = sorted([*others, *new], key=lambda heading: heading.column)
+    return replace(sheet, rows=rows), replace(header, headings=tuple(headings))
+
+
+def _parse_mark(month: str, raw: Any, legend: Legend) -> _Mark:
+    """Return the cell's mark; `unknown` holds text that is neither planned nor done."""
+    if isinstance(raw, dt.date):
+        return _Mark(f"{raw.year}年{raw.month}月{raw.day}日", done=True)
+    text = str(legend.word_for(raw)).strip()
+    if text in _OPEN_SIGNS or _NOT_YET.search(text):
+        return _Mark(month, done=False)
+    if _INTENDED.search(text) and "已" not in text:
+        return _Mark(month, done=False)
+    if text in _FULL_SIGNS or _DONE.search(text):
+        day = next(iter(dates.read_text(text).days), None)
+        whole = day is not None and day.month and day.day
+        return _Mark(f"{day.month}月{day.day}日" if day and whole else month, done=True)
+    return _Mark(month, done=False, unknown=text)
+
+
+def _summarize_marks(marks: Sequence[_Mark]) -> tuple[str, str, str]:
+    """Return (planned date, state, completion date).
+
+    A task planned again after completion is not done. One done in its planned month gets no
+    completion date.
+    """
+    if not marks:
+        return "", "", ""
+    planned = [mark.when for mark in marks if not mark.done] or [marks[0].when]
+    if not marks[-1].done:
+        return planned[-1], marks[-1].unknown or "未完成", ""
+    done = marks[-1].when
+    return planned[0], "已完成", "" if done == planned[0] or "季" in done else done
+
+
+# How far a matter was in each month, in columns of their own: 4月 启动, 5月 推进, 6月 完成.
+
+
+def join_months(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Join columns of months into the latest state and, where that is an end, its month."""
+    months = [
+        (heading, int(match[1]))
+        for heading in header.headings
+        if (match := _MONTH.fullmatch(heading.text.strip()))
+    ]
+    body = range(header.row + header.height, min(end, len(sheet.rows)))
+    if len(months) < MIN_MONTHS or not body:
+        return sheet, header
+    latest = {at: _latest(sheet.rows[at], months) for at in body}
+    states = [words for words, _ in latest.values() if words]
+    if len(states) < MIN_MONTHS or sum(map(_is_an_end, states)) < MIN_FINISHED_SHARE * len(states):
+        return sheet, header
+    rows = list(sheet.rows)
+    width = max(*(len(rows[at]) for at in body), *(h.column + 1 for h in header.headings))
+    for at, (words, month) in latest.items():
+        if words:
+            ended = f"{month}月" if _is_an_end(words) else ""
+            rows[at] = [*rows[at], *[""] * (width - len(rows[at])), words, ended]
+    remaining = [heading for heading in header.headings if heading not in dict(months)]
+    new = (Heading(width, _STATE), Heading(width + 1, _ENDED))
+    moved = (*header.moved, *((heading.column, months[0][0].column) for heading in new))
+    return replace(sheet, rows=rows), replace(header, headings=(*remaining, *new), moved=moved)
+
+
+def _latest(row: Sequence[Any], months: Sequence[tuple[Heading, int]]) -> tuple[str, int]:
+    """Return a row's last word and its month, or ("", 0) if it holds numbers or ticks."""
+    cells = [(row[h.column], m) for h, m in months if h.column < len(row) and row[h.column]]
+    words = [(word.strip(), month) for word, month in cells if isinstance(word, str)]
+    are_words = words and len(words) == len(cells) and all(len(word) > 1 for word, _ in words)
+    return words[-1] if are_words else ("", 0)
+
+
+@cache
+def _is_an_end(word: str) -> bool:
+    """Whether some register knows the word for a matter that is over; 完成60% is none."""
+    return not _IN_PART.search(word) and any(
+        set(match_choice_codes(column.choices.__name__, word))
+        & set(column.import_hints.inference.final_values)
+        for register in REGISTERS
+        for column in register.columns
+        if column.choices and column.import_hints.inference.final_values
+    )

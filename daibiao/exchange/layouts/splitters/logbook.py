@@ -1,0 +1,95 @@
+"""A home's visitor log: each row is one voter's opinion, and each day a reception."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.parsers.duplicate_rows import is_no_opinion
+from daibiao.lib import amounts, numbered_items
+from daibiao.reading.lines import Line, Standing
+
+OPINIONS = "G13"
+RECEPTIONS = "G14"
+LOG = "log"  # layout of a derived page, which gives way to its register's own table
+ON_DUTY = frozenset({"on_duty", "received_by"})
+_PARTY_SIZE = re.compile(r"等?(?:共|计)?(\d+|[一二两三四五六七八九十]+)[名个位]?人")
+_NOBODY = re.compile(r"(?:无|没有?)(?:人|群众|选民|来访|$)|[/／—-]*$")
+VISITOR_COUNT_HEADING = re.compile(r"人数|人次|几人|几个人|多少人|同来|随行|陪同|另来|一起")
+_EXCLUDES_SPEAKER = re.compile(r"同来|随行|陪同|另|其他|一起")
+
+
+def count_rows_as_visitors(days: Match, opinions: Match) -> Match:
+    """Unassign false visitor and item counts, because the rows themselves are counted."""
+    for name in ("visitors", "items"):
+        index = days.columns.get(name)
+        if index is None or name in days.user_columns:
+            continue
+        # 条数 beside each voter numbers their opinions
+        if index in opinions.columns.values() or not VISITOR_COUNT_HEADING.search(
+            days.headings[name].text
+        ):
+            del days.columns[name], days.headings[name]
+    days.content_columns = {opinions.columns["speaker"], opinions.columns["content"]}
+    return days
+
+
+@dataclass(frozen=True)
+class OpenDays:
+    """Yields one line per home and day, with its totals of visitors and opinions.
+
+    `heading` is that of the visitor count column, if any; `speaker` and `content` are column
+    indexes.
+    """
+
+    lines: Iterable[Line]
+    heading: str = ""
+    rows: Sequence[Sequence[Any]] = ()
+    content: int = 0
+    speaker: int = 0
+
+    def __iter__(self) -> Iterator[Line]:
+        besides = 1 if not self.heading or _EXCLUDES_SPEAKER.search(self.heading) else 0
+        days: dict[tuple[str, str], Line] = {}
+        for line in self.lines:
+            if line.standing is not Standing.CONFIRMED:
+                continue  # somebody who did not come after all
+            key = str(line.values.get("event__held_on")), str(line.values.get("event__home"))
+            came = (line.values.get("visitors") or 1 - besides) + besides
+            came = came if self.heading else self._count_visitors(line)
+            first = days.setdefault(key, line)
+            if first is line:
+                line.values |= {"visitors": came, "items": self._count_items(line)}
+                if "on_duty" in line.values:  # somebody was there to hear what is written
+                    line.values.setdefault("received_by", line.values["on_duty"])
+            else:
+                first.values["visitors"] += came
+                first.values["items"] += self._count_items(line)
+                for name in ON_DUTY & line.values.keys():
+                    names = (*first.values.get(name, ()), *line.values[name])
+                    first.values[name] = tuple(dict.fromkeys(names))
+        yield from days.values()
+
+    def _cell(self, line: Line, column: int) -> str:
+        row = self.rows[line.row - 1] if self.rows else ()
+        return str(row[column]).strip() if column < len(row) else ""
+
+    def _count_visitors(self, line: Line) -> int:
+        """How many came: 李桂英等3人 are three, 无人来访 is nobody."""
+        speaker = self._cell(line, self.speaker)
+        number = _PARTY_SIZE.search(speaker)
+        return (
+            int(amounts.read_text(number[1]).value or 1)
+            if number
+            else int(not _NOBODY.match(speaker))
+        )
+
+    def _count_items(self, line: Line) -> int:
+        """Return the number of opinions in the row; a visitor may have none."""
+        content = self._cell(line, self.content)
+        if is_no_opinion(content) or (not content and not self._count_visitors(line)):
+            return 0
+        return max(len(numbered_items.split(content)), 1)

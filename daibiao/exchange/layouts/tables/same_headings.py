@@ -1,0 +1,49 @@
+"""Sheets with identical headings are parts of one table, such as one per village or month.
+
+Their rows are sampled together, since 情况 with two cells could be any field.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from daibiao.exchange.layouts.tables.boundaries import find_headers
+from daibiao.exchange.layouts.tables.headers import Header
+from daibiao.lib.sheets import Sheet
+from daibiao.reading.hints import MAX_HINTED_HEADER_ROW
+from daibiao.reading.lines import WorkbookContext
+
+Rows = list[list[Any]]
+
+SAMPLE_ROWS = 60  # lines of each
+
+
+def sibling_rows(header: Header, workbook: WorkbookContext) -> Rows:
+    """Return the sampled rows of other sheets with the same headings."""
+    return workbook.others.get(headings_of(header), [])
+
+
+def headings_of(header: Header) -> tuple[str, ...]:
+    return tuple(f"{h.column} {h.parent} {h.text}" for h in header.headings)
+
+
+def collect_sibling_rows(
+    sheets: Sequence[Sheet], workbook: WorkbookContext
+) -> dict[str, dict[tuple[str, ...], Rows]]:
+    """Sheet → headings → some lines that other sheets have under the same ones."""
+    shown = [sheet for sheet in sheets if not sheet.hidden]
+    tables = [
+        (sheet.name, headings_of(header), sheet.rows[below : below + SAMPLE_ROWS])
+        for sheet in (shown if len(shown) > 1 else ())
+        for header in find_headers(sheet.rows[:MAX_HINTED_HEADER_ROW], workbook.hints)[:1]
+        for below in [header.row + header.height]
+    ]
+    return {
+        name: {own: _joined(rows for n, headings, rows in tables if n != name and headings == own)}
+        for name, own, _ in tables
+    }
+
+
+def _joined(parts: Iterable[Rows]) -> Rows:
+    return [row for rows in parts for row in rows]

@@ -1,0 +1,285 @@
+"""Finds a line's event in other registers and earlier imports, or creates it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from daibiao.activities.models import Activity
+from daibiao.catalogue import BY_SLUG
+from daibiao.events.models import Event, EventKind
+from daibiao.events.standing import is_the_same, standing_on
+from daibiao.exchange.drafts.draft import Draft
+from daibiao.exchange.resolve.builders.common import (
+    OTHERS,
+    ResolvedLine,
+    attach_related,
+    field_values,
+    new_row,
+)
+from daibiao.exchange.resolve.builders.roll_calls import (
+    find_earlier_event,
+    find_roll_call_event,
+    is_unrecorded,
+)
+from daibiao.people.models import Person
+from daibiao.reading.lookups.events import (
+    EventLookup,
+    are_similar_titles,
+    is_congress,
+    session_number,
+)
+from daibiao.reading.lookups.spelling import plain
+from daibiao.reading.values import as_text, last_of
+from daibiao.registers.standing import Standing
+
+HOME_BY_VILLAGE_KINDS = (EventKind.TRAINING,)  # a training register may name a home by its village
+ALSO_AN_ACTIVITY = (EventKind.TRAINING, EventKind.INSPECTION)
+SUMMED_FIELDS = (
+    "deputies",
+    "residents",
+    "materials",
+    "attended",
+    "present",
+    "due",
+    "leave",
+    "visitors",
+)
+MEETING_COUNT_FIELDS = {*SUMMED_FIELDS, "voters"}
+SUMMED_REMARK = "人数为几场合计，记在第一场"
+
+
+def build_event_rows(resolved: ResolvedLine) -> list[Draft]:
+    """Return drafts of the event and the register's own row, for each day and person."""
+    table = BY_SLUG[resolved.register].model
+    drafts = []
+    for occurrence in (
+        detail for day in split_by_day(resolved) for detail in _split_by_person(day)
+    ):
+        event, draft = event_of(occurrence)
+        detail = occurrence.draft(
+            new_row(table, {"event": event, **field_values(occurrence, table)})
+        )
+        drafts += [draft, attach_related(occurrence, detail)]
+    return drafts
+
+
+def build_activities(resolved: ResolvedLine) -> list[Draft]:
+    """Return drafts for the general activity register, which may repeat other registers."""
+    drafts = []
+    for occurrence in split_by_day(resolved):
+        event, draft, is_repeat = activity_event(occurrence)
+        activity = occurrence.draft(Activity(event=event, **field_values(occurrence, Activity)))
+        activity.is_repeat = is_repeat
+        drafts += [draft, activity]
+    return drafts
+
+
+def split_by_day(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
+    """Yield a copy of the line for each of its days; totals stay on the first."""
+    when = resolved.get("event__held_on")
+    if not isinstance(when, tuple):
+        yield resolved
+        return
+    for index, day in enumerate(when):
+        values = resolved.values | {"event__held_on": day}
+        if index:
+            without_totals = {
+                name: value for name, value in values.items() if name not in SUMMED_FIELDS
+            }
+            remark = as_text(values.get("event__remark"))
+            if len(without_totals) < len(values):
+                without_totals["event__remark"] = (
+                    f"{remark}；{SUMMED_REMARK}" if remark else SUMMED_REMARK
+                )
+            values = without_totals
+        yield replace(resolved, values=values)
+
+
+def _split_by_person(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
+    """Yield a line for each person who reported; the meeting's counts stay on the first."""
+    yield resolved
+    field, others = resolved.facts.get(OTHERS, ("", ()))
+    for person in others:
+        values = {n: value for n, value in resolved.values.items() if n not in MEETING_COUNT_FIELDS}
+        yield replace(resolved, values=values | {field: person})
+
+
+def title_of(resolved: ResolvedLine) -> str:
+    entitled = BY_SLUG[resolved.register].default_title
+    return entitled(resolved.get) if entitled else resolved.text("event__title")
+
+
+def event_of(resolved: ResolvedLine) -> tuple[Event, Draft]:
+    """Return the event and its draft for a register with its own event kind."""
+    kind, deputy = EventKind(BY_SLUG[resolved.register].event_kind), resolved.get("deputy")
+    row = build_event(resolved, kind, title_of(resolved))
+    event_lookup = resolved.context.event_lookup
+    existing = _find_duplicate(event_lookup, row, resolved, deputy)
+    if existing is None and kind in ALSO_AN_ACTIVITY:
+        existing = _find_activity(event_lookup, row)
+    if existing is None:
+        existing = _find_attendance_event(event_lookup, row) or _find_corrected(resolved, row)
+    event, draft = _draft_event(resolved, row, existing)
+    if deputy is not None:
+        resolved.context.reporters[resolved.context.uid(event) or 0] = (
+            resolved.context.uid(deputy) or 0
+        )
+    return event, draft
+
+
+def activity_event(resolved: ResolvedLine) -> tuple[Event, Draft, bool]:
+    """Return an activity's event, its draft, and whether another register already has it."""
+    kind = resolved.text("kind")
+    row = build_event(resolved, EventKind.ACTIVITY, resolved.text("event__title"))
+    event_lookup = resolved.context.event_lookup
+    other = (
+        _find_training_or_inspection(event_lookup, row, kind) if kind in ALSO_AN_ACTIVITY else None
+    )
+    existing = (
+        other
+        or _find_duplicate(event_lookup, row, resolved, None)
+        or _find_corrected(resolved, row)
+    )
+    existing = existing or find_roll_call_event(resolved, row)
+    event, draft = _draft_event(resolved, row, existing, fills=other is not None)
+    event_lookup.already_recorded.add((id(event), "activity"))
+    resolved.context.organisers.setdefault(
+        resolved.context.uid(event) or 0, resolved.text("organiser")
+    )
+    return event, draft, other is not None
+
+
+def attendance_event(resolved: ResolvedLine) -> tuple[Event, Draft]:
+    """Return the event that an attendance line refers to, and its draft."""
+    title = resolved.text("event__title")
+    row = build_event(resolved, EventKind.OTHER, title)
+    if row.standing == Standing.VOID:
+        row.standing = Standing.CONFIRMED
+    existing = resolved.context.event_lookup.attended(row.held_on, title)
+    if existing is None and row.held_on is None and session_number(title):
+        # the year suffices until the session register gives the day
+        row.held_on, row.month_only = date(resolved.context.year, 1, 1), True
+        existing = resolved.context.event_lookup.attended(row.held_on, title)
+    existing = existing or find_earlier_event(resolved, row)
+    if existing is None and is_congress(title):
+        row.kind = EventKind.SESSION
+    if is_unrecorded(resolved, row, existing):
+        row.kind = EventKind.ACTIVITY
+        return _draft_event(resolved, row, existing)
+    return _draft_event(resolved, row, existing, fills=True)
+
+
+def build_event(resolved: ResolvedLine, kind: EventKind, title: str) -> Event:
+    values: dict[str, Any] = field_values(resolved, Event, "event__")
+    values |= {"kind": kind, "title": title, "township": resolved.context.township}
+    values.setdefault("place", resolved.text("event__place"))
+    values["standing"] = standing_on(
+        resolved.context.today, resolved.standing, values.get("held_on")
+    )
+    values["ended_on"] = last_of(resolved.get("event__held_on"))
+    place = values.get("place", "")
+    if values.get("home") is None and place:
+        homes = resolved.context.homes
+        at_home = homes.of_village(place) if kind in HOME_BY_VILLAGE_KINDS else None
+        values["home"] = at_home or homes.as_place(place)
+    return new_row(Event, values)
+
+
+def _find_duplicate(
+    event_lookup: EventLookup, row: Event, resolved: ResolvedLine, deputy: Person | None
+) -> Event | None:
+    """An event of the same kind that this line repeats."""
+    for event in event_lookup.on(row.held_on, EventKind(row.kind)):
+        if plain(event.title) != plain(row.title) or not is_the_same(event.standing, row.standing):
+            continue
+        if _same_place(event, row) and _has_same_holder(event, resolved, deputy):
+            return event
+    return None
+
+
+def _has_same_holder(event: Event, resolved: ResolvedLine, deputy: Person | None) -> bool:
+    """Compare deputy or organiser: two may hold like events at one place on one day."""
+    if deputy is not None:
+        return resolved.context.reporters.get(
+            resolved.context.uid(event) or 0
+        ) == resolved.context.uid(deputy)
+    return event.kind != EventKind.ACTIVITY or _same_organiser(event, resolved)
+
+
+def _same_organiser(event: Event, resolved: ResolvedLine) -> bool:
+    held_by = resolved.context.organisers.get(resolved.context.uid(event) or 0, "")
+    return not held_by or not resolved.text("organiser") or held_by == resolved.text("organiser")
+
+
+def _find_corrected(resolved: ResolvedLine, row: Event) -> Event | None:
+    """Return the stored event that this row corrects, if the first pass found one."""
+    context = resolved.context
+    event = context.events.get(resolved.corrected(row) or 0)
+    if event is not None and event not in context.event_lookup.on(row.held_on):
+        context.event_lookup.also_on(row.held_on, event)
+    return event
+
+
+def _same_place(event: Event, row: Event) -> bool:
+    if event.home is not None and row.home is not None:
+        return event.home == row.home
+    return plain(event.place) == plain(row.place)
+
+
+def _find_activity(event_lookup: EventLookup, row: Event) -> Event | None:
+    """Return an unclaimed activity that records this training or inspection, or None."""
+    event = event_lookup.titled(row.held_on, row.title, EventKind.ACTIVITY)
+    if event is None or event.standing != row.standing:
+        return None
+    return event
+
+
+def _find_attendance_event(event_lookup: EventLookup, row: Event) -> Event | None:
+    """Return an event known so far only from an attendance list, or None."""
+    also = (EventKind.SESSION,) if row.kind == EventKind.SESSION else ()
+    for event in event_lookup.on(row.held_on, EventKind.OTHER, *also):
+        if are_similar_titles(event.title, row.title) or (
+            is_congress(event.title) and is_congress(row.title)
+        ):
+            return event
+    undated = event_lookup.numbered(row.title, EventKind.OTHER)
+    if undated is None and also:
+        undated = event_lookup.numbered(row.title, EventKind.SESSION)
+    if undated is None or not has_no_day(undated):
+        return None
+    event_lookup.also_on(row.held_on, undated)
+    return undated
+
+
+def has_no_day(event: Event) -> bool:
+    """Whether only the year of the event is known, or nothing."""
+    day = event.held_on
+    return day is None or (event.month_only and (day.month, day.day) == (1, 1))
+
+
+def _find_training_or_inspection(event_lookup: EventLookup, row: Event, kind: str) -> Event | None:
+    """The training or inspection of that day that has no activity yet."""
+    free = [
+        event
+        for event in event_lookup.on(row.held_on, EventKind(kind))
+        if event.standing == row.standing
+    ]
+    titled = event_lookup.titled(row.held_on, row.title, EventKind(kind))
+    if titled is not None and titled in free:
+        return titled
+    placed = [event for event in free if _same_place(event, row)]
+    free = [e for e in placed if (id(e), "activity") not in event_lookup.already_recorded]
+    return free[0] if len(free) == 1 and row.standing == Standing.CONFIRMED else None
+
+
+def _draft_event(
+    resolved: ResolvedLine, row: Event, existing: Event | None, *, fills: bool = False
+) -> tuple[Event, Draft]:
+    draft = resolved.draft(row, existing, fills=fills)
+    if existing is None:
+        resolved.context.event_lookup.add(row)
+        return row, draft
+    return existing, draft

@@ -1,0 +1,71 @@
+"""Drafts that combine two registers, built after every line has been written."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django.db.models import Model
+
+from daibiao.exchange.drafts.context import ImportContext
+from daibiao.exchange.drafts.draft import Draft
+from daibiao.exchange.drafts.identity_keys import part_of_key
+from daibiao.people.kinds.mandates import Level
+from daibiao.people.models import Mandate, MandateChange
+
+
+def is_stored(row: Model) -> bool:
+    """Whether the row is saved; in a preview new rows never are."""
+    return row.pk is not None
+
+
+def build_district_seats(context: ImportContext) -> list[Draft]:
+    """Return drafts that copy each elected deputy's district onto their open mandate."""
+    start_days: dict[int, list[Any]] = {}
+    for person, since, until in context.seats.values():
+        if is_stored(person) and until is None:
+            start_days.setdefault(person.pk, []).append(since)
+    drafts = []
+    for district, persons in context.elected:
+        for person in persons:
+            for since in start_days.get(person.pk, ()):
+                row = Mandate(
+                    person_id=person.pk,
+                    level=Level.TOWNSHIP,
+                    started_on=since,
+                    district_id=district.target.pk,
+                )
+                key = (person.pk, part_of_key(str(Level.TOWNSHIP)), since)
+                drafts.append(Draft(row, key, district.source))
+    return drafts
+
+
+def build_mandate_endings(context: ImportContext) -> list[Draft]:
+    """Return a mandate change for each ending that only a roster remark records."""
+    sources = {person.pk: source for person, source in context.ended if is_stored(person)}
+    if not sources:
+        return []
+    recorded = MandateChange.objects.filter(deputy__in=list(sources)).values_list("deputy", "level")
+    known = set(recorded)
+    ended = Mandate.objects.filter(person__in=list(sources), ended_on__isnull=False)
+    return [
+        Draft(
+            _build_change(context, mandate),
+            (mandate.person_id, mandate.level, mandate.ended_on),
+            sources[mandate.person_id],
+        )
+        for mandate in ended
+        if (mandate.person_id, mandate.level) not in known
+    ]
+
+
+def _build_change(context: ImportContext, mandate: Mandate) -> MandateChange:
+    return MandateChange(
+        township=context.township,
+        deputy_id=mandate.person_id,
+        level=mandate.level,
+        reason=mandate.end_reason or MandateChange._meta.get_field("reason").get_default(),
+        happened_on=mandate.ended_on,
+    )
+
+
+FINAL_BUILDERS = (build_district_seats, build_mandate_endings)

@@ -1,0 +1,175 @@
+"""Resolve one line: look up its names, apply decisions, and build its drafts if it is valid.
+
+When all suggestions are accepted, the field stays empty and the word goes into the remark.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+
+from daibiao.catalogue import BY_CODE
+from daibiao.exchange.drafts.context import ImportContext
+from daibiao.exchange.drafts.draft import Draft, Source
+from daibiao.exchange.layouts.parsers.item_results import ITEM_STATES
+from daibiao.exchange.resolve.builders import build
+from daibiao.exchange.resolve.builders.common import ResolvedLine
+from daibiao.exchange.resolve.decisions import Decision, DecisionKind, Decisions, apply_decision
+from daibiao.exchange.resolve.fast_path import PlainLines
+from daibiao.exchange.resolve.names import resolve
+from daibiao.exchange.resolve.people import BY_NAME
+from daibiao.exchange.resolve.questions import Questions
+from daibiao.exchange.resolve.verdicts import RowState
+from daibiao.reading.lines import Line, Problem, Severity
+from daibiao.registers.columns import Kind
+
+# these say whether and how a line counts: without them it would be counted wrongly
+DECISIVE_FIELDS = frozenset(
+    {"state", "outcome", "result", "result_class", "fate", "presence", "decision"}
+)
+
+_WAIVED_IF_CARRIED_OVER = ("missing_date", "year_typo")
+
+
+# Lets a line be written despite an unknown word in a merely descriptive column.
+
+
+def is_a_detail(line: Line, problem: Problem) -> bool:
+    """Whether a doubtful cell may stay empty, for its line counts without it: 意见类别：市容."""
+    if problem.kind is not Severity.DOUBTFUL:
+        return False
+    register = BY_CODE[line.register]
+    column = next((column for column in register.columns if column.field == problem.field), None)
+    if column is not None and column.read_only:
+        return True  # a formula's 人数, which the program counts itself
+    if problem.code == "not_a_number":  # 满意：举手
+        return (
+            column is not None
+            and column.import_hints.ignore_if_unreadable
+            and problem.suggestion is None
+        )
+    if problem.code != "unknown_word":
+        return False
+    if column is None or column.kind is not Kind.CHOICE or column.required:
+        return False
+    return column.field not in DECISIVE_FIELDS
+
+
+def move_to_remark(line: Line, problem: Problem) -> Problem:
+    """Move the cell's text to the line's remark and return the problem as repaired."""
+    heading = BY_CODE[line.register].column(problem.field).heading
+    text = problem.text or problem.written
+    line.unmapped_cells += (f"{heading}：{text}",)
+    why = "不是数字" if problem.code == "not_a_number" else "认不出是哪一种"
+    message = f"“{heading}”写的是“{text}”，{why}，这一栏先空着，原文留在备注里。"
+    return replace(problem, kind=Severity.REPAIRED, message=message)
+
+
+# One line: looked up, questioned, decided, and made into drafts if it may be written.
+
+
+@dataclass(slots=True)
+class Examined:
+    """``state`` is None until the drafts have been compared with what is stored.
+
+    ``lost``: somebody or something that the line names is not known.
+    """
+
+    line: Line
+    source: Source
+    state: RowState | None = None
+    drafts: list[Draft] = field(default_factory=list)
+    problems: list[tuple[Problem, bool]] = field(default_factory=list)
+    lost: bool = False
+
+
+@dataclass(slots=True)
+class Examiner:
+    context: ImportContext
+    questions: Questions
+    decisions: Decisions
+    held: Mapping[Source, list[Problem]] = field(default_factory=dict)
+    plain: PlainLines = field(init=False)
+
+    def __post_init__(self) -> None:
+        self.plain = PlainLines(self.context)
+
+    def examine(self, line: Line, source: Source) -> Examined:
+        if self.held and (questions := self.held.get(source)):
+            asked = [(replace(problem, cell=line.cell("")), False) for problem in questions]
+            return Examined(line, source, RowState.DOUBTFUL, problems=asked)
+        if self.decisions.is_empty and (draft := self.plain.draft(line, source)):
+            return Examined(line, source, None, [draft])
+        parse_problems = list(line.problems)
+        resolved = self._look_up(line, source)
+        if self.decisions.skips(line, source):
+            return Examined(line, source, RowState.IGNORED)
+        if edits := self.decisions.edits(line, source):
+            line.values |= edits
+            line.problems = [problem for problem in parse_problems if problem.field not in edits]
+            resolved = self._look_up(line, source)
+        if not line.problems:
+            return Examined(line, source, None, build(resolved), lost=resolved.lost)
+        decided = self._decide(line, source)
+        examined = Examined(line, source, _blocking_state(line, decided))
+        examined.problems = [(p, d.way is not DecisionKind.WAIT) for p, d in decided]
+        if examined.state is None:
+            for problem, decision in decided:
+                apply_decision(line, problem, decision)
+            by_name = any(
+                p.suggestion == BY_NAME and d.way is DecisionKind.TAKE for p, d in decided
+            )
+            resolved, _ = resolve(self.context, line, source, by_name=by_name)
+            examined.drafts = build(resolved)
+            examined.lost = resolved.lost
+        return examined
+
+    def _look_up(self, line: Line, source: Source) -> ResolvedLine:
+        """Return the resolved line, adding the questions that the lookup raises."""
+        resolved, asked = resolve(self.context, line, source)
+        if line.facts.get("carried_over"):
+            # a project taken over from last year was collected then: its day is neither missing
+            # nor mistyped
+            line.problems = [p for p in line.problems if p.code not in _WAIVED_IF_CARRIED_OVER]
+        if line.problems:
+            line.problems = [p for p in line.problems if p.field not in _repaired_fields(asked)]
+        if ITEM_STATES in line.facts:
+            # what became of each is written by number too: nothing is doubtful about how many
+            line.problems = [p for p in line.problems if p.code != "several_items_in_one_cell"]
+        line.problems += asked
+        line.problems += self.questions.ask(line, resolved)
+        return resolved
+
+    def _decide(self, line: Line, source: Source) -> list[tuple[Problem, Decision]]:
+        decided = []
+        for problem in line.problems:
+            doubtful = problem.kind is Severity.DOUBTFUL
+            decision = (
+                self.decisions.on(line, problem, source)
+                if doubtful
+                else Decision(DecisionKind.WAIT)
+            )
+            if (
+                decision.way is DecisionKind.WAIT
+                and self.decisions.accept
+                and is_a_detail(line, problem)
+            ):
+                decided.append((move_to_remark(line, problem), Decision(DecisionKind.KEEP)))
+            else:
+                decided.append((problem, decision))
+        return decided
+
+
+def _repaired_fields(asked: list[Problem]) -> set[str]:
+    """Fields about which the look-up knows better than the cell alone."""
+    return {problem.field for problem in asked if problem.kind is Severity.REPAIRED}
+
+
+def _blocking_state(line: Line, decided: list[tuple[Problem, Decision]]) -> RowState | None:
+    """Return the state that prevents writing the line, or None."""
+    if any(problem.kind is Severity.WRONG for problem in line.problems):
+        return RowState.WRONG
+    ways = [d.way for p, d in decided if p.kind is Severity.DOUBTFUL]
+    if DecisionKind.SKIP in ways:
+        return RowState.IGNORED
+    return RowState.DOUBTFUL if DecisionKind.WAIT in ways else None

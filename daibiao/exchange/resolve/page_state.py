@@ -1,0 +1,156 @@
+"""One page of one file during an import, and the resulting state of its lines."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+
+from django.db.models import Model
+
+from daibiao.catalogue import BY_CODE, BY_SLUG
+from daibiao.exchange.drafts.draft import Source
+from daibiao.exchange.layouts.parsers.matrix import Matrix
+from daibiao.exchange.layouts.parsers.table import Table
+from daibiao.exchange.layouts.splitters.logbook import LOG
+from daibiao.exchange.models import Did
+from daibiao.exchange.resolve.line import Examined
+from daibiao.exchange.resolve.verdicts import RowState, SheetVerdict
+from daibiao.reading.lines import Line, Page, Problem, Severity
+
+
+@dataclass(slots=True)
+class PageState:
+    """One page of one file, with its verdict.
+
+    For a stored workbook that is read again, `workbook_id` is its index, and `rows` maps each row
+    to examine to whether it is already written.
+    """
+
+    file: str
+    page: Page
+    verdict: SheetVerdict
+    workbook_id: int | None = None
+    rows: dict[int, bool] | None = None
+
+    @property
+    def slug(self) -> str:
+        return BY_CODE[self.page.register].slug if self.page.register else ""
+
+    @property
+    def is_undated(self) -> bool:
+        """Whether the page has no date column; dated pages are read first."""
+        return BY_SLUG[self.slug].day not in self.page.headings
+
+    @property
+    def has_explicit_year(self) -> bool:
+        """Whether the sheet gives the year of its dates, instead of assuming the import's."""
+        table = self.page.source
+        if not isinstance(table, Table) or "_year" in table.context:
+            return True
+        return table.body.writes_years(table.match.columns.get(table.kind.day))
+
+    def source(self, row: int) -> Source:
+        return Source(self.file, self.page.sheet, row)
+
+    @property
+    def lines(self) -> Iterator[Line]:
+        rows = self.rows
+        if rows is None:
+            return self.page.lines
+        return (line for line in self.page.lines if line.row in rows)
+
+    def was_written(self, row: int) -> bool:
+        return self.rows is not None and self.rows[row]
+
+
+def drop_redundant_logs(pieces: Iterable[PageState]) -> list[PageState]:
+    """Return the pieces without log-derived ones whose register has its own table."""
+    every, remaining = list(pieces), []
+    fields_by_slug: dict[str, set[str]] = {}
+    for piece in every:
+        if piece.page.layout != LOG:
+            fields_by_slug.setdefault(piece.slug, set()).update(piece.page.headings)
+    for piece in every:
+        if (
+            piece.page.layout == LOG
+            and piece.slug in fields_by_slug
+            and not _supplies_members(piece, fields_by_slug)
+        ):
+            piece.verdict.why = "另有这种台账，这里不再重复登记"
+        else:
+            remaining.append(piece)
+    return remaining
+
+
+def _supplies_members(piece: PageState, fields_by_slug: dict[str, set[str]]) -> bool:
+    """Whether the piece gives the members that the group table itself lacks."""
+    who = {"members", "member"}
+    return piece.slug == "groups" and fields_by_slug[piece.slug].isdisjoint(who)
+
+
+def release_rows(pieces: Iterable[PageState]) -> None:
+    """Let plain tables free their rows on the next pass, which is the last."""
+    sources = [piece.page.source for piece in pieces]
+    tables = [
+        source for source in sources if isinstance(source, Table) and not isinstance(source, Matrix)
+    ]
+    used = Counter(id(table.sheet.rows) for table in tables)
+    for table in tables:
+        table.releases_rows = used[id(table.sheet.rows)] == 1
+
+
+def restrict_to_filling(examined: Examined, *, written: bool) -> None:
+    """Let an already written line only fill fields that are still empty."""
+    if written:
+        for draft in examined.drafts:
+            draft.fills = True
+
+
+def mark_emptied(examined: Examined, *, revised: bool) -> None:
+    """Note the fields that the line leaves empty: its columns, or any under a changed plan."""
+    line = examined.line
+    names = {c.field for c in BY_CODE[line.register].columns} if revised else set(line.columns)
+    if not revised:  # remarks gather text from many places and move no figure
+        names -= {"remark", "event__remark"}
+    names -= {*line.values, *(problem.field for problem in line.problems)}
+    clears = frozenset(name.rpartition("__")[2] for name in names)
+    for draft in examined.drafts:
+        draft.clears = clears
+
+
+def state_of(examined: Examined) -> RowState:
+    """Return the line's state from its drafts, and copy their problems to it."""
+    if len(examined.drafts) == 1 and examined.drafts[0].did is Did.ADDED:
+        first = examined.drafts[0]
+        if not first.wrong and not first.is_repeat:
+            return RowState.NEW  # the common case
+    wrong = [draft for draft in examined.drafts if draft.wrong]
+    if wrong:
+        text, name = "；".join(draft.wrong for draft in wrong), wrong[0].wrong_field
+        # a table's own field may stand behind a link: name is person__name of the roster
+        name = next((c for c in examined.line.columns if c.rpartition("__")[2] == name), "")
+        problem = Problem(Severity.WRONG, "invalid", f"{text}。", name, examined.line.cell(name))
+        examined.problems.append((problem, False))
+        return RowState.WRONG
+    for problem in (problem for draft in examined.drafts for problem in draft.problems):
+        name = next(
+            (c for c in examined.line.columns if c.rpartition("__")[2] == problem.field), ""
+        )
+        examined.problems.append(
+            (replace(problem, field=name, cell=examined.line.cell(name)), False)
+        )
+    if any(draft.is_disputed for draft in examined.drafts):
+        return RowState.DOUBTFUL
+    if any(draft.is_repeat for draft in examined.drafts):
+        return RowState.SAME
+    did = {draft.did for draft in examined.drafts}
+    if Did.ADDED in did:
+        return RowState.NEW
+    return RowState.CHANGED if Did.CHANGED in did else RowState.SAME
+
+
+def points_at(row: Model, lost: set[int]) -> bool:
+    """Whether a row refers to one that will not be written."""
+    cached = row._state.fields_cache.values()  # no query must be made
+    return any(id(target) in lost for target in cached)

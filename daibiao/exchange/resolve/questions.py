@@ -1,0 +1,237 @@
+"""Questions that need the whole import, or evidence from another register."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import cache
+from typing import Any
+
+from daibiao.catalogue import BY_CODE, BY_SLUG
+from daibiao.exchange.detect.evidence import is_minor
+from daibiao.exchange.drafts.context import ImportContext, load_sources
+from daibiao.exchange.drafts.draft import Source
+from daibiao.exchange.merge.baseline import Baseline
+from daibiao.exchange.merge.similarity import Similarity, compare_text
+from daibiao.exchange.resolve.builders.common import ResolvedLine, build_row
+from daibiao.exchange.resolve.headcounts import PRESENT_FIELD_BY_SLUG, HeadcountIndex
+from daibiao.reading.formatting import format_suggestion
+from daibiao.reading.lines import POSSIBLY_UNREAD_FACT, Line, Problem, RowKind, Severity
+from daibiao.reading.lookups.spelling import plain
+from daibiao.reading.values import as_text
+from daibiao.registers.columns import Kind
+from daibiao.registers.register import Register
+from daibiao.registers.rule_validation import value_at
+from daibiao.registers.rules import Check, ListLengthRule, Rule, UniqueRule
+from daibiao.registers.standing import Standing
+
+AS_WRITTEN_EVIDENCE = "没有更准的记录，先按写的数登记"
+ROUGH_NUMBER_CODES = ("approximate_number", "not_a_number")
+NOTHING = (None, "", ())
+# a missing day has a question of its own, and an empty list says that there was nothing
+ASKED_ELSEWHERE = frozenset({Kind.DATE, Kind.ITEMS})
+STORED = Source("", "", 0)
+# unique key → each distinct text that uses it → the lines with that text
+SourcesByKey = dict[tuple[Any, ...], dict[str, set[Source]]]
+
+
+@dataclass(slots=True)
+class Questions:
+    """Keeps what was seen so far in this import."""
+
+    heads: HeadcountIndex
+    known_facts: dict[str, SourcesByKey] = field(default_factory=dict)
+
+    def ask(self, line: Line, resolved: ResolvedLine) -> list[Problem]:
+        """Return further questions, and add other registers' evidence to the line's own."""
+        self._suggest_exact_numbers(line, resolved)
+        missing = _check_required(line, resolved)
+        if "person__birth" in line.values and is_minor(line, resolved.context.year):
+            message, name = "不满 18 周岁，不能担任代表，请核对出生年月", "person__birth"
+            missing.append(Problem(Severity.WRONG, "under_age", message, name, line.cell(name)))
+        if missing:
+            return missing
+        return (
+            list(self._check_rules(line, resolved))
+            if resolved.standing == Standing.CONFIRMED
+            else []
+        )
+
+    def _suggest_exact_numbers(self, line: Line, resolved: ResolvedLine) -> None:
+        for problem in line.problems:
+            if problem.code in ROUGH_NUMBER_CODES and problem.suggestion is None:
+                answer = self._suggest_from_other_register(
+                    line, resolved, problem
+                ) or _suggest_from_total(line, problem)
+                if answer is None and problem.code == "approximate_number":
+                    answer = _suggest_as_written(line, problem)
+                if answer:
+                    problem.suggestion, problem.evidence = answer
+                    asked = problem.message.rstrip("。")
+                    problem.message = f"{asked}，建议改为{problem.suggestion}。"
+
+    def _suggest_from_other_register(
+        self, line: Line, resolved: ResolvedLine, problem: Problem
+    ) -> tuple[int, str] | None:
+        if PRESENT_FIELD_BY_SLUG.get(resolved.register) != problem.field:
+            return None
+        head = self.heads.find_elsewhere(resolved.register, line)
+        if head is None or head.came is None:
+            return None
+        return (
+            head.came,
+            f"{BY_SLUG[head.slug].import_hints.aliases[0]}：{head.title}实到{head.came}人",
+        )
+
+    def _check_rules(self, line: Line, resolved: ResolvedLine) -> Iterator[Problem]:
+        """Yield a question for each broken register rule; the reader has checked the sums."""
+        register = BY_SLUG[resolved.register]
+        rules = import_rules(resolved.register)
+        if not rules:
+            return
+        row = resolved.made = build_row(resolved, register.model)
+        doubted = {p.field for p in line.problems if p.kind is Severity.DOUBTFUL}
+        for rule in rules:
+            if isinstance(rule, Check) and rule.holds(row):
+                continue
+            if doubted.isdisjoint(rule.fields) and self._is_broken(register, rule, resolved, row):
+                yield _problem_for_rule(rule, row, line)
+
+    def _is_broken(self, register: Register, rule: Rule, resolved: ResolvedLine, row: Any) -> bool:
+        if isinstance(rule, UniqueRule):
+            return self._is_duplicate(register, rule, resolved, row)
+        if isinstance(rule, ListLengthRule):
+            return not rule.holds(row, len(resolved.get(rule.listed) or ()))
+        return isinstance(rule, Check) and not rule.holds(row)
+
+    def _is_duplicate(
+        self, register: Register, rule: UniqueRule, resolved: ResolvedLine, row: Any
+    ) -> bool:
+        """Whether another fact, imported now or stored, has the same unique key."""
+        key = tuple(value_at(row, path) for path in rule.same)
+        if not key[0] or resolved.context.is_first_pass:
+            return False
+        own_text, line = plain(as_text(value_at(row, rule.unlike))), resolved.source
+        lines_by_text = self._load_recorded(register, rule, resolved.context).setdefault(key, {})
+        is_known = any(source != line for source in lines_by_text.get(own_text, ()))
+        others = [
+            text
+            for text, lines in lines_by_text.items()
+            if text != own_text
+            and line not in lines
+            and _shares_numbering(line, lines)
+            and not _is_retyped(text, own_text, lines)
+            and not (STORED in lines and line in resolved.context.paired_lines)
+        ]
+        lines_by_text.setdefault(own_text, set()).add(line)
+        return bool(others) and not is_known
+
+    def _load_recorded(
+        self, register: Register, rule: UniqueRule, context: ImportContext
+    ) -> SourcesByKey:
+        """What earlier imports and the desk have written, with the lines it was read from."""
+        if rule.code not in self.known_facts:
+            table = register.model
+            rows = table._default_manager.filter(
+                **{register.township: context.township, register.standing: Standing.CONFIRMED}
+            )
+            lines = load_sources(table, context.township)
+            facts: SourcesByKey = {}
+            edits = Baseline(context.township.pk).edits(table) if lines else {}
+            for pk, unlike, *key in rows.values_list("pk", rule.unlike, *rule.same):
+                sources = facts.setdefault(tuple(key), {}).setdefault(plain(as_text(unlike)), set())
+                sources |= {STORED, *lines.get(pk, ())}
+                if imported := edits.get(pk, {}).get(rule.unlike):
+                    facts[tuple(key)][plain(as_text(imported))] = sources
+            self.known_facts[rule.code] = facts
+        return self.known_facts[rule.code]
+
+
+def _is_retyped(stored: str, text: str, lines: set[Source]) -> bool:
+    """Return whether `text` fixes a typo in an imported record, wherever its row has moved."""
+    return {STORED} < lines and compare_text(stored, text) is Similarity.LIKELY
+
+
+def _shares_numbering(line: Source, lines: set[Source]) -> bool:
+    """Whether the lines share one numbering; each sheet starts its own."""
+    read = lines - {STORED}
+    return not read or any(
+        (source.file, source.sheet) == (line.file, line.sheet) for source in read
+    )
+
+
+@cache
+def import_rules(slug: str) -> tuple[Rule, ...]:
+    """Return the rules that an import checks; an exact duplicate is simply written once."""
+    return tuple(
+        rule
+        for rule in BY_SLUG[slug].rules
+        if isinstance(rule, ListLengthRule | Check)
+        or (isinstance(rule, UniqueRule) and rule.unlike)
+    )
+
+
+def _problem_for_rule(rule: Rule, row: Any, line: Line) -> Problem:
+    name = rule.fields[0]
+    advice = (rule.advice or None, rule.evidence.format(row=row) or None)
+    return Problem(Severity.DOUBTFUL, rule.code, rule.describe(row), name, line.cell(name), *advice)
+
+
+@cache
+def required_fields(slug: str) -> tuple[str, ...]:
+    """Return the required fields that have no question of their own."""
+    register = BY_SLUG[slug]
+    needed = [column for column in register.columns if column.required]
+    return tuple(
+        c.field
+        for c in needed
+        if c.kind not in ASKED_ELSEWHERE or (c.kind is Kind.ITEMS and c.field == register.title)
+    )
+
+
+def _check_required(line: Line, resolved: ResolvedLine) -> list[Problem]:
+    if line.kind in (RowKind.SECTION, RowKind.NUMBERS) or resolved.get("heads"):
+        return []
+    lacking = [
+        name for name in required_fields(resolved.register) if resolved.values.get(name) in NOTHING
+    ]
+    if not lacking:
+        return []
+    asked = {problem.field for problem in line.problems}
+    return [
+        _missing_value_problem(line, resolved.register, name)
+        for name in lacking
+        if name not in asked
+    ]
+
+
+def _missing_value_problem(line: Line, register: str, name: str) -> Problem:
+    suggestion, why = BY_SLUG[register].column(name).import_hints.suggested
+    why = "" if name in line.facts.get(POSSIBLY_UNREAD_FACT, ()) else why
+    words = f"没有写{_heading(line, name)}"
+    if BY_SLUG[register].is_roll and (day := line.values.get("event__held_on")):
+        words += f"（{format_suggestion(register, name, day)}）"  # each day had an event of its own
+    return Problem(
+        Severity.DOUBTFUL, "missing_value", words, name, line.cell(name), suggestion, why
+    )
+
+
+def _heading(line: Line, name: str) -> str:
+    return BY_CODE[line.register].column(name).heading
+
+
+def _suggest_as_written(line: Line, problem: Problem) -> tuple[Any, str] | None:
+    """The number itself, where it is only rough: 四十左右 is 40 until somebody knows better."""
+    number = line.values.get(problem.field)
+    return (number, AS_WRITTEN_EVIDENCE) if number is not None else None
+
+
+def _suggest_from_total(line: Line, problem: Problem) -> tuple[int, str] | None:
+    """The part that is only roughly known, from the total and the other part of the same line."""
+    parts = {"deputies": "residents", "residents": "deputies"}
+    total, other = line.values.get("attended"), line.values.get(parts.get(problem.field, ""))
+    doubted = {doubt.field for doubt in line.problems}
+    if not isinstance(total, int) or not isinstance(other, int) or parts[problem.field] in doubted:
+        return None
+    rest = total - other
+    return (rest, f"本行合计{total}人，减去另一栏{other}人") if rest >= 0 else None

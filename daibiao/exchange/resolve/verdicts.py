@@ -1,0 +1,247 @@
+"""The result of an import for every file, sheet and row."""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import asdict, dataclass, field
+from enum import StrEnum
+from pathlib import PurePath
+from typing import Any
+
+from daibiao.exchange.merge.missing import Missing
+from daibiao.exchange.plan.model import UNWANTED, SheetPlan
+from daibiao.exchange.resolve.question_keys import question_of
+from daibiao.lib.sheets.model import GridLines
+from daibiao.reading.flaws import EMPTIED_FLAWS, TOTAL_DIFFERS
+from daibiao.reading.formatting import format_suggestion
+from daibiao.reading.lines import Problem, Severity, SheetOverview
+
+
+class RowState(StrEnum):
+    """From the mildest to the gravest: a row of several facts is what its gravest one is."""
+
+    SAME = "same"
+    NEW = "new"
+    CHANGED = "changed"
+    DOUBTFUL = "doubtful"
+    WRONG = "wrong"
+    IGNORED = "ignored"
+
+
+STATE_RANK = {state: rank for rank, state in enumerate(RowState)}
+
+
+@dataclass(slots=True)
+class RowProblem:
+    """One problem of one row; ``answered`` when somebody has already decided it."""
+
+    row: int
+    column: str
+    problem: Problem
+    answered: bool = False
+    register: str = ""
+
+    @property
+    def suggestion(self) -> str | None:
+        """What is suggested, in words."""
+        value = self.problem.suggestion
+        return (
+            None if value is None else format_suggestion(self.register, self.problem.field, value)
+        )
+
+    @property
+    def question(self) -> str:
+        """The mark of what is asked: the same for every row that asks the same."""
+        return question_of(self.register, self.problem)
+
+    def as_json(self) -> dict[str, Any]:
+        return {
+            "row": self.row,
+            "column": self.column,
+            "cell": self.problem.cell,
+            "kind": str(self.problem.kind),
+            "code": self.problem.code,
+            "message": self.problem.message,
+            "suggestion": self.suggestion,
+            "evidence": self.problem.evidence,
+            "question": self.question,
+            "choices": list(self.problem.choices),
+        }
+
+
+@dataclass(frozen=True, slots=True)
+class Uncounted:
+    """Rows that are written but counted in no figure, and how to fix that."""
+
+    rows: int
+    why: str
+
+    def as_json(self) -> dict[str, Any]:
+        return {"rows": self.rows, "why": self.why}
+
+
+@dataclass(slots=True)
+class SheetVerdict:
+    """The result for one table.
+
+    `left_out`: a user skipped it this time. `cuts`: the cell boundaries on the photograph that it
+    was read from.
+    """
+
+    sheet: str
+    register: str | None
+    code: str | None
+    why: str
+    states: dict[int, RowState] = field(default_factory=dict)
+    ignored: int = 0
+    problems: list[RowProblem] = field(default_factory=list)
+    page: SheetOverview = field(default_factory=SheetOverview)
+    lacking: Counter[str] = field(default_factory=Counter)
+    uncounted: Uncounted | None = None
+    left_out: bool = False
+    cuts: GridLines | None = None
+    table: int = 0  # its place in the sheet's plan
+    doubt: str = ""  # why a user must confirm the table
+    missing: list[Missing] = field(default_factory=list)
+
+    @property
+    def is_unknown(self) -> bool:
+        """Whether the sheet has unrecognised content that no user chose to skip."""
+        unread = self.register is None and bool(self.page.top)
+        return unread and self.why != UNWANTED and not self.left_out
+
+    @property
+    def unread(self) -> list[tuple[str, int]]:
+        """Columns that went into no field, and how many cells they hold."""
+        return [(column.heading, column.cells) for column in self.page.unread]
+
+    @property
+    def emptied(self) -> list[RowProblem]:
+        """Cells that could not be read and were left empty, though their rows are written."""
+        repaired = [asked for asked in self.problems if asked.problem.kind is Severity.REPAIRED]
+        lost = EMPTIED_FLAWS - {"says_nothing"} | {"not_a_number"}
+        return [asked for asked in repaired if asked.problem.code in lost]
+
+    @property
+    def differing(self) -> list[RowProblem]:
+        """Totals of the table itself that are not the sum of what was read."""
+        return [asked for asked in self.problems if asked.problem.code == TOTAL_DIFFERS]
+
+    def state(self, row: int, state: RowState) -> None:
+        before = self.states.get(row)
+        if before is None or STATE_RANK[state] > STATE_RANK[before]:
+            self.states[row] = state
+
+    @property
+    def counts(self) -> dict[str, int]:
+        counted = Counter(self.states.values())
+        counts = {state.value: counted.get(state, 0) for state in RowState}
+        counts["ignored"] += self.ignored
+        return counts
+
+    def as_json(self) -> dict[str, Any]:
+        return {
+            "sheet": self.sheet,
+            "register": self.register,
+            "code": self.code,
+            "why": self.why,
+            "rows": self.counts,
+            "unread": [{"column": heading, "cells": cells} for heading, cells in self.unread],
+            "uncounted": self.uncounted.as_json() if self.uncounted else None,
+            "missing": [asdict(record) for record in self.missing],
+            "problems": [asked.as_json() for asked in self.problems],
+        }
+
+
+@dataclass(slots=True)
+class FileVerdict:
+    """``why``: the file could not be read at all."""
+
+    path: str
+    sheets: list[SheetVerdict] = field(default_factory=list)
+    why: str = ""
+    plans: list[SheetPlan] = field(default_factory=list)
+
+    def leave(self, why: str) -> None:
+        """Mark the whole file as unread."""
+        self.why = why
+        self.sheets = [SheetVerdict(PurePath(self.path).stem, None, None, why)]
+
+    @property
+    def left(self) -> list[tuple[str, str, int]]:
+        """The doubtful and wrong rows, as (sheet, register, row)."""
+        return [
+            (sheet.sheet, sheet.register or "", row)
+            for sheet in self.sheets
+            for row, state in sheet.states.items()
+            if state in (RowState.DOUBTFUL, RowState.WRONG)
+        ]
+
+    @property
+    def unknown(self) -> list[str]:
+        """The names of the unrecognised sheets."""
+        return [sheet.sheet for sheet in self.sheets if sheet.is_unknown]
+
+    @property
+    def is_left(self) -> bool:
+        return bool(self.left or self.unknown)
+
+    def as_json(self) -> dict[str, Any]:
+        return {"path": self.path, "sheets": [sheet.as_json() for sheet in self.sheets]}
+
+
+@dataclass(slots=True)
+class Verdict:
+    """The result of a whole import.
+
+    `along` holds the earlier workbooks read again for their waiting lines; `years` counts the rows'
+    dates by year.
+    """
+
+    files: list[FileVerdict] = field(default_factory=list)
+    along: list[FileVerdict] = field(default_factory=list)
+    committed: bool = False
+    batch: int | None = None
+    years: Counter[int] = field(default_factory=Counter)
+
+    def as_json(self) -> dict[str, Any]:
+        return {
+            "files": [file.as_json() for file in self.files],
+            "read_along": [file.as_json() for file in self.along],
+            "committed": self.committed,
+            "batch": self.batch,
+        }
+
+    @property
+    def counts(self) -> Counter[str]:
+        total: Counter[str] = Counter()
+        for file in self.files:
+            for sheet in file.sheets:
+                total.update(sheet.counts)
+        return total
+
+    @property
+    def wrote_along(self) -> set[int]:
+        """The indexes of the workbooks in `along` that added or changed rows."""
+        written = (RowState.NEW.value, RowState.CHANGED.value)
+        return {
+            place
+            for place, file in enumerate(self.along)
+            if any(sheet.counts[state] for sheet in file.sheets for state in written)
+        }
+
+    @property
+    def to_look_at(self) -> bool:
+        """Whether anything that was read is not written, or not read, or counts nowhere."""
+        sheets = [sheet for file in self.files for sheet in file.sheets]
+        if self.counts["doubtful"] or self.counts["wrong"] or any(f.why for f in self.files):
+            return True
+        return any(
+            sheet.is_unknown
+            or sheet.unread
+            or sheet.uncounted
+            or sheet.emptied
+            or sheet.differing
+            or any(not record.void for record in sheet.missing)
+            for sheet in sheets
+        )

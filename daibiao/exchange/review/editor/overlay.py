@@ -1,0 +1,317 @@
+"""The original grid of a sheet with one table's reading laid over it."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import cached_property
+from itertools import islice
+from typing import Any
+
+from daibiao.catalogue import BY_CODE
+from daibiao.exchange.detect.ranking import mapped_columns, rank_alternatives
+from daibiao.exchange.execute.choices import cell_text
+from daibiao.exchange.execute.operators import column_letter, describe_step, name_columns
+from daibiao.exchange.execute.pages import PageBuilder
+from daibiao.exchange.execute.presets import PRESET_LABELS
+from daibiao.exchange.execute.rewrites import REWRITE_LABELS
+from daibiao.exchange.execute.table_shape import Shaped, cut_table, shape, unheaded_columns
+from daibiao.exchange.execute.tables import read_shaped
+from daibiao.exchange.layouts.columns.rules import RULE_LABELS
+from daibiao.exchange.layouts.parsers.table_body import Body
+from daibiao.exchange.pipeline import PARSER_ERRORS, SheetReading
+from daibiao.exchange.plan.model import (
+    CROSS,
+    EXTRA,
+    IGNORE,
+    REMARK,
+    ColumnPlan,
+    PlanError,
+    TablePlan,
+)
+from daibiao.exchange.review.questions.preview_store import format_cell_value
+from daibiao.reading.formatting import format_suggestion, labels_of
+from daibiao.reading.lines import Line, RowKind, cell_name
+from daibiao.reading.schemas import register_schema
+from daibiao.reading.spelling import plain
+from daibiao.registers.columns import Kind
+
+MAX_WORDS = 80
+MAX_LINES = 2000  # lines read to show what words mean
+SAMPLES = 3
+USE_LABELS = {EXTRA: "备注并参考", REMARK: "只记入备注", IGNORE: "不导入"}
+ROW_LABELS = {
+    RowKind.HEADER: "表头",
+    RowKind.REPEATED_HEADER: "表头",
+    RowKind.SECTION: "小标题",
+    RowKind.EXAMPLE: "示例",
+    RowKind.SUBTOTAL: "小计",
+    RowKind.TOTAL: "合计",
+    RowKind.NOTE: "说明",
+    RowKind.SIGNATURE: "落款",
+}
+CONTEXT_LABELS = {
+    "_year": "年度",
+    "_month": "月份",
+    "_unit": "金额单位",
+    "_facts": "是否补选",
+    "_signed": "是否签到表",
+}
+_NAMES = (Kind.PERSON, Kind.VILLAGE, Kind.HOME, Kind.UNIT)
+
+
+@dataclass
+class Word:
+    """`meaning` is how the word is read now, `chosen` a user's choice or None."""
+
+    text: str
+    count: int
+    meaning: str
+    chosen: str | None
+
+
+@dataclass
+class ColumnView:
+    """`options` are the possible meanings of its words; none if any text will do."""
+
+    plan: ColumnPlan
+    index: int
+    samples: list[str]
+    options: list[str] = field(default_factory=list)
+    words: list[Word] = field(default_factory=list)
+    more_words: int = 0
+
+
+@dataclass
+class CellView:
+    """`role` is outside, header, read, remark or ignored; `was` the text before an edit."""
+
+    column: int
+    name: str
+    text: str
+    role: str
+    was: str | None = None
+    meaning: str = ""
+    asked: bool = False
+
+
+@dataclass
+class RowView:
+    number: int
+    label: str
+    mark: str
+    cells: list[CellView]
+    column: ColumnView | None = None
+    questions: list[Any] = field(default_factory=list)
+
+
+class Overlay:
+    def __init__(self, reading: SheetReading, table: int) -> None:
+        self.reading, self.plan = reading, reading.plan.tables[table]
+        self.sideways = self.plan.layout == "sideways"
+        self.register = BY_CODE.get(self.plan.register or "")
+        self._rule_values: dict[str, Any] = {}
+        self.shaped: Shaped | None = None
+        self._pages, self._lines = reading.pages[table], list[Line]()
+        if self.plan.status == "read" and self.plan.has_columns:
+            with suppress(PlanError, *PARSER_ERRORS):  # the table's page already says what is wrong
+                self.shaped = shape(reading.source, self.plan)
+                builder = PageBuilder(reading.source, self.plan, self.shaped)
+                pages, self._rule_values = read_shaped(builder), builder.rules.applied
+                own = (page for page in pages if page.register == self.plan.register)
+                self._lines = [line for page in own for line in islice(page.lines, MAX_LINES)]
+
+    @cached_property
+    def width(self) -> int:
+        return max(map(len, self.reading.original.rows), default=0)
+
+    @cached_property
+    def fields(self) -> list[tuple[str, str]]:
+        return [(c.field, c.heading) for c in self.register.columns] if self.register else []
+
+    @cached_property
+    def uses(self) -> list[tuple[str, str]]:
+        cross = (
+            [(CROSS, "每格一条记录")]
+            if self.register and self.register.import_hints.matrix_field
+            else []
+        )
+        return [*USE_LABELS.items(), *cross, *self.fields]
+
+    @property
+    def constants(self) -> list[tuple[str, str, str]]:
+        constants = self.plan.constants
+        return [(name, label, constants[name]) for name, label in self.fields if name in constants]
+
+    @property
+    def steps(self) -> list[str]:
+        return [describe_step(step) for step in self.plan.steps]
+
+    @property
+    def step_columns(self) -> list[str]:
+        """The columns on which a further step can work."""
+        if self.shaped is None:
+            return []
+        place = cut_table(self.reading.source, self.plan).place
+        return list(name_columns([*place.header.headings, *unheaded_columns(place)]))
+
+    @cached_property
+    def switches(self) -> list[tuple[str, str, bool]]:
+        """Name, sentence and state of each built-in reshaping that concerns the table."""
+        sheet, table = self.reading.plan, self.plan
+        off, on = {*sheet.disabled, *table.disabled}, {*sheet.rewrites, *(table.presets or ())}
+        labels = REWRITE_LABELS | PRESET_LABELS
+        return [
+            (name, label, name not in off) for name, label in labels.items() if name in on | off
+        ]
+
+    @property
+    def rules(self) -> list[tuple[str, str, bool]]:
+        """Name, sentence and state of each row rule that concerns the table."""
+        off = self.plan.disabled
+        names = dict.fromkeys([*(self.plan.rules or ()), *off])
+        return [
+            (name, label.format(self._rule_subject(name)), name not in off)
+            for rule, label in RULE_LABELS.items()
+            for name in names
+            if name.partition(":")[0] == rule
+        ]
+
+    def _rule_subject(self, rule: str) -> str:
+        subject, value = rule.partition(":")[2], self._rule_values.get(rule)
+        if subject in BY_CODE:
+            return BY_CODE[subject].name
+        for code in (self.plan.register, *(feed.register for feed in self.plan.feeds)):
+            if code and (own := register_schema(code).field(subject)):
+                shown = "" if value is None else f"（{format_cell_value(code, subject, value)}）"
+                return f"“{own.heading}”{shown}"
+        shown = f"（{value}）" if type(value) in (int, str) else ""
+        return CONTEXT_LABELS.get(subject, "其他内容") + shown
+
+    @cached_property
+    def alternatives(self) -> list[tuple[TablePlan, str, int]]:
+        """The next best plans, each with its register's name and the number of columns read."""
+        with suppress(*PARSER_ERRORS):  # a suggestion must not cost the user the editor
+            plans = rank_alternatives(self.reading.source, self.plan)
+            return [(p, BY_CODE[p.register or ""].name, mapped_columns(p)) for p in plans]
+        return []
+
+    @cached_property
+    def columns(self) -> dict[int, ColumnView]:
+        if self.shaped is None:
+            return {}
+        place, views = self.shaped.place, {}
+        rows = dict(Body(place.sheet, place.header, place.end).data())
+        for name, heading in self.shaped.columns(self.plan.blocks).items():
+            if column := self.plan.column(name):
+                texts = (cell_text(row, heading.column) for row in rows.values())
+                view = ColumnView(column, heading.column, [*islice(filter(None, texts), SAMPLES)])
+                self._add_words(view, rows)
+                views[heading.column] = view
+        return views
+
+    def _add_words(self, view: ColumnView, rows: dict[int, Any]) -> None:
+        register, use = self.register, view.plan.use
+        name = register.import_hints.matrix_field if register and use == CROSS else use
+        if register is None or name not in dict(self.fields):
+            return
+        kind, labels = register.column(name).kind, labels_of(register.code, name)
+        view.options = (
+            [format_suggestion("", name, flag) for flag in (True, False)]
+            if kind is Kind.YES_NO
+            else [*labels.values()]
+        )
+        meanings = defaultdict[str, dict[str, None]](dict)
+        for line in self._lines:
+            if use != CROSS or line.cell(name) == cell_name(line.row, view.index):
+                value = line.values.get(name)
+                meaning = (
+                    "未读出" if value is None else format_cell_value(register.code, name, value)
+                )
+                meanings[cell_text(rows.get(line.row - 1, ()), view.index)][meaning] = None
+        counts = Counter(cell_text(row, view.index) for row in rows.values())
+        words = [
+            Word(text, count, "／".join(meanings[text]), view.plan.words.get(text))
+            for text, count in counts.most_common()
+            if view.options
+            or text in view.plan.words
+            or (text and (kind in _NAMES or "未读出" in meanings[text]))
+        ]
+        view.words, view.more_words = words[:MAX_WORDS], len(words[MAX_WORDS:])
+
+    @property
+    def heads(self) -> list[tuple[str, ColumnView | None]]:
+        """Each column's letter and, unless the table is sideways, its use."""
+        return [
+            (column_letter(at), None if self.sideways else self._in_sheet.get(at))
+            for at in range(self.width)
+        ]
+
+    @cached_property
+    def _in_sheet(self) -> dict[int, ColumnView]:
+        if self.plan.layout == "forms":
+            return {}
+        moved = dict(self.shaped.place.header.moved) if self.shaped else {}
+        size = len(self.reading.original.rows) if self.sideways else self.width
+        return {at: view for at, view in self.columns.items() if at < size and at not in moved}
+
+    @cached_property
+    def _in_forms(self) -> dict[tuple[int, int], ColumnView | None]:
+        """By row number and column index, the column that a value of a form went into."""
+        if self.shaped is None:
+            return {}
+        index = {plain(h.text): h.column for h in self.shaped.before_presets.headings}
+        return {
+            (row + 1, label.column): self.columns.get(index.get(plain(label.text), -1))
+            for form in self.shaped.forms
+            for label, row, _ in form.cells
+        }
+
+    @property
+    def derived(self) -> list[ColumnView]:
+        """The columns that reshaping made."""
+        return [view for at, view in self.columns.items() if at not in self._in_sheet]
+
+    def rows(self, stretch: slice) -> Iterator[RowView]:
+        edits = self.reading.plan.edits
+        marks = {edit.row: edit.action for edit in edits if edit.action != "replace"}
+        texts = {(e.row, e.column): e.text for e in edits if e.action == "replace"}
+        for number, row in enumerate(self.reading.original.rows[stretch], stretch.start + 1):
+            label = "不导入" if marks.get(number) == "skip" else self._label(number)
+            cells = [
+                self._cell(number, at, cell_text(row, at), texts, label) for at in range(self.width)
+            ]
+            column = self._in_sheet.get(number - 1) if self.sideways else None
+            yield RowView(number, label if any(row) else "", marks.get(number, ""), cells, column)
+
+    def _label(self, number: int) -> str:
+        if self.plan.status != "read":
+            return "未读"
+        if not self.plan.covers(number):
+            return "标题" if self.plan.title_row <= number < self.plan.first_row else "范围外"
+        kind = next((page.kinds[number] for page in self._pages if number in page.kinds), None)
+        return "" if kind is None else ROW_LABELS.get(kind, "不单独登记")
+
+    def _cell(
+        self, number: int, at: int, text: str, edited: dict[tuple[int, int], str], label: str
+    ) -> CellView:
+        plan, column = self.plan, self._in_sheet.get(number - 1 if self.sideways else at)
+        column = column or self._in_forms.get((number, at))
+        cell = CellView(at + 1, cell_name(number, at), edited.get((number, at + 1), text), "read")
+        cell.was = text if cell.text != text else None
+        depth = at + 1 - plan.first_column if self.sideways else number - plan.first_row
+        inside = plan.covers(number) and plan.first_column <= at + 1 <= (plan.last_column or at + 1)
+        is_header = not (column or label) and text if self._in_forms else depth < plan.header_size
+        if inside and self.shaped and is_header:
+            cell.role = "header"
+        elif label or not inside:
+            cell.role = "outside"
+        elif column:
+            cell.role = {EXTRA: "remark", REMARK: "remark", IGNORE: "ignored"}.get(
+                column.plan.use, "read"
+            )
+            meanings = (word.meaning for word in column.words if word.text == cell.text != "")
+            cell.meaning = next((meaning for meaning in meanings if meaning != cell.text), "")
+        return cell

@@ -1,0 +1,96 @@
+"""One question for each word or column, however many rows ask it."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from typing import Any
+
+from daibiao.exchange.resolve.question_keys import written_in
+from daibiao.exchange.resolve.verdicts import RowProblem, Verdict
+from daibiao.reading.lines import Severity
+
+MAX_LISTED_SUGGESTIONS = 4  # suggestions that are named where each row has its own
+PER_ROW_LABEL = "按各行的建议"
+
+
+@dataclass(slots=True)
+class GroupedQuestion:
+    """``first`` is the first row that asks, in that file and sheet."""
+
+    first: RowProblem
+    file: str
+    sheet: str
+    rows: int = 0
+    answered: int = 0
+    backed: int = 0
+    suggested: Counter[str] = field(default_factory=Counter)
+    evidence: str = ""
+
+    @property
+    def mark(self) -> str:
+        return self.first.question
+
+    def add(self, asked: RowProblem) -> None:
+        self.rows += 1
+        self.answered += asked.answered
+        if asked.suggestion is not None:
+            self.suggested[asked.suggestion] += 1
+            self.backed += bool(asked.problem.evidence)
+            self.evidence = self.evidence or asked.problem.evidence or ""
+
+    @property
+    def is_open(self) -> bool:
+        """Whether at least one row still needs an answer."""
+        return self.first.problem.kind is not Severity.REPAIRED and self.answered < self.rows
+
+    @property
+    def suggestion(self) -> str | None:
+        """The suggestion as text, or the commonest ones if the rows differ."""
+        words = [word for word, _ in self.suggested.most_common()]
+        if len(words) < 2:
+            return words[0] if words else None
+        more = " 等" if words[MAX_LISTED_SUGGESTIONS:] else ""
+        return f"{PER_ROW_LABEL}：{'、'.join(words[:MAX_LISTED_SUGGESTIONS])}{more}"
+
+    def as_json(self) -> dict[str, Any]:
+        problem = self.first.problem
+        return {
+            "question": self.mark,
+            "register": self.first.register,
+            "column": self.first.column,
+            "written": written_in(problem),
+            "kind": str(problem.kind),
+            "code": problem.code,
+            "message": problem.message,
+            "suggestion": self.suggestion,
+            "evidence": self.evidence or None,
+            "rows": self.rows,
+        }
+
+
+class GroupedQuestions:
+    """Gathers what the rows of an import ask."""
+
+    def __init__(self) -> None:
+        self._by_mark: dict[str, GroupedQuestion] = {}
+
+    def add(self, file: str, sheet: str, asked: RowProblem) -> None:
+        mark = asked.question
+        if mark not in self._by_mark:
+            self._by_mark[mark] = GroupedQuestion(asked, file, sheet)
+        self._by_mark[mark].add(asked)
+
+    def __iter__(self) -> Iterator[GroupedQuestion]:
+        """Iterate over the questions, those that block most rows first."""
+        return iter(sorted(self._by_mark.values(), key=lambda question: -question.rows))
+
+
+def group_questions(verdict: Verdict) -> GroupedQuestions:
+    questions = GroupedQuestions()
+    for file in (*verdict.files, *verdict.along):
+        for sheet in file.sheets:
+            for asked in sheet.problems:
+                questions.add(file.path, sheet.sheet, asked)
+    return questions

@@ -1,0 +1,141 @@
+"""The questions of an import as a workbook to be filled in, and that workbook read back.
+
+Its first sheet has one line for each question: an answer there holds for every row that asks it.
+The second has every row, for whoever wants to answer one of them differently.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+
+from daibiao.exchange.resolve.decisions import Place, all_rows_place
+from daibiao.exchange.resolve.verdicts import RowProblem, Verdict
+from daibiao.exchange.review.questions.grouping import GroupedQuestion, group_questions
+from daibiao.lib.atomic_write import write_atomically
+from daibiao.lib.refusal import Refused
+from daibiao.lib.sheets import read
+from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
+from daibiao.reading.lines import Severity
+
+FILE = "文件"
+SHEET = "工作表"
+ROW = "行"
+COLUMN = "栏目"
+CELL = "单元格"
+KIND = "类别"
+MESSAGE = "疑问"
+SUGGESTION = "建议"
+EVIDENCE = "依据"
+ANSWER = "答复"
+ROW_COUNT = "几行这样问"
+MARK = "疑问编号"
+PER_ROW_HEADINGS = (FILE, SHEET, ROW, COLUMN, CELL, KIND, MESSAGE, SUGGESTION, EVIDENCE, ANSWER)
+HEADING = (*PER_ROW_HEADINGS, ROW_COUNT, MARK)
+WIDTHS = {FILE: 24, SHEET: 16, MESSAGE: 48, SUGGESTION: 18, EVIDENCE: 30, ANSWER: 18, MARK: 20}
+TOP_LINES = 10
+SEVERITY_LABELS = {Severity.DOUBTFUL: "存疑", Severity.WRONG: "有错", Severity.REPAIRED: "已更正"}
+REQUIRED_HEADINGS = (FILE, SHEET, ROW, CELL, ANSWER)
+Row = Sequence[str]
+
+
+class NotOurQuestions(Refused):
+    """The file is not a sheet of questions that this program wrote."""
+
+
+def write_questions(verdict: Verdict, path: Path) -> None:
+    per_row = (
+        line_of(file.path, sheet.sheet, asked)
+        for file in (*verdict.files, *verdict.along)
+        for sheet in file.sheets
+        for asked in sheet.problems
+    )
+    write_atomically(
+        path, build_question_workbook(map(question_line, group_questions(verdict)), per_row)
+    )
+
+
+def build_question_workbook(questions: Iterable[Row], per_row: Iterable[Row]) -> bytes:
+    return write(
+        _table("疑问", "导入疑问（一种问题答一次，几行都算）", HEADING, questions),
+        _table("逐行", "逐行（只有个别行要另外答时才填）", PER_ROW_HEADINGS, per_row),
+    )
+
+
+def _table(tab: str, title: str, heading: Sequence[str], lines: Iterable[Row]) -> SheetTable:
+    columns = tuple(SheetColumn(heading=text, width=WIDTHS.get(text, 12)) for text in heading)
+    return SheetTable(
+        tab=tab, title=title, columns=columns, rows=(SheetRow(cells=cells) for cells in lines)
+    )
+
+
+def with_choices(message: str, choices: Sequence[str]) -> str:
+    """Return the question with the only answers that it takes, if there are such."""
+    return f"{message}（请答复“{'”或“'.join(choices)}”）" if choices else message
+
+
+def line_of(file: str, sheet: str, asked: RowProblem, reply: str = "") -> Row:
+    """The cells of one row's question, in the order of ``PER_ROW_HEADINGS``."""
+    problem = asked.problem
+    details = (
+        SEVERITY_LABELS[problem.kind],
+        with_choices(problem.message, problem.choices if problem.key else ()),
+        asked.suggestion or "",
+        problem.evidence or "",
+    )
+    return (file, sheet, str(asked.row), asked.column, problem.cell, *details, reply)
+
+
+def question_line(question: GroupedQuestion) -> Row:
+    """The cells of a question of many rows, in the order of ``HEADING``, with the first row."""
+    line = list(line_of(question.file, question.sheet, question.first))
+    line[HEADING.index(SUGGESTION)] = question.suggestion or ""
+    line[HEADING.index(EVIDENCE)] = question.evidence
+    return (*line, str(question.rows), question.mark)
+
+
+def read_answers(path: Path) -> dict[Place, str]:
+    """Answers by file, sheet, row and cell, or for all rows with a question; no empty ones.
+
+    Raises NotOurQuestions.
+    """
+    answers: dict[Place, str] = {}
+    is_ours = False
+    for sheet in read(path):
+        for top, row in enumerate(sheet.rows[:TOP_LINES]):
+            heading = [str(value).strip() for value in row]
+            if all(name in heading for name in REQUIRED_HEADINGS):
+                positions = {
+                    name: heading.index(name)
+                    for name in (*REQUIRED_HEADINGS, MARK)
+                    if name in heading
+                }
+                answers |= _parse_answers(sheet.rows[top + 1 :], positions)
+                is_ours = True
+                break
+    if not is_ours:
+        raise NotOurQuestions(
+            f"{path.name} 不是疑问表：表头要有“{'、'.join(REQUIRED_HEADINGS)}”。"
+            "请用 --problems 生成后填写“答复”一栏。"
+        )
+    return answers
+
+
+def _parse_answers(
+    rows: list[list[object]], positions: dict[str, int]
+) -> Iterator[tuple[Place, str]]:
+    for row in rows:
+        padded = [*row, *[""] * len(HEADING)]
+        values = {name: _text(padded[column]) for name, column in positions.items()}
+        if not values[ANSWER] or not values[ROW].isdigit():
+            continue
+        if mark := values.get(MARK):
+            yield all_rows_place(mark), values[ANSWER]
+        else:
+            yield (values[FILE], values[SHEET], int(values[ROW]), values[CELL]), values[ANSWER]
+
+
+def _text(value: object) -> str:
+    if isinstance(value, float) and value.is_integer():
+        return str(int(value))
+    return str(value).strip() if value is not None else ""

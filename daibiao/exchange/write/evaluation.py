@@ -1,0 +1,134 @@
+"""Reads and evaluates an import without writing or locking."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from daibiao.audit.queries import newest_entry
+from daibiao.exchange.drafts.context import ImportContext
+from daibiao.exchange.merge.state import Merge
+from daibiao.exchange.plan.model import SheetPlan
+from daibiao.exchange.plan.reuse import PlanLibrary
+from daibiao.exchange.resolve.decisions import Decisions, Place
+from daibiao.exchange.resolve.verdicts import Verdict
+from daibiao.exchange.resolve.waiting_lines import WaitingLine
+from daibiao.exchange.resolve.word_meanings import load_remembered_answers
+from daibiao.exchange.write.import_run import Listener, Run
+from daibiao.exchange.write.retained_workbooks import (
+    PackedFile,
+    RetainedWorkbook,
+    digest_of,
+    load_retained,
+    pack,
+)
+from daibiao.exchange.write.rows.pending_writes import PendingWrites
+from daibiao.exchange.write.saved_choices import plans_for
+from daibiao.places.models import Township
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportRequest:
+    """What to import, and how to decide doubtful lines.
+
+    `left_out` lists the (file, sheet) pairs to skip. `recalled` holds the answers of the imports
+    that this one replaces. `plans` fix how sheets are read. `void_missing` voids the records whose
+    rows have left a sheet.
+    """
+
+    township: Township
+    year: int
+    files: Iterable[tuple[str, Path]]
+    accept: bool = False
+    answers: dict[Place, str] = field(default_factory=dict)
+    progress: Callable[[str], None] = lambda _: None
+    listener: Listener = lambda *_: None
+    lenient: bool = False
+    left_out: Collection[tuple[str, str]] = ()
+    expect: Callable[[int], None] = lambda _: None
+    recalled: dict[str, str] = field(default_factory=dict)
+    plans: Sequence[SheetPlan] = ()
+    void_missing: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class EvaluatedImport:
+    """Everything needed to write an import; `since` is the last audit entry before it."""
+
+    context: ImportContext
+    decisions: Decisions
+    prepared: PendingWrites
+    verdict: Verdict
+    along: list[RetainedWorkbook]
+    waiting: list[WaitingLine]
+    workbooks: dict[str, PackedFile]
+    since: int
+    merge: Merge
+    plans_to_save: list[SheetPlan]
+
+
+def preview_import(request: ImportRequest) -> Verdict:
+    """Return what an import would do. Raises UnreadableFile."""
+    files = list(request.files)
+    run = _create_run(request, _decisions(request), _retained_workbooks(request, files), None)
+    return run.run(files)
+
+
+def evaluate_import(request: ImportRequest, files: list[tuple[str, Path]]) -> EvaluatedImport:
+    """Return the import ready for writing. Raises UnreadableFile."""
+    since, prepared = newest_entry(), PendingWrites()
+    decisions, retained = _decisions(request), _retained_workbooks(request, files)
+    run = _create_run(request, decisions, retained, prepared)
+    verdict = run.run(files)
+    waiting = run.waiting.collect_waiting(run.context)
+    waited = {line.source.file for line in waiting if line.workbook_id is None}
+    return EvaluatedImport(
+        context=run.context,
+        decisions=decisions,
+        prepared=prepared,
+        verdict=verdict,
+        along=retained,
+        waiting=waiting,
+        workbooks={n: pack(path, always=n in waited) for n, path in files},
+        since=since,
+        merge=run.merge,
+        plans_to_save=run.plans_to_save,
+    )
+
+
+def _create_run(
+    request: ImportRequest,
+    decisions: Decisions,
+    retained: list[RetainedWorkbook],
+    prepared: PendingWrites | None,
+) -> Run:
+    return Run(
+        ImportContext(request.township, request.year, takes_names=request.accept),
+        decisions,
+        prepared,
+        progress=request.progress,
+        along=retained,
+        listener=request.listener,
+        lenient=request.lenient,
+        left_out=request.left_out,
+        expect=request.expect,
+        library=PlanLibrary(request.plans, plans_for(request.township)),
+    )
+
+
+def _retained_workbooks(
+    request: ImportRequest, files: list[tuple[str, Path]]
+) -> list[RetainedWorkbook]:
+    """Return the stored workbooks with waiting lines, except those uploaded again."""
+    given = {digest_of(path) for _, path in files if path.is_file()}
+    return load_retained(request.township, request.year, given)
+
+
+def _decisions(request: ImportRequest) -> Decisions:
+    return Decisions(
+        request.accept,
+        request.answers,
+        load_remembered_answers(request.township) | request.recalled,
+        void_missing=request.void_missing,
+    )

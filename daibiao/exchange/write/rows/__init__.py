@@ -1,0 +1,1 @@
+"""Compare draft rows with stored rows, and save them through the registers' actions."""

@@ -1,0 +1,253 @@
+"""Compares drafts with the rows that are already there: added, changed or the same."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cache
+from itertools import product
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.db.models import Model
+
+from daibiao.catalogue import REGISTERS
+from daibiao.exchange.drafts.context import ImportContext
+from daibiao.exchange.drafts.draft import Draft, Source
+from daibiao.exchange.drafts.identity_keys import LOOKED_UP, identity_of, keys_in
+from daibiao.exchange.merge.baseline import Baseline, in_chunks
+from daibiao.exchange.merge.fields import HIDDEN, FieldMerger
+from daibiao.exchange.merge.pairing import correction_key, identity_columns
+from daibiao.exchange.merge.similarity import (
+    Values,
+    are_distinct,
+    distinguishing_columns,
+    have_other_leads,
+)
+from daibiao.exchange.merge.state import Merge
+from daibiao.exchange.models import Did
+from daibiao.exchange.write.rows.related_rows import diff_related
+from daibiao.places.models import District
+from daibiao.registers.field_validation import validate_row, validate_rows
+from daibiao.registers.registry import register_of
+from daibiao.registers.rule_validation import (
+    enforce_hard_rules,
+    enforce_hard_rules_on_all,
+    validate_list_counts,
+)
+
+PATHS: dict[type[Model], str] = {register.model: register.township for register in REGISTERS}
+OTHER_PATHS = {
+    "Attendance": "event__township",
+    "GroupRole": "group__township",
+    "Pairing": "household__township",
+    "IncomeSurvey": "household__township",
+}
+
+
+def township_path(table: type[Model]) -> str:
+    """The lookup path from a table to its township."""
+    return OTHER_PATHS.get(table.__name__) or PATHS.get(table, "township")
+
+
+class Store:
+    """Matches drafts with a township's stored rows and with this import's earlier drafts."""
+
+    def __init__(self, context: ImportContext, merge: Merge | None = None) -> None:
+        self._merge = merge or Merge(Baseline(context.township.pk))
+        self._merger = FieldMerger(context, self._merge)
+        self._papers: dict[tuple[type[Model], int], list[Values]] = defaultdict(list)
+        self._context = context
+        self._stored: dict[type[Model], dict[int, int]] = {}
+        self._seen: dict[type[Model], dict[int, Source]] = defaultdict(dict)
+        self._matched: dict[type[Model], set[int]] = defaultdict(set)
+        self._namesakes: dict[tuple[type[Model], int], list[int]] = defaultdict(list)
+
+    def settle(self, drafts: Iterable[Draft]) -> None:
+        """Mark each draft as added, changed or the same, and validate it; nothing is written."""
+        groups: dict[type[Model], list[Draft]] = defaultdict(list)
+        for draft in drafts:
+            groups[type(draft.row)].append(draft)
+        for table, group in groups.items():
+            if table not in LOOKED_UP:
+                self._look_up(table, group)
+            new = [d for d in group if d.known is None and d.twin is None and not d.parts]
+            all_valid = _validate_in_bulk(new)
+            if not (all_valid and all(draft.is_valid for draft in group)):
+                self._settle_each(table, group, all_valid=all_valid)
+
+    def _settle_each(self, table: type[Model], group: list[Draft], *, all_valid: bool) -> None:
+        """With `all_valid`, the new rows have already passed validation together."""
+        matched = [d for d in group if d.known is not None and d.known.pk and d.twin is None]
+        for draft in matched:
+            draft.did = Did.SAME
+            self._merge.seen[table].add(draft.target.pk)
+        lists = [difference for difference in diff_related(table, matched) if difference]
+        for difference in lists:
+            self._merger.merge_list(difference.draft, difference.name)
+        for draft in group:
+            self._compare(draft)
+            is_new = draft.known is None and not draft.parts
+            if draft.did is not Did.SAME and not (is_new and all_valid):
+                self._validate(draft)
+        for difference in lists:
+            if difference.name in (*difference.draft.many, *difference.draft.parts):
+                difference.draft.did = Did.CHANGED
+
+    def _look_up(self, table: type[Model], group: list[Draft]) -> None:
+        stored, seen = self._stored_keys(table), self._seen[table]
+        waiting: dict[int, list[Draft]] = defaultdict(list)
+        new: list[Draft] = []
+        for draft in (draft for draft in group if draft.known is None):
+            hashed = hash(draft.key)
+            if not self._is_another_paper(draft, hashed) and hashed in seen:
+                draft.twin, draft.did = seen[hashed], Did.SAME
+                continue
+            seen[hashed] = draft.source
+            if hashed in stored:
+                waiting[stored[hashed]].append(draft)
+                self._matched[table].add(stored[hashed])
+            else:
+                new.append(draft)
+        for draft in new if self._context.corrections else ():
+            pk = self._context.corrections.get(correction_key(draft.row, draft.source))
+            if pk is not None and pk not in self._matched[table]:
+                self._matched[table].add(pk)
+                waiting[pk].append(draft)
+        self._load_known(table, waiting)
+
+    def _is_another_paper(self, draft: Draft, hashed: int) -> bool:
+        """Return whether the sheet's earlier rows with this identity all have another lead."""
+        table, values = type(draft.row), vars(draft.row)
+        if "lead_id" not in values:
+            return False
+        lead = self._context.uid(draft.row._state.fields_cache.get("lead"))
+        own = {"lead_id": lead, "number": values.get("number"), "source": draft.source}
+        earlier = self._papers[table, hashed]
+        differs = all(
+            other["source"][:2] == draft.source[:2] and have_other_leads(table, other, own)
+            for other in earlier
+        )
+        earlier.append(own)
+        return differs
+
+    def _load_known(self, table: type[Model], waiting: dict[int, list[Draft]]) -> None:
+        """Set `known` on drafts, given by the primary key of the record they matched."""
+        for row in table._default_manager.filter(pk__in=list(waiting)):
+            drafts = waiting[row.pk]
+            first = drafts[0]
+            if not distinguishing_columns(table) or hash(first.key) not in self._stored[table]:
+                first.known = row
+                continue
+            others = self._namesakes.get((table, hash(first.key)), [])
+            self._assign_records(drafts, [row, *table._default_manager.filter(pk__in=others)])
+
+    def _assign_records(self, drafts: list[Draft], records: list[Model]) -> None:
+        """Give each draft its own record among those sharing an identity; equal owners first."""
+        table = type(records[0])
+        owner, edits = distinguishing_columns(table)[0], self._merge.baseline.edits(table)
+        free = [record for record in records if record.pk not in self._merge.seen[table]]
+        for exact, draft in product((True, False), drafts):
+            for record in free if draft.known is None else ():
+                new, versions = (
+                    vars(draft.row),
+                    (vars(record), vars(record) | edits.get(record.pk, {})),
+                )
+                revised = draft.source[:2] in self._merge.revised
+                if any(
+                    old[owner] == new[owner]
+                    if exact
+                    else revised or not are_distinct(table, old, new)
+                    for old in versions
+                ):
+                    draft.known = record
+                    free.remove(record)
+                    break
+
+    def _stored_keys(self, table: type[Model]) -> dict[int, int]:
+        if table not in self._stored:
+            in_township = {township_path(table): self._context.township}
+            rows = table._default_manager.filter(**in_township).order_by()
+            values = rows.values_list("pk", *identity_of(table)).iterator(5000)
+            stored = self._stored[table] = {}
+            for mark, pk in keys_in(table, values):
+                if mark in stored:
+                    self._namesakes[table, mark].append(stored[mark])
+                stored[mark] = pk
+            if table in HIDDEN:
+                # older workbooks still show the names of confidential speakers
+                names = [HIDDEN[table].get(name, name) for name in identity_of(table)]
+                secret = rows.filter(secret=True).values_list("pk", *names)
+                self._stored[table] |= dict(keys_in(table, secret))
+            # A file still names a record as it was imported, whatever was edited since.
+            self._stored[table] = dict(keys_in(table, self._former_keys(table))) | stored
+        return self._stored[table]
+
+    def _former_keys(self, table: type[Model]) -> Iterator[tuple[Any, ...]]:
+        names = identity_columns(table)
+        edits = self._merge.baseline.edits(table) if self._stored[table] else {}
+        for keys in in_chunks(pk for pk, base in edits.items() if base.keys() & names):
+            for row in table._default_manager.filter(pk__in=keys).values("pk", *names):
+                yield row["pk"], *((row | edits[row["pk"]])[name] for name in names)
+
+    def _compare(self, draft: Draft) -> None:
+        if draft.twin is not None:
+            return
+        if draft.known is None:
+            draft.did = Did.ADDED
+        elif _is_another_district(draft):
+            draft.did, draft.wrong_field = Did.CHANGED, "number"
+            draft.wrong = "此编号已用于其他村的选区，请改用新编号，或在选区台账中修改原记录"
+        else:
+            self._merger.overlay(draft, draft.known)
+            draft.did = Did.CHANGED if draft.before else Did.SAME
+            if draft.known.pk is None:
+                draft.did = Did.SAME
+
+    @staticmethod
+    def _validate(draft: Draft) -> None:
+        try:
+            validate_row(draft.target)
+            enforce_hard_rules(draft.target, draft.before)
+            if draft.parts:
+                lines = {name: len(parts) for name, parts in draft.parts.items()}
+                validate_list_counts(draft.target, lines)
+        except ValidationError as error:
+            draft.wrong = "；".join(error.messages)
+            draft.wrong_field = next(iter(getattr(error, "error_dict", {})), "")
+
+
+def _validate_in_bulk(new: Sequence[Draft]) -> bool:
+    """Return whether all new rows of a table are valid; if not, each must be checked."""
+    rows, asked = [draft.row for draft in new], all(draft.asked for draft in new)
+    try:
+        if rows:
+            validate_rows(rows)
+            if not asked:
+                enforce_hard_rules_on_all(rows)
+    except ValidationError:
+        return False
+    for draft in new:
+        draft.is_valid = not draft.may_grow and (asked or not _is_derived(type(draft.row)))
+    return True
+
+
+@cache
+def _is_derived(table: type[Model]) -> bool:
+    """Whether columns of its rows follow from others when it is written."""
+    register = register_of(table)
+    return register is not None and register.derive is not None
+
+
+def _is_another_district(draft: Draft) -> bool:
+    """Return whether the draft reuses the number of a stored district for other villages.
+
+    Numbers are unique, so such a row can neither be added nor be taken for a correction.
+    """
+    known, row = draft.known, draft.row
+    if not (isinstance(known, District) and isinstance(row, District) and known.pk):
+        return False
+    old, new = set(known.villages.all()), set(draft.many.get("villages") or ())
+    sizes = [(known.population, row.population), (known.voters, row.voters)]
+    same_size = any(was and was == now for was, now in sizes)
+    return bool(old and new) and old.isdisjoint(new) and not same_size

@@ -1,0 +1,65 @@
+"""Load parsed lines without asking questions; a line that cannot be written is left out."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from itertools import islice
+
+from django.db import transaction
+
+from daibiao.exchange.drafts.context import ImportContext
+from daibiao.exchange.drafts.draft import Draft, Source
+from daibiao.exchange.models import ImportBatch
+from daibiao.exchange.resolve.builders import AFTER_REGISTER, ORDER, build
+from daibiao.exchange.resolve.names import resolve
+from daibiao.exchange.write.rows.comparison import Store
+from daibiao.exchange.write.rows.writer import Writer
+from daibiao.places.models import Township
+from daibiao.reading.lines import Line, Severity
+from daibiao.registers.author import Author
+
+CHUNK = 2000
+
+
+# One register in one sheet of one file, as it is handed to an import.
+
+
+@dataclass(frozen=True, slots=True)
+class ParsedTable:
+    """``lines`` may be walked more than once."""
+
+    file: str
+    sheet: str
+    register: str
+    lines: Iterable[Line]
+
+    def source(self, line: Line) -> Source:
+        return Source(self.file, self.sheet, line.row)
+
+
+# Loads clean lines at once: no questions are asked, a line that cannot be written is left out.
+
+
+@transaction.atomic
+def load(*, township: Township, year: int, piles: Iterable[ParsedTable], by: Author) -> ImportBatch:
+    """Write every line that is not wrong. Raises NotAllowed."""
+    by.must_write(township.pk)
+    batch = ImportBatch.objects.create(township=township, year=year, made_by=by.name)
+    context = ImportContext(township, year)
+    store, writer = Store(context), Writer(context, batch, by)
+    for pile in sorted(piles, key=lambda pile: ORDER[pile.register]):
+        drafts = _drafts(context, pile)
+        while chunk := list(islice(drafts, CHUNK)):
+            store.settle(chunk)
+            writer.write([draft for draft in chunk if not draft.wrong])
+    return batch
+
+
+def _drafts(context: ImportContext, pile: ParsedTable) -> Iterator[Draft]:
+    for line in pile.lines:
+        resolved, problems = resolve(context, line, pile.source(line))
+        if not any(problem.kind is Severity.WRONG for problem in problems):
+            yield from build(resolved)
+    if pile.register in AFTER_REGISTER:
+        yield from AFTER_REGISTER[pile.register](context)

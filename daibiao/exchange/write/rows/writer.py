@@ -1,0 +1,165 @@
+"""Writes settled drafts through the registers' own actions, and notes what came from which line."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from typing import Any
+
+from django.core.serializers.json import DjangoJSONEncoder
+from django.db.models import Model
+
+from daibiao.exchange.drafts.context import ImportContext
+from daibiao.exchange.drafts.draft import Draft, Source
+from daibiao.exchange.drafts.identity_keys import LOOKED_UP
+from daibiao.exchange.models import Did, ImportBatch, ImportedRow
+from daibiao.exchange.write.rows.packed_rows import Packed
+from daibiao.exchange.write.rows.related_rows import diff_related
+from daibiao.registers.actions import delete, save, save_columns, save_new, values_of
+from daibiao.registers.author import Author
+from daibiao.registers.bulk_insert import append, store
+from daibiao.registers.newrows import NewRows
+from daibiao.registers.standing import Standing
+
+ADDED = str(Did.ADDED)
+NOTE_COLUMNS = ("batch_id", "table", "row", "did", "before", "file", "sheet", "line")
+
+
+class Writer:
+    """Writes for one batch, within the caller's transaction."""
+
+    def __init__(self, context: ImportContext, batch: ImportBatch, by: Author) -> None:
+        self._context = context
+        self._batch = batch
+        self._by = by.asked_already()  # each line's questions were asked during evaluation
+        self._township_id = context.township.pk
+        self._pending_notes: list[tuple[Any, ...]] = []
+
+    def write(self, drafts: Sequence[Draft]) -> None:
+        """Write the placeholders, then the tables that others refer to, then the rest."""
+        if not drafts:
+            return
+        self._write_placeholders(drafts[0].source)
+        tables: dict[type[Model], list[Draft]] = {table: [] for table in LOOKED_UP}
+        for draft in drafts:
+            tables.setdefault(type(draft.row), []).append(draft)
+        for table, group in tables.items():
+            self._write_rows(group)
+            self._write_related(table, group)
+        self._flush_notes()
+        for draft in (draft for draft in drafts if draft.stated):
+            self._note_stated(draft)
+        for draft in (draft for draft in drafts if draft.before):
+            if draft.stated or draft.source in self._context.paired_lines:
+                self._note_deliberate(draft)
+
+    def _note_deliberate(self, draft: Draft) -> None:
+        """Keep a correction that the merge settled out of the search for overwritten records."""
+        notes = self._batch.rows.filter(table=draft.row._meta.label, row=draft.target.pk)
+        notes.filter(did=Did.CHANGED).update(restored=False)
+
+    def _note_stated(self, draft: Draft) -> None:
+        values: dict[str, Any] = {}
+        for name in draft.stated:
+            value = getattr(draft.row, name)
+            values |= {f"{name}_id": value.pk} if isinstance(value, Model) else {name: value}
+        notes = self._batch.rows.filter(table=draft.row._meta.label, row=draft.target.pk)
+        notes.update(stated=as_json(values))
+
+    def withdraw(self, record: Model, source: Source) -> None:
+        """Void a record, or remove a row that has no standing. Undoing the batch restores it."""
+        row: Any = type(record)._default_manager.filter(pk=record.pk).first()
+        if hasattr(row, "standing"):
+            self._note(row, source, Did.CHANGED, {"standing": row.standing})
+            row.standing = Standing.VOID
+            save(
+                row=row,
+                township=self._township_id,
+                by=self._by,
+                why=f"《{source.file}》里已没有这条记录",
+            )
+        elif row is not None:
+            self._remove([row], source)
+        self._flush_notes()
+
+    def write_new(self, packed: Packed) -> None:
+        """Write a pack of new rows and their links: the bulk of a large import."""
+        self._write_placeholders(packed.sources[0])
+        keys = self._add_columns(packed.linked(), packed.sources)
+        for joined, sources in packed.listed(keys):
+            self._add_columns(joined, sources)
+        self._flush_notes()
+
+    def _flush_notes(self) -> None:
+        append(ImportedRow, NOTE_COLUMNS, self._pending_notes)
+        self._pending_notes = []
+
+    def _write_placeholders(self, source: Source) -> None:
+        context = self._context
+        for rows in (context.new_units(), context.new_by_name(), context.new_homes()):
+            self._add(rows, [source] * len(rows))
+
+    def _write_rows(self, group: list[Draft]) -> None:
+        added = [draft for draft in group if draft.did is Did.ADDED]
+        self._add([draft.row for draft in added], [draft.source for draft in added])
+        for draft in group:
+            if draft.did is Did.CHANGED and draft.before:
+                save(row=draft.target, township=self._township_id, by=self._by)
+                self._note(draft.target, draft.source, Did.CHANGED, draft.before)
+            elif draft.did is not Did.ADDED and draft.known is not None and draft.known.pk:
+                self._note(draft.known, draft.source, Did.SAME)
+
+    def _add(self, rows: Sequence[Model], sources: Sequence[Source]) -> None:
+        if not rows:
+            return
+        save_new(rows=rows, township=self._township_id, by=self._by)
+        self._note_new(type(rows[0]), [row.pk for row in rows], sources)
+
+    def _add_columns(self, new: NewRows, sources: Sequence[Source]) -> Sequence[int]:
+        keys = save_columns(new=new, township=self._township_id, by=self._by)
+        self._flush_notes()  # keep the notes in order
+        same: tuple[Any, ...] = (self._batch.pk, new.table._meta.label, ADDED, {})
+        batch, label, did, before = ([value] * len(keys) for value in same)
+        store(
+            ImportedRow,
+            NOTE_COLUMNS,
+            [batch, label, keys, did, before, *zip(*sources, strict=True)],
+        )
+        return keys
+
+    def _note_new(self, table: type[Model], keys: Sequence[int], sources: Sequence[Source]) -> None:
+        batch, label = self._batch.pk, table._meta.label
+        self._pending_notes += [
+            (batch, label, key, ADDED, {}, *source)
+            for key, source in zip(keys, sources, strict=True)
+        ]
+
+    def _note(
+        self, row: Model, source: Source, did: Did, before: dict[str, Any] | None = None
+    ) -> None:
+        what = (self._batch.pk, row._meta.label, row.pk, did, as_json(before) if before else {})
+        self._pending_notes.append((*what, *source))
+
+    def _write_related(self, table: type[Model], group: list[Draft]) -> None:
+        new: list[Model] = []
+        sources: list[Source] = []
+        for difference in diff_related(table, group):
+            if difference.gone:
+                self._remove(difference.gone, difference.draft.source)
+            new += difference.new
+            sources += [difference.draft.source] * len(difference.new)
+        kinds = {type(row) for row in new}
+        for kind in sorted(kinds, key=lambda one: one.__name__):
+            pairs = [(r, s) for r, s in zip(new, sources, strict=True) if type(r) is kind]
+            self._add([row for row, _ in pairs], [source for _, source in pairs])
+
+    def _remove(self, gone: Sequence[Model], source: Source) -> None:
+        for row in gone:
+            self._note(row, source, Did.CHANGED, values_of(row))
+        delete(rows=gone, township=self._township_id, by=self._by)
+
+
+def as_json(values: dict[str, Any]) -> dict[str, Any]:
+    """Dates and amounts as text, so that they can be stored and put back."""
+    stored: dict[str, Any] = json.loads(json.dumps(values, cls=DjangoJSONEncoder))
+    return stored

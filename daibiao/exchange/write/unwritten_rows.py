@@ -1,0 +1,183 @@
+"""The rows and sheets that imports left unwritten, tracked until they are settled."""
+
+from __future__ import annotations
+
+import zlib
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django.db import transaction
+from django.utils import timezone
+
+from daibiao.audit.actions import Note, note
+from daibiao.exchange.kinds.unwritten import OPEN, LeftBook
+from daibiao.exchange.models import BookBytes, ImportBatch, ImportSource
+from daibiao.exchange.resolve.verdicts import FileVerdict, RowState, Verdict
+from daibiao.exchange.write.retained_workbooks import (
+    PackedFile,
+    RetainedWorkbook,
+    store_bytes,
+    sweep,
+)
+from daibiao.lib.refusal import Refused
+from daibiao.places.models import Township
+from daibiao.registers.author import Author
+
+
+class NotKept(Refused):
+    """A workbook was too large to store, or its import was undone."""
+
+
+WRITTEN_STATES = (RowState.NEW, RowState.CHANGED, RowState.SAME)
+
+
+@dataclass(frozen=True)
+class Left:
+    """The unwritten rows and sheets of one township and year."""
+
+    year: int
+    workbooks: Sequence[LeftBook]
+
+    def __bool__(self) -> bool:
+        return bool(self.workbooks)
+
+    @property
+    def rows(self) -> int:
+        return sum(len(workbook.lines) for workbook in self.workbooks)
+
+    @property
+    def sheets(self) -> int:
+        return sum(len(workbook.sheets) for workbook in self.workbooks)
+
+    @property
+    def words(self) -> str:
+        """How much is missing, to be put before 没有写入."""
+        parts = [f"{self.rows} 行"] if self.rows else []
+        parts += [f"{self.sheets} 张表"] if self.sheets else []
+        return " 和 ".join(parts) + " "
+
+    def as_json(self) -> dict[str, Any]:
+        files = [workbook.file for workbook in self.workbooks]
+        return {"rows": self.rows, "sheets": self.sheets, "files": files}
+
+    @property
+    def files(self) -> str:
+        names = [f"《{workbook.file}》" for workbook in self.workbooks]
+        return "、".join(names[:3]) + (f" 等 {len(names)} 个文件" if names[3:] else "")
+
+
+def left_in(township: Township, year: int) -> Left:
+    open_workbooks = LeftBook.objects.filter(batch__township=township, batch__year=year, **OPEN)
+    return Left(year, list(open_workbooks.select_related("batch")))
+
+
+def left_by_year(township: Township) -> list[Left]:
+    """What is open of each year, the newest first."""
+    by_year: dict[int, list[LeftBook]] = {}
+    open_workbooks = LeftBook.objects.filter(batch__township=township, **OPEN).select_related(
+        "batch"
+    )
+    for workbook in open_workbooks.order_by("-batch__year", "pk"):
+        by_year.setdefault(workbook.batch.year, []).append(workbook)
+    return [Left(year, workbooks) for year, workbooks in by_year.items()]
+
+
+def record_leftovers(
+    batch: ImportBatch,
+    verdict: Verdict,
+    workbooks: dict[str, PackedFile],
+    along: Sequence[RetainedWorkbook],
+) -> None:
+    """Record what this batch leaves unwritten, replacing earlier entries for its workbooks."""
+    before = left_in(batch.township, batch.year).workbooks
+    sources = ImportSource.objects.filter(replaced_by=batch)
+    outdated = set(sources.values_list("digest", flat=True)) if before else set()
+    _replace(
+        [workbook for workbook in before if workbook.digest in outdated and not workbook.sheets],
+        batch,
+    )
+    for file in verdict.files:
+        workbook = workbooks[file.path]
+        _replace([earlier for earlier in before if _is_same(earlier, file, workbook)], batch)
+        if file.is_left:
+            store_bytes(workbook)
+            _create_entry(batch, file.path, workbook.digest, file.left, file.unknown)
+    for retained, file in zip(along, verdict.along, strict=True):
+        lines_read = _lines_read(file)
+        for earlier in before:
+            rest = [line for line in earlier.lines if tuple(line) not in lines_read]
+            if earlier.digest == retained.digest and len(rest) < len(earlier.lines):
+                _replace([earlier], batch)
+                if rest or earlier.sheets:
+                    _create_entry(batch, earlier.file, earlier.digest, rest, earlier.sheets)
+    sweep()
+
+
+def _is_same(before: LeftBook, file: FileVerdict, workbook: PackedFile) -> bool:
+    """The same bytes, or a newer copy of the book: it repeats rows that are written already."""
+    repeats = any(sheet.counts["same"] for sheet in file.sheets)
+    return before.digest == workbook.digest or (before.file == file.path and repeats)
+
+
+def _lines_read(file: FileVerdict) -> set[tuple[str, str, int]]:
+    return {
+        (sheet.sheet, sheet.register or "", row)
+        for sheet in file.sheets
+        for row, state in sheet.states.items()
+        if state in WRITTEN_STATES
+    }
+
+
+def _replace(workbooks: Iterable[LeftBook], batch: ImportBatch) -> None:
+    LeftBook.objects.filter(pk__in=[workbook.pk for workbook in workbooks]).update(
+        replaced_by=batch
+    )
+
+
+def _create_entry(
+    batch: ImportBatch,
+    file: str,
+    digest: str,
+    lines: Collection[Sequence[object]],
+    sheets: Collection[str],
+) -> None:
+    LeftBook.objects.create(
+        batch=batch, file=file, digest=digest, lines=list(map(list, lines)), sheets=list(sheets)
+    )
+
+
+def files_of(left: Left) -> list[tuple[str, bytes]]:
+    """Return the name and bytes of each workbook. Raises NotKept."""
+    digests = [workbook.digest for workbook in left.workbooks]
+    contents = {
+        stored.digest: stored.content for stored in BookBytes.objects.filter(digest__in=digests)
+    }
+    if gone := [workbook.file for workbook in left.workbooks if workbook.digest not in contents]:
+        raise NotKept(f"{'、'.join(gone)} 没有留存，请在这里重新选这些文件。")
+    return [
+        (workbook.file, zlib.decompress(contents[workbook.digest])) for workbook in left.workbooks
+    ]
+
+
+@transaction.atomic
+def close(*, township: Township, year: int, by: Author) -> int:
+    """Give up the remaining rows and return their number. Raises NotAllowed."""
+    by.must_write(township.pk)
+    left = left_in(township, year)
+    notes = [
+        Note(
+            verb="leave",
+            table=LeftBook._meta.label,
+            row=workbook.pk,
+            township=township.pk,
+            change={"file": workbook.file, "lines": len(workbook.lines), "sheets": workbook.sheets},
+        )
+        for workbook in left.workbooks
+    ]
+    LeftBook.objects.filter(pk__in=[workbook.pk for workbook in left.workbooks]).update(
+        closed_at=timezone.now(), closed_by=by.name
+    )
+    note(actor=by.user, actor_name=by.name, notes=notes)
+    sweep()
+    return left.rows

@@ -1,0 +1,81 @@
+"""Format register rows for printing, without void or cancelled ones."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from daibiao.exports.cell_formatter import NOBODY, CellFormatter
+from daibiao.exports.cells import follow_path, make_cell_reader, shown_columns
+from daibiao.exports.rows import namesakes, rows_of, stream
+from daibiao.exports.sheet import SheetPart
+from daibiao.exports.status_marks import is_struck, status_marks
+from daibiao.lib.masks import mask_phones
+from daibiao.lib.sheets.table import Cell
+from daibiao.places.models import Township
+from daibiao.registers.columns import Column
+from daibiao.registers.masking import mask_value
+from daibiao.registers.register import Register
+
+_SINGLE_ITEM_NUMBER = re.compile(r"^1、(?!(?s:.)*\n2、)")  # a single item needs no number
+
+
+@dataclass(frozen=True)
+class PrintedRows:
+    columns: tuple[Column, ...]
+    rows: tuple[tuple[str, ...], ...]
+
+
+def format_printed_rows(
+    register: Register, township: Township, part: SheetPart, today: int
+) -> PrintedRows:
+    """Return the selected valid rows in register order, masked unless `part.unmasked`.
+
+    All rows are read, because running totals depend on them.
+    """
+    showing = CellFormatter(year=part.year or today, namesakes=namesakes(township))
+    columns = tuple(shown_columns(register))
+    readers = [make_cell_reader(register, column, showing) for column in columns]
+    standing = register.standing.split("__")
+    rows = []
+    for row in stream(register, rows_of(register, township, part.year)):
+        row_standing = follow_path(row, standing)
+        if row.pk not in part.keys or is_struck(row_standing):
+            continue
+        cells = [format_cell(read(row), part.year) for read in readers]
+        if not part.unmasked:
+            cells = _masked(columns, cells)
+        rows.append(
+            tuple(_append_marks(columns, cells, status_marks(cells[-1], row_standing, row)))
+        )
+    return PrintedRows(columns, tuple(rows))
+
+
+def format_cell(value: Cell, year: int | None) -> str:
+    """Format a cell briefly. Dates in `year` read 3.12, others 2025.3.12."""
+    if value is None or value == NOBODY:
+        return ""
+    if isinstance(value, date):
+        day = f"{value.month}.{value.day}"
+        return day if value.year == year else f"{value.year}.{day}"
+    if isinstance(value, Decimal):
+        return f"{value.normalize():f}"
+    return _SINGLE_ITEM_NUMBER.sub("", str(value))
+
+
+def _masked(columns: Sequence[Column], cells: Sequence[str]) -> list[str]:
+    return [
+        mask_value(text, column) if column.restricted and text else mask_phones(text)
+        for column, text in zip(columns, cells, strict=True)
+    ]
+
+
+def _append_marks(columns: Sequence[Column], cells: list[str], texts: Sequence[str]) -> list[str]:
+    """Append status marks (计划, 延期, 补选) to the remark."""
+    for at, column in enumerate(columns):
+        if column.field.endswith("remark") and texts:
+            cells[at] = "；".join(filter(None, [cells[at], *texts]))
+    return cells

@@ -1,0 +1,281 @@
+"""Parse figure codes, and filter a figure to one village, home, kind or quarter.
+
+`opinions.received@village=清水村` counts the rows of `opinions.received` in that village, by the
+same definition. `@topic=except.roads.water` counts any other choice (其他方面). A list form
+(`list_figures.py`) may follow: `training.sessions@category=law@as=days`. `+` adds figures of one
+register: `inspections.tours+inspections.studies`.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import lru_cache
+from urllib.parse import quote, unquote
+
+from django.db.models import Model
+
+from daibiao.events.columns import CAMPAIGN
+from daibiao.events.models import Attendance
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.comparisons import AGAINST, comparison_figure
+from daibiao.figures.conditions import PeriodCondition, has
+from daibiao.figures.figure import Figure, Kind
+from daibiao.figures.list_figures import forms_of, list_figure
+from daibiao.figures.series import LINK_KINDS, PERSON_KINDS, columns_of, date_path_of
+from daibiao.figures.subperiods import TIME, within
+from daibiao.registers.columns import Column
+from daibiao.registers.columns import Kind as Holds
+
+# Not filterable: these change over time, so today's value would be counted for a past day.
+MUTABLE_FIELDS = frozenset(
+    {
+        "state",
+        "result",
+        "result_class",
+        "outcome",
+        "satisfaction",
+        "told_by",
+        "confirmation",
+        "performed",
+    }
+)
+FILTERABLE_KINDS = (*LINK_KINDS, Holds.CHOICE)
+# People who appear in a row without being its subject.
+SECONDARY_PERSON_FIELDS = frozenset({"cosponsors", "on_duty", "companions"})
+COMPANION_FIELDS = frozenset({"companions"})  # counted like the person named first
+NAMED_IN_TEXTS = frozenset({"matter", "unit", "campaign", "industry"})
+# Free-text columns whose values recur, and so serve as categories.
+FREE_TEXT_CATEGORIES = frozenset(
+    {"trouble", "wish", "teacher", "errand", "goal", "board", "schooling", "nation", "origin"}
+)
+AS = "@as="
+AND = "+"
+EXCEPT = "except."
+# The base of these rates is all deputies, whichever events are counted above the line.
+FIXED_BASE_RATES = frozenset({"attendance.participation"})
+CACHE_SIZE = 2000
+_NOT_IN_A_CODE = re.compile(r"[\s\x00-\x1f【】#/@=%?]")
+
+
+@dataclass(frozen=True)
+class Filter:
+    """A column and its required value: a choice, or the name of a village, home or unit."""
+
+    column: Column
+    value: str
+
+    @property
+    def label(self) -> str:
+        """What people call it."""
+        if self.excluded:
+            return "、".join(map(self.column.label, self.excluded)) + "以外"
+        return self.column.label(self.value)
+
+    @property
+    def excluded(self) -> list[str]:
+        """The choices that an `except.` value leaves out; empty for any other value."""
+        is_except = self.column.choices and self.column != TIME and self.value.startswith(EXCEPT)
+        return self.value.removeprefix(EXCEPT).split(".") if is_except else []
+
+    def where(self, figure: Figure) -> PeriodCondition:
+        if self.excluded:
+            return ~has(**{f"{self.column.field}__in": ["", *self.excluded]})
+        if self.column == TIME:
+            return _dated_within(figure, self.value)
+        if self.column.kind is Holds.PERSONS:
+            return self._with_person(figure, self.column.field)
+        is_named = self.column.kind in (*LINK_KINDS, Holds.PERSON)
+        if self.column.import_hints.overflow_field in COMPANION_FIELDS:
+            return has(**{f"{self.column.field}__name": self.value}) | self._with_person(
+                figure, self.column.import_hints.overflow_field
+            )
+        return has(**{f"{self.column.field}__name" if is_named else self.column.field: self.value})
+
+    def _with_person(self, figure: Figure, links: str) -> PeriodCondition:
+        """By the rows' keys: to join several persons to a row would count it several times."""
+        register = figure.source.register
+        if register is None:
+            raise ValueError(figure.code)
+        rows = register.model._default_manager
+        theirs = rows.filter(**{f"{links}__name": self.value}).values("pk")
+        return has(pk__in=theirs)
+
+
+def filter_columns(figure: Figure) -> list[Column]:
+    """Return the columns that can filter the figure; for a rate, those of both parts."""
+    if figure.kind is Kind.RATE:
+        above, below = (BY_CODE[code] for code in (figure.numerator, figure.denominator))
+        return [
+            c
+            for c in filter_columns(above)
+            if c in filter_columns(below) or _has_fixed_base(figure, c)
+        ]
+    columns = (column for column in columns_of(figure) if column.kind in FILTERABLE_KINDS)
+    own = [c for c in columns if not c.restricted and c.field not in MUTABLE_FIELDS]
+    own += _name_columns(figure)
+    return [*own, TIME] if date_path_of(figure) else own
+
+
+def _has_fixed_base(rate: Figure, column: Column) -> bool:
+    return rate.code in FIXED_BASE_RATES and column.name_of == "campaign"
+
+
+def _name_columns(figure: Figure) -> list[Column]:
+    """Persons, and what is named in words: a project, a group, the home of a course."""
+    register = figure.source.register
+    if register is None or figure.kind not in {Kind.FLOW, Kind.STOCK}:
+        return []
+    if figure.source.name != register.slug:
+        return []  # several things on one line: the columns belong to the line
+    people = (
+        c
+        for c in register.columns
+        if c.kind in PERSON_KINDS and c.field not in SECONDARY_PERSON_FIELDS
+    )
+    theirs = [column for column in people if _is_linked(register.model, column.field)]
+    of_event = [CAMPAIGN] if register.model is Attendance else []
+    return [
+        *theirs,
+        *of_event,
+        *register.extra_columns,
+        *(c for c in register.columns if c.name_of),
+    ]
+
+
+def _is_linked(model: type[Model], field: str) -> bool:
+    """Whether the table itself holds who it is."""
+    return any(column.name == field and column.is_relation for column in model._meta.get_fields())
+
+
+def name_kind_of(figure: Figure, column: Column) -> str:
+    """What a name in that column is the name of: village, home, unit, person, group or matter."""
+    if column.kind in PERSON_KINDS:
+        return str(Holds.PERSON)
+    return column.name_of or str(column.kind)
+
+
+@lru_cache(CACHE_SIZE)
+def figure_of(code: str) -> Figure | None:
+    """Return the figure for a plain, filtered, list, sum or comparison code, or None."""
+    compared, sign, other = code.partition(AGAINST)
+    if sign:
+        whole = figure_of(compared)
+        return comparison_figure(whole, other, figure_of) if whole else None
+    number, form = as_number(code), code.partition(AS)[2]
+    addends = parts_of(code)
+    if len(addends) > 1:
+        return _sum_figure(code, [figure_of(part) for part in addends])
+    figure, filters = BY_CODE.get(base_of(code)), filters_of(code)
+    if figure is None or code_of(figure.code, filters) != number:
+        return None
+    part = _filtered_figure(figure, filters) if filters else figure
+    if number == code:
+        return part
+    return list_figure(part, form) if form in forms_of(part) else None
+
+
+def parts_of(code: str) -> list[str]:
+    """The codes that `a+b` adds up; a name may hold a + of its own."""
+    parts = code.split(AND)
+    return parts if all(base_of(part) in BY_CODE for part in parts) else [code]
+
+
+def _sum_figure(code: str, figures: Sequence[Figure | None]) -> Figure | None:
+    """Return the union of the figures, or None if source, measure, unit or date differ."""
+    known = [figure for figure in figures if figure and figure.kind in {Kind.FLOW, Kind.STOCK}]
+    alike = {(figure.source, figure.measure, figure.unit, figure.day) for figure in known}
+    if len(known) != len(figures) or len(alike) != 1:
+        return None
+    where = known[0].where
+    for other in known[1:]:
+        where |= other.where
+    name = "、".join(figure.name for figure in known)
+    counts = "；".join(figure.counts for figure in known)
+    return replace(known[0], code=code, name=f"{name}合计", counts=counts, where=where)
+
+
+def require_figure(code: str) -> Figure:
+    """Raises KeyError for a code that no figure has."""
+    figure = figure_of(code)
+    if figure is None:
+        raise KeyError(code)
+    return figure
+
+
+def base_of(code: str) -> str:
+    """The code of the whole figure."""
+    return code.partition("@")[0]
+
+
+def as_number(code: str) -> str:
+    """The code of what is counted, where `code` asks for its names or days."""
+    return code.partition(AS)[0]
+
+
+def filters_of(code: str) -> list[Filter]:
+    """Return the code's filters; for a sum, those common to all addends."""
+    first, *others = (_parse_filters(part) for part in parts_of(code))
+    return [condition for condition in first if all(condition in other for other in others)]
+
+
+def _parse_filters(part: str) -> list[Filter]:
+    pairs = (pair.partition("=") for pair in part.partition(AGAINST)[0].split("@")[1:])
+    return _build_filters(base_of(part), {field: unquote(value) for field, _, value in pairs})
+
+
+def filtered_code(code: str, values: Mapping[str, str]) -> str:
+    """Return the code with these filters, ignoring empty values and unknown columns."""
+    _, sign, form = code.partition(AS)
+    return code_of(base_of(code), _build_filters(base_of(code), values)) + sign + form
+
+
+def code_of(base: str, filters: Sequence[Filter]) -> str:
+    parts = (f"@{condition.column.field}={_escape(condition.value)}" for condition in filters)
+    return base + "".join(parts)
+
+
+def _escape(value: str) -> str:
+    return _NOT_IN_A_CODE.sub(lambda match: quote(match[0], safe=""), value)
+
+
+def _build_filters(base: str, values: Mapping[str, str]) -> list[Filter]:
+    """In the order of the register's columns, so that a part has one code."""
+    if not values or base not in BY_CODE:
+        return []
+    pairs = ((column, values.get(column.field, "")) for column in filter_columns(BY_CODE[base]))
+    return [
+        Filter(column, value) for column, value in pairs if value and _is_valid_value(column, value)
+    ]
+
+
+def _is_valid_value(column: Column, value: str) -> bool:
+    named = Filter(column, value).excluded or [value]
+    return column.choices is None or set(named) <= set(column.choices.values)
+
+
+def _filtered_figure(figure: Figure, filters: Sequence[Filter]) -> Figure:
+    label = "、".join(condition.label for condition in filters)
+    counted = "、".join(f"{condition.column.heading}为“{condition.label}”" for condition in filters)
+    of_base = [condition for condition in filters if not _has_fixed_base(figure, condition.column)]
+    where = figure.where
+    for only in filters if figure.kind is not Kind.RATE else ():
+        where &= only.where(figure)
+    return replace(
+        figure,
+        code=code_of(figure.code, filters),
+        name=f"{figure.name}（{label}）",
+        counts=f"{figure.counts}；只数{counted}的",
+        where=where,
+        numerator=code_of(figure.numerator, filters) if figure.numerator else "",
+        denominator=code_of(figure.denominator, of_base) if figure.denominator else "",
+    )
+
+
+def _dated_within(figure: Figure, stretch: str) -> PeriodCondition:
+    """As in `series.py`, a step without a date takes that of its row."""
+    path, own = date_path_of(figure), figure.source.day
+    if own in ("", path):
+        return within(path, stretch)
+    return within(path, stretch) | (has(**{path: None}) & within(own, stretch))

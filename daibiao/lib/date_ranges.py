@@ -1,0 +1,85 @@
+"""Dates that are not a single day: months, spans and lists of days.
+
+A day is a plain ``datetime.date``; what a clerk leaves open stays open here.
+"""
+
+from __future__ import annotations
+
+import datetime as dt
+import itertools
+from calendar import monthrange
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
+from itertools import groupby
+from typing import Any, TypeGuard
+
+# Times that are not one day: a month, a span of days.
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class Month:
+    """A month without a day, e.g. 2023年5月; ``part`` is 上旬, 中旬, 下旬, 月底 or nothing."""
+
+    year: int
+    month: int
+    part: str = ""
+
+    def __str__(self) -> str:
+        return f"{self.year:04d}-{self.month:02d}"
+
+    @property
+    def first(self) -> dt.date:
+        return dt.date(self.year, self.month, 1)
+
+    def as_span(self) -> Span | None:
+        """The ten days of 上旬, 中旬 or 下旬; None where no third is named."""
+        days = _THIRDS.get(self.part)
+        if days is None:
+            return None
+        start, end = days
+        last = dt.date(self.year, self.month, end) if end else self.last
+        return Span(dt.date(self.year, self.month, start), last)
+
+    @property
+    def last(self) -> dt.date:
+        return dt.date(self.year, self.month, monthrange(self.year, self.month)[1])
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class Span:
+    """Several days in a row that are one happening, e.g. 1月10日至11日."""
+
+    first: dt.date
+    last: dt.date
+
+    def __str__(self) -> str:
+        return f"{self.first}/{self.last}"
+
+
+_THIRDS = {"上旬": (1, 10), "中旬": (11, 20), "下旬": (21, 0)}
+DateValue = dt.date | Month | Span
+
+
+def first_day(when: DateValue) -> dt.date:
+    return when if isinstance(when, dt.date) else when.first
+
+
+def is_consecutive(days: Any) -> TypeGuard[tuple[dt.date, ...]]:
+    """Whether the value is several days, each the day after the one before."""
+    if not isinstance(days, tuple) or not all(isinstance(day, dt.date) for day in days):
+        return False
+    return all(b - a == dt.timedelta(days=1) for a, b in itertools.pairwise(days))
+
+
+# Format a list of dates in Chinese, grouped by month.
+
+
+def format_days(days: Iterable[date]) -> str:
+    """The days in words: 3月15日、7月20日; of one month 3月15日、20日."""
+    months = groupby(sorted(set(days)), key=lambda day: (day.year, day.month))
+    return "、".join(_of_month(month, list(dates)) for (_, month), dates in months)
+
+
+def _of_month(month: int, days: list[date]) -> str:
+    return f"{month}月" + "、".join(f"{day.day}日" for day in days)

@@ -1,0 +1,32 @@
+"""Health checks of imports: interrupted batches and overwritten records."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from daibiao.exchange.review.recovery.detection import find_overwrites
+from daibiao.exchange.write.interrupted_batches import describe_incomplete, incomplete_batches
+
+# Report imports of which only a part was written.
+
+
+def check_interrupted_imports() -> Iterator[str]:
+    """Yield one message for each batch that has to be imported again."""
+    for batch in incomplete_batches():
+        if message := describe_incomplete(batch):
+            yield f"{batch.township}{message}"
+
+
+# Report records that an import overwrote with different ones.
+
+
+def check_overwritten_records() -> Iterator[str]:
+    """Yield one message for each overwritten record, with the commands that settle it."""
+    for found in find_overwrites():
+        note = found.note
+        yield (
+            f"编号{note.pk}：{note.batch.township}{found.register.name}的“{found.old_summary}”"
+            f"被第{note.batch_id}批导入（{note.file}）覆盖为“{found.new_summary}”。"
+            f"恢复请运行 daibiao doctor --restore-overwritten {note.pk}；"
+            f"确属有意替换，请改用 --dismiss-overwritten {note.pk}。"
+        )

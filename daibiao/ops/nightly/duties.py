@@ -1,0 +1,84 @@
+"""The nightly jobs: backup, daily digests, reporting periods, and cleanup of old data."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from django.contrib.sessions.models import Session
+from django.utils import timezone
+
+from daibiao.events.models import Event
+from daibiao.files.actions import clean
+from daibiao.matters.models import Opinion
+from daibiao.ops.backup import second_copy
+from daibiao.ops.backup.rotation import create_daily_backup, prune
+from daibiao.ops.packing import delete_old_archives
+from daibiao.places.actions import set_report_year
+from daibiao.places.models import ReportYear, Township
+from daibiao.places.queries import report_years
+from daibiao.registers.author import Author
+from daibiao.reminders.notifications import send_daily_digests
+
+# Delete attachment files that no row refers to.
+
+
+def delete_unused_attachments(today: date) -> str:
+    del today
+    if not Township.objects.exists():  # the files belong to a database that awaits its restore
+        return ""
+    removed = clean(by=Author.operator())
+    return f"移走 {removed} 个没有人用的" if removed else ""
+
+
+# A backup of each day, older ones thinned out.
+
+
+def make_daily_backup(today: date) -> str:
+    backup = create_daily_backup(today)
+    removed = prune()
+    parts = [f"已写 {backup.name}"] if backup else []
+    if removed:
+        parts.append(f"移走旧备份 {len(removed)} 份")
+    if problem := second_copy.synchronize().problem:
+        parts.append(f"第二份没有存成：{problem}")
+    return "，".join(parts)
+
+
+# Delete expired login sessions and old archives.
+
+
+def delete_expired_data(today: date) -> str:
+    del today
+    sessions, _ = Session.objects.filter(expire_date__lt=timezone.now()).delete()
+    archives = delete_old_archives()
+    parts = [f"移走 {sessions} 个"] * bool(sessions) + [f"删掉过期的全部资料 {archives} 份"] * bool(
+        archives
+    )
+    return "，".join(parts)
+
+
+# Create each office's daily digest. External delivery waits for the end of quiet hours.
+
+
+def create_daily_digests(today: date) -> str:
+    towns = send_daily_digests(today)
+    return f"告诉了 {towns} 个乡镇" if towns else ""
+
+
+# Store the running year's reporting period for every township that has none yet.
+
+
+def store_report_years(today: date) -> str:
+    """Pages offer the year without this; storing it keeps its period once the year is over."""
+    unopened = Township.objects.exclude(reportyear__year=today.year)
+    towns = [town for town in unopened if _has_begun(town)]
+    for town in towns:
+        running = next(row for row in report_years(town, today) if row.year == today.year)
+        set_report_year(report_year=running, by=Author.operator())
+    return f"已为{len(towns)}个乡镇开启{today.year}年度" if towns else ""
+
+
+def _has_begun(town: Township) -> bool:
+    """An empty office is left without a year, so that its first import takes its workbooks'."""
+    tables = (ReportYear, Event, Opinion)
+    return any(table.objects.filter(township=town).exists() for table in tables)

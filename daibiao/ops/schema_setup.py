@@ -1,0 +1,110 @@
+"""Create the tables directly in an empty database, or migrate an older one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+
+from django.apps import apps
+from django.apps.registry import Apps
+from django.conf import settings
+from django.core.management import call_command
+from django.db import connection, transaction
+from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.recorder import MigrationRecorder
+
+from daibiao.ops.migration_state import applied_state
+from daibiao.registers.wordtable import drop, make
+
+SEARCH_TABLE = "registers_words"
+
+
+def make_schema() -> None:
+    """Create the county's PostgreSQL schema, if one is configured."""
+    if name := settings.CONFIGURATION.schema:
+        with connection.cursor() as cursor:
+            cursor.execute(f"CREATE SCHEMA IF NOT EXISTS {connection.ops.quote_name(name)}")
+
+
+def make_tables() -> bool:
+    """Create the current tables and fake the migrations. Return False if any are already applied.
+
+    Replaying migrations takes many seconds. A test checks that both ways give the same schema.
+    """
+    make_schema()
+    recorder = MigrationRecorder(connection)
+    if recorder.has_table() and recorder.applied_migrations():
+        return False
+    with connection.schema_editor() as editor:
+        for model in apps.get_models():
+            if model._meta.can_migrate(connection):
+                editor.create_model(model)
+    make(connection)
+    call_command("migrate", fake=True, interactive=False, verbosity=0)
+    return True
+
+
+def make_tables_of(steps: Iterable[tuple[str, str]]) -> Apps:
+    """Create the tables as of these migrations in an empty database, and return their models.
+
+    Replaying the migrations would take a minute, and data migrations have no rows to change.
+    """
+    make_schema()
+    executor = MigrationExecutor(connection)
+    executor.recorder.ensure_schema()
+    targets = list(steps)
+    plan = [step for step, _ in executor.migration_plan(targets)]
+    tables: Apps = executor.loader.project_state(targets).apps
+    with connection.schema_editor() as editor:
+        for model in tables.get_models():
+            if model._meta.can_migrate(connection):
+                editor.create_model(model)
+    if any(step.app_label == "registers" for step in plan):
+        make(connection)
+    for step in plan:
+        for app, name in (*step.replaces, (step.app_label, step.name)):
+            executor.recorder.record_applied(app, name)
+    return tables
+
+
+def migrate(targets: Iterable[tuple[str, str]]) -> Apps:
+    """Migrate to `targets` and return the resulting models."""
+    make_schema()
+    MigrationRecorder(connection).ensure_schema()
+    executor = MigrationExecutor(connection, _flush_deferred_constraints)
+    state = executor.migrate(list(targets), state=applied_state(executor.loader))
+    state.clear_delayed_apps_cache()
+    return state.apps
+
+
+def _flush_deferred_constraints(action: str, *_: object) -> None:
+    """PostgreSQL refuses to alter a table that has pending constraint checks."""
+    if action == "apply_start" and connection.vendor == "postgresql":
+        connection.check_constraints()
+
+
+@contextmanager
+def atomic_schema_change() -> Iterator[None]:
+    """Change schema and rows in one transaction, on either database.
+
+    SQLite cannot rebuild a table with foreign keys on, nor turn them off inside a transaction.
+    """
+    connection.disable_constraint_checking()
+    try:
+        with transaction.atomic():
+            yield
+            connection.check_constraints()
+    finally:
+        connection.enable_constraint_checking()
+
+
+def drop_tables() -> None:
+    """Drop all our tables, so that a restore can create those of the backup's version."""
+    existing = set(connection.introspection.table_names())
+    if SEARCH_TABLE in existing:
+        drop(connection)
+    ours = {model._meta.db_table for model in apps.get_models(include_auto_created=True)}
+    cascade = " CASCADE" if connection.vendor == "postgresql" else ""
+    with connection.cursor() as cursor:
+        for name in sorted((ours | {MigrationRecorder.Migration._meta.db_table}) & existing):
+            cursor.execute(f"DROP TABLE {connection.ops.quote_name(name)}{cascade}")

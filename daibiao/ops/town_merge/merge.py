@@ -1,0 +1,123 @@
+"""Atomically merge a town's backup into a database that has other towns."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import chain
+from pathlib import Path, PurePosixPath
+
+from django.conf import settings
+from django.db import DatabaseError
+
+from daibiao.audit.actions import Note, note
+from daibiao.audit.models import OlderEntry, OlderLog
+from daibiao.audit.queries import is_chain_intact
+from daibiao.exchange.models import BookBytes
+from daibiao.files import store
+from daibiao.lib.atomic_write import copy_atomically
+from daibiao.ops.backup.archive import BackupReader, NotABackup, open_reader
+from daibiao.ops.backup.create import UPLOADS
+from daibiao.ops.backup.tables import load, reset_sequences
+from daibiao.ops.schema_setup import atomic_schema_change
+from daibiao.ops.town_merge.plan import MergePlan, plan_merge, read_table
+from daibiao.ops.town_merge.rewrite_rows import rewrite_lines, tables_to_copy
+from daibiao.places.actions import found_county
+from daibiao.places.models import County
+from daibiao.registers import search
+from daibiao.registers.author import Author
+
+
+def preview_merge(path: Path, county: str = "") -> MergePlan:
+    """Return what a merge would do. Raises CannotJoin, NotABackup, OSError."""
+    with open_reader(path) as backup:
+        backup.check()
+        return plan_merge(backup, county)
+
+
+def merge_backup(path: Path, county: str = "", by: Author | None = None) -> MergePlan:
+    """Merge the backup, logged as `by` or the operator.
+
+    Raises CannotJoin, NotABackup or OSError, and then writes nothing.
+    """
+    with open_reader(path) as backup:
+        backup.check()
+        with atomic_schema_change():
+            meeting = plan_merge(backup, county)
+            if meeting.is_new_county:
+                new = found_county(county=County(name=meeting.county), by=Author.operator())
+                meeting = replace(meeting, move=replace(meeting.move, county=new.pk))
+            try:
+                _copy_rows(backup, meeting)
+                _copy_audit_log(backup, meeting, by or Author.operator())
+            except (ValueError, KeyError, TypeError, StopIteration, DatabaseError) as error:
+                raise NotABackup("备份里有一张表读不懂或写不进去，没有并入任何内容。") from error
+            _copy_attachments(backup)
+            search.build()
+    return meeting
+
+
+def _copy_rows(backup: BackupReader, meeting: MergePlan) -> None:
+    models = tables_to_copy()
+    for table in models:
+        if table._meta.db_table in backup.manifest.rows:
+            with backup.table(table._meta.db_table) as lines:
+                load(table, rewrite_lines(table, lines, meeting.move))
+    workbooks = list(read_table(backup, BookBytes._meta.db_table))
+    known = set(BookBytes.objects.values_list("digest", flat=True))
+    new = [workbook for workbook in workbooks if workbook["digest"] not in known]
+    if new:
+        rows = (
+            [workbook["id"] + meeting.move.by, *list(workbook.values())[1:]] for workbook in new
+        )
+        load(BookBytes, (json.dumps(row).encode() for row in chain([list(new[0])], rows)))
+    reset_sequences([*models, BookBytes])
+
+
+def _copy_audit_log(backup: BackupReader, meeting: MergePlan, by: Author) -> None:
+    """Keep the town's audit log unchanged, as a separate hash chain."""
+    head = next(read_table(backup, "audit_head"), None)
+    if head is None:
+        return
+    log = OlderLog.objects.create(name=meeting.town, moved=meeting.move.by, digest=head["digest"])
+    newest = OlderEntry.objects.order_by("pk").values_list("pk", flat=True).last() or 0
+    with backup.table("audit_entry") as lines:
+        load(OlderEntry, _renumber_entries(lines, log, newest))
+    reset_sequences([OlderEntry])
+    if not is_chain_intact(log):
+        raise NotABackup("备份里的操作记录接不上，可能被改动过，没有并入任何内容。")
+    change = {"moved": meeting.move.by, "name": meeting.town}
+    joined = Note(
+        verb="join",
+        table=OlderLog._meta.label,
+        row=log.pk,
+        township=meeting.move.town,
+        change=change,
+    )
+    note(actor=by.user, actor_name=by.name, notes=[joined])
+
+
+def _renumber_entries(lines: Iterator[bytes], log: OlderLog, offset: int) -> Iterator[bytes]:
+    names = json.loads(next(lines))
+    yield json.dumps([*names, "log_id"]).encode()
+    id_index = names.index("id")
+    for line in lines:
+        values = json.loads(line)
+        values[id_index] += offset
+        yield json.dumps([*values, log.pk], ensure_ascii=False).encode()
+
+
+def _copy_attachments(backup: BackupReader) -> None:
+    """Skip existing files: they are named by digest and so are identical."""
+    uploads = Path(settings.MEDIA_ROOT)
+    for name in backup.files(UPLOADS):
+        inside = PurePosixPath(name).relative_to(UPLOADS)
+        if inside.parts[0] != store.FOLDER or ".." in inside.parts:
+            continue
+        target = uploads.joinpath(*inside.parts)
+        if target.exists():
+            continue
+        target.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
+        with backup.zip.open(name) as source:
+            copy_atomically(source, target)

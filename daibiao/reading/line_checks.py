@@ -1,0 +1,162 @@
+"""Check one parsed line for contradictions, wrong sums and several entries in one."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Iterable
+from decimal import Decimal
+from typing import Any
+
+from daibiao.lib.date_ranges import is_consecutive
+from daibiao.reading.evidence import Evidence
+from daibiao.reading.formatting import format_for_message
+from daibiao.reading.lines import Line
+from daibiao.registers.register import Register
+from daibiao.registers.rules import ProposedValues, Sum
+
+ONLY_FIX_REASON = "只有改这个数，各项才都对得上"
+
+OPINIONS = "G13"
+
+
+# Find cells of one line that contradict each other: a wrong product, or an end before its
+# start.
+
+
+def check_contradictions(register: Register, line: Line, names: dict[str, str]) -> None:
+    """Add a question for each contradiction, suggesting the value that the other cells imply."""
+    doubted = {problem.field for problem in line.problems}
+    if register.import_hints.product_fields and doubted.isdisjoint(
+        register.import_hints.product_fields
+    ):
+        _check_product(line, names, *register.import_hints.product_fields)
+    if register.import_hints.ordered_dates and doubted.isdisjoint(
+        register.import_hints.ordered_dates
+    ):
+        _check_date_order(line, names, *register.import_hints.ordered_dates)
+
+
+def _check_product(line: Line, names: dict[str, str], total: str, quantity: str, each: str) -> None:
+    amount, number, rate = (line.values.get(name) for name in (total, quantity, each))
+    if amount is None or number is None or rate is None:
+        return
+    if amount and not (number and rate):
+        return  # 无 or a stroke for the days does not undo what was paid
+    if not amount:  # 本人自愿不领
+        line.facts["returned"] = True
+        return
+    right = Decimal(str(number)) * Decimal(str(rate))
+    if abs(right - Decimal(str(amount))) >= 1:  # less is rounded away
+        line.doubt(
+            "product_mismatch",
+            f"“{names[total]}”写的是{amount}，{number}×{rate}是{right.normalize():f}，对不上",
+            field=total,
+            suggestion=int(right) if right == int(right) else right,
+            # A rate from above the table is no evidence: either the days or the amount may be
+            # wrong.
+            evidence=f"{names[quantity]}{number}，{names[each]}{rate}" if each in names else None,
+        )
+
+
+def _check_date_order(line: Line, names: dict[str, str], first: str, later: str) -> None:
+    begun, ended = line.values.get(first), line.values.get(later)
+    if isinstance(begun, dt.date) and isinstance(ended, dt.date) and ended < begun:
+        line.doubt(
+            "before_its_beginning",
+            f"“{names[later]}”写的是{format_for_message(ended)}，比“{names[first]}”{format_for_message(begun)}还早",
+            field=later,
+            suggestion=begun,
+            evidence=f"不会早于{names[first]}",
+        )
+
+
+# Check the numbers of a line that must add up, and suggest a correction.
+
+
+def find_only_fix(rule: Sum, values: dict[str, Any], sums: Iterable[Sum]) -> int | None:
+    """Return the value for the rule's first field if only that fixes every sum, else None.
+
+    With 52 of 52 ballots returned, 52 valid and 1 void, the void count must be 0.
+    """
+    names = (rule.total, *rule.parts)
+    if not rule.exactly or not all(isinstance(values.get(name), int) for name in names):
+        return None
+    fixes = {name: _implied_value(rule, values, name) for name in names}
+    possible = [
+        name
+        for name, value in fixes.items()
+        if value >= 0 and all(_is_satisfied(one, values | {name: value}) for one in sums)
+    ]
+    return fixes[rule.fields[0]] if possible == [rule.fields[0]] else None
+
+
+def _implied_value(rule: Sum, values: dict[str, Any], name: str) -> int:
+    """Return the number that this field would have, if the others are right."""
+    parts = sum(values[part] for part in rule.parts)
+    return int(parts if name == rule.total else values[rule.total] - parts + values[name])
+
+
+def _is_satisfied(rule: Sum, values: dict[str, Any]) -> bool:
+    most, total = values.get(rule.at_most), values.get(rule.total)
+    is_within = most is None or total is None or total <= most
+    return is_within and rule.holds(ProposedValues(values))
+
+
+def check_sums(line: Line, sums: list[Sum], evidence: Evidence) -> None:
+    """Ask about each sum that does not hold, unless one of its numbers is asked about already."""
+    doubted = {problem.field for problem in line.problems}
+    row = ProposedValues(line.values)
+    for rule in sums:
+        if doubted.isdisjoint(rule.fields) and not rule.holds(row):
+            answer, source = _find_correction(line, rule, sums, evidence)
+            line.doubt(
+                rule.code,
+                rule.describe(row),
+                field=rule.fields[0],
+                suggestion=answer,
+                evidence=source or None,
+            )
+
+
+def _find_correction(line: Line, rule: Sum, sums: list[Sum], evidence: Evidence) -> tuple[Any, str]:
+    for remark, source in evidence.on(rule.fields[0]):
+        if remark.number is not None:
+            return remark.number, f"{source}：{remark.text}"
+    only = find_only_fix(rule, line.values, sums)
+    return (only, ONLY_FIX_REASON) if only is not None else (None, "")
+
+
+# Handle lines that hold several events or opinions: split them, or ask.
+
+
+def check_multiple_entries(line: Line, day: str, register: Register, remark: str) -> None:
+    """Flag several dates or opinions in one line; `day` is the field of its main date."""
+    days, content = line.values.get(day), line.values.get("content")
+    if type(days) is dt.date and (type(content) is not tuple or len(content) == 1):
+        return  # fast path
+    if register.event_kind == "session" and is_consecutive(days):
+        line.values[day] = days = days[0]  # one session of two days
+    if isinstance(days, tuple) and len(days) > 1:
+        _report_several_days(line, day, len(days), register, remark)
+    if register.code == OPINIONS and isinstance(content, tuple) and len(content) > 1:
+        line.doubt(
+            "several_items_in_one_cell",
+            f"一格里写了{len(content)}条意见，应分别统计。",
+            field="content",
+            suggestion=len(content),
+            evidence="内容栏里分条写的",
+        )
+
+
+def _report_several_days(line: Line, day: str, times: int, register: Register, remark: str) -> None:
+    without_numbers = day == "event__held_on" and int not in map(type, line.values.values())
+    if without_numbers or register.import_hints.row_per_date:
+        line.repair("several_days", f"一行写了{times}个日期，按{times}次分别登记", field=day)
+        return
+    line.doubt(
+        "several_sessions_on_one_line",
+        f"一行写了{times}个日期，应算{times}次，人数是几次的合计。",
+        field=day,
+        suggestion=times,
+        evidence=f"备注：{remark}" if remark else "日期栏写了几个日期",
+    )

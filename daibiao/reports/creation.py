@@ -1,0 +1,140 @@
+"""Create a report and count its numbers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+
+from django.db import transaction
+from django.utils import timezone
+
+from daibiao.files.actions import attach_picture, copy_attachments
+from daibiao.files.models import Attachment
+from daibiao.files.pictures import Picture
+from daibiao.lib.periods import Period
+from daibiao.places.models import County, Township
+from daibiao.prose.document import parse
+from daibiao.registers.author import Author, NotAllowed
+from daibiao.reports.drafting import DraftedPaper, draft_paper, period_for
+from daibiao.reports.drafts.conversion import NO_STRUCTURE, draft_of
+from daibiao.reports.drafts.draft import MARKS, Draft, Paragraph, chip
+from daibiao.reports.drafts.recipe import Length
+from daibiao.reports.drafts.serialization import as_stored
+from daibiao.reports.facts.scope import Scope
+from daibiao.reports.facts.store import Facts
+from daibiao.reports.forms import BY_SLUG
+from daibiao.reports.forms.carry_over import carry_over
+from daibiao.reports.forms.last_year_marks import with_shortcomings_marked
+from daibiao.reports.forms.outline import with_current_occasion
+from daibiao.reports.models import Report
+from daibiao.reports.periods import Span, custom_span
+from daibiao.reports.pictures import picture_files
+from daibiao.reports.queries import earlier_of
+from daibiao.reports.renewal import renew_report, renew_text
+from daibiao.reports.renewing.last_years import MARK
+from daibiao.reports.renewing.names import TOWN_FIGURE
+from daibiao.reports.storage import MAX_NAME_CHARS, log_report_event
+from daibiao.reports.uploads.structure import SourceStructure
+
+
+@dataclass(frozen=True, kw_only=True)
+class Start:
+    """The request for a new report of a town or county.
+
+    It starts from an `earlier` report of the same place, the `words` of a file or a built-in
+    `form`; otherwise it has only a title, which names `span`. `carried` is the file's structure.
+    `pictures` are stored attachments, and `brought` an upload's pictures by digest. `book` and
+    `row` name the event or deputy that a form is about.
+    """
+
+    township: Township | None = None
+    county: County | None = None
+    year: int
+    period: Period
+    earlier: Report | None = None
+    words: str = ""
+    carried: SourceStructure = NO_STRUCTURE
+    pictures: Iterable[Attachment] = ()
+    brought: Mapping[str, Picture] = field(default_factory=dict)
+    form: str = ""
+    span: Span | None = None
+    name: str = ""
+    length: Length = Length.USUAL
+    book: str = ""
+    row: int | None = None
+
+
+@transaction.atomic
+def start_report(*, start: Start, by: Author) -> Report:
+    """A new report with its numbers counted. Raises NotAllowed, ValidationError."""
+    report = Report(
+        township=start.township,
+        county=start.county,
+        year=start.year,
+        first=start.period.first,
+        last=start.period.last,
+        form=start.earlier.form if start.earlier else start.form,
+        made_by=by.name,
+        edited_by=by.name,
+        edited_at=timezone.now(),
+    )
+    report.must_be_written_by(by)
+    if start.earlier and start.earlier.place != report.place:
+        raise NotAllowed(NotAllowed.__doc__)
+    drafted = _initial_draft(start, report.place)
+    draft, scope = drafted.draft, drafted.facts.scope
+    report.first, report.last = scope.period.first, scope.period.last
+    report.book, report.row = scope.register_slug, scope.row
+    name = start.name or MARKS.sub("", draft.title) or f"{report.place.name}{start.year}年报告"
+    report.name, report.paragraphs = name[:MAX_NAME_CHARS], as_stored(draft)
+    report.full_clean()
+    report.save()
+    log_report_event(
+        report, "add", by, {"name": report.name, "first": report.first, "last": report.last}
+    )
+    shown = picture_files(start.earlier).items() if start.earlier else ()
+    pictures = [
+        *start.pictures,
+        *drafted.pictures,
+        *(file for key, file in shown if key in draft.pictures),
+    ]
+    copy_attachments(files=pictures, row=report, township=report.township_id, by=by)
+    for digest, picture in start.brought.items():
+        attach_picture(
+            row=report, township=report.township_id, brought=digest, picture=picture, by=by
+        )
+    return report
+
+
+def _initial_draft(start: Start, place: Township | County) -> DraftedPaper:
+    scope = Scope(place, start.period, start.book, start.row)
+    facts = Facts(scope)
+    if start.earlier:
+        return _from_earlier(start.earlier, start.year, scope)
+    if start.words:
+        composed, _ = renew_text(
+            place, start.year, start.period, start.words, start.carried.pictures
+        )
+        draft = draft_of(composed, start.carried)
+        is_past = (
+            parse(composed.template).reported_year() or start.year
+        ) < start.year or MARK in draft.text
+        if is_past:
+            draft = with_shortcomings_marked(with_current_occasion(draft, facts))
+        return DraftedPaper(draft, facts)
+    if start.form in BY_SLUG:
+        return draft_paper(BY_SLUG[start.form], scope, start.length)
+    span = start.span or custom_span(start.period.first, start.period.last)
+    title = (chip(TOWN_FIGURE, place.name), start.name or f"{span.title}报告")
+    return DraftedPaper(Draft((Paragraph("title", title),)), facts)
+
+
+def _from_earlier(report: Report, year: int, scope: Scope) -> DraftedPaper:
+    form, earlier = BY_SLUG.get(report.form), earlier_of(report)
+    if form and report.book:
+        # Nothing of a paper on one record holds for another time.
+        return draft_paper(form, replace(scope, row=report.row))
+    facts = Facts(replace(scope, period=period_for(form, scope)) if form else scope)
+    draft = renew_report(scope.place, year, facts.scope.period, earlier)
+    draft = carry_over(earlier, draft, facts, None if form and form.books else form)
+    return DraftedPaper(with_shortcomings_marked(draft) if report.year < year else draft, facts)

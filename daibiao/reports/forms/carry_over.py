@@ -1,0 +1,103 @@
+"""Carry a report that was written from the records into another period."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from itertools import chain
+
+from daibiao.reports.drafts.draft import BODY, MARKS, Draft, Paragraph, merge_text
+from daibiao.reports.drafts.from_earlier import EarlierReport
+from daibiao.reports.drafts.sentences import Pieces, chips_of, plain_text, split_sentences
+from daibiao.reports.facts.store import Facts
+from daibiao.reports.forms.composer import (
+    compose_paper,
+    follows_outline,
+    subjects_in,
+    with_subjects,
+)
+from daibiao.reports.forms.form import ReportForm
+from daibiao.reports.forms.headings import heading_words, without_paragraph
+from daibiao.reports.forms.last_year_marks import mark_sentence
+from daibiao.reports.sentences.catalogue import figures_in, subjects
+from daibiao.reports.sentences.paragraphs import OWN, new_recipe, slotted_sentences, write_paragraph
+from daibiao.reports.sentences.rendering import Renderer
+
+
+def carry_over(
+    earlier: EarlierReport, renewed: Draft, facts: Facts, form: ReportForm | None
+) -> Draft:
+    """Return `renewed` with what was written from the records written anew.
+
+    `renewed` is `earlier` with new years and numbers. The clerk's own sentences are taken from it;
+    those that quoted a record of the earlier period are marked.
+    """
+    old = [paragraph for paragraph in earlier.draft.paragraphs if paragraph.kind != "bar"]
+    places = [n for n, paragraph in enumerate(renewed.paragraphs) if paragraph.kind != "bar"]
+    if len(old) != len(places):
+        return renewed
+    old_facts = Facts(replace(facts.scope, period=earlier.period))
+    paragraphs, fixed = (
+        list(renewed.paragraphs),
+        _fixed_lines(form, old_facts, facts) if form else {},
+    )
+    for before, index in zip(old, places, strict=True):
+        words = heading_words(before)
+        if before.recipe is None and words in fixed:
+            paragraphs[index] = Paragraph(
+                before.kind, merge_text((before.text.removesuffix(words), *fixed[words]))
+            )
+        else:
+            paragraphs[index] = _carry(before, paragraphs[index], facts)
+    draft = Draft(tuple(paragraphs))
+    while empty := [n for n, paragraph in enumerate(draft.paragraphs) if not paragraph.pieces]:
+        draft = without_paragraph(draft, empty[-1])
+    if form is None or not follows_outline(draft, form):
+        return draft
+    # What she could have had then and left out stays out; proposals are made anew each time.
+    left_out = subjects_in(compose_paper(form, old_facts)) - subjects_in(earlier.draft)
+    keys = [key for key in form.subjects if key not in left_out or subjects()[key].proposal]
+    return with_subjects(draft, form, keys, facts)
+
+
+def _fixed_lines(form: ReportForm, then: Facts, now: Facts) -> dict[str, Pieces]:
+    """Return the form's titles and headings as they read now, by how they read then."""
+    patterns = [line.text for line in form.lines if not line.subjects]
+    for facts in (then, now):
+        facts.count_figures(figures_in(patterns))
+    return {plain_text(Renderer(then).render(p)): Renderer(now).render(p) for p in patterns}
+
+
+def _carry(before: Paragraph, renewed: Paragraph, facts: Facts) -> Paragraph:
+    if before.recipe is None and not _cites_record(before.pieces):
+        return renewed
+    own = _own_sentences(before, renewed)
+    if before.recipe is None:
+        return replace(renewed, pieces=merge_text(chain(*own)))
+    choices = before.recipe.model_dump(include={"length", "wording", "has_lead"})
+    fresh = write_paragraph(
+        new_recipe(before.recipe.subjects).changed(**choices), facts, before.kind
+    )
+    if before.kind != BODY and not before.level:
+        return fresh
+    slots = [slot for slot, _ in slotted_sentences(before)]
+    leading = next((n for n, slot in enumerate(slots) if slot != OWN), len(slots))
+    if not fresh.pieces and len(own) <= bool(before.level):
+        return fresh
+    if before.level and own:
+        own[0] = merge_text(MARKS.sub("", p) if isinstance(p, str) else p for p in own[0])
+    return replace(fresh, pieces=merge_text(chain(*own[:leading], fresh.pieces, *own[leading:])))
+
+
+def _own_sentences(before: Paragraph, renewed: Paragraph) -> list[Pieces]:
+    """A quoted note may hold several sentences; renewed, they are plain text."""
+    remaining, own = split_sentences(renewed.pieces), []
+    for slot, sentence in slotted_sentences(before):
+        size = len(split_sentences([Paragraph(BODY, sentence).text]))
+        taken, remaining = remaining[:size], remaining[size:]
+        if slot == OWN:
+            own += [mark_sentence(s) if _cites_record(sentence) else s for s in taken]
+    return own
+
+
+def _cites_record(pieces: Pieces) -> bool:
+    return any(chip.cites_record for chip in chips_of(pieces))

@@ -1,0 +1,179 @@
+"""Numbers whose words match one figure while their context points to another."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.prose.claims.reader import is_on_suggestions
+from daibiao.reports.renewing.matching.antecedents import OF_A_PART
+from daibiao.reports.renewing.matching.reasons import Evidence, Reason
+from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.scope_rules.position import NumberInPlace
+
+RECEIVED = "suggestions.received"
+OPINIONS = "opinions.received"
+ASSIGNED = "suggestions.assigned"
+_HANDLED = {"承办", "办理"}
+_REPLIED = lazy_re("，(?:已经?|均|先后)?(?:书面)?[答办]复")
+_GIVEN_OUT = lazy_re("(?:代表)?建议(?:已经?|及时|分别)*(?:交由|(?:分解|分送|分派)[到至给])")
+_COME_IN = lazy_re("(?:收到|提出|提交|受理|征集)[^，；]*$")
+COLLECTED = "livelihood.collected"
+_ASKED_FOR = frozenset({"征求", "收集"})
+_IS_CHOSEN = lazy_re("候选|票决|比选|筛选出")
+_PROJECTS = frozenset({"民生实事", "候选项目"})
+CANDIDATES = "livelihood.candidates"
+CHOSEN = "livelihood.chosen"
+_UNFINISHED_CODES = frozenset(
+    {"findings.open", "findings.overdue", "opinions.open", "opinions.dissatisfied", "disputes.open"}
+    | {"suggestions.dissatisfied", "suggestions.overdue", "suggestions.pending"}
+)
+_FINISHED_CODES = frozenset(
+    {"findings.closed", "opinions.concluded", "opinions.satisfied", "disputes.settled"}
+    | {f"suggestions.{step}" for step in ("satisfied", "replied", "concluded", "assigned")}
+)
+# the group is filled where it is the deputies' and not the people's
+_WHOSE = lazy_re(
+    "群众|选民|村民|居民|民意|诉求|信访|意见建议|(?:意见|问题)(?=\\d)|\\d[条件个](?:意见|问题)|(建议|代表的?意见)"
+)
+TRAINED = "training.attendances"
+_FOR_DEPUTIES = lazy_re(
+    r"^(?!.*(?:群众|村民|农民|选民|干部)).*代表(?:履职|集中|业务)?培训班?[\dxX×两]"
+)
+_MAX_LOOKBACK = 200
+_AS_A_SUGGESTION = {
+    "concluded": "class_a",
+    "open": "class_b",
+    "cannot_do": "class_d",
+    **{same: same for same in ("satisfied", "basically", "dissatisfied")},
+}
+_REPORTING = lazy_re(
+    "(?:代表[^，。；]{0,12}|向[^，。；]{0,4}选民)述职(?!.*(?:站所|部门|单位|政府))"
+)
+_OFFICES = frozenset({"站所", "单位", "评议"})
+_SO_FAR = lazy_re(r"，[^，月]*已[^，月]*$")
+_ONE_MONTH = lazy_re(r"@in=\d+$")
+_DECIDED = lazy_re(
+    "(?<!初步)(?<!筛选)确定了?(?![^，。；]*(?:候选|备选|初选|建议))[^，。；]*民生实事[^，。；]*$"
+)
+
+
+def rebind_chosen_projects(place: NumberInPlace) -> Binding | None:
+    """Projects that were chosen, not the candidates: 确定民生实事项目6项."""
+    binding = place.binding
+    context = place.lead + re.split(r"[，；\d]", place.rest)[0]
+    applies = binding.figure == CANDIDATES and _DECIDED.search(context)
+    return replace(binding, figure=CHOSEN, alternatives=(CANDIDATES,)) if applies else None
+
+
+def rebind_project_proposals(place: NumberInPlace) -> Binding | None:
+    """Proposals for projects, not opinions: 民生实事从群众中来：先征集46条建议."""
+    claim = place.binding.claim
+    if place.binding.figure != OPINIONS or claim is None or not claim.meanings & _ASKED_FOR:
+        return None
+    context = frozenset[str]().union(*claim.earlier_topics[:1])
+    if not (context & _PROJECTS or _IS_CHOSEN.search(place.rest)):
+        return None
+    return replace(place.binding, figure=COLLECTED, alternatives=(OPINIONS,))
+
+
+def reject_possible_suggestions(place: NumberInPlace) -> Binding | None:
+    """Reject what became of opinions, where the text was counting suggestions and still may be.
+
+    建议已全部答复，所提问题得到解决的48件; 征求领衔代表意见，不满意的2件.
+    """
+    binding, end = place.binding, place.binding.slot.start
+    register, _, step = (binding.figure or "").partition(".")
+    if register != "opinions" or step not in _AS_A_SUGGESTION:
+        return None
+    whose = _WHOSE.findall(place.text, max(0, end - _MAX_LOOKBACK), end)
+    applies = binding.slot.unit == "件" and whose and whose[-1]
+    is_gathered = any((b.figure or "").startswith("opinions.received") for b in place.bindings)
+    if not (applies or (is_on_suggestions(place.text) and not is_gathered)):
+        return None
+    alternatives = (f"suggestions.{_AS_A_SUGGESTION[step]}", binding.figure or "")
+    objection = Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是群众意见，请选定")
+    return binding.rejected(objection, alternatives=alternatives)
+
+
+def rebind_deputy_suggestions(place: NumberInPlace) -> Binding | None:
+    """Suggestions, though counted in 条: 代表的建议我们很重视。今年共收到建议20条."""
+    binding, claim = place.binding, place.binding.claim
+    if binding.figure != OPINIONS or claim is None or claim.meanings != {"建议", "收到"}:
+        return None
+    is_theirs = any(
+        "代表建议" in words and "群众" not in words for words in claim.earlier_topics[:1]
+    )
+    return replace(binding, figure=RECEIVED, alternatives=(OPINIONS,)) if is_theirs else None
+
+
+def reject_month_to_date(place: NumberInPlace) -> Binding | None:
+    """Reject what stood at the end of a month: 9月开展“回头看”，已经解决的有27件."""
+    binding = place.binding
+    if not (_ONE_MONTH.search(binding.figure or "") and _SO_FAR.search(place.lead)):
+        return None
+    objection, whole = (
+        Evidence(Reason.AMBIGUOUS, "没有说清是那个月的，还是到那时为止的"),
+        (binding.figure or "").partition("@in=")[0],
+    )
+    return binding.rejected(objection, alternatives=(whole, binding.figure or ""))
+
+
+def reject_deputy_rating(place: NumberInPlace) -> Binding | None:
+    """Reject how voters rated deputies, which is no appraisal of an office: 述职，测评满意率98%."""
+    binding = place.binding
+    last = place.previous.figure if place.previous else None
+    is_behind = (last or "").startswith("deputy_reports.") or _REPORTING.search(place.lead)
+    is_of_an_office = binding.claim is not None and binding.claim.meanings & _OFFICES
+    if not (binding.figure or "").startswith("appraisals.") or not is_behind or is_of_an_office:
+        return None
+    objection = Evidence(Reason.DIFFERENT_MEASURE, "说的像是对代表述职的测评，不是对站所的评议")
+    return place.reject(objection)
+
+
+def reject_outcome_of_remainder(place: NumberInPlace) -> Binding | None:
+    """Reject what became of those that were left: 正在整改的3条已完成2条."""
+    binding, before = place.binding, place.previous
+    if (
+        before is None
+        or before.figure not in _UNFINISHED_CODES
+        or binding.figure not in _FINISHED_CODES
+    ):
+        return None
+    value, left = binding.slot.value, before.slot.value
+    is_less = isinstance(value, int) and isinstance(left, int) and value <= left
+    if not (is_less and place.text.endswith("的", 0, before.slot.start)):
+        return None
+    return place.reject(OF_A_PART)
+
+
+def rebind_unit_assignments(place: NumberInPlace) -> Binding | None:
+    """Read a unit's suggestions as assigned ones, or allow either: 镇林业站承办建议4件."""
+    binding = place.binding
+    base, sign, unit = (binding.figure or "").partition("@lead_unit")
+    applies = base == RECEIVED and sign and binding.claim and _HANDLED & binding.claim.meanings
+    if not applies:
+        return None
+    assigned, whole = f"{ASSIGNED}{sign}{unit}", binding.figure or ""
+    if _REPLIED.match(place.rest):  # replies are counted of what was handed to it
+        return replace(binding, figure=assigned, alternatives=(whole,))
+    return replace(binding, alternatives=(assigned,), second_reading=assigned)
+
+
+def rebind_assigned(place: NumberInPlace) -> Binding | None:
+    """Rebind to assigned suggestions, which may be fewer than received: 29件建议分解到8个站所."""
+    applies = _GIVEN_OUT.match(place.rest) and not _COME_IN.search(place.lead)
+    if place.binding.figure != RECEIVED or not applies:
+        return None
+    return replace(place.binding, figure=ASSIGNED, alternatives=(RECEIVED,))
+
+
+def rebind_deputy_attendance(place: NumberInPlace) -> Binding | None:
+    """Those who came to courses for deputies are deputies: 举办代表培训班2期，参训110人次."""
+    binding = place.binding
+    is_begun = not re.search(r"\d|全[镇乡年]|群众|村民", place.lead)  # …培训班2期。参训110人次
+    before = place.sentence_before if is_begun else ""
+    if binding.figure != TRAINED or not _FOR_DEPUTIES.search(before + place.lead):
+        return None
+    return replace(binding, figure=f"{TRAINED}_deputies", alternatives=(TRAINED,))

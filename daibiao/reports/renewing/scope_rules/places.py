@@ -1,0 +1,162 @@
+"""Scope rules for numbers about one home, one village or the reception days."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.prose.claims.scope import Time
+from daibiao.reports.renewing.matching.antecedents import OF_A_PART, TOTAL_HINTS
+from daibiao.reports.renewing.matching.reasons import Evidence, Reason
+from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.scope_rules.position import NumberInPlace
+
+BUILT = "homes.built"
+WITH_A_HOME = "homes.villages_covered"
+VILLAGES = "行政村"
+ALL_VILLAGES = "villages.total"
+NEW = "homes.new"
+_THEREOF = lazy_re(r"[^，。；、\d]{0,8}(?:[当之]?中[，有已]|[，（]其中)")
+# 已有9个建起了代表之家: what has them is counted, not the homes
+_HAS_THEM = lazy_re(r"\s*(?:都|均|已经?|先后)?(?:建起|建成|建立|建有|设立|设有|有)了?")
+_A_HOME = r"(?:之家|家[站室]|(?:联络|工作|中心|活动|接待)[站点室])"
+# 13个村建有代表之家4个: the villages have their own number
+_HOMES_BEFORE = lazy_re(rf"\d个[^，。；\d]{{0,12}}(?:{_A_HOME}|[（(]站[）)])(?:共|有)?$")
+_SOME = r"[\d两一二三四五六七八九十]{1,3}[个处家]"
+_WORDS = r"(?:(?!其中|含|包括|新[建增设])[^，。；、\d]){0,12}"
+_OTHERS_BEHIND = lazy_re(
+    rf"{_WORDS}[、，和及与]{_WORDS}(?:{_A_HOME}{_SOME}|{_SOME}{_WORDS}{_A_HOME})"
+)
+_A_COMMUNITY = "(?:(?<![（(])社区|居委会|居民委员会)"
+_COMMUNITIES = lazy_re(
+    rf"{_WORDS}[、，和及与]{_WORDS}(?:{_A_COMMUNITY}{_SOME}|{_SOME}{_WORDS}{_A_COMMUNITY})"
+)
+_OTHERS_BEFORE = lazy_re(rf"(?:{_A_HOME}{_SOME}|{_SOME}{_WORDS}{_A_HOME})[、和及与]{_WORDS}$")
+
+_OPENING_HOME = "(?:人大)?(?:代表之家|代表联络站|联络站)"
+_OPENING = re.compile(
+    r"\s*(?:[（(]?[一二三四五六七八九十\d]{1,2}[、．.）)是])?"
+    rf"(?P<place>(?:(?![我本])[^\W\d各全每个的在进建好级镇乡和与]{{2,3}}(?:村|社区)|[镇乡]?中心){_OPENING_HOME})(?![、和与及等])"
+)
+# the paragraph has turned to the town, or to another place
+_SCOPE_CHANGE = re.compile(
+    "[全我本][镇乡]|[镇乡]人大|主席团|各(?:个|村|站|代表|家)|其[他余]|像这样|缩影|之一|[这那]样的|所有|\\d个(?:村级)?"
+    + _OPENING_HOME
+)
+# counted of the town alone, whichever home was spoken of
+_OF_THE_TOWN = (
+    "homes.",
+    "villages.",
+    "suggestions.",
+    "sessions.",
+    "presidium.",
+    "special_reports.",
+)
+_MAX_LOOKBACK = 300
+
+OPINIONS = "opinions.received"
+AT_RECEPTION = "opinions.at_reception"
+_DAYS = "reception.days"
+_VISITORS = "reception.visitors"
+_RECEIVERS = "reception.deputies"
+_RECEPTION_FILTER = "@channel=reception"
+_DAY = re.compile("接待日")
+_YEAR = re.compile("全年|今年|一年|本年|累计")
+_DURING = re.compile("(?<![和及与、])(?<!走访)接待(?:过程)?[中时]")
+_ON_THE_SPOT = re.compile("现场|当场|当面")
+RECEPTION_OR_YEAR = Evidence(
+    Reason.NARROWED_EARLIER, "前面说的是接待日，没有说清是接待日收集的还是全年的"
+)
+
+
+# Numbers that fit the count of all homes or villages, while their sentence counts others.
+
+
+def resolve_homes_or_villages(place: NumberInPlace) -> Binding | None:
+    binding = place.binding
+    if binding.figure == WITH_A_HOME and _HOMES_BEFORE.search(place.lead):
+        built = replace(binding, figure=BUILT, alternatives=(WITH_A_HOME,))
+        return _reject_near_other_homes(place) or built
+    if binding.figure != BUILT or not _HAS_THEM.match(place.text, binding.slot.end):
+        return None
+    if binding.claim and any(VILLAGES in words for words in binding.claim.earlier_topics[:2]):
+        return replace(binding, figure=WITH_A_HOME, alternatives=(BUILT,))
+    return place.reject(Evidence(Reason.DIFFERENT_MEASURE, "数的是有代表之家的地方"))
+
+
+def reject_new_homes_only(place: NumberInPlace) -> Binding | None:
+    """Reject a number about this year's new homes: 新建3个，其中2个配齐了设施."""
+    before = place.previous
+    applies = before and before.figure == NEW and _THEREOF.match(place.text, before.slot.end)
+    return place.reject(OF_A_PART) if applies and place.base.startswith("homes.") else None
+
+
+def reject_split_counts(place: NumberInPlace) -> Binding | None:
+    """Reject 代表之家1个、村级联络站6个, 13个行政村和2个社区: the registers count them together."""
+    binding = place.binding
+    is_second = place.previous and _COMMUNITIES.match(place.text, place.previous.slot.end)
+    if binding.figure == ALL_VILLAGES and (is_second or _COMMUNITIES.match(place.rest)):
+        objection = Evidence(Reason.DIFFERENT_MEASURE, "村和社区分开写了，台账里是合在一起数的")
+        return place.reject(objection)
+    return _reject_near_other_homes(place) if binding.figure == BUILT else None
+
+
+def _reject_near_other_homes(place: NumberInPlace) -> Binding | None:
+    if not (_OTHERS_BEHIND.match(place.rest) or _OTHERS_BEFORE.search(place.lead)):
+        return None
+    objection = Evidence(Reason.DIFFERENT_MEASURE, "分开写了几种站点，台账里是合在一起数的")
+    return place.reject(objection)
+
+
+# Numbers in a paragraph that begins with one place: 荷塘村代表之家挂牌。……接待83人次.
+
+
+def reject_after_opening_place(place: NumberInPlace) -> Binding | None:
+    text, binding = place.text, place.binding
+    if "@" in (binding.figure or "") or place.base.startswith(_OF_THE_TOWN):
+        return None
+    at = binding.slot.start
+    line = text.rfind("\n", 0, at) + 1
+    opening = _OPENING.match(text, line, at) if at - line < _MAX_LOOKBACK else None
+    opening = opening or _OPENING.match(text, place.sentence, at)
+    if opening is None or _SCOPE_CHANGE.search(text, opening.end(), at):
+        return None
+    return place.reject(
+        Evidence(
+            Reason.NARROWED_EARLIER, f"这一段说的是{opening['place']}，没有说清是不是只数那里的"
+        )
+    )
+
+
+# Opinions mentioned beside reception days: those raised there, or the whole year's.
+
+
+def resolve_reception_opinions(place: NumberInPlace) -> Binding | None:
+    """Opinions as those heard at receptions, or asked about: 29名代表轮流值班，听到意见117条."""
+    binding, before, code = place.binding, place.previous, place.binding.figure or ""
+    clause = place.lead.rpartition("；")[2]
+    last_words = re.split("[，：]", clause)[-1]
+    if code.endswith(_RECEPTION_FILTER) and "接待" not in last_words and "其中" not in last_words:
+        # 接待日收集意见110条，当场答复52条: of those, or of the year's
+        return _reject(binding, code, code.removesuffix(_RECEPTION_FILTER))
+    if code == OPINIONS and _DURING.search(last_words):
+        return replace(binding, figure=AT_RECEPTION, alternatives=(OPINIONS,))
+    if code.partition("@")[0] != OPINIONS or before is None:
+        return None
+    is_part = before.claim is not None and before.claim.scope.time is Time.PART
+    base = (before.figure or "").partition("@")[0]
+    if base == _RECEIVERS or (is_part and base == _DAYS):
+        return _reject(binding, AT_RECEPTION, OPINIONS)
+    hints = binding.claim.hints if binding.claim else frozenset[str]()
+    is_whole = "@" in code or bool(hints & TOTAL_HINTS)
+    is_of_them = not _YEAR.search(clause) or _ON_THE_SPOT.search(last_words)
+    is_there = _DAY.search(clause) or (base == _VISITORS and is_of_them)
+    if is_whole or not is_there:
+        return None
+    # 开展接待日62场，接待群众357人次，收集意见267条: asked where the two differ
+    return replace(binding, second_reading=AT_RECEPTION, alternatives=(AT_RECEPTION,))
+
+
+def _reject(binding: Binding, *codes: str) -> Binding:
+    return binding.rejected(RECEPTION_OR_YEAR, alternatives=codes)

@@ -1,0 +1,56 @@
+"""A bound number in its sentence, as the scope rules see it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from daibiao.prose.document import MAX_LOOKBACK
+from daibiao.reports.renewing.matching.reasons import Evidence
+from daibiao.reports.renewing.matching.result import Binding
+
+
+@dataclass(frozen=True)
+class NumberInPlace:
+    """The last of `bindings`, in the sentence that starts at offset `sentence`."""
+
+    text: str
+    bindings: Sequence[Binding]
+    sentence: int
+
+    @property
+    def binding(self) -> Binding:
+        return self.bindings[-1]
+
+    @property
+    def previous(self) -> Binding | None:
+        """The number before it in the same sentence."""
+        last = self.bindings[-2] if len(self.bindings) > 1 else None
+        return last if last and last.slot.start >= self.sentence else None
+
+    @property
+    def lead(self) -> str:
+        return self.text[self.sentence : self.binding.slot.start]
+
+    @property
+    def sentence_before(self) -> str:
+        """In the same paragraph."""
+        first = max(self.text.rfind(stop, 0, max(0, self.sentence - 1)) for stop in "。！？\n") + 1
+        before = self.text[max(first, self.sentence - MAX_LOOKBACK) : self.sentence]
+        return "" if before.endswith("\n") else before
+
+    @property
+    def rest(self) -> str:
+        end = self.binding.slot.end
+        return re.split("[。！？\n]", self.text[end : end + MAX_LOOKBACK], maxsplit=1)[0]
+
+    @property
+    def base(self) -> str:
+        """Its figure without what narrows it."""
+        return (self.binding.figure or "").partition("@")[0]
+
+    def reject(self, objection: Evidence) -> Binding:
+        """Return the binding rejected, with its figure as an alternative."""
+        figure = self.binding.figure or ""
+        return self.binding.rejected(objection, alternatives=(figure,))

@@ -1,0 +1,88 @@
+"""Take edits made outside the product back into a report."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from django.db import transaction
+from rapidfuzz import fuzz
+
+from daibiao.documents import docx
+from daibiao.documents.reader import parse_document
+from daibiao.lib.refusal import Refused
+from daibiao.registers.author import Author
+from daibiao.reports.drafts.subject_tracking import reassign_recipes
+from daibiao.reports.forms.last_year_marks import with_edits_unmarked
+from daibiao.reports.models import Report, WordExport
+from daibiao.reports.paper.typeset import paper_of
+from daibiao.reports.pictures import pictures_of
+from daibiao.reports.queries import draft_of_report, dress_of
+from daibiao.reports.revisions.chip_restore import apply_revisions, relink
+from daibiao.reports.revisions.comparison import Change, Comparison, compare, lines_of
+from daibiao.reports.storage import Conflict, UndoableAction, write_draft
+
+MAX_EXPORTS_KEPT = 20
+MAX_RETURNED_CHARACTERS = 60_000
+MAX_RETURNED_LINES = 1500
+MIN_SAME_REPORT_RATIO = 40
+
+
+class NotThisReport(Refused):
+    """The file or the changes do not belong to this report."""
+
+
+def remember_export(report: Report, word_file: bytes) -> None:
+    """Keep the file's lines, so that later only the other person's changes are shown."""
+    lines, exports = lines_of(parse_document(word_file).text), list(report.word_exports.all())
+    if all(export.lines != lines for export in exports):
+        WordExport.objects.create(report=report, lines=lines)
+        report.word_exports.filter(
+            pk__in=[old.pk for old in exports[MAX_EXPORTS_KEPT - 1 :]]
+        ).delete()
+
+
+def compare_returned(report: Report, file: bytes) -> Comparison:
+    """Return the changes in a file against the export most like it. Raises Refused."""
+    document, draft = parse_document(file), draft_of_report(report)
+    if document.notice or document.lacks_text:  # what was not read would look deleted
+        raise NotThisReport("这个文件不能完整读取。请用 Word 或 WPS 另存为 .docx 后再比对。")
+    returned = lines_of(document.text)
+    if len(document.text) > MAX_RETURNED_CHARACTERS or len(returned) > MAX_RETURNED_LINES:
+        raise NotThisReport("文件超过6万字或1500段，不能比对。请直接在正文里修改。")
+    exports = [export.lines for export in report.word_exports.all()] or [_as_exported(report)]
+    ratios = [fuzz.ratio("".join(lines), "".join(returned)) for lines in exports]
+    if max(ratios) < MIN_SAME_REPORT_RATIO:
+        raise NotThisReport("这个文件和本报告相差太大，没有比对。请上传从本报告导出后修改的文件。")
+    comparison = compare(exports[ratios.index(max(ratios))], returned, draft)
+    pictures = sum(inset.picture is not None for inset in document.insets)
+    if pictures != (own := sum(len(paragraph.pictures) for paragraph in draft.paragraphs)):
+        comparison.elsewhere.append(f"文件里有{pictures}张图片，报告里有{own}张")
+    return comparison
+
+
+def _as_exported(report: Report) -> list[str]:
+    """Earlier releases kept no exports; today's text is the best guess at theirs."""
+    draft = draft_of_report(report)
+    paper = paper_of(draft, (), dress_of(report), pictures_of(report, draft))
+    return lines_of(parse_document(docx.write(paper)).text)
+
+
+@transaction.atomic
+def apply_changes(*, report: Report, version: int, changes: Sequence[Change], by: Author) -> int:
+    """Write the changes and return how many facts they alter. Raises Conflict, Refused."""
+    if report.version != version:
+        raise Conflict(report)
+    draft = draft_of_report(report)
+    if not all(0 <= c.index < len(draft.paragraphs) + c.is_new for c in changes):
+        raise NotThisReport("这些改动不属于这份报告，没有采用。请重新上传。")
+    revisions = relink(draft, changes)
+    new = reassign_recipes(with_edits_unmarked(apply_revisions(draft, revisions), draft), draft)
+    write_draft(
+        report,
+        version,
+        new,
+        by,
+        UndoableAction(words=f"采用了{len(changes)}处修改"),
+        is_verified=True,
+    )
+    return sum(len(revision.changed) for revision in revisions)

@@ -1,0 +1,114 @@
+"""Save a report's text with validation, optimistic locking and an audit entry."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, dataclass, field
+from typing import Any
+
+from django.utils import timezone
+
+from daibiao.audit.actions import Note
+from daibiao.audit.actions import note as note_in_audit
+from daibiao.figures.codes import figure_of
+from daibiao.lib.refusal import Refused
+from daibiao.registers.author import Author
+from daibiao.reports.drafts.chip_values import ChipChange, verify_chips
+from daibiao.reports.drafts.draft import Draft
+from daibiao.reports.drafts.serialization import NoDraft, as_stored
+from daibiao.reports.facts.store import valid_citation
+from daibiao.reports.models import Report
+from daibiao.reports.pictures import picture_files
+from daibiao.reports.queries import draft_of_report, wanted_of
+
+MAX_NAME_CHARS = 100
+
+
+class Conflict(Refused):
+    """Somebody else has written since; nothing is lost, both texts are shown."""
+
+    def __init__(self, report: Report) -> None:
+        when = timezone.localtime(report.edited_at).strftime("%H:%M")
+        super().__init__(f"{report.edited_by or '别人'} {when} 改过这份报告，您的改动还没有存上。")
+        self.report = report
+
+
+@dataclass(frozen=True, kw_only=True)
+class UndoableAction:
+    """An editor action: its description, and the chips that it changed."""
+
+    words: str
+    changes: tuple[ChipChange, ...] = field(default=())
+
+
+def write_draft(
+    report: Report,
+    version: int,
+    draft: Draft,
+    by: Author,
+    action: UndoableAction | None,
+    *,
+    is_verified: bool = False,
+) -> None:
+    """Raises NotAllowed, Conflict, NoDraft, ValidationError; then nothing is written.
+
+    New chips are checked against the registers, unless the server made them (`is_verified`).
+    """
+    report.must_be_written_by(by)
+    if report.version != version:
+        raise Conflict(report)
+    if not draft.paragraphs:
+        raise NoDraft("正文全删光了，没有保存。按“撤销”可以找回来。")
+    stored = draft_of_report(report)
+    verified = draft if is_verified else _verify_draft(report, draft, stored)
+    report.paragraphs = as_stored(verified)
+    report.name = verified.title[:MAX_NAME_CHARS] or report.name
+    report.pressed = _undo_record(action, stored, version + 1)
+    report.version, report.edited_by, report.edited_at = version + 1, by.name, timezone.now()
+    report.full_clean()
+    wrote = Report.objects.filter(pk=report.pk, version=version).update(
+        paragraphs=report.paragraphs,
+        name=report.name,
+        pressed=report.pressed,
+        version=report.version,
+        edited_by=report.edited_by,
+        edited_at=report.edited_at,
+    )
+    if not wrote:
+        raise Conflict(Report.objects.get(pk=report.pk))
+    words = action.words if action else "改正文"
+    log_report_event(report, "change", by, {"version": report.version, "did": words})
+
+
+def _undo_record(action: UndoableAction | None, before: Draft, version: int) -> dict[str, Any]:
+    if action is None:
+        return {}
+    return {
+        "version": version,
+        "words": action.words,
+        "changes": [asdict(change) for change in action.changes],
+        "before": as_stored(before),
+    }
+
+
+def _verify_draft(report: Report, draft: Draft, stored: Draft) -> Draft:
+    if draft.pictures - stored.pictures - set(picture_files(report)):
+        raise NoDraft("有一张图片不在这份报告里，没有保存。请删去它，再存一次。")
+    before = {placed.chip for placed in stored.chips}
+    new = [placed.chip for placed in draft.chips if placed.chip not in before]
+    for chip in new:
+        if figure_of(chip.code) is None and valid_citation(chip.code) is None:
+            raise NoDraft(f"没有“{chip.code}”这个指标，没有保存。请把{chip.token}改成普通文字。")
+    if not new:
+        return draft
+    return verify_chips(draft, stored, wanted_of(report, [chip.code for chip in new]))
+
+
+def log_report_event(report: Report, verb: str, by: Author, change: dict[str, Any]) -> None:
+    entry = Note(
+        verb=verb,
+        table=report._meta.label,
+        row=report.pk,
+        township=report.township_id or 0,  # 0: no township
+        change=change,
+    )
+    note_in_audit(actor=by.user, actor_name=by.name, notes=[entry])

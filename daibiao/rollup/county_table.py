@@ -1,0 +1,153 @@
+"""The county's table: every township's own figures side by side, and the county's."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from types import MappingProxyType
+
+from django.db.models import QuerySet
+
+from daibiao.figures.count import Counts, FigureResult, Value, count_each, rate
+from daibiao.figures.figure import Figure, Kind, RollUp
+from daibiao.figures.measure import Number, normalize_number
+from daibiao.lib.periods import Period
+from daibiao.places.models import Township
+from daibiao.registers.register import Register
+from daibiao.rollup.models import TakenIn
+from daibiao.rollup.register_counts import RegisterCounts, count_register_rows
+from daibiao.rollup.submitted_figures import SubmittedFigures
+
+NO_FILES: Mapping[int, SubmittedFigures] = MappingProxyType({})
+
+
+@dataclass(frozen=True)
+class TownCell:
+    """One town's figure. `is_reported` is False for an empty register, which differs from zero.
+
+    `file` is the source for a town that is not in this database.
+    """
+
+    town: Township
+    counted: FigureResult
+    is_reported: bool
+    file: TakenIn | None = None
+
+    @property
+    def value(self) -> Value:
+        return self.counted.value if self.is_reported else None
+
+
+@dataclass(frozen=True)
+class Total:
+    """The sum over the towns that reported the figure; `value` is None where none did."""
+
+    figure: Figure
+    value: Number | None
+    towns: int
+    numerator: Number | None = None
+    denominator: Number | None = None
+
+
+@dataclass(frozen=True)
+class CountyTable:
+    """`rows` are the townships in their official order, each with a cell for every figure."""
+
+    figures: Sequence[Figure]
+    rows: Sequence[tuple[Township, Sequence[TownCell]]]
+    totals: Sequence[Total]
+
+    def column(self, code: str) -> list[TownCell]:
+        """The same figure of every township. Raises StopIteration for one not in the table."""
+        at = next(n for n, figure in enumerate(self.figures) if figure.code == code)
+        return [cells[at] for _, cells in self.rows]
+
+    def split(self, most: int) -> list[CountyTable]:
+        """Split into tables of similar width, with at most `most` figures each."""
+        number = max(1, -(-len(self.figures) // most))
+        ends = [len(self.figures) * n // number for n in range(number + 1)]
+        return [self._part(slice(*ends[n : n + 2])) for n in range(number)]
+
+    def _part(self, part: slice) -> CountyTable:
+        rows = [(town, cells[part]) for town, cells in self.rows]
+        return CountyTable(self.figures[part], rows, self.totals[part])
+
+
+def build_county_table(
+    townships: QuerySet[Township],
+    period: Period,
+    figures: Iterable[Figure],
+    files: Mapping[int, SubmittedFigures] = NO_FILES,
+) -> CountyTable:
+    """Build the table in a fixed number of queries, omitting figures that are names.
+
+    A township in `files` takes its values from its file.
+    """
+    shown = [figure for figure in figures if figure.kind is not Kind.NAME]
+    counts = count_each(townships, period, shown)
+    register_counts = count_register_rows(townships, period, _registers(shown))
+    rows = [
+        (
+            town,
+            [_cell_from_file(town, figure, files[town.pk]) for figure in shown]
+            if town.pk in files
+            else [
+                _cell(town, figure, counts[town.pk], register_counts.get(town.pk, {}))
+                for figure in shown
+            ],
+        )
+        for town in townships
+    ]
+    columns = [[cells[at] for _, cells in rows] for at, _ in enumerate(shown)]
+    totals = [_total(figure, cells) for figure, cells in zip(shown, columns, strict=True)]
+    return CountyTable(shown, rows, totals)
+
+
+def _registers(figures: Iterable[Figure]) -> list[Register]:
+    registers = {f.source.register.slug: f.source.register for f in figures if f.source.register}
+    return list(registers.values())
+
+
+def _cell(
+    town: Township, figure: Figure, counts: Counts, register_counts: RegisterCounts
+) -> TownCell:
+    counted = counts[figure.code]
+    return TownCell(
+        town,
+        counted,
+        bool(counted.value or counted.rows) or _has_source_rows(figure, register_counts),
+    )
+
+
+def _cell_from_file(town: Township, figure: Figure, reported: SubmittedFigures) -> TownCell:
+    """The cell from a town's file; a figure that its older program does not know is not
+    reported."""
+    counted = reported.counts.get(figure.code, FigureResult(figure, None, 0))
+    register = figure.source.register
+    has_rows = register.slug in reported.register_slugs if register else not counted.why_none
+    return TownCell(town, counted, figure.code in reported.counts and has_rows, reported.file)
+
+
+def _has_source_rows(figure: Figure, register_counts: RegisterCounts) -> bool:
+    """A stock figure needs rows of any date; a flow needs rows in the period."""
+    register = figure.source.register
+    if register is None:
+        return not figure.without_rows
+    summary = register_counts.get(register.slug)
+    return summary is not None and (figure.kind is Kind.STOCK or bool(summary.rows))
+
+
+def _total(figure: Figure, cells: Iterable[TownCell]) -> Total:
+    reported = [cell.counted for cell in cells if cell.is_reported]
+    if not reported:
+        return Total(figure, None, 0)
+    if figure.rolls_up is RollUp.SUM:
+        return Total(figure, _sum(counted.value for counted in reported), len(reported))
+    numerator = _sum(counted.numerator for counted in reported)
+    denominator = _sum(counted.denominator for counted in reported)
+    return Total(figure, rate(numerator, denominator), len(reported), numerator, denominator)
+
+
+def _sum(values: Iterable[Value]) -> Number:
+    return normalize_number(sum(value for value in values if isinstance(value, int | Decimal)))

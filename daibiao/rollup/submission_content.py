@@ -1,0 +1,112 @@
+"""Collect the figures, and optionally the rows, for a town's signed submission file."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from daibiao.catalogue import REGISTERS
+from daibiao.exports.cell_formatter import CellFormatter, spelled
+from daibiao.exports.cells import make_cell_reader, shown_columns
+from daibiao.exports.rows import namesakes, rows_of, stream
+from daibiao.figures.count import FigureResult, count
+from daibiao.lib.masks import mask_number
+from daibiao.lib.periods import Period
+from daibiao.matters.anonymization import anonymize_text
+from daibiao.matters.models import Opinion, Rework
+from daibiao.places.models import Township
+from daibiao.registers.register import Register
+from daibiao.registers.standing import Standing
+from daibiao.rollup.submission_file import Cell, SubmittedFigure, SubmittedRegister
+
+OBJECTION = "不满意原因"
+# telephones and identity cards that somebody wrote into a sentence
+_PRIVATE = re.compile(r"(?<!\d)(?:1[3-9]\d{9}|\d{17}[\dXx])(?!\d)")
+
+
+def collect_figures(township: Township, period: Period) -> list[SubmittedFigure]:
+    """Every figure of the catalogue."""
+    counts = count(Township.objects.filter(pk=township.pk), period)
+    return [_to_sent_figure(counted) for counted in counts.values()]
+
+
+def _to_sent_figure(counted: FigureResult) -> SubmittedFigure:
+    figure = counted.figure
+    register = figure.source.register
+    return SubmittedFigure(
+        code=figure.code,
+        name=figure.name,
+        unit=figure.unit,
+        kind=figure.kind.value,
+        value=_to_json_number(counted.value),
+        numerator=_to_json_number(counted.numerator),
+        denominator=_to_json_number(counted.denominator),
+        rows=counted.rows,
+        rule=figure.counts,
+        book=register.slug if register else "",
+    )
+
+
+def _to_json_number(value: Any) -> Any:
+    """Convert a Decimal to int or float; return other values unchanged."""
+    if isinstance(value, Decimal):
+        return int(value) if value == value.to_integral_value() else float(value)
+    return value
+
+
+def collect_registers(township: Township, year: int, period: Period) -> list[SubmittedRegister]:
+    """The confirmed rows inside the period, without the columns of personal data."""
+    showing = CellFormatter(year=year, namesakes=namesakes(township))
+    exported = (_export_register(register, township, showing, period) for register in REGISTERS)
+    return [sent for sent in exported if sent.rows]
+
+
+def _export_register(
+    register: Register, town: Township, showing: CellFormatter, period: Period
+) -> SubmittedRegister:
+    columns = [column for column in shown_columns(register) if not column.restricted]
+    readers = [make_cell_reader(register, column, showing) for column in columns]
+    filters: dict[str, Any] = {register.standing: Standing.CONFIRMED}
+    if register.day:
+        filters[f"{register.day}__range"] = (period.first, period.last)
+    rows = stream(register, rows_of(register, town, showing.year).filter(**filters))
+    sent = SubmittedRegister(
+        slug=register.slug,
+        name=register.name,
+        columns=[column.heading for column in columns],
+        rows={row.pk: list(_cells(read(row) for read in readers)) for row in rows},
+    )
+    return _with_latest_rounds(sent, town, readers) if register.model is Opinion else sent
+
+
+def _with_latest_rounds(
+    sent: SubmittedRegister, town: Township, readers: Sequence[Callable[[Any], Any]]
+) -> SubmittedRegister:
+    """Return the opinions as they stand now, with the reason why any was reopened."""
+    reworks = Rework.objects.filter(opinion__township=town).select_related("opinion")
+    latest = {
+        row.opinion_id: row for row in reworks.order_by("number") if row.opinion_id in sent.rows
+    }
+    if not latest:
+        return sent
+    rows = {key: [*cells, None] for key, cells in sent.rows.items()}
+    for key, rework in latest.items():
+        shown = rework.opinion.as_in_round(rework)
+        rows[key] = list(
+            _cells([*(read(shown) for read in readers), anonymize_text(shown, rework.why)])
+        )
+    return replace(sent, columns=[*sent.columns, OBJECTION], rows=rows)
+
+
+def _cells(values: Iterable[Any]) -> Iterator[Cell]:
+    for value in values:
+        if isinstance(value, date):
+            yield spelled(value)
+        elif isinstance(value, str):
+            yield _PRIVATE.sub(lambda match: mask_number(match[0]), value)
+        else:
+            yield _to_json_number(value)

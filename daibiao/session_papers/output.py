@@ -1,0 +1,128 @@
+"""Render meeting papers as files: singly, as a booklet, or all of them for the archive."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from django.utils import timezone
+
+from daibiao.documents import docx, form_docx, form_pdf, pdf
+from daibiao.documents.paper import Paper, line
+from daibiao.events.models import Event
+from daibiao.lib.numerals import in_chinese
+from daibiao.places.models import Township
+from daibiao.registers.standing import Standing
+from daibiao.session_papers import advance_papers, decisions
+from daibiao.session_papers.catalogue import Content, Section
+from daibiao.session_papers.drafts import Draft, format_day, numbered
+from daibiao.session_papers.facts import MeetingFacts
+from daibiao.session_papers.versions import PaperState, paper_states
+
+ENDINGS = ("docx", "pdf")
+# These have an address even where the folder leaves them out.
+ALWAYS_SERVED = {
+    "called": ("参会名单", advance_papers.build_delegation_list),
+    "announcement": ("公告", decisions.build_announcement),
+}
+
+
+def render(content: Content | Paper, ending: str) -> bytes:
+    """A Word file or a PDF. Raises NoChineseFont."""
+    if isinstance(content, tuple):
+        return form_docx.write(*content) if ending == "docx" else form_pdf.write(*content)
+    paper = content.paper() if isinstance(content, Draft) else content
+    return docx.write(paper) if ending == "docx" else pdf.write(paper)
+
+
+def find_paper(
+    facts: MeetingFacts, key: str, version: int = 0
+) -> tuple[str, Content | Paper] | None:
+    """The name and content of a paper or one of its versions; None if there is no such paper.
+
+    `booklet` is the bound materials, `script` the scripts of all sittings.
+    """
+    if version:
+        rows = facts.event.issued_papers.filter(version=version)
+        row = next((row for row in rows if row.key == key), None)
+        return (str(row), Draft(**row.content)) if row else None
+    states = {key: state for key, state in paper_states(facts).items() if state.paper}
+    if key in states:
+        return states[key].name, states[key].content()
+    if key == "booklet":
+        return "会议材料汇编", _booklet(facts, list(states.values()))
+    if key == "script":
+        first, *others = _typeset(
+            [state for state in states.values() if state.section is Section.SCRIPTS]
+        )
+        return "主持词", replace(first, annexes=tuple(others))
+    name, build = ALWAYS_SERVED.get(key, ("", None))
+    return (name, build(facts)) if build else None
+
+
+def _typeset(states: list[PaperState]) -> list[Paper]:
+    contents = (state.content() for state in states)
+    return [replace(draft, letterhead="").paper() for draft in contents if isinstance(draft, Draft)]
+
+
+def _booklet(facts: MeetingFacts, states: list[PaperState]) -> Paper:
+    """What deputies are handed; after the close, with the announcement."""
+    chosen = [
+        state
+        for state in states
+        if state.paper
+        and (
+            state.section in {Section.MATERIALS, Section.RESOLUTIONS}
+            or (state.key == "announcement" and facts.sitting.closed_at)
+        )
+    ]
+    cover = Draft(
+        title=facts.title("材料汇编"),
+        subtitle=f"（{facts.span}）",
+        addressee="目录",
+        body=numbered(state.name for state in chosen),
+    )
+    papers = (
+        replace(paper, corner=(line(f"会议材料之{in_chinese(number)}"),))
+        for number, paper in enumerate(_typeset(chosen), 1)
+    )
+    return replace(cover.paper(), annexes=tuple(papers))
+
+
+def _corrections(facts: MeetingFacts) -> Draft:
+    lines = (
+        f"{row.subject}（{format_day(timezone.localdate(row.made_at))}，{row.author}）\n"
+        f"更正前：{row.old}\n更正后：{row.new}\n原因：{row.reason}"
+        for row in facts.event.corrections.all()
+    )
+    return Draft(title=facts.title("更正记录"), body=numbered(lines))
+
+
+def _contents(facts: MeetingFacts) -> Iterator[tuple[str, Content | Paper]]:
+    states = list(paper_states(facts).values())
+    for state in states:
+        if state.paper:
+            yield (
+                state.name + ("（更正稿，尚未印发）" if state.is_outdated else ""),
+                state.content(),
+            )
+        for row in state.versions if state.is_outdated else state.versions[:-1]:
+            yield f"{row.name}（第{row.version}版，已失效）", Draft(**row.content)
+    if facts.event.corrections.exists():
+        yield "更正记录", _corrections(facts)
+    if facts.is_session:
+        yield "会议材料汇编", _booklet(facts, states)
+
+
+def papers_of(facts: MeetingFacts, ending: str = "docx") -> Iterator[tuple[str, bytes]]:
+    """Every paper and every earlier version as (file name, content), in the folder's order."""
+    for number, (name, content) in enumerate(_contents(facts), 1):
+        yield f"{number:02d} {name}.{ending}".replace("/", "、"), render(content, ending)
+
+
+def meetings_held(township: Township, year: int) -> Iterator[Event]:
+    """The meetings of a year that were opened on their page."""
+    rows = Event.objects.filter(
+        township=township, held_on__year=year, sitting__opened_at__isnull=False
+    )
+    yield from rows.exclude(standing=Standing.VOID).select_related("township")

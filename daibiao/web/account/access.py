@@ -1,0 +1,42 @@
+"""Helpers for the account pages, which any logged-in user may open."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django.core.exceptions import PermissionDenied
+from django.http import HttpRequest
+
+from daibiao.people.models import User
+from daibiao.people.queries import scope_of
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.identity import NotLoggedIn, apply_chosen_identity
+
+
+def require_user(request: HttpRequest) -> User:
+    """Return the logged-in user. Raises NotLoggedIn."""
+    if not isinstance(request.user, User):
+        raise NotLoggedIn
+    return request.user
+
+
+def base_context(request: HttpRequest) -> dict[str, Any]:
+    """Return the base context: the desk layout if the user has a desk, else a bare one."""
+    user = require_user(request)
+    apply_chosen_identity(request, user)
+    desk = _desk_or_none(request)
+    return {
+        "desk": desk,
+        "layout": "desk/base.html" if desk else "web/account/alone.html",
+        "holder": user,
+        "scope": desk.scope if desk else scope_of(user),
+    }
+
+
+def _desk_or_none(request: HttpRequest) -> Desk | None:
+    try:
+        return get_desk(request)
+    except NotLoggedIn:
+        raise
+    except PermissionDenied:
+        return None

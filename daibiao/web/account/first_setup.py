@@ -1,0 +1,220 @@
+"""Setup pages of an empty installation: create the first office, or restore a backup."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from django import forms
+from django.conf import settings
+from django.contrib.auth.password_validation import validate_password
+from django.core.exceptions import ValidationError
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils import timezone
+from django.views.decorators.cache import never_cache
+from django.views.decorators.debug import sensitive_post_parameters
+from django.views.decorators.http import require_http_methods
+
+from daibiao.lib.file_lock import exclusive_lock
+from daibiao.lib.numerals import to_number
+from daibiao.lib.refusal import Refused
+from daibiao.ops.backup import manual, recovery
+from daibiao.ops.error_messages import describe_error
+from daibiao.ops.first_setup import NewOffice, NotEmpty, create_first_office
+from daibiao.ops.id_key import try_code
+from daibiao.ops.one_time_urls import OneTimePage, is_empty, is_valid_code, revoke_code
+from daibiao.people.rules import MIN_PASSWORD_LENGTH
+from daibiao.places.actions import TownshipPlan
+from daibiao.places.models import Township
+from daibiao.places.village_names import parse_village_names
+from daibiao.registers.author import Author
+from daibiao.web.account.login import LoginAttempt, complete_login
+from daibiao.web.account.sessions import Device
+
+GONE = 404
+MAX_TERM = 99
+PASSWORD = f"至少{MIN_PASSWORD_LENGTH}个字符，大写字母、小写字母、数字、符号里要有三种"
+
+LOCK_FILE = "first_restore.lock"
+LOCK_SECONDS = 1800
+
+
+# The first page of an empty installation, opened by the one-time code that the program prints.
+
+
+class ClerkForm(forms.Form):
+    name = forms.CharField(label="您的姓名", max_length=40, help_text="以后用姓名和密码登录")
+    password = forms.CharField(
+        label="给自己定一个密码",
+        strip=False,
+        help_text=PASSWORD,
+        widget=forms.PasswordInput(attrs={"autocomplete": "new-password", "data-peek": ""}),
+    )
+
+    def clean_name(self) -> str:
+        return "".join(str(self.cleaned_data["name"]).split())
+
+    def clean_password(self) -> str:
+        """Validate in the form, so that all errors are shown together."""
+        validate_password(self.cleaned_data["password"])
+        return str(self.cleaned_data["password"])
+
+
+class PlaceForm(ClerkForm):
+    """Describes the town; everything can be corrected later in the settings."""
+
+    county = forms.CharField(
+        label="县（市、区）",
+        max_length=40,
+        help_text="如：云川县",
+        widget=forms.TextInput(attrs={"autofocus": True}),
+    )
+    town = forms.CharField(label="乡镇", max_length=40, help_text="全称，如：青山镇")
+    villages = forms.CharField(
+        label="村和社区",
+        help_text="一起贴进来：用顿号、逗号、空格隔开，或者一行一个",
+        widget=forms.Textarea(attrs={"rows": 4}),
+    )
+    term = forms.CharField(label="现在是第几届人大", max_length=10, help_text="如：18")
+    field_order = ("county", "town", "villages", "term", "name", "password")
+
+    def clean_villages(self) -> list[str]:
+        return parse_village_names(self.cleaned_data["villages"])
+
+    def clean_term(self) -> int:
+        term = self.cleaned_data["term"].strip().removeprefix("第").removesuffix("届")
+        number = to_number(term)
+        if not isinstance(number, int) or not 1 <= number <= MAX_TERM:
+            raise ValidationError("请填写数字，如：18。")
+        return number
+
+
+class TownForm(ClerkForm):
+    """Picks one of the towns that were already created on the command line."""
+
+    town = forms.ModelChoiceField(Township.objects.all(), label="乡镇", empty_label=None)
+    field_order = ("town", "name", "password")
+
+
+@sensitive_post_parameters("password")
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def set_up_office(request: HttpRequest, code: str) -> HttpResponse:
+    """Set up the first office. The one-time code stays valid until that succeeds."""
+    if not is_empty():
+        revoke_code(OneTimePage.BEGIN)
+        return redirect("login")
+    if not is_valid_code(OneTimePage.BEGIN, code):
+        return render(request, "web/closed_entrance.html", status=GONE)
+    form = _form(request)
+    if request.method == "POST" and form.is_valid():
+        try:
+            user = create_first_office(_office(form))
+        except NotEmpty:
+            return redirect("login")
+        except Refused as error:
+            form.add_error(None, str(error))
+        except ValidationError as error:
+            _add_errors(form, error)
+        else:
+            revoke_code(OneTimePage.BEGIN)
+            return complete_login(request, user, LoginAttempt(target="/import/"), Device.SHARED)
+    return render(request, "web/begin.html", {"form": form, "entrance": code})
+
+
+def _form(request: HttpRequest) -> ClerkForm:
+    kind = TownForm if Township.objects.exists() else PlaceForm
+    return kind(request.POST if request.method == "POST" else None)
+
+
+def _office(form: ClerkForm) -> NewOffice:
+    cleaned: dict[str, Any] = form.cleaned_data
+    if isinstance(form, TownForm):
+        return NewOffice(name=cleaned["name"], password=cleaned["password"], town=cleaned["town"])
+    plan = TownshipPlan(
+        name=cleaned["town"], county=cleaned["county"], villages=cleaned["villages"]
+    )
+    return NewOffice(
+        name=cleaned["name"], password=cleaned["password"], plan=plan, term=cleaned["term"]
+    )
+
+
+def _add_errors(form: ClerkForm, error: ValidationError) -> None:
+    """The name is also the username, so errors of both go to the `name` field."""
+    if not hasattr(error, "error_dict"):
+        form.add_error("password", error)
+        return
+    for field, problems in error.error_dict.items():
+        form.add_error("name" if field in {"username", "name"} else None, problems)
+
+
+# Restore from the first page of a new installation, under its one-time code.
+
+
+class RestoreForm(forms.Form):
+    found = forms.ChoiceField(label="找到的备份", required=False)
+    file = forms.FileField(
+        label="备份文件",
+        help_text="在U盘或共享文件夹的“代表之家备份”里，选日期最近的一个",
+        widget=forms.FileInput(attrs={"accept": ".backup"}),
+    )
+    code = forms.CharField(
+        label="恢复码单上的8组数字",
+        required=False,
+        max_length=90,
+        help_text="自动存的第二份备份必须填。自己下载的备份可以先不填，身份证号和银行卡号暂不显示",
+        widget=forms.TextInput(attrs={"autocomplete": "off", "inputmode": "numeric"}),
+    )
+
+    def __init__(self, *args: Any) -> None:
+        super().__init__(*args)
+        self.fields["code"].one_of_two = True  # type: ignore[attr-defined]
+        choices = [
+            (str(one.path), f"{timezone.localtime(one.made):%Y-%m-%d %H:%M}（{one.path.parent}）")
+            for one in recovery.find_backups()
+        ]
+        if choices:
+            self.fields["found"] = forms.ChoiceField(label="找到的备份", choices=choices)
+            self.fields["file"].required = False
+            self.fields["file"].label = "或者另选备份文件"
+        else:
+            del self.fields["found"]
+
+
+@sensitive_post_parameters("code")
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def restore_from_backup(request: HttpRequest, code: str) -> HttpResponse:
+    if not is_empty():
+        return redirect("login")
+    if not is_valid_code(OneTimePage.BEGIN, code):
+        return render(request, "web/closed_entrance.html", status=404)
+    form = RestoreForm(request.POST, request.FILES) if request.method == "POST" else RestoreForm()
+    if form.is_valid():
+        with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS) as has_lock:
+            if not has_lock or not is_empty():  # the button was pressed twice
+                return redirect("login")
+            try:
+                backup_time = _restore(form.cleaned_data)
+            except (Refused, OSError) as error:
+                form.add_error(None, describe_error(error))
+            else:
+                revoke_code(OneTimePage.BEGIN)
+                closed, wrong = try_code(form.cleaned_data["code"], Author.operator())
+                context = {"made": backup_time, "closed": closed, "wrong": wrong}
+                return render(request, "desk/settings/restored.html", context)
+    if "file" in request.FILES and "file" not in form.errors:
+        # Browsers empty a file field, so the next attempt would fall back on a found backup.
+        form.add_error("file", "请重新选择备份文件。")
+    return render(request, "web/begin_restore.html", {"form": form, "entrance": code})
+
+
+def _restore(data: dict[str, Any]) -> datetime:
+    path = manual.save_upload(data["file"].chunks()) if data["file"] else Path(data["found"])
+    try:
+        return recovery.restore_new_computer(path, data["code"])
+    finally:
+        if data["file"]:
+            path.unlink(missing_ok=True)

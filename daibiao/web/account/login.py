@@ -1,0 +1,289 @@
+"""Login and logout views: by password, second factor, or the code on a deputy's printed slip."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from time import time
+
+from django.contrib import messages
+from django.contrib.auth import authenticate, login, logout
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils import timezone
+from django.utils.cache import add_never_cache_headers
+from django.utils.crypto import constant_time_compare
+from django.utils.http import url_has_allowed_host_and_scheme
+from django.views.decorators.cache import never_cache
+from django.views.decorators.debug import sensitive_post_parameters
+from django.views.decorators.http import require_http_methods, require_POST
+
+from daibiao.people import factors
+from daibiao.people.actions import use_code
+from daibiao.people.lockout import (
+    is_slowed,
+    locked_until,
+    may_try_codes,
+    record_wrong_code,
+    tries_left,
+)
+from daibiao.people.logins import login_before, record_failure, record_login, record_logout
+from daibiao.people.models import Login, User
+from daibiao.slips.rules import format_code, normalize_code
+from daibiao.web import saved_input
+from daibiao.web.account import sessions
+from daibiao.web.account.client_ip import client_address
+from daibiao.web.account.sessions import Device
+from daibiao.web.identity import BY_CODE, start_page_url
+from daibiao.web.saved_input import SavedInput
+
+MAX_LOGIN_LENGTH = 150
+
+PENDING = "pending"  # session key of a login that awaits its second factor
+PENDING_SECONDS = 5 * 60
+WRONG_LOGIN = (
+    "账号或密码不对，还可以再试{left}次。请检查大小写和输入法；"
+    "忘了请找本乡镇人大干事或系统管理员重设。"
+)
+LOCKED = (
+    "这个账号在这台电脑上连着输错多次密码，到{until}以前不能再试。"
+    "急用请找本乡镇人大干事或系统管理员解锁、重设密码。"
+)
+SLOWED = "有人从许多地方反复试这个账号的密码。请过一分钟再试，或者换到平时用的那台电脑。"
+MALFORMED_LOGIN = "账号太长，或者有看不见的字符。请重新输入。"
+WRONG_CODE = "口令不对。请核对手机时间，等下一组数字再试；手机不在身边，用一个恢复码。"
+WAIT = "刚才输错了，请等{seconds}秒再试。"
+
+WRONG_SLIP_CODE = (
+    "这个登录码不对，或者已经用过、过期了。一张小条只能用一次，三天内有效。"
+    "请镇人大干事再给一张，马上就好。"
+)
+TOO_OFTEN = "这里连着输错太多次，过一刻钟再试。急用请打电话给镇人大干事。"
+HTTP_UNPROCESSABLE = 422
+HTTP_TOO_MANY_REQUESTS = 429
+
+
+# The login page, and the state carried between the steps of a login.
+
+
+@dataclass(frozen=True, kw_only=True)
+class LoginAttempt:
+    """A login attempt: its redirect target, signed unsaved input and error messages."""
+
+    target: str = "/"
+    signed_input: str = ""
+    input_too_long: bool = False  # what was typed is too long to be carried
+    is_private_device: bool = False  # this computer is used by one person only
+    login: str = ""
+    wrong: str = ""
+    locked: str = ""
+
+    @classmethod
+    def from_request(cls, request: HttpRequest) -> LoginAttempt:
+        next_url = request.POST.get("next") or request.GET.get("next") or "/"
+        is_safe = url_has_allowed_host_and_scheme(next_url, {request.get_host()})
+        return cls(
+            target=next_url if is_safe else "/",
+            signed_input=request.POST.get(saved_input.FIELD, ""),
+            is_private_device="keep" in request.POST,
+            login=request.POST.get("username", "").strip(),
+        )
+
+    @property
+    def is_malformed(self) -> bool:
+        """Whether the username is too long or has unprintable characters."""
+        return len(self.login) > MAX_LOGIN_LENGTH or not self.login.isprintable()
+
+    @classmethod
+    def with_saved_input(cls, typed: SavedInput) -> LoginAttempt:
+        signed = typed.signed
+        fits = len(signed) <= saved_input.MAX_SIGNED_LENGTH
+        return cls(target=typed.page, signed_input=signed if fits else "", input_too_long=not fits)
+
+    def with_error(self, *, wrong: str = "", locked: str = "") -> LoginAttempt:
+        return replace(self, wrong=wrong, locked=locked)
+
+
+def render_login_page(
+    request: HttpRequest, attempt: LoginAttempt, status: int = 200
+) -> HttpResponse:
+    """Render the login page."""
+    response = render(request, "web/login.html", {"knock": attempt}, status=status)
+    add_never_cache_headers(response)  # it may carry what somebody typed
+    return response
+
+
+# Logging in and out.
+
+
+@sensitive_post_parameters("password")
+@never_cache
+@require_http_methods(["GET", "POST"])
+def log_in(request: HttpRequest) -> HttpResponse:
+    """Check the password, subject to lockouts. A GET redirects users who are logged in."""
+    attempt = LoginAttempt.from_request(request)
+    if request.method == "GET":
+        is_logged_in = request.user.is_authenticated
+        return redirect(attempt.target) if is_logged_in else render_login_page(request, attempt)
+    if attempt.is_malformed:
+        return render_login_page(request, attempt.with_error(wrong=MALFORMED_LOGIN), status=422)
+    until = locked_until(request, attempt.login)
+    if until is None and is_slowed(request, attempt.login):
+        return render_login_page(request, attempt.with_error(locked=SLOWED), status=429)
+    if until is None:
+        credentials = {"username": attempt.login, "password": request.POST.get("password", "")}
+        user = authenticate(request, **credentials)
+        if isinstance(user, User):
+            return _second_step(request, user, attempt)
+        _note_failure(request, attempt.login)
+        until = locked_until(request, attempt.login)
+    if until is not None:
+        message = LOCKED.format(until=f"{timezone.localtime(until):%H:%M}")
+        return render_login_page(request, attempt.with_error(locked=message), status=429)
+    wrong = WRONG_LOGIN.format(left=tries_left(request, attempt.login))
+    return render_login_page(request, attempt.with_error(wrong=wrong))
+
+
+def _note_failure(request: HttpRequest, login: str) -> None:
+    agent = request.headers.get("User-Agent", "")
+    record_failure(login=login, address=client_address(request), agent=agent)
+
+
+def _second_step(request: HttpRequest, user: User, attempt: LoginAttempt) -> HttpResponse:
+    if not factors.is_enabled(user):
+        return _finish_login(request, user, attempt)
+    request.session.cycle_key()
+    request.session[PENDING] = [user.pk, user.get_session_auth_hash(), int(time())]
+    return _show_code_page(request, attempt)
+
+
+@sensitive_post_parameters("otp")
+@never_cache
+@require_http_methods(["GET", "POST"])
+def verify_second_factor(request: HttpRequest) -> HttpResponse:
+    """Six digits or a recovery code, within five minutes of the password."""
+    attempt, user = LoginAttempt.from_request(request), _pending_user(request)
+    if user is None:
+        return (
+            render_login_page(request, attempt) if request.method == "POST" else redirect("login")
+        )
+    if request.method == "GET":
+        return _show_code_page(request, attempt)
+    seconds = factors.seconds_until_retry(user)
+    if seconds:
+        return _show_code_page(request, attempt.with_error(wrong=WAIT.format(seconds=seconds)))
+    if not factors.verify_code(user, request.POST.get("otp", "")):
+        _note_failure(request, user.username)
+        return _show_code_page(request, attempt.with_error(wrong=WRONG_CODE))
+    return _finish_login(request, user, attempt)
+
+
+def _pending_user(request: HttpRequest) -> User | None:
+    """Return the user awaiting a second factor; None if expired or the account has changed."""
+    key, digest, at = request.session.get(PENDING) or (0, "", 0)
+    if time() - at > PENDING_SECONDS:
+        return None
+    user = User.objects.filter(pk=key, is_active=True).first()
+    same = user is not None and constant_time_compare(user.get_session_auth_hash(), digest)
+    return user if same else None
+
+
+def _show_code_page(request: HttpRequest, attempt: LoginAttempt) -> HttpResponse:
+    response = render(request, "web/second_factor.html", {"knock": attempt})
+    add_never_cache_headers(response)
+    return response
+
+
+def _finish_login(request: HttpRequest, user: User, attempt: LoginAttempt) -> HttpResponse:
+    device = sessions.Device.OWN if attempt.is_private_device else sessions.Device.SHARED
+    return complete_login(request, user, attempt, device)
+
+
+def complete_login(
+    request: HttpRequest, user: User, attempt: LoginAttempt, device: sessions.Device
+) -> HttpResponse:
+    """Log the user in and redirect, restoring any input from before the session expired."""
+    request.session.pop(PENDING, None)
+    login(request, user, backend="django.contrib.auth.backends.ModelBackend")
+    sessions.start_session(request, device)
+    request.session.pop(BY_CODE, None)
+    if device == sessions.Device.PHONE:
+        request.session[BY_CODE] = True
+    login_record = record_login(
+        user=user,
+        session=request.session.session_key or "",
+        address=client_address(request),
+        agent=request.headers.get("User-Agent", ""),
+        by_code=device == sessions.Device.PHONE,
+    )
+    _report_previous_login(request, login_record)
+    unsaved = saved_input.decode_input(attempt.signed_input) if attempt.signed_input else None
+    target = start_page_url(request) if attempt.target == "/" else attempt.target
+    response = redirect(saved_input.store_input(request, unsaved) if unsaved else target)
+    saved_input.set_owner_cookie(request, response, user.pk)
+    return response
+
+
+def _report_previous_login(request: HttpRequest, now: Login) -> None:
+    """Show the time of the previous login and the number of failures since."""
+    previous = login_before(now)
+    if previous is not None:
+        at = timezone.localtime(previous.at)
+        when = f"{at.year}年{at.month}月{at.day}日 {at:%H:%M}"
+        messages.info(request, f"您上次登录：{when}。")
+    if now.failures:
+        message = f"这以后有{now.failures}次输错您的密码或口令。不是您的话，请马上改密码。"
+        messages.warning(request, message)
+
+
+@require_POST
+def restore_saved_input(request: HttpRequest) -> HttpResponse:
+    """Return to a form that was opened before the last login, with its input restored."""
+    unsaved = saved_input.decode_input(request.POST.get(saved_input.FIELD, ""))
+    if not request.user.is_authenticated or unsaved is None:
+        return redirect("/")
+    return redirect(saved_input.store_input(request, unsaved))
+
+
+@require_POST
+def log_out(request: HttpRequest) -> HttpResponse:
+    record_logout(session=request.session.session_key or "")
+    logout(request)
+    return redirect("/login/")
+
+
+# Passwordless login for deputies, by the code on a printed slip.
+
+
+@sensitive_post_parameters("code")
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def log_in_by_code(request: HttpRequest, code: str = "") -> HttpResponse:
+    """Log in by code. Only POST consumes it, because chat apps prefetch the links they show."""
+    if request.method != "POST":
+        return _page(request, code)
+    posted_code = normalize_code(request.POST.get("code", ""))
+    if not may_try_codes(request):
+        return _page(request, posted_code, TOO_OFTEN, HTTP_TOO_MANY_REQUESTS)
+    user = use_code(code=posted_code, at=timezone.now())
+    if user is None:
+        if _is_logged_in(request):
+            return redirect("/m/")
+        record_wrong_code(request)
+        agent = request.headers.get("User-Agent", "")
+        record_failure(login="", address=client_address(request), agent=agent)
+        return _page(request, "", WRONG_SLIP_CODE, HTTP_UNPROCESSABLE)
+    return complete_login(request, user, LoginAttempt.from_request(request), Device.PHONE)
+
+
+def _is_logged_in(request: HttpRequest) -> bool:
+    """Used so that a second click on the button does not count as a wrong code."""
+    return bool(request.user.is_authenticated)
+
+
+def _page(request: HttpRequest, code: str, wrong: str = "", status: int = 200) -> HttpResponse:
+    context = {
+        "code": normalize_code(code),
+        "shown": format_code(normalize_code(code)),
+        "wrong": wrong,
+    }
+    return render(request, "web/by_code.html", context, status=status)

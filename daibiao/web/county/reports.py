@@ -1,0 +1,121 @@
+"""List the county's reports, and start a new one in the report editor."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.http import require_http_methods
+
+from daibiao.documents.reader import MAX_FILE_BYTES
+from daibiao.files.pictures import Picture
+from daibiao.lib.periods import Period
+from daibiao.lib.refusal import Refused
+from daibiao.reports.creation import Start, start_report
+from daibiao.reports.models import Report
+from daibiao.reports.queries import reports_of, reports_of_other_years
+from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
+from daibiao.reports.uploads.structure import SourceStructure
+from daibiao.web.county.access import CountyContext, get_county_context
+from daibiao.web.date_fields import DayField, fix_year
+from daibiao.web.past_report_messages import add_past_report_messages
+
+TOO_LARGE = "文件太大，请删去图片后再上传。"
+HTTP_UNPROCESSABLE = 422
+MAX_LISTED = 50
+FILE = "file"
+USUAL = "usual"
+BLANK = "blank"
+
+
+class NewReportForm(forms.Form):
+    """`source` is a file, the usual form, a blank page, or a report of the county by its key."""
+
+    source = forms.CharField(required=False)
+    file = forms.FileField(label="以前的报告", required=False)
+    name = forms.CharField(label="名称", max_length=100, required=False)
+    first = DayField(label="从")
+    last = DayField(label="到", help_text="数字统计到这一天，可写 1120、昨天")
+
+    def __init__(self, *args: Any, here: CountyContext, **kwargs: Any) -> None:
+        kwargs["initial"] = {"first": here.period.first, "last": here.period.last}
+        super().__init__(*args, **kwargs)
+        self.here, self.past = here, UploadedReport("")
+        self.earlier: Report | None = None
+        self.form = ""
+        self.uploaded: Mapping[str, Picture] = {}
+        fix_year(self.fields.values(), here.year)
+
+    def clean(self) -> dict[str, Any]:
+        cleaned = super().clean() or self.cleaned_data
+        first, last = cleaned.get("first"), cleaned.get("last")
+        if first and last and first > last:
+            self.add_error("last", "截止日早于期初，请修改。")
+        try:
+            cleaned["words"], cleaned["carried"] = self._begun(
+                cleaned.get("source") or "", cleaned["file"]
+            )
+        except Refused as error:
+            self.add_error("file", str(error))
+        return cleaned
+
+    def _begun(self, source: str, file: Any) -> tuple[str, SourceStructure]:
+        """Return the starting text and its structure. Raises Refused."""
+        if file:
+            data = file.read(MAX_FILE_BYTES + 1)
+            if len(data) > MAX_FILE_BYTES:
+                raise Refused(TOO_LARGE)
+            old_report = read_uploaded_report(data)
+            self.past, self.uploaded = old_report, old_report.pictures
+            return old_report.text, old_report.carried
+        if source == FILE:
+            raise Refused("请选择以前的报告（Word、WPS、PDF 或文本文件），或者改选其他起点。")
+        if source == BLANK:
+            return "", SourceStructure()
+        if source.isdecimal():
+            self.earlier = Report.objects.filter(county=self.here.county, pk=int(source)).first()
+            if self.earlier is None:
+                raise Refused("这份报告已经不在了，请重新选择。")
+            return "", SourceStructure()
+        self.form = "county"
+        return "", SourceStructure()
+
+    def start(self) -> Start:
+        cleaned = self.cleaned_data
+        return Start(
+            county=self.here.county,
+            year=cleaned["last"].year,
+            period=Period(cleaned["first"], cleaned["last"]),
+            words=cleaned["words"],
+            carried=cleaned["carried"],
+            name=cleaned["name"],
+            earlier=self.earlier,
+            form=self.form,
+            brought=self.uploaded,
+        )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def list_reports(request: HttpRequest) -> HttpResponse:
+    office = get_county_context(request)
+    form = NewReportForm(request.POST or None, request.FILES or None, here=office)
+    if request.method == "POST" and form.is_valid():
+        start = form.start()
+        created = start_report(start=start, by=office.author)
+        messages.success(
+            request, f"已起草《{created.name}》，数字为各乡镇合计；没有记录的乡镇列在左栏。"
+        )
+        add_past_report_messages(request, start, form.past)
+        return redirect("report-page", created.pk)
+    context = {
+        "here": office,
+        "form": form,
+        "reports": reports_of(office.county, office.year)[:MAX_LISTED],
+        "others": reports_of_other_years(office.county, office.year)[:MAX_LISTED],
+    }
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    return render(request, "county/report.html", context, status=status)

@@ -1,0 +1,185 @@
+"""A town's exchange with its county: signed data files (上报文件) and the county's notices."""
+
+from __future__ import annotations
+
+from io import BytesIO
+
+from django import forms
+from django.contrib import messages
+from django.http import FileResponse, HttpRequest, HttpResponse
+from django.http.response import HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from daibiao.lib.periods import Period
+from daibiao.lib.refusal import Refused
+from daibiao.lib.sheets.model import UnreadableFile
+from daibiao.rollup.actions import SubmissionRequest, create_submission
+from daibiao.rollup.answer_sheets import import_answers
+from daibiao.rollup.circulars import confirm_read
+from daibiao.rollup.models import HandedUp, Returned, TownKey
+from daibiao.rollup.queries import circulars_to, sent_by
+from daibiao.rollup.submission_file import EXTENSION
+from daibiao.rollup.table_requests import EnclosureRejected, UploadedTable, send_back
+from daibiao.web.date_fields import DayField, fix_year
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.settings.list_views import must_write
+from daibiao.web.downloads import download_response
+from daibiao.web.paging import Page
+from daibiao.web.saved_input import posted_or_saved
+
+MAX_ANSWER_FILE_BYTES = 10_000_000
+MAX_ERRORS_SHOWN = 10
+ROWS = (("no", "只报数字"), ("yes", "数字和台账"))
+
+NOTICES_A_PAGE = 30
+
+
+# 上报文件: a town without network packs its figures into one signed file.
+
+
+class SignedFileForm(forms.Form):
+    cut_off = DayField(label="统计截至日")
+    rows = forms.ChoiceField(
+        label="报什么",
+        choices=ROWS,
+        widget=forms.RadioSelect,
+        help_text="带上台账，县里能看到每个数是哪些事。电话、身份证号、群众姓名和收入都不带。",
+    )
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def list_signed_files(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    if request.method == "POST":
+        must_write(desk)
+    latest = min(timezone.localdate(), desk.period.last)
+    initial = {"cut_off": max(latest, desk.period.first), "rows": "no"}
+    form = SignedFileForm(posted_or_saved(request), initial=initial)
+    fix_year(form.fields.values(), desk.year)
+    if request.method == "POST" and form.is_valid() and _validate_cut_off(form, desk.period):
+        file = _create_file(desk, form)
+        messages.success(request, f"{file}做好了。点“下载”，存到 U 盘送到县里。")
+        return redirect("sealed-files")
+    context = {
+        "desk": desk,
+        "form": form,
+        "sent": sent_by(desk.town),
+        "key": TownKey.objects.filter(township=desk.town).first(),
+    }
+    status = 422 if form.errors else 200
+    return render(request, "desk/above/files.html", context, status=status)
+
+
+def _validate_cut_off(form: SignedFileForm, period: Period) -> bool:
+    if period.first <= form.cleaned_data["cut_off"] <= period.last:
+        return True
+    first, last = (f"{day.year}年{day.month}月{day.day}日" for day in (period.first, period.last))
+    form.add_error("cut_off", f"这一年的统计期间是{first}到{last}，请选这中间的一天。")
+    return False
+
+
+def _create_file(desk: Desk, form: SignedFileForm) -> HandedUp:
+    options = SubmissionRequest(
+        year=desk.year,
+        period=Period(desk.period.first, form.cleaned_data["cut_off"]),
+        with_rows=form.cleaned_data["rows"] == "yes",
+    )
+    return create_submission(township=desk.town, wish=options, by=desk.author)
+
+
+@require_safe
+def download_signed_file(request: HttpRequest, pk: int) -> HttpResponseBase:
+    """Download the exact bytes that were signed."""
+    desk = get_desk(request)
+    file = get_object_or_404(HandedUp, pk=pk, township=desk.town)
+    return FileResponse(
+        BytesIO(bytes(file.content)),
+        as_attachment=True,
+        filename=f"{file}{EXTENSION}",
+        content_type="application/zip",
+    )
+
+
+@require_POST
+def upload_answers(request: HttpRequest) -> HttpResponse:
+    """Import the county's 答复单, its answers to the escalated matters."""
+    desk = get_desk(request)
+    must_write(desk)
+    upload = request.FILES.get("answers")
+    if upload is None or (upload.size or 0) > MAX_ANSWER_FILE_BYTES:
+        messages.error(request, "请选县人大交回的答复单（.xlsx，不超过10 MB）。")
+        return redirect("sealed-files")
+    try:
+        result = import_answers(town=desk.town, data=upload.read(), by=desk.author)
+    except Refused as error:
+        messages.error(request, str(error))
+        return redirect("sealed-files")
+    if result.written:
+        messages.success(request, f"已登记县里的答复{result.written}件，请反馈反映人。")
+    for line in result.wrong[:MAX_ERRORS_SHOWN]:
+        messages.error(request, line)
+    if not (result.written or result.wrong):
+        messages.info(request, "答复单里还没有填办理结果。")
+    return redirect("sealed-files")
+
+
+# 县里的通知: the county's notices to this town, and its read receipts.
+
+
+@require_safe
+def list_notices(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    circulars = circulars_to(desk.town)
+    page = Page.asked(request, circulars.count(), NOTICES_A_PAGE)
+    context = {"desk": desk, "circulars": circulars[page.stretch], "page": page}
+    return render(request, "desk/above/notices.html", context)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def show_notice(request: HttpRequest, pk: int) -> HttpResponse:
+    """Show a notice. Only a POST by the town marks it as read."""
+    desk = get_desk(request)
+    receipt = get_object_or_404(circulars_to(desk.town), circular=pk)
+    if request.method == "POST":
+        must_write(desk)
+        confirm_read(receipt=receipt, by=desk.author)
+        messages.success(request, "已告知县里：已阅。")
+        return redirect("above-notice", pk=pk)
+    context = {"desk": desk, "receipt": receipt, "notice": receipt.circular}
+    context["kept_at"] = "above-notice-file"
+    context["form"] = receipt.circular.enclosures.filter(is_form=True).first()
+    context["returned"] = Returned.objects.filter(receipt=receipt).first()
+    return render(request, "desk/above/notice.html", context)
+
+
+@require_safe
+def download_enclosure(request: HttpRequest, pk: int, file: int) -> HttpResponseBase:
+    """Download an enclosure."""
+    receipt = get_object_or_404(circulars_to(get_desk(request).town), circular=pk)
+    enclosure = get_object_or_404(receipt.circular.enclosures, pk=file)
+    return download_response(enclosure.name, enclosure.content)
+
+
+@require_POST
+def return_table(request: HttpRequest, pk: int) -> HttpResponse:
+    """Return the filled table to the county; a later upload replaces it."""
+    desk = get_desk(request)
+    must_write(desk)
+    receipt = get_object_or_404(circulars_to(desk.town), circular=pk)
+    upload = request.FILES.get("table")
+    if upload is None:
+        messages.error(request, "请先选填好的表，再点“交回”。")
+        return redirect("above-notice", pk=pk)
+    try:
+        file = UploadedTable(upload.name or "填报表.xlsx", upload.read())
+        send_back(receipt=receipt, file=file, by=desk.author)
+        confirm_read(receipt=receipt, by=desk.author)
+    except (EnclosureRejected, UnreadableFile) as error:
+        messages.error(request, str(error))
+    else:
+        messages.success(request, "已交回。需要更正的，改好后再交一次。")
+    return redirect("above-notice", pk=pk)

@@ -1,0 +1,238 @@
+"""Import an election's lists from a workbook: read, ask, then write all rows or none."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.core import signing
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.http import require_http_methods
+
+from daibiao.election_papers import candidate_import, count_import, district_import
+from daibiao.election_papers.import_preview import (
+    PreviewEntry,
+    entry_from_json,
+    find_unanswered,
+    is_skipped,
+)
+from daibiao.elections.models import Election
+from daibiao.exchange.write.job_files import folder
+from daibiao.files.rules import MEDIA, FileKind
+from daibiao.lib.refusal import Refused
+from daibiao.lib.sheets.table import SheetTable, write
+from daibiao.registers.author import NotAllowed
+from daibiao.web.desk.elections.access import ElectionAccess, get_writable_election
+from daibiao.web.desk.imports.access import get_job
+
+HTTP_UNPROCESSABLE = 422
+SALT = "daibiao.elections.import"
+MAX_AGE_SECONDS = 24 * 60 * 60
+Answers = dict[str, str]
+
+
+@dataclass(frozen=True)
+class ListImport:
+    """An importable list: its reader, writer and blank template."""
+
+    name: str
+    unit: str
+    instructions: str
+    read: Callable[[bytes, str, Election], list[PreviewEntry]]
+    write: Callable[..., Any]
+    blank: Callable[[Election], SheetTable]
+
+
+IMPORTERS = {
+    "candidates": ListImport(
+        "代表候选人",
+        "名候选人",
+        "列名按原来的写法就行，至少要有“姓名”；有“选区”或者“村”的，按它分到选区。",
+        candidate_import.read_candidates,
+        candidate_import.write_candidate,
+        candidate_import.build_candidate_template,
+    ),
+    "districts": ListImport(
+        "选区",
+        "个选区",
+        "至少要有“选区号”和“应选名额”；已经登记的选区按表格更新。",
+        district_import.read_districts,
+        district_import.write_district,
+        district_import.build_district_template,
+    ),
+    "stations": ListImport(
+        "投票安排",
+        "个投票点",
+        "每个投票点一行，至少要有“选区”和“投票地点”。空白表里已经列好各选区。",
+        district_import.read_stations,
+        district_import.write_station,
+        district_import.build_station_template,
+    ),
+    "counts": ListImport(
+        "计票单",
+        "张计票单",
+        "从表格导入算一次录入，另一次要对照监票人签字的原件录入。",
+        count_import.read_counts,
+        count_import.write_count,
+        count_import.build_count_template,
+    ),
+}
+
+
+class FileForm(forms.Form):
+    file = forms.FileField(label="表格", help_text="Excel、WPS 表格或者 .csv")
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def import_list(request: HttpRequest, election: int, what: str) -> HttpResponse:
+    access = get_writable_election(request, election)
+    if what not in IMPORTERS:
+        raise Http404
+    way, entries = IMPORTERS[what], list[PreviewEntry]()
+    answers: dict[int, Answers] = {}
+    form: forms.Form = FileForm()
+    if "blank" in request.GET:
+        return _blank(way, access)
+    if request.method == "POST" and "read" in request.POST:
+        entries = _read_before(request.POST["read"])
+        answers = {at: _answers(request, at, entry) for at, entry in enumerate(entries)}
+        form = forms.Form({})  # the file was read before: only answers come
+        if entries and form.is_valid() and _try_write(request, way, access, entries, answers, form):
+            return _back(what, election)
+    elif request.GET.get("job", "").isdecimal():
+        form = forms.Form({})  # the file comes from the register import
+        entries = _read_from_job(request, way, access, form) if form.is_valid() else []
+    elif request.method == "POST":
+        form = FileForm(request.POST, request.FILES)
+        entries = _read(way, access, form) if form.is_valid() else []
+    context = {
+        "desk": access.desk,
+        "election": access.election,
+        "way": way,
+        "form": form,
+        "read": signing.dumps([entry.as_json() for entry in entries], salt=SALT, compress=True),
+        "entries": [
+            (at, entry, _questions_with_answers(entry, answers.get(at, {})))
+            for at, entry in enumerate(entries)
+        ],
+    }
+    status = HTTP_UNPROCESSABLE if form.errors else 200
+    return render(request, "desk/elections/import.html", context, status=status)
+
+
+def _blank(way: ListImport, access: ElectionAccess) -> HttpResponse:
+    response = HttpResponse(write(way.blank(access.election)), content_type=MEDIA[FileKind.SHEET])
+    response["Content-Disposition"] = 'attachment; filename="election.xlsx"'
+    return response
+
+
+def _back(what: str, election: int) -> HttpResponse:
+    return redirect("election", election) if what == "counts" else rows_of(what, election)
+
+
+def rows_of(what: str, election: int) -> HttpResponse:
+    return redirect("election-rows", election, what)
+
+
+def _read(way: ListImport, access: ElectionAccess, form: forms.Form) -> list[PreviewEntry]:
+    file = form.cleaned_data["file"]
+    return _entries_in(way, access, form, file.name, file.read())
+
+
+def _read_from_job(
+    request: HttpRequest, way: ListImport, access: ElectionAccess, form: forms.Form
+) -> list[PreviewEntry]:
+    """Read a file uploaded to the register import. Raises Http404 for another town's."""
+    _, job, _ = get_job(request, int(request.GET["job"]))
+    index = request.GET.get("file", "")
+    if not index.isdecimal() or int(index) >= len(job.files):
+        raise Http404
+    name, stored, _ = job.files[int(index)]
+    try:
+        data = (folder(job.folder) / stored).read_bytes()
+    except FileNotFoundError:
+        form.add_error(None, "上传的文件已经删除，请重新选文件。")
+        return []
+    return _entries_in(way, access, form, name, data)
+
+
+def _entries_in(
+    way: ListImport, access: ElectionAccess, form: forms.Form, name: str, data: bytes
+) -> list[PreviewEntry]:
+    try:
+        entries = way.read(data, name, access.election)
+    except Refused as error:
+        form.add_error(None, str(error))
+        return []
+    if not entries:
+        form.add_error(None, f"没有找到{way.name}的表头，请核对是不是这种表。")
+    return entries
+
+
+def _read_before(signed: str) -> list[PreviewEntry]:
+    """Return the entries posted back with the answers; [] if tampered with or expired."""
+    try:
+        return [
+            entry_from_json(entry)
+            for entry in signing.loads(signed, salt=SALT, max_age=MAX_AGE_SECONDS)
+        ]
+    except signing.BadSignature:
+        return []
+
+
+def _answers(request: HttpRequest, at: int, entry: PreviewEntry) -> Answers:
+    return {
+        question.name: request.POST.get(f"answer_{at}_{number}", "")
+        for number, question in enumerate(entry.questions)
+    }
+
+
+def _questions_with_answers(entry: PreviewEntry, answers: Answers) -> list[tuple[Any, str]]:
+    return [(question, answers.get(question.name, question.likely)) for question in entry.questions]
+
+
+def _try_write(
+    request: HttpRequest,
+    way: ListImport,
+    access: ElectionAccess,
+    entries: list[PreviewEntry],
+    answers: Mapping[int, Answers],
+    form: forms.Form,
+) -> bool:
+    """Write all entries, or none if a question is open or a row fails."""
+    waiting = sum(bool(find_unanswered(entry, answers[at])) for at, entry in enumerate(entries))
+    if waiting:
+        form.add_error(None, f"没有写入：还有{waiting}行的疑问没有答复。")
+        return False
+    accepted = [
+        (entry, answers[at]) for at, entry in enumerate(entries) if not is_skipped(answers[at])
+    ]
+    try:
+        with transaction.atomic():
+            for entry, replies in accepted:
+                _write_entry(way, access, entry, replies)
+    except (ValidationError, Refused, NotAllowed) as error:
+        message = "；".join(error.messages) if isinstance(error, ValidationError) else str(error)
+        form.add_error(None, f"没有写入：{message}")
+        return False
+    messages.success(request, f"写入{len(accepted)}{way.unit}。")
+    return True
+
+
+def _write_entry(
+    way: ListImport, access: ElectionAccess, entry: PreviewEntry, answers: Answers
+) -> None:
+    """Raises ValidationError with the line that cannot be written."""
+    try:
+        way.write(
+            election=access.election, values=entry.values, answers=answers, by=access.desk.author
+        )
+    except ValidationError as error:
+        message = "；".join(error.messages)
+        raise ValidationError(f"第{entry.line}行{entry.title}：{message}") from error

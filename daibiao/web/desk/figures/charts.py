@@ -1,0 +1,231 @@
+"""Declare and compute the charts of each topic, each with a table and a one-sentence summary."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+
+from django.db.models import QuerySet
+
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.count import rate
+from daibiao.figures.figure import Figure
+from daibiao.figures.measure import Number
+from daibiao.figures.series import by_months, by_part, by_two
+from daibiao.lib.periods import Period
+from daibiao.places.models import Township
+from daibiao.registers.columns import Column
+
+MAX_BARS = 12
+TOP_BARS = 3  # named in the summary sentence
+
+
+class Shape(StrEnum):
+    LINE = "line"
+    BAR = "bar"
+    STACK = "stack"
+
+
+@dataclass(frozen=True)
+class Chart:
+    """`columns` are the register columns by which the figure is broken down."""
+
+    title: str
+    code: str
+    columns: tuple[str, ...] = ()
+
+    @property
+    def shape(self) -> Shape:
+        return (Shape.LINE, Shape.BAR, Shape.STACK)[len(self.columns)]
+
+
+@dataclass(frozen=True)
+class Topic:
+    slug: str
+    name: str
+    charts: tuple[Chart, ...]
+
+
+@dataclass(frozen=True)
+class ChartTable:
+    """What a chart is drawn from: heads over the columns, a label before each row."""
+
+    heads: Sequence[str]
+    rows: Sequence[tuple[str, Sequence[Number]]]
+
+    @property
+    def empty(self) -> bool:
+        return not any(value for _, values in self.rows for value in values)
+
+
+@dataclass(frozen=True)
+class ChartResult:
+    chart: Chart
+    figure: Figure
+    table: ChartTable
+    finding: str
+
+
+TOPICS = (
+    Topic(
+        "opinions",
+        "群众意见",
+        (
+            Chart("每月收集意见", "opinions.received"),
+            Chart("意见类别", "opinions.received", ("topic",)),
+            Chart("各村意见", "opinions.received", ("village",)),
+            Chart("办理去向和结果", "opinions.received", ("route", "result")),
+        ),
+    ),
+    Topic(
+        "suggestions",
+        "代表建议",
+        (
+            Chart("每月收到建议", "suggestions.received"),
+            Chart("建议领域", "suggestions.received", ("topic",)),
+            Chart("各承办单位", "suggestions.assigned", ("lead_unit",)),
+            Chart("办理结果", "suggestions.replied", ("result_class",)),
+            Chart("办理结果和代表评价", "suggestions.replied", ("result_class", "satisfaction")),
+        ),
+    ),
+    Topic(
+        "activities",
+        "活动培训",
+        (
+            Chart("每月开展活动", "activities.held"),
+            Chart("活动类型", "activities.held", ("kind",)),
+            Chart("每月举办培训", "training.sessions"),
+            Chart("培训内容", "training.sessions", ("category",)),
+        ),
+    ),
+    Topic(
+        "contact",
+        "联系群众",
+        (
+            Chart("每月走访", "visits.household_visits"),
+            Chart("各村走访", "visits.household_visits", ("village",)),
+            Chart("每月接待选民", "reception.visitors"),
+            Chart("各代表之家接待", "reception.visitors", ("event__home",)),
+        ),
+    ),
+    Topic(
+        "disputes",
+        "纠纷化解",
+        (
+            Chart("每月化解纠纷", "disputes.settled"),
+            Chart("纠纷类型", "disputes.found", ("kind",)),
+            Chart("各村纠纷", "disputes.found", ("village",)),
+            Chart("发现渠道和处理结果", "disputes.found", ("source", "outcome")),
+        ),
+    ),
+)
+BY_SLUG = {topic.slug: topic for topic in TOPICS}
+
+
+def compute_charts(
+    topic: Topic, town: Township, period: Period, before: Period | None
+) -> list[ChartResult]:
+    """Compute the topic's charts, with one query each."""
+    towns = Township.objects.filter(pk=town.pk)
+    return [_compute_chart(chart, towns, period, before) for chart in topic.charts]
+
+
+def _compute_chart(
+    chart: Chart, towns: QuerySet[Township], period: Period, before: Period | None
+) -> ChartResult:
+    figure = BY_CODE[chart.code]
+    if chart.shape is Shape.LINE:
+        table = _monthly_table(figure, towns, period, before)
+        return ChartResult(chart, figure, table, _summarise_months(figure, table, period))
+    if chart.shape is Shape.BAR:
+        table = _breakdown_table(chart, figure, towns, period)
+        return ChartResult(chart, figure, table, _summarise_breakdown(figure, table))
+    table = _cross_table(chart, figure, towns, period)
+    return ChartResult(chart, figure, table, _summarise_cross_table(figure, table))
+
+
+def _monthly_table(
+    figure: Figure, towns: QuerySet[Township], period: Period, before: Period | None
+) -> ChartTable:
+    now, *last = by_months([figure], towns, [period, before] if before else [period])
+    points = now[figure.code]
+    rows = [("今年", [point.value for point in points])]
+    rows += [("去年同期", [point.value for point in then[figure.code]]) for then in last]
+    return ChartTable([f"{point.month.month}月" for point in points], rows)
+
+
+def _breakdown_table(
+    chart: Chart, figure: Figure, towns: QuerySet[Township], period: Period
+) -> ChartTable:
+    column = _register_column(figure, chart.columns[0])
+    parts = by_part(figure, towns, period, column)
+    rows = [(part.label, [part.value]) for part in parts[:MAX_BARS]]
+    rest = sum(part.value for part in parts[MAX_BARS:])
+    return ChartTable([figure.unit], [*rows, *([("其余", [rest])] if rest else [])])
+
+
+def _cross_table(
+    chart: Chart, figure: Figure, towns: QuerySet[Township], period: Period
+) -> ChartTable:
+    column, other = (_register_column(figure, name) for name in chart.columns)
+    table = by_two(figure, towns, period, (column, other))
+    heads = _largest_first(table, 1)
+    labels = _largest_first(table, 0)
+    rows = [(label, [table.get((label, head), 0) for head in heads]) for label in labels]
+    return ChartTable(heads, rows)
+
+
+def _largest_first(counts: dict[tuple[str, str], Number], at: int) -> list[str]:
+    sums: dict[str, Number] = {}
+    for labels, value in counts.items():
+        sums[labels[at]] = sums.get(labels[at], 0) + value
+    return sorted(sums, key=lambda label: (-sums[label], label))
+
+
+def _register_column(figure: Figure, name: str) -> Column:
+    """Raises KeyError for a column that the figure's register has not."""
+    if figure.source.register is None:
+        raise KeyError(name)
+    return figure.source.register.column(name)
+
+
+def _summarise_months(figure: Figure, table: ChartTable, period: Period) -> str:
+    now = table.rows[0][1]
+    if table.empty or not any(now):
+        return "这一年还没有登记。"
+    top = max(range(len(now)), key=lambda n: now[n])
+    sentence = f"合计{sum(now)}{figure.unit}，{table.heads[top]}最多，{now[top]}{figure.unit}"
+    if len(table.rows) == 1:
+        return f"{sentence}；去年没有台账可比。"
+    last = table.rows[1][1]
+    change = sum(now) - sum(last)
+    until = f"{period.last.month}月{period.last.day}日"
+    if not change:
+        return f"{sentence}；与去年同期（截至{until}）持平。"
+    more = "多" if change > 0 else "少"
+    return f"{sentence}；比去年同期（截至{until}）{more}{abs(change)}{figure.unit}。"
+
+
+def _summarise_breakdown(figure: Figure, table: ChartTable) -> str:
+    total = sum(values[0] for _, values in table.rows)
+    if not total:
+        return "这一年还没有登记。"
+    bars = [(label, values[0]) for label, values in table.rows if label != "其余"][:TOP_BARS]
+    together = sum(value for _, value in bars)
+    names = "、".join(label for label, _ in bars)
+    return (
+        f"{names}共{together}{figure.unit}，占{_share(together, total)}；合计{total}{figure.unit}。"
+    )
+
+
+def _summarise_cross_table(figure: Figure, table: ChartTable) -> str:
+    if table.empty:
+        return "这一年还没有登记。"
+    total = sum(value for _, values in table.rows for value in values)
+    sums = "＋".join(f"{label}{sum(values)}" for label, values in table.rows)
+    return f"{total}{figure.unit}＝{sums}。"
+
+
+def _share(part: Number, whole: Number) -> str:
+    return f"{rate(part, whole)}%"

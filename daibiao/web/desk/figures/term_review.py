@@ -1,0 +1,139 @@
+"""五年工作回顾: the figures of a whole five-year term, broken down by year."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from decimal import Decimal
+
+from django.http import FileResponse, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.utils import timezone
+from django.views.decorators.http import require_safe
+
+from daibiao.figures.catalogue import FIGURES
+from daibiao.figures.count import FigureResult, count_periods
+from daibiao.figures.figure import Kind
+from daibiao.figures.series import parts_add_up
+from daibiao.lib.periods import Period
+from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable
+from daibiao.people.models import Term
+from daibiao.people.term_change import terms_until
+from daibiao.places.models import Township
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.figures.workbooks import workbook_response
+from daibiao.web.figure_subjects import SUBJECTS, subject_of
+
+SHOWN_KINDS = (Kind.FLOW, Kind.RATE)
+
+
+@dataclass(frozen=True)
+class FigureLine:
+    """`adds_up` is False if an item counts in several years, or changed after a year's end."""
+
+    whole: FigureResult
+    years: tuple[FigureResult, ...]
+
+    @property
+    def adds_up(self) -> bool:
+        if self.whole.figure.kind is not Kind.FLOW or not parts_add_up(self.whole.figure):
+            return False
+        numbers = [
+            counted.value for counted in self.years if isinstance(counted.value, int | Decimal)
+        ]
+        return sum(map(Decimal, numbers)) == self.whole.value
+
+
+def years_in(period: Period) -> list[Period]:
+    """The calendar years of a term: together they are the whole of it, without gap or overlap."""
+    years = []
+    first = period.first
+    while first <= period.last:
+        last = min(period.last, date(first.year, 12, 31))
+        years.append(Period(first, last))
+        first = last + timedelta(days=1)
+    return years
+
+
+def count_term(town: Township, period: Period) -> list[FigureLine]:
+    """Count the term and its years. Rates come from the term's sums, not from yearly rates."""
+    figures = [figure for figure in FIGURES if figure.kind in SHOWN_KINDS]
+    towns = Township.objects.filter(pk=town.pk)
+    whole, *years = count_periods(towns, [period, *years_in(period)], figures)
+    return [
+        FigureLine(counted, tuple(year[code] for year in years))
+        for code, counted in whole.items()
+        if counted.rows
+    ]
+
+
+@dataclass(frozen=True)
+class TermSelection:
+    desk: Desk
+    terms: Sequence[tuple[Term, Period]]
+    term: Term | None = None
+    period: Period | None = None
+
+
+def _select_term(request: HttpRequest) -> TermSelection:
+    """Select the term numbered by `?term=`, by default the latest that has begun."""
+    desk = get_desk(request)
+    terms = terms_until(desk.town, timezone.localdate())
+    matching = [pair for pair in terms if str(pair[0].number) == request.GET.get("term", "")]
+    if not terms:
+        return TermSelection(desk, terms)
+    return TermSelection(desk, terms, *(matching or terms)[0])
+
+
+@require_safe
+def show_term_review(request: HttpRequest) -> HttpResponse:
+    selection = _select_term(request)
+    lines = count_term(selection.desk.town, selection.period) if selection.period else []
+    by_subject = [
+        (name, icon, [line for line in lines if subject_of(line.whole.figure) == name])
+        for name, icon, _ in SUBJECTS
+    ]
+    context = {
+        "desk": selection.desk,
+        "terms": [term for term, _ in selection.terms],
+        "term": selection.term,
+        "period": selection.period,
+        "years": [year.last.year for year in years_in(selection.period)]
+        if selection.period
+        else [],
+        "subjects": [subject for subject in by_subject if subject[2]],
+    }
+    return render(request, "desk/numbers/term.html", context)
+
+
+@require_safe
+def export_term_review(request: HttpRequest) -> HttpResponse | FileResponse:
+    selection = _select_term(request)
+    if selection.period is None:
+        return show_term_review(request)
+    heads = [f"{year.last.year}年" for year in years_in(selection.period)]
+    columns = (
+        SheetColumn(heading="内容", width=18),
+        SheetColumn(heading="名称", width=28),
+        SheetColumn(heading="单位", width=8),
+        SheetColumn(heading="全届", cell_format=CellFormat.NUMBER),
+        *(SheetColumn(heading=head, cell_format=CellFormat.NUMBER) for head in heads),
+    )
+    rows = [
+        SheetRow(
+            cells=[
+                subject_of(line.whole.figure),
+                line.whole.figure.name,
+                line.whole.figure.unit,
+                *(_cell(counted) for counted in (line.whole, *line.years)),
+            ]
+        )
+        for line in count_term(selection.desk.town, selection.period)
+    ]
+    name = f"{selection.desk.town}{selection.term}工作回顾"
+    return workbook_response(SheetTable(tab="全届", title=name, columns=columns, rows=rows), name)
+
+
+def _cell(counted: FigureResult) -> Cell:
+    return None if isinstance(counted.value, list) else counted.value

@@ -1,0 +1,194 @@
+"""Pages of the year's figures: comparison with last year, the rows behind one, and charts.
+
+Every write extends the audit chain in the same transaction, so an unchanged last digest means
+unchanged rows, whichever process wrote them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Mapping
+from dataclasses import replace
+from datetime import date
+from itertools import count
+from typing import TypeVar, cast
+from urllib.parse import urlencode
+
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.utils import timezone
+from django.utils.safestring import mark_safe
+from django.views.decorators.http import require_safe
+
+from daibiao.audit.queries import newest_digest
+from daibiao.audit.versions import versions
+from daibiao.figures.codes import figure_of, require_figure
+from daibiao.figures.figure import Figure
+from daibiao.figures.rows import ALL, counted_by
+from daibiao.figures.unfilled_columns import unfilled_warnings
+from daibiao.lib.cache import LruCache
+from daibiao.lib.periods import Period
+from daibiao.places.models import Township
+from daibiao.walls.queries import first_door
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.figures import workbooks
+from daibiao.web.desk.figures.breakdowns import column_breakdowns, control_sum, monthly_breakdown
+from daibiao.web.desk.figures.charts import BY_SLUG, TOPICS, compute_charts
+from daibiao.web.desk.figures.comparison import (
+    SubjectComparison,
+    by_subject,
+    cache_key,
+    compare_figures,
+    matches_search,
+)
+from daibiao.web.desk.figures.evidence import page_of_rows
+from daibiao.web.figure_subjects import KIND_LABELS, subject_of
+from daibiao.web.fragment_cache import render_cached
+from daibiao.web.paging import Page
+
+PERIOD_PARAMS = ("from", "until")
+
+Made = TypeVar("Made")
+MAX_CACHED_PAGES = 64  # pages of some 100 KB, in each process
+
+_pages: LruCache[object] = LruCache(MAX_CACHED_PAGES)
+
+ROWS_A_PAGE = 50
+
+
+# Override the desk's period with `?from=` and `?until=`.
+
+
+def with_requested_period(desk: Desk, asked: Mapping[str, str]) -> Desk:
+    """Return the desk with the URL's period, which the county's pages add to their links."""
+    try:
+        first, last = (date.fromisoformat(asked.get(name, "")) for name in PERIOD_PARAMS)
+        return replace(desk, period=Period(first, last))
+    except ValueError:
+        return desk
+
+
+def period_query(asked: Mapping[str, str]) -> str:
+    """Return the query string that preserves the period, or ""."""
+    days = {name: asked[name] for name in PERIOD_PARAMS if asked.get(name)}
+    return f"?{urlencode(days)}" if days else ""
+
+
+# Cache values computed from the registers until the next write.
+
+
+def cached_until_write(key: Hashable, make: Callable[[], Made]) -> Made:
+    """Return `make()`, cached until the next write. `key` must cover its other inputs."""
+    digest = newest_digest()
+    return cast(Made, _pages.get((digest, key), make)) if digest else make()
+
+
+# All figures of the year beside last year's, the rows behind one, and charts.
+
+
+@require_safe
+def list_figures(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    before = desk.period_last_year
+    search = request.GET.get("q", "").strip()[:40]
+    key = ("figures", desk.town.pk, desk.period, timezone.localdate(), before, search)
+    counted = cached_until_write(
+        key, lambda: _render_tables(desk.town, desk.period, before, search)
+    )
+    context = {"desk": desk, "before": before, "words": search, **counted}
+    return render(request, "desk/numbers/figures.html", context)
+
+
+def _render_tables(
+    town: Township, now: Period, before: Period | None, search: str
+) -> dict[str, object]:
+    """Return the rendered tables, which are the same for every account."""
+    lines = compare_figures(town, now, before, versions=versions())
+    shown = [line for line in lines if matches_search(line, search)]
+    subjects = by_subject(shown)
+    return {
+        "subjects": [{"name": subject.name} for subject in subjects],
+        "tables": mark_safe("".join(map(_table, subjects, count(1)))),  # noqa: S308 - templates
+        "number": len(shown),
+        "total": len(lines),
+    }
+
+
+def _table(subject: SubjectComparison, place: int) -> str:
+    """The table of one subject; only lines whose numbers changed are drawn anew."""
+    key = (place, subject.name, *map(cache_key, subject.lines))
+    lines = (
+        render_cached("desk/numbers/line.html", cache_key(line), line=line)
+        for line in subject.lines
+    )
+    return render_cached(
+        "desk/numbers/subject.html", key, subject=subject, place=place, lines=lines
+    )
+
+
+@require_safe
+def export_figures(request: HttpRequest) -> FileResponse:
+    desk = get_desk(request)
+    lines = compare_figures(desk.town, desk.period, desk.period_last_year)
+    return workbooks.workbook_response(
+        workbooks.export_all_figures(desk, lines), f"{desk.town}{desk.year}年统计数据"
+    )
+
+
+@require_safe
+def list_figure_rows(request: HttpRequest, code: str) -> HttpResponse:
+    desk, figure = with_requested_period(get_desk(request), request.GET), _figure(code)
+    towns = Township.objects.filter(pk=desk.town.pk)
+    before = desk.period_last_year
+    line = compare_figures(desk.town, desk.period, before, [figure])[0]
+    page = Page.asked(request, line.now.rows, ROWS_A_PAGE)
+    shown = counted_by(figure)
+    context = {
+        "desk": desk,
+        "line": line,
+        "before": before,
+        "kind": KIND_LABELS[figure.kind],
+        "subject": subject_of(figure),
+        "sum": control_sum(figure, line.now, towns, desk.period),
+        "unfilled": unfilled_warnings([line.now], towns, desk.period).get(figure.code),
+        "months": monthly_breakdown(figure, towns, desk.period),
+        "parted": column_breakdowns(figure, towns, desk.period),
+        "page": page,
+        "rows": page_of_rows(figure, towns, desk.period, page.stretch),
+        "days": period_query(request.GET),
+        "has_days": bool(shown.source.day),
+        "parts": [require_figure(part) for part in (figure.numerator, figure.denominator) if part],
+    }
+    return render(request, "desk/numbers/figure.html", context)
+
+
+@require_safe
+def export_rows(request: HttpRequest, code: str) -> FileResponse:
+    desk, figure = with_requested_period(get_desk(request), request.GET), _figure(code)
+    towns = Township.objects.filter(pk=desk.town.pk)
+    counted = compare_figures(desk.town, desk.period, None, [figure])[0].now
+    behind = page_of_rows(figure, towns, desk.period, ALL)
+    table = workbooks.export_counted_rows(desk, counted, behind)
+    return workbooks.workbook_response(table, f"{desk.town}{desk.year}年{figure.name}的依据")
+
+
+@require_safe
+def show_charts(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    topic = BY_SLUG.get(request.GET.get("topic", ""), TOPICS[0])
+    before = desk.period_last_year
+    context = {
+        "desk": desk,
+        "before": before,
+        "topics": TOPICS,
+        "topic": topic,
+        "charts": compute_charts(topic, desk.town, desk.period, before),
+        "door": first_door(desk.town),
+    }
+    return render(request, "desk/numbers/charts.html", context)
+
+
+def _figure(code: str) -> Figure:
+    figure = figure_of(code)
+    if figure is None:
+        raise Http404
+    return figure

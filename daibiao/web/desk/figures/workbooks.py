@@ -1,0 +1,96 @@
+"""Export figures, and the rows that they count, as Excel workbooks."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+from decimal import Decimal
+from io import BytesIO
+
+from django.http import FileResponse
+
+from daibiao.exports.sheet import without_phones
+from daibiao.figures.count import FigureResult, Value
+from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable, write
+from daibiao.web.desk.access import Desk
+from daibiao.web.desk.figures.comparison import FigureComparison
+from daibiao.web.desk.figures.evidence import Evidence
+from daibiao.web.figure_subjects import subject_of
+
+WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+
+
+def workbook_response(table: SheetTable, name: str) -> FileResponse:
+    workbook = BytesIO(write(table))
+    return FileResponse(
+        workbook, as_attachment=True, filename=f"{name}.xlsx", content_type=WORKBOOK
+    )
+
+
+def export_all_figures(desk: Desk, lines: Iterable[FigureComparison]) -> SheetTable:
+    columns = (
+        SheetColumn(heading="内容", width=18),
+        SheetColumn(heading="名称", width=28),
+        SheetColumn(heading="今年", cell_format=CellFormat.NUMBER),
+        SheetColumn(heading="单位", width=8),
+        SheetColumn(heading="去年同期", cell_format=CellFormat.NUMBER),
+        SheetColumn(heading="类型", width=8),
+        SheetColumn(heading="怎么数", width=60),
+        SheetColumn(heading="代码", width=26),
+    )
+    return SheetTable(
+        tab="数字",
+        title=f"{desk.town}{desk.year}年统计数据",
+        lines=(f"{_period(desk)}；由台账逐条统计",),
+        columns=columns,
+        rows=_lines(lines),
+    )
+
+
+def export_counted_rows(desk: Desk, counted: FigureResult, rows: Iterable[Evidence]) -> SheetTable:
+    columns = (
+        SheetColumn(heading="序号", cell_format=CellFormat.NUMBER, width=6),
+        SheetColumn(heading="日期", cell_format=CellFormat.DAY, width=14),
+        SheetColumn(heading="内容", width=60),
+        SheetColumn(heading="计入", cell_format=CellFormat.NUMBER),
+        SheetColumn(heading="台账", width=18),
+        SheetColumn(heading="出处", width=40),
+    )
+    figure = counted.figure
+    value = f"{_cell(counted.value)}{figure.unit if figure.unit != '—' else ''}"
+    return SheetTable(
+        tab="依据",
+        title=f"{desk.town}{desk.year}年{figure.name}的依据",
+        lines=(f"{_period(desk)}；{figure.name}{value}；{figure.counts}",),
+        columns=columns,
+        rows=_evidence_rows(rows) if desk.may_write else map(without_phones, _evidence_rows(rows)),
+    )
+
+
+def _lines(lines: Iterable[FigureComparison]) -> Iterator[SheetRow]:
+    for line in lines:
+        figure = line.figure
+        before = _cell(line.before.value) if line.before else None
+        cells = (subject_of(figure), figure.name, _cell(line.now.value), figure.unit)
+        yield SheetRow(cells=(*cells, before, line.kind, figure.counts, figure.code))
+
+
+def _evidence_rows(rows: Iterable[Evidence]) -> Iterator[SheetRow]:
+    for number, row in enumerate(rows, start=1):
+        source = row.source
+        origin = f"{source.file} {source.sheet} 第{source.line}行" if source else "直接登记"
+        gives = row.gives if isinstance(row.gives, int | Decimal) and row.weighs else 1
+        name = row.register_name or "设置"
+        yield SheetRow(cells=(number, row.date, row.title, gives, name, origin))
+
+
+def _cell(value: Value) -> Cell:
+    return "、".join(value) if isinstance(value, list) else value
+
+
+def _period(desk: Desk) -> str:
+    return f"{_day(desk.period.first)}—{_day(desk.counted_until)}"
+
+
+def _day(day: date) -> str:
+    return f"{day.year}年{day.month}月{day.day}日"

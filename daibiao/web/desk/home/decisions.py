@@ -1,0 +1,150 @@
+"""等您决定: items awaiting the presidium, with one-click approval."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from datetime import date
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied, ValidationError
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.timezone import localtime
+from django.views.decorators.http import require_POST
+
+from daibiao.entries.roll_call import approve_leave
+from daibiao.entries.upcoming_events import LEAVE
+from daibiao.events.models import ON_LEAVE, Attendance
+from daibiao.matters.extensions import grant_extension
+from daibiao.matters.models import Opinion, Suggestion
+from daibiao.matters.steps import step_of
+from daibiao.matters.steps.step import Actor, StepUnavailable
+from daibiao.registers.author import ONLY_THE_PRESIDIUM
+from daibiao.registers.due import Due, describe_days_left, format_month_day, shorten
+from daibiao.reports.models import Report
+from daibiao.reports.reporting_year import awaiting_session
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.row_urls import due_item_url
+
+MAX_REPORTS_SHOWN = 2
+REQUESTS = frozenset({"suggestion.request", "opinion.request"})
+
+
+@dataclass(frozen=True)
+class DeskDecision:
+    """With `by_post` one click approves; otherwise `href` opens a form.
+
+    `refusal` is the URL for refusing with a reason.
+    """
+
+    title: str
+    detail: str
+    verb: str
+    href: str
+    time_left: str = ""
+    is_late: bool = False
+    by_post: bool = False
+    refusal: str = ""
+
+
+def pending_decisions(desk: Desk, dues: Iterable[Due], today: date) -> list[DeskDecision]:
+    """New opinions first, then by deadline; what has no day comes last."""
+    pending = sorted(
+        (due for due in dues if _needs_decision(due)),
+        key=lambda due: (not due.is_new, due.ends or date.max),
+    )
+    return [*(_decision(due, today) for due in pending), *_unsigned_reports(desk)]
+
+
+def _needs_decision(due: Due) -> bool:
+    step = step_of(due.register, due.step)
+    return (
+        (due.is_new and not due.is_backlog)
+        or due.kind == LEAVE
+        or (step is not None and step.actor is Actor.PRESIDIUM)
+    )
+
+
+def _decision(due: Due, today: date) -> DeskDecision:
+    href, by_post = due_item_url(due), True
+    if due.kind == LEAVE:
+        href = reverse("leave-approve", args=[due.row])
+    elif due.kind in REQUESTS and due.step == "extend":
+        href = reverse("longer-grant", args=[due.register, due.row])
+    else:
+        by_post = False
+    is_request = due.kind in REQUESTS
+    return DeskDecision(
+        title=due.title,
+        detail=due.detail,
+        verb="批准" if due.kind == LEAVE else due.verb,
+        href=href,
+        time_left=due.marked(describe_days_left(due.ends, today)) if due.ends else "",
+        is_late=bool(due.ends and due.ends < today),
+        by_post=by_post,
+        refusal=reverse("row-step", args=[due.register, due.row, "refuse"]) if is_request else "",
+    )
+
+
+def _unsigned_reports(desk: Desk) -> Iterator[DeskDecision]:
+    year = timezone.localdate().year
+    years = {desk.year, year}
+    if awaiting_session([desk.town.pk], timezone.localdate()):
+        years.add(year - 1)
+    drafts = Report.objects.filter(township=desk.town, year__in=years, editions=None)
+    drafts = drafts.defer("paragraphs", "pressed")
+    for report in drafts.order_by("-edited_at")[:MAX_REPORTS_SHOWN]:
+        by = report.edited_by or report.made_by
+        yield DeskDecision(
+            title=report.name,
+            detail=f"{by}{format_month_day(localtime(report.edited_at))}改过，尚未定稿",
+            verb="定稿",
+            href=reverse("report-sign", args=[report.pk]),
+        )
+
+
+def _presidium_desk(request: HttpRequest) -> Desk:
+    """Raises PermissionDenied for everybody else."""
+    desk = get_desk(request)
+    if not (desk.may_write and desk.decides):
+        raise PermissionDenied(ONLY_THE_PRESIDIUM)
+    return desk
+
+
+@require_POST
+def grant_extension_request(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    """Grant a unit's requested extension."""
+    desk = _presidium_desk(request)
+    matter: Suggestion | Opinion
+    if slug == "opinions":
+        matter = get_object_or_404(Opinion, township=desk.town, pk=pk)
+    elif slug == "suggestions":
+        matter = get_object_or_404(Suggestion, township=desk.town, pk=pk)
+    else:
+        raise Http404
+    try:
+        until = grant_extension(matter=matter, on=timezone.localdate(), by=desk.author)
+    except StepUnavailable as gone:
+        messages.info(request, str(gone))
+    except ValidationError as error:
+        messages.error(request, "".join(error.messages))
+        return redirect("row-step", slug, pk, "extend")
+    else:
+        messages.success(
+            request, f"已同意延期到{format_month_day(until)}：{shorten(str(matter)).rstrip('。')}。"
+        )
+    return redirect("home")
+
+
+@require_POST
+def approve_leave_request(request: HttpRequest, pk: int) -> HttpResponse:
+    """Approve a leave request in the user's name."""
+    desk = _presidium_desk(request)
+    leaves = Attendance.objects.filter(event__township=desk.town, presence__in=ON_LEAVE)
+    line = get_object_or_404(leaves.select_related("event", "person"), pk=pk)
+    approve_leave(line=line, on=timezone.localdate(), by=desk.author)
+    messages.success(request, f"已批准：{line.person}请假，{line.event}。")
+    return redirect("home")

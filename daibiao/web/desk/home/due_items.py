@@ -1,0 +1,168 @@
+"""Group a town's due items for display, by urgency and kind."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from daibiao.lib.workdays import Calendar
+from daibiao.matters.steps import step_of
+from daibiao.registers.due import ActionPage, Due, Urgency, describe_days_left
+from daibiao.reminders.backlog import settling_key
+from daibiao.reminders.explanations import DeadlineExplanation, explain_deadline
+from daibiao.reminders.models import Urging
+from daibiao.reminders.queries import Clock, clock_of
+from daibiao.web.desk.row_urls import due_item_url, row_url
+
+GROUPS = (
+    (Urgency.NEW, "新收到", "待看，请确定由谁办理"),
+    (Urgency.LATE, "已逾期", "办理期限已过"),
+    (Urgency.SOON, "七日内到期", ""),
+    (Urgency.NEXT, "七日后到期", ""),
+    (Urgency.GAP, "待处理", "没有规定期限，请尽快处理"),
+    (Urgency.BACKLOG, "历史遗留", "最早的在前，不发提醒，可集中清理"),
+)
+ICONS = {
+    Urgency.LATE: "late",
+    Urgency.SOON: "soon",
+    Urgency.NEXT: "soon",
+    Urgency.GAP: "alert",
+    Urgency.NEW: "chat",
+    Urgency.BACKLOG: "list",
+}
+SHOWN_ALIKE = {
+    Urgency.LATE: 4,
+    Urgency.SOON: 4,
+    Urgency.NEXT: 3,
+    Urgency.GAP: 1,
+    Urgency.NEW: 8,
+    Urgency.BACKLOG: 3,
+}
+MAX_LISTED = 200  # of one kind; the rest is counted, and moves up as these are done
+
+
+@dataclass(frozen=True)
+class DueLine:
+    """One due thing as a row of the page."""
+
+    due: Due
+    urgency: Urgency
+    time_left: str
+    href: str
+    page: str
+    how: DeadlineExplanation | None = None
+    decided: bool = False  # by the presidium alone
+    urged: Urging | None = None
+
+    @property
+    def settling_key(self) -> str:
+        return settling_key(self.due)
+
+    @property
+    def icon(self) -> str:
+        return ICONS[self.urgency]
+
+    @property
+    def kind(self) -> str:
+        return "late" if self.urgency is Urgency.LATE else "soon"
+
+
+@dataclass(frozen=True)
+class DueItemsOfKind:
+    """Due items of one kind: the first are shown and the rest collapsed."""
+
+    shown: Sequence[DueLine]
+    folded: Sequence[DueLine]
+    unlisted: int = 0
+
+
+@dataclass(frozen=True)
+class DueGroup:
+    urgency: Urgency
+    title: str
+    description: str
+    alike: Sequence[DueItemsOfKind]
+
+    @property
+    def number(self) -> int:
+        """The number of items; for those without a deadline, the number of kinds."""
+        if self.urgency is Urgency.GAP:
+            return len(self.alike)
+        return sum(len(kind.shown) + len(kind.folded) + kind.unlisted for kind in self.alike)
+
+    @property
+    def measure(self) -> str:
+        return "项" if self.urgency is Urgency.GAP else "件"
+
+    @property
+    def icon(self) -> str:
+        return ICONS[self.urgency]
+
+    @property
+    def kind(self) -> str:
+        return "late" if self.urgency is Urgency.LATE else "soon"
+
+
+def group_due_items(
+    dues: Iterable[Due],
+    today: date,
+    urged: Mapping[Clock, Urging],
+    days: Calendar | None = None,
+    most: int = MAX_LISTED,
+) -> list[DueGroup]:
+    """Group by urgency and sort by deadline; new matters come first, the latest on top."""
+    by_urgency: dict[Urgency, list[Due]] = defaultdict(list)
+    for due in sorted(dues, key=lambda due: due.ends or date.min):
+        urgency = due.urgency(today)
+        is_fresh = due.is_new and urgency in {Urgency.SOON, Urgency.NEXT}
+        by_urgency[Urgency.NEW if is_fresh else urgency].append(due)
+    by_urgency[Urgency.NEW].reverse()
+
+    def fold(same: Sequence[Due], shown: int) -> DueItemsOfKind:
+        lines = [
+            replace(build_due_line(due, today, days), urged=urged.get(clock_of(due)))
+            for due in same[:most]
+        ]
+        return DueItemsOfKind(lines[:shown], lines[shown:], len(same) - len(lines))
+
+    return [
+        DueGroup(
+            urgency,
+            title,
+            words,
+            [
+                fold(same, SHOWN_ALIKE[urgency])
+                for same in _split_by_kind(by_urgency[urgency], urgency)
+            ],
+        )
+        for urgency, title, words in GROUPS
+        if by_urgency[urgency]
+    ]
+
+
+def _split_by_kind(dues: list[Due], urgency: Urgency) -> list[list[Due]]:
+    if urgency is Urgency.BACKLOG:
+        return [dues]
+    kinds: dict[str, list[Due]] = defaultdict(list)
+    for due in dues:
+        kinds[due.kind].append(due)
+    if max(map(len, kinds.values())) <= SHOWN_ALIKE[urgency]:
+        return [[due] for due in dues]  # by day, across the kinds
+    return list(kinds.values())
+
+
+def build_due_line(due: Due, today: date, days: Calendar | None = None) -> DueLine:
+    """Build an item's row; with a calendar it also explains the deadline."""
+    urgency, step = due.urgency(today), step_of(due.register, due.step)
+    row = "" if due.row is None else str(due.row)
+    return DueLine(
+        due=due,
+        urgency=urgency,
+        time_left=due.words if due.ends is None else describe_days_left(due.ends, today),
+        href=due_item_url(due),
+        page=row_url(ActionPage.ROW, due.register, row) if due.has_book else due_item_url(due),
+        how=explain_deadline(due, days, today) if days else None,
+        decided=step is not None and step.presidium_only,
+    )

@@ -1,0 +1,176 @@
+"""A household's data rights: a Word copy of all its data, withdrawal and erasure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+from typing import Any
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils import timezone
+from django.utils.http import content_disposition_header
+from django.views.decorators.http import require_http_methods, require_POST
+
+from daibiao.documents import docx
+from daibiao.documents.paper import Block, Kind, Paper, line
+from daibiao.entries.actions import log_data_copy
+from daibiao.entries.form_fields import get_form_fields
+from daibiao.entries.history import history_of
+from daibiao.entries.register_row import RegisterRow
+from daibiao.files.rules import MEDIA, FileKind
+from daibiao.households.actions import withdraw_incomes
+from daibiao.households.anonymization import anonymize_household
+from daibiao.households.queries import INCOMES, HouseholdHistory, load_history, total_of
+from daibiao.registers.voiding import NeedsReason
+from daibiao.web.desk.households.views import (
+    REGISTER_SLUG,
+    SENT,
+    HouseholdContext,
+    get_household_context,
+)
+from daibiao.web.desk.rows.access import ONLY_THE_CLERK, may_unmask
+from daibiao.web.formatting import format_chinese_day, format_value
+
+ROW_LIMIT = 10_000
+PREAMBLE = (
+    "以下是本乡镇人大为代表联系群众而登记的您家的全部资料。您可以要求更正或删除"
+    "（《中华人民共和国个人信息保护法》第四十五条至第四十七条）。"
+)
+
+
+# A copy of all data held about a household, for the household itself.
+
+
+def build_data_copy(entry: RegisterRow) -> Paper:
+    today = timezone.localdate()
+    history = load_history(entry.row, today, ROW_LIMIT)
+    return Paper(
+        title=line(f"{entry.township}代表联系户资料"),
+        blocks=(Block(Kind.BODY, line(PREAMBLE)), *_parts(entry, history)),
+        addressee=line(f"{entry.row.head}："),
+        issuer=line(f"{entry.township}人民代表大会"),
+        issued_on=line(format_chinese_day(today)),
+    )
+
+
+def _parts(entry: RegisterRow, history: HouseholdHistory) -> Iterator[Block]:
+    row = entry.row
+    own = [b for b in get_form_fields(entry.slug) if not b.together and getattr(row, b.name, None)]
+    yield from _section(
+        "一、家庭情况",
+        ("项目", "内容"),
+        ((b.column.heading, b.column.label(getattr(row, b.name))) for b in own),
+    )
+    yield from _section(
+        "二、联系代表",
+        ("代表", "从", "到"),
+        ((pairing.deputy, pairing.since, pairing.until or "现在") for pairing in history.in_order),
+    )
+    yield from _section(
+        "三、收入（元）",
+        ("年度", "工资性", "经营性", "财产性", "转移性", "合计"),
+        (
+            (f"{survey.year}年", *(getattr(survey, kind) for kind in INCOMES), total_of(survey))
+            for survey in history.surveys
+        ),
+    )
+    yield from _section(
+        "四、走访",
+        ("时间", "代表", "事项", "需要帮助的事", "下一步"),
+        (
+            (visit.visited_on, visit.went, visit.matter, visit.needs, visit.next_step)
+            for visit in history.visits
+        ),
+    )
+    yield from _section(
+        "五、帮扶计划",
+        ("制定时间", "目标", "措施", "落实时间"),
+        (
+            (plan.approved_on, plan.goal, measure.text, measure.done_on)
+            for plan in history.plans
+            for measure in plan.measures.all()
+        ),
+    )
+    yield from _section(
+        "六、谁看过这些资料",
+        ("时间", "谁"),
+        (
+            (timezone.localdate(past.at), past.who)
+            for past in history_of(entry)
+            if past.verb == "show"
+        ),
+    )
+
+
+def _section(
+    heading: str, heads: tuple[str, ...], rows: Iterable[tuple[object, ...]]
+) -> list[Block]:
+    """Return a heading with its table, or with a note that there are no records."""
+    table = [tuple(line(_format_cell(cell)) for cell in row) for row in rows]
+    head = Block(Kind.HEADING_1, line(heading))
+    if not table:
+        return [head, Block(Kind.BODY, line("没有登记。"))]
+    return [head, Block(Kind.TABLE, rows=(tuple(map(line, heads)), *table))]
+
+
+def _format_cell(value: Any) -> str:
+    if value is None or value == "":
+        return "—"
+    if isinstance(value, date):
+        return f"{value.year}.{value.month}.{value.day}"  # a cell is narrow
+    return format_value(value)
+
+
+# A household's data rights: a copy of its data, and erasure.
+
+
+def _household_for_clerk(request: HttpRequest, pk: int) -> HouseholdContext:
+    home = get_household_context(request, pk)
+    if not may_unmask(home.desk, REGISTER_SLUG):
+        raise PermissionDenied(ONLY_THE_CLERK)
+    return home
+
+
+@require_http_methods(["GET", "POST"])
+def download_data_copy(request: HttpRequest, pk: int) -> HttpResponse:
+    """On POST, download the Word file and log that it was made."""
+    home = _household_for_clerk(request, pk)
+    if request.method == "GET":
+        return render(request, "desk/households/copy.html", {"desk": home.desk, "home": home})
+    content = docx.write(build_data_copy(home.entry))
+    log_data_copy(entry=home.entry, by=home.desk.author)
+    response = HttpResponse(content, content_type=MEDIA[FileKind.WORD])
+    name = f"联系户资料第{pk}号.docx"
+    response.headers["Content-Disposition"] = content_disposition_header(True, name) or ""  # noqa: FBT003 - its own order
+    return response
+
+
+@require_POST
+def withdraw_household(request: HttpRequest, pk: int) -> HttpResponse:
+    home = _household_for_clerk(request, pk)
+    years = withdraw_incomes(household=home.row, by=home.desk.author)
+    messages.success(request, f"已按本人要求删除{years}年的收入，页面和以后的导出里都没有了。")
+    return redirect("household", pk=pk)
+
+
+@require_http_methods(["GET", "POST"])
+def erase_household(request: HttpRequest, pk: int) -> HttpResponse:
+    home = _household_for_clerk(request, pk)
+    error = ""
+    if request.method == "POST":
+        try:
+            rows = anonymize_household(
+                household=home.row, reason=request.POST.get("reason", ""), by=home.desk.author
+            )
+        except NeedsReason:
+            error = "请写明提出人和日期，例如：户主本人11月18日来电要求。"
+        else:
+            messages.success(
+                request, f"个人信息已从 {rows} 条登记里删除，户数、户次和收入的合计不变。"
+            )
+            return redirect("household", pk=pk)
+    context = {"desk": home.desk, "home": home, "wrong": error}
+    return render(request, "desk/households/forget.html", context, status=SENT if error else 200)

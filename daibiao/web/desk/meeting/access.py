@@ -1,0 +1,113 @@
+"""Lookups, permission checks and responses shared by the meeting pages."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.shortcuts import redirect, render
+from django.utils import timezone
+
+from daibiao.congress.actions import sitting_of
+from daibiao.entries.attendance_counts import main_register_slug
+from daibiao.events.models import Event, EventKind
+from daibiao.lib.refusal import Refused
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.rows.access import must_write
+
+MEETINGS = {EventKind.SESSION: "session", EventKind.PRESIDIUM: "presidium_meeting"}
+HTTP_UNPROCESSABLE = 422
+MAX_KEY_DIGITS = 18  # fits a 64-bit integer
+MAX_OFFLINE_AGE = timedelta(days=7)  # of a tap queued on an offline device
+
+
+def get_meeting(desk: Desk, pk: int) -> Event:
+    """Return the town's session or presidium meeting. Raises Http404."""
+    rows = Event.objects.filter(township=desk.town, kind__in=MEETINGS)
+    event = rows.select_related("township", *MEETINGS.values()).filter(pk=pk).first()
+    if event is None:
+        raise Http404
+    return event
+
+
+def get_writable_meeting(request: HttpRequest, pk: int) -> tuple[Desk, Event]:
+    """Return the desk and meeting for a write. Raises PermissionDenied, Http404."""
+    desk = get_desk(request)
+    must_write(desk)
+    return desk, get_meeting(desk, pk)
+
+
+def register_row_key(event: Event) -> tuple[str, int]:
+    """Return the register slug and row key of the meeting."""
+    row = getattr(event, MEETINGS[EventKind(event.kind)], None)
+    if row is None:
+        raise Http404
+    return main_register_slug(event), int(row.pk)
+
+
+def parse_key(text: str) -> int:
+    """Parse a posted row key; return 0, which no row has, if it is invalid."""
+    return int(text) if text.isascii() and text.isdecimal() and len(text) <= MAX_KEY_DIGITS else 0
+
+
+def client_timestamp(request: HttpRequest) -> datetime:
+    """Return the browser's timestamp if it is within the last seven days, else now."""
+    now = timezone.now()
+    try:
+        at = datetime.fromisoformat(request.POST.get("at", ""))
+    except ValueError:
+        return now
+    return at if at.tzinfo and now - MAX_OFFLINE_AGE < at <= now else now
+
+
+def refusal_message(error: Exception) -> str:
+    """What a refusal says to the user."""
+    return "".join(error.messages) if isinstance(error, ValidationError) else str(error)
+
+
+def render_page(
+    request: HttpRequest,
+    event: Event,
+    template: str,
+    context: dict[str, Any],
+    *,
+    is_wrong: bool = False,
+) -> HttpResponse:
+    """Render one of a meeting's pages under its heading and tabs."""
+    common = {"desk": get_desk(request), "event": event, "sitting": sitting_of(event)}
+    return render(
+        request,
+        f"desk/meeting/{template}.html",
+        common | context,
+        status=HTTP_UNPROCESSABLE if is_wrong else 200,
+    )
+
+
+def write_and_respond(
+    request: HttpRequest,
+    event: Event,
+    write: Callable[[], object],
+    success_message: str = "",
+    pane: str = "",
+) -> HttpResponse:
+    """Run `write` and report the outcome: as JSON to the offline outbox, else by redirect."""
+    wants_json = request.headers.get("Accept") == "application/json"
+    try:
+        write()
+    except (Refused, ValidationError) as error:
+        message = refusal_message(error)
+        if wants_json:
+            return JsonResponse({"wrong": message}, status=HTTP_UNPROCESSABLE)
+        messages.error(request, message)
+    else:
+        if wants_json:
+            return JsonResponse({})
+        if success_message:
+            messages.success(request, success_message)
+    response = redirect("meeting", pk=event.pk)
+    response["Location"] += f"?pane={pane}" if pane else ""
+    return response

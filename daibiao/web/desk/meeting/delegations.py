@@ -1,0 +1,62 @@
+"""谁参加: edit the delegations of a session and the members of the presidium."""
+
+from __future__ import annotations
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.http import require_http_methods
+
+from daibiao.congress.actions import sitting_of
+from daibiao.congress.delegations import load_delegations, replace_delegations
+from daibiao.entries.delegation_text import (
+    UnclearNames,
+    find_unassigned_names,
+    format_delegations,
+    parse_delegations,
+    propose_delegations,
+)
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting
+from daibiao.web.desk.roll_call.access import lookups_for_event
+
+HTTP_UNPROCESSABLE = 422
+MAX_TEXT_LENGTH = 20_000
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def edit_delegations(request: HttpRequest, pk: int) -> HttpResponse:
+    """Propose a division into delegations; it is stored only when the user saves it."""
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    known, error_message = lookups_for_event(desk, event), ""
+    parts = load_delegations(event)
+    text = format_delegations(parts or propose_delegations(event, known), known)
+    if request.method == "POST":
+        get_writable_meeting(request, pk)
+        text = request.POST.get("names", "")[:MAX_TEXT_LENGTH]
+        try:
+            replace_delegations(
+                event=event, parts=parse_delegations(text, event, known), by=desk.author
+            )
+        except UnclearNames as error:
+            error_message = str(error)
+        else:
+            messages.success(request, "名单已保存。")
+            return redirect("meeting-called", pk=pk)
+    context = {
+        "desk": desk,
+        "event": event,
+        "here": "agenda",
+        "sitting": sitting_of(event),
+        "text": text,
+        "parts": [(name, len(who)) for name, who in parts.items()],
+        "left": find_unassigned_names(event, known) if parts else [],
+        "wrong": error_message,
+    }
+    return render(
+        request,
+        "desk/meeting/called.html",
+        context,
+        status=HTTP_UNPROCESSABLE if error_message else 200,
+    )

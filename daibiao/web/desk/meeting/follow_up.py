@@ -1,0 +1,177 @@
+"""会后整理: minutes, numbered decisions, publication deadlines and the archive."""
+
+from __future__ import annotations
+
+import io
+import zipfile
+from collections.abc import Iterator
+from datetime import timedelta
+
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import FileResponse, HttpRequest, HttpResponse
+from django.http.response import HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from daibiao.congress.models import AgendaItem
+from daibiao.congress.nominations import incompatible_winners
+from daibiao.congress.queries import PUBLISH_DAYS, PUBLISH_LAW, must_be_public
+from daibiao.entries.meeting_results import decisions, write_meeting_results
+from daibiao.events.models import Attendance, Event, Presence
+from daibiao.files.queries import content_of, files_of
+from daibiao.lib.refusal import Refused
+from daibiao.matters.kinds.bills import BillDecision
+from daibiao.matters.kinds.suggestions import Fate
+from daibiao.matters.models import Bill
+from daibiao.matters.session_suggestions import suggestions_of_session
+from daibiao.registers.actions import save
+from daibiao.registers.standing import Standing
+from daibiao.session_papers.actions import issue_paper, save_minutes
+from daibiao.session_papers.facts import MeetingFacts, load_meeting_facts
+from daibiao.session_papers.minutes import current_minutes, find_contradictions
+from daibiao.session_papers.output import papers_of
+from daibiao.session_papers.versions import paper_states
+from daibiao.web.date_fields import read_day
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.meeting.access import (
+    get_meeting,
+    get_writable_meeting,
+    refusal_message,
+    register_row_key,
+)
+from daibiao.web.desk.roll_call.access import lookups_for_event
+
+MAX_MINUTES_LENGTH = 100_000
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def show_follow_up(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    known = lookups_for_event(desk, event)
+    facts = load_meeting_facts(event, known)
+    if request.method == "POST":
+        get_writable_meeting(request, pk)
+        text = request.POST.get("minutes", "").replace("\r\n", "\n").strip()[:MAX_MINUTES_LENGTH]
+        save_minutes(facts=facts, text="" if "anew" in request.POST else text, by=desk.author)
+        messages.success(request, "会议记录已保存。")
+        return redirect("meeting-after", pk=pk)
+    slug, row = register_row_key(event)
+    first = event.held_on or timezone.localdate()
+    suggestions = suggestions_of_session(event)
+    papers, minutes = paper_states(facts), current_minutes(facts)
+    context = {
+        "desk": desk,
+        "event": event,
+        "here": "after",
+        "sitting": facts.sitting,
+        "words": minutes.text,
+        "lapsed": minutes.lapsed,
+        "problems": [*find_contradictions(facts), *incompatible_winners(facts.results)],
+        "must_sign_again": papers["minutes"].is_outdated,
+        "outdated": [state.name for state in papers.values() if state.is_outdated],
+        "corrections": event.corrections.all(),
+        "decisions": decisions(facts.results),
+        "passed": [result for result in facts.results if result.passed and not result.item.chooses],
+        "public": [
+            (result, (facts.timetable.decided_on(result) or first) + timedelta(days=PUBLISH_DAYS))
+            for result in decisions(facts.results)
+            if must_be_public(result.item)
+        ],
+        "law": PUBLISH_LAW,
+        "absent": Attendance.objects.filter(
+            event=event, presence=Presence.ABSENT, standing=Standing.CONFIRMED
+        ).select_related("person"),
+        "silent": facts.unexplained if facts.sitting.opened_at else [],
+        "suggestions": suggestions.count(),
+        "open_suggestions": suggestions.filter(handed_over_on=None, fate=Fate.ACCEPTED).count(),
+        "converted": _bills_awaiting_conversion(event),
+        "files": files_of(event),
+        "slug": slug,
+        "row": row,
+    }
+    return render(request, "desk/meeting/after.html", context)
+
+
+def _bills_awaiting_conversion(event: Event) -> list[Bill]:
+    """Return the session's bills that became suggestions but are not yet registered as such."""
+    first = event.held_on or timezone.localdate()
+    bills = Bill.objects.filter(
+        township=event.township_id,
+        standing=Standing.CONFIRMED,
+        decision=BillDecision.CONVERTED,
+        received_on__range=(first, event.ended_on or first),
+    )
+    subjects = {
+        _subject(title) for title in suggestions_of_session(event).values_list("title", flat=True)
+    }
+    return [bill for bill in bills if _subject(bill.title) not in subjects]
+
+
+def _subject(title: str) -> str:
+    """The subject without 议案 or 建议, to compare a bill with the suggestion made of it."""
+    return title.removesuffix("议案").removesuffix("建议")
+
+
+@require_POST
+def mark_minutes_signed(request: HttpRequest, pk: int) -> HttpResponse:
+    """Record the day on which the minutes were signed."""
+    desk, event = get_writable_meeting(request, pk)
+    try:
+        on = read_day(request.POST.get("on", "").strip())
+        issue_paper(facts=load_meeting_facts(event), key="minutes", on=on, by=desk.author)
+    except (Refused, ValidationError) as error:
+        messages.error(request, refusal_message(error))
+    else:
+        messages.success(request, "已登记签字日期。")
+    return redirect("meeting-after", pk=pk)
+
+
+@require_POST
+def write_to_registers(request: HttpRequest, pk: int) -> HttpResponse:
+    desk, event = get_writable_meeting(request, pk)
+    write_meeting_results(event=event, by=desk.author)
+    messages.success(request, "决议、选举结果已写入台账，议案、项目的结果也已写回。")
+    return redirect("meeting-after", pk=pk)
+
+
+@require_POST
+def mark_item_published(request: HttpRequest, pk: int, item: int) -> HttpResponse:
+    """Record the day on which an item was made public."""
+    desk, event = get_writable_meeting(request, pk)
+    agenda_item = get_object_or_404(AgendaItem, event=event, pk=item)
+    try:
+        agenda_item.published_on = read_day(request.POST.get("on", "").strip())
+    except ValidationError as error:
+        messages.error(request, "".join(error.messages))
+    else:
+        save(row=agenda_item, township=desk.town.pk, by=desk.author, verb="publish")
+        messages.success(request, "已登记公开日期。")
+    return redirect("meeting-after", pk=pk)
+
+
+@require_safe
+def download_meeting_archive(request: HttpRequest, pk: int) -> HttpResponseBase:
+    """Download all of the meeting's papers as a ZIP with a table of contents."""
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as pack:
+        listed = []
+        for name, content in _papers(load_meeting_facts(event, lookups_for_event(desk, event))):
+            listed.append(name)
+            pack.writestr(name, content)
+        head = f"{event.title}\n卷内目录\n\n"
+        pack.writestr("00 卷内目录.txt", "\ufeff" + head + "\n".join(listed) + "\n")
+    buffer.seek(0)
+    name = f"{event.title}会议文件.zip".replace("/", "、")
+    return FileResponse(buffer, as_attachment=True, filename=name)
+
+
+def _papers(facts: MeetingFacts) -> Iterator[tuple[str, bytes]]:
+    """Yield the generated papers, then attachments such as reports and signed sheets."""
+    yield from papers_of(facts)
+    for file in files_of(facts.event):
+        yield f"附件 {file.pk} {file.name}".replace("/", "、"), content_of(file)

@@ -1,0 +1,365 @@
+"""误工补贴: propose, correct and record a meeting's subsidy payments, and print their lists."""
+
+from __future__ import annotations
+
+import io
+from decimal import Decimal, InvalidOperation
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import FileResponse, HttpRequest, HttpResponse
+from django.http.response import HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
+from django.views.decorators.http import require_POST, require_safe
+
+from daibiao.congress.actions import sitting_of
+from daibiao.congress.timetable import Timetable
+from daibiao.documents.pdf import NoChineseFont, write_register
+from daibiao.documents.printed_register import PrintedColumn, PrintedRegister
+from daibiao.entries.live_attendance import members_of
+from daibiao.entries.meeting_subsidies import days_attended, duration
+from daibiao.events.models import Event
+from daibiao.files.rules import MEDIA, FileKind
+from daibiao.lib.refusal import Refused
+from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
+from daibiao.money.actions import (
+    correct_payment,
+    create_payment_list,
+    log_cards_revealed,
+    pay,
+    replace_returned_payment,
+    save_card,
+    take_off_list,
+)
+from daibiao.money.models import BankCard, Subsidy
+from daibiao.money.payments import (
+    STANDS,
+    ProposedPayment,
+    list_payments,
+    paid_elsewhere,
+    parse_card_list,
+    payees,
+    shared_cards,
+    subsidy_budget,
+    total,
+    total_spent,
+)
+from daibiao.places.queries import parameter
+from daibiao.registers.sealed import ClosedNumber
+from daibiao.registers.standing import Standing
+from daibiao.registers.voiding import NeedsReason
+from daibiao.session_papers.drafts import format_span
+from daibiao.web.date_fields import read_day
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.homes.pdf_responses import pdf_response
+from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting, refusal_message
+from daibiao.web.desk.roll_call.access import lookups_for_event
+
+EVERYBODY = 2
+MAX_DAYS = Decimal(30)
+
+SIGNATURE_FIELDS = ("审批人", "制表人", "制表日期")
+
+
+# 误工补贴 of a meeting: proposed from who came, corrected, signed for, paid, perhaps returned.
+
+
+class PaymentForm(forms.Form):
+    days = forms.DecimalField(
+        min_value=0, max_value=MAX_DAYS, step_size=Decimal("0.5"), decimal_places=1
+    )
+    rate = forms.DecimalField(min_value=0, max_digits=8, decimal_places=2, required=False)
+    deducted = forms.DecimalField(min_value=0, max_digits=8, decimal_places=2, required=False)
+
+
+@require_safe
+def show_payments(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    rows, known = list_payments(event), lookups_for_event(desk, event)
+    context = {
+        "desk": desk,
+        "event": event,
+        "here": "money",
+        "sitting": sitting_of(event),
+        "rows": [(row, known.called(row.deputy) if row.deputy else "") for row in rows],
+        "waiting": sum(row.standing == Standing.PLANNED for row in rows),
+        "total": total(rows),
+        "has_shared_cards": bool(shared_cards(rows)),
+        "warnings": _warnings(event, rows),
+        **propose_payments(desk, event),
+        **_budget(desk, event),
+    }
+    return render(request, "desk/meeting/money.html", context)
+
+
+def _warnings(event: Event, rows: list[Subsidy]) -> list[str]:
+    rows, attended = [row for row in rows if row.standing in STANDS], days_attended(event)
+    warnings = [f"{names}的银行卡号相同，请核对。" for names in shared_cards(rows)]
+    if missing := [str(row.deputy) for row in rows if not hasattr(row.deputy, "bank_card")]:
+        warnings.append(f"{len(missing)}人没有银行卡号，不列入银行代发表：{'、'.join(missing)}。")
+    days = [(row, attended.get(row.deputy_id or 0, Decimal())) for row in rows]
+    if differing := [
+        f"{row.deputy}（点名{due.normalize():f}天）" for row, due in days if row.days != due
+    ]:
+        warnings.append(f"天数与点名不同：{'、'.join(differing)}。需要修改的，请点“更正”。")
+    return warnings
+
+
+def propose_payments(desk: Desk, event: Event) -> dict[str, Any]:
+    """Propose payments by the local rule and rate in force on the day of the meeting."""
+    on = event.held_on or timezone.localdate()
+    rate, whom = (parameter(f"subsidy.{name}", desk.town, on) for name in ("per_day", "whom"))
+    people = payees(
+        event,
+        duration(event),
+        members_of(event),
+        missed=Timetable(event).missed_halves(),
+        everybody=whom.value == EVERYBODY,
+    )
+    listed = {row.deputy_id for row in list_payments(event) if row.standing in STANDS}
+    paid = [payee for payee in people if not payee.why_not]
+    elsewhere, per_day = paid_elsewhere(event), Decimal(rate.value or 0)
+    lines = [ProposedPayment(payee, per_day, elsewhere.get(payee.person.pk, ())) for payee in paid]
+    return {
+        "rate": rate,
+        "whom": whom,
+        "payees": paid,
+        "others": [payee for payee in people if payee.why_not and payee.person.pk not in listed],
+        "lines": lines,
+        "proposed": sum((line.amount for line in lines), Decimal("0.00")),
+    }
+
+
+def _budget(desk: Desk, event: Event) -> dict[str, Any]:
+    on = event.held_on or timezone.localdate()
+    line = subsidy_budget(desk.town, on.year)
+    if line is None:
+        line = Decimal(parameter("subsidy.per_year", desk.town, on).value or 0)
+    used = total_spent(desk.town, on.year)
+    left = line - used
+    return {"budget": line, "spent": used, "left": left, "over": -left, "year": on.year}
+
+
+@require_POST
+def create_pay_list(request: HttpRequest, pk: int) -> HttpResponse:
+    """Create the pay list for the ticked payees, with any corrected days."""
+    desk, event = get_writable_meeting(request, pk)
+    proposed = propose_payments(desk, event)
+    if proposed["rate"].value is None:
+        messages.error(request, "先在“设置 › 本地参数”里设定误工补贴标准（按天）。")
+        return redirect("meeting-money", pk=pk)
+    ticked = set(request.POST.getlist("payee"))
+    days = {
+        payee.person.pk: _parse_days(request.POST.get(f"days-{payee.person.pk}", ""), payee.days)
+        for payee in proposed["payees"]
+        if str(payee.person.pk) in ticked
+    }
+    money = forms.DecimalField(min_value=0, max_digits=8, decimal_places=2)
+    deduction_texts = {person: request.POST.get(f"deducted-{person}") for person in days}
+    try:
+        deductions = {
+            person: money.clean(text)
+            for person, text in deduction_texts.items()
+            if text is not None
+        }
+    except ValidationError:
+        messages.error(request, "未生成：扣除的金额请填数字，不扣除的填0。")
+        return redirect("meeting-money", pk=pk)
+    rate = Decimal(proposed["rate"].value)
+    rows = create_payment_list(
+        event=event, days=days, rate=rate, deductions=deductions, by=desk.author
+    )
+    messages.success(request, f"发放表已生成，{len(rows)}人，共{total(rows):,.2f}元。")
+    return redirect("meeting-money", pk=pk)
+
+
+def _parse_days(text: str, default: Decimal) -> Decimal:
+    """Parse a number of whole or half days; return `default` if it is invalid."""
+    try:
+        days = Decimal(text.strip())
+    except InvalidOperation:
+        return default
+    return days if days.is_finite() and 0 <= days <= MAX_DAYS and days * 2 % 1 == 0 else default
+
+
+@require_POST
+def record_paid(request: HttpRequest, pk: int) -> HttpResponse:
+    desk, event = get_writable_meeting(request, pk)
+    try:
+        on = read_day(request.POST.get("paid_on", "").strip())
+        count = pay(event=event, on=on, by=desk.author)
+    except Refused as error:
+        messages.error(request, str(error))
+    except ValidationError as error:
+        messages.error(request, "".join(error.messages))
+    else:
+        messages.success(request, f"已登记发放{count}笔，计入误工补贴台账。")
+    return redirect("meeting-money", pk=pk)
+
+
+@require_POST
+def record_returned(request: HttpRequest, pk: int, row: int) -> HttpResponse:
+    """Remove an unpaid row from the list, or record that the bank returned a payment."""
+    desk, event = get_writable_meeting(request, pk)
+    subsidy = get_object_or_404(Subsidy, event=event, pk=row)
+    if subsidy.standing == Standing.PLANNED:
+        take_off_list(row=subsidy, by=desk.author)
+    elif subsidy.standing == Standing.CONFIRMED:
+        try:
+            replace_returned_payment(row=subsidy, why=request.POST.get("why", ""), by=desk.author)
+        except NeedsReason:
+            messages.error(request, "写明退回原因，例如：卡号有误。")
+        else:
+            messages.success(request, "已登记退回，这一笔重新列入待发放。")
+    return redirect("meeting-money", pk=pk)
+
+
+@require_POST
+def edit_payment(request: HttpRequest, pk: int, row: int) -> HttpResponse:
+    """Correct one payment's days, rate or deduction, with a reason."""
+    desk, event = get_writable_meeting(request, pk)
+    subsidy, form = (
+        get_object_or_404(Subsidy, event=event, pk=row, standing__in=STANDS),
+        PaymentForm(request.POST),
+    )
+    if not form.is_valid():
+        messages.error(request, "未更正：天数请填整天或半天，例如1.5；标准、扣除请填金额。")
+        return redirect("meeting-money", pk=pk)
+    try:
+        correct_payment(
+            row=subsidy, **form.cleaned_data, reason=request.POST.get("reason", ""), by=desk.author
+        )
+    except (Refused, ValidationError) as error:
+        messages.error(request, refusal_message(error))
+    else:
+        messages.success(request, "已更正，原金额留在更正记录里。")
+    return redirect("meeting-money", pk=pk)
+
+
+@require_POST
+def save_bank_cards(request: HttpRequest, pk: int) -> HttpResponse:
+    """Save bank cards pasted as two columns: name and card number."""
+    desk, event = get_writable_meeting(request, pk)
+    known = lookups_for_event(desk, event)
+    persons = {known.called(person): person for person in known.persons}
+    saved, errors = 0, []
+    for line, person, number in parse_card_list(request.POST.get("cards", ""), persons):
+        if person is None:
+            errors.append(f"“{line[:12]}”没有认出是哪位代表")
+            continue
+        try:
+            save_card(person=person, number=number, by=desk.author)
+            saved += 1
+        except ValidationError as error:
+            errors += error.messages
+    if saved:
+        messages.success(request, f"已保存{saved}张银行卡。")
+    if errors:
+        messages.error(request, "；".join(errors[:5]) + "。")
+    return redirect("meeting-money", pk=pk)
+
+
+# The subsidy lists of a meeting: one for signatures and one for the bank.
+
+
+def _format_decimal(number: Decimal | None) -> str:
+    """Format without trailing zeros: 1, 0.5, 80."""
+    if number is None:
+        return ""
+    return f"{number.normalize():f}"
+
+
+@require_safe
+def download_signature_list(request: HttpRequest, pk: int) -> HttpResponseBase:
+    desk = get_desk(request)
+    event = get_meeting(desk, pk)
+    rows = [row for row in list_payments(event) if row.standing in STANDS]
+    printout = PrintedRegister(
+        title="误工补贴签领表",
+        lines=(
+            f"单位：{desk.town}人大",
+            f"事由：{event.title}（{format_span(event.held_on, event.ended_on)}）",
+            f"共{len(rows)}人，合计{total(rows):,.2f}元",
+        ),
+        columns=(
+            PrintedColumn(heading="序号", is_number=True),
+            PrintedColumn(heading="姓名", is_key=True),
+            PrintedColumn(heading="所在村"),
+            PrintedColumn(heading="误工天数", is_number=True),
+            PrintedColumn(heading="标准（元/天）", is_number=True),
+            PrintedColumn(heading="金额（元）", is_number=True),
+            PrintedColumn(heading="本人签字"),
+            PrintedColumn(heading="备注"),
+        ),
+        rows=tuple(_signature_row(number, row) for number, row in enumerate(rows, 1)),
+        signed=SIGNATURE_FIELDS,
+    )
+    try:
+        return pdf_response(
+            write_register(printout), f"误工补贴签领表 {event.title}".replace("/", "、")
+        )
+    except NoChineseFont as error:
+        messages.error(request, str(error))
+        return redirect("meeting-money", pk=pk)
+
+
+def _signature_row(number: int, row: Subsidy) -> tuple[str, ...]:
+    village = str(row.deputy.village or "") if row.deputy else ""
+    numbers = (_format_decimal(row.days), _format_decimal(row.rate), _format_decimal(row.amount))
+    remark = "；".join(filter(None, (row.deduction_note, row.remark)))
+    return (str(number), str(row.deputy or ""), village, *numbers, "　" * 8, remark)
+
+
+@require_POST
+def download_bank_list(request: HttpRequest, pk: int) -> HttpResponseBase:
+    """Download the bank list with full card numbers; for writers only, and logged."""
+    desk, event = get_writable_meeting(request, pk)
+    rows = [row for row in list_payments(event) if row.standing in STANDS]
+    cards = {card.person_id: card for card in BankCard.objects.filter(person__subsidies__in=rows)}
+    if any(isinstance(card.number, ClosedNumber) for card in cards.values()):
+        messages.error(request, "未导出：银行卡号还打不开。请先在“设置 › 恢复码”里录入恢复码。")
+        return redirect("meeting-money", pk=pk)
+    missing = [str(row.deputy) for row in rows if row.deputy_id not in cards]
+    if missing and not cards and "anyway" not in request.POST:
+        messages.error(request, f"还没有银行卡号：{'、'.join(missing[:10])}。先在下面粘贴卡号。")
+        return redirect("meeting-money", pk=pk)
+    if (shared := shared_cards(rows)) and not {"anyway", "shared"} & request.POST.keys():
+        messages.error(
+            request, f"未导出：{'；'.join(shared)}的卡号相同。核对无误的，请勾选后再导出。"
+        )
+        return redirect("meeting-money", pk=pk)
+    notes = []
+    if missing and "anyway" not in request.POST:
+        rows = [row for row in rows if row.deputy_id in cards]
+        notes.append(f"没有卡号、未列入本表：{'、'.join(missing)}")
+    log_cards_revealed(event=event, by=desk.author)
+    columns = (
+        SheetColumn(heading="序号", cell_format=CellFormat.NUMBER, width=6),
+        SheetColumn(heading="户名"),
+        SheetColumn(heading="账号", cell_format=CellFormat.CODE, width=26),
+        SheetColumn(heading="金额", cell_format=CellFormat.MONEY),
+        SheetColumn(heading="摘要", width=30),
+    )
+    lines = [
+        SheetRow(cells=[number, str(row.deputy), _card(cards, row), row.amount, "误工补贴"])
+        for number, row in enumerate(rows, 1)
+    ]
+    table = SheetTable(
+        tab="银行代发",
+        title=f"{desk.town}人大误工补贴代发表",
+        columns=columns,
+        rows=lines,
+        lines=tuple(notes),
+    )
+    name = f"银行代发表 {event.title}.xlsx".replace("/", "、")
+    data = io.BytesIO(write(table))
+    return FileResponse(data, as_attachment=True, filename=name, content_type=MEDIA[FileKind.SHEET])
+
+
+def _card(cards: dict[int, BankCard], row: Subsidy) -> str:
+    card = cards.get(row.deputy_id or 0)
+    return card.number if card else ""

@@ -1,0 +1,333 @@
+"""Actions on residents' opinions: rework, merging, receipts and the list awaiting feedback."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.db.models import QuerySet
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils import timezone
+from django.views.decorators.http import require_http_methods, require_POST
+
+from daibiao.entries.actions import open_row
+from daibiao.lib.months import months_after
+from daibiao.matters.feedback import (
+    ANSWERS,
+    Feedback,
+    StepRefused,
+    finish_rework,
+    reassign_rework,
+    record_feedback,
+    reopen_opinion,
+)
+from daibiao.matters.kinds import opinions
+from daibiao.matters.kinds.opinion_choices import Result, Route, Told
+from daibiao.matters.kinds.satisfaction import Satisfaction
+from daibiao.matters.merging import NotMerged, merge, unmerge
+from daibiao.matters.models import Opinion, Rework
+from daibiao.matters.pending_feedback import find_awaiting_feedback, mark_informed
+from daibiao.people.models import HandlingUnit
+from daibiao.places.models import Village
+from daibiao.registers.author import Author
+from daibiao.registers.standing import Standing
+from daibiao.slips.actions import issue
+from daibiao.web.date_fields import DayField
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.rows.access import get_row, must_write, remember_unmasked
+from daibiao.web.desk.rows.opinion_details import feedback_contact, may_see_secret
+
+REGISTER_SLUG = opinions.REGISTER.slug
+MAX_CANDIDATES = 30
+HTTP_UNPROCESSABLE = 422
+
+TEXTAREA_ATTRS = {"rows": 3}
+
+ONLY_THE_CLERK = "反映人要求保密，只有本乡镇人大干事能看。"
+
+
+# 同一件事: merge opinions about one matter, so that they are handled together.
+
+
+def get_opinion(desk: Desk, pk: int) -> Opinion:
+    """Raises Http404 for another town's."""
+    return get_object_or_404(Opinion, pk=pk, township=desk.town)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def merge_opinions(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    must_write(desk)
+    opinion, error_message = get_opinion(desk, pk), ""
+    if request.method == "POST":
+        into = request.POST.get("into", "")
+        if into.isdecimal():
+            try:
+                other, on = get_opinion(desk, int(into)), timezone.localdate()
+                main = merge(opinion=opinion, into=other, on=on, by=desk.author)
+            except NotMerged as error:
+                error_message = str(error)
+            else:
+                messages.success(request, f"已并入第{main.pk}号：一起办理，分别反馈。")
+                return redirect("row", slug=REGISTER_SLUG, pk=pk)
+        else:
+            error_message = "请选一条意见。"
+    search = request.GET.get("q", "").strip()
+    context = {
+        "desk": desk,
+        "opinion": opinion,
+        "asked": search,
+        "rows": _merge_candidates(opinion, search)[:MAX_CANDIDATES],
+        "chosen": request.GET.get("into", ""),
+        "wrong": error_message,
+    }
+    return render(
+        request,
+        "desk/opinions/merge.html",
+        context,
+        status=HTTP_UNPROCESSABLE if error_message else 200,
+    )
+
+
+def _merge_candidates(opinion: Opinion, search: str) -> QuerySet[Opinion]:
+    """Offer the village's opinions from a year earlier on, or search the whole town's."""
+    rows = Opinion.objects.filter(
+        township=opinion.township_id, standing=Standing.CONFIRMED, merged_into=None
+    )
+    rows = rows.exclude(pk=opinion.pk).exclude(route__in=(Route.ON_SPOT, Route.PETITION))
+    if search:
+        rows = rows.filter(content__contains=search)
+    elif opinion.village_id and opinion.received_on:
+        since = months_after(opinion.received_on, -12)
+        rows = rows.filter(village=opinion.village_id, received_on__gte=since)
+    return rows.select_related("village").order_by("-received_on", "-pk")
+
+
+@require_POST
+def unmerge_opinion(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    must_write(desk)
+    unmerge(opinion=get_opinion(desk, pk), by=desk.author)
+    messages.success(request, "已分出来，单独办理。")
+    return redirect("row", slug=REGISTER_SLUG, pk=pk)
+
+
+# 重新办理: reopen an opinion, then record the result and feedback; one row per round.
+
+
+class ReopenForm(forms.Form):
+    """退回重新办理"""
+
+    why = forms.CharField(
+        label="哪里不满意", widget=forms.Textarea(attrs=TEXTAREA_ATTRS), max_length=500
+    )
+    on = DayField(label="反映日期")
+
+    def write(self, opinion: Opinion, last: Rework | None, by: Author) -> None:
+        del last
+        cleaned = self.cleaned_data
+        reopen_opinion(opinion=opinion, why=cleaned["why"], on=cleaned["on"], by=by)
+
+
+class ResultForm(forms.Form):
+    """登记重新办理的结果"""
+
+    result = forms.ChoiceField(
+        label="结果",
+        choices=[(answer.value, answer.label) for answer in ANSWERS],
+        initial=Result.CLOSED,
+    )
+    answer = forms.CharField(
+        label="告诉本人的话", widget=forms.Textarea(attrs=TEXTAREA_ATTRS), max_length=500
+    )
+    on = DayField(label="办结日期")
+
+    def write(self, opinion: Opinion, last: Rework | None, by: Author) -> None:
+        del opinion
+        if last is not None:
+            cleaned = self.cleaned_data
+            finish_rework(
+                rework=last,
+                result=cleaned["result"],
+                answer=cleaned["answer"],
+                on=cleaned["on"],
+                by=by,
+            )
+
+
+class FeedbackForm(forms.Form):
+    """登记反馈"""
+
+    told_by = forms.ChoiceField(label="反馈方式", choices=Told)
+    on = DayField(label="反馈日期")
+    satisfaction = forms.ChoiceField(
+        label="本人满意吗", choices=[("", "没有表态"), *Satisfaction.choices], required=False
+    )
+    why = forms.CharField(
+        label="哪里不满意",
+        widget=forms.Textarea(attrs=TEXTAREA_ATTRS),
+        max_length=500,
+        required=False,
+        help_text="不满意的要写：退回再办一次",
+    )
+
+    def write(self, opinion: Opinion, last: Rework | None, by: Author) -> None:
+        del last
+        cleaned = self.cleaned_data
+        feedback = Feedback(
+            on=cleaned["on"],
+            by=cleaned["told_by"],
+            satisfaction=cleaned["satisfaction"],
+            why=cleaned["why"],
+        )
+        record_feedback(opinion=opinion, feedback=feedback, by=by)
+
+
+class ReassignForm(forms.Form):
+    """改交办理"""
+
+    def __init__(self, data: Any, opinion: Opinion) -> None:
+        super().__init__(data)
+        units = HandlingUnit.objects.filter(township=opinion.township_id)
+        self.units = {str(unit.pk): unit for unit in units}
+        routes = [(route.value, route.label) for route in (Route.COUNTY, Route.VILLAGE)]
+        self.fields["handler"] = forms.ChoiceField(
+            label="改由谁办",
+            choices=[("", "请选择"), *routes, *((str(unit.pk), unit.name) for unit in units)],
+            help_text="由主席团决定，人大办登记。答复反映人的期限不变。",
+        )
+
+    def write(self, opinion: Opinion, last: Rework | None, by: Author) -> None:
+        del last
+        chosen = self.cleaned_data["handler"]
+        unit = self.units.get(chosen)
+        route = Route.TOWNSHIP if unit else Route(chosen)
+        reassign_rework(opinion=opinion, route=route, unit=unit, on=timezone.localdate(), by=by)
+
+
+def next_rework_form(last: Rework | None) -> type[ReopenForm | ResultForm | FeedbackForm]:
+    if last is None or last.told_on:
+        return ReopenForm
+    return FeedbackForm if last.resulted_on else ResultForm
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def rework_opinion(request: HttpRequest, pk: int) -> HttpResponse:
+    """Show the form for the next step of the rework."""
+    desk = get_desk(request)
+    must_write(desk)
+    opinion = get_opinion(desk, pk)
+    last = opinion.reworks.last()
+    form = (
+        ReassignForm(request.POST or None, opinion)
+        if "reassign" in request.GET
+        else next_rework_form(last)(request.POST or None, initial=_initial(timezone.localdate()))
+    )
+    title = type(form).__doc__ or ""
+    if request.method == "POST" and form.is_valid():
+        try:
+            form.write(opinion, last, desk.author)
+        except StepRefused as error:
+            form.add_error(None, str(error))
+        else:
+            messages.success(request, f"已{title}。")
+            return redirect("row", slug=REGISTER_SLUG, pk=pk)
+    context = {"desk": desk, "opinion": opinion, "form": form, "title": title, "last": last}
+    context["call"] = feedback_contact(desk, opinion) if isinstance(form, FeedbackForm) else None
+    status = HTTP_UNPROCESSABLE if form.errors else 200
+    return render(request, "desk/opinions/anew.html", context, status=status)
+
+
+def _initial(today: date) -> dict[str, Any]:
+    return {"on": today}
+
+
+# Print a receipt for a walk-in visitor, and unmask a secret opinion's speaker.
+
+
+@require_POST
+def issue_receipt(request: HttpRequest, pk: int) -> HttpResponse:
+    """Issue the receipt and open its page for printing. Only its holder can rate."""
+    desk = get_desk(request)
+    must_write(desk)
+    slip = issue(opinion=get_opinion(desk, pk), by=desk.author)
+    return redirect(f"{reverse('slip', args=[slip.code])}?paper")
+
+
+@require_POST
+def reveal_speaker(request: HttpRequest, pk: int) -> HttpResponse:
+    """Unmask the speaker for ten minutes, and log who did."""
+    desk = get_desk(request)
+    must_write(desk)
+    entry, opinion = get_row(desk, REGISTER_SLUG, pk), get_opinion(desk, pk)
+    if opinion.secret:
+        if not may_see_secret(desk, opinion):
+            raise PermissionDenied(ONLY_THE_CLERK)
+        open_row(entry=entry, by=desk.author)
+        remember_unmasked(request, entry)
+    return redirect("row", slug=REGISTER_SLUG, pk=pk)
+
+
+# 待反馈: who is called, what is read out in the village, what is posted on its wall.
+
+
+@dataclass(frozen=True)
+class VillageAnnouncement:
+    """Results announced to a whole village, without names."""
+
+    village: Village
+    opinions: Sequence[Opinion]
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def list_pending_feedback(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    must_write(desk)
+    today = timezone.localdate()
+    waiting = find_awaiting_feedback(desk.town)
+    if request.method == "POST":
+        village = request.POST.get("village", "")
+        selected = [
+            announcement
+            for announcement in _announcements(waiting)
+            if str(announcement.village.pk) == village
+        ]
+        for announcement in selected:
+            mark_informed(
+                opinions=announcement.opinions, method=Told.WALL, on=today, by=desk.author
+            )
+            messages.success(
+                request,
+                f"{announcement.village}的 {len(announcement.opinions)} 条已记下：张榜或广播。",
+            )
+        return redirect("telling")
+    context = {
+        "desk": desk,
+        "today": today,
+        "calls": [call for opinion in waiting if (call := feedback_contact(desk, opinion)).phone],
+        "aloud": _announcements(waiting),
+        "rest": [
+            opinion for opinion in waiting if not opinion.village_id and not _reachable(opinion)
+        ],
+    }
+    return render(request, "desk/opinions/telling.html", context)
+
+
+def _reachable(opinion: Opinion) -> bool:
+    return bool(opinion.phone or opinion.hidden_phone)
+
+
+def _announcements(waiting: Sequence[Opinion]) -> list[VillageAnnouncement]:
+    """Group opinions without a phone number by village; secret ones are never announced."""
+    by_village: dict[Village, list[Opinion]] = {}
+    for opinion in waiting:
+        if opinion.village is not None and not _reachable(opinion) and not opinion.secret:
+            by_village.setdefault(opinion.village, []).append(opinion)
+    return [VillageAnnouncement(village, opinions) for village, opinions in by_village.items()]

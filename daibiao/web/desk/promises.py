@@ -1,0 +1,55 @@
+"""承诺跟踪: track the promises that units made in their replies until they are fulfilled."""
+
+from __future__ import annotations
+
+from django import forms
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
+from django.views.decorators.http import require_http_methods, require_safe
+
+from daibiao.matters.replies import fulfil_commitment
+from daibiao.matters.selectors import promises_of
+from daibiao.web.date_fields import DayField
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.rows.access import must_write
+from daibiao.web.saved_input import posted_or_saved
+
+HTTP_UNPROCESSABLE = 422
+
+
+class DoneForm(forms.Form):
+    on = DayField(label="办成日期")
+    result = forms.CharField(label="办成的情况", max_length=200, required=False)
+
+
+@require_safe
+def list_promises(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    rows = list(promises_of(desk.town))
+    context = {
+        "desk": desk,
+        "today": timezone.localdate(),
+        "open": [promise for promise in rows if promise.done_on is None],
+        "done": [promise for promise in rows if promise.done_on is not None],
+    }
+    return render(request, "desk/promises/list.html", context)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def show_promise(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    must_write(desk)
+    promise = get_object_or_404(promises_of(desk.town), pk=pk)
+    form = DoneForm(posted_or_saved(request), initial={"on": timezone.localdate()})
+    if request.method == "POST" and form.is_valid():
+        cleaned = form.cleaned_data
+        fulfil_commitment(
+            commitment=promise, on=cleaned["on"], result=cleaned["result"], by=desk.author
+        )
+        messages.success(request, f"已登记办成：{promise.content.rstrip('。')}。")
+        return redirect("promises")
+    context = {"desk": desk, "promise": promise, "form": form}
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    return render(request, "desk/promises/done.html", context, status=status)

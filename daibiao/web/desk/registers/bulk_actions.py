@@ -1,0 +1,116 @@
+"""Bulk actions on a register list: export and void."""
+
+from __future__ import annotations
+
+import io
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.http import FileResponse, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.views.decorators.http import require_http_methods
+
+from daibiao.exports.audit_log import log_export
+from daibiao.exports.sheet import SheetPart, part_of
+from daibiao.lib.sheets.table import write
+from daibiao.people.queries import author_of
+from daibiao.registers.register import Register
+from daibiao.registers.voiding import void_all
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.registers.access import get_register
+from daibiao.web.desk.registers.list_query import ListQuery
+from daibiao.web.desk.registers.listing import all_keys, year_path
+from daibiao.web.desk.rows.access import may_unmask
+
+MAX_VOID_ROWS = 2000
+ONLY_WRITERS = "您的账号只能看这个乡镇的台账，不能作废。"
+
+
+@require_http_methods(["GET", "POST"])
+def export_rows(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
+    """Confirm an export on GET; download it on POST."""
+    desk, register = get_desk(request), get_register(slug)
+    query = ListQuery.read(register, request.GET)
+    keys = all_keys(register, desk.town, _year(desk, query), query)
+    if request.method == "POST" and keys:
+        return _workbook(desk, register, query, keys)
+    context = {
+        "desk": desk,
+        "book": register,
+        "wanted": query,
+        "rows": len(keys),
+        "by_year": bool(year_path(register)),
+        "may_open": may_unmask(desk, register.slug),
+        "private": "、".join(column.heading for column in register.columns if column.restricted),
+    }
+    return render(request, "desk/registers/export.html", context)
+
+
+@require_http_methods(["GET", "POST"])
+def run_bulk_action(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
+    """Export or void the selected rows, or all that match."""
+    desk, register = get_desk(request), get_register(slug)
+    query = ListQuery.read(register, request.GET)
+    keys = _selected_keys(request, desk, register, query)
+    if request.POST.get("do") == "export" and keys:
+        return _workbook(desk, register, query, keys)
+    if request.method == "POST" and not desk.may_write:
+        raise PermissionDenied(ONLY_WRITERS)
+    reason = request.POST.get("reason", "").strip()
+    if "sure" in request.POST and reason and 0 < len(keys) <= MAX_VOID_ROWS:
+        return _void(request, desk, register, query, keys)
+    context = {
+        "desk": desk,
+        "book": register,
+        "wanted": query,
+        "keys": keys,
+        "rows": len(keys),
+        "most": MAX_VOID_ROWS,
+        "too_many": len(keys) > MAX_VOID_ROWS,
+        "everything": "everything" in request.POST,
+        "wrong": "请写明作废原因，例如“重复登记”。" if "sure" in request.POST else "",
+    }
+    return render(request, "desk/registers/void.html", context)
+
+
+def _void(
+    request: HttpRequest, desk: Desk, register: Register, query: ListQuery, keys: list[int]
+) -> HttpResponse:
+    done = void_all(
+        register=register,
+        keys=keys,
+        reason=request.POST["reason"],
+        township=desk.town.pk,
+        by=author_of(desk.user),
+    )
+    messages.success(request, f"{register.name}已作废 {done} 条，不再计入数字。")
+    return redirect(f"{reverse('register', args=[register.slug])}{query.address}")
+
+
+def _year(desk: Desk, query: ListQuery) -> int | None:
+    return None if query.every_year else desk.year
+
+
+def _selected_keys(
+    request: HttpRequest, desk: Desk, register: Register, query: ListQuery
+) -> list[int]:
+    """Return only keys of this town's rows, whatever was posted."""
+    if request.method != "POST":
+        return []
+    if "everything" in request.POST:
+        return all_keys(register, desk.town, _year(desk, query), query)
+    keys = request.POST.getlist("row")
+    requested = [int(key) for key in keys if key.isdecimal() and len(key) < len("1" * 18)]
+    rows = register.model._default_manager.filter(**{register.township: desk.town})
+    return list(rows.filter(pk__in=requested).order_by("pk").values_list("pk", flat=True))
+
+
+def _workbook(desk: Desk, register: Register, query: ListQuery, keys: list[int]) -> FileResponse:
+    year = _year(desk, query)
+    part = SheetPart(keys=frozenset(keys), year=year, unmasked=may_unmask(desk, register.slug))
+    exported = part_of(register, desk.town, part, desk.year)
+    content = write(exported.table)
+    log_export(register, desk.town, year, exported.count, author_of(desk.user))
+    filename = f"{desk.town}{f'{year}年' if year else ''}{register.name}.xlsx"
+    return FileResponse(io.BytesIO(content), as_attachment=True, filename=filename)

@@ -1,0 +1,65 @@
+"""Lay out a list's filter options as chips and menus."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from daibiao.registers.register import Register
+from daibiao.web.desk.registers.facets import Facet, Option
+from daibiao.web.desk.registers.list_query import ListQuery
+from daibiao.web.desk.registers.listing import ListedRows
+
+MAX_DIRECT_MENUS = 3  # facets beside the search; the others are folded
+
+
+@dataclass(frozen=True)
+class Chip:
+    label: str
+    rows: int | None
+    is_on: bool
+    address: str
+
+
+@dataclass(frozen=True)
+class FilterMenu:
+    heading: str
+    chips: tuple[Chip, ...]
+
+
+@dataclass(frozen=True)
+class FilterBar:
+    """`states` are always visible, `direct` have a menu each, and `folded` share one.
+
+    `chosen` are the other active filters, each with the URL that removes it.
+    """
+
+    states: list[Chip]
+    direct: list[FilterMenu]
+    folded: list[FilterMenu]
+    chosen: list[Chip]
+
+
+def build_filter_bar(register: Register, wanted: ListQuery, listed: ListedRows) -> FilterBar:
+    """Arrange the listing's options into a filter bar."""
+    states: list[Chip] = []
+    menus, chosen = [], []
+    for facet in listed.facets:
+        options = listed.options[facet.name]
+        chips = [_chip(facet, option, wanted) for option in options]
+        if facet.name == register.state:
+            states = chips
+            continue
+        chosen += [chip for chip in chips if chip.is_on]
+        if len(chips) > 1 and not _is_hidden(register, facet, wanted):
+            menus.append(FilterMenu(facet.heading, tuple(chips)))
+    return FilterBar(states, menus[:MAX_DIRECT_MENUS], menus[MAX_DIRECT_MENUS:], chosen)
+
+
+def _is_hidden(register: Register, facet: Facet, wanted: ListQuery) -> bool:
+    """The month filter is of little use when all years are shown."""
+    return facet.name == "month" and wanted.every_year and bool(register.day)
+
+
+def _chip(facet: Facet, option: Option, wanted: ListQuery) -> Chip:
+    address = wanted.toggled(facet.name, option.value)
+    return Chip(option.label, option.rows, option.is_on, address)

@@ -1,0 +1,234 @@
+"""Choose a register list's columns and render its rows, in a fixed number of queries."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from functools import cache
+from html import escape
+from typing import Any
+
+from django.db.models import Case, ManyToManyField, Model, QuerySet, When
+from django.template.loader import render_to_string
+from django.utils.safestring import SafeString
+
+from daibiao.entries.register_row import link_of
+from daibiao.files.queries import file_count_annotation
+from daibiao.registers.columns import Column, Kind
+from daibiao.registers.query_helpers import Keys
+from daibiao.registers.register import Register
+from daibiao.registers.standing import Standing
+from daibiao.web.desk.registers.cells import field_path, format_cell, is_shown
+from daibiao.web.states import WRITTEN
+
+NUMBERS = {Kind.NUMBER, Kind.MONEY}
+YES_OR_NO = {"是", "否", "有", "无"}
+MINOR_KINDS = {Kind.PHONE, Kind.ID_NUMBER}
+LINE_WIDTH = 78  # characters that stand side by side on a screen of 1440 points
+LARGE_PRINT_LINE_WIDTH = 56  # 大字版
+COLUMN_GAP = 1.4
+MIN_FLEXIBLE_WIDTH = 17  # of the column that takes the remaining width
+WIDTH_BY_KIND = {Kind.HOME: 8.0, Kind.UNIT: 6.0, Kind.DATE: 5.0, Kind.MONTH: 5.0, Kind.PERSON: 4.0}
+LONG_KINDS = {Kind.TEXT, Kind.ITEMS, Kind.PERSONS, Kind.NAMES, Kind.VILLAGES, Kind.CHOICES}
+
+
+StyledColumn = tuple[Column, str]
+
+
+@dataclass(frozen=True)
+class ListRow:
+    """One row of the list. `before` and `after` are the cells around the title link.
+
+    They are pre-rendered, because a template loop over hundreds of cells is slow. `standing` is set
+    only for unconfirmed rows, and `heading` only for a numeric title.
+    """
+
+    row: int
+    title: str
+    look: str
+    before: SafeString
+    after: SafeString
+    standing: str
+    is_void: bool
+    files: int = 0
+    heading: str = ""
+
+
+def _render_cell(text: str, column: Column, css: str) -> str:
+    """Render a cell as plain text or as a state badge."""
+    state = WRITTEN.get(text, "") if column.choices else ""
+    inside = _render_state(state, text) if state else escape(text)
+    needs_label = column.kind in NUMBERS or text in YES_OR_NO  # meaningless without a heading
+    heading = f' data-h="{escape(column.heading)}"' if needs_label else ""
+    return f'<td class="{css}"{heading}>{inside}</td>'
+
+
+@cache
+def _render_state(state: str, label: str) -> str:
+    return render_to_string("parts/state.html", {"state": state, "words": label}).strip()
+
+
+def shown_columns(register: Register) -> tuple[Column, ...]:
+    return tuple(c for c in register.columns if is_shown(register.model, c))
+
+
+@cache
+def default_columns(register: Register) -> tuple[Column, ...]:
+    """Return the default columns: as many as fit, preferring date, state and title.
+
+    Masked columns, phone and identity numbers, secondary dates and remarks are left out.
+    """
+    shown = shown_columns(register)
+    columns = [column for column in shown if not _is_minor(register, column)] or list(shown)
+    return _fit_columns(register, columns, LINE_WIDTH)
+
+
+@cache
+def hidden_in_large_print(register: Register, columns: tuple[Column, ...]) -> frozenset[str]:
+    """Return the default fields that 大字版 hides; none if the user chose the columns."""
+    if columns != default_columns(register):
+        return frozenset()
+    fitting = _fit_columns(register, columns, LARGE_PRINT_LINE_WIDTH)
+    return frozenset(column.field for column in columns if column not in fitting)
+
+
+def _fit_columns(register: Register, columns: Sequence[Column], width: float) -> tuple[Column, ...]:
+    essential = {register.day, register.state, title_column(register, columns)}
+    remaining = width - MIN_FLEXIBLE_WIDTH
+    included = set()
+    for column in sorted(
+        columns, key=lambda column: (column.field not in essential, columns.index(column))
+    ):
+        needed = _width(column)
+        if column.field in essential or needed <= remaining:
+            included.add(column.field)
+            remaining -= needed
+    return tuple(column for column in columns if column.field in included)
+
+
+def _width(column: Column) -> float:
+    """Estimate a column's width in characters."""
+    longest = column.heading
+    if column.choices:
+        longest = max([longest, *map(str, column.choices.labels)], key=len)
+    usual = WIDTH_BY_KIND.get(column.kind, 6.0 if column.kind in LONG_KINDS else 2.0)
+    return max(len(longest), usual) + COLUMN_GAP
+
+
+def _flexible_column(register: Register, columns: Sequence[Column]) -> str:
+    """Return the text field that takes the remaining width, or ""."""
+    title = title_column(register, columns)
+    long = [c.field for c in columns if c.kind is Kind.ITEMS]
+    titled = [c.field for c in columns if c.field == title and _is_free_text(c)]
+    return (titled + long + [""])[0]
+
+
+def _is_free_text(column: Column) -> bool:
+    """Names of persons and places do not count."""
+    return column.kind in {Kind.TEXT, Kind.ITEMS} and not column.field.endswith("__name")
+
+
+def _is_minor(register: Register, column: Column) -> bool:
+    later = column.kind is Kind.DATE and column.field != register.day
+    masked = column.restricted and column.field != register.title
+    is_secondary = (
+        column.hidden_in_list or column.kind in MINOR_KINDS or column.field.endswith("remark")
+    )
+    return later or masked or is_secondary
+
+
+def title_column(register: Register, columns: Sequence[Column]) -> str:
+    """Return the field that links to the row: the title if shown, else the first."""
+    fields = [column.field for column in columns]
+    named = (register.title, register.title.removesuffix("__name"))
+    return next((name for name in named if name in fields), fields[0])
+
+
+def build_rows(
+    register: Register, columns: Sequence[Column], keys: Sequence[int], year: int | None
+) -> list[ListRow]:
+    by_key = {
+        row.pk: row for row in _base_queryset(register, tuple(columns)).filter(pk__in=Keys(keys))
+    }
+    looks = _styled_columns(register, columns)
+    title = [column.field for column in columns].index(title_column(register, columns))
+    return [_line(register, looks, title, by_key[key], year) for key in keys if key in by_key]
+
+
+@cache
+def _base_queryset(register: Register, columns: tuple[Column, ...]) -> QuerySet[Any]:
+    """Return all rows with the relations that the cells need; cached, as it is slow to build."""
+    rows: QuerySet[Any] = register.model._default_manager.order_by()
+    rows = rows.annotate(files_there=file_count_annotation(*_attachment_owner(register)))
+    if register.reopened_keys:
+        again = Case(When(pk__in=register.reopened_keys(), then=True), default=False)
+        rows = rows.annotate(in_hand_again=again)
+    rows = rows.select_related(*(set(_select_related_paths(register, columns)) or [None]))
+    return rows.prefetch_related(*_prefetch_paths(register, columns))
+
+
+def _styled_columns(register: Register, columns: Sequence[Column]) -> list[StyledColumn]:
+    """Pair each column with the CSS class of its cells."""
+    flexible, hidden = (
+        _flexible_column(register, columns),
+        hidden_in_large_print(register, tuple(columns)),
+    )
+    styled = []
+    for column in columns:
+        css = "n" if column.kind in NUMBERS else "d" if column.kind is Kind.DATE else "cut"
+        css = "clip" if column.field == flexible else css
+        styled.append((column, f"{css} std-only" if column.field in hidden else css))
+    return styled
+
+
+def _line(
+    register: Register, looks: Sequence[StyledColumn], title: int, row: Any, year: int | None
+) -> ListRow:
+    """`title` is the index of the column that links to the row."""
+    standing: object = row
+    for name in register.standing.split("__"):
+        standing = getattr(standing, name, Standing.CONFIRMED)
+    label = (
+        "" if standing == Standing.CONFIRMED else register.standing_label(Standing(str(standing)))
+    )
+    texts = [format_cell(row, column, year) for column, _ in looks]
+    cells = [_render_cell(text, *look) for text, look in zip(texts, looks, strict=True)]
+    return ListRow(
+        row=row.pk,
+        title=texts[title],
+        look=looks[title][1],
+        before=SafeString("".join(cells[:title])),
+        after=SafeString("".join(cells[title + 1 :])),
+        standing=label,
+        is_void=standing == Standing.VOID,
+        files=row.files_there,
+        heading=looks[title][0].heading if looks[title][0].kind in NUMBERS else "",
+    )
+
+
+def _attachment_owner(register: Register) -> tuple[type[Model], str]:
+    """Return the model that owns the attachments, and the row's lookup of its key."""
+    link = link_of(register.slug)
+    field: Any = register.model._meta.get_field(link) if link else None
+    return (field.related_model, f"{link}_id") if field else (register.model, "pk")
+
+
+def _select_related_paths(register: Register, columns: Iterable[Column]) -> Iterator[str]:
+    if "__" in register.standing:
+        yield register.standing.rpartition("__")[0]
+    for column in columns:
+        names = column.field.split("__")
+        path = field_path(register.model, column.field)
+        for depth, field in enumerate(path, start=1):
+            if field.many_to_one or field.one_to_one:
+                yield "__".join(names[:depth])
+
+
+def _prefetch_paths(register: Register, columns: Iterable[Column]) -> Iterator[str]:
+    for column in columns:
+        if column.is_computed:
+            yield from column.prefetch
+            continue
+        path = field_path(register.model, column.field)
+        if path and (isinstance(path[-1], ManyToManyField) or path[-1].one_to_many):
+            yield column.field

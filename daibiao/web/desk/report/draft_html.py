@@ -1,0 +1,235 @@
+"""Render a report draft as HTML, with figures linked to evidence and findings underlined.
+
+The same words as on the exported paper; every one of them is escaped here.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from html import escape
+from itertools import groupby
+from urllib.parse import urlencode
+
+from django.urls import reverse
+from django.utils.safestring import SafeString, mark_safe
+
+from daibiao.figures.codes import figure_of
+from daibiao.reports.drafts.draft import BODY, NOTE, ROWS, Draft, Inset, Paragraph, Placed
+from daibiao.reports.drafts.review import Review, ShownChip
+from daibiao.reports.facts.kinds import KINDS
+from daibiao.reports.facts.store import valid_citation
+from daibiao.reports.models import Report
+from daibiao.reports.paper.insets import may_be_caption
+from daibiao.reports.paper.typeset import heading_length
+
+_TAGS = {"title": "h1", "heading1": "h2", "heading2": "h3", "heading3": "h4", "heading4": "h5"}
+_CLASSES = {
+    "subtitle": "by",
+    "addressee": "flush",
+    "attachment": "attached",
+    "issuer": "sign",
+    "issued_on": "sign",
+    NOTE: "footnote",
+}
+_LEVELS = {"error": "", "warning": "is-warn", "hint": "is-hint"}
+
+_DOTS_PER_MILLIMETRE = 3.3  # as the sheet stands on the screen
+
+Address = Callable[[Placed], str]
+
+
+@dataclass(frozen=True)
+class Highlight:
+    """A marked span of the text. `name` is its HTML anchor."""
+
+    start: int
+    end: int
+    name: str
+    css: str
+
+
+@dataclass(frozen=True)
+class RenderedDraft:
+    """`anchors` say where each mark's link leads: to the mark, or to its paragraph."""
+
+    html: SafeString
+    anchors: dict[str, str]
+
+
+class _Writer:
+    """Renders one report's paragraphs as HTML, strictly in text order."""
+
+    def __init__(
+        self, report: Report, address: Address, review: Review, under: Sequence[Highlight]
+    ) -> None:
+        self.report, self.address, self.draft, self.under = report, address, review.draft, under
+        self.insets = deque(review.draft.insets)
+        self.joins = {at: inset.joins for at, inset in review.draft.insets if inset.joins}
+        self.chips = {shown.placed.start: shown for shown in review.chips}
+        self.marked: set[str] = set()
+
+    def html(self) -> str:
+        numbered = list(enumerate(self.draft.paragraphs))
+        parts = []
+        for kind, group in groupby(numbered, key=lambda pair: _rows_of(pair[1])):
+            if kind:
+                rows = "".join(self._row(number) for number, _ in group)
+                css = ' class="bars"' if kind == "bar" else ""
+                parts.append(f"<table{css}><tbody>{rows}</tbody></table>")
+            else:
+                parts += [self._paragraph(number, paragraph) for number, paragraph in group]
+        return "\n".join(parts)
+
+    def _paragraph(self, number: int, paragraph: Paragraph) -> str:
+        at, length = self.draft.starts[number], len(paragraph.text)
+        attributes = f'id="p{number}" data-kind="{paragraph.kind}"'
+        if paragraph.level and (cut := heading_length(paragraph)) < length:
+            head, tail = (
+                self._render_highlights(at, at + cut),
+                self._render_highlights(at + cut, at + length),
+            )
+            role = f'role="heading" aria-level="{paragraph.level + 1}"'
+            return (
+                f"<p {attributes}>"
+                f'<span class="lead lead-{paragraph.level}" {role}>{head}</span>{tail}</p>'
+            )
+        tag, css = _TAGS.get(paragraph.kind, "p"), _CLASSES.get(paragraph.kind)
+        above = self.draft.paragraphs[number - 1] if number else paragraph
+        is_caption = above.is_pictured and paragraph.kind == BODY and may_be_caption(paragraph.text)
+        if paragraph.is_pictured or is_caption:
+            css = "pictured"
+        css = f' class="{css}"' if css else ""
+        return f"<{tag} {attributes}{css}>{self._render_highlights(at, at + length)}</{tag}>"
+
+    def _row(self, number: int) -> str:
+        """Render a table row, whose cells are separated by tabs."""
+        at, cells = self.draft.starts[number], []
+        kind, parts = self.draft.paragraphs[number].kind, self.draft.paragraphs[number].text
+        wide = ' colspan="2"' if kind == "bar" and "\t" not in parts else ""
+        for cell in parts.split("\t"):
+            joins = "" if cell else self.joins.get(at)
+            css = f' class="joins-{joins}"' if joins else ""
+            cells.append(f"<td{wide}{css}>{self._render_highlights(at, at + len(cell))}</td>")
+            at += len(cell) + 1
+        return f'<tr id="p{number}" data-kind="{kind}">{"".join(cells)}</tr>'
+
+    def _render_highlights(self, start: int, end: int) -> str:
+        parts = []
+        for mark in (m for m in self.under if start <= m.start and m.end <= end):
+            parts.append(self._render_chips(start, mark.start))
+            inner = self._render_chips(mark.start, mark.end)
+            parts.append(f'<mark class="{mark.css}" id="{mark.name}">{inner}</mark>')
+            self.marked.add(mark.name)
+            start = mark.end
+        return "".join([*parts, self._render_chips(start, end)])
+
+    def _render_chips(self, start: int, end: int) -> str:
+        parts, at = [], start
+        for shown in self.chips.values():
+            placed = shown.placed
+            if start <= placed.start and placed.end <= end:
+                parts += [self._text(at, placed.start), self._chip(shown)]
+                at = placed.end
+        return "".join([*parts, self._text(at, end)])
+
+    def _text(self, start: int, end: int) -> str:
+        parts = []
+        while self.insets and self.insets[0][0] <= end:
+            at, inset = self.insets.popleft()
+            parts += [escape(self.draft.text[start:at]), self._inset(inset)]
+            start = max(start, at)
+        return "".join([*parts, escape(self.draft.text[start:end])])
+
+    def _inset(self, inset: Inset) -> str:
+        attribute = f'data-inset="{inset.token}"'
+        if inset.joins:
+            return f"<span {attribute}></span>"
+        if not inset.key:
+            return f'<sup {attribute} title="脚注"></sup>'
+        source = reverse("report-picture", args=[self.report.pk, inset.key])
+        width = round(inset.width * _DOTS_PER_MILLIMETRE)
+        return f'<img {attribute} src="{source}" width="{width}" alt="图片">'
+
+    def _chip(self, shown: ShownChip) -> str:
+        chip, name = shown.placed.chip, chip_label(shown.placed.chip.code)
+        changed = f"，台账已变，现在是 {shown.now or '没有记录'}" if shown.is_changed else ""
+        attributes = {
+            "class": "fig is-changed" if shown.is_changed else "fig",
+            "href": self.address(shown.placed),
+            "data-code": chip.code,
+            "data-per": chip.per,
+            "title": f"{name}{changed}",
+            "aria-label": f"{chip.text}，{name}{changed}，看依据",
+        }
+        markup = " ".join(f'{key}="{escape(value)}"' for key, value in attributes.items())
+        return f"<a {markup}>{escape(chip.text)}</a>"
+
+
+def chip_label(code: str) -> str:
+    """Return what a chip is called: its figure, or the kind of record that it quotes."""
+    if citation := valid_citation(code):
+        return KINDS[citation.kind].label
+    figure = figure_of(code)
+    return figure.name if figure else code
+
+
+def _rows_of(paragraph: Paragraph) -> str:
+    return paragraph.kind if paragraph.kind in ROWS else ""
+
+
+def evidence_url_builder(report: Report) -> Address:
+    """Return a function that gives a chip's evidence URL."""
+
+    def address(placed: Placed) -> str:
+        query = urlencode({"report": report.pk, "start": placed.start})
+        return f"{reverse('evidence', args=[placed.chip.code])}?{query}"
+
+    return address
+
+
+def render_draft(report: Report, address: Address, review: Review) -> RenderedDraft:
+    """Render the reviewed draft; `address` gives each chip's URL."""
+    highlights = tuple(_drop_overlaps(_highlights(review)))
+    writer = _Writer(report, address, review, highlights)
+    html = writer.html()
+    anchors = {}
+    for name, place in _anchor_paragraphs(review):
+        anchors[name] = name if name in writer.marked else f"p{place}"
+    return RenderedDraft(mark_safe(html), anchors)  # noqa: S308 - escaped word by word above
+
+
+def _anchor_paragraphs(review: Review) -> Iterator[tuple[str, int]]:
+    yield from ((f"f{n}", remark.paragraph) for n, remark in enumerate(review.heeded))
+    yield from ((f"o{n}", place.paragraph) for n, place in enumerate(review.open))
+    yield from ((f"l{n}", place.paragraph) for n, place in enumerate(review.loose))
+
+
+def _highlights(review: Review) -> Iterator[Highlight]:
+    """Yield open places first, because the first of two overlapping highlights wins."""
+    yield from (Highlight(p.start, p.end, f"o{n}", "blank") for n, p in enumerate(review.open))
+    for n, remark in enumerate(review.heeded):
+        finding = remark.finding
+        start, end = _widen_to_chips(review.draft, finding.start, finding.end)
+        yield Highlight(start, end, f"f{n}", _LEVELS[finding.level])
+    yield from (Highlight(p.start, p.end, f"l{n}", "is-loose") for n, p in enumerate(review.loose))
+
+
+def _widen_to_chips(draft: Draft, start: int, end: int) -> tuple[int, int]:
+    """Widen the span so that it splits no chip, and clip it to its paragraph."""
+    for placed in draft.chips:
+        if placed.start < end and start < placed.end:
+            start, end = min(start, placed.start), max(end, placed.end)
+    number = draft.paragraph_at(start)
+    return start, min(end, draft.starts[number] + len(draft.paragraphs[number].text))
+
+
+def _drop_overlaps(marks: Iterator[Highlight]) -> list[Highlight]:
+    disjoint: list[Highlight] = []
+    for mark in marks:
+        if mark.start < mark.end and all(
+            m.end <= mark.start or mark.end <= m.start for m in disjoint
+        ):
+            disjoint.append(mark)
+    return sorted(disjoint, key=lambda mark: mark.start)

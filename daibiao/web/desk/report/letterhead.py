@@ -1,0 +1,156 @@
+"""Add a red letterhead (版头), an imprint (版记), charts and photos to a report, and serve them."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, fields
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.http import require_http_methods, require_safe
+
+from daibiao.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
+from daibiao.lib.refusal import Refused
+from daibiao.reports.actions import add_chart, dress_report
+from daibiao.reports.drafts.charts import CHARTS, nonzero_bars
+from daibiao.reports.models import Report
+from daibiao.reports.paper.letterhead import Dress
+from daibiao.reports.picture_edits import Photo, add_photo
+from daibiao.reports.pictures import picture_files
+from daibiao.reports.queries import draft_of_report, dress_of, wanted_of
+from daibiao.web.desk.access import Desk
+from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.downloads import attachment_response
+from daibiao.web.saved_input import pop_saved_input
+
+MAX_CAPTION_LENGTH = 60
+ONLY_READS = "您的账号只能看，不能改这份报告。"
+
+
+# Pages that add a red letterhead (版头), an imprint (版记), charts and photos to a report.
+
+
+class LetterheadForm(forms.Form):
+    mark = forms.CharField(
+        label="发文机关标志", max_length=40, required=False, help_text="红色大字；空着就没有红头"
+    )
+    number = forms.CharField(
+        label="发文字号", max_length=40, required=False, help_text="如：青人〔2025〕3号"
+    )
+    signer = forms.CharField(
+        label="签发人", max_length=20, required=False, help_text="上报的文件才写"
+    )
+    copies_to = forms.CharField(label="抄送", max_length=200, required=False)
+    printed_by = forms.CharField(
+        label="印发机关", max_length=40, required=False, help_text="空着就没有版记"
+    )
+    printed_on = forms.CharField(
+        label="印发日期", max_length=20, required=False, help_text="如：2025年12月22日印发"
+    )
+
+    def clean(self) -> dict[str, Any]:
+        cleaned = super().clean() or self.cleaned_data
+        if cleaned.get("number") and not cleaned.get("mark"):
+            self.add_error("mark", "有发文字号就要有发文机关标志，比如“青山镇人民代表大会文件”。")
+        if cleaned.get("copies_to") and not cleaned.get("printed_by"):
+            self.add_error("printed_by", "写了抄送，也要写印发机关。")
+        return cleaned
+
+
+@require_http_methods(["GET", "POST"])
+def edit_letterhead(request: HttpRequest, report: int) -> HttpResponse:
+    desk, row = get_desk_and_report(request, report)
+    form = LetterheadForm(request.POST or pop_saved_input(request), initial=_initial(row))
+    if request.method == "POST":
+        _must_write(desk, row)
+        if form.is_valid():
+            cleaned = {field.name: form.cleaned_data[field.name].strip() for field in fields(Dress)}
+            dress_report(report=row, dress=Dress(**cleaned), by=desk.author)
+            messages.success(request, "版头和版记已存，导出时就在纸上。")
+            return redirect("report-page", row.pk)
+    context = {"desk": desk, "report": row, "form": form}
+    context["may_write"] = row.is_written_by(desk.author)
+    return render(request, "desk/report/dress.html", context, status=422 if form.errors else 200)
+
+
+def _initial(report: Report) -> dict[str, str]:
+    """Return the saved values, or the office's usual letterhead if there are none."""
+    if report.dress:
+        return asdict(dress_of(report))
+    body = "人民代表大会" if report.township else "人民代表大会常务委员会"
+    return {"mark": f"{report.place.name}{body}文件"}
+
+
+@require_http_methods(["GET", "POST"])
+def insert_chart(request: HttpRequest, report: int) -> HttpResponse:
+    """Insert a chart or photo at the end of a chosen section."""
+    desk, row = get_desk_and_report(request, report)
+    if request.method == "POST":
+        _must_write(desk, row)
+        version, after = (parse_number(request.POST.get(name, "")) for name in ("version", "after"))
+        slug = request.POST.get("chart", "")
+        try:
+            if "words" in request.POST:
+                photo = _uploaded_photo(request, after)
+                add_photo(report=row, version=version, photo=photo, by=desk.author)
+            else:
+                add_chart(report=row, version=version, slug=slug, after=after, by=desk.author)
+        except FileRejected as error:
+            return _render_chooser(request, desk, row, f"这个文件{error}。")
+        except Refused as error:
+            return _render_chooser(request, desk, row, str(error))
+        return redirect("report-page", row.pk)
+    return _render_chooser(request, desk, row)
+
+
+def _uploaded_photo(request: HttpRequest, after: int) -> Photo:
+    """Raise Refused if the photo is missing or too large."""
+    file = request.FILES.get("photo")
+    if file is None or file.size is None or file.size > MAX_ATTACHMENT_BYTES:
+        raise Refused("请选一张照片（JPG 或 PNG，不超过 30 兆）。")
+    instead, caption = (request.POST.get(name, "") for name in ("instead", "words"))
+    caption = " ".join(caption.splitlines()).strip()[:MAX_CAPTION_LENGTH]
+    return Photo(content=file.read(), words=caption, after=after, instead=instead)
+
+
+def _render_chooser(
+    request: HttpRequest, desk: Desk, report: Report, error: str = ""
+) -> HttpResponse:
+    counted = wanted_of(report)
+    charts = [(chart, nonzero_bars(chart, counted)) for chart in CHARTS]
+    paragraphs = enumerate(draft_of_report(report).paragraphs)
+    context = {
+        "desk": desk,
+        "report": report,
+        "charts": [
+            (chart, bars, max(float(height) for *_, height in bars))
+            for chart, bars in charts
+            if bars
+        ],
+        "sections": [(n, p.text.partition("。")[0]) for n, p in paragraphs if p.level],
+        "may_write": report.is_written_by(desk.author),
+        "trouble": error,
+        "instead": request.POST.get("instead") or request.GET.get("instead", ""),
+    }
+    return render(request, "desk/report/chart.html", context, status=422 if error else 200)
+
+
+def _must_write(desk: Desk, report: Report) -> None:
+    if not report.is_written_by(desk.author):
+        raise PermissionDenied(ONLY_READS)
+
+
+# A picture of a report: whoever may see the report may see it.
+
+
+@require_safe
+def serve_picture(request: HttpRequest, report: int, key: str) -> HttpResponse:
+    """Raises NotLoggedIn, PermissionDenied, Http404."""
+    _, row = get_desk_and_report(request, report)
+    file = picture_files(row).get(key)
+    if file is None:
+        raise Http404
+    return attachment_response(request, file)

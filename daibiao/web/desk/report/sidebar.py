@@ -1,0 +1,200 @@
+"""The report editor's sidebar: findings, places without a figure, and the outline."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from daibiao.lib.excerpts import excerpt
+from daibiao.proofreading.rule import Finding
+from daibiao.proofreading.typos.bigrams import reduced_notice
+from daibiao.reports.drafts.draft import MARKS
+from daibiao.reports.drafts.findings import Remark
+from daibiao.reports.drafts.review import OpenPlace, Review
+from daibiao.reports.forms.sections import is_prose
+from daibiao.reports.models import KeptFinding
+from daibiao.reports.renewing.last_years import MARK
+from daibiao.reports.renewing.report_context import ReportContext
+from daibiao.reports.values import format_number
+
+LAST_YEAR_GROUP = ("去年的事", "is-soon", "calendar", "标题、表格和图片，请逐项选择")
+LEVELS = (
+    ("error", "错误", "is-late", "fail", "改正后才能定稿"),
+    ("warning", "提醒", "is-soon", "alert", "可保留原文，须写明理由"),
+    ("hint", "提示", "", "eye", "仅供参考，不影响定稿"),
+)
+# Choices for content that only last year had; the empty value deletes it.
+LAST_YEAR_CHOICES = (("kept", "保留"), ("changed", "换一张"), ("", "删除"))
+MAX_OFFERS = 3
+MAX_QUOTE_LENGTH = 40
+CONTEXT_LENGTH = 30
+_CUT_MARKS = re.compile("^[^【】]{0,9}】|【[^【】]{0,9}$")
+_BLANK = re.compile("[XxＸ×*＊_＿]|^【")
+
+
+@dataclass(frozen=True)
+class FindingItem:
+    """One finding in the list. `press` is the word on its button."""
+
+    remark: Remark
+    anchor: str
+    quote: str
+    press: str
+    picture: str = ""  # key of last year's picture, which may be replaced
+
+
+@dataclass(frozen=True)
+class FindingGroup:
+    name: str
+    css: str
+    icon: str
+    description: str
+    items: tuple[FindingItem, ...]
+    is_folded: bool = False
+
+
+@dataclass(frozen=True)
+class FigureOption:
+    code: str
+    name: str
+    value: str
+    unit: str
+    chosen: str = ""  # who chose this figure for the same wording before
+
+
+@dataclass(frozen=True)
+class UnboundPlace:
+    """A place without a figure, and the figures that might fit it."""
+
+    place: OpenPlace
+    anchor: str
+    before: str
+    after: str
+    offers: tuple[FigureOption, ...]
+
+    @property
+    def last_year(self) -> str:
+        """Return last year's text at this place, or "" for a placeholder."""
+        slot = self.place.slot
+        is_blank = slot.is_placeholder if slot else bool(_BLANK.search(self.place.text))
+        return "" if is_blank else self.place.text
+
+
+@dataclass(frozen=True)
+class OutlineLine:
+    number: int
+    text: str
+    level: int
+    figures: int
+
+
+@dataclass(frozen=True)
+class Sidebar:
+    groups: tuple[FindingGroup, ...]
+    open: tuple[UnboundPlace, ...]
+    loose: tuple[UnboundPlace, ...]
+    outline: tuple[OutlineLine, ...]
+    dismissed: tuple[tuple[Remark, KeptFinding], ...]
+    total: int
+    changed: int
+    outdated: tuple[Finding, ...] = ()  # decided on with their paragraphs
+    stays: tuple[tuple[str, str], ...] = LAST_YEAR_CHOICES
+    typo_notice: str = ""
+
+
+def build_sidebar(
+    review: Review, anchors: dict[str, str], context: ReportContext, kept: dict[str, KeptFinding]
+) -> Sidebar:
+    items = [_item(remark, anchors[f"f{n}"], review) for n, remark in enumerate(review.heeded)]
+    paragraphs = review.draft.paragraphs
+    by_paragraph = [
+        i for i in items if i.remark.unmarked and is_prose(paragraphs[i.remark.paragraph])
+    ]
+    items = [item for item in items if item not in by_paragraph]
+    return Sidebar(
+        outdated=tuple(item.remark.finding for item in by_paragraph),
+        groups=tuple(_groups(items)),
+        open=_vacancies("o", review.open, review, anchors, context),
+        loose=_vacancies("l", review.loose, review, anchors, context),
+        outline=tuple(_outline(review)),
+        dismissed=tuple((r, kept[r.identity]) for r in review.kept),
+        typo_notice=reduced_notice(),
+        total=sum(item.remark.finding.level != "hint" for item in items)
+        + len({item.remark.paragraph for item in by_paragraph})
+        + len(review.proposals),
+        changed=len(review.changed),
+    )
+
+
+def _item(remark: Remark, anchor: str, review: Review) -> FindingItem:
+    quote = remark.finding.quote.replace("\n", " ").replace(MARK, "").strip() or "（空）"
+    short = excerpt(quote, MAX_QUOTE_LENGTH)
+    replacement = remark.finding.replacement if remark.mended else None
+    press = (
+        ""
+        if replacement is None
+        else f"改成“{replacement[:MAX_QUOTE_LENGTH]}”"
+        if replacement
+        else "删去这一处"
+    )
+    paragraph = review.draft.paragraphs[remark.paragraph]
+    pictures = paragraph.pictures if remark.unmarked and paragraph.is_pictured else []
+    return FindingItem(remark, anchor, short, press, pictures[0] if len(pictures) == 1 else "")
+
+
+def _groups(items: Sequence[FindingItem]) -> Iterator[FindingGroup]:
+    matters = tuple(item for item in items if item.remark.unmarked)
+    if matters:
+        yield FindingGroup(*LAST_YEAR_GROUP, matters)
+    for level, name, css, icon, words in LEVELS:
+        others = (item for item in items if not item.remark.unmarked)
+        of_level = tuple(item for item in others if item.remark.finding.level == level)
+        if of_level:
+            yield FindingGroup(name, css, icon, words, of_level, is_folded=level == "hint")
+
+
+def _vacancies(
+    letter: str,
+    places: Sequence[OpenPlace],
+    review: Review,
+    anchors: dict[str, str],
+    context: ReportContext,
+) -> tuple[UnboundPlace, ...]:
+    text = review.draft.text
+    return tuple(
+        UnboundPlace(
+            place,
+            anchors[f"{letter}{n}"],
+            _strip_marks(
+                text[max(0, place.start - CONTEXT_LENGTH) : place.start].rpartition("\n")[2]
+            )[-10:],
+            _strip_marks(text[place.end : place.end + CONTEXT_LENGTH].partition("\n")[0])[:8],
+            tuple(figure_options(place, context))[:MAX_OFFERS],
+        )
+        for n, place in enumerate(places)
+    )
+
+
+def _strip_marks(text: str) -> str:
+    """Remove marks, including those cut off at either end."""
+    return _CUT_MARKS.sub("", MARKS.sub("", text))
+
+
+def figure_options(place: OpenPlace, context: ReportContext) -> Iterator[FigureOption]:
+    """Yield the place's candidate figures that have a value in this period."""
+    for code in place.offers:
+        counted = context.values.get(code)
+        if counted and counted.value is not None:
+            unit = "" if counted.unit == "—" else counted.unit
+            chosen = place.meant.get(code, "")
+            yield FigureOption(code, counted.name, format_number(counted.value), unit, chosen)
+
+
+def _outline(review: Review) -> Iterator[OutlineLine]:
+    """Each heading with the number of figures under it, down to the next of any level."""
+    headings = [(n, p) for n, p in enumerate(review.draft.paragraphs) if p.level]
+    ends = [*(number for number, _ in headings[1:]), len(review.draft.paragraphs)]
+    for (number, paragraph), end in zip(headings, ends, strict=False):
+        figures = sum(number <= shown.placed.paragraph < end for shown in review.chips)
+        yield OutlineLine(number, paragraph.text.partition("。")[0], paragraph.level or 1, figures)

@@ -1,0 +1,180 @@
+"""Parse a posted roll call: who is present, absence details and a pasted 接龙."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from hashlib import sha256
+
+from django.http import QueryDict
+from django.utils import timezone
+
+from daibiao.entries.form_parser import parse_form
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.roll import Roll, RollPerson
+from daibiao.entries.sign_up_chains import ChainMatch, ChainQuestion, match_chain
+from daibiao.events.actions import Mark
+from daibiao.events.models import Presence, Way
+from daibiao.exports.cell_formatter import spelled
+
+HERE = str(Presence.PRESENT)
+ABSENCE_FIELDS = ("presence", "reason", "approver", "approved_on")
+
+
+@dataclass
+class RollSubmission:
+    """The state of the roll-call form, keyed by person.
+
+    `away` holds the absence fields of those not ticked, and `wrong` their errors.
+    """
+
+    here: set[int]
+    away: dict[int, dict[str, str]]
+    seen: dict[int, str]
+    ways: dict[int, str] = field(default_factory=dict)
+    wrong: dict[int, str] = field(default_factory=dict)
+    asked: tuple[ChainQuestion, ...] = ()
+    answers: dict[int, str] = field(default_factory=dict)
+    text: str = ""
+    just_read: bool = False
+    guests: int = 0
+
+    way: str = Way.PASTED  # how the names in `text` came in
+
+    @property
+    def presences(self) -> dict[int, str]:
+        """Presence by person; "" means not recorded."""
+        presences = {person: absence.get("presence", "") for person, absence in self.away.items()}
+        return presences | dict.fromkeys(self.here, HERE)
+
+    @property
+    def open_questions(self) -> int:
+        return sum(self.answers.get(number) is None for number in range(len(self.asked)))
+
+    def take(self, meant: ChainMatch) -> None:
+        """Record the presence of a person named in the 接龙."""
+        person = meant.person.pk
+        self.ways[person] = self.way
+        if meant.presence == HERE:
+            self.here.add(person)
+            return
+        self.here.discard(person)
+        self.away[person] = {
+            **self.away.get(person, {}),
+            "presence": meant.presence,
+            "reason": meant.reason,
+        }
+
+
+def from_saved_roll(roll: Roll) -> RollSubmission:
+    """Return the form state of the saved roll."""
+    seen = {seat.person.pk: seat.presence for seat in roll.seats if seat.presence}
+    away = {seat.person.pk: _absence_fields(seat) for seat in roll.seats if seat.presence != HERE}
+    return RollSubmission(
+        {person for person, presence in seen.items() if presence == HERE}, away, seen
+    )
+
+
+def _absence_fields(seat: RollPerson) -> dict[str, str]:
+    row = seat.row
+    if row is None:
+        return {}
+    day = spelled(row.approved_on) if row.approved_on else ""
+    return dict(zip(ABSENCE_FIELDS, (row.presence, row.reason, row.approver, day), strict=True))
+
+
+def from_pasted_list(
+    text: str, roll: Roll, known: TownLookups, way: str = Way.PASTED
+) -> RollSubmission:
+    """Return the saved roll with a 接龙 from another page applied."""
+    form = from_saved_roll(roll)
+    form.text, form.way = text.strip(), way
+    if form.text:
+        _read_chain(form, QueryDict(), known)
+    return form
+
+
+def parse_submission(sent: QueryDict, roll: Roll, known: TownLookups) -> RollSubmission:
+    """Parse the posted form; apply a new 接龙, or the answers about one already read."""
+    if "seen" not in sent:
+        return from_pasted_list(sent.get("chain", ""), roll, known)
+    persons = {seat.person.pk for seat in roll.seats}
+    here = {int(pk) for pk in sent.getlist("here") if pk.isdecimal()}
+    away = {
+        p: {w: sent.get(f"{w}-{p}", "").strip() for w in ABSENCE_FIELDS} for p in persons - here
+    }
+    form = RollSubmission(
+        here, away, _parse_seen(sent.get("seen", "")), text=sent.get("chain", "").strip()
+    )
+    ticked = (pk for pk in sent.get("pasted", "").split(",") if pk.isdecimal())
+    form.way = sign_in_method(sent)
+    form.ways = {int(pk): form.way for pk in ticked}
+    if form.text:
+        _read_chain(form, sent, known)
+    if (more := sent.get("more", "")).isdecimal() and int(more) in persons - form.here:
+        absence = form.away[int(more)]
+        absence["presence"] = absence["presence"] or str(Presence.LEAVE)
+    return form
+
+
+def sign_in_method(sent: QueryDict) -> str:
+    """Whether the listed names were read from a signed sheet or pasted."""
+    return str(Way.PAPER if sent.get("source") == Way.PAPER else Way.PASTED)
+
+
+def _read_chain(roll: RollSubmission, sent: QueryDict, known: TownLookups) -> None:
+    chain = match_chain(roll.text, known)
+    roll.asked, roll.guests = chain.asked, chain.guests
+    roll.just_read = sent.get("chain_read") != hash_pasted_list(roll.text)
+    if roll.just_read:
+        for meant in chain.meant:
+            roll.take(meant)
+        return
+    for number, question in enumerate(chain.asked):
+        answer = sent.get(f"ask-{number}")
+        if answer is None:
+            continue
+        roll.answers[number] = answer
+        for meant in question.may_be:
+            if str(meant.person.pk) == answer:
+                roll.take(meant)
+
+
+def hash_pasted_list(text: str) -> str:
+    """Hash a 接龙 to recognise it later, ignoring whitespace: browsers change line ends."""
+    return sha256("".join(text.split()).encode()).hexdigest()[:12]
+
+
+def _parse_seen(text: str) -> dict[int, str]:
+    pairs = (part.partition(":") for part in text.split(","))
+    return {int(pk): presence for pk, _, presence in pairs if pk.isdecimal()}
+
+
+def build_marks(roll: RollSubmission, known: TownLookups, way: str) -> Mapping[int, Mark | None]:
+    """Return the marks to save by person, and put absence errors in `roll.wrong`."""
+    default_way = way if way in Way.values else str(Way.CALLED)
+    marks: dict[int, Mark | None] = {}
+    for person in roll.here:
+        marks[person] = Mark(presence=HERE, way=roll.ways.get(person, default_way))
+    for person, absence in roll.away.items():
+        if person not in roll.here:
+            marks[person] = _absence_mark(roll, person, absence, known)
+    return marks
+
+
+def _absence_mark(
+    roll: RollSubmission, person: int, absence: Mapping[str, str], known: TownLookups
+) -> Mark | None:
+    if not absence.get("presence"):
+        return None
+    cleaned = parse_form("attendance", absence, known, timezone.localdate())
+    if not cleaned.is_right:
+        roll.wrong[person] = "；".join(wrong.message for wrong in cleaned.wrong.values())
+    value = cleaned.values
+    return Mark(
+        presence=value.get("presence") or "",
+        reason=value.get("reason") or "",
+        approver=value.get("approver") or "",
+        approved_on=value.get("approved_on"),
+        way=roll.ways.get(person, ""),
+    )

@@ -1,0 +1,209 @@
+"""Roll call (点名): tick names, paste a 接龙, or photograph the signed sheet."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils import timezone
+from django.views.decorators.http import require_http_methods, require_POST
+
+from daibiao.catalogue import BY_SLUG
+from daibiao.entries.attendance_counts import find_count_differences, find_recent_events
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.queries import standing_of
+from daibiao.entries.register_row import RegisterRow
+from daibiao.entries.roll import Roll, RollTally, presences, roll_of
+from daibiao.entries.roll_call import RollConflict, SubmittedRoll, is_closed, save_roll
+from daibiao.events.models import Presence
+from daibiao.files.deskew import deskew_picture
+from daibiao.lib.sheets.model import UnreadableFile
+from daibiao.lib.sheets.sign_in import read_signed_names
+from daibiao.people.queries import author_of
+from daibiao.registers.standing import Standing
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.roll_call.access import get_event_row, lookups_for_event
+from daibiao.web.desk.roll_call.context import page_context, sidebar_context
+from daibiao.web.desk.roll_call.sign_in_sheet import check_in_context
+from daibiao.web.desk.roll_call.submission import (
+    RollSubmission,
+    build_marks,
+    from_pasted_list,
+    parse_submission,
+    sign_in_method,
+)
+from daibiao.web.desk.rows.access import CHAIN, mark_draft_saved, must_write, pop_pasted_list
+from daibiao.web.saved_input import pop_saved_input
+
+HTTP_CONFLICT = 409
+HTTP_UNPROCESSABLE = 422
+READ = "read"  # the button that only reads the chain
+NOT_HELD = "这一条{standing}，不点名。先恢复，再点名。"
+
+NEARBY_WINDOW = timedelta(days=21)
+NEW_EVENT_REGISTERS = ("trainings", "activities", "presidium-meetings", "inspections")
+CHAIN_SAVED = "接龙已保存。登记这次活动后，继续识别姓名并点名。"
+
+MAX_PHOTO_BYTES = 20_000_000
+CHOOSE = "请选签到表的照片（不超过20 MB）。"
+NOBODY = "照片里的签到表没有人签名。"
+PHOTO_READ_MESSAGE = "照片上有{number}人签名，已勾选。请核对后按“登记到会”。"
+
+
+@require_http_methods(["GET", "POST"])
+def take_roll(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    must_write(desk)
+    entry = get_event_row(desk, slug, pk)
+    standing = standing_of(entry)
+    if standing not in {Standing.CONFIRMED, Standing.PLANNED}:
+        messages.warning(request, NOT_HELD.format(standing=Standing(standing).label))
+        return redirect("row", slug=slug, pk=pk)
+    known = lookups_for_event(desk, entry.shared)
+    event_roll = roll_of(entry.shared, known)
+    if request.method == "GET":
+        unsaved = pop_saved_input(request)  # the session ended while the roll was being called
+        chain = pop_pasted_list(request)
+        form = (
+            parse_submission(unsaved, event_roll, known)
+            if unsaved
+            else from_pasted_list(chain, event_roll, known, sign_in_method(request.GET))
+        )
+        return _page(request, desk, entry, page_context(event_roll, form))
+    return _handle_post(request, desk, entry, event_roll, known)
+
+
+def _handle_post(
+    request: HttpRequest, desk: Desk, entry: RegisterRow, roll: Roll, known: TownLookups
+) -> HttpResponse:
+    form = parse_submission(request.POST, roll, known)
+    marks = build_marks(form, known, request.POST.get("way", ""))
+    if READ in request.POST or (form.just_read and form.asked):
+        return _page(request, desk, entry, page_context(roll, form))
+    if form.wrong:
+        return _page(request, desk, entry, page_context(roll, form), HTTP_UNPROCESSABLE)
+    try:
+        tally = save_roll(
+            event=entry.shared,
+            roll=SubmittedRoll(
+                marks=marks,
+                seen=form.seen,
+                everywhere="follow" in request.POST,
+                reason=request.POST.get("reason", ""),
+            ),
+            by=author_of(request.user),
+        )
+    except RollConflict as error:
+        form.seen = presences(entry.shared)
+        shown = page_context(roll, form) | {"theirs": _concurrent_changes(roll, error)}
+        return _page(request, desk, entry, shown, HTTP_CONFLICT)
+    messages.success(request, _success_message(tally, form))
+    if form.text:
+        mark_draft_saved(request, CHAIN)
+    conflicts = find_count_differences(entry.shared, tally, tally) if roll.quorum else []
+    if conflicts:
+        listed = "；".join(
+            f"“{one.heading}”写的是{one.written}，点名是{one.called}" for one in conflicts
+        )
+        messages.warning(request, f"{listed}。以点名为准的，请勾选“登记时改成点名的数”再登记一次。")
+    return redirect(
+        "roll" if tally.unmarked or conflicts else "row", slug=entry.slug, pk=entry.row.pk
+    )
+
+
+def _concurrent_changes(roll: Roll, error: RollConflict) -> list[tuple[str, str]]:
+    names = {seat.person.pk: seat.name for seat in roll.seats}
+    return [
+        (names.get(pk, ""), str(Presence(now).label) if now else "没有记录")
+        for pk, now in error.now.items()
+    ]
+
+
+def _success_message(tally: RollTally, sent_roll: RollSubmission) -> str:
+    away = [f"请假{tally.leave}人"] if tally.leave else []
+    away += [f"未经批准缺席{tally.absent}人"] if tally.absent else []
+    away += [f"还有{tally.unmarked}人没有说明，在下面写"] if tally.unmarked else []
+    unknown = sent_roll.open_questions
+    left = f"接龙里有{unknown}行没有认出是谁，没有计入。" if unknown else ""
+    return f"已登记到会：{'，'.join([f'实到{tally.present}人', *away])}。{left}"
+
+
+def _page(
+    request: HttpRequest, desk: Desk, entry: RegisterRow, shown: dict[str, Any], status: int = 200
+) -> HttpResponse:
+    context = {
+        "desk": desk,
+        "book": entry.register,
+        "row": entry.row,
+        "event": entry.shared,
+        "is_closed": is_closed(entry.shared),
+        **shown,
+    }
+    return render(
+        request, "desk/roll/roll.html", context | check_in_context(request, entry), status=status
+    )
+
+
+@require_POST
+def show_live_tally(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    """Render the live tally of the posted form without saving."""
+    desk = get_desk(request)
+    must_write(desk)
+    event = get_event_row(desk, slug, pk).shared
+    known = lookups_for_event(desk, event)
+    event_roll = roll_of(event, known)
+    shown = sidebar_context(event_roll, parse_submission(request.POST, event_roll, known))
+    context = {"desk": desk, "follow": "follow" in request.POST, **shown}
+    return render(request, "desk/roll/state.html", context)
+
+
+# 粘贴接龙 from the home page: paste the sign-up list, then choose its event.
+
+
+@require_http_methods(["GET", "POST"])
+def paste_sign_up_list(request: HttpRequest) -> HttpResponse:
+    """Hold the list for a new event; an existing event's button posts to its roll directly."""
+    desk = get_desk(request)
+    must_write(desk)
+    text = (request.POST or pop_saved_input(request) or request.GET).get("chain", "").strip()
+    slug = request.POST.get("new", "")
+    if text and slug in NEW_EVENT_REGISTERS:
+        request.session[CHAIN] = text
+        messages.info(request, CHAIN_SAVED)
+        return redirect("row-new", slug=slug)
+    today = timezone.localdate()
+    context = {
+        "desk": desk,
+        "text": text,
+        "wrong": request.method == "POST" and not text,
+        "near": find_recent_events(desk.town, today - NEARBY_WINDOW, today + NEARBY_WINDOW),
+        "new": [BY_SLUG[slug] for slug in NEW_EVENT_REGISTERS],
+    }
+    return render(request, "desk/roll/chain.html", context, status=422 if context["wrong"] else 200)
+
+
+# A photograph of the signed 签到表 ticks the names, as a pasted chain does.
+
+
+@require_POST
+def read_signed_sheet(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    must_write(desk)
+    get_event_row(desk, slug, pk)
+    upload = request.FILES.get("signed")
+    if upload is None or (upload.size or 0) > MAX_PHOTO_BYTES:
+        messages.error(request, CHOOSE)
+        return redirect("roll", slug=slug, pk=pk)
+    try:
+        names = read_signed_names(deskew_picture(upload.read()))
+    except UnreadableFile as error:
+        messages.error(request, str(error))
+        return redirect("roll", slug=slug, pk=pk)
+    if names:
+        request.session[CHAIN] = "\n".join(f"{at}. {name}" for at, name in enumerate(names, 1))
+    messages.info(request, PHOTO_READ_MESSAGE.format(number=len(names)) if names else NOBODY)
+    return redirect(reverse("roll", args=[slug, pk], query={"source": "paper"} if names else None))

@@ -1,0 +1,110 @@
+"""Lookups, permission checks and session state shared by the pages of one row."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.core.exceptions import ObjectDoesNotExist, PermissionDenied
+from django.http import Http404, HttpRequest
+from django.utils import timezone
+
+from daibiao.catalogue import BY_SLUG
+from daibiao.entries.actions import load
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.register_row import RegisterRow
+from daibiao.matters.models import Dispute
+from daibiao.people.models import Role
+from daibiao.registers.register import Register
+from daibiao.web.desk.access import Desk
+
+ONLY_READ = "您可以看这本台账，不能登记或修改。请用本乡镇人大干事或主席团的账号。"
+ONLY_THE_CLERK = "联系户的个人信息只有本乡镇人大干事和联系这一户的代表能看。"
+HOUSEHOLD_REGISTERS = frozenset({"households", "visits", "assistance-plans"})
+UNMASK_DURATION = timedelta(minutes=10)
+OPENED = "opened_rows"
+WRITTEN = "written_draft"
+CHAIN = "chain"  # session key of a pasted 接龙 whose event is not registered yet
+
+
+def get_register(slug: str) -> Register:
+    """Return the register with this slug. Raises Http404."""
+    if slug not in BY_SLUG:
+        raise Http404
+    return BY_SLUG[slug]
+
+
+def lookups_for(desk: Desk) -> TownLookups:
+    return TownLookups(desk.town, desk.year)
+
+
+def get_row(desk: Desk, slug: str, pk: int) -> RegisterRow:
+    """Raises Http404 for a row that is not there or is another town's."""
+    get_register(slug)
+    try:
+        return load(slug, pk, lookups_for(desk))
+    except ObjectDoesNotExist as error:
+        raise Http404 from error
+
+
+def must_write(desk: Desk) -> None:
+    """Raise PermissionDenied if the user may only read this town's registers."""
+    if not desk.may_write:
+        raise PermissionDenied(ONLY_READ)
+
+
+def may_unmask(desk: Desk, slug: str) -> bool:
+    """Return whether the user may unmask personal data: writers, but for households the clerk.
+
+    The deputy in charge of a household has no desk and sees it through the phone pages.
+    """
+    return desk.may_write and (slug not in HOUSEHOLD_REGISTERS or desk.identity.role == Role.CLERK)
+
+
+def remember_unmasked(request: HttpRequest, entry: RegisterRow) -> None:
+    """Unmask the row's personal data in this session for ten minutes."""
+    opened: dict[str, Any] = request.session.get(OPENED, {})
+    opened[_key(entry)] = timezone.now().isoformat()
+    request.session[OPENED] = opened
+
+
+def is_unmasked(request: HttpRequest, desk: Desk, entry: RegisterRow) -> bool:
+    at = request.session.get(OPENED, {}).get(_key(entry))
+    fresh = bool(at) and timezone.now() - datetime.fromisoformat(at) <= UNMASK_DURATION
+    if getattr(entry.row, "secret", False) and desk.identity.role != Role.CLERK:
+        return False
+    return fresh and may_unmask(desk, entry.slug)
+
+
+def _key(entry: RegisterRow) -> str:
+    return f"{entry.slug}:{entry.row.pk}"
+
+
+def title_of(entry: RegisterRow) -> str:
+    """Return the row's title, or its number if the title is restricted or empty."""
+    if isinstance(entry.row, Dispute):
+        return entry.row.called
+    value: Any = entry.row
+    for name in entry.register.title.split("__"):
+        value = getattr(value, name, None)
+    columns = [c for c in entry.register.columns if c.field == entry.register.title]
+    masked = any(column.restricted for column in columns)
+    return f"第{entry.row.pk}号" if masked or not value else str(value)
+
+
+def mark_draft_saved(request: HttpRequest, draft: str) -> None:
+    """Have the next page tell the browser to discard this draft."""
+    request.session[WRITTEN] = draft
+
+
+def pop_saved_draft(request: HttpRequest) -> str:
+    return str(request.session.pop(WRITTEN, "")) if WRITTEN in request.session else ""
+
+
+def store_pasted_list(request: HttpRequest) -> bool:
+    return CHAIN in request.session
+
+
+def pop_pasted_list(request: HttpRequest) -> str:
+    """Pop the 接龙 that was pasted before its event was registered; "" if none."""
+    return str(request.session.pop(CHAIN)) if CHAIN in request.session else ""

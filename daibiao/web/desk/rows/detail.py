@@ -1,0 +1,164 @@
+"""The detail page of a row: its values, figures, sources and history."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.db.models import prefetch_related_objects
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils import timezone
+from django.views.decorators.http import require_POST, require_safe
+
+from daibiao.entries.actions import open_row
+from daibiao.entries.form_fields import ATTENDEES_COLUMN
+from daibiao.entries.form_hints import warning_of_row
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.history import history_of
+from daibiao.entries.prefill import follow_up_registers
+from daibiao.entries.queries import describe_row, standing_of
+from daibiao.entries.register_row import RegisterRow
+from daibiao.events.models import Attendance, Event
+from daibiao.events.queries import CALLED
+from daibiao.exchange.queries import find_source_lines
+from daibiao.lib.laws import cited
+from daibiao.lib.masks import mask_phones
+from daibiao.matters.models import Opinion, Suggestion
+from daibiao.matters.similarity import TABLES as COMPARED
+from daibiao.people.kinds.mandates import EndReason
+from daibiao.people.models import MandateChange
+from daibiao.people.queries import author_of
+from daibiao.registers.standing import Standing
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.plans.row_context import plan_items_for_row
+from daibiao.web.desk.rows.access import (
+    ONLY_THE_CLERK,
+    get_row,
+    is_unmasked,
+    lookups_for,
+    may_unmask,
+    must_write,
+    pop_saved_draft,
+    remember_unmasked,
+    title_of,
+)
+from daibiao.web.desk.rows.attachments import list_attachments
+from daibiao.web.desk.rows.dispute_documents import dispute_context
+from daibiao.web.desk.rows.figure_impact import figures_counting, missing_headings
+from daibiao.web.desk.rows.opinion_details import build_opinion_card
+from daibiao.web.desk.rows.progress import build_progress
+from daibiao.web.desk.rows.publicity import has_public_side
+from daibiao.web.desk.rows.related import related_links
+from daibiao.web.desk.rows.report_note import NoteForm
+from daibiao.web.desk.rows.suggestion_details import suggestion_context
+from daibiao.web.handling.letters import required_letters
+
+MAX_INLINE_LENGTH = 40  # characters: longer words get the width of the page
+
+
+@require_safe
+def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    entry = get_row(desk, slug, pk)
+    opened = is_unmasked(request, desk, entry)
+    known = lookups_for(desk)
+    if isinstance(entry.row, Opinion):  # four parts of the page read its rounds
+        prefetch_related_objects([entry.row], "reworks")
+    texts = build_form_texts(_in_latest_round(entry), known)
+    cells = describe_row(entry, texts, opened=opened)
+    # the roll has a card of its own
+    cells = [cell for cell in cells if cell.blank.name != ATTENDEES_COLUMN.field]
+    if not desk.may_write:
+        cells = [replace(cell, words=mask_phones(cell.words)) for cell in cells]
+    period, shares = figures_counting(entry, desk)
+    today = timezone.localdate()
+    context = {
+        "desk": desk,
+        "book": entry.register,
+        "row": entry.row,
+        "title": title_of(entry) if desk.may_write else mask_phones(title_of(entry)),
+        "filled": [cell for cell in cells if cell.words],
+        "may_be_public": has_public_side(entry) and may_unmask(desk, slug),
+        "masked": any(cell.hidden for cell in cells) and may_unmask(desk, slug),
+        "opened": opened,
+        "standing": entry.register.standing_label(standing_of(entry)),
+        "counts": standing_of(entry) == Standing.CONFIRMED,
+        "is_void": standing_of(entry) == Standing.VOID,
+        "period": period,
+        "shares": shares,
+        "lacks": () if shares else missing_headings(entry),
+        "sources": find_source_lines(entry.places),
+        "history": history_of(entry),
+        "rolls": isinstance(entry.shared, Event) and standing_of(entry) in CALLED,
+        "roll": [(known.called(row.person), row) for row in _attendance(entry)],
+        "next_books": follow_up_registers(slug) if desk.may_write else [],
+        "files": list_attachments(request, desk, entry),
+        "report_note": NoteForm(entry=entry) if desk.may_write else None,
+        "plan": plan_items_for_row(entry),
+        "ground": _legal_ground(entry),
+        "kin": related_links(entry),
+        "warning": warning_of_row(entry, timezone.localdate()),
+        "paper": suggestion_context(entry),
+        "way": build_progress(desk, entry, texts, today),
+        "card": build_opinion_card(request, desk, entry),
+        "letters": _letters(entry) if desk.may_write else [],
+        "case": dispute_context(entry.row, today) if may_unmask(desk, slug) else None,
+        "is_compared": slug in COMPARED and standing_of(entry) == Standing.CONFIRMED,
+        "today": today,
+        "draft_written": pop_saved_draft(request),
+    }
+    return render(request, "desk/rows/row.html", context)
+
+
+def _in_latest_round(entry: RegisterRow) -> RegisterRow:
+    """Return a copy for display in which a reworked opinion has its present result and rating."""
+    if not isinstance(entry.row, Opinion):
+        return entry
+    return replace(entry, row=entry.row.as_in_round(entry.row.latest_round()))
+
+
+def _legal_ground(entry: RegisterRow) -> str:
+    """Return the article under which a mandate ended, as it was numbered on that day."""
+    row = entry.row
+    if not isinstance(row, MandateChange) or row.reason in {
+        "",
+        EndReason.TERM,
+        EndReason.OTHER,
+        EndReason.DIED,
+    }:
+        return ""
+    articles = cited("代表法第六十二条", row.happened_on or timezone.localdate())
+    return "".join(
+        f"{row.get_reason_display()}，代表资格终止。依据：{article}。" for article in articles
+    )
+
+
+def _letters(entry: RegisterRow) -> list[tuple[str, str]]:
+    return list(required_letters(entry.row)) if isinstance(entry.row, Suggestion) else []
+
+
+def _attendance(entry: RegisterRow) -> list[Attendance]:
+    """Return the attendance records, or [] if the row is not an event."""
+    if entry.shared is None or entry.shared._meta.label != "events.Event":
+        return []
+    rows = Attendance.objects.filter(event=entry.shared).exclude(standing=Standing.VOID)
+    return list(rows.select_related("person__village").order_by("presence", "pk"))
+
+
+@require_POST
+def unmask_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    """Unmask the row's personal data, and log who did."""
+    desk = get_desk(request)
+    must_write(desk)
+    entry = get_row(desk, slug, pk)
+    if not may_unmask(desk, slug):
+        raise PermissionDenied(ONLY_THE_CLERK)
+    open_row(entry=entry, by=author_of(request.user))
+    remember_unmasked(request, entry)
+    messages.info(request, "已显示个人信息，十分钟后自动隐藏。这次查看已记入操作记录。")
+    back = request.POST.get("back", "")
+    if back == "household":
+        return redirect(back, pk=pk)
+    return redirect("row-edit" if back == "edit" else "row", slug=slug, pk=pk)

@@ -1,0 +1,72 @@
+"""Edit the dates on which a group's members joined and left."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.http import require_http_methods
+
+from daibiao.people.group_memberships import members_of, save_membership_dates
+from daibiao.people.models import GroupRole
+from daibiao.web.date_fields import DayField
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.rows.access import get_row, must_write
+from daibiao.web.saved_input import posted_or_saved
+
+REGISTER_SLUG = "groups"
+HTTP_UNPROCESSABLE = 422
+
+
+class DaysForm(forms.Form):
+    """Joining and leaving dates for each present or past role in the group."""
+
+    def __init__(self, *args: Any, roles: list[GroupRole], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.roles = roles
+        for role in roles:
+            for name, label in (("since", "入组时间"), ("until", "离组时间")):
+                self.fields[f"{name}-{role.pk}"] = DayField(
+                    label=f"{role.person}{label}", required=False, initial=getattr(role, name)
+                )
+
+    @property
+    def lines(self) -> list[tuple[GroupRole, forms.BoundField, forms.BoundField]]:
+        return [(role, self[f"since-{role.pk}"], self[f"until-{role.pk}"]) for role in self.roles]
+
+    @property
+    def days(self) -> dict[int, Any]:
+        cleaned = self.cleaned_data
+        return {
+            role.pk: (cleaned[f"since-{role.pk}"], cleaned[f"until-{role.pk}"])
+            for role in self.roles
+        }
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def edit_members(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    entry = get_row(desk, REGISTER_SLUG, pk)
+    form = DaysForm(posted_or_saved(request), roles=list(members_of(entry.row)))
+    if request.method == "POST":
+        must_write(desk)
+        if form.is_valid() and _try_save(form, entry.row, desk.author):
+            messages.success(request, "入组和离组时间已保存。")
+            return redirect("group-members", pk=pk)
+    context = {"desk": desk, "group": entry.row, "form": form}
+    status = HTTP_UNPROCESSABLE if form.errors else 200
+    return render(request, "desk/rows/members.html", context, status=status)
+
+
+def _try_save(form: DaysForm, group: Any, by: Any) -> bool:
+    try:
+        save_membership_dates(group=group, days=form.days, by=by)
+    except ValidationError as error:
+        for key, problems in error.message_dict.items():
+            form.add_error(f"until-{key}" if key.isdecimal() else None, problems)
+        return False
+    return True

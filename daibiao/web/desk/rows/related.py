@@ -1,0 +1,102 @@
+"""Records linked to a row: an opinion and its suggestion, a campaign and its events."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.urls import reverse
+
+from daibiao.activities.kinds import activities, trainings
+from daibiao.activities.models import Campaign
+from daibiao.congress.kinds.agenda import Deciding
+from daibiao.congress.models import AgendaItem
+from daibiao.congress.results import result_of
+from daibiao.entries.register_row import RegisterRow
+from daibiao.events.columns import CAMPAIGN
+from daibiao.figures.codes import filtered_code
+from daibiao.matters.models import Bill, Opinion, Suggestion
+from daibiao.places.models import Home
+from daibiao.registers.standing import Standing
+from daibiao.supervision.kinds import inspections
+from daibiao.supervision.models import LivelihoodProject
+
+MAX_EVENTS = 20
+
+
+@dataclass(frozen=True)
+class RelatedLink:
+    label: str
+    title: str
+    href: str
+
+
+def related_links(entry: RegisterRow) -> list[RelatedLink]:
+    """Return links to the records related to the row."""
+    row = entry.row
+    if isinstance(row, Suggestion) and row.opinion is not None:
+        url = reverse("row", args=["opinions", row.opinion.pk])
+        return [RelatedLink("来自群众意见", str(row.opinion), url)]
+    if isinstance(row, Opinion):
+        raised = row.suggestions.exclude(standing=Standing.VOID).order_by("pk")
+        return [
+            RelatedLink("写成了代表建议", s.title, reverse("row", args=["suggestions", s.pk]))
+            for s in raised
+        ]
+    if isinstance(row, Bill):
+        items = AgendaItem.objects.filter(event__township=row.township_id, book="bills", row=row.pk)
+        return [_decision_link(item) for item in items]
+    if isinstance(row, LivelihoodProject):
+        items = AgendaItem.objects.filter(
+            event__township=row.township_id, deciding=Deciding.PROJECTS, candidates__row=row.pk
+        )
+        origin = (
+            [
+                RelatedLink(
+                    "来自群众意见", row.origin, reverse("row", args=["opinions", row.opinion_id])
+                )
+            ]
+            if row.opinion_id
+            else []
+        )
+        return [*origin, *map(_decision_link, items)]
+    if isinstance(row, Home):
+        branches = row.branches.exclude(standing=Standing.VOID)
+        return [
+            RelatedLink("下设站点", home.name, reverse("row", args=["homes", home.pk]))
+            for home in branches
+        ]
+    return _campaign_records(row) if isinstance(row, Campaign) else []
+
+
+def _campaign_records(campaign: Campaign) -> list[RelatedLink]:
+    """Link to the records of each register that name the campaign, and to who took part."""
+    links = []
+    for register in (activities.REGISTER, trainings.REGISTER, inspections.REGISTER):
+        rows = register.model._default_manager.filter(
+            event__township=campaign.township_id,
+            event__campaign=campaign.name,
+            event__standing=Standing.CONFIRMED,
+        )
+        latest = rows.order_by("-event__held_on").values_list(
+            "pk", "event__held_on", "event__title"
+        )
+        links += [
+            RelatedLink(str(day or "日期未填"), title, reverse("row", args=[register.slug, pk]))
+            for pk, day, title in latest[:MAX_EVENTS]
+        ]
+    rate = filtered_code("attendance.participation", {CAMPAIGN.field: campaign.name})
+    return (
+        [RelatedLink("统计", "本专项的代表参与率", reverse("figure", args=[rate])), *links]
+        if links
+        else []
+    )
+
+
+def _decision_link(item: AgendaItem) -> RelatedLink:
+    """The resolution that an agenda item led to, or else its meeting."""
+    if item.decision and result_of(item).passed:
+        paper = reverse("meeting-paper", args=[item.event_id, f"decision-{item.pk}", "docx"])
+        return RelatedLink("大会决议", f"{item.decision}{item.number}", paper)
+    return RelatedLink(
+        "列入会议议程", item.event.title, reverse("meeting-agenda", args=[item.event_id])
+    )

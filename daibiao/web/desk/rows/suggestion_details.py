@@ -1,0 +1,93 @@
+"""Parts of a suggestion's page: handling history, contact records (沟通和督办记录) and letters."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from django import forms
+from django.contrib import messages
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
+from django.views.decorators.http import require_http_methods, require_safe
+
+from daibiao.entries.register_row import RegisterRow
+from daibiao.events.models import Event, EventKind
+from daibiao.events.queries import CALLED
+from daibiao.matters.models import Commitment, Contact, Handling, Suggestion
+from daibiao.matters.selectors import RoundRecord, load_handlings, load_rounds
+from daibiao.registers.actions import delete, save
+from daibiao.web.date_fields import DayField
+from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.rows.access import get_row, must_write
+from daibiao.web.handling.letters import build_letter
+from daibiao.web.saved_input import posted_or_saved
+
+# 沟通和督办记录 of a suggestion: add, correct or remove one.
+
+
+class ContactForm(forms.ModelForm[Contact]):
+    held_on = DayField(label="日期")
+
+    class Meta:
+        model = Contact
+        fields = ("kind", "held_on", "notes", "event")
+        widgets = {"notes": forms.Textarea({"rows": 4})}
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def edit_contact(request: HttpRequest, pk: int) -> HttpResponse:
+    desk = get_desk(request)
+    must_write(desk)
+    paper = get_row(desk, "suggestions", pk).row
+    contact = Contact(suggestion=paper, held_on=timezone.localdate())
+    if key := request.GET.get("contact"):
+        contact = get_object_or_404(
+            Contact, suggestion=paper, pk=int(key) if key.isdecimal() else 0
+        )
+        if "remove" in request.POST:
+            delete(rows=[contact], township=desk.town.pk, by=desk.author, verb="drop")
+            return redirect("row", "suggestions", pk)
+    form = ContactForm(posted_or_saved(request), instance=contact)
+    tours = Event.objects.filter(township=desk.town, kind=EventKind.INSPECTION, standing__in=CALLED)
+    form.fields["event"] = forms.ModelChoiceField(
+        tours.order_by("-held_on"), label="对应的视察", required=False, empty_label="无"
+    )
+    if request.method == "POST" and form.is_valid():
+        save(row=contact, township=desk.town.pk, by=desk.author)
+        messages.success(request, f"已登记{contact.get_kind_display()}。")
+        return redirect("row", "suggestions", pk)
+    context = {"desk": desk, "paper": paper, "form": form}
+    return render(request, "desk/rows/contact.html", context, status=422 if form.errors else 200)
+
+
+# The letters of a suggestion, as the office sends them.
+
+
+@require_safe
+def download_letter(request: HttpRequest, slug: str, pk: int, kind: str) -> FileResponse:
+    desk = get_desk(request)
+    must_write(desk)
+    entry = get_row(desk, slug, pk)
+    if not isinstance(entry.row, Suggestion):
+        raise Http404
+    return build_letter(entry.row, kind, timezone.localdate())
+
+
+# A suggestion's handlings, rounds and commitments, for its page.
+
+
+@dataclass(frozen=True)
+class SuggestionDetails:
+    parts: Sequence[Handling]
+    turns: Sequence[RoundRecord]
+    promises: Sequence[Commitment]
+
+
+def suggestion_context(entry: RegisterRow) -> SuggestionDetails | None:
+    """Return None unless the row is a suggestion."""
+    row = entry.row
+    if not isinstance(row, Suggestion):
+        return None
+    return SuggestionDetails(load_handlings(row), load_rounds(row), list(row.commitments.all()))

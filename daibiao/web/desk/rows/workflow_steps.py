@@ -1,0 +1,307 @@
+"""The page for one workflow step of a row, including decisions that were signed on paper."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from datetime import date
+from typing import Any
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils import timezone
+from django.views.decorators.http import require_http_methods
+
+from daibiao.entries.actions import NON_FIELD, EditConflict, InvalidForm, SubmittedForm
+from daibiao.entries.edit_conflicts import digest_fields
+from daibiao.entries.form_fields import FormField, InputType, get_form_field
+from daibiao.entries.form_parser import parse_form
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.register_row import RegisterRow
+from daibiao.entries.workflow_steps import apply_step
+from daibiao.exports.cell_formatter import spelled
+from daibiao.matters.deadlines import propose_deadline
+from daibiao.matters.kinds.handlings import Request
+from daibiao.matters.models import Opinion
+from daibiao.matters.selectors import open_opinion_requests, open_requests
+from daibiao.matters.steps import WORKFLOWS, step_of
+from daibiao.matters.steps.step import Step, StepUnavailable
+from daibiao.places.limits import limits_of
+from daibiao.reading.values import first_of
+from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.rows.access import get_row, is_unmasked, lookups_for, must_write, title_of
+from daibiao.web.desk.rows.forms import USE, masked_texts, with_errors, with_proposal
+from daibiao.web.desk.rows.forms import parse_form as form_of
+from daibiao.web.desk.rows.opinion_details import feedback_contact
+from daibiao.web.desk.rows.widgets import FormFeedback, build_datalists, posted_texts, widgets_for
+from daibiao.web.handling.opinion_forms import FORMS as OF_OPINIONS
+from daibiao.web.handling.opinion_forms import OpinionForm, OpinionStepContext
+from daibiao.web.handling.steps import build_step_form, try_step
+from daibiao.web.handling.suggestion_forms import StepContext, StepForm
+from daibiao.web.handling.unit_forms import PATTERNS
+from daibiao.web.saved_input import pop_saved_input, posted_or_saved
+
+FIELD = "decided_by"
+QUERY_FLAG = "paper"
+DECIDER_MISSING = "请写明批示人，例如：苏文海主席。"
+MAX_NAME_LENGTH = 30
+
+HTTP_UNPROCESSABLE = 422
+
+HTTP_CONFLICT = 409
+DUE = "due_on"
+CHANGED_MEANWHILE = "您填写的时候，这条记录已被别人改过。您写的都在，看过再按一次。"
+
+
+# What the presidium has decided and signed on paper, written down by the office.
+
+
+def is_on_paper(request: HttpRequest, desk: Desk, step: Step) -> bool:
+    """Whether the user only writes down what the presidium has decided."""
+    return step.presidium_only and not desk.decides
+
+
+def deciding_author(request: HttpRequest, desk: Desk, step: Step) -> Author:
+    """The author of the step, with whoever decided it on paper."""
+    who = request.POST.get(FIELD, "").strip()[:MAX_NAME_LENGTH]
+    if is_on_paper(request, desk, step) and who:
+        return desk.author.on_paper(desk.town.pk, who)
+    return desk.author
+
+
+def refuse_unless_presidium(
+    request: HttpRequest, desk: Desk, entry: RegisterRow, step: Step
+) -> HttpResponse | None:
+    """Return None if the user may take the step, else a redirect with an explanation.
+
+    Raises PermissionDenied for a post that lacks the decider's field.
+    """
+    if not is_on_paper(request, desk, step) or request.POST.get(FIELD, "").strip():
+        return None
+    if request.method != "POST":
+        if QUERY_FLAG in request.GET:
+            return None
+        messages.info(request, ONLY_THE_PRESIDIUM)
+        return redirect("row", slug=entry.slug, pk=entry.row.pk)
+    if FIELD not in request.POST:
+        raise PermissionDenied(ONLY_THE_PRESIDIUM)
+    messages.error(request, DECIDER_MISSING)
+    return redirect(f"{request.path}?{QUERY_FLAG}=1")
+
+
+# Workflow steps that have their own form, because they need more than the register's columns.
+
+
+def handle_custom_step(
+    request: HttpRequest, desk: Desk, entry: RegisterRow, chosen: Step
+) -> HttpResponse:
+    known, today = lookups_for(desk), timezone.localdate()
+    back = redirect("row", slug=entry.slug, pk=entry.row.pk)
+    steps = WORKFLOWS[entry.slug].next_steps(entry.row)
+    if request.method == "GET" and chosen not in steps:
+        messages.info(request, StepUnavailable.__doc__ or "")
+        return back
+    form: StepForm | OpinionForm
+    if isinstance(entry.row, Opinion):
+        held = OpinionStepContext(opinion=entry.row, known=known, today=today)
+        form = OF_OPINIONS[chosen.verb](posted_or_saved(request), here=held)
+        requests = list[Request](open_opinion_requests(entry.row))
+    else:
+        step_context = StepContext(
+            suggestion=entry.row, known=known, today=today, like=request.GET.get("like", "")
+        )
+        form = build_step_form(request, chosen.verb, step_context)
+        requests = list(open_requests(entry.row))
+    try:
+        if try_step(request, form, deciding_author(request, desk, chosen)):
+            messages.success(request, chosen.success_message)
+            return back
+    except StepUnavailable as error:
+        messages.error(request, str(error))
+        return back
+    context = {
+        "desk": desk,
+        "book": entry.register,
+        "row": entry.row,
+        "title": title_of(entry),
+        "step": chosen,
+        "form": form,
+        "units": known.units,
+        "on_paper": is_on_paper(request, desk, chosen),
+        "requests": requests,
+        "patterns": PATTERNS if chosen.verb == "reply" else (),
+        "others": [step for step in steps if step is not chosen and desk.may_take_step(step)],
+    }
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    return render(request, "desk/rows/beside.html", context, status=status)
+
+
+# The page for one workflow step, with only the fields that the step needs.
+
+
+@dataclass(frozen=True)
+class StepFormState:
+    """One step as it is drawn."""
+
+    register_row: RegisterRow
+    step: Step
+    texts: dict[str, str]
+    seen: str
+    sheet: FormFeedback = field(default_factory=FormFeedback)
+    whole: str = ""
+
+
+@require_http_methods(["GET", "POST"])
+def run_step(request: HttpRequest, slug: str, pk: int, verb: str) -> HttpResponse:
+    desk = get_desk(request)
+    must_write(desk)
+    step = step_of(slug, verb)
+    if step is None:
+        raise Http404
+    entry, known = get_row(desk, slug, pk), lookups_for(desk)
+    if refusal := refuse_unless_presidium(request, desk, entry, step):
+        return refusal
+    if step.form_labels:
+        return handle_custom_step(request, desk, entry, step)
+    texts = build_form_texts(entry, known)
+    hidden = masked_texts(entry, texts, opened=is_unmasked(request, desk, entry))
+    if request.method == "POST":
+        shown_step = StepFormState(
+            entry, step, {}, request.POST.get("seen", ""), FormFeedback(hidden=hidden)
+        )
+        return _handle_post(request, desk, shown_step, known)
+    if step not in WORKFLOWS[slug].next_steps(entry.row):
+        messages.info(request, StepUnavailable.__doc__ or "")
+        return redirect("row", slug=slug, pk=pk)
+    shown = texts | dict.fromkeys(hidden, "")
+    initial = _initial_texts(entry, step, shown, timezone.localdate())
+    if unsaved := pop_saved_input(request):
+        initial |= posted_texts(slug, unsaved)
+    return _page(
+        request,
+        desk,
+        StepFormState(entry, step, initial, digest_fields(texts), FormFeedback(hidden=hidden)),
+        known,
+    )
+
+
+def _initial_texts(
+    entry: RegisterRow, step: Step, texts: dict[str, str], today: date
+) -> dict[str, str]:
+    """Return the stored texts; required dates default to today and the deadline to the usual."""
+    days: dict[str, date | None]
+    days = {
+        name: today
+        for name in step.required_fields
+        if get_form_field(entry.slug, name).how is InputType.DAY
+    }
+    if DUE in step.optional_fields:
+        limits = limits_of(entry.township, today)
+        days |= {DUE: propose_deadline(step.sets.get("route", ""), today, limits)}
+    initial = {name: spelled(day) for name, day in days.items() if day}
+    return {name: texts[name] or initial.get(name, "") for name in step.fields}
+
+
+def _handle_post(
+    request: HttpRequest, desk: Desk, shown_step: StepFormState, known: TownLookups
+) -> HttpResponse:
+    entry, form = (
+        shown_step.register_row,
+        form_of(shown_step.register_row.slug, request.POST, hidden=shown_step.sheet.hidden),
+    )
+    if USE in request.POST:
+        return _page(
+            request, desk, replace(shown_step, texts=with_proposal(form, request.POST)), known
+        )
+    form = _adjust_deadline(shown_step, form, known)
+    shown_step = replace(shown_step, texts=dict(form.texts))
+    try:
+        apply_step(
+            entry=entry,
+            step=shown_step.step,
+            form=form,
+            known=known,
+            by=deciding_author(request, desk, shown_step.step),
+        )
+    except StepUnavailable as error:
+        messages.error(request, str(error))
+    except InvalidForm as error:
+        sheet, wrong = with_errors(shown_step.sheet, error, form), error.typed.wrong
+        shown_step = replace(
+            shown_step, sheet=sheet, whole=wrong[NON_FIELD].message if NON_FIELD in wrong else ""
+        )
+        return _page(request, desk, shown_step, known, HTTP_UNPROCESSABLE)
+    except EditConflict as error:
+        shown_step = replace(shown_step, seen=digest_fields(error.now), whole=CHANGED_MEANWHILE)
+        return _page(request, desk, shown_step, known, HTTP_CONFLICT)
+    else:
+        messages.success(request, shown_step.step.success_message)
+    return redirect("row", slug=entry.slug, pk=entry.row.pk)
+
+
+def _adjust_deadline(
+    shown_step: StepFormState, form: SubmittedForm, known: TownLookups
+) -> SubmittedForm:
+    """Recompute an unedited default deadline from the day of the actual hand-over."""
+    entry, step = shown_step.register_row, shown_step.step
+    day_field = next(
+        (
+            name
+            for name in step.required_fields
+            if get_form_field(entry.slug, name).how is InputType.DAY
+        ),
+        "",
+    )
+    if DUE not in step.optional_fields or not day_field:
+        return form
+    today, route = timezone.localdate(), step.sets.get("route", "")
+    day = first_of(
+        parse_form(
+            entry.slug, {day_field: form.texts.get(day_field, "")}, known, today, entry
+        ).values.get(day_field)
+    )
+    usual = propose_deadline(route, today, limits_of(entry.township, today))
+    if not day or day == today or not usual or form.texts.get(DUE) != spelled(usual):
+        return form
+    adjusted = propose_deadline(route, day, limits_of(entry.township, day))
+    return replace(form, texts={**form.texts, DUE: spelled(adjusted) if adjusted else ""})
+
+
+def _page(
+    request: HttpRequest,
+    desk: Desk,
+    shown_step: StepFormState,
+    known: TownLookups,
+    status: int = 200,
+) -> HttpResponse:
+    entry, step = shown_step.register_row, shown_step.step
+    blanks = [_blank_for_step(entry.slug, name, step) for name in step.fields]
+    widgets = widgets_for(blanks, shown_step.texts, known, shown_step.sheet)
+    others = [
+        s
+        for s in WORKFLOWS[entry.slug].next_steps(entry.row)
+        if s is not step and desk.may_take_step(s)
+    ]
+    context: dict[str, Any] = {
+        "desk": desk,
+        "book": entry.register,
+        "row": entry.row,
+        "title": title_of(entry),
+        "asked": shown_step,
+        "widgets": widgets,
+        "lists": build_datalists(entry.slug, known),
+        "focus": next((w.id for w in widgets if w.wrong or not w.text), widgets[0].id),
+        "others": others,
+        "on_paper": is_on_paper(request, desk, step),
+        "call": feedback_contact(desk, entry.row)
+        if isinstance(entry.row, Opinion) and step.verb == "tell"
+        else None,
+    }
+    return render(request, "desk/rows/step.html", context, status=status)
+
+
+def _blank_for_step(slug: str, name: str, step: Step) -> FormField:
+    return replace(get_form_field(slug, name), required=name in step.required_fields)

@@ -1,0 +1,71 @@
+"""Merge a town's standalone installation into this one: preview, then confirm."""
+
+from __future__ import annotations
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.views.decorators.http import require_http_methods
+
+from daibiao.lib.refusal import Refused
+from daibiao.ops.backup import manual
+from daibiao.ops.town_merge.merge import merge_backup, preview_merge
+from daibiao.ops.town_merge.plan import MergePlan, describe_plan
+from daibiao.people.models import Role
+from daibiao.places.models import County
+from daibiao.web.desk.access import Desk, get_desk
+
+NOT_YOURS = "只有系统管理员可以并入乡镇。"
+CHANGED = "这份备份已经不在这里，或者换过了，请重新选一次。"
+
+
+@require_http_methods(["GET", "POST"])
+def merge_town(request: HttpRequest) -> HttpResponse:
+    desk = get_desk(request)
+    if desk.identity.role != Role.SYSTEM:
+        raise PermissionDenied(NOT_YOURS)
+    context = {"desk": desk, "counties": County.objects.order_by("pk")}
+    if request.method == "POST":
+        try:
+            if "seen" in request.POST:
+                return _merge_previewed(request, desk)
+            context |= _preview_upload(request)
+        except Refused as error:
+            messages.error(request, f"没有并入，现在的台账没有变。{error}")
+            return redirect("settings-join")
+    else:  # an abandoned merge must not leave another office's data here
+        (manual.folder() / manual.MERGE_NAME).unlink(missing_ok=True)
+    return render(request, "desk/settings/join.html", context)
+
+
+def _preview_upload(request: HttpRequest) -> dict[str, object]:
+    """Store and preview the backup; it stays until merged or replaced. Raises Refused."""
+    file, county = request.FILES.get("file"), request.POST.get("county", "")
+    if file is None:
+        raise Refused("请选乡镇的备份文件。")
+    path = manual.save_upload(file.chunks(), manual.MERGE_NAME)
+    try:
+        summary = preview_merge(path, county)
+    except Refused:
+        path.unlink(missing_ok=True)
+        raise
+    return {"meeting": summary, "lines": describe_plan(summary), "seen": _fingerprint(summary)}
+
+
+def _merge_previewed(request: HttpRequest, desk: Desk) -> HttpResponse:
+    """Merge the file, provided that it is the one previewed. Raises Refused."""
+    path, county = manual.folder() / manual.MERGE_NAME, request.POST.get("county", "")
+    if not path.is_file() or _fingerprint(preview_merge(path, county)) != request.POST["seen"]:
+        raise Refused(CHANGED)
+    backup = manual.create_manual_backup()
+    summary = merge_backup(path, county, desk.author)
+    path.unlink(missing_ok=True)
+    message = f"{summary.town}已并入{summary.county}。并入以前的样子备份在 {backup.name}。"
+    messages.success(request, message)
+    return redirect(f"{reverse('home')}?town={summary.move.code}")
+
+
+def _fingerprint(summary: MergePlan) -> str:
+    return f"{summary.town} {summary.rows}"

@@ -1,0 +1,17 @@
+"""Cache rendered template fragments across pages."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable
+
+from django.template.loader import render_to_string
+
+from daibiao.lib.cache import LruCache
+
+MAX_FRAGMENTS = 5000  # lines of a table have about 1 KB each
+_fragments: LruCache[str] = LruCache(MAX_FRAGMENTS)
+
+
+def render_cached(template: str, key: Hashable, **values: object) -> str:
+    """Render without a request, cached by `key`, which must cover all that is displayed."""
+    return _fragments.get((template, key), lambda: render_to_string(template, values))

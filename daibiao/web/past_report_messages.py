@@ -1,0 +1,39 @@
+"""Messages about the earlier report from which a new one was started."""
+
+from __future__ import annotations
+
+from django.contrib import messages
+from django.http import HttpRequest
+
+from daibiao.proofreading.facts import HouseStyle
+from daibiao.proofreading.run import find_debris
+from daibiao.prose.normalization.tidy import tidy_text
+from daibiao.reports.creation import Start
+from daibiao.reports.house_style import house_style
+from daibiao.reports.queries import period_of
+from daibiao.reports.renewing.cleanup import is_cut_out
+from daibiao.reports.uploads.reader import UploadedReport
+
+
+def add_past_report_messages(request: HttpRequest, start: Start, past: UploadedReport) -> None:
+    """Warn of a different period length, and of what was tidied, removed or not imported."""
+    if start.earlier and not period_of(start.earlier).is_about_as_long_as(start.period):
+        messages.warning(request, "原来那份写的时间长短不同，请核对标题和正文里说时间的话。")
+    tidy = tidy_text(start.words)
+    if done := tidy.done:
+        messages.info(request, f"原稿的格式已经整理：{'，'.join(done)}。请留意分段是否正确。")
+    if removed := _removed_debris(start, tidy.text):
+        messages.warning(request, f"已去掉原稿里的网页残留和杂物：{'、'.join(removed)}。")
+    if past.notice:
+        messages.warning(request, past.notice)
+    if left_out := past.left_out:
+        messages.warning(request, f"原文件中有{'、'.join(left_out)}没有带过来，需要的请自行补上。")
+
+
+def _removed_debris(start: Start, text: str) -> list[str]:
+    """Quote, once each, the passages that drafting cuts out of the tidied text."""
+    if not text:
+        return []
+    style = house_style(start.township) if start.township else HouseStyle()
+    removed = filter(is_cut_out, find_debris(text, style))
+    return list(dict.fromkeys(f"“{finding.quote.strip()}”" for finding in removed))

@@ -1,0 +1,173 @@
+"""A deputy records a visit, activity or opinion, online or offline, and corrects it later."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Iterator
+
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.http import require_http_methods
+
+from daibiao.events.models import Event
+from daibiao.files.actions import IncomingFile
+from daibiao.households.models import Visit
+from daibiao.jottings.actions import JottingInput, save_jotting
+from daibiao.jottings.editable_entries import own_entries
+from daibiao.lib.refusal import Refused
+from daibiao.matters.models import Opinion
+from daibiao.registers.actions import save
+from daibiao.registers.rules import ConfirmationNeeded, Question
+from daibiao.registers.standing import Standing
+from daibiao.registers.voiding import StandingChange, set_standing
+from daibiao.web.date_fields import DayField
+from daibiao.web.phone.access import get_deputy_context
+from daibiao.web.phone.entry_forms import ActivityForm, EntryForm, OpinionEntryForm, VisitForm
+from daibiao.web.saved_input import posted_or_saved
+
+MAX_PHOTOS = 3
+HTTP_UNPROCESSABLE = 422
+HTTP_BAD_REQUEST = 400
+INCOMPLETE_UPLOAD = "没有收全，请再送一次。"
+OTHER_DEPUTY = "这一条是另一位代表在这部手机上记的，要他登录后才能送出。"
+
+# The date comes first.
+FIELDS = {
+    Visit: ("visited_on", "head", "matter"),
+    Opinion: ("received_on", "content"),
+    Event: ("held_on", "title", "place"),
+}
+
+
+# Record a visit, activity or opinion on the spot, online or offline.
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def record_visit(request: HttpRequest) -> HttpResponse:
+    seat = get_deputy_context(request)
+    return _page(request, VisitForm(seat, posted_or_saved(request)), "记一次走访")
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def record_activity(request: HttpRequest) -> HttpResponse:
+    """Record an activity; it counts only after the clerk has reviewed it."""
+    seat = get_deputy_context(request)
+    return _page(request, ActivityForm(seat, posted_or_saved(request)), "记一次活动")
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def record_opinion(request: HttpRequest) -> HttpResponse:
+    """Record an opinion in the office's register; the clerk routes it."""
+    seat = get_deputy_context(request)
+    return _page(request, OpinionEntryForm(seat, posted_or_saved(request)), "记一条群众意见")
+
+
+def _page(request: HttpRequest, form: EntryForm, title: str) -> HttpResponse:
+    """Show or save the form; the phone's script gets JSON."""
+    wrong, status = "", 200
+    questions: tuple[Question, ...] = ()
+    if request.method == "POST":
+        try:
+            wrong, status = _save(request, form)
+        except ConfirmationNeeded as error:
+            wrong, status, questions = (
+                "；".join(error.messages),
+                HTTP_UNPROCESSABLE,
+                error.questions,
+            )
+        if _wants_json(request):
+            confirm = {"confirm": [question.mark for question in questions]} if questions else {}
+            return JsonResponse({"wrong": wrong, **confirm}, status=status)
+        if not wrong:
+            messages.success(request, "已记下，交给镇人大。")
+            return redirect("my-home")
+    context = {
+        "seat": form.seat,
+        "form": form,
+        "title": title,
+        "on": form.on,
+        "wrong": "" if form.errors or questions else wrong,
+        "questions": questions,
+        "confirmed": request.POST.getlist("confirmed"),
+        "key": request.POST.get("key") or secrets.token_hex(16),
+        "most": MAX_PHOTOS,
+    }
+    return render(request, "phone/jot.html", context, status=status)
+
+
+def _save(request: HttpRequest, form: EntryForm) -> tuple[str, int]:
+    """Save the form, and return (error message or "", HTTP status). Raises Doubtful.
+
+    `end` is every form's last field: without it the upload was cut and a photo may be partial.
+    """
+    if "end" not in request.POST:
+        return INCOMPLETE_UPLOAD, HTTP_BAD_REQUEST
+    if request.POST.get("who", str(form.seat.person.pk)) != str(form.seat.person.pk):
+        return OTHER_DEPUTY, 409
+    if not form.is_valid():
+        return "；".join(
+            str(message) for messages in form.errors.values() for message in messages
+        ), HTTP_UNPROCESSABLE
+    key = request.POST.get("key", "")[:64] or secrets.token_hex(16)
+    noted = JottingInput(
+        person=form.seat.person, key=key, files=tuple(_files(request)), **form.noted()
+    )
+    try:
+        save_jotting(noted=noted, by=form.seat.author.confirming(request.POST.getlist("confirmed")))
+    except ConfirmationNeeded:
+        raise
+    except ValidationError as error:
+        return "；".join(error.messages), HTTP_UNPROCESSABLE
+    except Refused as error:
+        return f"照片或录音{error}", HTTP_UNPROCESSABLE
+    return "", 200
+
+
+def _files(request: HttpRequest) -> Iterator[IncomingFile]:
+    for file in request.FILES.getlist("photo")[:MAX_PHOTOS] + request.FILES.getlist("voice")[:1]:
+        if file.size:
+            yield IncomingFile(file.name or "", file.read())
+
+
+def _wants_json(request: HttpRequest) -> bool:
+    return request.get_preferred_type(["text/html", "application/json"]) == "application/json"
+
+
+# A deputy corrects or withdraws an entry of their own; the history keeps what it said.
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def correct_entry(request: HttpRequest, pk: int) -> HttpResponse:
+    seat = get_deputy_context(request)
+    row = own_entries(seat.person, seat.today.year).get(pk)
+    if row is None:
+        raise Http404
+    if "withdraw" in request.POST:
+        set_standing(
+            row=row,
+            move=StandingChange(Standing.VOID, "void", "代表本人撤回"),
+            township=seat.town.pk,
+            by=seat.author,
+        )
+        messages.success(request, "已撤回，不再计入统计。")
+        return redirect("my-facts")
+    fields = FIELDS[type(row)]
+    form = forms.modelform_factory(type(row), fields=fields)(posted_or_saved(request), instance=row)
+    form.fields[fields[0]] = DayField(label="日期")
+    if request.method == "POST" and form.is_valid():
+        try:
+            save(row=row, township=seat.town.pk, by=seat.author, why="代表本人更正")
+        except ValidationError as error:
+            form.add_error(None, error.messages)
+        else:
+            messages.success(request, "已更正。")
+            return redirect("my-facts")
+    return render(
+        request,
+        "phone/entry.html",
+        {"seat": seat, "form": form},
+        status=422 if form.errors else 200,
+    )

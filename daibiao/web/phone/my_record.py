@@ -1,0 +1,173 @@
+"""我的: the deputy's own records of this year, and objections to them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+from datetime import date
+
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.http import require_http_methods, require_safe
+
+from daibiao.dossier.actions import object_to
+from daibiao.dossier.models import Objection
+from daibiao.dossier.parts import Basics, Dossier, DossierRecord
+from daibiao.dossier.queries import dossier_of, mandates_of, objections_of
+from daibiao.households.models import Visit
+from daibiao.jottings.editable_entries import own_entries
+from daibiao.lib.periods import Period
+from daibiao.matters.models import Opinion
+from daibiao.matters.selectors import opinions_of_deputy
+from daibiao.people.logins import open_logins
+from daibiao.registers.due import shorten
+from daibiao.web.phone.access import DeputyContext, get_deputy_context
+from daibiao.web.phone.opinions import build_heard_opinion
+from daibiao.web.saved_input import posted_or_saved
+
+HTTP_UNPROCESSABLE = 422
+
+
+class ObjectionForm(forms.Form):
+    said = forms.CharField(
+        label="有误之处",
+        max_length=1000,
+        widget=forms.Textarea(attrs={"rows": 4}),
+        help_text="例如：这次培训我去了，签到表上有名字。",
+    )
+
+
+def year_period(seat: DeputyContext) -> Dossier:
+    period = Period(date(seat.today.year, 1, 1), seat.today)
+    return dossier_of(seat.person, period, mandates_of(seat.person, seat.today))
+
+
+@dataclass(frozen=True)
+class CountedRows:
+    """A count with the rows behind it; `of` is the URL parameter that lists them."""
+
+    label: str
+    unit: str
+    of: str
+    deeds: tuple[DossierRecord, ...]
+
+    @property
+    def number(self) -> int:
+        return len(self.deeds)
+
+
+def year_counts(
+    seat: DeputyContext, dossier: Dossier, heard: Iterable[Opinion]
+) -> list[CountedRows]:
+    """Return the year's counts; `heard` are all opinions that the deputy passed on."""
+    done = dossier.activities.deeds
+    return [
+        CountedRows("参加活动", "次", "activities", _attended(dossier.activities.shared)),
+        CountedRows("培训", "场次", "trainings", _attended(dossier.trainings.deeds)),
+        CountedRows("接待", "次", "receptions", dossier.activities.on_duty),
+        CountedRows("走访", "户次", "visits", _visits(done)),
+        CountedRows("建议", "件", "suggestions", dossier.suggestions.deeds),
+        CountedRows("意见", "条", "opinions", _opinion_deeds(seat, heard, dossier)),
+    ]
+
+
+def _attended(deeds: Iterable[DossierRecord]) -> tuple[DossierRecord, ...]:
+    return tuple(deed for deed in deeds if deed.was_there)
+
+
+def _visits(deeds: Iterable[DossierRecord]) -> tuple[DossierRecord, ...]:
+    """Return the visits with household names unmasked, as they are the deputy's own notes."""
+    visits = [deed for deed in deeds if deed.register == "visits"]
+    rows = Visit.objects.select_related("village").in_bulk([deed.row for deed in visits])
+    return tuple(replace(deed, title=_visit_title(rows[deed.row])) for deed in visits)
+
+
+def _visit_title(row: Visit) -> str:
+    household = f"{row.village or ''}{row.head}" or "未写户主"
+    return f"{household}：{shorten(row.matter, 30)}" if row.matter else household
+
+
+def _opinion_deeds(
+    seat: DeputyContext, opinions: Iterable[Opinion], dossier: Dossier
+) -> tuple[DossierRecord, ...]:
+    first, last = dossier.period.first, dossier.period.last
+    rows = (row for row in opinions if row.received_on and first <= row.received_on <= last)
+    return tuple(
+        DossierRecord(
+            day=row.received_on,
+            kind=build_heard_opinion(seat, row).status.state,
+            title=shorten(row.content),
+            register="opinions",
+            row=row.pk,
+        )
+        for row in rows
+    )
+
+
+@require_safe
+def show_my_record(request: HttpRequest) -> HttpResponse:
+    """Show this year's records, with the answers to any objections."""
+    seat = get_deputy_context(request)
+    dossier = year_period(seat)
+    counts = year_counts(seat, dossier, opinions_of_deputy(seat.person))
+    if chosen := next((counted for counted in counts if counted.of == request.GET.get("of")), None):
+        return render(request, "phone/counted.html", {"seat": seat, "counted": chosen})
+    named = {
+        deed.key: deed for counted in counts for deed in counted.deeds if counted.of == "visits"
+    }
+    objections = {
+        (objection.register, objection.row): objection
+        for objection in reversed(objections_of(seat.person))
+    }
+    parts = [
+        (title, [(named.get(deed.key, deed), objections.get(deed.key)) for deed in part.deeds])
+        for title, part in dossier.parts
+        if not isinstance(part, Basics)
+    ]
+    context = {
+        "seat": seat,
+        "counts": counts,
+        "parts": [(title, rows) for title, rows in parts if rows],
+        "own": own_entries(seat.person, seat.today.year),
+        "logins": open_logins(seat.user),
+        "here": request.session.session_key,
+    }
+    return render(request, "phone/me.html", context)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def create_objection(request: HttpRequest, slug: str, row: int) -> HttpResponse:
+    """Object to a row. Raises Http404 if it is not in the deputy's own dossier."""
+    seat = get_deputy_context(request)
+    deed = next((deed for deed in year_period(seat).deeds if deed.key == (slug, row)), None)
+    if deed is None:
+        raise Http404
+    form = ObjectionForm(posted_or_saved(request))
+    if request.method == "POST" and form.is_valid() and _try_object(seat, deed, form):
+        messages.success(request, "已告诉镇人大干事。核实以后，答复写在那一条下面。")
+        return redirect("my-facts")
+    context = {"seat": seat, "deed": next(iter(_visits([deed])), deed), "form": form}
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    return render(request, "phone/objection.html", context, status=status)
+
+
+def _try_object(seat: DeputyContext, deed: DossierRecord, form: ObjectionForm) -> bool:
+    slug, row = deed.key
+    objection = Objection(
+        township=seat.town,
+        deputy=seat.person,
+        register=slug,
+        row=row,
+        about=f"{deed.day or '未定日期'} {deed.kind}：{deed.title}"[:300],
+        said=form.cleaned_data["said"],
+        said_on=seat.today,
+    )
+    try:
+        object_to(objection=objection, by=seat.author)
+    except ValidationError as error:
+        form.add_error("said", error.messages)
+        return False
+    return True

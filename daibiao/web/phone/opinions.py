@@ -1,0 +1,72 @@
+"""The opinions that a deputy received or passed on, and their outcome."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.views.decorators.http import require_http_methods, require_safe
+
+from daibiao.files.models import Attachment
+from daibiao.files.queries import files_of
+from daibiao.lib.refusal import Refused
+from daibiao.matters.models import Opinion
+from daibiao.matters.resident_letters import answer_letter, pass_letter_on
+from daibiao.matters.selectors import opinions_of_deputy
+from daibiao.matters.status import status_of
+from daibiao.registers.status import Party, Status
+from daibiao.web.downloads import attachment_response
+from daibiao.web.phone.access import DeputyContext, get_deputy_context
+
+
+@dataclass(frozen=True)
+class HeardOpinion:
+    opinion: Opinion
+    status: Status
+
+    @property
+    def is_mine(self) -> bool:
+        """Whether the deputy has to answer it or pass it on."""
+        return self.status.is_with(Party.DEPUTY, self.opinion.deputy_id)
+
+
+def build_heard_opinion(seat: DeputyContext, opinion: Opinion) -> HeardOpinion:
+    return HeardOpinion(opinion, status_of(opinion, seat.terms))
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def show_opinion(request: HttpRequest, pk: int) -> HttpResponse:
+    """Show, answer or pass on an opinion. Raises Http404 for another deputy's."""
+    seat = get_deputy_context(request)
+    opinion = get_object_or_404(opinions_of_deputy(seat.person), pk=pk)
+    answer = request.POST.get("answer", "").replace("\0", "").strip()
+    if request.method == "POST":
+        try:
+            if "pass-on" in request.POST:
+                pass_letter_on(opinion=opinion, on=seat.today, by=seat.author)
+                messages.success(request, "已转交镇人大。")
+            else:
+                answer_letter(opinion=opinion, answer=answer, on=seat.today, by=seat.author)
+                messages.success(request, "已答复，反映人凭回执可以看到。")
+        except Refused as error:
+            messages.error(request, str(error))
+        return redirect("my-word", pk)
+    context = {
+        "latest": opinion.latest_round(),
+        "seat": seat,
+        "here": seat,
+        "word": build_heard_opinion(seat, opinion),
+        "files": files_of(opinion),
+    }
+    return render(request, "phone/word.html", context)
+
+
+@require_safe
+def serve_attachment(request: HttpRequest, pk: int, file: int) -> HttpResponse:
+    """Serve an attachment of this opinion. Raises Http404 for any other."""
+    seat = get_deputy_context(request)
+    opinion = get_object_or_404(opinions_of_deputy(seat.person), pk=pk)
+    attachments = Attachment.objects.filter(table=opinion._meta.label, row=opinion.pk)
+    return attachment_response(request, get_object_or_404(attachments, pk=file))
