@@ -30,7 +30,7 @@ def run_worker_process(ending: Event) -> None:
     threading.Thread(target=_exit_on_request, args=[ending], daemon=True).start()
     use_utf8()
     django.setup()
-    importlib.import_module("daibiao.ops.worker").work()
+    importlib.import_module("daibiao.ops.worker").run_worker()
 
 
 def _exit_on_request(ending: Event) -> None:

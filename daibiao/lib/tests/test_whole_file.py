@@ -18,8 +18,8 @@ from daibiao.lib.atomic_write import (
 HALF = """
 import sys, time
 from pathlib import Path
-from daibiao.lib.whole_file import in_the_making
-with in_the_making(Path(sys.argv[1])) as made:
+from daibiao.lib.atomic_write import atomic_file
+with atomic_file(Path(sys.argv[1])) as made:
     made.write_bytes(b"half")
     print("writing", flush=True)
     time.sleep(60)

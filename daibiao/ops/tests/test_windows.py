@@ -92,7 +92,7 @@ def test_a_second_click_waits_for_the_first(tmp_path: Path) -> None:
 CHILD = """
 import os, sys, time
 from pathlib import Path
-from daibiao.ops.orphans import end_with_parent
+from daibiao.ops.parent_watch import end_with_parent
 def wait():
     end_with_parent()
     Path(sys.argv[1]).write_text(str(os.getpid()))

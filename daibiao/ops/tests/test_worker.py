@@ -20,7 +20,7 @@ ROWS = 13_000  # so many that their writing can be seen, and cut short
 BUILD = f"""
 import django; django.setup()
 from pathlib import Path
-from daibiao.exchange.background.jobs import Upload, start
+from daibiao.exchange.jobs.lifecycle import Upload, start
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import author_of
 from tests.support import desk
@@ -38,13 +38,13 @@ ASK = """SELECT state, (SELECT COUNT(*) FROM matters_opinion), tries, folder
     FROM exchange_importjob"""
 KILL_WHILE_WRITING = """
 import django; django.setup()
-from daibiao.exchange.background.jobs import write
+from daibiao.exchange.jobs.lifecycle import write
 from daibiao.exchange.models import ImportJob
 from daibiao.people.models import User
 from daibiao.people.queries import author_of
 import os, signal, sqlite3, time
 from django.conf import settings
-from daibiao.exchange.importing.jobfiles import silent_for
+from daibiao.exchange.write.job_files import silent_for
 books = sqlite3.connect(settings.CONFIGURATION.data / "daibiao.sqlite3", 0, isolation_level=None)
 def is_written_to():
     try:
@@ -139,14 +139,14 @@ import django; django.setup()
 import os, sqlite3, threading, time
 from django.conf import settings
 from django.db import connection
-from daibiao.ops.working import work
+from daibiao.ops.worker import run_worker
 connection.settings_dict["OPTIONS"]["timeout"] = 0.05
 file = settings.CONFIGURATION.data / "daibiao.sqlite3"
 other = sqlite3.connect(file, isolation_level=None, check_same_thread=False)
 other.execute("BEGIN IMMEDIATE")
 threading.Timer(3, os._exit, [0]).start()
 try:
-    work()
+    run_worker()
 finally:
     os._exit(1)
 """

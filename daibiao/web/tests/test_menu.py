@@ -56,5 +56,5 @@ def test_the_beginning_leaves_the_menu_when_it_is_done(monkeypatch: pytest.Monke
     cache.clear()
     assert ">起步<" in client.get("/registers/").content.decode()
     cache.clear()
-    monkeypatch.setattr("daibiao.web.desk.onboarding.FirstDayProgress.is_finished", True)
+    monkeypatch.setattr("daibiao.web.desk.onboarding.OnboardingProgress.is_finished", True)
     assert ">起步<" not in client.get("/registers/").content.decode()
