@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any, ClassVar, Literal
 
+from daibiao.exchange.plan.old_names import current_preset_names
 from daibiao.lib.refusal import Refused
 
 # What a column can be used for, besides a field of the register.
@@ -148,6 +149,11 @@ class TablePlan(_Strict):
     alternatives: list[str] = field(default_factory=list)
     set_aside: dict[str, RegisterChoices] = field(default_factory=dict)
     fingerprint: Fingerprint = field(default_factory=Fingerprint)
+
+    def __post_init__(self) -> None:
+        if self.presets is not None:
+            self.presets = current_preset_names(self.presets)
+        self.disabled = current_preset_names(self.disabled)
 
     @property
     def has_columns(self) -> bool:
