@@ -7,7 +7,7 @@ from calendar import monthrange
 from collections.abc import Iterator
 from datetime import date
 
-from daibiao.lib.lazy_regex import compiled, lazy_re
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.facts import Facts
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -41,9 +41,9 @@ _DATE_LINE = lazy_re(
     r"^(?:[—－–-]{1,2}.*|[（(]?[^，。；]{0,30}?(?:20\d\d年)?\d{1,2}月(?:\d{1,2}日)?[^，。；]{0,4})$"
 )
 _PERIODS = (
-    (compiled(r"上半年|1[—－–~～至-]6月|二季度"), 6),
-    (compiled(r"一季度|1[—－–~～至-]3月"), 3),
-    (compiled(r"三季度|1[—－–~～至-]9月"), 9),
+    (lazy_re(r"上半年|1[—－–~～至-]6月|二季度"), 6),
+    (lazy_re(r"一季度|1[—－–~～至-]3月"), 3),
+    (lazy_re(r"三季度|1[—－–~～至-]9月"), 9),
 )
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.lib.lazy_regex import compiled, lazy_re
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -34,8 +34,8 @@ _PLANNED_TOO_LATE = lazy_re(
     r"(?P<year>20\d\d)年[^。\n]{0,60}?(?:部署|安排|谋划)了?(?P<at>(?P<then>20\d\d)年)(?:全年|度)?的?(?:各项|重点)?(?:工作|任务)"
 )
 _PREPARATION_CUE = lazy_re("谋|编|布局|启|准备|筹|迎|展望|衔接")
-_FINAL_YEAR = compiled("收官|最后|末年|决胜")
-_OPENING_YEAR = compiled("开局|第一年|首年|起步")
+_FINAL_YEAR = lazy_re("收官|最后|末年|决胜")
+_OPENING_YEAR = lazy_re("开局|第一年|首年|起步")
 _PLAN_YEARS = 5
 _TENTH_PLAN_START = 2001
 _SIXTH_LAW_CAMPAIGN_START = 2011
