@@ -2,30 +2,22 @@
 
 from __future__ import annotations
 
-import sys
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-
-if sys.platform == "win32":
-    import msvcrt
-else:
-    import fcntl
 
 POLL_INTERVAL = 0.2  # seconds between two tries
 
 
 def try_lock(handle: int) -> bool:
     """Try to lock the file without waiting; return whether it worked."""
+    from filelock import lock_descriptor  # noqa: PLC0415 - most commands lock nothing
+
     try:
-        if sys.platform == "win32":
-            msvcrt.locking(handle, msvcrt.LK_NBLCK, 1)
-        else:
-            fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except OSError:
+        return lock_descriptor(handle, blocking=False)
+    except OSError:  # a file system without locks
         return False
-    return True
 
 
 @contextmanager
