@@ -1,0 +1,38 @@
+"""Cached SQL returns what Django returns for the same query."""
+
+from __future__ import annotations
+
+import pytest
+from django.db.models import F
+
+from daibiao.figures.catalogue import FIGURES
+from daibiao.figures.count import count_periods
+from daibiao.figures.sql_cache import PLACEHOLDERS, CountScope, Values, prepare
+from daibiao.figures.tests.office import YEAR
+from daibiao.figures.tests.test_closing import a_full_office
+from daibiao.places.models import Township, Village
+from tests.support.plain_django import without_sql_cache
+
+pytestmark = pytest.mark.django_db
+YEARS = [YEAR, YEAR.a_year_earlier]
+
+
+def test_every_figure_is_the_same_without_the_cache() -> None:
+    town = Township.objects.filter(pk=a_full_office().township.pk)
+    with without_sql_cache():
+        expected = count_periods(town, YEARS, FIGURES)
+    assert any(result.value for result in expected[0].values())
+    assert count_periods(town, YEARS, FIGURES) == expected  # compiles
+    assert count_periods(town, YEARS, FIGURES) == expected  # reads the cached statements
+
+
+def test_arguments_replace_the_placeholder_keys() -> None:
+    def villages_between(first: int, end: int) -> Values:
+        rows = Village.objects.filter(pk__gte=first, pk__lt=end).order_by("pk")
+        return rows.values(key=F("pk"), label=F("name"))
+
+    keys = sorted(village.pk for village in a_full_office().villages)
+    scope = CountScope(Township.objects.all(), (YEAR,))
+    query = prepare("villages between", scope, lambda: villages_between(*PLACEHOLDERS))
+    for first, end in ((keys[0], keys[-1]), (keys[-1], keys[-1] + 1)):
+        assert list(query.read(first, end)) == list(villages_between(first, end)) != []
