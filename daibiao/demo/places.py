@@ -19,7 +19,6 @@ from daibiao.places.models import (
 )
 from daibiao.registers.row_creation import record, record_all
 
-SEATS_OF_A_DISTRICT = 3
 PLAQUES = (date(2019, 6, 18), date(2020, 5, 12), date(2021, 4, 8), date(2022, 9, 27))
 
 

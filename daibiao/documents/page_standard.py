@@ -87,7 +87,6 @@ INDENT = _characters(2, Source.QUOTED, "正文首行缩进")
 DATE_SHIFT = _characters(2, Source.RECALLED, "成文日期首字比署名首字右移")
 SIGN_BLANK = _characters(2, Source.RECALLED, "不盖章时右空")
 SEALED_BLANK = _characters(4, Source.QUOTED, "盖章时成文日期右空")
-FOLIO_BLANK = _characters(1, Source.QUOTED, "单页码右空、双页码左空")
 FOLIO_DROP = _mm(7, Source.RECALLED, "一字线上距版心下边缘")
 FOLIO_RISE = _mm(25.4, Source.MEASURED, "页脚距纸边，使一字线落在版心下7毫米处")
 

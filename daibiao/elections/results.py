@@ -58,10 +58,6 @@ class PollResult:
     names: Mapping[str, str]
 
     @property
-    def unentered(self) -> list[Box]:
-        return [box for box in self.boxes if not box.entries]
-
-    @property
     def is_counted(self) -> bool:
         """Whether every box with an entry is settled; the first round needs all boxes."""
         begun = [box for box in self.boxes if box.entries]

@@ -203,11 +203,6 @@ def tally_of(event: Event) -> RollTally:
     return tally(presences(event), event, expected_of(event))
 
 
-def find_unmarked(event: Event) -> frozenset[int]:
-    """Return the expected persons who have no attendance mark."""
-    return (expected_of(event) or frozenset()) - presences(event).keys()
-
-
 def presences(event: Event) -> dict[int, str]:
     """Return the stored presence of each person, by key."""
     marks = {row.who: row.presence for row in _attendances_of(event)}

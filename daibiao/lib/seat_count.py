@@ -5,7 +5,6 @@ from __future__ import annotations
 BASE = 45
 PEOPLE_PER_SEAT = 1_500
 MAX_SEATS = 160
-FEW_PEOPLE = 2_000
 
 
 def seats_of(population: int) -> int:

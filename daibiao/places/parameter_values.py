@@ -16,8 +16,6 @@ from daibiao.places.shared_rows import save_shared
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 
-NO_SOURCE = "请写明依据哪份文件，例如：云川县人大常委会云人发〔2025〕3号"
-
 
 @dataclass(frozen=True, kw_only=True)
 class ParameterInput:

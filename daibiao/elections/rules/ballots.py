@@ -115,11 +115,6 @@ def compare_sheets(first: CountSheet, second: CountSheet) -> list[tuple[str, int
     return [(label, old, new) for label, old, new in numbers if old != new]
 
 
-def max_proxy_ballots(proxies: int) -> int:
-    """Return how many ballots this many proxy holders may collect besides their own."""
-    return MAX_PROXIES * proxies
-
-
 def find_invalid_proxies(given: Iterable[tuple[int, int]]) -> list[tuple[int, str]]:
     """Return (index, reason) for each unlawful pair of voter numbers (absent voter, proxy)."""
     pairs = list(given)

@@ -78,10 +78,6 @@ class Workbook:
     def __iter__(self) -> Iterator[Sheet]:
         return iter(self.sheets)
 
-    def cuts_of(self, name: str) -> GridLines | None:
-        """Where the cells of a sheet lie on its photograph; None for other sheets."""
-        return next((sheet.cuts for sheet in self.sheets if sheet.name == name), None)
-
 
 def trim_rows(rows: list[list[Any]]) -> list[list[Any]]:
     """Return the rows without trailing empty ones; cells of white space are emptied in place."""

@@ -17,8 +17,6 @@ from daibiao.lib.sheets.formats import DisplayStyles, find_error_cells
 from daibiao.lib.sheets.formulas import column_of
 from daibiao.lib.sheets.model import UnreadableFile
 
-_MAIN = "{http://schemas.openxmlformats.org/spreadsheetml/2006/main}"
-_REL = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"
 _ROW = re.compile(rb'<(?:x:)?row\b[^>]*?\br="(\d+)"[^>]*>')
 # Row numbers, and columns beyond ZZ. The literal prefix keeps the search fast.
 _PLACE = re.compile(rb' r="(\d+(?=")|[A-Z]{3}(?=\d))')

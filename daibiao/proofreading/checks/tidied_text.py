@@ -31,11 +31,6 @@ _LINE = re.compile(".+\n?")
 # Build and compare replacements that change only part of a quote.
 
 
-def replace_part(text: str, quote: tuple[int, int], part: tuple[int, int], words: str) -> str:
-    """Return the `quote` span of the text with its `part` span replaced by `words`."""
-    return text[quote[0] : part[0]] + words + text[part[1] : quote[1]]
-
-
 def difference(typed: str, right: str) -> tuple[int, str, int]:
     """Return (common prefix length, new middle, common suffix length).
 

@@ -137,7 +137,6 @@ _NOUN_WITH_OWN_UNIT = lazy_re(
 )
 _QUANTITY_PATTERN = rf"{_NUMBER}[名人位件条起公千户家个处座所项份期场张篇]"
 _QUANTITY = lazy_re(_QUANTITY_PATTERN)
-_TWO_QUANTITIES = lazy_re(rf"{_QUANTITY_PATTERN}[^。\n]*{_QUANTITY_PATTERN}")
 _ATTENDANCE = lazy_re(
     rf"(?:应到|实到|请假|缺席|(?:应|实际)(?:参[训会加]|出席))(?:会)?[\u4e00-\u9fff]{{0,4}}?{_NUMBER}(?P<unit>[名人位])(?!次)"
 )

@@ -18,7 +18,7 @@ from daibiao.places.models import County, Township
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.review import Review
-from daibiao.reports.models import Edition, Report, towns_of
+from daibiao.reports.models import Edition, towns_of
 from daibiao.reports.values import format_value
 
 SEALED_FIELDS = (
@@ -132,11 +132,6 @@ class FrozenRows:
 def sign_off_blockers(review: Review) -> SignOffBlockers:
     errors = sum(remark.finding.level == "error" for remark in review.heeded)
     return SignOffBlockers(len(review.open), len(review.changed), errors, len(review.proposals))
-
-
-def editions_of(report: Report) -> list[Edition]:
-    """The newest first; their texts are not read."""
-    return list(report.editions.defer("paragraphs", "figures", "findings", "typed"))
 
 
 def freeze_figures(draft: Draft, place: Township | County, period: Period) -> list[FrozenFigure]:

@@ -15,7 +15,6 @@ Position = tuple[int, int]  # row and column
 MIN_SHEETS = 3
 MIN_LABELS = 5
 MAX_ROWS = 60
-MAX_LABEL_LENGTH = 16
 MIN_SHARED_LABEL_SHARE = 0.4
 MIN_FORM_SHARE = 0.8
 MIN_LINES = 3

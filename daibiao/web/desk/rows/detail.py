@@ -55,8 +55,6 @@ from daibiao.web.desk.rows.report_note import NoteForm
 from daibiao.web.desk.rows.suggestion_details import suggestion_context
 from daibiao.web.handling.letters import required_letters
 
-MAX_INLINE_LENGTH = 40  # characters: longer words get the width of the page
-
 
 @require_safe
 def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
