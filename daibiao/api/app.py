@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from ninja import NinjaAPI
@@ -12,11 +14,6 @@ from daibiao.api.access import Bearer, NotInScope
 from daibiao.api.resources import archive, events, figures, opinions, registers
 from daibiao.registers.author import NotAllowed
 from daibiao.registers.rules import ConfirmationNeeded
-
-UNAUTHORIZED = 401
-FORBIDDEN = 403
-CONFLICT = 409
-UNPROCESSABLE = 422
 
 api = NinjaAPI(
     title="代表之家",
@@ -40,7 +37,7 @@ def error_response(
 def handle_unauthenticated(request: HttpRequest, error: AuthenticationError) -> HttpResponse:
     del error
     message = "没有带令牌，或者令牌不对、已过期、已收回。请带上 Authorization: Bearer 令牌。"
-    answer = error_response(request, UNAUTHORIZED, message)
+    answer = error_response(request, HTTPStatus.UNAUTHORIZED, message)
     answer["WWW-Authenticate"] = "Bearer"
     return answer
 
@@ -48,7 +45,7 @@ def handle_unauthenticated(request: HttpRequest, error: AuthenticationError) -> 
 @api.exception_handler(NotInScope)
 @api.exception_handler(NotAllowed)
 def handle_forbidden(request: HttpRequest, error: Exception) -> HttpResponse:
-    return error_response(request, FORBIDDEN, str(error))
+    return error_response(request, HTTPStatus.FORBIDDEN, str(error))
 
 
 @api.exception_handler(HttpError)
@@ -61,7 +58,9 @@ def handle_schema_error(request: HttpRequest, error: WrongShape) -> HttpResponse
     fields: dict[str, list[str]] = {}
     for problem in error.errors:
         fields.setdefault(str(problem["loc"][-1]), []).append(str(problem["msg"]))
-    return error_response(request, UNPROCESSABLE, f"这些内容不对：{'、'.join(fields)}。", fields)
+    return error_response(
+        request, HTTPStatus.UNPROCESSABLE_ENTITY, f"这些内容不对：{'、'.join(fields)}。", fields
+    )
 
 
 @api.exception_handler(ConfirmationNeeded)
@@ -75,11 +74,11 @@ def handle_unconfirmed(request: HttpRequest, error: ConfirmationNeeded) -> HttpR
             for question in error.questions
         ],
     }
-    return api.create_response(request, body, status=CONFLICT)
+    return api.create_response(request, body, status=HTTPStatus.CONFLICT)
 
 
 @api.exception_handler(ValidationError)
 def handle_validation_error(request: HttpRequest, error: ValidationError) -> HttpResponse:
     """The values are well formed but do not fit what is registered; the answer names the fields."""
     fields = error.message_dict if hasattr(error, "error_dict") else {}
-    return error_response(request, CONFLICT, "；".join(error.messages), fields)
+    return error_response(request, HTTPStatus.CONFLICT, "；".join(error.messages), fields)

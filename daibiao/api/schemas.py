@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from typing import Annotated, Any
 
 from ninja import Field, Schema
@@ -9,7 +10,6 @@ from ninja.errors import HttpError
 
 from daibiao.ops.town_arguments import FIRST_YEAR, LAST_YEAR
 
-NOT_FOUND = 404
 Year = Annotated[int, Field(ge=FIRST_YEAR, le=LAST_YEAR)]
 
 
@@ -57,4 +57,4 @@ Confirmed = Annotated[
 
 
 def not_found(sentence: str) -> HttpError:
-    return HttpError(NOT_FOUND, sentence)
+    return HttpError(HTTPStatus.NOT_FOUND, sentence)

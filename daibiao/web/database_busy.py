@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django.db import OperationalError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -20,9 +22,18 @@ def is_busy(error: BaseException | None) -> bool:
 def render_busy_page(request: HttpRequest) -> HttpResponse:
     """Respond 503 with a page that resubmits the form in one click."""
     if "HX-Request" in request.headers or request.headers.get("Sec-Fetch-Mode") == "cors":
-        response = HttpResponse(f"{BUSY}。", status=503, content_type="text/plain; charset=utf-8")
+        response = HttpResponse(
+            f"{BUSY}。",
+            status=HTTPStatus.SERVICE_UNAVAILABLE,
+            content_type="text/plain; charset=utf-8",
+        )
     else:
-        response = render(request, "web/busy.html", resubmit_context(request), status=503)
+        response = render(
+            request,
+            "web/busy.html",
+            resubmit_context(request),
+            status=HTTPStatus.SERVICE_UNAVAILABLE,
+        )
     response.headers["Retry-After"] = str(RETRY_SECONDS)
     return response
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from http import HTTPStatus
 from urllib.parse import urlencode, urlsplit
 
 from django.core.exceptions import (
@@ -51,18 +52,24 @@ def permission_denied(request: HttpRequest, exception: Exception) -> HttpRespons
         request,
         "web/403.html",
         {"why": why, "has_desk": not isinstance(exception, NoDesk), **_layout_context(request)},
-        status=403,
+        status=HTTPStatus.FORBIDDEN,
     )
 
 
 def _ask_to_log_in(request: HttpRequest) -> HttpResponse:
     """Return the login page, or a plain 401 for a script's request."""
     if _is_script_request(request):
-        return HttpResponse(SESSION_EXPIRED, status=401, content_type="text/plain; charset=utf-8")
+        return HttpResponse(
+            SESSION_EXPIRED,
+            status=HTTPStatus.UNAUTHORIZED,
+            content_type="text/plain; charset=utf-8",
+        )
     unsaved = capture_input(request)
     if unsaved is None:
         return redirect(f"/login/?{urlencode({'next': request.get_full_path()})}")
-    return render_login_page(request, LoginAttempt.with_saved_input(unsaved), status=403)
+    return render_login_page(
+        request, LoginAttempt.with_saved_input(unsaved), status=HTTPStatus.FORBIDDEN
+    )
 
 
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
@@ -75,16 +82,21 @@ def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
         request,
         "web/403.html",
         {"why": STALE, "has_desk": True, **_layout_context(request)},
-        status=403,
+        status=HTTPStatus.FORBIDDEN,
     )
 
 
 def _offer_input_back(request: HttpRequest, unsaved: SavedInput) -> HttpResponse:
     """The form predates the last login; offer its input to the user who typed it."""
     if not isinstance(request.user, User):
-        return render_login_page(request, LoginAttempt.with_saved_input(unsaved), status=403)
+        return render_login_page(
+            request, LoginAttempt.with_saved_input(unsaved), status=HTTPStatus.FORBIDDEN
+        )
     return render(
-        request, "web/stale.html", {"kept": unsaved.signed, **_layout_context(request)}, status=403
+        request,
+        "web/stale.html",
+        {"kept": unsaved.signed, **_layout_context(request)},
+        status=HTTPStatus.FORBIDDEN,
     )
 
 
@@ -101,7 +113,7 @@ def _is_script_request(request: HttpRequest) -> bool:
 def page_not_found(request: HttpRequest, exception: Exception) -> HttpResponse:
     if isinstance(exception, CodeRevoked):
         return render_revoked_code(request, exception.home)
-    return render(request, "web/404.html", _layout_context(request), status=404)
+    return render(request, "web/404.html", _layout_context(request), status=HTTPStatus.NOT_FOUND)
 
 
 def _layout_context(request: HttpRequest) -> dict[str, object]:
@@ -123,11 +135,18 @@ def server_error(request: HttpRequest) -> HttpResponse:
         retry_context = {}
     fault = fault_of(sys.exception())
     why = FAULTS.get(fault, "") if fault else ""
-    return render(request, "web/500.html", {"why": why, **retry_context}, status=500)
+    return render(
+        request,
+        "web/500.html",
+        {"why": why, **retry_context},
+        status=HTTPStatus.INTERNAL_SERVER_ERROR,
+    )
 
 
 def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:
     """Handle 400, or 413 for an oversized form, which app.js normally holds back on its page."""
     if isinstance(exception, RequestDataTooBig | TooManyFieldsSent | TooManyFilesSent):
-        return render(request, "web/400.html", {"is_long": True}, status=413)
-    return render(request, "web/400.html", status=400)
+        return render(
+            request, "web/400.html", {"is_long": True}, status=HTTPStatus.REQUEST_ENTITY_TOO_LARGE
+        )
+    return render(request, "web/400.html", status=HTTPStatus.BAD_REQUEST)

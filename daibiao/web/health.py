@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import time
+from http import HTTPStatus
 
 from django.conf import settings
 from django.db import DatabaseError, connection
@@ -40,7 +41,9 @@ def healthz(request: HttpRequest) -> JsonResponse:
     ]
     if broken:
         return JsonResponse(
-            {"ok": False, "broken": broken}, status=503, json_dumps_params=COMPACT_JSON
+            {"ok": False, "broken": broken},
+            status=HTTPStatus.SERVICE_UNAVAILABLE,
+            json_dumps_params=COMPACT_JSON,
         )
     return JsonResponse({"ok": True}, json_dumps_params=COMPACT_JSON)
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from http import HTTPStatus
 from ipaddress import ip_address
 
 from django.conf import settings
@@ -53,7 +54,9 @@ class NetworkGate:
         is_direct = scheme is None and not (host and host == setting.hostname)
         if setting.reach == Reach.OFFICE or (is_here and is_direct):
             return self.get_response(request)
-        return HttpResponse(CLOSED, status=403, content_type="text/plain; charset=utf-8")
+        return HttpResponse(
+            CLOSED, status=HTTPStatus.FORBIDDEN, content_type="text/plain; charset=utf-8"
+        )
 
     def _forwarded(self, request: HttpRequest) -> HttpResponse:
         """Treat this one request as https; the icon goes on using plain http on loopback."""

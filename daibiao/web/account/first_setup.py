@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
+from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 
@@ -33,7 +34,6 @@ from daibiao.registers.author import Author
 from daibiao.web.account.login import LoginAttempt, complete_login
 from daibiao.web.account.sessions import Device
 
-GONE = 404
 MAX_TERM = 99
 PASSWORD = f"至少{MIN_PASSWORD_LENGTH}个字符，大写字母、小写字母、数字、符号里要有三种"
 
@@ -107,7 +107,7 @@ def set_up_office(request: HttpRequest, code: str) -> HttpResponse:
         revoke_code(OneTimePage.BEGIN)
         return redirect("login")
     if not is_valid_code(OneTimePage.BEGIN, code):
-        return render(request, "web/closed_entrance.html", status=GONE)
+        return render(request, "web/closed_entrance.html", status=HTTPStatus.NOT_FOUND)
     form = _form(request)
     if request.method == "POST" and form.is_valid():
         try:
@@ -190,7 +190,7 @@ def restore_from_backup(request: HttpRequest, code: str) -> HttpResponse:
     if not is_empty():
         return redirect("login")
     if not is_valid_code(OneTimePage.BEGIN, code):
-        return render(request, "web/closed_entrance.html", status=404)
+        return render(request, "web/closed_entrance.html", status=HTTPStatus.NOT_FOUND)
     form = RestoreForm(request.POST, request.FILES) if request.method == "POST" else RestoreForm()
     if form.is_valid():
         with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS) as has_lock:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from http import HTTPStatus
 from time import time
 
 from django.contrib import messages
@@ -58,8 +59,6 @@ WRONG_SLIP_CODE = (
     "请镇人大干事再给一张，马上就好。"
 )
 TOO_OFTEN = "这里连着输错太多次，过一刻钟再试。急用请打电话给镇人大干事。"
-HTTP_UNPROCESSABLE = 422
-HTTP_TOO_MANY_REQUESTS = 429
 
 
 # The login page, and the state carried between the steps of a login.
@@ -104,7 +103,7 @@ class LoginAttempt:
 
 
 def render_login_page(
-    request: HttpRequest, attempt: LoginAttempt, status: int = 200
+    request: HttpRequest, attempt: LoginAttempt, status: int = HTTPStatus.OK
 ) -> HttpResponse:
     """Render the login page."""
     response = render(request, "web/login.html", {"knock": attempt}, status=status)
@@ -125,10 +124,16 @@ def log_in(request: HttpRequest) -> HttpResponse:
         is_logged_in = request.user.is_authenticated
         return redirect(attempt.target) if is_logged_in else render_login_page(request, attempt)
     if attempt.is_malformed:
-        return render_login_page(request, attempt.with_error(wrong=MALFORMED_LOGIN), status=422)
+        return render_login_page(
+            request,
+            attempt.with_error(wrong=MALFORMED_LOGIN),
+            status=HTTPStatus.UNPROCESSABLE_ENTITY,
+        )
     until = locked_until(request, attempt.login)
     if until is None and is_slowed(request, attempt.login):
-        return render_login_page(request, attempt.with_error(locked=SLOWED), status=429)
+        return render_login_page(
+            request, attempt.with_error(locked=SLOWED), status=HTTPStatus.TOO_MANY_REQUESTS
+        )
     if until is None:
         credentials = {"username": attempt.login, "password": request.POST.get("password", "")}
         user = authenticate(request, **credentials)
@@ -138,7 +143,9 @@ def log_in(request: HttpRequest) -> HttpResponse:
         until = locked_until(request, attempt.login)
     if until is not None:
         message = LOCKED.format(until=f"{timezone.localtime(until):%H:%M}")
-        return render_login_page(request, attempt.with_error(locked=message), status=429)
+        return render_login_page(
+            request, attempt.with_error(locked=message), status=HTTPStatus.TOO_MANY_REQUESTS
+        )
     wrong = WRONG_LOGIN.format(left=tries_left(request, attempt.login))
     return render_login_page(request, attempt.with_error(wrong=wrong))
 
@@ -263,7 +270,7 @@ def log_in_by_code(request: HttpRequest, code: str = "") -> HttpResponse:
         return _page(request, code)
     posted_code = normalize_code(request.POST.get("code", ""))
     if not may_try_codes(request):
-        return _page(request, posted_code, TOO_OFTEN, HTTP_TOO_MANY_REQUESTS)
+        return _page(request, posted_code, TOO_OFTEN, HTTPStatus.TOO_MANY_REQUESTS)
     user = use_code(code=posted_code, at=timezone.now())
     if user is None:
         if _is_logged_in(request):
@@ -271,7 +278,7 @@ def log_in_by_code(request: HttpRequest, code: str = "") -> HttpResponse:
         record_wrong_code(request)
         agent = request.headers.get("User-Agent", "")
         record_failure(login="", address=client_address(request), agent=agent)
-        return _page(request, "", WRONG_SLIP_CODE, HTTP_UNPROCESSABLE)
+        return _page(request, "", WRONG_SLIP_CODE, HTTPStatus.UNPROCESSABLE_ENTITY)
     return complete_login(request, user, LoginAttempt.from_request(request), Device.PHONE)
 
 
@@ -280,7 +287,9 @@ def _is_logged_in(request: HttpRequest) -> bool:
     return bool(request.user.is_authenticated)
 
 
-def _page(request: HttpRequest, code: str, wrong: str = "", status: int = 200) -> HttpResponse:
+def _page(
+    request: HttpRequest, code: str, wrong: str = "", status: int = HTTPStatus.OK
+) -> HttpResponse:
     context = {
         "code": normalize_code(code),
         "shown": format_code(normalize_code(code)),

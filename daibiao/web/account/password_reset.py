@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django import forms
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
@@ -14,7 +16,7 @@ from daibiao.ops.one_time_urls import OneTimePage, is_valid_code, revoke_code
 from daibiao.people.actions import reset_forgotten_password
 from daibiao.people.models import Role, User
 from daibiao.registers.author import Author
-from daibiao.web.account.first_setup import GONE, PASSWORD
+from daibiao.web.account.first_setup import PASSWORD
 
 DESK_ROLES = (Role.CLERK, Role.PRESIDIUM, Role.SYSTEM, Role.COUNTY)
 
@@ -40,7 +42,9 @@ class NewPasswordForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def reset_password(request: HttpRequest, code: str) -> HttpResponse:
     if not is_valid_code(OneTimePage.FORGOTTEN, code):
-        return render(request, "web/closed_entrance.html", {"forgotten": True}, status=GONE)
+        return render(
+            request, "web/closed_entrance.html", {"forgotten": True}, status=HTTPStatus.NOT_FOUND
+        )
     form = NewPasswordForm(request.POST if request.method == "POST" else None)
     if request.method == "POST" and form.is_valid():
         user, password = form.cleaned_data["account"], form.cleaned_data["password"]

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django import forms
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
@@ -76,5 +78,5 @@ def answer_escalated(request: HttpRequest, pk: int) -> HttpResponse:
         "rounds": [(row, mask_phones(row.why)) for row in opinion.reworks.all()],
         "form": form,
     }
-    status = 422 if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "county/matters/one.html", context, status=status)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -25,7 +26,6 @@ from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.past_report_messages import add_past_report_messages
 
 TOO_LARGE = "文件太大，请删去图片后再上传。"
-HTTP_UNPROCESSABLE = 422
 MAX_LISTED = 50
 FILE = "file"
 USUAL = "usual"
@@ -117,5 +117,5 @@ def list_reports(request: HttpRequest) -> HttpResponse:
         "reports": reports_of(office.county, office.year)[:MAX_LISTED],
         "others": reports_of_other_years(office.county, office.year)[:MAX_LISTED],
     }
-    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
     return render(request, "county/report.html", context, status=status)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from http import HTTPStatus
 from io import BytesIO
 from urllib.parse import urlencode
 
@@ -50,7 +51,6 @@ MONTHS_PER_YEAR = 12
 MAX_HELD = 3
 WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
-HTTP_UNPROCESSABLE = 422
 NO_NUMBER = "{town}的序号“{said}”不是数字，请写 1、2、3 这样的数。"
 
 
@@ -231,7 +231,10 @@ def edit_town_order(request: HttpRequest) -> HttpResponse:
     ]
     context = {"here": office, "rows": rows, "wrong": error_message}
     return render(
-        request, "county/order.html", context, status=HTTP_UNPROCESSABLE if error_message else 200
+        request,
+        "county/order.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
     )
 
 

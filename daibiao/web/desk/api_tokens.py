@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
@@ -65,7 +67,7 @@ def list_tokens(request: HttpRequest) -> HttpResponse:
         "tokens": _with_state(desk),
         "today": timezone.localdate(),
     }
-    status = 422 if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/tokens/list.html", context, status=status)
 
 

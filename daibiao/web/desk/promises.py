@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django import forms
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
@@ -15,8 +17,6 @@ from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.access import must_write
 from daibiao.web.saved_input import posted_or_saved
-
-HTTP_UNPROCESSABLE = 422
 
 
 class DoneForm(forms.Form):
@@ -51,5 +51,5 @@ def show_promise(request: HttpRequest, pk: int) -> HttpResponse:
         messages.success(request, f"已登记办成：{promise.content.rstrip('。')}。")
         return redirect("promises")
     context = {"desk": desk, "promise": promise, "form": form}
-    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
     return render(request, "desk/promises/done.html", context, status=status)

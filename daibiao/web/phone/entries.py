@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Iterator
+from http import HTTPStatus
 
 from django import forms
 from django.contrib import messages
@@ -29,8 +30,6 @@ from daibiao.web.phone.entry_forms import ActivityForm, EntryForm, OpinionEntryF
 from daibiao.web.saved_input import posted_or_saved
 
 MAX_PHOTOS = 3
-HTTP_UNPROCESSABLE = 422
-HTTP_BAD_REQUEST = 400
 INCOMPLETE_UPLOAD = "没有收全，请再送一次。"
 OTHER_DEPUTY = "这一条是另一位代表在这部手机上记的，要他登录后才能送出。"
 
@@ -67,7 +66,7 @@ def record_opinion(request: HttpRequest) -> HttpResponse:
 
 def _page(request: HttpRequest, form: EntryForm, title: str) -> HttpResponse:
     """Show or save the form; the phone's script gets JSON."""
-    wrong, status = "", 200
+    wrong, status = "", HTTPStatus.OK
     questions: tuple[Question, ...] = ()
     if request.method == "POST":
         try:
@@ -75,7 +74,7 @@ def _page(request: HttpRequest, form: EntryForm, title: str) -> HttpResponse:
         except ConfirmationNeeded as error:
             wrong, status, questions = (
                 "；".join(error.messages),
-                HTTP_UNPROCESSABLE,
+                HTTPStatus.UNPROCESSABLE_ENTITY,
                 error.questions,
             )
         if _wants_json(request):
@@ -98,19 +97,19 @@ def _page(request: HttpRequest, form: EntryForm, title: str) -> HttpResponse:
     return render(request, "phone/jot.html", context, status=status)
 
 
-def _save(request: HttpRequest, form: EntryForm) -> tuple[str, int]:
+def _save(request: HttpRequest, form: EntryForm) -> tuple[str, HTTPStatus]:
     """Save the form, and return (error message or "", HTTP status). Raises Doubtful.
 
     `end` is every form's last field: without it the upload was cut and a photo may be partial.
     """
     if "end" not in request.POST:
-        return INCOMPLETE_UPLOAD, HTTP_BAD_REQUEST
+        return INCOMPLETE_UPLOAD, HTTPStatus.BAD_REQUEST
     if request.POST.get("who", str(form.seat.person.pk)) != str(form.seat.person.pk):
-        return OTHER_DEPUTY, 409
+        return OTHER_DEPUTY, HTTPStatus.CONFLICT
     if not form.is_valid():
         return "；".join(
             str(message) for messages in form.errors.values() for message in messages
-        ), HTTP_UNPROCESSABLE
+        ), HTTPStatus.UNPROCESSABLE_ENTITY
     key = request.POST.get("key", "")[:64] or secrets.token_hex(16)
     noted = JottingInput(
         person=form.seat.person, key=key, files=tuple(_files(request)), **form.noted()
@@ -120,10 +119,10 @@ def _save(request: HttpRequest, form: EntryForm) -> tuple[str, int]:
     except ConfirmationNeeded:
         raise
     except ValidationError as error:
-        return "；".join(error.messages), HTTP_UNPROCESSABLE
+        return "；".join(error.messages), HTTPStatus.UNPROCESSABLE_ENTITY
     except Refused as error:
-        return f"照片或录音{error}", HTTP_UNPROCESSABLE
-    return "", 200
+        return f"照片或录音{error}", HTTPStatus.UNPROCESSABLE_ENTITY
+    return "", HTTPStatus.OK
 
 
 def _files(request: HttpRequest) -> Iterator[IncomingFile]:
@@ -169,5 +168,5 @@ def correct_entry(request: HttpRequest, pk: int) -> HttpResponse:
         request,
         "phone/entry.html",
         {"seat": seat, "form": form},
-        status=422 if form.errors else 200,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date
+from http import HTTPStatus
 
 from django import forms
 from django.contrib import messages
@@ -27,8 +28,6 @@ from daibiao.registers.due import shorten
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.phone.opinions import build_heard_opinion
 from daibiao.web.saved_input import posted_or_saved
-
-HTTP_UNPROCESSABLE = 422
 
 
 class ObjectionForm(forms.Form):
@@ -150,7 +149,7 @@ def create_objection(request: HttpRequest, slug: str, row: int) -> HttpResponse:
         messages.success(request, "已告诉镇人大干事。核实以后，答复写在那一条下面。")
         return redirect("my-facts")
     context = {"seat": seat, "deed": next(iter(_visits([deed])), deed), "form": form}
-    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
     return render(request, "phone/objection.html", context, status=status)
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.middleware.csrf import get_token
@@ -54,7 +56,7 @@ def check_outbox_session(request: HttpRequest) -> HttpResponse:
     try:
         seat = get_deputy_context(request)
     except PermissionDenied:
-        return JsonResponse({"who": None}, status=401)
+        return JsonResponse({"who": None}, status=HTTPStatus.UNAUTHORIZED)
     return JsonResponse({"who": seat.person.pk, "token": get_token(request)})
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import timedelta
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -37,7 +38,6 @@ from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.phone.opinions import build_heard_opinion
 from daibiao.web.saved_input import posted_or_saved
 
-HTTP_UNPROCESSABLE = 422
 MAX_OPINIONS_EXPANDED = 10
 # Steps that only the lead deputy takes, and the states that allow them.
 LEAD_STEPS: Mapping[str, tuple[SuggestionState, ...]] = {
@@ -174,7 +174,7 @@ def edit_draft(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         paper = save_draft(paper=form.instance, on=seat.today, by=seat.author)
         messages.success(request, "草稿已记下。看一遍，签名以后才算提出。")
         return redirect(f"{reverse('my-paper', args=[paper.pk])}?written={pk or 'new'}")
-    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
     context = {
         "seat": seat,
         "here": seat,
@@ -278,5 +278,5 @@ def run_step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
         "button": BUTTONS[verb],
     }
     context["others_until"] = paper.cosign_until if may_be_signed(seat, paper) else None
-    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
     return render(request, "phone/step.html", context, status=status)

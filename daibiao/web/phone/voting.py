@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -43,7 +44,12 @@ def show_ballot(request: HttpRequest) -> HttpResponse:
             return redirect("my-vote")
     ballots = [_ballot(seat, poll, request.POST) for poll in polls]
     context = {"seat": seat, "ballots": ballots, "choices": CHOICES.items(), "wrong": error_message}
-    return render(request, "phone/vote.html", context, status=422 if error_message else 200)
+    return render(
+        request,
+        "phone/vote.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
+    )
 
 
 def _cast(seat: DeputyContext, polls: list[PhonePoll], posted: QueryDict) -> None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils import timezone
@@ -25,7 +27,7 @@ def check_in(request: HttpRequest, code: str) -> HttpResponse:
         raise Http404
     now = timezone.now()
     if not may_check_in(event, now):
-        return render(request, "public/closed.html", {"event": event}, status=403)
+        return render(request, "public/closed.html", {"event": event}, status=HTTPStatus.FORBIDDEN)
     roll = roll_of(event, TownLookups(event.township, timezone.localdate().year))
     if request.method == "POST":
         return _submit(request, event, _find_seat(roll, request.POST.get("person", "")))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from http import HTTPStatus
 
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, render
@@ -12,7 +13,6 @@ from daibiao.places.models import Door, Home, HomeState, Township
 from daibiao.walls.queries import is_private
 
 REVOKED_MESSAGE = "这个二维码已经停用。请扫代表之家墙上新的码，话还没有送出。"
-GONE = 410
 
 
 class CodeRevoked(Http404):
@@ -76,6 +76,6 @@ def public_phone_of(home: Home | None) -> str:
 
 def render_revoked_code(request: HttpRequest, home: Home) -> HttpResponse:
     if request.get_preferred_type(["text/html", "application/json"]) == "application/json":
-        return JsonResponse({"error": REVOKED_MESSAGE}, status=GONE)
+        return JsonResponse({"error": REVOKED_MESSAGE}, status=HTTPStatus.GONE)
     context = {"home": home, "town": home.township, "phone": public_phone_of(home)}
-    return render(request, "public/ended.html", context, status=GONE)
+    return render(request, "public/ended.html", context, status=HTTPStatus.GONE)

@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from datetime import date
+from http import HTTPStatus
 
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
@@ -71,7 +72,6 @@ RATING_ICONS = {
     Satisfaction.BASICALLY: "plain",
     Satisfaction.DISSATISFIED: "frown",
 }
-BAD = 422
 CONFIRMATIONS = {
     "add": "补充内容已收到，经办人会看到。",
     "rate": "评价已收到，谢谢您。",
@@ -207,7 +207,7 @@ def show_slip(request: HttpRequest, code: str) -> HttpResponse:
     """Show the slip or one of its result photos, or apply the posted action."""
     slip = slip_of(code)
     if slip is None:
-        return render(request, "public/find.html", {"typed": code}, status=404)
+        return render(request, "public/find.html", {"typed": code}, status=HTTPStatus.NOT_FOUND)
     if (photo := request.GET.get("photo", "")).isalnum():
         return attachment_response(
             request, get_object_or_404(_result_photos(slip.opinion).filter(digest=photo)[:1])
@@ -217,7 +217,7 @@ def show_slip(request: HttpRequest, code: str) -> HttpResponse:
     try:
         ACTIONS.get(request.POST.get("act", ""), _rate)(slip, request)
     except Refused as error:
-        return _render_slip(request, slip, str(error), BAD)
+        return _render_slip(request, slip, str(error), HTTPStatus.UNPROCESSABLE_ENTITY)
     action = request.POST.get("act", "")
     return redirect(
         f"{reverse('slip', args=[slip.code])}?done={action if action in CONFIRMATIONS else ''}"
@@ -274,7 +274,7 @@ ACTIONS: dict[str, Callable[[Slip, HttpRequest], None]] = {
 
 
 def _render_slip(
-    request: HttpRequest, slip: Slip, error: str = "", status: int = 200
+    request: HttpRequest, slip: Slip, error: str = "", status: int = HTTPStatus.OK
 ) -> HttpResponse:
     opinion = slip.opinion
     opinion.refresh_from_db()

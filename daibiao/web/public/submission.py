@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import secrets
 from collections.abc import Iterator
+from http import HTTPStatus
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse, JsonResponse
@@ -27,17 +28,16 @@ from daibiao.web.public.qr_codes import CodeTarget, is_closed, public_phone_of, 
 MAX_REQUEST_BYTES = 25_000_000
 MAX_PHOTOS = 3
 CLOSED_MESSAGE = "这个代表之家已经停用。有事请找镇人大主席团。"
-BAD = 422
-GONE = 410
-BIG = 413
-BUSY = 429
 
 
 class TooBig(Refused):
     """照片和录音加起来太大了，请少选一张，或者录短一点。"""
 
 
-STATUS_BY_ERROR: dict[type[Refused], int] = {TooBig: BIG, RateLimitReached: BUSY}
+STATUS_BY_ERROR: dict[type[Refused], int] = {
+    TooBig: HTTPStatus.REQUEST_ENTITY_TOO_LARGE,
+    RateLimitReached: HTTPStatus.TOO_MANY_REQUESTS,
+}
 
 
 @csrf_exempt  # there is no login whose rights a forged form could use
@@ -47,7 +47,7 @@ def submit_opinion(request: HttpRequest, token: str) -> HttpResponse:
     """Show the form, or store the submission and lead to its slip. Programs get JSON."""
     target = resolve_code(token)
     if is_closed(target.home):
-        return _refuse(request, token, target, CLOSED_MESSAGE, GONE)
+        return _refuse(request, token, target, CLOSED_MESSAGE, HTTPStatus.GONE)
     if request.method != "POST":
         return _render_form(request, token, target)
     try:
@@ -57,7 +57,13 @@ def submit_opinion(request: HttpRequest, token: str) -> HttpResponse:
             home=home, word=_parse_submission(request, target), sending=_describe_request(request)
         )
     except Refused as error:
-        return _refuse(request, token, target, str(error), STATUS_BY_ERROR.get(type(error), BAD))
+        return _refuse(
+            request,
+            token,
+            target,
+            str(error),
+            STATUS_BY_ERROR.get(type(error), HTTPStatus.UNPROCESSABLE_ENTITY),
+        )
     follow = reverse("slip", args=[slip.code])
     if _wants_json(request):
         return JsonResponse({"slip": slip.code, "follow": follow})
@@ -119,14 +125,19 @@ def _refuse(
 ) -> HttpResponse:
     if _wants_json(request):
         return JsonResponse({"error": message}, status=status)
-    if status == GONE:
+    if status == HTTPStatus.GONE:
         return redirect("door", token=token)
-    typed = {} if status == BIG else request.POST
+    typed = {} if status == HTTPStatus.REQUEST_ENTITY_TOO_LARGE else request.POST
     return _render_form(request, token, target, typed=typed, wrong=message, status=status)
 
 
 def _render_form(
-    request: HttpRequest, token: str, target: CodeTarget, *, status: int = 200, **attempt: Any
+    request: HttpRequest,
+    token: str,
+    target: CodeTarget,
+    *,
+    status: int = HTTPStatus.OK,
+    **attempt: Any,
 ) -> HttpResponse:
     """Render the form. It keeps its identifier after an error, so that a retry is stored once."""
     typed = attempt.get("typed") or {}

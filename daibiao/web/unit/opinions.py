@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import date
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -43,7 +44,6 @@ from daibiao.web.saved_input import posted_or_saved
 from daibiao.web.unit.access import UnitContext, get_unit_context
 from daibiao.web.unit.photos import MAX_PHOTOS, add_photos
 
-HTTP_UNPROCESSABLE = 422
 OPINIONS = "opinions"
 LINES = forms.Textarea(attrs={"rows": 4})
 
@@ -198,7 +198,7 @@ def _handle_result_form(
         "form": form,
     }
     context["most"] = MAX_PHOTOS
-    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
     return render(request, "unit/opinion_step.html", context, status=status)
 
 
@@ -268,5 +268,5 @@ def send_request(request: HttpRequest, pk: int) -> HttpResponse:
         "name": NAME,
         "form": form,
     }
-    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
     return render(request, "unit/opinion_step.html", context, status=status)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from http import HTTPStatus
 
 from django import forms
 from django.contrib import messages
@@ -64,7 +65,12 @@ def report_outcome(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
             messages.success(request, "落实情况已报镇人大。")
             return redirect("unit")
     context = {"bench": unit_context, "here": unit_context, "row": row, "form": form}
-    return render(request, "unit/item.html", context, status=422 if form.errors else 200)
+    return render(
+        request,
+        "unit/item.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
+    )
 
 
 def _find(unit_context: UnitContext, kind: str, pk: int) -> tuple[Item, str, date | None]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from http import HTTPStatus
 
 from django.contrib import messages
 from django.db import transaction
@@ -40,7 +41,6 @@ from daibiao.web.unit.access import UnitContext, get_unit_context
 from daibiao.web.unit.outcomes import item_url
 from daibiao.web.unit.photos import MAX_PHOTOS, add_photos
 
-HTTP_UNPROCESSABLE = 422
 MAX_DONE = 100
 WITH_PHOTOS = frozenset({"reply", "assist"})
 LEAD_VERBS = frozenset({"accept", "consult", "reply", "ask-return", "ask-longer"})
@@ -181,7 +181,7 @@ def run_step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
         "patterns": patterns,
         "most": MAX_PHOTOS if verb in WITH_PHOTOS else 0,
     }
-    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
     return render(request, "unit/step.html", context, status=status)
 
 

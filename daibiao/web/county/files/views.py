@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -64,7 +65,7 @@ def list_files(request: HttpRequest) -> HttpResponse:
             messages.success(request, f"{received}收下了。")
         return redirect("county-file", pk=received.pk)
     context = {"here": office, "form": form, "towns": _towns(office.county)}
-    status = 422 if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "county/files/list.html", context, status=status)
 
 
@@ -127,7 +128,7 @@ def show_file(request: HttpRequest, pk: int) -> HttpResponse:
         messages.success(request, f"{received}已退回，意见写在这一页上。")
         return redirect("county-file", pk=pk)
     context = {"here": office, "taken": received, "form": form, **_content_context(received)}
-    status = 422 if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "county/files/one.html", context, status=status)
 
 

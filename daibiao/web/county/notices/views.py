@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -116,7 +117,7 @@ def create_notice(request: HttpRequest) -> HttpResponse:
             form.add_error(name, f"通知未发出，文件没有保留，请重新选择：{names}")
     reached = can_read_here(office.county)
     unreachable = [town for town in office.towns if town.pk not in reached]
-    status = 422 if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     context = {"here": office, "form": form, "away": unreachable}
     return render(request, "county/notices/write.html", context, status=status)
 

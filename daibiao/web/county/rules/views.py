@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from pathlib import PurePath
 from typing import Any
 
@@ -95,7 +96,7 @@ def list_rules(request: HttpRequest) -> HttpResponse:
         "standards": standards_given_by(office.county).prefetch_related("items"),
         "templates": templates_given_by(office.county),
     }
-    status = 422 if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "county/rules/all.html", context, status=status)
 
 
@@ -154,7 +155,7 @@ def edit_parameter(request: HttpRequest, parameter: str) -> HttpResponse:
         "held": [row for row in local_values if row.county_id],
         "towns": [row for row in local_values if row.township_id],
     }
-    status = 422 if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "county/rules/number.html", context, status=status)
 
 
@@ -221,7 +222,7 @@ def edit_standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     if request.method == "POST" and form.is_valid() and _try_save_standard(office, form):
         messages.success(request, f"“{form.instance}”已保存，各乡镇已看到。")
         return redirect("county-rules")
-    status = 422 if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     context = {"here": office, "form": form, "pk": pk}
     return render(request, "county/rules/standard.html", context, status=status)
 

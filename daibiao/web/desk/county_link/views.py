@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from io import BytesIO
 
 from django import forms
@@ -70,7 +71,7 @@ def list_signed_files(request: HttpRequest) -> HttpResponse:
         "sent": sent_by(desk.town),
         "key": TownKey.objects.filter(township=desk.town).first(),
     }
-    status = 422 if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/above/files.html", context, status=status)
 
 

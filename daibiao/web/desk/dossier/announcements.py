@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -136,5 +137,8 @@ def manage_announcements(request: HttpRequest) -> HttpResponse:
         "handouts": handouts.defer("text"),
     }
     return render(
-        request, "desk/dossier/distributing.html", context, status=422 if form.errors else 200
+        request,
+        "desk/dossier/distributing.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )

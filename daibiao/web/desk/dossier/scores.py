@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -29,7 +30,6 @@ from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.dossier.access import DossierAccess, get_dossier_access
 from daibiao.web.desk.settings.list_views import must_write
 
-HTTP_UNPROCESSABLE = 422
 COLUMNS = ("points", "cap", "weight")
 
 
@@ -124,7 +124,7 @@ def edit_score_rules(request: HttpRequest) -> HttpResponse:
         request,
         "desk/dossier/rules.html",
         context,
-        status=HTTP_UNPROCESSABLE if form.errors else 200,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )
 
 
@@ -170,7 +170,7 @@ def show_score(request: HttpRequest, person: int) -> HttpResponse:
         request,
         "desk/dossier/score.html",
         context,
-        status=HTTP_UNPROCESSABLE if form.errors else 200,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )
 
 

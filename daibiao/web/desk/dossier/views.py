@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import partial
+from http import HTTPStatus
 from typing import Any
 from urllib.parse import quote
 
@@ -58,8 +59,6 @@ WRITERS = {
     ),
     "pdf": (form_pdf.write, "application/pdf", "inline"),  # the browser shows it, ready to print
 }
-
-HTTP_UNPROCESSABLE = 422
 
 
 @require_safe
@@ -312,7 +311,7 @@ def create_objection(request: HttpRequest, person: int, slug: str, row: int) -> 
             messages.success(request, f"已记下{access.person}代表的异议，核实后请答复。")
             return redirect(f"{reverse('dossier', args=[person])}#objections")
     context: dict[str, Any] = {"desk": access.desk, "asked": access, "deed": deed, "form": form}
-    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
     return render(request, "desk/dossier/object.html", context, status=status)
 
 
@@ -350,5 +349,5 @@ def answer_objection(request: HttpRequest, pk: int) -> HttpResponse:
             messages.success(request, "已答复，答复留在这一条旁边。")
             return redirect(f"{reverse('dossier', args=[objection.deputy_id])}#objections")
     context = {"desk": desk, "objection": objection, "form": form}
-    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
     return render(request, "desk/dossier/answer.html", context, status=status)

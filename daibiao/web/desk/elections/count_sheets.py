@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -33,7 +34,6 @@ from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.downloads import attachment_response
 from daibiao.web.saved_input import posted_or_saved
 
-HTTP_UNPROCESSABLE = 422
 MAX_CAPTION_LENGTH = 100
 
 
@@ -141,7 +141,7 @@ def enter_count_sheet(request: HttpRequest, election: int, poll: int, station: i
         "differences": _named_differences(entries, result),
         "photos": box_photos(entries),
     }
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/elections/sheet.html", context, status=status)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -44,7 +45,6 @@ from daibiao.web.desk.settings.history import version_of
 from daibiao.web.saved_input import posted_or_saved
 from daibiao.web.site import site_url
 
-HTTP_UNPROCESSABLE = 422
 FIELD_WIDTHS = {
     "is_qualified": "c4",
     "is_lawful": "c4",
@@ -103,7 +103,7 @@ def list_credentials(request: HttpRequest, election: int) -> HttpResponse:
             number=access.election.term,
         ).first(),
     }
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/elections/credentials.html", context, status=status)
 
 
@@ -144,7 +144,7 @@ def edit_credential(request: HttpRequest, election: int, pk: int) -> HttpRespons
         "fields": layout_fields(form, FIELD_WIDTHS),
         "seen": version_of(row),
     }
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/elections/credential.html", context, status=status)
 
 
@@ -216,7 +216,7 @@ def seat_elected(request: HttpRequest, election: int) -> HttpResponse:
         ],
         "is_general": election_row.kind != ElectionKind.BY_ELECTION,
     }
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/elections/seats.html", context, status=status)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -20,7 +21,6 @@ from daibiao.elections.models import Contest
 from daibiao.web.desk.elections.access import get_writable_election
 from daibiao.web.saved_input import posted_or_saved
 
-HTTP_UNPROCESSABLE = 422
 NUMBER_FIELDS = ("population", "seats", "listed", "came_of_age", "voters")
 MAX_NUMBER = 10_000_000
 COLUMNS = {column.name: str(column.verbose_name) for column in Contest._meta.concrete_fields}
@@ -83,7 +83,7 @@ def edit_district_numbers(request: HttpRequest, election: int) -> HttpResponse:
         "heads": HEADS.items(),
         "lines": form.lines(),
     }
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/elections/numbers.html", context, status=status)
 
 

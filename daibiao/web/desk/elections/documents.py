@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from http import HTTPStatus
 from urllib.parse import quote
 
 from django import forms
@@ -55,7 +56,6 @@ from daibiao.web.desk.elections.steps import day_text, notice_changes
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.saved_input import posted_or_saved
 
-HTTP_UNPROCESSABLE = 422
 CONTENT_TYPES = {WORD: MEDIA[FileKind.WORD], PDF: "application/pdf", EXCEL: MEDIA[FileKind.SHEET]}
 
 LINE_LENGTH = 46  # characters
@@ -195,7 +195,7 @@ def publish_notice(request: HttpRequest, election: int, code: str) -> HttpRespon
         "guide": build_guide(access.records, code),
         "open": _blanks(paper),
     }
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/elections/notice.html", context, status=status)
 
 
@@ -262,7 +262,7 @@ def record_step(request: HttpRequest, election: int, code: str) -> HttpResponse:
         request,
         "desk/elections/step.html",
         context,
-        status=HTTP_UNPROCESSABLE if form.errors else 200,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -31,7 +32,6 @@ from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.elections.access import ElectionAccess, get_writable_election
 from daibiao.web.desk.imports.access import get_job
 
-HTTP_UNPROCESSABLE = 422
 SALT = "daibiao.elections.import"
 MAX_AGE_SECONDS = 24 * 60 * 60
 Answers = dict[str, str]
@@ -122,7 +122,7 @@ def import_list(request: HttpRequest, election: int, what: str) -> HttpResponse:
             for at, entry in enumerate(entries)
         ],
     }
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/elections/import.html", context, status=status)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from http import HTTPStatus
 from typing import Any
 from urllib.parse import quote
 
@@ -32,8 +33,6 @@ from daibiao.web.desk.elections.list_definitions import BY_SLUG, ElectionList
 from daibiao.web.desk.settings.form_saving import save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.saved_input import posted_or_saved
-
-HTTP_UNPROCESSABLE = 422
 
 YES = "是"
 NO = "否"
@@ -106,7 +105,7 @@ def edit_row(request: HttpRequest, election: int, slug: str, pk: int | None = No
         request,
         "desk/elections/row.html",
         context,
-        status=HTTP_UNPROCESSABLE if form.errors else 200,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
@@ -29,7 +31,6 @@ from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.list_views import must_write
 from daibiao.web.saved_input import posted_or_saved
 
-HTTP_UNPROCESSABLE = 422
 FIELD_WIDTHS = {
     "mandate": "c6",
     "received_on": "c6",
@@ -79,7 +80,7 @@ def edit_recall(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         "seen": version_of(stored) if stored else 0,
         "past": load_history(stored) if stored else [],
     }
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/elections/recall.html", context, status=status)
 
 

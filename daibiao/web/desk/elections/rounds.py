@@ -30,7 +30,6 @@ from daibiao.registers.corrections import MissingReason
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.elections.access import ElectionAccess, get_district, get_writable_election
 
-HTTP_UNPROCESSABLE = 422
 READINGS = (
     (TurnoutReading.RETURNED, "按收回的选票算"),
     (TurnoutReading.ISSUED, "按发出的选票算"),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -41,7 +42,6 @@ from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.list_views import must_write
 from daibiao.web.saved_input import posted_or_saved
 
-HTTP_UNPROCESSABLE = 422
 INITIAL_FIELDS = {
     "day": "c4",
     "term": "c4",
@@ -137,7 +137,7 @@ def _edit_election(request: HttpRequest, desk: Desk, election: Election) -> Http
         request,
         "desk/elections/facts.html",
         context,
-        status=HTTP_UNPROCESSABLE if form.errors else 200,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )
 
 
@@ -246,5 +246,5 @@ def reschedule_election(request: HttpRequest, election: int) -> HttpResponse:
         request,
         "desk/elections/move.html",
         context,
-        status=HTTP_UNPROCESSABLE if form.errors else 200,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from http import HTTPStatus
 
 from django import forms
 from django.http import Http404, HttpRequest, HttpResponse
@@ -26,7 +27,6 @@ from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.web.desk.elections.access import get_writable_election
 
 MAX_ROWS_SHOWN = 100
-HTTP_UNPROCESSABLE = 422
 LAST_LIST = "last"
 RESIDENTS = "residents"
 
@@ -71,7 +71,7 @@ def show_voter_comparison(request: HttpRequest, election: int) -> HttpResponse:
         "parts": _parts(difference, of_residents) if difference else [],
         "most": MAX_ROWS_SHOWN,
     }
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/elections/compare.html", context, status=status)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -45,7 +46,6 @@ from daibiao.web.saved_input import posted_or_saved
 
 PAGE_SIZE = 50
 MAX_PROBLEMS_SHOWN = 50
-HTTP_UNPROCESSABLE = 422
 FROM_ELSEWHERE = ("resident", "permit", "work")
 FILTERS: dict[str, tuple[str, Q]] = {
     "away": ("外出，还没有联系上", Q(state="listed", is_away=True, is_reached=False)),
@@ -146,7 +146,7 @@ def list_voters(request: HttpRequest, election: int) -> HttpResponse:
         "ways": [(code, name) for code, (name, _) in FILTERS.items()],
         "reasons": Exclusion.choices,
     }
-    status = HTTP_UNPROCESSABLE if form.errors or problems else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors or problems else HTTPStatus.OK
     return render(request, "desk/elections/voters.html", context, status=status)
 
 
@@ -261,5 +261,5 @@ def edit_voter(request: HttpRequest, election: int, pk: int | None = None) -> Ht
         "row": voters.filter(pk=pk).first() if pk else None,
         "seen": version_of(row) if pk else 0,
     }
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/elections/voter.html", context, status=status)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django.contrib import messages
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -58,7 +60,10 @@ def download_archive(request: HttpRequest) -> HttpResponse | FileResponse:
     years = [year for year in available if low <= year <= high]
     if not years:
         return render(
-            request, "desk/handover/none.html", {"desk": desk, "years": available}, status=422
+            request,
+            "desk/handover/none.html",
+            {"desk": desk, "years": available},
+            status=HTTPStatus.UNPROCESSABLE_ENTITY,
         )
     archive_file = build_archive_file(
         desk.town, years, desk.author, with_files="files" in request.POST
@@ -91,7 +96,9 @@ def start_export(request: HttpRequest) -> HttpResponse:
         years = [year for year in available if low <= year <= high]
         if not years:
             context = {"desk": desk, "years": available}
-            return render(request, "desk/handover/none.html", context, status=422)
+            return render(
+                request, "desk/handover/none.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY
+            )
         with_files = "files" in request.POST
         start_archive(township=desk.town, years=years, with_files=with_files, by=desk.author)
         return redirect("handover-pack")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from http import HTTPStatus
 
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
@@ -61,7 +62,11 @@ def preview_board(request: HttpRequest, home: int) -> HttpResponse:
     try:
         png = preview(with_photos(shown))
     except NoChineseFont as error:
-        return HttpResponse(str(error), status=422, content_type="text/plain; charset=utf-8")
+        return HttpResponse(
+            str(error),
+            status=HTTPStatus.UNPROCESSABLE_ENTITY,
+            content_type="text/plain; charset=utf-8",
+        )
     return HttpResponse(png, content_type="image/png")
 
 

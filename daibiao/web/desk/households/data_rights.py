@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from datetime import date
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -27,7 +28,6 @@ from daibiao.households.queries import INCOMES, HouseholdHistory, load_history, 
 from daibiao.registers.voiding import NeedsReason
 from daibiao.web.desk.households.views import (
     REGISTER_SLUG,
-    SENT,
     HouseholdContext,
     get_household_context,
 )
@@ -173,4 +173,9 @@ def erase_household(request: HttpRequest, pk: int) -> HttpResponse:
             )
             return redirect("household", pk=pk)
     context = {"desk": home.desk, "home": home, "wrong": error}
-    return render(request, "desk/households/forget.html", context, status=SENT if error else 200)
+    return render(
+        request,
+        "desk/households/forget.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if error else HTTPStatus.OK,
+    )

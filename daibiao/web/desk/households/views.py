@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -32,7 +33,6 @@ from daibiao.web.desk.rows.access import get_row, is_unmasked, lookups_for, may_
 from daibiao.web.desk.settings.form_saving import add_form_errors
 
 REGISTER_SLUG = "households"
-SENT = 422
 
 
 @dataclass(frozen=True)
@@ -91,7 +91,12 @@ def render_household_page(
     }
     if home.desk.may_write:
         context |= blank_forms(home, history, lookups_for(home.desk), today) | sent
-    return render(request, "desk/households/page.html", context, status=SENT if sent else 200)
+    return render(
+        request,
+        "desk/households/page.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if sent else HTTPStatus.OK,
+    )
 
 
 def blank_forms(

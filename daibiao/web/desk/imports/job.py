@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -198,13 +199,13 @@ def show_progress(request: HttpRequest, pk: int) -> HttpResponse:
     if job.is_running:
         return render(request, "desk/imports/progress.html", context | _progress(job))
     if "settled" in request.GET and job.is_stale and job.is_open:
-        return HttpResponse(status=204)
+        return HttpResponse(status=HTTPStatus.NO_CONTENT)
     if "counts" in request.GET and job.state == JobState.READY:
         context |= _cards(list(job.sheets.filter(round=job.round)))
         return render(
             request, "desk/imports/tally.html", context | {"tally": count_states(job), "part": True}
         )
-    response = HttpResponse(status=204)
+    response = HttpResponse(status=HTTPStatus.NO_CONTENT)
     response.headers["HX-Refresh"] = "true"
     return response
 

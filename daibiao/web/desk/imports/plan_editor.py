@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -152,7 +153,7 @@ def edit_plan(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
     table_param = request.GET.get("table", "")[:4]
     table = int(table_param) if table_param.isdecimal() else opened.table
     if "figures" in request.GET and job.is_stale:
-        return HttpResponse(status=204)
+        return HttpResponse(status=HTTPStatus.NO_CONTENT)
     try:
         reading = read_sheet(job, opened.file, opened.sheet)
     except Refused as error:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import datetime, timedelta
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -20,7 +21,6 @@ from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.rows.access import must_write
 
 MEETINGS = {EventKind.SESSION: "session", EventKind.PRESIDIUM: "presidium_meeting"}
-HTTP_UNPROCESSABLE = 422
 MAX_KEY_DIGITS = 18  # fits a 64-bit integer
 MAX_OFFLINE_AGE = timedelta(days=7)  # of a tap queued on an offline device
 
@@ -83,7 +83,7 @@ def render_page(
         request,
         f"desk/meeting/{template}.html",
         common | context,
-        status=HTTP_UNPROCESSABLE if is_wrong else 200,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if is_wrong else HTTPStatus.OK,
     )
 
 
@@ -101,7 +101,7 @@ def write_and_respond(
     except (Refused, ValidationError) as error:
         message = refusal_message(error)
         if wants_json:
-            return JsonResponse({"wrong": message}, status=HTTP_UNPROCESSABLE)
+            return JsonResponse({"wrong": message}, status=HTTPStatus.UNPROCESSABLE_ENTITY)
         messages.error(request, message)
     else:
         if wants_json:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from http import HTTPStatus
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
@@ -51,8 +52,6 @@ from daibiao.web.desk.meeting.forms import (
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.saved_input import posted_or_saved
 
-HTTP_UNPROCESSABLE = 422
-
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def show_agenda(request: HttpRequest, pk: int) -> HttpResponse:
@@ -81,7 +80,7 @@ def show_agenda(request: HttpRequest, pk: int) -> HttpResponse:
         "row": row,
         "days": _days(event),
     }
-    status = HTTP_UNPROCESSABLE if form.is_bound and form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.is_bound and form.errors else HTTPStatus.OK
     return render(request, "desk/meeting/agenda.html", context, status=status)
 
 
@@ -164,7 +163,7 @@ def edit_item(request: HttpRequest, pk: int, item: int | None = None) -> HttpRes
         "projects": projects,
         "candidates": agenda_item.candidates.all() if item else [],
     }
-    status = HTTP_UNPROCESSABLE if form.is_bound and form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.is_bound and form.errors else HTTPStatus.OK
     return render(request, "desk/meeting/item.html", context, status=status)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from http import HTTPStatus
 from typing import Any
 
 from django.core.exceptions import PermissionDenied
@@ -98,5 +99,5 @@ def check_outbox_session(request: HttpRequest) -> HttpResponse:
     try:
         desk = get_desk(request)
     except PermissionDenied:
-        return JsonResponse({"who": None}, status=401)
+        return JsonResponse({"who": None}, status=HTTPStatus.UNAUTHORIZED)
     return JsonResponse({"who": f"desk-{desk.user.pk}", "token": get_token(request)})

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -20,7 +22,6 @@ from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting
 from daibiao.web.desk.roll_call.access import lookups_for_event
 
-HTTP_UNPROCESSABLE = 422
 MAX_TEXT_LENGTH = 20_000
 
 
@@ -58,5 +59,5 @@ def edit_delegations(request: HttpRequest, pk: int) -> HttpResponse:
         request,
         "desk/meeting/called.html",
         context,
-        status=HTTP_UNPROCESSABLE if error_message else 200,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
     )

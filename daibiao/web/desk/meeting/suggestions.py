@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from http import HTTPStatus
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
@@ -24,7 +25,6 @@ from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting
 from daibiao.web.desk.roll_call.access import lookups_for_event
 
-HTTP_UNPROCESSABLE = 422
 MAX_UNIT_NAME_LENGTH = 60
 NO_UNIT = "先写主办单位，再交办。"
 DECIDER_MISSING = "请写明批示人，例如：苏文海主席。"
@@ -79,7 +79,11 @@ def hand_over_suggestions(request: HttpRequest, pk: int) -> HttpResponse:
         "units": known.units,
         "wrong": wrong,
     }
-    status = HTTP_UNPROCESSABLE if wrong or any(row.wrong for row in rows) else 200
+    status = (
+        HTTPStatus.UNPROCESSABLE_ENTITY
+        if wrong or any(row.wrong for row in rows)
+        else HTTPStatus.OK
+    )
     return render(request, "desk/meeting/suggestions.html", context, status=status)
 
 

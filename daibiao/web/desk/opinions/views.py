@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -46,7 +47,6 @@ from daibiao.web.desk.rows.opinion_details import feedback_contact, may_see_secr
 
 REGISTER_SLUG = opinions.REGISTER.slug
 MAX_CANDIDATES = 30
-HTTP_UNPROCESSABLE = 422
 
 TEXTAREA_ATTRS = {"rows": 3}
 
@@ -92,7 +92,7 @@ def merge_opinions(request: HttpRequest, pk: int) -> HttpResponse:
         request,
         "desk/opinions/merge.html",
         context,
-        status=HTTP_UNPROCESSABLE if error_message else 200,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
     )
 
 
@@ -241,7 +241,7 @@ def rework_opinion(request: HttpRequest, pk: int) -> HttpResponse:
             return redirect("row", slug=REGISTER_SLUG, pk=pk)
     context = {"desk": desk, "opinion": opinion, "form": form, "title": title, "last": last}
     context["call"] = feedback_contact(desk, opinion) if isinstance(form, FeedbackForm) else None
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/opinions/anew.html", context, status=status)
 
 

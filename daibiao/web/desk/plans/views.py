@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -43,7 +44,6 @@ NO_TIME = "未写时间"
 WHOLE_YEAR = 12  # months of an item that belongs to no quarter
 QUARTER = 3
 
-HTTP_UNPROCESSABLE = 422
 
 LAST = "last"
 
@@ -197,7 +197,7 @@ def _form(request: HttpRequest, desk: Desk, item: PlanItem) -> HttpResponse:
         messages.success(request, f"{item.year}年计划：“{item}”已记下。")
         return redirect(f"{reverse('plans')}?of={item.year}")
     context = {"desk": desk, "form": form, "item": item}
-    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
     return render(request, "desk/plans/form.html", context, status=status)
 
 
@@ -229,7 +229,7 @@ def complete_item(request: HttpRequest, pk: int) -> HttpResponse:
         "books": registers[:1] if len(registers) == 1 else [],
         "form": form,
     }
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/plans/done.html", context, status=status)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from http import HTTPStatus
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
@@ -239,7 +240,7 @@ def review_suggestion_topics(request: HttpRequest) -> HttpResponse:
         "topics": SuggestionTopic.choices,
         "error": error,
     }
-    status = 422 if error else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if error else HTTPStatus.OK
     return render(request, "desk/registers/suggestion_fields.html", context, status=status)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from http import HTTPStatus
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
@@ -92,7 +93,7 @@ def _refusal_response(
     request: HttpRequest, desk: Desk, report: Report, error: Refused
 ) -> HttpResponse:
     if wants_json(request):
-        return JsonResponse({"why": str(error)}, status=422)
+        return JsonResponse({"why": str(error)}, status=HTTPStatus.UNPROCESSABLE_ENTITY)
     context = {
         "desk": desk,
         "report": report,
@@ -101,7 +102,7 @@ def _refusal_response(
         "may_write": True,
         "why": str(error),
     }
-    return render(request, "desk/report/text.html", context, status=422)
+    return render(request, "desk/report/text.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY)
 
 
 def _conflict_response(
@@ -109,7 +110,7 @@ def _conflict_response(
 ) -> HttpResponse:
     """Show the differences side by side, so that the later writer can choose."""
     if wants_json(request):
-        return JsonResponse({"why": str(error)}, status=409)
+        return JsonResponse({"why": str(error)}, status=HTTPStatus.CONFLICT)
     theirs = draft_of_report(error.report)
     context = {
         "desk": desk,
@@ -118,4 +119,4 @@ def _conflict_response(
         "pairs": diff_drafts(theirs, submitted),
         "lines": "\n".join(paragraph.tokens for paragraph in submitted.paragraphs),
     }
-    return render(request, "desk/report/both.html", context, status=409)
+    return render(request, "desk/report/both.html", context, status=HTTPStatus.CONFLICT)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from http import HTTPStatus
 from io import BytesIO
 from pathlib import PurePath
 
@@ -69,7 +70,12 @@ def list_tables(request: HttpRequest) -> HttpResponse:
         except ValidationError as error:
             error_message = "；".join(error.messages)
     context = {"desk": desk, "tables": tables_of(desk.town), "trouble": error_message}
-    return render(request, "desk/report/tables.html", context, status=422 if error_message else 200)
+    return render(
+        request,
+        "desk/report/tables.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
+    )
 
 
 def _save_upload(request: HttpRequest, desk: Desk) -> CountyTable:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -233,4 +234,9 @@ def _page(
         "wish": submission,
         "trouble": error,
     }
-    return render(request, "desk/report/sign.html", context, status=422 if error else 200)
+    return render(
+        request,
+        "desk/report/sign.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if error else HTTPStatus.OK,
+    )

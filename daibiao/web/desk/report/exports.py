@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from http import HTTPStatus
 from urllib.parse import quote
 
 from django.http import Http404, HttpRequest, HttpResponse
@@ -56,7 +57,9 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
         data = WRITERS[f".{ending}"](paper)
     except NoChineseFont as error:
         context = {"desk": desk, "report": row, "why": str(error)}
-        return render(request, "desk/report/export.html", context, status=422)
+        return render(
+            request, "desk/report/export.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY
+        )
     if ending == "docx" and not is_public:
         remember_export(row, data)
     kind = "（公开稿）" * is_public

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import asdict, fields
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -73,7 +74,12 @@ def edit_letterhead(request: HttpRequest, report: int) -> HttpResponse:
             return redirect("report-page", row.pk)
     context = {"desk": desk, "report": row, "form": form}
     context["may_write"] = row.is_written_by(desk.author)
-    return render(request, "desk/report/dress.html", context, status=422 if form.errors else 200)
+    return render(
+        request,
+        "desk/report/dress.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
+    )
 
 
 def _initial(report: Report) -> dict[str, str]:
@@ -135,7 +141,12 @@ def _render_chooser(
         "trouble": error,
         "instead": request.POST.get("instead") or request.GET.get("instead", ""),
     }
-    return render(request, "desk/report/chart.html", context, status=422 if error else 200)
+    return render(
+        request,
+        "desk/report/chart.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if error else HTTPStatus.OK,
+    )
 
 
 def _must_write(desk: Desk, report: Report) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -158,4 +159,9 @@ def edit_material(request: HttpRequest) -> HttpResponse:
             (note, BY_SLUG[note.book].name, sentences_about(note, facts)) for note in starred
         ],
     }
-    return render(request, "desk/report/material.html", context, status=422 if form.errors else 200)
+    return render(
+        request,
+        "desk/report/material.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
+    )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import Any
 
 from django.conf import settings
@@ -91,7 +92,7 @@ def render_part(request: HttpRequest, part: str, context: dict[str, Any]) -> Htt
     """Render a part for the editor's drawer, or as a page of its own."""
     template = f"desk/report/{part}.html"
     name = template if "HX-Request" in request.headers else "desk/report/part.html"
-    status = 422 if context.get("why") else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if context.get("why") else HTTPStatus.OK
     return render(request, name, context | {"part": template}, status=status)
 
 

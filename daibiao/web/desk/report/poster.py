@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from io import BytesIO
 
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
@@ -29,7 +30,11 @@ def serve_poster_preview(request: HttpRequest) -> HttpResponseBase:
     try:
         png = preview_poster(build_poster(desk.town, desk.period, site_url(request)))
     except NoChineseFont as error:
-        return HttpResponse(str(error), status=422, content_type="text/plain; charset=utf-8")
+        return HttpResponse(
+            str(error),
+            status=HTTPStatus.UNPROCESSABLE_ENTITY,
+            content_type="text/plain; charset=utf-8",
+        )
     return FileResponse(BytesIO(png), content_type="image/png")
 
 
@@ -43,5 +48,9 @@ def download_poster(request: HttpRequest, size: str) -> HttpResponseBase:
     try:
         data = write_poster(content, POSTER_SIZES[size])
     except NoChineseFont as error:
-        return HttpResponse(str(error), status=422, content_type="text/plain; charset=utf-8")
+        return HttpResponse(
+            str(error),
+            status=HTTPStatus.UNPROCESSABLE_ENTITY,
+            content_type="text/plain; charset=utf-8",
+        )
     return pdf_response(data, f"{desk.town}{desk.year}年一页海报{size.upper()}")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from http import HTTPStatus
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
@@ -49,7 +50,7 @@ def run_quick_edit(request: HttpRequest, key: int, press: QuickEdit) -> HttpResp
         return (
             _editor_response(request, report, message)
             if is_done
-            else JsonResponse({"why": message}, status=422)
+            else JsonResponse({"why": message}, status=HTTPStatus.UNPROCESSABLE_ENTITY)
         )
     messages.add_message(request, messages.SUCCESS if is_done else messages.ERROR, message)
     anchor = request.POST.get("at", "")

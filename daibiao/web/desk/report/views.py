@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -164,7 +165,12 @@ def create_report(request: HttpRequest) -> HttpResponse:
         "templates": templates,
         "kinds": [kind for kind in FORMS if kind.scope == "town" or kind.slug == "bulletin"],
     }
-    return render(request, "desk/report/new.html", context, status=422 if form.errors else 200)
+    return render(
+        request,
+        "desk/report/new.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
+    )
 
 
 def _start(request: HttpRequest, form: NewReportForm) -> Report | None:

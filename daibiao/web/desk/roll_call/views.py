@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -39,8 +40,6 @@ from daibiao.web.desk.roll_call.submission import (
 from daibiao.web.desk.rows.access import CHAIN, mark_draft_saved, must_write, pop_pasted_list
 from daibiao.web.saved_input import pop_saved_input
 
-HTTP_CONFLICT = 409
-HTTP_UNPROCESSABLE = 422
 READ = "read"  # the button that only reads the chain
 NOT_HELD = "这一条{standing}，不点名。先恢复，再点名。"
 
@@ -85,7 +84,9 @@ def _handle_post(
     if READ in request.POST or (form.just_read and form.asked):
         return _page(request, desk, entry, page_context(roll, form))
     if form.wrong:
-        return _page(request, desk, entry, page_context(roll, form), HTTP_UNPROCESSABLE)
+        return _page(
+            request, desk, entry, page_context(roll, form), HTTPStatus.UNPROCESSABLE_ENTITY
+        )
     try:
         tally = save_roll(
             event=entry.shared,
@@ -100,7 +101,7 @@ def _handle_post(
     except RollConflict as error:
         form.seen = presences(entry.shared)
         shown = page_context(roll, form) | {"theirs": _concurrent_changes(roll, error)}
-        return _page(request, desk, entry, shown, HTTP_CONFLICT)
+        return _page(request, desk, entry, shown, HTTPStatus.CONFLICT)
     messages.success(request, _success_message(tally, form))
     if form.text:
         mark_draft_saved(request, CHAIN)
@@ -133,7 +134,11 @@ def _success_message(tally: RollTally, sent_roll: RollSubmission) -> str:
 
 
 def _page(
-    request: HttpRequest, desk: Desk, entry: RegisterRow, shown: dict[str, Any], status: int = 200
+    request: HttpRequest,
+    desk: Desk,
+    entry: RegisterRow,
+    shown: dict[str, Any],
+    status: int = HTTPStatus.OK,
 ) -> HttpResponse:
     context = {
         "desk": desk,
@@ -183,7 +188,12 @@ def paste_sign_up_list(request: HttpRequest) -> HttpResponse:
         "near": find_recent_events(desk.town, today - NEARBY_WINDOW, today + NEARBY_WINDOW),
         "new": [BY_SLUG[slug] for slug in NEW_EVENT_REGISTERS],
     }
-    return render(request, "desk/roll/chain.html", context, status=422 if context["wrong"] else 200)
+    return render(
+        request,
+        "desk/roll/chain.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if context["wrong"] else HTTPStatus.OK,
+    )
 
 
 # A photograph of the signed 签到表 ticks the names, as a pasted chain does.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -25,7 +26,6 @@ from daibiao.web.downloads import attachment_response
 
 COVERED = "这一条的照片和附件已隐藏。请回到这一条，按“显示个人信息”再看，查看会留痕。"
 NO_FILE_CHOSEN = "还没有选文件。请先选照片或文件，再按“上传”。"
-HTTP_UNPROCESSABLE = 422
 MAX_ERRORS_SHOWN = 8
 
 
@@ -149,7 +149,10 @@ def _page(
         "wrong": wrong,
     }
     return render(
-        request, "desk/files/page.html", context, status=HTTP_UNPROCESSABLE if wrong else 200
+        request,
+        "desk/files/page.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if wrong else HTTPStatus.OK,
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from http import HTTPStatus
 from urllib.parse import urlencode
 
 from django.contrib import messages
@@ -68,11 +69,9 @@ from daibiao.web.desk.rows.forms import (
 from daibiao.web.desk.rows.widgets import FormFeedback, posted_texts
 from daibiao.web.saved_input import pop_saved_input
 
-HTTP_CONFLICT = 409
 RESTORED = "已恢复，重新计入统计。"
 VOIDED = "已作废，不再计入统计。"
 NOT_YET = "日子还没到，先记为计划，办过以后再计入统计。"
-HTTP_UNPROCESSABLE = 422
 PREVIEW_BUTTON = "look"
 ADD_ANOTHER_BUTTON = "again"
 ROLL = "roll"
@@ -135,7 +134,9 @@ def _handle_new(request: HttpRequest, desk: Desk, slug: str, known: TownLookups)
         entry = register_row(form=form, known=known, by=by)
     except InvalidForm as error:
         sheet = with_errors(FormFeedback(), error, form)
-        return render_form(request, desk, replace(shown, sheet=sheet), known, HTTP_UNPROCESSABLE)
+        return render_form(
+            request, desk, replace(shown, sheet=sheet), known, HTTPStatus.UNPROCESSABLE_ENTITY
+        )
     _link_to_opinion(request, desk, entry)
     messages.success(request, _success_message(entry, desk))
     mark_draft_saved(request, f"{slug}:new")
@@ -211,10 +212,16 @@ def _handle_edit(
             changed = change_row(entry=stored, form=form, known=known, by=by)
     except InvalidForm as error:
         sheet = with_errors(shown.sheet, error, form)
-        return render_form(request, desk, replace(shown, sheet=sheet), known, HTTP_UNPROCESSABLE)
+        return render_form(
+            request, desk, replace(shown, sheet=sheet), known, HTTPStatus.UNPROCESSABLE_ENTITY
+        )
     except EditConflict as error:
         return render_form(
-            request, desk, merge_concurrent_edit(shown, form, error, known), known, HTTP_CONFLICT
+            request,
+            desk,
+            merge_concurrent_edit(shown, form, error, known),
+            known,
+            HTTPStatus.CONFLICT,
         )
     columns = [b.column.heading for b in get_form_fields(stored.slug) if b.name in changed]
     message = f"已改：{'、'.join(columns)}。原来的写法在下面的历史里。" if columns else "没有改动。"
@@ -289,5 +296,8 @@ def void_or_restore_row(request: HttpRequest, slug: str, pk: int) -> HttpRespons
         "today": timezone.localdate(),
     }
     return render(
-        request, "desk/rows/void.html", context, status=HTTP_UNPROCESSABLE if error_message else 200
+        request,
+        "desk/rows/void.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
     )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
+from http import HTTPStatus
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse, QueryDict
@@ -167,7 +168,11 @@ def with_errors(sheet: FormFeedback, error: InvalidForm, form: SubmittedForm) ->
 
 
 def render_form(
-    request: HttpRequest, desk: Desk, shown: RowFormState, known: TownLookups, status: int = 200
+    request: HttpRequest,
+    desk: Desk,
+    shown: RowFormState,
+    known: TownLookups,
+    status: int = HTTPStatus.OK,
 ) -> HttpResponse:
     widgets = register_widgets(shown.register.slug, shown.texts, known, shown.sheet)
     if not desk.decides:

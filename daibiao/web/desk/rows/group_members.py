@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -19,7 +20,6 @@ from daibiao.web.desk.rows.access import get_row, must_write
 from daibiao.web.saved_input import posted_or_saved
 
 REGISTER_SLUG = "groups"
-HTTP_UNPROCESSABLE = 422
 
 
 class DaysForm(forms.Form):
@@ -58,7 +58,7 @@ def edit_members(request: HttpRequest, pk: int) -> HttpResponse:
             messages.success(request, "入组和离组时间已保存。")
             return redirect("group-members", pk=pk)
     context = {"desk": desk, "group": entry.row, "form": form}
-    status = HTTP_UNPROCESSABLE if form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/rows/members.html", context, status=status)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from http import HTTPStatus
 
 from django import forms
 from django.contrib import messages
@@ -31,8 +32,6 @@ from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.rows.access import ONLY_READ, get_row, may_unmask, title_of
 from daibiao.web.desk.rows.attachments import owner_of
-
-HTTP_UNPROCESSABLE = 422
 
 
 @dataclass(frozen=True)
@@ -133,7 +132,7 @@ def edit_consent(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         request,
         "desk/rows/public.html",
         context,
-        status=HTTP_UNPROCESSABLE if error_message else 200,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
     )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -58,7 +59,7 @@ def save_report_note(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         form.add_error("outcome", str(error))
     context = {"desk": desk, "book": entry.register, "row": entry.row, "report_note": form}
     context |= {"title": "写进报告", "part": "desk/report/note.html"}
-    return render(request, "desk/report/part.html", context, status=422)
+    return render(request, "desk/report/part.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY)
 
 
 def _confirm(request: HttpRequest, note: RecordNote, entry: RegisterRow) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from http import HTTPStatus
 
 from django import forms
 from django.contrib import messages
@@ -59,7 +60,12 @@ def edit_contact(request: HttpRequest, pk: int) -> HttpResponse:
         messages.success(request, f"已登记{contact.get_kind_display()}。")
         return redirect("row", "suggestions", pk)
     context = {"desk": desk, "paper": paper, "form": form}
-    return render(request, "desk/rows/contact.html", context, status=422 if form.errors else 200)
+    return render(
+        request,
+        "desk/rows/contact.html",
+        context,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
+    )
 
 
 # The letters of a suggestion, as the office sends them.

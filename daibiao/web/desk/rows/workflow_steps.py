@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
 from datetime import date
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -49,9 +50,7 @@ QUERY_FLAG = "paper"
 DECIDER_MISSING = "请写明批示人，例如：苏文海主席。"
 MAX_NAME_LENGTH = 30
 
-HTTP_UNPROCESSABLE = 422
 
-HTTP_CONFLICT = 409
 DUE = "due_on"
 CHANGED_MEANWHILE = "您填写的时候，这条记录已被别人改过。您写的都在，看过再按一次。"
 
@@ -135,7 +134,7 @@ def handle_custom_step(
         "patterns": PATTERNS if chosen.verb == "reply" else (),
         "others": [step for step in steps if step is not chosen and desk.may_take_step(step)],
     }
-    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
     return render(request, "desk/rows/beside.html", context, status=status)
 
 
@@ -233,10 +232,10 @@ def _handle_post(
         shown_step = replace(
             shown_step, sheet=sheet, whole=wrong[NON_FIELD].message if NON_FIELD in wrong else ""
         )
-        return _page(request, desk, shown_step, known, HTTP_UNPROCESSABLE)
+        return _page(request, desk, shown_step, known, HTTPStatus.UNPROCESSABLE_ENTITY)
     except EditConflict as error:
         shown_step = replace(shown_step, seen=digest_fields(error.now), whole=CHANGED_MEANWHILE)
-        return _page(request, desk, shown_step, known, HTTP_CONFLICT)
+        return _page(request, desk, shown_step, known, HTTPStatus.CONFLICT)
     else:
         messages.success(request, shown_step.step.success_message)
     return redirect("row", slug=entry.slug, pk=entry.row.pk)
@@ -275,7 +274,7 @@ def _page(
     desk: Desk,
     shown_step: StepFormState,
     known: TownLookups,
-    status: int = 200,
+    status: int = HTTPStatus.OK,
 ) -> HttpResponse:
     entry, step = shown_step.register_row, shown_step.step
     blanks = [_blank_for_step(entry.slug, name, step) for name in step.fields]

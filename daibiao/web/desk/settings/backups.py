@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from http import HTTPStatus
 from pathlib import Path
 
 from django.contrib import messages
@@ -46,7 +47,7 @@ def list_backups(request: HttpRequest) -> HttpResponse:
     return _page(request, desk)
 
 
-def _page(request: HttpRequest, desk: Desk, status: int = 200) -> HttpResponse:
+def _page(request: HttpRequest, desk: Desk, status: int = HTTPStatus.OK) -> HttpResponse:
     context = {
         "desk": desk,
         "kept": manual.list_backups(),
@@ -76,7 +77,7 @@ def choose_second_place(request: HttpRequest) -> HttpResponse:
             second_copy.set_destination(Path(place), desk.author)
         except (Refused, OSError) as error:
             messages.error(request, describe_error(error))
-            return _page(request, desk, status=422)
+            return _page(request, desk, status=HTTPStatus.UNPROCESSABLE_ENTITY)
         messages.success(request, "第二份备份已存好，以后每天自动存。")
     return redirect("settings-backups")
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -22,7 +24,6 @@ from daibiao.places.models import Township
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.settings.backups import require_backup_manager
 
-HTTP_UNPROCESSABLE = 422
 CONFIRMATION_WORD = "清空"
 WRITERS = {"docx": (docx.write, FileKind.WORD), "pdf": (pdf.write, FileKind.PDF)}
 
@@ -51,7 +52,7 @@ def enter_recovery_code(request: HttpRequest) -> HttpResponse:
         request,
         "desk/settings/id_key.html",
         context,
-        status=HTTP_UNPROCESSABLE if error_message else 200,
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -123,7 +124,7 @@ def edit_network(request: HttpRequest) -> HttpResponse:
             messages.success(request, "访问范围已保存。")
             return redirect("settings-network")
     context = {"desk": desk, "form": form, "is_keeper": may_change, **_status(request, desk)}
-    status = 422 if form is not None and form.errors else 200
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if form is not None and form.errors else HTTPStatus.OK
     return render(request, "desk/settings/network.html", context, status=status)
 
 
