@@ -16,21 +16,13 @@ from daibiao.congress.results import result_of
 from daibiao.congress.timetable import Timetable
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.events.queries import ReminderSpec, find_planned_reminders
+from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.lib.months import quarter_of
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.queries import in_office
 from daibiao.places.limits import standard
 from daibiao.places.models import Township
-from daibiao.registers.due import (
-    MAX_ITEMS_PER_KIND,
-    SOON,
-    ActionPage,
-    Due,
-    Limit,
-    Limits,
-    format_month_day,
-    shorten,
-)
+from daibiao.registers.due import MAX_ITEMS_PER_KIND, SOON, ActionPage, Due, Limit, Limits, shorten
 from daibiao.registers.standing import Standing
 
 MEETINGS_PER_YEAR = "presidium.meetings_per_year"
@@ -74,7 +66,7 @@ def _find_session_due(held: dict[str, date], today: date) -> Iterator[Due]:
     last = held.get(EventKind.SESSION)
     if today.month < SESSION_REMINDER_MONTH or (last and last.year == today.year):
         return
-    previous = f"上次{last.year}年{format_month_day(last)}" if last else "台账里还没有人代会"
+    previous = f"上次{format_day(last)}" if last else "台账里还没有人代会"
     yield Due(
         kind="session.year",
         register=sessions.REGISTER.slug,
@@ -153,7 +145,7 @@ def _find_absence_warnings(township: Township, today: date) -> Iterator[Due]:
 def _build_absence_warning(row: Mapping[str, Any]) -> Due:
     times = row["times"]
     is_at_limit = times >= ABSENCES_THAT_END
-    last = f"最近一次{row['last'].year}年{format_month_day(row['last'])}"
+    last = f"最近一次{format_day(row['last'])}"
     advice = "已到两次，请提请代表资格审查委员会审查" if is_at_limit else "再有一次就是两次"
     return Due(
         kind="deputy.absent",

@@ -6,6 +6,7 @@ from datetime import date
 
 from daibiao.demo.builder import CLOSING, DemoBuilder
 from daibiao.demo.dates import demo_date, shifted_year
+from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.places.queries import period_of
@@ -69,7 +70,7 @@ def generate_report(builder: DemoBuilder, written: int) -> None:
         number=f"青人〔{year}〕12号",
         copies_to="镇党委，镇人民政府。",
         printed_by=f"{builder.town.name}人大办公室",
-        printed_on=f"{sent.year}年{sent.month}月{sent.day}日印发",
+        printed_on=f"{format_day(sent)}印发",
     )
     dress_report(report=report, dress=dress, by=builder.by)
     name = "县人大乡镇工作统计表"

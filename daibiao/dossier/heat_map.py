@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from daibiao.dossier.parts import DossierRecord
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
 
 # A square's side and the pitch of the grid, in drawing units.
@@ -29,7 +30,7 @@ class DayCell:
 
     @property
     def label(self) -> str:
-        return f"{self.day.month}月{self.day.day}日 {'；'.join(self.deeds)}"
+        return f"{format_month_day(self.day)} {'；'.join(self.deeds)}"
 
 
 @dataclass(frozen=True)

@@ -15,6 +15,7 @@ from daibiao.documents.printed_form import (
 )
 from daibiao.dossier.parts import Basics, Dossier, DossierRecord
 from daibiao.dossier.queries import AROUND
+from daibiao.lib.date_text import format_day, format_month, format_month_day
 
 PART_NUMERALS = "二三四五六七八"
 NO_RECORDS = "没有记录。"
@@ -31,7 +32,7 @@ def build_dossier_form(dossier: Dossier, town: str) -> PrintedForm:
     )
     return PrintedForm(
         title=f"{town}人大代表履职档案",
-        under=(f"{_format_day(first)}—{_format_day(last)}", "由台账汇总；不打分，不排名"),
+        under=(f"{format_day(first)}—{format_day(last)}", "由台账汇总；不打分，不排名"),
         rows=(
             *_basics_rows(dossier.basics),
             *(
@@ -83,7 +84,7 @@ def _part_row(label: str, summary: str, deeds: Sequence[DossierRecord], lines: i
 
 
 def _format_deed(deed: DossierRecord, *, with_year: bool) -> str:
-    day = f"{deed.day.month}月{deed.day.day}日" if deed.day else ""
+    day = format_month_day(deed.day) if deed.day else ""
     year = f"{deed.day.year}年" if deed.day and with_year else ""
     return f"{year}{day}{deed.title}{'' if deed.was_there else f'（{deed.note}）'}"
 
@@ -119,9 +120,5 @@ def _label_value_row(*pairs: tuple[str, str]) -> FormRow:
     return FormRow(tuple(cells))
 
 
-def _format_day(day: date) -> str:
-    return f"{day.year}年{day.month}月{day.day}日"
-
-
 def _format_month(day: date | None) -> str:
-    return f"{day.year}年{day.month}月" if day and day != AROUND else ""
+    return format_month(day) if day and day != AROUND else ""

@@ -13,6 +13,7 @@ from daibiao.elections.kinds.candidates import ProposedBy
 from daibiao.elections.models import Candidate
 from daibiao.elections.rules.counting import Round
 from daibiao.elections.rules.signers import read_signers
+from daibiao.lib.date_text import format_day
 
 LAW = "《中华人民共和国全国人民代表大会和地方各级人民代表大会选举法》"
 FACTS = ("姓名", "性别", "出生年月", "民族", "学历", "政治面貌", "工作单位及职务")
@@ -35,7 +36,7 @@ MIN_COLUMN_WIDTH = 12  # mm
 
 
 def day(value: date | None) -> str:
-    return f"{value.year}年{value.month}月{value.day}日" if value else "　　　年　　月　　日"
+    return format_day(value) if value else "　　　年　　月　　日"
 
 
 def days(first: date, last: date) -> str:
@@ -44,10 +45,6 @@ def days(first: date, last: date) -> str:
         return day(first)
     is_same_month = (first.year, first.month) == (last.year, last.month)
     return f"{day(first)}至{f'{last.day}日' if is_same_month else day(last)}"
-
-
-def format_short_day(value: date) -> str:
-    return f"{value.month}月{value.day}日"
 
 
 def body(*parts: str | Run) -> Block:

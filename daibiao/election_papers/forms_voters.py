@@ -14,13 +14,13 @@ from daibiao.election_papers.blocks import (
     body,
     day,
     days,
-    format_short_day,
     full_width_row,
     headings,
     label_value_row,
 )
 from daibiao.election_papers.template import PaperContext
 from daibiao.elections.models import Contest, Proxy
+from daibiao.lib.date_text import format_month_day
 
 EMPTY_LINES = 25
 CARDS_PER_PAGE = 8
@@ -154,7 +154,7 @@ def build_objection_decisions(occasion: PaperContext) -> tuple[PrintedForm, ...]
     rows = [
         (
             objection.objector,
-            format_short_day(objection.received_on),
+            format_month_day(objection.received_on),
             objection.about,
             objection.content,
             objection.get_decision_display(),

@@ -17,7 +17,6 @@ from daibiao.election_papers.blocks import (
     day,
     days,
     describe_nominators,
-    format_short_day,
     full_width_row,
     heading,
     headings,
@@ -31,6 +30,7 @@ from daibiao.elections.records import ElectionRecords
 from daibiao.elections.results import PollResult, describe_result
 from daibiao.elections.rules.counting import Round
 from daibiao.elections.rules.signers import Signer, read_signers
+from daibiao.lib.date_text import format_month_day
 
 MIN_SIGNER_ROWS = 15
 NAME_WIDTH = 12
@@ -285,7 +285,7 @@ def _report(occasion: PaperContext, result: PollResult) -> PrintedForm:
         title="选举结果报告单",
         under=(
             f"{occasion.congress}代表选举",
-            f"{result.contest}　{format_short_day(poll.held_on)}{kind}",
+            f"{result.contest}　{format_month_day(poll.held_on)}{kind}",
         ),
         rows=(
             label_value_row(

@@ -11,7 +11,6 @@ from daibiao.election_papers.blocks import (
     body,
     day,
     days,
-    format_short_day,
     notice,
     placeholder,
     table,
@@ -20,6 +19,7 @@ from daibiao.election_papers.blocks import (
 from daibiao.election_papers.template import PaperContext
 from daibiao.elections.models import Contest, Objection
 from daibiao.elections.rules.days import latest_birth, objections_until
+from daibiao.lib.date_text import format_month_day
 
 NAMES_PER_ROW = 5
 BRING = {
@@ -149,7 +149,7 @@ def build_voter_list_notice(occasion: PaperContext) -> Paper:
             ),
             *_voter_list_blocks(occasion),
             body(
-                f"对选民名单有不同意见的，请在{format_short_day(until)}以前向{occasion.committee}提出，"
+                f"对选民名单有不同意见的，请在{format_month_day(until)}以前向{occasion.committee}提出，"
                 "三日内答复。对处理决定不服的，可以在选举日的五日以前向人民法院起诉。"
             ),
             *_late_registration_clause(occasion),
@@ -163,7 +163,7 @@ def _late_registration_clause(occasion: PaperContext) -> Iterator[Block]:
     days_before = occasion.records.number("election.late_days")
     if days_before is not None:
         until = occasion.election.day - timedelta(days=days_before)
-        yield body(f"漏登的选民，可以在{format_short_day(until)}以前申请补登。")
+        yield body(f"漏登的选民，可以在{format_month_day(until)}以前申请补登。")
 
 
 def _voter_list_blocks(occasion: PaperContext) -> Iterator[Block]:

@@ -13,7 +13,6 @@ from daibiao.election_papers.blocks import (
     body,
     day,
     days,
-    format_short_day,
     heading,
     notice,
     placeholder,
@@ -26,6 +25,7 @@ from daibiao.elections.results import PollResult
 from daibiao.elections.rules.counting import Round, Verdict
 from daibiao.elections.seating import confirmed_winners
 from daibiao.entries.first_session import first_session_of
+from daibiao.lib.date_text import format_month_day
 from daibiao.places.models import TownshipKind
 
 
@@ -69,7 +69,7 @@ def _winner_keys(result: PollResult) -> set[str]:
 def _describe_count(result: PollResult) -> str:
     poll, total = result.poll, result.total
     kind = ROUNDS[Round(poll.round)]
-    first = f"{format_short_day(poll.held_on)}{kind}，" if kind else ""
+    first = f"{format_month_day(poll.held_on)}{kind}，" if kind else ""
     valid = "选举有效" if poll.is_valid else f"选举无效，{_invalidity_reason(result)}"
     return (
         f"{first}选民{result.contest.on_the_day}人，参加投票{result.took_part}人；发出选票{total.issued}张，"
@@ -96,7 +96,7 @@ def describe_vacancies(occasion: PaperContext, last: PollResult) -> str:
     poll = upcoming[0]
     names = "、".join(str(candidate) for candidate in poll.candidates.all())
     kind = ROUNDS[Round(poll.round)]
-    return f"另有{poll.seats}个名额于{format_short_day(poll.held_on)}{kind}，候选人{names}。"
+    return f"另有{poll.seats}个名额于{format_month_day(poll.held_on)}{kind}，候选人{names}。"
 
 
 def build_deputies_notice(occasion: PaperContext) -> Paper:

@@ -18,6 +18,7 @@ from daibiao.elections.models import Candidate, Done, Election, Wording
 from daibiao.elections.queries import days_of
 from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.days import BY_CODE
+from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
 from daibiao.registers.related_rows import relink
@@ -136,8 +137,8 @@ def find_lateness_error(book: ElectionRecords, notice: str, on: date) -> str:
         if due.step.code == notice and due.last and on > due.last:
             day = book.election.day + (on - due.last)
             return (
-                f"最迟要在{due.last.month}月{due.last.day}日公布。"
-                f"这一天公布的，选举日要改到{day.year}年{day.month}月{day.day}日或者以后"
+                f"最迟要在{format_month_day(due.last)}公布。"
+                f"这一天公布的，选举日要改到{format_day(day)}或者以后"
             )
     return ""
 

@@ -14,6 +14,7 @@ from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.ballots import find_invalid_proxies
 from daibiao.elections.rules.days import objections_until
 from daibiao.elections.voter_list import find_possible_duplicates, find_underage_voters
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.names import read_names
 from daibiao.people.models import Mandate
 from daibiao.registers.standing import Standing
@@ -148,7 +149,7 @@ def check_late_objections(records: ElectionRecords) -> Iterator[ElectionFinding]
     until = objections_until(listed_on)
     late = sum(objection.received_on > until for objection in records.objections)
     if late:
-        message = f"{late}件申诉在{until.month}月{until.day}日以后收到，超过法定的五日"
+        message = f"{late}件申诉在{format_month_day(until)}以后收到，超过法定的五日"
         yield ElectionFinding("list_changes", Severity.ASK, f"{message}（选举法第二十九条）")
 
 
@@ -165,9 +166,7 @@ def check_late_additions(records: ElectionRecords) -> Iterator[ElectionFinding]:
         for objection in records.objections
     )
     if late:
-        message = (
-            f"{late}人在{until.month}月{until.day}日以后补登，超过补登截止日期（{limit.source}）"
-        )
+        message = f"{late}人在{format_month_day(until)}以后补登，超过补登截止日期（{limit.source}）"
         yield ElectionFinding("list_changes", Severity.ASK, message)
 
 

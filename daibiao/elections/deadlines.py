@@ -14,6 +14,7 @@ from daibiao.elections.queries import ENDING, ContestLine, StepState, elections_
 from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.days import PREPARING, TERM_YEARS, decision_until
 from daibiao.elections.voting import next_round
+from daibiao.lib.date_text import format_month
 from daibiao.lib.laws import NoSuchArticle, article
 from daibiao.lib.months import months_after
 from daibiao.people.kinds.mandates import Level
@@ -136,7 +137,7 @@ def _find_term_end_due(term: int, began_on: date, today: date) -> Iterator[Due]:
         kind="election.begin",
         register=REGISTER_SLUG,
         row=None,
-        title=f"第{term}届任期{ends.year}年{ends.month}月届满，还没有登记换届选举",
+        title=f"第{term}届任期{format_month(ends)}届满，还没有登记换届选举",
         detail="填上选举日，各步工作的日期就排出来",
         authority=_cite_article(("地方组织法", "38"), today),
         verb="登记选举",

@@ -23,6 +23,7 @@ from daibiao.elections.rules.days import (
     earliest_election,
     objections_until,
 )
+from daibiao.lib.date_text import format_month_day
 from daibiao.people.kinds.mandates import Level
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
@@ -168,7 +169,7 @@ def _objection_note(book: ElectionRecords, due: Due, done_on: date) -> str:
     if due.step.code != "list":
         return ""
     until, undecided = objections_until(done_on), _count_undecided(book)
-    note = f"申诉截至{until.month}月{until.day}日"
+    note = f"申诉截至{format_month_day(until)}"
     return f"{note}，{undecided}件申诉还没有决定" if undecided else note
 
 

@@ -12,7 +12,8 @@ from daibiao.entries.form_fields import FormField, InputType, get_form_fields
 from daibiao.entries.joined_fields import joined_values
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
-from daibiao.exports.cell_formatter import day, format_iso_dates, numbered, spelled
+from daibiao.exports.cell_formatter import day, format_iso_dates, numbered
+from daibiao.lib.date_text import format_day
 from daibiao.people.models import Person
 from daibiao.registers.columns import Kind
 
@@ -80,8 +81,8 @@ def _format_scalar(form_field: FormField, value: Any, entry: RegisterRow) -> str
 
 def _format_day(form_field: FormField, value: dt.date, entry: RegisterRow) -> str:
     if form_field.name != entry.register.day:
-        return spelled(value)
+        return format_day(value)
     owner, _ = entry.owner(form_field.name)
     month_only = getattr(owner, "month_only", False)
     when = day(value, month_only=month_only, until=getattr(owner, "ended_on", None))
-    return spelled(when) if isinstance(when, dt.date) else str(when)
+    return format_day(when) if isinstance(when, dt.date) else str(when)

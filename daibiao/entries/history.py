@@ -13,7 +13,8 @@ from daibiao.audit import queries as audit
 from daibiao.audit.models import Entry
 from daibiao.entries.form_fields import FormField, get_form_fields
 from daibiao.entries.register_row import RegisterRow
-from daibiao.exports.cell_formatter import format_iso_dates, spelled
+from daibiao.exports.cell_formatter import format_iso_dates
+from daibiao.lib.date_text import format_day
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.masking import mask_value
 from daibiao.registers.standing import Standing
@@ -220,7 +221,7 @@ def format_logged_value(column: Column, field: Any, value: Any, named: RowNames)
 
 def _format_day(text: str) -> str:
     try:
-        return spelled(date.fromisoformat(text))
+        return format_day(date.fromisoformat(text))
     except ValueError:
         return text
 

@@ -10,7 +10,7 @@ from daibiao.entries.form_fields import FormField, InputType, get_form_fields
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
-from daibiao.exports.cell_formatter import spelled
+from daibiao.lib.date_text import format_day
 from daibiao.registers.register import Register
 from daibiao.supervision.kinds.livelihood_projects import OPINION_MARK
 
@@ -81,4 +81,4 @@ def _first_day_text(entry: RegisterRow) -> str:
     value: Any = entry.row if entry.register.day else None
     for name in entry.register.day.split("__"):
         value = getattr(value, name, None)
-    return spelled(value) if isinstance(value, date) else ""
+    return format_day(value) if isinstance(value, date) else ""

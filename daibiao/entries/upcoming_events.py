@@ -10,10 +10,11 @@ from django.db.models import Q
 from daibiao.congress.kinds.attendance import REGISTER
 from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind
 from daibiao.events.queries import CALLED
+from daibiao.lib.date_text import format_month_day
 from daibiao.people.models import GroupRole, Person
 from daibiao.people.queries import members_on
 from daibiao.places.models import Township
-from daibiao.registers.due import MAX_ITEMS_PER_KIND, Due, format_month_day
+from daibiao.registers.due import MAX_ITEMS_PER_KIND, Due
 from daibiao.registers.standing import Standing
 
 MAX_EVENTS = 8

@@ -10,8 +10,9 @@ from django.utils import timezone
 from django.utils.crypto import constant_time_compare, salted_hmac
 
 from daibiao.events.models import Event, EventKind
+from daibiao.lib.date_text import format_month_day
 from daibiao.places.models import Township
-from daibiao.registers.due import MAX_ITEMS_PER_KIND, SOON, Due, format_month_day
+from daibiao.registers.due import MAX_ITEMS_PER_KIND, SOON, Due
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
 

@@ -11,6 +11,7 @@ from typing import Any
 
 from django.db.models import Manager, Model
 
+from daibiao.lib.date_text import format_day, format_month
 from daibiao.lib.sheets.table import Cell
 from daibiao.people.models import Person
 from daibiao.registers.columns import Column, Kind
@@ -96,9 +97,9 @@ def day(value: date | None, *, month_only: bool = False, until: date | None = No
     if value is None:
         return None
     if month_only:
-        return f"{value.year}年{value.month}月{_part_of_month(value)}"
+        return f"{format_month(value)}{_part_of_month(value)}"
     if until is not None and until != value:
-        return f"{spelled(value)}至{spelled(until)}"
+        return f"{format_day(value)}至{format_day(until)}"
     return value
 
 
@@ -117,7 +118,3 @@ def format_iso_dates(text: str) -> str:
 def _format_iso_match(match: re.Match[str]) -> str:
     year, month, last = match.groups()
     return f"{int(year)}年{int(month)}月" + (f"{int(last)}日" if last else "")
-
-
-def spelled(value: date) -> str:
-    return f"{value.year}年{value.month}月{value.day}日"

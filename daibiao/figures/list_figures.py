@@ -17,6 +17,7 @@ from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, Aggregation
 from daibiao.figures.series import date_path_of
 from daibiao.figures.source import Rows
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 
@@ -90,4 +91,4 @@ def _format_days(rows: Iterable[Any]) -> Iterator[str]:
     for row in rows:
         if day := row.of_day:
             year = "" if day.year == row.of_year else f"{day.year}年"
-            yield f"{year}{day.month}月{day.day}日"
+            yield f"{year}{format_month_day(day)}"

@@ -11,11 +11,11 @@ from django.db import transaction
 
 from daibiao.events.models import Event, EventKind
 from daibiao.homes.models import Reception
+from daibiao.lib.date_text import format_month_day
 from daibiao.people.models import Person
 from daibiao.places.models import Home
 from daibiao.registers.actions import save, save_new
 from daibiao.registers.author import Author
-from daibiao.registers.due import format_month_day as in_short
 from daibiao.registers.row_creation import record_all
 from daibiao.registers.standing import Standing
 
@@ -58,7 +58,9 @@ def arrange_rota(
     twice = Event.objects.filter(home=home, kind=EventKind.RECEPTION, held_on__in=wanted)
     taken = twice.filter(standing__in=(Standing.CONFIRMED, Standing.PLANNED)).first()
     if taken is not None and taken.held_on:
-        raise ValidationError(f"{in_short(taken.held_on)}已经排过接待日，请去掉这一天再排。")
+        raise ValidationError(
+            f"{format_month_day(taken.held_on)}已经排过接待日，请去掉这一天再排。"
+        )
     if len(set(wanted)) < len(wanted):
         raise ValidationError("有一天写了两次，请去掉一行。")
     new = [(_build_planned_reception(home, day, hours), persons, ()) for day, persons in days]
@@ -105,4 +107,4 @@ def _hand_over(duty: ReceptionDuty, taker: Person, by: Author) -> None:
 
 def _format_day(duty: ReceptionDuty) -> str:
     held_on = duty.reception.event.held_on
-    return in_short(held_on) if held_on else "未定日期"
+    return format_month_day(held_on) if held_on else "未定日期"

@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 
+from daibiao.lib.date_text import format_day
+
 WEEKDAYS = "一二三四五六日"
 WEEKEND_AS = str.maketrans("天末", "日日")
 YEAR = re.compile(r"(\d{4})年部分节假日")
@@ -104,7 +106,7 @@ def _date(notice: Notice, name: str, year: int, month: int, day: int) -> date | 
 def _check_weekday(notice: Notice, name: str, day: date, remark: str | None) -> None:
     real, match = WEEKDAYS[day.weekday()], WEEKDAY.search(remark or "")
     if match and match[1].translate(WEEKEND_AS) != real:
-        words = f"{day.year}年{day.month}月{day.day}日"
+        words = format_day(day)
         notice.doubts.append(f"{name}：{words}是周{real}，通知写的是周{match[1]}，年份可能不对。")
 
 

@@ -15,6 +15,7 @@ from datetime import date, timedelta
 from enum import Enum, auto
 
 from daibiao.lib.cell_text import half_width, remove_spaces
+from daibiao.lib.date_text import format_day
 from daibiao.lib.dates import PartialDate, read_text
 from daibiao.lib.refusal import Refused
 
@@ -96,10 +97,10 @@ def validate_day(day: date, context: DateContext) -> None:
     """Raise InvalidDate for something done in the future or a deadline before its start."""
     if context.timing is Timing.PAST and day > context.today:
         raise InvalidDate(
-            f"{_format(day)}还没到（今天是{_format(context.today)}），请填实际发生的日期。"
+            f"{format_day(day)}还没到（今天是{format_day(context.today)}），请填实际发生的日期。"
         )
     if context.timing is Timing.FUTURE and context.start and day < context.start:
-        raise InvalidDate(f"期限{_format(day)}早于起算日期{_format(context.start)}，请核对。")
+        raise InvalidDate(f"期限{format_day(day)}早于起算日期{format_day(context.start)}，请核对。")
 
 
 def infer_year(text: str, day: PartialDate, context: DateContext) -> int:
@@ -108,7 +109,7 @@ def infer_year(text: str, day: PartialDate, context: DateContext) -> int:
     Raises InvalidDate, with the choices where more than one year is plausible.
     """
     if context.start and context.start.year == date.max.year:
-        raise InvalidDate(f"起算日期{_format(context.start)}的年份有误，请核对。")
+        raise InvalidDate(f"起算日期{format_day(context.start)}的年份有误，请核对。")
     years = sorted(year for year in _candidate_years(day, context) if _exists(day, year))
     years = [year for year in years if _is_allowed(day, year, context)] or years[:1]
     if not years:
@@ -227,10 +228,6 @@ def _with_year(text: str, year: int, today: date) -> str:
         for day in written.days
     )
     return f"{year}年" + ("至" if written.span else "、").join(parts)
-
-
-def _format(day: date) -> str:
-    return f"{day.year}年{day.month}月{day.day}日"
 
 
 def _no_such_day(text: str) -> InvalidDate:

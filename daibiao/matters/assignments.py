@@ -9,6 +9,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from daibiao.lib.date_text import format_day
 from daibiao.lib.months import months_after
 from daibiao.matters.deadlines import DIFFICULT_MONTHS, REPLY_MONTHS
 from daibiao.matters.history import capture_value
@@ -165,7 +166,7 @@ def _check_extension(paper: Suggestion, until: date) -> None:
     limit = limits_of(paper.township, handed)[DIFFICULT_MONTHS]
     last = months_after(handed, limit.number)
     if until > last:
-        words = f"最晚只能延到{last.year}年{last.month}月{last.day}日：交办后{limit.number}个月内"
+        words = f"最晚只能延到{format_day(last)}：交办后{limit.number}个月内"
         raise ValidationError({"until": f"{words}（{limit.source}）。"})
     if paper.due_on and until <= paper.due_on:
         raise ValidationError({"until": "要晚于现在的答复期限。"})

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import Any
 
+from daibiao.lib.date_text import format_month_day
 from daibiao.matters.kinds.disputes import (
     REGISTER,
     SETTLED,
@@ -13,7 +14,7 @@ from daibiao.matters.kinds.disputes import (
     Dispute,
     Outcome,
 )
-from daibiao.registers.due import RECORDED_DEADLINE, SOON, Due, Limits, format_month_day
+from daibiao.registers.due import RECORDED_DEADLINE, SOON, Due, Limits
 
 START_DAYS = "dispute.start_days"
 CONFIRM = "dispute.confirm"

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from datetime import date
 
 from django.utils import timezone
 
+from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.matters.anonymization import anonymize_text
 from daibiao.matters.kinds.handlings import Answer, Request, Wish
 from daibiao.matters.models import Dispute, Opinion, Round, Suggestion
@@ -18,7 +18,7 @@ from daibiao.messages.recipients import accounts_of
 from daibiao.people.models import HandlingUnit, Person, Role, User
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
-from daibiao.registers.due import format_month_day, shorten
+from daibiao.registers.due import shorten
 from daibiao.registers.status import Holder, Party
 
 LINKS = {
@@ -111,7 +111,7 @@ def notify_units_of_suggestion(
     """Notify the units of a hand-over; `again` is the new round after a complaint."""
     label = f"第{paper.number}号代表建议" if paper.number else "代表建议"
     due, verb = (again.due_on, "重新交办") if again else (paper.due_on, "交办")
-    until = f"，请于{_format_date(due)}前{'再次' if again else ''}答复代表" if due else ""
+    until = f"，请于{format_day(due)}前{'再次' if again else ''}答复代表" if due else ""
     _notify_units(
         paper.township, units, f"{verb}：{label}{quote_title(paper)}{until}。", _unit_link(paper)
     )
@@ -121,7 +121,7 @@ def notify_unit_of_opinion(opinion: Opinion) -> None:
     """Notify the opinion's unit, if it has one, of the hand-over."""
     if opinion.unit is not None:
         until = (
-            f"，请于{_format_date(opinion.due_on)}前办结" if opinion.due_on else "，请登录查看办理"
+            f"，请于{format_day(opinion.due_on)}前办结" if opinion.due_on else "，请登录查看办理"
         )
         _notify_units(
             opinion.township,
@@ -136,7 +136,7 @@ def notify_unit_of_decision(
 ) -> None:
     """Notify the unit of the presidium's decision on its request, with any new deadline."""
     until = matter.due_on if request.wish == Wish.LONGER else None
-    deadline = f"，请于{_format_date(until)}前办理完毕" if until else ""
+    deadline = f"，请于{format_day(until)}前办理完毕" if until else ""
     reason = f"，说明：{request.words.rstrip('。')}" if request.words else ""
     answer = f"主席团{request.get_answer_display()}{request.get_wish_display()}{deadline}{reason}。"
     answer += f"事项：{quote_title(matter)}。"
@@ -155,7 +155,3 @@ def _notify_units(town: Township, units: Iterable[HandlingUnit], message: str, l
     )
     notice = Notice(township=town, words=f"{town.name}人大{message}", link=link)
     notify_users(users=accounts.distinct().order_by("pk"), notice=notice)
-
-
-def _format_date(day: date) -> str:
-    return f"{day.year}年{day.month}月{day.day}日"

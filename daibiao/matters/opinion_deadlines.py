@@ -8,20 +8,14 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
+from daibiao.lib.date_text import format_month_day
 from daibiao.matters import deadlines
 from daibiao.matters.kinds import opinions
 from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.places.models import Township
-from daibiao.registers.due import (
-    MAX_ITEMS_PER_KIND,
-    RECORDED_DEADLINE,
-    Due,
-    Limits,
-    format_month_day,
-    shorten,
-)
+from daibiao.registers.due import MAX_ITEMS_PER_KIND, RECORDED_DEADLINE, Due, Limits, shorten
 from daibiao.registers.standing import Standing
 
 HANDLED_HERE = (Route.VILLAGE, Route.TOWNSHIP)

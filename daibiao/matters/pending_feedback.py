@@ -7,6 +7,7 @@ from datetime import date
 
 from django.db import transaction
 
+from daibiao.lib.date_text import format_month_day
 from daibiao.matters.kinds import opinions as book
 from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.opinions import Opinion
@@ -14,7 +15,7 @@ from daibiao.matters.kinds.reworks import Rework
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
-from daibiao.registers.due import ActionPage, Due, format_month_day, shorten
+from daibiao.registers.due import ActionPage, Due, shorten
 from daibiao.registers.standing import Standing
 
 MAX_ROWS = 200

@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import Q
 
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.months import months_after
 from daibiao.matters import deadlines
 from daibiao.matters.kinds import disputes, suggestions
@@ -39,7 +40,6 @@ from daibiao.registers.due import (
     Due,
     Limits,
     filter_due_by,
-    format_month_day,
     shorten,
 )
 from daibiao.registers.standing import Standing

@@ -9,6 +9,7 @@ from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Prefetch, Q, QuerySet
 
+from daibiao.lib.date_text import format_month_day
 from daibiao.matters.kinds import opinions, suggestions
 from daibiao.matters.kinds.handlings import Part, Request, Wish
 from daibiao.matters.kinds.satisfaction import Satisfaction
@@ -27,7 +28,7 @@ from daibiao.matters.models import (
 )
 from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.models import Township
-from daibiao.registers.due import MAX_ITEMS_PER_KIND, ActionPage, Due, format_month_day, shorten
+from daibiao.registers.due import MAX_ITEMS_PER_KIND, ActionPage, Due, shorten
 from daibiao.registers.standing import Standing
 
 STATE_RELATIONS = ("rounds", "ratings", "handlings__requests", "handlings__unit")

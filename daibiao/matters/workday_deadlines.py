@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.workdays import Calendar
 from daibiao.matters.kinds import opinions, suggestions
 from daibiao.matters.kinds.opinions import Opinion
@@ -12,7 +13,7 @@ from daibiao.matters.kinds.suggestions import Suggestion
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.places.queries import calendar
-from daibiao.registers.due import ActionPage, Due, Limits, format_month_day, shorten
+from daibiao.registers.due import ActionPage, Due, Limits, shorten
 
 REVIEW = "suggestion.review_workdays"
 CONSULT = "suggestion.consult_workdays"

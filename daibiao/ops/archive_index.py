@@ -10,6 +10,7 @@ from urllib.parse import quote
 
 from django.utils import timezone
 
+from daibiao.lib.date_text import format_day
 from daibiao.places.models import Township, Village
 
 INSTRUCTIONS = (
@@ -96,4 +97,4 @@ def build_text_index(
 
 def _creation_line() -> str:
     today = timezone.localdate()
-    return f"{today.year}年{today.month}月{today.day}日装成"
+    return f"{format_day(today)}装成"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.utils import timezone
 
 from daibiao.documents.paper import Block, Kind, Paper, line
+from daibiao.lib.date_text import format_day
 from daibiao.lib.recovery_code import format_code
 from daibiao.ops.id_key import key_for_printing
 from daibiao.registers.author import Author
@@ -35,7 +36,7 @@ def recovery_sheet(office: str, by: Author) -> Paper:
                 for code_line in (*INSTRUCTIONS, "保管人：", "存放处：")
             ),
         ),
-        issued_on=line(f"{today.year}年{today.month}月{today.day}日印"),
+        issued_on=line(f"{format_day(today)}印"),
     )
 
 

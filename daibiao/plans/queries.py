@@ -7,13 +7,14 @@ from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.months import next_sunday
 from daibiao.lib.periods import Period
 from daibiao.people.models import Group
 from daibiao.places.models import Home, HomeState, Township
 from daibiao.plans.kinds.plan_items import REGISTER, PlanItem, PlanState
 from daibiao.plans.time_windows import parse_time_window
-from daibiao.registers.due import Due, filter_due_by, format_month_day, shorten
+from daibiao.registers.due import Due, filter_due_by, shorten
 from daibiao.registers.standing import Standing
 
 

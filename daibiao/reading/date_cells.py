@@ -12,6 +12,7 @@ from typing import Any
 from daibiao.lib import dates
 from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.date_ranges import Month, Span
+from daibiao.lib.date_text import format_day
 from daibiao.lib.dates import ParsedDates, PartialDate
 from daibiao.reading import cells
 from daibiao.reading.choice_matching import parse_yes_no
@@ -229,7 +230,7 @@ class DateCellReader:
         ):
             return None
         self.likely[line.row - 1] = likely
-        note = cells.as_text(raw) if isinstance(raw, str) else _format_date(day)
+        note = cells.as_text(raw) if isinstance(raw, str) else format_day(day)
         return Flaw(self.day, "year_typo", note, likely, f"上下各行都是{likely.year}年")
 
     def _handle_non_date(
@@ -322,7 +323,3 @@ def as_value(written: ParsedDates, year: int) -> Any:
         return Span(first, last)
     days = tuple(day for day in whens if isinstance(day, dt.date))
     return days if len(days) == len(whens) else first
-
-
-def _format_date(day: dt.date) -> str:
-    return f"{day.year}年{day.month}月{day.day}日"

@@ -7,6 +7,7 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.lib.date_ranges import Month, Span
+from daibiao.lib.date_text import format_day, format_month
 from daibiao.lib.names import Name
 from daibiao.reading.lines import Standing
 
@@ -47,9 +48,9 @@ def format_for_message(value: Any) -> str:
     if isinstance(value, bool):
         return "“是”" if value else "“否”"
     if isinstance(value, dt.date):
-        return f"{value.year}年{value.month}月{value.day}日"
+        return format_day(value)
     if isinstance(value, Month):
-        return f"{value.year}年{value.month}月"
+        return format_month(value)
     if isinstance(value, Span):
         return f"{format_for_message(value.first)}至{format_for_message(value.last)}"
     if isinstance(value, Name):

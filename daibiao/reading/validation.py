@@ -11,6 +11,7 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.lib.date_ranges import Month, Span
+from daibiao.lib.date_text import format_month
 from daibiao.lib.dates import PartialDate
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.context_guesses import ContextGuesser
@@ -301,7 +302,7 @@ class LineValidator:
         whole = month if cutoff == month.last else None  # all of it counts
         days = (self._date_from(w, None) for w, _ in evidence.on(name) if w.day and w.day.day)
         exact = next((day for day in days if isinstance(day, dt.date)), None)
-        text = f"“{self.names[name]}”只写了{month.year}年{month.month}月，没有写哪一天"
+        text = f"“{self.names[name]}”只写了{format_month(month)}，没有写哪一天"
         if cutoff and month.first <= cutoff <= month.last:
             source = evidence.remark.text or next((w.text for w in evidence.comments.values()), "")
             line.doubt(

@@ -11,6 +11,7 @@ from functools import cached_property
 from operator import itemgetter
 
 from daibiao.lib.date_ranges import Month
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.dates import PartialDate
 
 MAX_DAYS_LATER = 330
@@ -69,7 +70,7 @@ class YearGuide:
         neighbour = above or below
         if neighbour is None or (below or neighbour).year != neighbour.year:
             return None
-        days = "和".join(f"{day.month}月{day.day}日" for day in (above, below) if day)
+        days = "和".join(format_month_day(day) for day in (above, below) if day)
         return Month(neighbour.year, neighbour.month), f"相邻的行是{neighbour.year}年{days}"
 
     def in_order(self, row: int, day: dt.date, text: str) -> dt.date | None:

@@ -106,10 +106,6 @@ def filter_due_by(dues: Iterable[Due], until: date) -> list[Due]:
     return [due for due in dues if due.ends is None or due.ends <= until][:MAX_ITEMS_PER_KIND]
 
 
-def format_month_day(value: date) -> str:
-    return f"{value.month}月{value.day}日"
-
-
 def shorten(text: str, max_length: int = 40) -> str:
     """Return `text` on one line, cut to `max_length` with an ellipsis."""
     plain = " ".join(text.split())

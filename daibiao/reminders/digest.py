@@ -8,6 +8,7 @@ from datetime import date
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.documents.printed_register import PrintedColumn, PrintedRegister
+from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.matters.models import Suggestion
 from daibiao.places.models import Township
 from daibiao.registers.due import Due, Urgency, describe_days_left
@@ -64,7 +65,7 @@ def build_sheet(town: Township, today: date, dues: Iterable[Due]) -> PrintedRegi
     return PrintedRegister(
         title=f"{town.name}人大待办清单",
         lines=(
-            f"{today.year}年{today.month}月{today.day}日",
+            format_day(today),
             f"{summarize_urgency(listed, today) or '没有到期的事'}{rest}",
         ),
         columns=COLUMNS,
@@ -85,7 +86,7 @@ def build_message(town: Township, today: date, dues: Iterable[Due]) -> str:
     omitted = len(listed) - len(lines)
     return "\n".join(
         (
-            f"{town.name}人大{today.month}月{today.day}日：{summarize_urgency(listed, today)}。",
+            f"{town.name}人大{format_month_day(today)}：{summarize_urgency(listed, today)}。",
             *lines,
             *([f"还有{omitted}件，请登录查看。"] if omitted else []),
         )

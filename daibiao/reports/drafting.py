@@ -8,6 +8,7 @@ from datetime import date
 from daibiao.catalogue import BY_SLUG as REGISTERS
 from daibiao.files.models import Attachment
 from daibiao.files.queries import files_of
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.people.models import Person
@@ -125,7 +126,7 @@ def events_for(form: ReportForm, scope: Scope) -> list[EventChoice]:
         for key, day, title in rows.values_list("pk", register.day, register.title)[
             :MAX_EVENTS_OFFERED
         ]:
-            label = f"{day.month}月{day.day}日 {title}"
+            label = f"{format_month_day(day)} {title}"
             choices.setdefault(label, EventChoice(register.slug, key, label))
     return [*choices.values()]
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from itertools import pairwise
 
+from daibiao.lib.date_text import format_month
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.periods import Period
 
@@ -62,10 +63,6 @@ def quarter_of(period: Period) -> str:
     return QUARTERS[number] if period.first == whole.first and period.last in whole else ""
 
 
-def format_day(when: date) -> str:
-    return f"{when.year}年{when.month}月{when.day}日"
-
-
 def custom_span(first: date, last: date) -> Span:
     return Span(
         key="own",
@@ -89,9 +86,9 @@ def _between_sessions(year: int, sessions: Sequence[date]) -> Iterator[Span]:
         if first <= last and year in {first.year, last.year}:
             yield Span(
                 key=f"session{number}",
-                name=f"{closed.year}年{closed.month}月人代会到下一次"
+                name=f"{format_month(closed)}人代会到下一次"
                 if following in sessions
-                else f"{closed.year}年{closed.month}月人代会以来",
+                else f"{format_month(closed)}人代会以来",
                 period=Period(first, last),
                 title=f"{year}年",
             )

@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from daibiao import __version__
 from daibiao.audit.actions import Note, note
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
 from daibiao.lib.signing import new_key
 from daibiao.places.models import County, Township
@@ -147,7 +148,7 @@ def _must_be_new(sender: Sender, sealed_file: submission_file.VerifiedSubmission
     files = TakenIn.objects.filter(sender=sender)
     if known := files.filter(digest=sealed_file.digest).first():
         day = timezone.localtime(known.taken_at)
-        raise SubmissionRejected(ALREADY_RECEIVED.format(**facts, day=f"{day.month}月{day.day}日"))
+        raise SubmissionRejected(ALREADY_RECEIVED.format(**facts, day=format_month_day(day)))
     newer = files.filter(year=head.year, number__gte=head.number, made_at__gte=head.made_at)
     if newest := newer.first():
         raise SubmissionRejected(OLDER.format(**facts, newest=newest.number))

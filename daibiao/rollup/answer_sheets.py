@@ -9,7 +9,7 @@ from datetime import date
 from typing import Any
 
 from daibiao.entries.actions import InvalidForm
-from daibiao.exports.cell_formatter import spelled
+from daibiao.lib.date_text import format_day
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
@@ -145,5 +145,5 @@ def _parse_answer(town: Township, line: Mapping[str, Any]) -> tuple[Opinion, Rep
     if verb is None:
         raise InvalidAnswerSheet(f"办理结果请填“{'”或“'.join(VERBS)}”")
     on = line.get(RESULT_DATE) or ""
-    day = spelled(on) if isinstance(on, date) else str(on)
+    day = format_day(on) if isinstance(on, date) else str(on)
     return opinion, Reply(verb=verb, on=day, text=str(line.get(ANSWER) or ""))

@@ -10,10 +10,11 @@ from decimal import Decimal
 from typing import Any
 
 from daibiao.catalogue import REGISTERS
-from daibiao.exports.cell_formatter import CellFormatter, spelled
+from daibiao.exports.cell_formatter import CellFormatter
 from daibiao.exports.cells import make_cell_reader, shown_columns
 from daibiao.exports.rows import namesakes, rows_of, stream
 from daibiao.figures.count import FigureResult, count
+from daibiao.lib.date_text import format_day
 from daibiao.lib.masks import mask_number
 from daibiao.lib.periods import Period
 from daibiao.matters.anonymization import anonymize_text
@@ -105,7 +106,7 @@ def _with_latest_rounds(
 def _cells(values: Iterable[Any]) -> Iterator[Cell]:
     for value in values:
         if isinstance(value, date):
-            yield spelled(value)
+            yield format_day(value)
         elif isinstance(value, str):
             yield _PRIVATE.sub(lambda match: mask_number(match[0]), value)
         else:

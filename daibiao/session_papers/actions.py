@@ -17,7 +17,7 @@ from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
 from daibiao.registers.related_rows import save_if_changed
 from daibiao.session_papers.catalogue import Section
-from daibiao.session_papers.drafts import Draft, format_day
+from daibiao.session_papers.drafts import Draft, day_or_blank
 from daibiao.session_papers.facts import MeetingFacts
 from daibiao.session_papers.minutes import find_contradictions, generated_minutes
 from daibiao.session_papers.reviews import budgets
@@ -83,10 +83,10 @@ def issue_paper(*, facts: MeetingFacts, key: str, on: date, by: Author) -> Issue
 def _stamp_version(draft: Draft, key: str, version: int, on: date) -> Draft:
     if version == 1:
         return draft
-    draft = replace(draft, note=f"（第{version}版，{format_day(on)}更正，以此件为准）")
+    draft = replace(draft, note=f"（第{version}版，{day_or_blank(on)}更正，以此件为准）")
     if key == "announcement":
-        return replace(draft, number=f"第{version}号", dated=format_day(on))
-    return replace(draft, dated=format_day(on)) if key == "notice" else draft
+        return replace(draft, number=f"第{version}号", dated=day_or_blank(on))
+    return replace(draft, dated=day_or_blank(on)) if key == "notice" else draft
 
 
 def _find_issue_blockers(state: PaperState) -> list[str]:

@@ -19,7 +19,7 @@ from daibiao.session_papers.decisions import describe_adoption
 from daibiao.session_papers.drafts import (
     BLANK,
     Draft,
-    format_day,
+    day_or_blank,
     format_time,
     numbered,
     table,
@@ -67,7 +67,7 @@ def build_notice(facts: MeetingFacts) -> Draft:
         addressee=f"各位{facts.who}：",
         body=facts.text("notice", values),
         issuer=facts.issuer,
-        dated=format_day(_first_notified(facts.event) or min(today, facts.days[0])),
+        dated=day_or_blank(_first_notified(facts.event) or min(today, facts.days[0])),
         letterhead=facts.text("letterhead"),
     )
 
@@ -98,7 +98,7 @@ def build_agenda(facts: MeetingFacts) -> Draft:
 def build_timetable(facts: MeetingFacts) -> Draft:
     rows = [
         (
-            format_day(sitting.held_on).rpartition("年")[2],
+            day_or_blank(sitting.held_on).rpartition("年")[2],
             f"{sitting.begins_at:%H:%M}" if sitting.begins_at else "",
             sitting.name,
             sitting.place or facts.event.place,

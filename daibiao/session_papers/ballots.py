@@ -24,7 +24,7 @@ from daibiao.documents.printed_form import (
 from daibiao.lib.strokes import sort_by_strokes
 from daibiao.session_papers.drafts import (
     BLANK,
-    format_day,
+    day_or_blank,
 )
 from daibiao.session_papers.facts import MeetingFacts
 
@@ -107,7 +107,7 @@ def _nomination(facts: MeetingFacts, item: AgendaItem, candidate: Candidate) -> 
 def ballot(facts: MeetingFacts, result: VoteResult, due: NextVote) -> Forms:
     item = result.item
     rows = _choice_rows(facts, item, due) if item.chooses else _question_rows(item)
-    signs = ("大会主席团（盖章）", format_day(facts.timetable.decided_on(result)))
+    signs = ("大会主席团（盖章）", day_or_blank(facts.timetable.decided_on(result)))
     return (
         PrintedForm(
             _subject(item) + ballot_name(item),
@@ -189,7 +189,7 @@ def result_report(facts: MeetingFacts, result: VoteResult, due: NextVote, index:
         _row((f"结果：{_verdict(result, index) if vote else ''}", COLUMNS), lines=3),
         _row((facts.text("result"), COLUMNS), size=SIZE),
     )
-    signs = ("监票人：", "计票人：", format_day(facts.timetable.decided_on(result)))
+    signs = ("监票人：", "计票人：", day_or_blank(facts.timetable.decided_on(result)))
     kind = "选举" if item.post else "票决" if item.chooses else "表决"
     return (
         PrintedForm(

@@ -17,7 +17,7 @@ from daibiao.session_papers.ballots import ballot_name, ballot_order
 from daibiao.session_papers.drafts import (
     BLANK,
     Draft,
-    format_day,
+    day_or_blank,
     format_time,
 )
 from daibiao.session_papers.facts import MeetingFacts
@@ -43,7 +43,7 @@ def build_script(
         )
     is_last = facts.is_session and plenaries[-1:] == [sitting]
     lines.append(facts.text("script_closing") if is_last else f"{sitting or '会议'}到此结束。")
-    when = format_day(sitting.held_on) + format_time(sitting.begins_at) if sitting else facts.span
+    when = day_or_blank(sitting.held_on) + format_time(sitting.begins_at) if sitting else facts.span
     return Draft(
         title=facts.title(f"{sitting or ''}主持词"),
         subtitle=f"（{when}）",

@@ -10,7 +10,7 @@ from daibiao.documents.title_wrapping import MAX_LINE_CHARS
 from daibiao.session_papers.drafts import (
     BLANK,
     Draft,
-    format_day,
+    day_or_blank,
     numbered,
 )
 from daibiao.session_papers.facts import MeetingFacts
@@ -21,7 +21,7 @@ def describe_adoption(facts: MeetingFacts, result: VoteResult | None) -> str:
     """The lines under a title that say when it was adopted, or that it is a draft."""
     if result is None or not result.passed:
         return "（草案）"
-    day = format_day(facts.timetable.decided_on(result))
+    day = day_or_blank(facts.timetable.decided_on(result))
     return (
         f"（{day}{facts.title('通过') if '人民代表大会' in facts.name else facts.name + '通过'}）"
     )
@@ -85,13 +85,13 @@ def build_announcement(facts: MeetingFacts) -> Draft:
         number="第1号",
         body=facts.text("announcement", {"时间": facts.span, "结果": numbered(lines) or BLANK}),
         issuer=facts.issuer,
-        dated=format_day(facts.days[1]),
+        dated=day_or_blank(facts.days[1]),
         letterhead=facts.text("letterhead"),
     )
 
 
 def build_certificate(facts: MeetingFacts, result: VoteResult, winner: Candidate) -> Draft:
-    day = format_day(facts.timetable.decided_on(result, winner))
+    day = day_or_blank(facts.timetable.decided_on(result, winner))
     return Draft(
         title="当选证书",
         addressee=f"{winner}同志：",

@@ -12,6 +12,7 @@ from django.utils import timezone
 from daibiao.documents.outline import parse_numbering
 from daibiao.documents.paper import Block, Header, Kind, Paper, line
 from daibiao.documents.printed_form import text_width
+from daibiao.lib.date_text import format_day
 
 BLANK = "＿＿"
 MAX_COLUMN = 16  # characters; longer cells wrap
@@ -86,16 +87,16 @@ def numbered(lines: Iterable[object]) -> str:
     return "\n".join(f"{number}.{text}" for number, text in enumerate(lines, 1))
 
 
-def format_day(day: date | None) -> str:
-    return f"{day.year}年{day.month}月{day.day}日" if day else BLANK
+def day_or_blank(day: date | None) -> str:
+    return format_day(day) if day else BLANK
 
 
 def format_span(first: date | None, last: date | None) -> str:
     """2027年1月12日至13日."""
     if first is None or last is None or first == last:
-        return format_day(first)
-    end = format_day(last).removeprefix(f"{first.year}年").removeprefix(f"{first.month}月")
-    return f"{format_day(first)}至{end}"
+        return day_or_blank(first)
+    end = day_or_blank(last).removeprefix(f"{first.year}年").removeprefix(f"{first.month}月")
+    return f"{day_or_blank(first)}至{end}"
 
 
 def format_time(at: datetime | time | None) -> str:

@@ -23,7 +23,7 @@ from daibiao.registers.standing import Standing
 from daibiao.session_papers.drafts import (
     BLANK,
     Draft,
-    format_day,
+    day_or_blank,
     format_time,
     table,
 )
@@ -209,7 +209,7 @@ def _sitting_line(facts: MeetingFacts, sitting: SessionSitting) -> str:
     present = facts.present_at(sitting)
     place = f"在{sitting.place}" if sitting.place else ""
     parts = (
-        f"{format_day(sitting.held_on)}{place}举行",
+        f"{day_or_blank(sitting.held_on)}{place}举行",
         f"{sitting.host}主持" if sitting.host else "",
         f"出席{present}人" if present else "",
     )

@@ -15,7 +15,7 @@ from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 from daibiao.session_papers import advance_papers, decisions
 from daibiao.session_papers.catalogue import Content, Section
-from daibiao.session_papers.drafts import Draft, format_day, numbered
+from daibiao.session_papers.drafts import Draft, day_or_blank, numbered
 from daibiao.session_papers.facts import MeetingFacts
 from daibiao.session_papers.versions import PaperState, paper_states
 
@@ -91,7 +91,7 @@ def _booklet(facts: MeetingFacts, states: list[PaperState]) -> Paper:
 
 def _corrections(facts: MeetingFacts) -> Draft:
     lines = (
-        f"{row.subject}（{format_day(timezone.localdate(row.made_at))}，{row.author}）\n"
+        f"{row.subject}（{day_or_blank(timezone.localdate(row.made_at))}，{row.author}）\n"
         f"更正前：{row.old}\n更正后：{row.new}\n原因：{row.reason}"
         for row in facts.event.corrections.all()
     )

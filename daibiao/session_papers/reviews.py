@@ -25,7 +25,7 @@ from daibiao.registers.standing import Standing
 from daibiao.session_papers.drafts import (
     BLANK,
     Draft,
-    format_day,
+    day_or_blank,
     format_span,
     table,
 )
@@ -44,7 +44,7 @@ def _report(
         addressee="各位代表：",
         body=body,
         issuer=issuer or facts.issuer,
-        dated=format_day(facts.timetable.decided_on(result)),
+        dated=day_or_blank(facts.timetable.decided_on(result)),
     )
 
 
@@ -67,7 +67,7 @@ def build_credentials_report(facts: MeetingFacts, result: VoteResult) -> Draft:
     )
     ended = mandates.filter(ended_on__range=span).exclude(end_reason=EndReason.TERM)
     lines = [
-        f"{facts.names[row.person_id]}的代表资格于{format_day(row.ended_on)}终止"
+        f"{facts.names[row.person_id]}的代表资格于{day_or_blank(row.ended_on)}终止"
         + (f"（{row.get_end_reason_display()}）。" if row.end_reason else "。")
         for row in ended
     ]

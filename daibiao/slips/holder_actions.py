@@ -10,6 +10,7 @@ from django.db import transaction
 from daibiao.consents.actions import withdraw_consent
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.rules import FileKind, kind_of
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.refusal import Refused
 from daibiao.matters.feedback import Feedback, record_feedback
 from daibiao.matters.kinds.opinion_choices import Told
@@ -76,7 +77,7 @@ def add_details(*, slip: Slip, addition: str, on: date) -> None:
         or len(opinion.remark) + len(text) > MAX_TEXT_LENGTH
     ):
         raise SlipActionRefused("这件事不能再补充了。要反映其他事情，请重新留言。")
-    opinion.remark = f"{opinion.remark}\n{on.month}月{on.day}日{ADDITION_PREFIX}{text}".strip()
+    opinion.remark = f"{opinion.remark}\n{format_month_day(on)}{ADDITION_PREFIX}{text}".strip()
     save(row=opinion, township=slip.township_id, by=anonymous_author(slip.township_id))
 
 

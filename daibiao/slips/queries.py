@@ -7,18 +7,12 @@ from datetime import date, timedelta
 
 from django.db.models import QuerySet
 
+from daibiao.lib.date_text import format_month_day
 from daibiao.matters.kinds import opinions
 from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.places.models import Township
-from daibiao.registers.due import (
-    MAX_ITEMS_PER_KIND,
-    ActionPage,
-    Due,
-    Limits,
-    format_month_day,
-    shorten,
-)
+from daibiao.registers.due import MAX_ITEMS_PER_KIND, ActionPage, Due, Limits, shorten
 from daibiao.registers.standing import Standing
 from daibiao.slips.models import Slip
 from daibiao.slips.rules import LIMIT_WITH_PROOF, LIMIT_WITHOUT_PROOF, RateLimit, normalize_code

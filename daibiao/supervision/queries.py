@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from django.db.models import Q
 
 from daibiao.events.queries import ReminderSpec, find_planned_reminders
+from daibiao.lib.date_text import format_month_day
 from daibiao.places.limits import standard
 from daibiao.places.models import Township
 from daibiao.registers.due import (
@@ -18,7 +19,6 @@ from daibiao.registers.due import (
     Due,
     Limits,
     filter_due_by,
-    format_month_day,
     shorten,
 )
 from daibiao.registers.standing import Standing

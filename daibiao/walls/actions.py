@@ -12,6 +12,7 @@ from django.db import transaction
 from daibiao.documents.boards import Board
 from daibiao.homes.actions import put_up_boards
 from daibiao.homes.models import BoardPrint, WallBoard
+from daibiao.lib.date_text import format_month
 from daibiao.places.actions import create_wall_code, end_code
 from daibiao.places.models import Door, Home
 from daibiao.registers.actions import save
@@ -84,7 +85,7 @@ def _record_printing(
 
 def imprint(row: BoardPrint) -> str:
     """Return the footer that identifies a printed board in the register."""
-    when = f"{row.printed_on.year}年{row.printed_on.month}月印制"
+    when = f"{format_month(row.printed_on)}印制"
     return f"{when}　第{row.edition}版　编号 {row.board.home_id}-{row.digest[:6]}"
 
 

@@ -9,6 +9,7 @@ from decimal import Decimal
 from daibiao.documents.posters import Poster, Tile
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import Counts, count
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.walls.queries import first_door
@@ -79,7 +80,7 @@ def build_poster(township: Township, period: Period, site: str) -> Poster:
 
 def _day(period: Period, end: int) -> str:
     day = (period.first, period.last)[end]
-    return f"{day.month}月{day.day}日"
+    return format_month_day(day)
 
 
 def _tiles(counted: Counts) -> Iterator[Tile]:

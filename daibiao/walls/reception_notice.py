@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from daibiao.documents import pdf
 from daibiao.documents.paper import Block, Kind, Paper, line
 from daibiao.homes.models import Reception
+from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.places.models import Home
 from daibiao.walls.queries import is_private
 
@@ -34,7 +35,7 @@ def build_reception_notice(home: Home, days: Sequence[Reception], ahead: int) ->
             title=line(f"{home}\n接待日公告"),
             blocks=(_body(INVITATION.format(home=home)), table, *map(_body, [*more, CHANGE_NOTE])),
             issuer=line(f"{home.township}人民代表大会主席团"),
-            issued_on=line(_format_full_date(min(held) - timedelta(days=ahead))),
+            issued_on=line(format_day(min(held) - timedelta(days=ahead))),
         )
     )
 
@@ -44,8 +45,4 @@ def _body(text: str) -> Block:
 
 
 def _format_with_weekday(day: date | None) -> str:
-    return f"{day.month}月{day.day}日 星期{WEEKDAYS[day.weekday()]}" if day else ""
-
-
-def _format_full_date(day: date) -> str:
-    return f"{day.year}年{day.month}月{day.day}日"
+    return f"{format_month_day(day)} 星期{WEEKDAYS[day.weekday()]}" if day else ""

@@ -13,6 +13,7 @@ from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.utils import timezone
 
+from daibiao.lib.date_text import format_day
 from daibiao.lib.typed_dates import (
     DateContext,
     InvalidDate,
@@ -60,7 +61,7 @@ class DayField(forms.DateField):
 
     def prepare_value(self, value: Any) -> Any:
         if isinstance(value, date):
-            return f"{value.year}年{value.month}月{value.day}日"
+            return format_day(value)
         return value
 
 

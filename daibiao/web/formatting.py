@@ -6,6 +6,7 @@ from datetime import date
 from decimal import Decimal
 
 from daibiao.figures.count import Value
+from daibiao.lib.date_text import format_day
 
 
 def format_value(value: Value) -> str:
@@ -25,4 +26,4 @@ def format_value(value: Value) -> str:
 
 
 def format_chinese_day(value: date | None) -> str:
-    return f"{value.year}年{value.month}月{value.day}日" if value else "—"
+    return format_day(value) if value else "—"

@@ -10,6 +10,7 @@ from django.db import models
 
 from daibiao.events.columns import HOURS, REMARK
 from daibiao.events.models import Event
+from daibiao.lib.date_text import format_day
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import RegisterImportHints, Stage
@@ -55,7 +56,7 @@ def is_of_next_year(row: Any, today: date) -> str:
     ):
         return ""
     return (
-        f"会议时间是{day.year}年{day.month}月{day.day}日，早已过去，也没有到会人数。"
+        f"会议时间是{format_day(day)}，早已过去，也没有到会人数。"
         f"准备下一次会议的，请写明年份：{day.year + 1}年{day.month}月{day.day}日。"
     )
 

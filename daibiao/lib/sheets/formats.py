@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.sheets.formulas import column_of
 from daibiao.lib.sheets.model import CellPosition, Sheet
 
@@ -106,7 +107,7 @@ def apply_display_style(
         return
     value: Any = sheet.rows[row][column]
     if style in styles.without_year and isinstance(value, dt.date):
-        sheet.shown[spot] = f"{value.month}月{value.day}日"
+        sheet.shown[spot] = format_month_day(value)
     elif style in styles.in_myriads and isinstance(value, int | float):
         sheet.rows[row][column] = f"{value:.10g}万"
     elif isinstance(value, float) and (places := styles.decimals.get(style)) is not None:

@@ -7,6 +7,7 @@ from calendar import monthrange
 from collections.abc import Iterator
 from datetime import date
 
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.facts import Facts
 from daibiao.proofreading.page import Page
@@ -78,7 +79,7 @@ def check(page: Page) -> Iterator[Hit]:
                 and not _FUTURE_CUE.search(after)
             ):
                 start = line.start + match.start()
-                params = {"quote": match[0], "cut_off": f"{cut_off.month}月{cut_off.day}日"}
+                params = {"quote": match[0], "cut_off": format_month_day(cut_off)}
                 yield Hit(start, start + len(match[0]), params)
 
 
@@ -88,7 +89,7 @@ def _check_as_of_dates(line: Span, cut_off: date, until: int) -> Iterator[Hit]:
         month = int(match["month"] or MONTHS)
         day = _end_of(cut_off.year, month, int(match["day"] or 0))
         if day and day > cut_off:
-            params = {"quote": match[0], "cut_off": f"{cut_off.month}月{cut_off.day}日"}
+            params = {"quote": match[0], "cut_off": format_month_day(cut_off)}
             yield Hit(line.start + match.start(), line.start + match.end(), params)
 
 
@@ -112,7 +113,7 @@ def _check_sentences(page: Page) -> Iterator[Hit]:
                 after = page.text[match.end() : match.end() + 8]
                 is_ahead = _FUTURE_CUE.search(near) or _FUTURE_CUE.search(after)
                 if cut_off and day and day > cut_off and not is_ahead:
-                    params = {"quote": match[0], "cut_off": f"{cut_off.month}月{cut_off.day}日"}
+                    params = {"quote": match[0], "cut_off": format_month_day(cut_off)}
                     yield Hit(*match.span(), params)
 
 

@@ -9,11 +9,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.prose.document import parse
 from daibiao.prose.lexicon.times import SESSION
 from daibiao.prose.reported_year import YEAR
-from daibiao.reports.periods import QUARTERS, format_day, quarter_of
+from daibiao.reports.periods import QUARTERS, quarter_of
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
 
 OTHER_PERIOD_MESSAGE = "原来那份写的是另一段时间，请核对这里说的时间"

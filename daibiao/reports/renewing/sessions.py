@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
+from daibiao.lib.date_text import format_day
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import in_chinese, to_number
 from daibiao.lib.periods import a_year_before
@@ -111,7 +112,7 @@ def _parse_day(match: re.Match[str]) -> date | None:
 def _format_day(day: date, *, in_digits: bool) -> str:
     """The day as 2026年2月16日, or 二〇二六年二月十六日."""
     if in_digits:
-        return f"{day.year}年{day.month}月{day.day}日"
+        return format_day(day)
     year = "".join("〇一二三四五六七八九"[int(digit)] for digit in str(day.year))
     return f"{year}年{in_chinese(day.month)}月{in_chinese(day.day)}日"
 

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from daibiao.lib.date_text import format_day
 from daibiao.lib.numerals import in_chinese
 from daibiao.reports.facts.scope import Scope
-from daibiao.reports.periods import format_day, quarter_of
+from daibiao.reports.periods import quarter_of
 
 DAYS_IN_A_YEAR = 365
 JUNE = 6

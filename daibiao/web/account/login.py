@@ -18,6 +18,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
+from daibiao.lib.date_text import format_day
 from daibiao.people import factors
 from daibiao.people.actions import use_code
 from daibiao.people.lockout import (
@@ -235,7 +236,7 @@ def _report_previous_login(request: HttpRequest, now: Login) -> None:
     previous = login_before(now)
     if previous is not None:
         at = timezone.localtime(previous.at)
-        when = f"{at.year}年{at.month}月{at.day}日 {at:%H:%M}"
+        when = f"{format_day(at)} {at:%H:%M}"
         messages.info(request, f"您上次登录：{when}。")
     if now.failures:
         message = f"这以后有{now.failures}次输错您的密码或口令。不是您的话，请马上改密码。"

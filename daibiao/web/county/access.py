@@ -10,6 +10,7 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
 
+from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import TownScope, author_in
@@ -98,7 +99,7 @@ def _chosen_period(request: HttpRequest, usual: Period) -> tuple[Period, str]:
     if not requested:
         return usual, ""
     days = {"first": usual.first, "last": max(end, usual.last), "now": usual.last}
-    labels = {name: f"{day.year}年{day.month}月{day.day}日" for name, day in days.items()}
+    labels = {name: format_day(day) for name, day in days.items()}
     return usual, CUT_OFF_OUT_OF_RANGE.format(**labels)
 
 

@@ -12,7 +12,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.entries.actions import EditConflict, InvalidForm
-from daibiao.exports.cell_formatter import spelled
+from daibiao.lib.date_text import format_day
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
 from daibiao.registers.status import Party
@@ -55,7 +55,7 @@ def answer_escalated(request: HttpRequest, pk: int) -> HttpResponse:
     form = AnswerForm(posted_or_saved(request), initial={"result": "close"})
     if request.method == "POST" and form.is_valid():
         cleaned = form.cleaned_data
-        day = spelled(cleaned["resulted_on"])
+        day = format_day(cleaned["resulted_on"])
         reply = Reply(verb=cleaned["result"], on=day, text=cleaned["answer"])
         try:
             answer(opinion=opinion, reply=reply, by=office.author)

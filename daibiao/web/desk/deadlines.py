@@ -16,6 +16,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.documents import pdf
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.refusal import Refused
 from daibiao.places.limits import limits_of
 from daibiao.places.queries import calendar
@@ -125,7 +126,7 @@ def record_reminder(request: HttpRequest) -> HttpResponse:
         messages.error(request, "；".join(error.messages))
     else:
         until = urging.quiet_until
-        messages.success(request, f"已登记催办，期限照算。{until.month}月{until.day}日再催。")
+        messages.success(request, f"已登记催办，期限照算。{format_month_day(until)}再催。")
     return redirect("dues")
 
 

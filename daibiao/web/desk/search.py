@@ -19,6 +19,7 @@ from django.views.decorators.http import require_safe
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.events.models import Event
 from daibiao.files.models import Attachment
+from daibiao.lib.date_text import format_day
 from daibiao.lib.pinyin import spells
 from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Home, Township, Village
@@ -240,7 +241,7 @@ def _events(keys: Sequence[int], terms: Sequence[str]) -> list[Hit]:
         kind = next((name for name in kinds if getattr(event, name, None) is not None), "")
         if kind and contains_all(event, terms):
             day = event.held_on
-            note = f"{day.year}年{day.month}月{day.day}日" if day else "未定日期"
+            note = format_day(day) if day else "未定日期"
             row = getattr(event, kind).pk
             hits.append(Hit(title=event.title, note=note, slug=kinds[kind].slug, row=row))
     return hits[:SHOWN]

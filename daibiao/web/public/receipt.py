@@ -20,6 +20,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.consents.queries import consents_of
 from daibiao.files.actions import IncomingFile
 from daibiao.files.models import Attachment
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.masks import mask_number
 from daibiao.lib.qr import svg
 from daibiao.lib.refusal import Refused
@@ -175,7 +176,7 @@ def _rework_steps(opinion: Opinion) -> Iterator[ProgressStep]:
 
 
 def _describe_deadline(day: date | None) -> str:
-    return f"{day.month}月{day.day}日以前告诉您" if day else ""
+    return f"{format_month_day(day)}以前告诉您" if day else ""
 
 
 def _mask_personal_data(opinion: Opinion, text: str) -> str:

@@ -12,6 +12,7 @@ from django.template.loader import render_to_string
 from django.urls import NoReverseMatch, reverse
 from django.utils.safestring import SafeString
 
+from daibiao.lib.date_text import format_month_day
 from daibiao.web import chart_geometry
 from daibiao.web.chart_geometry import Lane, Scale
 from daibiao.web.fragment_cache import render_cached
@@ -108,8 +109,8 @@ def law_clock(began: date, ends: date, today: date, left: str = "", right: str =
         "percent": chart_geometry.elapsed_percent(began, ends, today),
         "kind": chart_geometry.urgency(ends, today),
         "months": chart_geometry.months_between(began, ends),
-        "left": left or f"{began.month}月{began.day}日",
-        "right": right or f"{ends.month}月{ends.day}日",
+        "left": left or format_month_day(began),
+        "right": right or format_month_day(ends),
     }
 
 

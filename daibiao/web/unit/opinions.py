@@ -21,9 +21,9 @@ from daibiao.entries.form_fields import InputType, get_form_field
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.workflow_steps import apply_step
-from daibiao.exports.cell_formatter import spelled
 from daibiao.files.models import Attachment
 from daibiao.files.queries import files_of
+from daibiao.lib.date_text import format_day
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
 from daibiao.lib.typed_dates import Timing
@@ -216,7 +216,7 @@ def _take(unit_context: UnitContext, opinion: Opinion, step: Step, form: ResultF
 
 
 def as_text(value: object) -> str:
-    return spelled(value) if isinstance(value, date) else str(value or "")
+    return format_day(value) if isinstance(value, date) else str(value or "")
 
 
 # 交错了、办不完: a unit asks the presidium to take an opinion back, or for more time.

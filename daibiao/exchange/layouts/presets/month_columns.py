@@ -15,6 +15,7 @@ from daibiao.exchange.layouts.parsers.table_body import Body
 from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.exchange.layouts.tables.time_headings import is_month
 from daibiao.lib import dates
+from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
@@ -85,7 +86,7 @@ def join_month_marks(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Hea
 def _parse_mark(month: str, raw: Any, legend: Legend) -> _Mark:
     """Return the cell's mark; `unknown` holds text that is neither planned nor done."""
     if isinstance(raw, dt.date):
-        return _Mark(f"{raw.year}年{raw.month}月{raw.day}日", done=True)
+        return _Mark(format_day(raw), done=True)
     text = str(legend.word_for(raw)).strip()
     if text in _OPEN_SIGNS or _NOT_YET.search(text):
         return _Mark(month, done=False)

@@ -6,6 +6,8 @@ import datetime as dt
 from collections.abc import Sequence
 from typing import Any
 
+from daibiao.lib.date_text import format_day
+
 Row = Sequence[Any]
 
 
@@ -61,5 +63,5 @@ def _short_day(text: str) -> bool:
 
 def text_of(value: Any) -> str:
     if isinstance(value, dt.date):
-        return f"{value.year}年{value.month}月{value.day}日"
+        return format_day(value)
     return str(value).strip() if value not in ("", None) else ""

@@ -14,6 +14,7 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.model import UnreadableFile
@@ -78,7 +79,7 @@ def list_signed_files(request: HttpRequest) -> HttpResponse:
 def _validate_cut_off(form: SignedFileForm, period: Period) -> bool:
     if period.first <= form.cleaned_data["cut_off"] <= period.last:
         return True
-    first, last = (f"{day.year}年{day.month}月{day.day}日" for day in (period.first, period.last))
+    first, last = (format_day(day) for day in (period.first, period.last))
     form.add_error("cut_off", f"这一年的统计期间是{first}到{last}，请选这中间的一天。")
     return False
 

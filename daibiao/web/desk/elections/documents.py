@@ -43,6 +43,7 @@ from daibiao.elections.findings import Severity
 from daibiao.elections.models import Contest, Done
 from daibiao.elections.rules.days import BY_CODE as STEPS
 from daibiao.files.rules import MEDIA, FileKind
+from daibiao.lib.date_text import format_day
 from daibiao.lib.typed_dates import Timing
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.elections.access import (
@@ -52,7 +53,7 @@ from daibiao.web.desk.elections.access import (
     get_writable_election,
 )
 from daibiao.web.desk.elections.guide import build_guide
-from daibiao.web.desk.elections.steps import day_text, notice_changes
+from daibiao.web.desk.elections.steps import notice_changes
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.saved_input import posted_or_saved
 
@@ -125,7 +126,7 @@ def _build_document(
         if not row.words:
             raise Http404
         return rebuild_published_notice(
-            row.words, issuer_of(place, template), row.number, day_text(row.on)
+            row.words, issuer_of(place, template), row.number, format_day(row.on)
         )
     contest, (on, number) = _requested_district(request, place), _issue_of(place, template)
     occasion = PaperContext(records=place.records, on=on, number=number, contest=contest)
@@ -166,7 +167,7 @@ def publish_notice(request: HttpRequest, election: int, code: str) -> HttpRespon
         access = get_writable_election(request, election)
         if form.is_valid() and (row := _publish(access, template, form)):
             messages.success(
-                request, f"{template.name}：第{row.number}号，{day_text(row.on)}公布。"
+                request, f"{template.name}：第{row.number}号，{format_day(row.on)}公布。"
             )
             return redirect("election-notice", election, code)
     on, number = _issue_of(access, template)
@@ -249,7 +250,7 @@ def record_step(request: HttpRequest, election: int, code: str) -> HttpResponse:
             document=cleaned["document"],
             by=access.desk.author,
         )
-        messages.success(request, f"{STEPS[code].name}：{day_text(cleaned['on'])}已办。")
+        messages.success(request, f"{STEPS[code].name}：{format_day(cleaned['on'])}已办。")
         return redirect("election", election)
     context = {
         "desk": access.desk,

@@ -18,6 +18,7 @@ from daibiao.elections.models import (
     Proxy,
     Station,
 )
+from daibiao.lib.date_text import format_day
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -54,7 +55,7 @@ class ElectionList:
 
 
 def day_text(day: date | None) -> str:
-    return f"{day.year}年{day.month}月{day.day}日" if day else ""
+    return format_day(day) if day else ""
 
 
 def _district_cells(contest: Contest) -> tuple[object, ...]:

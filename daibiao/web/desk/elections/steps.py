@@ -13,6 +13,7 @@ from daibiao.election_papers.template import PaperContext, PaperTemplate
 from daibiao.elections.queries import ENDING, OPEN, ContestLine, StepState
 from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.days import SESSION_MONTHS
+from daibiao.lib.date_text import format_day
 from daibiao.lib.laws import NoSuchArticle, article
 from daibiao.web.desk.elections.guide import Guide, build_guide
 
@@ -66,22 +67,18 @@ def build_timeline(
     ]
 
 
-def day_text(day: date) -> str:
-    return f"{day.year}年{day.month}月{day.day}日"
-
-
 def _when(line: ContestLine) -> str:
     due = line.due
     if line.done_on:
-        return f"{day_text(line.done_on)}已办"
+        return f"{format_day(line.done_on)}已办"
     if line.state is StepState.DONE and due.step.code not in ENDING:
         return "已办"
     if due.last and due.planned and due.planned != due.last:
-        return f"计划{day_text(due.planned)}，最迟{day_text(due.last)}"
+        return f"计划{format_day(due.planned)}，最迟{format_day(due.last)}"
     day = due.last or due.planned
     if day is None:
         return ""
-    return day_text(day) if due.last else f"计划{day_text(day)}"
+    return format_day(day) if due.last else f"计划{format_day(day)}"
 
 
 def _law(line: ContestLine, records: ElectionRecords) -> str:
@@ -99,7 +96,7 @@ def _law(line: ContestLine, records: ElectionRecords) -> str:
 def _lateness(line: ContestLine) -> str:
     if line.allowed is None:
         return ""
-    return f"公布日期晚于法定期限，选举日应当改到{day_text(line.allowed)}或者以后"
+    return f"公布日期晚于法定期限，选举日应当改到{format_day(line.allowed)}或者以后"
 
 
 def stale_notices(records: ElectionRecords, today: date) -> dict[str, tuple[str, ...]]:

@@ -26,6 +26,7 @@ from daibiao.elections.models import Election, Recall
 from daibiao.elections.queries import elections_of, lines_of, moves
 from daibiao.elections.statistics import compute_statistics, sum_statistics
 from daibiao.elections.voter_comparison import find_unlisted_adults
+from daibiao.lib.date_text import format_day
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.term_change import last_term
@@ -233,7 +234,7 @@ def reschedule_election(request: HttpRequest, election: int) -> HttpResponse:
             except ValidationError as error:
                 add_form_errors(form, error)
             else:
-                messages.success(request, f"选举日改为{day.year}年{day.month}月{day.day}日。")
+                messages.success(request, f"选举日改为{format_day(day)}。")
                 return redirect("election", election)
     context = {
         "desk": access.desk,

@@ -13,6 +13,7 @@ from daibiao.figures.count import rate
 from daibiao.figures.figure import Figure
 from daibiao.figures.measure import Number
 from daibiao.figures.series import by_months, by_part, by_two
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column
@@ -200,7 +201,7 @@ def _summarise_months(figure: Figure, table: ChartTable, period: Period) -> str:
         return f"{sentence}；去年没有台账可比。"
     last = table.rows[1][1]
     change = sum(now) - sum(last)
-    until = f"{period.last.month}月{period.last.day}日"
+    until = format_month_day(period.last)
     if not change:
         return f"{sentence}；与去年同期（截至{until}）持平。"
     more = "多" if change > 0 else "少"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from datetime import date
 from decimal import Decimal
 from io import BytesIO
 
@@ -11,6 +10,7 @@ from django.http import FileResponse
 
 from daibiao.exports.sheet import without_phones
 from daibiao.figures.count import FigureResult, Value
+from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.figures.comparison import FigureComparison
@@ -89,8 +89,4 @@ def _cell(value: Value) -> Cell:
 
 
 def _period(desk: Desk) -> str:
-    return f"{_day(desk.period.first)}—{_day(desk.counted_until)}"
-
-
-def _day(day: date) -> str:
-    return f"{day.year}年{day.month}月{day.day}日"
+    return f"{format_day(desk.period.first)}—{format_day(desk.counted_until)}"

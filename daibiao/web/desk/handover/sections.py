@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from daibiao.catalogue import REGISTERS
 from daibiao.documents.paper import Block, Kind, Paper, line
+from daibiao.lib.date_text import format_day
 from daibiao.people.account_permissions import can_manage_accounts
 from daibiao.people.models import Identity
 from daibiao.places.limits import limits_of
@@ -44,7 +45,7 @@ class HandoverSection:
 
 
 def day_text(day: date | None) -> str:
-    return f"{day.year}年{day.month}月{day.day}日" if day else "—"
+    return format_day(day) if day else "—"
 
 
 def build_sections(desk: Desk, today: date) -> tuple[HandoverSection, ...]:

@@ -18,12 +18,13 @@ from django.views.decorators.http import require_POST
 from daibiao.entries.roll_call import approve_leave
 from daibiao.entries.upcoming_events import LEAVE
 from daibiao.events.models import ON_LEAVE, Attendance
+from daibiao.lib.date_text import format_month_day
 from daibiao.matters.extensions import grant_extension
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.steps import step_of
 from daibiao.matters.steps.step import Actor, StepUnavailable
 from daibiao.registers.author import ONLY_THE_PRESIDIUM
-from daibiao.registers.due import Due, describe_days_left, format_month_day, shorten
+from daibiao.registers.due import Due, describe_days_left, shorten
 from daibiao.reports.models import Report
 from daibiao.reports.reporting_year import awaiting_session
 from daibiao.web.desk.access import Desk, get_desk

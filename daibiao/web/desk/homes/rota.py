@@ -20,12 +20,12 @@ from daibiao.homes.models import Reception
 from daibiao.homes.queries import coming_days, duties_of_year
 from daibiao.homes.reception_days import ReceptionDuty, arrange_rota, swap_duty
 from daibiao.homes.rota import WEEKDAYS, assign_duties, days_of_month, weekdays_of_month
+from daibiao.lib.date_text import format_month, format_month_day
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person
 from daibiao.places.queries import parameter
-from daibiao.registers.due import format_month_day as in_short
 from daibiao.walls.reception_notice import build_reception_notice
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.homes.access import get_desk_and_home
@@ -67,7 +67,7 @@ class RotaDaysForm(forms.Form):
         months = [months_after(today.replace(day=1), n) for n in range(12)]
         begin = self.fields["begin"]
         if isinstance(begin, forms.ChoiceField):
-            begin.choices = [(f"{m:%Y-%m}", f"{m.year}年{m.month}月") for m in months]
+            begin.choices = [(f"{m:%Y-%m}", format_month(m)) for m in months]
         begin.initial = f"{months[1]:%Y-%m}"
 
     def days(self) -> list[date]:
@@ -103,7 +103,7 @@ class RotaForm(forms.Form):
             )
             for place, person in enumerate(chosen):
                 self.fields[f"who-{row}-{place}"] = forms.ChoiceField(
-                    label=f"{in_short(day)}第{place + 1}位代表",
+                    label=f"{format_month_day(day)}第{place + 1}位代表",
                     choices=choices,
                     initial=str(person.pk),
                     required=False,
@@ -150,7 +150,7 @@ class SwapForm(forms.Form):
 
 def _label(duty: ReceptionDuty) -> str:
     held_on = duty.reception.event.held_on
-    return f"{duty.person}　{in_short(held_on) if held_on else ''}"
+    return f"{duty.person}　{format_month_day(held_on) if held_on else ''}"
 
 
 # 接待日排班: proposed fairly, corrected by hand, written as planned days; swaps; the notice.

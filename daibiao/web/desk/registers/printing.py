@@ -13,9 +13,9 @@ from daibiao.documents import pdf, word_register
 from daibiao.documents.printed_register import PrintedColumn, PrintedRegister
 from daibiao.exports.audit_log import log_export
 from daibiao.exports.blank_sheet import build_blank_sheet
-from daibiao.exports.cell_formatter import spelled
 from daibiao.exports.printed_rows import PrintedRows, format_printed_rows
 from daibiao.exports.sheet import SheetPart
+from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets.table import write
 from daibiao.people.queries import author_of
 from daibiao.places.models import Township
@@ -88,7 +88,7 @@ def build_printout(
     register: Register, town: Township, year: int | None, printed: PrintedRows
 ) -> PrintedRegister:
     """Add the title, header lines and row numbers to the printed rows."""
-    when = f"年度：{year}年" if year else f"截至：{spelled(timezone.localdate())}"
+    when = f"年度：{year}年" if year else f"截至：{format_day(timezone.localdate())}"
     names = (register.day, register.title, register.title.rpartition("__")[0])
     return PrintedRegister(
         title=f"{town.name}{f'{year}年' if year else ''}{form_title(register.name)}",

@@ -16,6 +16,7 @@ from daibiao.entries.roll import Roll, roll_of
 from daibiao.events.models import Event, EventKind
 from daibiao.events.queries import code_of, may_check_in
 from daibiao.homes.rota import WEEKDAYS
+from daibiao.lib.date_text import format_day
 from daibiao.lib.qr import svg
 from daibiao.session_papers.drafts import format_span
 from daibiao.web.desk.access import Desk, get_desk
@@ -88,4 +89,4 @@ def _day(event: Event) -> str:
         return ""
     if event.ended_on and event.ended_on != day:
         return format_span(day, event.ended_on)
-    return f"{day.year}年{day.month}月{day.day}日　星期{WEEKDAYS[day.weekday()]}"
+    return f"{format_day(day)}　星期{WEEKDAYS[day.weekday()]}"

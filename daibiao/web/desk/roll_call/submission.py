@@ -15,7 +15,7 @@ from daibiao.entries.roll import Roll, RollPerson
 from daibiao.entries.sign_up_chains import ChainMatch, ChainQuestion, match_chain
 from daibiao.events.actions import Mark
 from daibiao.events.models import Presence, Way
-from daibiao.exports.cell_formatter import spelled
+from daibiao.lib.date_text import format_day
 
 HERE = str(Presence.PRESENT)
 ABSENCE_FIELDS = ("presence", "reason", "approver", "approved_on")
@@ -79,7 +79,7 @@ def _absence_fields(seat: RollPerson) -> dict[str, str]:
     row = seat.row
     if row is None:
         return {}
-    day = spelled(row.approved_on) if row.approved_on else ""
+    day = format_day(row.approved_on) if row.approved_on else ""
     return dict(zip(ABSENCE_FIELDS, (row.presence, row.reason, row.approver, day), strict=True))
 
 

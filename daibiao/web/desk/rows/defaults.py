@@ -10,7 +10,7 @@ from daibiao.entries.form_fields import FormField, InputType, get_form_fields, l
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow, build_unsaved_row, wrap_row
-from daibiao.exports.cell_formatter import spelled
+from daibiao.lib.date_text import format_day
 from daibiao.places.models import HomeState
 
 # which choices go on unchanged when many rows are entered one after the other
@@ -67,7 +67,7 @@ def _today(entry: RegisterRow) -> list[tuple[str, str]]:
     today = timezone.localdate()
     day = entry.register.day
     field_names = {blank.name for blank in get_form_fields(entry.slug)}
-    return [(day, spelled(today))] if day in field_names else []
+    return [(day, format_day(today))] if day in field_names else []
 
 
 def last_added_row(slug: str, known: TownLookups) -> RegisterRow | None:

@@ -22,7 +22,7 @@ from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
 from daibiao.entries.workflow_steps import apply_step
-from daibiao.exports.cell_formatter import spelled
+from daibiao.lib.date_text import format_day
 from daibiao.matters.deadlines import propose_deadline
 from daibiao.matters.kinds.handlings import Request
 from daibiao.matters.models import Opinion
@@ -200,7 +200,7 @@ def _initial_texts(
     if DUE in step.optional_fields:
         limits = limits_of(entry.township, today)
         days |= {DUE: propose_deadline(step.sets.get("route", ""), today, limits)}
-    initial = {name: spelled(day) for name, day in days.items() if day}
+    initial = {name: format_day(day) for name, day in days.items() if day}
     return {name: texts[name] or initial.get(name, "") for name in step.fields}
 
 
@@ -263,10 +263,10 @@ def _adjust_deadline(
         ).values.get(day_field)
     )
     usual = propose_deadline(route, today, limits_of(entry.township, today))
-    if not day or day == today or not usual or form.texts.get(DUE) != spelled(usual):
+    if not day or day == today or not usual or form.texts.get(DUE) != format_day(usual):
         return form
     adjusted = propose_deadline(route, day, limits_of(entry.township, day))
-    return replace(form, texts={**form.texts, DUE: spelled(adjusted) if adjusted else ""})
+    return replace(form, texts={**form.texts, DUE: format_day(adjusted) if adjusted else ""})
 
 
 def _page(

@@ -11,6 +11,7 @@ from django.core.exceptions import FieldDoesNotExist
 from django.db import models
 
 from daibiao.audit.queries import history_of, newest_about
+from daibiao.lib.date_text import format_day
 from daibiao.lib.refusal import Refused
 
 VERBS = {"add": "登记", "change": "修改", "set": "设定", "withdraw": "撤回", "undo": "删去"}
@@ -82,5 +83,5 @@ def _format_value(field: Any, value: Any) -> str:
         return str(linked._default_manager.filter(pk=value).first() or value)
     if isinstance(field, models.DateField):
         day = date.fromisoformat(str(value)[:10])
-        return f"{day.year}年{day.month}月{day.day}日"
+        return format_day(day)
     return str(dict(field.flatchoices).get(value, value))

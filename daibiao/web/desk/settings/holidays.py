@@ -15,6 +15,7 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
+from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.lib.holiday_notice import Notice, read_notice
 from daibiao.people.queries import author_of
 from daibiao.places.holiday_table import (
@@ -129,14 +130,12 @@ def edit_day(request: HttpRequest, day: str) -> HttpResponse:
             raise PermissionDenied(READS_ONLY)
         if "forget" in request.POST and stored:
             delete_holiday(holiday=stored, by=by)
-            messages.success(request, f"{chosen_day.month}月{chosen_day.day}日改回平常的日子。")
+            messages.success(request, f"{format_month_day(chosen_day)}改回平常的日子。")
             return _redirect_to_year(chosen_day)
         seen = request.POST.get("seen", "")
         if save_if_unchanged(form, seen, lambda: set_holiday(holiday=form.instance, by=by)):
             what = "放假" if form.instance.is_off else "上班"
-            messages.success(
-                request, f"{chosen_day.year}年{chosen_day.month}月{chosen_day.day}日：{what}。"
-            )
+            messages.success(request, f"{format_day(chosen_day)}：{what}。")
             return _redirect_to_year(chosen_day)
     stored = Holiday.objects.filter(day=chosen_day).first()
     context: dict[str, Any] = {

@@ -13,6 +13,7 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
+from daibiao.lib.date_text import format_day
 from daibiao.lib.refusal import Refused
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.queries import author_of
@@ -155,7 +156,7 @@ def _set(
     )
     set_parameter(place=place, wanted=wanted, by=by)
     day = cleaned["since"]
-    since = f"{day.year}年{day.month}月{day.day}日"
+    since = format_day(day)
     message = f"{declared.name}：{place.name}自{since}起 {declared.in_words(wanted.value)}。"
     messages.success(request, message)
     return True

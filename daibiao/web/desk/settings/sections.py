@@ -10,6 +10,7 @@ from typing import Any
 from django import forms
 from django.db.models import Model, QuerySet
 
+from daibiao.lib.date_text import format_day
 from daibiao.people import actions as people
 from daibiao.people.models import HandlingUnit, Term
 from daibiao.places import place_edits
@@ -50,7 +51,7 @@ class SettingsSection:
 
 
 def day_text(day: date | None) -> str:
-    return f"{day.year}年{day.month}月{day.day}日" if day else ""
+    return format_day(day) if day else ""
 
 
 def _number(value: int | None) -> str:
