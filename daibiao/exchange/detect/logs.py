@@ -15,6 +15,7 @@ from daibiao.exchange.layouts.splitters.logbook import (
 )
 from daibiao.exchange.layouts.tables.column_fit import sample_column
 from daibiao.lib import amounts
+from daibiao.lib.rows import cell_at
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import Hints
 from daibiao.reading.schemas import schemas_by_code
@@ -87,7 +88,7 @@ def _is_grouped_by_day(rows: Sequence[Sequence[Any]], receptions: Match) -> bool
         receptions.columns[name] for name in (_DAY, "received_by") if name in receptions.columns
     ]
     filled_rows = [row for row in rows if sum(value not in ("", None) for value in row) > 1]
-    below = [row for row in filled_rows if all(c >= len(row) or row[c] in ("", None) for c in once)]
+    below = [row for row in filled_rows if all(cell_at(row, c) in ("", None) for c in once)]
     return len(once) > 1 and len(below) >= MIN_ROW_SHARE * len(filled_rows) > 0
 
 
@@ -99,11 +100,11 @@ def _holds_sentences(rows: Sequence[Sequence[Any]], column: int) -> bool:
 def _speakers_have_content(rows: Sequence[Sequence[Any]], opinions: Match) -> bool:
     """Whether enough speakers have an opinion beside them; a few remarks make no log."""
     speaker, content = opinions.columns["speaker"], opinions.columns["content"]
-    named = [row for row in rows if speaker < len(row) and row[speaker] not in ("", None)]
-    with_content = sum(content < len(row) and row[content] not in ("", None) for row in named)
+    named = [row for row in rows if cell_at(row, speaker) not in ("", None)]
+    with_content = sum(cell_at(row, content) not in ("", None) for row in named)
     return with_content >= MIN_ROW_SHARE * len(named)
 
 
 def _is_mostly_text(rows: Sequence[Sequence[Any]], column: int) -> bool:
-    cells = [row[column] for row in rows if column < len(row) and row[column] not in ("", None)]
+    cells = [row[column] for row in rows if cell_at(row, column) not in ("", None)]
     return sum(amounts.read(raw).value is not None for raw in cells) * 2 < len(cells)

@@ -19,6 +19,7 @@ from daibiao.exchange.layouts.splitters.selection import (
     word_at,
 )
 from daibiao.exchange.plan.model import RelatedPlan
+from daibiao.lib.rows import cell_at
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.lookups.events import is_congress
@@ -67,7 +68,7 @@ def _other_events(builder: PageBuilder, primary: Match, rows: Sequence[Sequence[
     if primary.kind.code not in (SESSIONS, ACTIVITIES) or TITLE not in primary.columns:
         return ""
     at = primary.columns[TITLE]
-    titles = [str(row[at]) for row in rows if at < len(row) and row[at] not in ("", None)]
+    titles = [str(row[at]) for row in rows if cell_at(row, at) not in ("", None)]
     if primary.kind.code == SESSIONS:
         return ACTIVITIES if len(titles) > 2 * sum(map(is_session, titles)) + 1 else ""
     is_roll = any(map(is_congress, titles)) and headcount_page(

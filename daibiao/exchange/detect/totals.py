@@ -9,6 +9,7 @@ from typing import Any
 from daibiao.catalogue import EVENT_REGISTERS
 from daibiao.exchange.kinds.jobs import ONLY_TOTALS
 from daibiao.exchange.layouts.columns.match import Match
+from daibiao.lib.rows import cell_at
 from daibiao.lib.surnames import may_be_a_name
 
 TOTALS = (
@@ -85,7 +86,7 @@ def _adds_up_by_place(sample: Sequence[Sequence[Any]]) -> bool:
 
 
 def _is_numeric_column(below: Sequence[Sequence[Any]], column: int) -> bool:
-    cells = [row[column] for row in below if column < len(row) and row[column] not in ("", None)]
+    cells = [row[column] for row in below if cell_at(row, column) not in ("", None)]
     return bool(cells) and all(isinstance(value, int | float) for value in cells)
 
 

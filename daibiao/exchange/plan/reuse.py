@@ -14,6 +14,7 @@ from pathlib import PurePath
 from typing import Any
 
 from daibiao.exchange.plan.model import Edit, Fingerprint, SheetPlan, TablePlan
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.cells import as_text
 
@@ -86,7 +87,7 @@ def take_fingerprint(plan: TablePlan, sheet: Sheet) -> Fingerprint:
 def _header(plan: TablePlan, sheet: Sheet) -> list[int]:
     if plan.layout == "sideways":
         rows, at = sheet.rows[plan.first_row - 1 : plan.last_row], plan.first_column - 1
-        return cell_hashes(row[at] if at < len(row) else "" for row in rows)
+        return cell_hashes(cell_at(row, at) for row in rows)
     return cell_hashes(next(iter(sheet.rows[plan.first_row - 1 : plan.first_row]), ()))
 
 

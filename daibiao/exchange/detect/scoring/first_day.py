@@ -10,6 +10,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.tables.column_fit import is_date
 from daibiao.lib import dates
+from daibiao.lib.rows import cell_at
 from daibiao.reading.date_cells import is_historic_field
 from daibiao.reading.headings import Heading, is_auxiliary_heading
 from daibiao.reading.similarity import is_due
@@ -58,7 +59,7 @@ def _is_assigned_step_date(match: Match, field: Any) -> bool:
 
 
 def _column_cells(column: int, rows: Sequence[Row]) -> list[Any]:
-    return [row[column] if column < len(row) else "" for row in rows]
+    return [cell_at(row, column) for row in rows]
 
 
 def _is_dated_in_most_rows(column: int, rows: Sequence[Row]) -> bool:

@@ -16,6 +16,7 @@ from daibiao.lib import amounts
 from daibiao.lib.cell_text import is_nothing, remove_spaces
 from daibiao.lib.names import read_names
 from daibiao.lib.numbered_items import numbered
+from daibiao.lib.rows import cell_at
 from daibiao.lib.surnames import is_named_like_them, may_be_names
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import NAME_COLUMNS_FACT, Line, Page, RowKind, Standing
@@ -82,9 +83,7 @@ class HeadcountTable:
         for name, presence in presences.items():
             for column in self.columns[name]:
                 places = line.columns | dict.fromkeys(("person", "presence"), column)
-                for person, how in _parse_absentees(
-                    row[column] if column < len(row) else "", presence
-                ):
+                for person, how in _parse_absentees(cell_at(row, column), presence):
                     values = event | {"person": person, "presence": how}
                     facts = {NAME_COLUMNS_FACT: frozenset({"person"})}
                     yield Line(ATTENDANCE.code, line.row, values, places, facts=facts)

@@ -13,6 +13,7 @@ from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.exchange.layouts.tables.time_headings import text_after_period
 from daibiao.exchange.layouts.tables.title_dates import day_in
 from daibiao.lib import dates
+from daibiao.lib.rows import cell_at
 from daibiao.reading.cells import as_text
 from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.headings import Heading
@@ -94,7 +95,7 @@ def _group_by_year(
 
 def has_value_in(row: Sequence[Any], columns: Iterable[int]) -> bool:
     """Whether the row fills any of the columns."""
-    return any(column < len(row) and row[column] not in ("", None) for column in columns)
+    return any(cell_at(row, column) not in ("", None) for column in columns)
 
 
 def parse_block_time(header: Header, matched: Match, year: int) -> dict[str, Any]:

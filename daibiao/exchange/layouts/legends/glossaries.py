@@ -9,6 +9,7 @@ from functools import cache
 from typing import Any
 
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.colloquial import formalize_heading
@@ -53,7 +54,7 @@ def _find_column_by_meaning(sheet: Sheet, text: str) -> Iterator[tuple[str, Word
     if len(words) < max(MIN_WORDS, len(pairs)):
         return
     for column in range(max(map(len, sheet.rows))):
-        cells = [remove_spaces(str(row[column])) if column < len(row) else "" for row in sheet.rows]
+        cells = [remove_spaces(str(cell_at(row, column))) for row in sheet.rows]
         if len({*cells} & words.keys()) < MIN_WORDS:
             continue
         first = next(at for at, cell in enumerate(cells) if cell in words)

@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.cells import are_people
 from daibiao.reading.schemas import EQUIPMENT
@@ -73,7 +74,7 @@ def _find_definitions(sheet: Sheet) -> Iterator[tuple[str, str]]:
 
 def _definitions_in_column(rows: Sequence[Sequence[Any]], column: int) -> Iterator[tuple[str, str]]:
     for row in rows:
-        full, short = (str(row[c]).strip() if c < len(row) else "" for c in (column - 1, column))
+        full, short = (str(cell_at(row, c)).strip() for c in (column - 1, column))
         if 1 < len(short) < len(full):
             yield short, full
 

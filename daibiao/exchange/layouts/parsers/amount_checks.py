@@ -15,6 +15,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.layouts.columns.match import MONEY_FIELDS, Match
 from daibiao.exchange.layouts.parsers.table_body import Body
 from daibiao.lib import amounts
+from daibiao.lib.rows import cell_at
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line
 
@@ -171,7 +172,7 @@ class SignatureCheck:
     field: str
 
     def check(self, line: Line, row: Sequence[Any]) -> None:
-        if self.column < len(row) and row[self.column] not in ("", None):
+        if cell_at(row, self.column) not in ("", None):
             return
         line.doubt(
             "not_signed_for",

@@ -13,6 +13,7 @@ from daibiao.exchange.layouts.parsers.table_body import Body
 from daibiao.lib import amounts
 from daibiao.lib.cell_text import is_nothing, remove_spaces
 from daibiao.lib.date_ranges import Month
+from daibiao.lib.rows import cell_at
 from daibiao.reading.lines import Line, Standing
 from daibiao.reading.remarks import Remark, parse_remark
 from daibiao.reading.unclear_remarks import ask_whether_it_counts
@@ -62,7 +63,7 @@ class CancellationRule:
         for heading in match.rest:
             came: dict[str, list[bool]] = defaultdict(list)
             for _, row in body.data():
-                word = row[heading.column] if heading.column < len(row) else ""
+                word = cell_at(row, heading.column)
                 if isinstance(word, str) and word.strip():
                     came[remove_spaces(word)].append(any(_has_attendees(row, c) for c in people))
             self._collect_states(heading.column, came)
@@ -116,11 +117,11 @@ def _is_mostly_filled(body: Body, column: int) -> bool:
 
 
 def _is_blank(row: Sequence[Any], column: int) -> bool:
-    return column >= len(row) or row[column] in ("", None)
+    return cell_at(row, column) in ("", None)
 
 
 def _has_attendees(row: Sequence[Any], column: int) -> bool:
-    raw = row[column] if column < len(row) else ""
+    raw = cell_at(row, column)
     if raw in ("", None) or (isinstance(raw, str) and is_nothing(raw)):
         return False
     return amounts.read(raw).value != 0

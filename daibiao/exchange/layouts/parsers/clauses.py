@@ -10,6 +10,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.parsers.table_body import Body
 from daibiao.lib import dates
+from daibiao.lib.rows import cell_at
 from daibiao.reading import remarks
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
@@ -60,7 +61,7 @@ class ClauseRule:
     def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
         """Fill the line's empty fields from the clauses, with one notice per table."""
         for column, field in self.targets:
-            text = row[column] if column < len(row) else ""
+            text = cell_at(row, column)
             asked = any(flaw.field == field.name for flaw in flaws)
             if not isinstance(text, str) or not text or field.name in line.values or asked:
                 continue
@@ -74,7 +75,7 @@ class ClauseRule:
                 line.values[field.name] = value
                 self._add_notice(line, column)
         for column in {column for column, _ in self.targets}:
-            text = row[column] if column < len(row) else ""
+            text = cell_at(row, column)
             if isinstance(text, str) and _OTHER_REGISTER.search(text):
                 line.facts[ELSEWHERE] = text
             fate = remarks.parse_remark(text).facts.get(FATE) if isinstance(text, str) else None

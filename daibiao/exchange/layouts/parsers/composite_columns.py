@@ -16,6 +16,7 @@ from daibiao.exchange.layouts.parsers.table_body import Body
 from daibiao.exchange.layouts.parsers.tick_columns import TickColumns
 from daibiao.lib import amounts, dates
 from daibiao.lib.names import read_names
+from daibiao.lib.rows import cell_at
 from daibiao.reading import cells
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.lines import Line
@@ -78,7 +79,7 @@ class MarkedNamesRule:
         return bool(self.field)
 
     def add(self, line: Line, row: Sequence[Any]) -> None:
-        text = str(row[self.column]) if self.column < len(row) else ""
+        text = str(cell_at(row, self.column))
         marked = [name.strip(_MARKS) for name in _SEPARATOR.split(text) if self.mark in name]
         if marked:
             line.values[self.field] = read_names("、".join(marked))

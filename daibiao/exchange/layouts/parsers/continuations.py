@@ -8,6 +8,7 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.layouts.columns.match import Match
+from daibiao.lib.rows import cell_at
 from daibiao.reading.cells import counts_items
 from daibiao.reading.lines import Line, RowKind
 from daibiao.registers.columns import Kind
@@ -61,7 +62,7 @@ class ContinuationRule:
     def _is_continuation(self, record: Line, line: Line) -> bool:
         row = self.rows[line.row - 1]
         for index in self.keys:
-            if index < len(row) and row[index] not in ("", None):
+            if cell_at(row, index) not in ("", None):
                 return False  # as nearly every line: it names its own
         if RowKind.SECTION in (record.kind, line.kind):
             return False
@@ -79,7 +80,7 @@ class ContinuationRule:
     def _is_written(self, line: Line, name: str) -> bool:
         """Whether the value is in this row itself, and not filled down."""
         place, row = self.match.columns.get(name), self.rows[line.row - 1]
-        return place is None or (place < len(row) and row[place] not in ("", None))
+        return place is None or cell_at(row, place) not in ("", None)
 
     def _add(self, record: Line, line: Line) -> None:
         self._extend_items(

@@ -13,6 +13,7 @@ from daibiao.exchange.layouts.parsers.table_body import Body
 from daibiao.lib import amounts
 from daibiao.lib.cell_text import is_ditto
 from daibiao.lib.names import households_in
+from daibiao.lib.rows import cell_at
 from daibiao.reading.cells import ParsedCell
 from daibiao.reading.lines import Line
 from daibiao.registers.columns import Kind
@@ -92,7 +93,7 @@ def _number(row: Sequence[Any], index: int) -> int | None:
 
 def _count_listed(row: Sequence[Any], index: int, read: Callable[[Any], ParsedCell]) -> int | None:
     """Return the number of entries listed in a cell, or None if it is no list."""
-    raw = row[index] if index < len(row) else ""
+    raw = cell_at(row, index)
     if not isinstance(raw, str) or not raw or is_ditto(raw):
         return None
     reading = read(raw)

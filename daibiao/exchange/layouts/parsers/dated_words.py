@@ -10,6 +10,7 @@ from typing import Any
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.parsers.table_body import Body
 from daibiao.lib import dates
+from daibiao.lib.rows import cell_at
 from daibiao.reading import cells
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.lines import Line
@@ -56,7 +57,7 @@ class DatedWordsRule:
     def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
         """Read the answers beside days; words that fit several fields are left alone."""
         for field, place, reader in self.answers:
-            raw = row[place] if place < len(row) else ""
+            raw = cell_at(row, place)
             if isinstance(raw, str) and (match := _DAY.search(raw)) and match[0] != raw.strip():
                 self._set_day(line, match[0])
                 answer = reader(raw.replace(match[0], "").strip())

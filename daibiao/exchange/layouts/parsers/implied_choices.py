@@ -10,6 +10,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.parsers.narratives import OWN_WORDS
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.rows import cell_at
 from daibiao.reading.choice_matching import match_choice_codes, names_unit, preferred_label
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line
@@ -96,7 +97,7 @@ class ImpliedChoiceRule:
             line.facts[OWN_WORDS] = (*line.facts.get(OWN_WORDS, ()), f"{route.text}：{text}")
 
     def _name(self, row: Sequence[Any]) -> str:
-        return str(row[self.title_column]) if self.title_column < len(row) else ""
+        return str(cell_at(row, self.title_column))
 
     @staticmethod
     def _read_stage_from_date(line: Line, stage: Field, flaws: list[Flaw]) -> None:

@@ -10,6 +10,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.tables import outcomes
 from daibiao.lib import numbered_items
+from daibiao.lib.rows import cell_at
 from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
 from daibiao.reading.lines import Line
 from daibiao.reading.validation import Flaw
@@ -43,7 +44,7 @@ class ItemResultsRule:
         listed = line.values.get(self.listed)
         if self.state is None or not isinstance(listed, tuple) or len(listed) < 2:
             return
-        raw = row[self.column_index] if self.column_index < len(row) else ""
+        raw = cell_at(row, self.column_index)
         answers = numbered_items.numbered(raw) if isinstance(raw, str) else ()
         if len(answers) != len(listed):
             return

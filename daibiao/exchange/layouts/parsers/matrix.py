@@ -17,6 +17,7 @@ from daibiao.exchange.layouts.tables.sections import split_day
 from daibiao.lib import amounts, dates
 from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.names import read_name
+from daibiao.lib.rows import cell_at
 from daibiao.reading import cells, remarks
 from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
 from daibiao.reading.evidence import Evidence, comments_of
@@ -138,7 +139,7 @@ class Matrix(Table):
     def _cell_line(self, row_line: Line, side: ColumnMeaning) -> Line | None:
         at, column = row_line.row - 1, side.heading.column
         row = self.sheet.rows[at]
-        raw = row[column] if column < len(row) else ""
+        raw = cell_at(row, column)
         if not row_line.values or (raw in ("", None) and not self._is_unmarked(row, side)):
             return None
         line = Line(
@@ -180,7 +181,7 @@ class Matrix(Table):
         if not self.register.is_roll:
             return False
         columns = [heading.column for heading in self.match.rest]
-        filled = [c for c in columns if c < len(row) and row[c] not in ("", None)]
+        filled = [c for c in columns if cell_at(row, c) not in ("", None)]
         between = bool(filled) and filled[0] < side.heading.column < filled[-1]
         return between and self.usual.get(side.heading.column, "") != ""
 

@@ -13,6 +13,7 @@ from daibiao.exchange.layouts.tables import outcomes
 from daibiao.lib import amounts, numbered_items
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.names import read_names
+from daibiao.lib.rows import cell_at
 from daibiao.lib.surnames import is_named_like_them
 from daibiao.reading.cells import are_people, counts_items
 from daibiao.reading.choice_matching import preferred_label
@@ -69,7 +70,7 @@ class NarrativeRule:
     def _question_refusals(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
         """Ask about an answer that begins with a reason: 价格由市场定，跟他讲清楚了 refuses."""
         place = self.match.columns[self.state.name] if self.state else len(row)
-        text = row[place] if place < len(row) else ""
+        text = cell_at(row, place)
         if self.state is None or not isinstance(text, str) or "，" not in text:
             return
         value = line.values.get(self.state.name)
@@ -122,7 +123,7 @@ class NarrativeRule:
         """Count items, not the numeral with which a text begins: 三级沉淀池布局不合理 is one."""
         for field in self.listing:
             place = self.match.columns[field.name]
-            raw = row[place] if place < len(row) else ""
+            raw = cell_at(row, place)
             if isinstance(raw, str) and _STARTS_WITH_NUMERAL.match(remove_spaces(raw)):
                 line.values[field.name] = len(numbered_items.split(raw))
 

@@ -10,6 +10,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.tables import outcomes
 from daibiao.lib.cell_text import is_nothing, remove_spaces
+from daibiao.lib.rows import cell_at
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line
@@ -65,11 +66,11 @@ class SecondStateRule:
     def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
         asked = self.state is not None and any(flaw.field == self.state.name for flaw in flaws)
         for heading in self.method_headings if asked else ():
-            method = row[heading.column] if heading.column < len(row) else ""
+            method = cell_at(row, heading.column)
             if isinstance(method, str) and method:
                 self._read_state(line, remove_spaces(method), flaws)
         for heading in self.headings:
-            raw = row[heading.column] if heading.column < len(row) else ""
+            raw = cell_at(row, heading.column)
             text = remove_spaces(raw) if isinstance(raw, str) else ""
             if text and not is_nothing(text):
                 self._read_state(line, text, flaws)

@@ -11,6 +11,7 @@ from typing import Any
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.parsers.table_body import Body
 from daibiao.lib import amounts
+from daibiao.lib.rows import cell_at
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading, is_share
 from daibiao.reading.lines import Line
@@ -164,6 +165,6 @@ def _is_numeric_column(body: Body, column: int) -> bool:
 
 
 def _number(row: Sequence[Any], column: int, scale: int = 1) -> Any:
-    amount = amounts.read(row[column] if column < len(row) else "")
+    amount = amounts.read(cell_at(row, column))
     is_bare = amount.value is not None and not (amount.myriad or amount.unit)
     return amounts.plain(Decimal(amount.value or 0) * scale) if is_bare else amount.value

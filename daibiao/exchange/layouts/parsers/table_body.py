@@ -14,6 +14,7 @@ from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.exchange.layouts.tables.row_kinds import RowClassifier, is_column_numbering
 from daibiao.lib import dates
 from daibiao.lib.cell_text import is_ditto
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import RowKind
 from daibiao.reading.years import YearGuide, to_calendar_date, with_turn_of_year
@@ -211,7 +212,7 @@ class Body:
         for top, left, bottom, right in self.sheet.merged:
             if bottom > top >= self.start and left == right and left in columns:
                 row = self.rows[top] if top < len(self.rows) else []
-                value = row[left] if left < len(row) else ""
+                value = cell_at(row, left)
                 filled |= {(at, left): value for at in range(top + 1, min(bottom + 1, self.end))}
         return filled
 

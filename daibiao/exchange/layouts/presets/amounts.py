@@ -11,6 +11,7 @@ from typing import Any
 
 from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.lib import amounts
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.money.kinds.funds import is_carried_over
 from daibiao.reading.headings import Heading
@@ -96,7 +97,7 @@ def _is_direction_column(heading: Heading, rows: Sequence[Sequence[Any]]) -> boo
         return True
     words = []
     for row in rows:
-        cell = row[heading.column] if heading.column < len(row) else ""
+        cell = cell_at(row, heading.column)
         if cell in ("", None):
             continue
         if not isinstance(cell, str) or len(cell) > MAX_WORD_LENGTH:
@@ -126,9 +127,7 @@ def _is_sum(heading: Heading, direction: int, rows: Sequence[Sequence[Any]]) -> 
         "balance", heading
     ):
         return False
-    directed_rows = [
-        row for row in rows if direction < len(row) and row[direction] not in ("", None)
-    ]
+    directed_rows = [row for row in rows if cell_at(row, direction) not in ("", None)]
     cells = [row[heading.column] for row in directed_rows if heading.column < len(row)]
     sums = sum(amounts.read(cell).value is not None for cell in cells)
     return bool(directed_rows) and sums >= MIN_MATCHING_SHARE * len(directed_rows)
@@ -178,7 +177,7 @@ def _moves_balance(rows: Sequence[Sequence[Any]], sums: Heading, balance: Headin
 
 
 def _signed(row: Sequence[Any], column: int) -> Any:
-    cell = row[column] if column < len(row) else ""
+    cell = cell_at(row, column)
     amount = amounts.read(cell.lstrip("+＋") if isinstance(cell, str) else cell)
     return None if amount.myriad else amount.value
 

@@ -13,6 +13,7 @@ from daibiao.exchange.layouts.tables import outcomes
 from daibiao.exchange.layouts.tables.column_fit import is_date
 from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.lib.cell_text import is_nothing
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.cells import as_text
 from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
@@ -147,9 +148,7 @@ def _state(choices: str, word: str) -> str:
 
 def _are_exclusive(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
     """Whether nearly every line fills in one of them and none several, some with a tick."""
-    filled_cells = [
-        [row[c] for c in columns if c < len(row) and row[c] not in ("", None)] for row in rows
-    ]
+    filled_cells = [[row[c] for c in columns if cell_at(row, c) not in ("", None)] for row in rows]
     lines = [cells for cells in filled_cells if cells]
     filled = sum(any(value not in ("", None) for value in row) for row in rows)
     several = sum(len(cells) > 1 for cells in lines)
@@ -160,7 +159,7 @@ def _are_exclusive(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> boo
 
 
 def _only_ticks(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
-    cells = [row[c] for row in rows for c in columns if c < len(row) and row[c] not in ("", None)]
+    cells = [row[c] for row in rows for c in columns if cell_at(row, c) not in ("", None)]
     return all(map(_is_a_tick, cells))
 
 
@@ -169,7 +168,7 @@ def _is_a_tick(cell: Any) -> bool:
 
 
 def _join_row(row: Sequence[Any], run: Sequence[Heading], width: int) -> list[Any]:
-    filled = [h for h in run if h.column < len(row) and row[h.column] not in ("", None)]
+    filled = [h for h in run if cell_at(row, h.column) not in ("", None)]
     if len(filled) != 1:
         return [*row]
     answer = filled[0]

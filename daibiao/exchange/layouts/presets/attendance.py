@@ -10,6 +10,7 @@ from typing import Any
 from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.names import read_names
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name, may_be_names
 from daibiao.reading.choice_matching import parse_yes_no
@@ -85,7 +86,7 @@ def _people(text: str) -> list[str]:
 
 
 def _resolve_row(row: list[Any], came: int, due: int) -> list[Any]:
-    who_came = row[came] if came < len(row) else ""
+    who_came = cell_at(row, came)
     if not isinstance(who_came, str) or not isinstance(row[due], str):
         return row
     text, everybody = remove_spaces(who_came), _people(row[due])
@@ -108,7 +109,7 @@ def ungroup_names(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header
     start = header.row + header.height
     for column in [heading.column for heading in header.headings]:
         body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
-        cells = [row[column] for row in body if column < len(row) and row[column] not in ("", None)]
+        cells = [row[column] for row in body if cell_at(row, column) not in ("", None)]
         if not cells or sum(map(_is_grouped, cells)) < MIN_GROUPED_SHARE * len(cells):
             continue
         rows = list(sheet.rows)

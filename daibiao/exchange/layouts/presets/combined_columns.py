@@ -11,6 +11,7 @@ from typing import Any
 from daibiao.exchange.layouts.tables.headers import Header, is_known
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.names import read_names
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_names
 from daibiao.reading.choice_matching import match_choice_codes
@@ -111,7 +112,7 @@ def _keep_numerator(
     """Reduce 2/3 under 已落实/总数 to 2; the total is counted from the items."""
     rows, column = list(sheet.rows), heading.column
     for at in range(header.row + header.height, min(end, len(rows))):
-        cell = rows[at][column] if column < len(rows[at]) else ""
+        cell = cell_at(rows[at], column)
         if isinstance(cell, str) and (parts := _FRACTION.fullmatch(cell)):
             rows[at] = [*rows[at]]
             rows[at][column] = int(parts[1])
@@ -156,7 +157,7 @@ def _split_column(
     width = max(map(len, rows[start:end]), default=0)
     width = max(width, *(h.column + 1 for h in header.headings))
     for at in range(start, min(end, len(rows))):
-        cell = rows[at][column] if column < len(rows[at]) else ""
+        cell = cell_at(rows[at], column)
         if isinstance(cell, str) and separator in cell.strip():
             first, *others = cell.strip().split(separator, len(words) - 1)
             row = [*rows[at], *[""] * (width - len(rows[at]))]
@@ -214,7 +215,7 @@ def _split_prefixed_column(
     rows: list[list[Any]] = list(sheet.rows)
     width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])
     for at in range(start, min(end, len(rows))):
-        cell = rows[at][column] if column < len(rows[at]) else ""
+        cell = cell_at(rows[at], column)
         if isinstance(cell, str) and (match := _PREFIX.match(cell)):
             row = [*rows[at], *[""] * (width - len(rows[at]))]
             row[column] = cell[match.end() :]

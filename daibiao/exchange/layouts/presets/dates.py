@@ -13,6 +13,7 @@ from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.exchange.layouts.tables.sections import split_day
 from daibiao.lib import amounts, dates
 from daibiao.lib.cell_text import is_ditto, is_nothing
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.date_cells import is_historic_field
 from daibiao.reading.headings import Heading
@@ -96,7 +97,7 @@ def _read_year_and_month(row: Sequence[Any], year: int | None, month: int) -> di
     written: dict[int, int | None] = {
         at: written for at, written in numbers.items() if written is not None
     }
-    cell = row[month] if month < len(row) else ""
+    cell = cell_at(row, month)
     both = _WITH_YEAR.fullmatch(cell) if isinstance(cell, str) else None
     if both:
         return written | {month: int(both[2]), _INLINE_YEAR: 2000 + int(both[1])}
@@ -142,7 +143,7 @@ def _find_date_columns(header: Header) -> tuple[int | None, int, int] | None:
 
 def _holds_days_of_month(rows: Sequence[Sequence[Any]], column: int) -> bool:
     """Whether a column holds days of a month alone: 日期 beside 月份 may be the whole day."""
-    cells = [row[column] for row in rows if column < len(row) and row[column] not in ("", None)]
+    cells = [row[column] for row in rows if cell_at(row, column) not in ("", None)]
     filled = [value for value in cells if not is_ditto(str(value))]
     numbers = [_number([value], 0) for value in filled[:SAMPLE_ROWS]]
     days = sum(number is not None and 0 < number <= MAX_MONTH_LENGTH for number in numbers)
@@ -154,7 +155,7 @@ def _is_ditto_cell(row: Sequence[Any], column: int) -> bool:
 
 
 def _number(row: Sequence[Any], index: int) -> int | None:
-    raw = row[index] if index < len(row) else ""
+    raw = cell_at(row, index)
     if raw in ("", None):
         return None
     value = amounts.read_text(str(raw).removesuffix(".0").strip("年月份日号 ")).value
@@ -195,7 +196,7 @@ def add_years(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
         return sheet, header
     rows, year = list(sheet.rows), ""
     for at in range(header.row + header.height, min(end, len(rows))):
-        text = str(rows[at][columns[0]]).strip() if columns[0] < len(rows[at]) else ""
+        text = str(cell_at(rows[at], columns[0])).strip()
         if text:
             year = match[1] if (match := _YEAR_CELL.fullmatch(text)) else ""
         if year and (first := _first_day(rows[at])) is not None:
@@ -295,7 +296,7 @@ def _holds_dated_meetings(body: Sequence[Sequence[Any]], heading: Heading) -> bo
 
 def _day_in(row: Sequence[Any], column: int) -> str:
     """Return the date beside a meeting's name in the cell, or ""."""
-    text = row[column] if column < len(row) else ""
+    text = cell_at(row, column)
     if not isinstance(text, str):
         return ""
     words, days = split_day(text)

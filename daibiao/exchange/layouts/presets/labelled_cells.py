@@ -9,6 +9,7 @@ from typing import Any
 
 from daibiao.exchange.layouts.tables.headers import Header, is_known
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.headings import Heading
 
@@ -72,7 +73,7 @@ def _split_column(
     rows: list[list[Any]] = list(sheet.rows)
     width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])
     for at in range(start, min(end, len(rows))):
-        cell = rows[at][column] if column < len(rows[at]) else ""
+        cell = cell_at(rows[at], column)
         pairs = dict(_pairs(cell)) if isinstance(cell, str) else {}
         if pairs:
             row = [*rows[at], *[""] * (width - len(rows[at]))]

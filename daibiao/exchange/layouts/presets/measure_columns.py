@@ -12,6 +12,7 @@ from daibiao.exchange.layouts.presets.numbered_columns import stem_and_number
 from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.lib import amounts, numbered_items
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.headings import Heading
@@ -44,9 +45,7 @@ def join_measure_columns(sheet: Sheet, header: Header, end: int) -> tuple[Sheet,
     pairs = [*_pairs(header.headings)]
     marks = [mark.column for _, mark in pairs]
     sample = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
-    mark_cells = [
-        row[c] for row in sample for c in marks if c < len(row) and row[c] not in ("", None)
-    ]
+    mark_cells = [row[c] for row in sample for c in marks if cell_at(row, c) not in ("", None)]
     if len(pairs) < MIN_PAIRS:
         return _count_inline_marks(*_count_from_mark_column(sheet, header, end), end)
     if not mark_cells or any(parse_yes_no(str(raw)) is None for raw in mark_cells):
@@ -77,9 +76,9 @@ def _count_from_mark_column(sheet: Sheet, header: Header, end: int) -> tuple[She
         return sheet, header
     measure, mark = measures[0].column, marks[0]
     rows = list(sheet.rows)
-    marked_rows = [at for at in range(start, min(end, len(rows))) if _cell(rows[at], mark.column)]
+    marked_rows = [at for at in range(start, min(end, len(rows))) if cell_at(rows[at], mark.column)]
     totals = [
-        max(len(numbered_items.split(str(_cell(rows[at], measure)))), 1) for at in marked_rows
+        max(len(numbered_items.split(str(cell_at(rows[at], measure)))), 1) for at in marked_rows
     ]
     if any(is_number(rows[at][mark.column]) for at in marked_rows):
         return sheet, header
@@ -103,7 +102,7 @@ def _count_inline_marks(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, 
     marked = [
         at
         for at in range(start, min(end, len(rows)))
-        if measures and _parse_marked_items(_cell(rows[at], measures[0].column))
+        if measures and _parse_marked_items(cell_at(rows[at], measures[0].column))
     ]
     if (
         len(measures) != 1
@@ -163,10 +162,6 @@ def _parse_done_count(raw: Any, total: int) -> int | None:
         return 0
     answer = True if _WAS_DONE.fullmatch(text) else parse_yes_no(text)
     return None if answer is None else total * answer
-
-
-def _cell(row: Sequence[Any], column: int) -> Any:
-    return row[column] if column < len(row) else ""
 
 
 def is_number(raw: Any) -> bool:

@@ -13,6 +13,7 @@ from daibiao.exchange.layouts.tables.headers import Header, is_known, read_heade
 from daibiao.exchange.layouts.tables.row_kinds import RowClassifier
 from daibiao.lib import amounts
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import RowKind
@@ -64,7 +65,7 @@ def join_follow_up_rows(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, 
         return sheet, header
     body = sheet.rows[header.row + header.height : end]
     first = identifying[0].column
-    if all(first < len(row) and row[first] not in ("", None) for row in body):
+    if all(cell_at(row, first) not in ("", None) for row in body):
         return sheet, header  # as nearly every table: each line names its matter
     classifier, rows = RowClassifier(header), list(sheet.rows)
     update_columns = {
@@ -99,7 +100,7 @@ def _merge_rows(
     """Join the progress texts; keep the latest outcome and step date, and the first own date."""
     row = [*first, *[""] * (len(later) - len(first))]
     for column, heading in update_columns.items():
-        new = later[column] if column < len(later) else ""
+        new = cell_at(later, column)
         if new in ("", None):
             continue
         old, text = row[column], remove_spaces(heading.text)
@@ -263,7 +264,7 @@ def spread_items(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]
             if leading_cells or first < 0:
                 first = at
                 rows[at] = [*rows[at], *[""] * (width + len(items) - len(rows[at]))]
-            place, number = width + items.index(item), _cell(rows[at], values.column)
+            place, number = width + items.index(item), cell_at(rows[at], values.column)
             rows[first][place] = number
             rows[at] = _without(rows[at], (labels.column, values.column))
             rows[at] = rows[at] if at == first else []
@@ -280,19 +281,15 @@ def _items(rows: Sequence[Sequence[Any]], labels: int, values: int) -> list[str]
     items = [*dict.fromkeys(words)]
     if not MIN_ITEMS <= len(items) <= MAX_ITEMS or len(words) < MIN_REPEATS * len(items):
         return []
-    numbers = [_cell(row, values) for row in rows if _word(row, labels)]
+    numbers = [cell_at(row, values) for row in rows if _word(row, labels)]
     counts = [raw for raw in numbers if raw not in ("", None)]
     all_known = all(map(is_known, items)) and bool(counts)
     return items if all_known and all(amounts.read(raw).value is not None for raw in counts) else []
 
 
 def _word(row: Sequence[Any], column: int) -> str:
-    raw = _cell(row, column)
+    raw = cell_at(row, column)
     return remove_spaces(raw) if isinstance(raw, str) else ""
-
-
-def _cell(row: Sequence[Any], column: int) -> Any:
-    return row[column] if column < len(row) else ""
 
 
 def _without(row: list[Any], columns: Sequence[int]) -> list[Any]:

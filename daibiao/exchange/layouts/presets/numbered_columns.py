@@ -12,6 +12,7 @@ from typing import Any
 from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.exchange.layouts.tables.row_kinds import ordinal
 from daibiao.lib.cell_text import is_nothing
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.reading.cells import as_text
@@ -63,7 +64,7 @@ def join_numbered(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header
             continue
         rows = list(sheet.rows)
         for at in range(start, min(end, len(rows))):
-            if any(c < len(rows[at]) and rows[at][c] not in ("", None) for c in columns[1:]):
+            if any(cell_at(rows[at], c) not in ("", None) for c in columns[1:]):
                 rows[at] = _join_row(rows[at], columns, names=names)
         sheet = replace(sheet, rows=rows)
         first = replace(run[0], text=stem, parent="" if stem == run[0].parent else run[0].parent)
@@ -123,7 +124,7 @@ def stem_and_number(heading: Heading) -> tuple[str, int | None]:
 
 
 def _texts(row: Sequence[Any], columns: Sequence[int]) -> list[str]:
-    cells = (as_text(row[c]).strip() for c in columns if c < len(row) and row[c] not in ("", None))
+    cells = (as_text(row[c]).strip() for c in columns if cell_at(row, c) not in ("", None))
     return [text for text in cells if text and not is_nothing(text)]
 
 

@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.exchange.layouts.tables.headers import Header
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.headings import Heading
@@ -44,9 +45,7 @@ def join_ticked(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
 
 def _are_exclusive_ticks(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
     """Whether the columns hold only ticks, and hardly ever two in a line."""
-    filled_cells = [
-        [row[c] for c in columns if c < len(row) and row[c] not in ("", None)] for row in rows
-    ]
+    filled_cells = [[row[c] for c in columns if cell_at(row, c) not in ("", None)] for row in rows]
     lines = [cells for cells in filled_cells if cells]
     ticks = all(_is_a_tick(cell) for cells in lines for cell in cells)
     several = sum(len(cells) > 1 for cells in lines)

@@ -12,6 +12,7 @@ from daibiao.exchange.layouts.splitters.logbook import LOG
 from daibiao.exchange.layouts.tables.row_kinds import total_kind
 from daibiao.lib import dates
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Page, WorkbookContext
 from daibiao.reading.schemas import schemas_by_code
@@ -127,7 +128,7 @@ def _has_day(time: str) -> bool:
 
 def _transpose(rows: Sequence[Sequence[Any]]) -> Iterator[list[Any]]:
     for column in range(max(map(len, rows), default=0)):
-        yield [row[column] if column < len(row) else "" for row in rows]
+        yield [cell_at(row, column) for row in rows]
 
 
 def _swap_axes(cell: _MonthCell) -> _MonthCell:

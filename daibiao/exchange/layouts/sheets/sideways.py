@@ -15,6 +15,7 @@ from daibiao.exchange.layouts.tables.headers import Header, is_known, read_heade
 from daibiao.exchange.layouts.tables.row_kinds import are_signatures
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.names import read_names
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.reading.hints import Hints
@@ -123,7 +124,7 @@ def _is_sideways(all_rows: list[list[object]]) -> bool:
 
 def _are_labels(rows: list[list[object]], column: int) -> bool:
     """Whether labels stand there, as in a form with two in a line; 文化 may also be an answer."""
-    filled = [row for row in rows if column < len(row) and row[column] not in ("", None)]
+    filled = [row for row in rows if cell_at(row, column) not in ("", None)]
     known = sum(is_known(row[column]) and row.count(row[column]) == 1 for row in filled)
     return known > 1 and known >= MIN_TYPED_KNOWN_SHARE * len(filled)
 
@@ -151,7 +152,7 @@ def _transpose_with_titles(sheet: Sheet) -> tuple[Sheet, list[int], int]:
     """Transpose the table, keeping its titles above it."""
     sheet = replace(sheet, rows=_spread_shared_date(sheet.rows))
     width = max(map(len, sheet.rows))
-    turned = [[row[c] if c < len(row) else "" for row in sheet.rows] for c in range(width)]
+    turned = [[cell_at(row, c) for row in sheet.rows] for c in range(width)]
     titles = [at for at, row in enumerate(sheet.rows) if sum(v not in ("", None) for v in row) == 1]
     for column in turned:
         for at in titles:

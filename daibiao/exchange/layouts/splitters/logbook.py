@@ -10,6 +10,7 @@ from typing import Any
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.parsers.duplicate_rows import is_no_opinion
 from daibiao.lib import amounts, numbered_items
+from daibiao.lib.rows import cell_at
 from daibiao.reading.lines import Line, Standing
 
 OPINIONS = "G13"
@@ -75,7 +76,7 @@ class OpenDays:
 
     def _cell(self, line: Line, column: int) -> str:
         row = self.rows[line.row - 1] if self.rows else ()
-        return str(row[column]).strip() if column < len(row) else ""
+        return str(cell_at(row, column)).strip()
 
     def _count_visitors(self, line: Line) -> int:
         """How many came: 李桂英等3人 are three, 无人来访 is nobody."""

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.rows import cell_at
 from daibiao.reading.lines import Line
 from daibiao.reading.lookups.events import is_congress, session_number
 
@@ -23,7 +24,7 @@ def is_session(title: str) -> bool:
 
 
 def word_at(row: Sequence[Any], column: int) -> str:
-    raw = row[column] if column < len(row) else ""
+    raw = cell_at(row, column)
     return remove_spaces(raw) if isinstance(raw, str) else ""
 
 

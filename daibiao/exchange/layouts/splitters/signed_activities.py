@@ -12,6 +12,7 @@ from daibiao.exchange.layouts.parsers.table import Table
 from daibiao.exchange.layouts.splitters.generated_table import build_table
 from daibiao.exchange.layouts.splitters.logbook import LOG
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.rows import cell_at
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line, Page, cell_name
@@ -72,7 +73,7 @@ def _collect_activities(roll: Table, kind: Heading) -> dict[tuple[str, Any], tup
         if not title or not day or is_congress(title):
             continue
         row = roll.sheet.rows[line.row - 1]
-        word = str(row[kind.column]) if kind.column < len(row) else ""
+        word = str(cell_at(row, kind.column))
         first, word, came = held.get((title, day), (line.row, word, 0))
         here = line.values.get("presence") == Presence.PRESENT
         held[title, day] = first, word, came + here

@@ -14,6 +14,7 @@ from daibiao.exchange.layouts.parsers.table import Table
 from daibiao.exchange.layouts.splitters.generated_table import build_table
 from daibiao.exchange.layouts.splitters.logbook import LOG
 from daibiao.lib.cell_text import is_nothing
+from daibiao.lib.rows import cell_at
 from daibiao.reading.cells import as_text
 from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no, preferred_label
 from daibiao.reading.headings import Heading
@@ -115,7 +116,7 @@ def _collect_visits(
     for line in households:
         row = households.sheet.rows[line.row - 1]
         for heading in days:
-            raw = row[heading.column] if heading.column < len(row) else ""
+            raw = cell_at(row, heading.column)
             if raw in ("", None) or is_nothing(str(raw)):
                 continue
             for day, form, number in _parse_visits(meaning(raw), heading):

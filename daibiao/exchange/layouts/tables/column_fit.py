@@ -12,6 +12,7 @@ from daibiao.exchange.layouts.tables import outcomes
 from daibiao.lib import amounts, dates
 from daibiao.lib.cell_text import is_ditto, is_nothing, remove_spaces
 from daibiao.lib.names import read_name, read_names
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import ERRORS
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.reading.cells import accepts_words, are_people, as_text, cell_parser_for
@@ -149,7 +150,7 @@ def sample_column(rows: Sequence[Sequence[Any]], column: int, heading: str = "")
     denials: list[str] = []
     blank_count = 0
     for row in rows:
-        value = row[column] if column < len(row) else ""
+        value = cell_at(row, column)
         if value in ("", None):
             blank_count += 1
             continue

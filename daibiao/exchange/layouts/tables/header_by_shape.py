@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.exchange.layouts.tables.headers import Header, is_known, read_header, sounds_known
+from daibiao.lib.rows import cell_at
 from daibiao.reading.hints import MAX_HINTED_HEADER_ROW
 from daibiao.reading.schemas import SEQ
 from daibiao.reading.spelling import plain
@@ -39,7 +40,7 @@ def heads_numbered_lines(rows: Sequence[Row], at: int) -> bool:
         return False
     first = _shape(rows[at])[0][0]
     filled = [row for row in rows[at + 1 : at + 7] if len(_shape(row)) > 1]
-    below = [str(row[first] or "") if first < len(row) else "" for row in filled[:4]]
+    below = [str(cell_at(row, first) or "") for row in filled[:4]]
     height = 2 if below[:1] == [""] else 1
     words = [
         cell for row in rows[at : at + height] for cell in row if isinstance(cell, str) and cell

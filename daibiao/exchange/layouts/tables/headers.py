@@ -18,6 +18,7 @@ from daibiao.exchange.layouts.tables.second_line import (
     text_of,
 )
 from daibiao.exchange.layouts.tables.time_headings import is_month, non_period_headings
+from daibiao.lib.rows import cell_at
 from daibiao.reading.colloquial import formalize_heading
 from daibiao.reading.headings import (
     Heading,
@@ -269,7 +270,7 @@ def _two_lines(top: list[str], low: list[Any], width: int) -> list[Heading]:
     parent = ""
     for i in range(width):
         parent = top[i] or parent
-        child = low[i] if i < len(low) else ""
+        child = cell_at(low, i)
         if child in ("", None):
             if top[i].strip():
                 headings.append(Heading(i, top[i]))
@@ -283,7 +284,7 @@ def _two_lines(top: list[str], low: list[Any], width: int) -> list[Heading]:
 def _opens_group(top: list[str], low: list[Any], i: int) -> bool:
     """A heading with an empty one right of it, under which something stands, spans over both."""
     following = i + 1 < len(top) and not top[i + 1]
-    return following and i + 1 < len(low) and low[i + 1] not in ("", None)
+    return following and cell_at(low, i + 1) not in ("", None)
 
 
 def _is_second_line(top: Row, low: Row) -> bool:
@@ -302,7 +303,7 @@ def _is_second_line(top: Row, low: Row) -> bool:
         return True
     under_gap = any(i < len(top) and top[i] in ("", None) for i in filled) or filled[-1] >= len(top)
     if under_gap and all(isinstance(low[i], str) for i in filled):
-        gaps = sum(i >= len(top) or top[i] in ("", None) for i in filled)
+        gaps = sum(cell_at(top, i) in ("", None) for i in filled)
         return gaps * 3 >= len(filled) and all(len(low[i]) < 25 for i in filled)
     return are_days([low[i] for i in filled]) or _names_days(top, low, filled)
 
@@ -311,5 +312,5 @@ def _names_days(top: Row, low: Row, filled: list[int]) -> bool:
     """Whether different words stand under days alone: what took place on each."""
     words = [low[i] for i in filled]
     named = all(isinstance(word, str) and len(word) > MIN_PLACES for word in words)
-    days = [top[i] if i < len(top) else "" for i in filled]
+    days = [cell_at(top, i) for i in filled]
     return named and len({*words}) > 1 and are_days(days)

@@ -9,6 +9,7 @@ from typing import Any
 
 from daibiao.exchange.layouts.tables.row_kinds import total_kind
 from daibiao.lib.cell_text import is_ditto, remove_spaces
+from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.spelling import plain
 
@@ -68,7 +69,7 @@ def _by_column(rows: Sequence[Sequence[Any]]) -> tuple[int, list[str]] | None:
 def _towns_by_row(rows: Sequence[Sequence[Any]], column: int) -> Iterator[str]:
     """The town of each row; nothing at all where the column holds anything else."""
     current = ""
-    cells = [row[column] if column < len(row) else "" for row in rows]
+    cells = [cell_at(row, column) for row in rows]
     names = [_town(cell) for cell in cells]
     filled_cells = [cell for cell in cells if cell not in ("", None) and not _is_total(cell)]
     if sum(map(bool, names)) < len([cell for cell in filled_cells if not is_ditto(str(cell))]):

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.lib.date_text import format_day
+from daibiao.lib.rows import cell_at
 
 Row = Sequence[Any]
 
@@ -25,14 +26,14 @@ def splits_days(top: Row, low: Row) -> bool:
     """Whether a date heads the columns 月 and 日, of which only the first has a heading."""
     words = [text_of(value) for value in low]
     at = next((i for i, word in enumerate(words[:-1]) if (word, words[i + 1]) == ("月", "日")), -1)
-    return at >= 0 and at < len(top) and (at + 1 >= len(top) or top[at + 1] in ("", None))
+    return at >= 0 and at < len(top) and cell_at(top, at + 1) in ("", None)
 
 
 def are_subheadings(top: Row, low: Row, filled: list[int]) -> bool:
     """Short words that stand only under gaps, or where a heading with a gap right of it begins."""
 
     def empty(row: Row, i: int) -> bool:
-        return i >= len(row) or row[i] in ("", None)
+        return cell_at(row, i) in ("", None)
 
     def opens(i: int) -> bool:
         return empty(top, i + 1) and not empty(low, i + 1)
