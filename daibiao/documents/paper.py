@@ -147,6 +147,11 @@ class Block:
         return text_of(self.runs) + text_of(self.tail)
 
 
+def body(*parts: str | Run) -> Block:
+    """Return a body paragraph with one run for each part."""
+    return Block(Kind.BODY, tuple(part if isinstance(part, Run) else Run(part) for part in parts))
+
+
 @dataclass(frozen=True)
 class Header:
     """版头: the red mark of the issuing body, the document number, the red rule."""

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from itertools import zip_longest
 
-from daibiao.documents.paper import Block, Kind, Paper, Run, line
+from daibiao.documents.paper import Block, Kind, Paper, Run, body, line
 from daibiao.documents.printed_form import COLUMNS, SIZE, FormCell, FormRow, text_width
 from daibiao.election_papers.template import PaperContext
 from daibiao.elections.kinds.candidates import ProposedBy
@@ -45,10 +45,6 @@ def days(first: date, last: date) -> str:
         return day(first)
     is_same_month = (first.year, first.month) == (last.year, last.month)
     return f"{day(first)}至{f'{last.day}日' if is_same_month else day(last)}"
-
-
-def body(*parts: str | Run) -> Block:
-    return Block(Kind.BODY, tuple(Run(part) if isinstance(part, str) else part for part in parts))
 
 
 def heading(text: str) -> Block:

@@ -6,13 +6,12 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
-from daibiao.documents.paper import Header, Paper, line
+from daibiao.documents.paper import Header, Paper, body, line
 from daibiao.documents.printed_register import PrintedColumn
 from daibiao.documents.printed_register import PrintedRegister as Roll
 from daibiao.election_papers.blocks import (
     BLANK,
     LAW,
-    body,
     day,
     days,
     heading,

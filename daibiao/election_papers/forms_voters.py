@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from daibiao.documents.paper import Paper, line
+from daibiao.documents.paper import Paper, body, line
 from daibiao.documents.printed_form import FormCell, FormRow, PrintedForm, stretch_to_page
 from daibiao.documents.printed_register import PrintedColumn
 from daibiao.documents.printed_register import PrintedRegister as Roll
 from daibiao.election_papers.blocks import (
     BLANK,
     LAW,
-    body,
     day,
     days,
     full_width_row,

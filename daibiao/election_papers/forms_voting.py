@@ -8,12 +8,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 from math import ceil
 
-from daibiao.documents.paper import Block, Paper, line
+from daibiao.documents.paper import Block, Paper, body, line
 from daibiao.documents.printed_form import COLUMNS, FormCell, FormRow, PrintedForm, stretch_to_page
 from daibiao.election_papers.blocks import (
     BLANK,
     ROUNDS,
-    body,
     day,
     days,
     describe_nominators,

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
-from daibiao.documents.paper import Block, Paper
+from daibiao.documents.paper import Block, Paper, body
 from daibiao.election_papers.blocks import (
     FACTS,
     LAW,
-    body,
     common_widths,
     day,
     days,

@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import timedelta
 
-from daibiao.documents.paper import Block, Paper, Run
+from daibiao.documents.paper import Block, Paper, Run, body
 from daibiao.election_papers.blocks import (
     LAW,
-    body,
     day,
     days,
     notice,

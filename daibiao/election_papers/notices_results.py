@@ -6,11 +6,10 @@ from collections.abc import Iterator
 from itertools import groupby
 
 from daibiao.congress.models import ElectionResult, Resolution, Session
-from daibiao.documents.paper import Block, Paper
+from daibiao.documents.paper import Block, Paper, body
 from daibiao.election_papers.blocks import (
     LAW,
     ROUNDS,
-    body,
     day,
     days,
     heading,

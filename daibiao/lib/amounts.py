@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import lru_cache
@@ -10,6 +11,7 @@ from typing import Any
 
 from daibiao.lib.cell_text import is_nothing, remove_spaces
 from daibiao.lib.numerals import to_chinese
+from daibiao.lib.rows import cell_at
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +81,11 @@ def read(value: Any) -> Amount:
     if isinstance(value, float):
         return Amount(plain(Decimal(repr(value))))
     return read_text(str(value))
+
+
+def number_at(row: Sequence[Any], column: int) -> Any:
+    """Return the int or Decimal in a row's cell; None if it has none or the row ends before it."""
+    return read(cell_at(row, column)).value
 
 
 @lru_cache(maxsize=65536)

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from daibiao.documents import pdf
-from daibiao.documents.paper import Block, Kind, Paper, line
+from daibiao.documents.paper import Block, Kind, Paper, body, line
 from daibiao.homes.models import Reception
 from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.places.models import Home
@@ -33,15 +33,11 @@ def build_reception_notice(home: Home, days: Sequence[Reception], ahead: int) ->
     return pdf.write(
         Paper(
             title=line(f"{home}\n接待日公告"),
-            blocks=(_body(INVITATION.format(home=home)), table, *map(_body, [*more, CHANGE_NOTE])),
+            blocks=(body(INVITATION.format(home=home)), table, *map(body, [*more, CHANGE_NOTE])),
             issuer=line(f"{home.township}人民代表大会主席团"),
             issued_on=line(format_day(min(held) - timedelta(days=ahead))),
         )
     )
-
-
-def _body(text: str) -> Block:
-    return Block(Kind.BODY, line(text))
 
 
 def _format_with_weekday(day: date | None) -> str:

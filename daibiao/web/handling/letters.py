@@ -9,7 +9,7 @@ from datetime import date
 from django.http import FileResponse, Http404
 
 from daibiao.documents.docx import write
-from daibiao.documents.paper import Block, Kind, Line, Paper, Run, line
+from daibiao.documents.paper import Block, Line, Paper, Run, body, line
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.matters.deadlines import REPLY_MONTHS, reply_due
 from daibiao.matters.kinds.suggestions import ResultClass
@@ -53,10 +53,6 @@ def _citation(paper: Suggestion) -> str:
     return f"{who}提出的《{paper.title}》（{_number(paper)}）"
 
 
-def _body(*parts: str | Run) -> Block:
-    return Block(Kind.BODY, tuple(w if isinstance(w, Run) else Run(w) for w in parts))
-
-
 def _placeholder(label: str) -> Run:
     return Run(f"【{label}】", is_open=True)
 
@@ -86,12 +82,12 @@ def _hand_over(paper: Suggestion, today: date, limits: Limits) -> Paper:
         paper,
         "关于交办代表建议的通知",
         (
-            _body(f"{_citation(paper)}，经镇人大主席团研究，交由你单位办理{more}。"),
-            _body(
+            body(f"{_citation(paper)}，经镇人大主席团研究，交由你单位办理{more}。"),
+            body(
                 f"请确定专人负责，办理中同代表当面沟通、听取意见，"
                 f"于{format_chinese_day(ends)}前书面答复代表，并将答复抄送镇人大主席团（{law}）。"
             ),
-            _body("联系人：", _placeholder("姓名、电话")),
+            body("联系人：", _placeholder("姓名、电话")),
         ),
         handed,
     )
@@ -109,11 +105,11 @@ def _urge(paper: Suggestion, today: date, limits: Limits) -> Paper:
         paper,
         "关于催办代表建议的函",
         (
-            _body(
+            body(
                 f"{_citation(paper)}，已于{format_chinese_day(handed)}交你单位办理，"
                 f"应于{format_chinese_day(ends)}前答复代表（{law}）。截至今日{time_status}，尚未收到答复。"
             ),
-            _body("请抓紧办理，尽快书面答复代表；暂时不能办结的，请说明办理进展和预计办结时间。"),
+            body("请抓紧办理，尽快书面答复代表；暂时不能办结的，请说明办理进展和预计办结时间。"),
         ),
         today,
     )
@@ -132,19 +128,19 @@ def _reply(paper: Suggestion, today: date, limits: Limits) -> Paper:
         subtitles=(line(letter.number),) if letter and replied and letter.number else (),
         addressee=lead,
         blocks=(
-            _body(f"您提出的《{paper.title}》收悉。现将办理情况答复如下："),
-            *(_body(paragraph) for paragraph in text.splitlines() if paragraph.strip()),
-            *(() if text else (_body(prompt),)),
+            body(f"您提出的《{paper.title}》收悉。现将办理情况答复如下："),
+            *(body(paragraph) for paragraph in text.splitlines() if paragraph.strip()),
+            *(() if text else (body(prompt),)),
             *(
-                (_body(f"不能解决的原因：{letter.obstacle}"),)
+                (body(f"不能解决的原因：{letter.obstacle}"),)
                 if letter and replied and letter.obstacle
                 else ()
             ),
             *_results(paper),
-            _body("感谢您对我们工作的关心和支持。"),
-            _body("签发人：", (letter and letter.signer) or _placeholder("单位负责人")),
-            _body("联系人：", (letter and letter.contact) or _placeholder("姓名、电话")),
-            _body(f"抄送：{_copies(paper)}"),
+            body("感谢您对我们工作的关心和支持。"),
+            body("签发人：", (letter and letter.signer) or _placeholder("单位负责人")),
+            body("联系人：", (letter and letter.contact) or _placeholder("姓名、电话")),
+            body(f"抄送：{_copies(paper)}"),
         ),
         issuer=line(str(paper.lead_unit)) if paper.lead_unit else (_placeholder("承办单位"),),
         issued_on=line(format_chinese_day(replied or today)),
@@ -160,9 +156,9 @@ def _copies(paper: Suggestion) -> str:
 
 def _results(paper: Suggestion) -> Iterator[Block]:
     if paper.result_class:
-        yield _body(f"办理结果：{ResultClass(paper.result_class).label}。")
+        yield body(f"办理结果：{ResultClass(paper.result_class).label}。")
     for commitment in paper.commitments.filter(done_on=None):
-        yield _body(
+        yield body(
             f"承诺事项：{commitment.content}，{format_chinese_day(commitment.due_on)}前办成。"
         )
 
@@ -174,12 +170,12 @@ def _feedback(paper: Suggestion, today: date, limits: Limits) -> Paper:
         title=line("代表建议办理情况征询意见表"),
         addressee=line(f"{paper.lead}代表：") if paper.lead else (_placeholder("代表"), Run("：")),
         blocks=(
-            _body(f"{_citation(paper)}，{paper.lead_unit or '承办单位'}已经答复。请您评价："),
-            _body(f"一、对办理结果：{marks}"),
-            _body(f"二、对办理态度：{marks}"),
-            _body("三、不满意的，请写明理由：", _placeholder("理由")),
-            _body("请直接交回镇人大主席团，不经过承办单位。"),
-            _body("代表签名：", _placeholder("签名、日期")),
+            body(f"{_citation(paper)}，{paper.lead_unit or '承办单位'}已经答复。请您评价："),
+            body(f"一、对办理结果：{marks}"),
+            body(f"二、对办理态度：{marks}"),
+            body("三、不满意的，请写明理由：", _placeholder("理由")),
+            body("请直接交回镇人大主席团，不经过承办单位。"),
+            body("代表签名：", _placeholder("签名、日期")),
         ),
         issuer=line(f"{paper.township}人民代表大会主席团"),
         issued_on=line(format_chinese_day(today)),
@@ -194,9 +190,9 @@ def _rework_notice(paper: Suggestion, today: date, limits: Limits) -> Paper:
         paper,
         "关于重新办理代表建议的通知",
         (
-            _body(f"{_citation(paper)}，代表对你单位的答复不满意。"),
-            _body(f"理由：{why}"),
-            _body(f"经镇人大主席团研究，请重新办理，同代表当面沟通，于{due}前再次书面答复。"),
+            body(f"{_citation(paper)}，代表对你单位的答复不满意。"),
+            body(f"理由：{why}"),
+            body(f"经镇人大主席团研究，请重新办理，同代表当面沟通，于{due}前再次书面答复。"),
         ),
         last.handed_over_on if last else today,
     )
@@ -204,14 +200,14 @@ def _rework_notice(paper: Suggestion, today: date, limits: Limits) -> Paper:
 
 def _text(paper: Suggestion, today: date, limits: Limits) -> Paper:
     """The suggestion itself, to be signed or sent with the hand-over notice."""
-    paragraphs = [_body(text) for text in paper.content.splitlines() if text.strip()]
+    paragraphs = [body(text) for text in paper.content.splitlines() if text.strip()]
     others = "、".join(person.name for person in paper.cosponsors.all())
     return Paper(
         title=line(paper.title),
         subtitles=(line(f"（{_number(paper)}）"),),
         blocks=(
-            *(paragraphs or [_body(_placeholder("建议正文"))]),
-            *([_body(f"附议代表：{others}")] if others else []),
+            *(paragraphs or [body(_placeholder("建议正文"))]),
+            *([body(f"附议代表：{others}")] if others else []),
         ),
         issuer=line(f"领衔代表：{paper.lead or ''}"),
         issued_on=line(format_chinese_day(paper.received_on or today)),

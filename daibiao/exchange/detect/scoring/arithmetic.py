@@ -206,5 +206,5 @@ def _is_numeric_column(rows: Sequence[Row], heading: Heading) -> bool:
 
 
 def _number(row: Row, column: int) -> float | None:
-    value = amounts.read(row[column]).value if column < len(row) else None
+    value = amounts.number_at(row, column)
     return None if value is None else float(value)

@@ -54,9 +54,9 @@ class BalanceCheck:
         unbalanced: tuple[int, Any] = (0, None)
         consistent = 0
         for at, row in body.data():
-            balance = _number(row, match.columns[_BALANCE])
+            balance = amounts.number_at(row, match.columns[_BALANCE])
             income, expense = sums = [
-                _number(row, match.columns[name]) or 0 for name in MONEY_FIELDS
+                amounts.number_at(row, match.columns[name]) or 0 for name in MONEY_FIELDS
             ]
             if before is not None and balance is not None and not any(sums) and balance != before:
                 self.moved[at + 1] = amounts.plain(balance - before)
@@ -96,10 +96,6 @@ class BalanceCheck:
             suggestion=abs(moved),
             evidence="按余额推算",
         )
-
-
-def _number(row: Sequence[Any], column: int) -> Any:
-    return amounts.read(row[column]).value if column < len(row) else None
 
 
 # Amounts typed in the other unit than their column: 110000 under 万元, 6.5 under 元.
@@ -238,5 +234,5 @@ class RateCheck:
 
 
 def _rate(row: Sequence[Any], total: int, quantity: int) -> Decimal | None:
-    paid, number = (amounts.read(row[c]).value if c < len(row) else None for c in (total, quantity))
+    paid, number = (amounts.number_at(row, c) for c in (total, quantity))
     return Decimal(str(paid)) / Decimal(str(number)) if paid and number else None

@@ -175,7 +175,7 @@ class CompositeColumns:
             seat = section.get("level", self.seat)  # 二、县人大代表 over some of them
             line.values["level"] = tuple(dict.fromkeys((*seat, *line.values["level"])))
         for column in self.leave:
-            more = amounts.read(row[column]).value if column < len(row) else None
+            more = amounts.number_at(row, column)
             if more:
                 line.values["leave"] = (line.values.get("leave") or 0) + more
         if self.signed is not None and self.signed < len(row):

@@ -87,7 +87,7 @@ def find_tallies(match: Match, columns: Sequence[Column], body: Body) -> Iterato
 
 
 def _number(row: Sequence[Any], index: int) -> int | None:
-    value = amounts.read(row[index]).value if index < len(row) else None
+    value = amounts.number_at(row, index)
     return int(value) if value is not None else None
 
 

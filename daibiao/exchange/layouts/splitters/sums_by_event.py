@@ -45,7 +45,9 @@ class PaymentLines:
         read = tuple(f"{' '.join(heading.text.split())}：" for heading in self.events)
         row = self.table.sheet.rows[line.row - 1]
         paid = [
-            (heading, number) for heading in self.events if (number := _number(row, heading.column))
+            (heading, number)
+            for heading in self.events
+            if (number := amounts.number_at(row, heading.column))
         ]
         if self.by_days and (rate := _rate(line)):
             paid = [(heading, number * rate) for heading, number in paid]
@@ -89,8 +91,8 @@ def split_payments(page: Page, match: Match) -> Page:
     dated_above = [] if events else _columns_dated_above(table, match)
     events = events or dated_above
     rows = [row for _, row in table.body.data()]
-    whole = [_number(row, match.columns["amount"]) for row in rows]
-    sums = [sum(_number(row, h.column) or 0 for h in events) for row in rows]
+    whole = [amounts.number_at(row, match.columns["amount"]) for row in rows]
+    sums = [sum(amounts.number_at(row, h.column) or 0 for h in events) for row in rows]
     agree = sum(paid == (total or 0) for paid, total in zip(sums, whole, strict=True))
     by_days = "days" in match.columns and (bool(dated_above) or sums == _days(rows, match))
     if (
@@ -124,7 +126,7 @@ def _columns_dated_above(table: Table, match: Match) -> list[Heading]:
 
 
 def _days(rows: Sequence[Sequence[Any]], match: Match) -> list[Any]:
-    return [_number(row, match.columns["days"]) or 0 for row in rows]
+    return [amounts.number_at(row, match.columns["days"]) or 0 for row in rows]
 
 
 def _without_returned(paid: list[tuple[Heading, Any]], line: Line) -> list[tuple[Heading, Any]]:
@@ -146,7 +148,7 @@ def _has_days_by_month(table: Table, match: Match) -> bool:
     if len(months) < MIN_MONTHS or "days" not in match.columns:
         return False
     rows = [row for _, row in table.body.data()]
-    sums = [sum(_number(row, heading.column) or 0 for heading in months) for row in rows]
+    sums = [sum(amounts.number_at(row, heading.column) or 0 for heading in months) for row in rows]
     return any(sums) and sums == _days(rows, match)
 
 
@@ -160,7 +162,3 @@ def _occasion(text: str) -> str:
     """The heading without its day: 七次会议 of 七次会议（2天，2月27日发）."""
     without = _IN_BRACKETS.sub(lambda match: "" if _DAY.search(match[0]) else match[0], text)
     return _DAY.sub("", without)
-
-
-def _number(row: Sequence[Any], column: int) -> Any:
-    return amounts.read(row[column]).value if column < len(row) else None

@@ -14,7 +14,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_POST
 
 from daibiao.documents.docx import write
-from daibiao.documents.paper import Block, Kind, Line, Paper, Run, line
+from daibiao.documents.paper import Block, Kind, Line, Paper, Run, body, line
 from daibiao.entries.actions import open_row
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.matters.dispute_deadlines import CONFIRM_DAYS, confirmation_deadline
@@ -63,10 +63,6 @@ def _text_or_placeholder(text: str, label: str) -> Run:
     return Run(text) if text else _placeholder(label)
 
 
-def _body(*parts: str | Run) -> Block:
-    return Block(Kind.BODY, tuple(w if isinstance(w, Run) else Run(w) for w in parts))
-
-
 def _heading(parts: str) -> Block:
     return Block(Kind.HEADING_1, line(parts))
 
@@ -94,18 +90,18 @@ def _agreement(case: Dispute, today: date) -> Paper:
         blocks=(
             _parties(case),
             _heading("一、纠纷的主要事实和争议事项"),
-            _body(_text_or_placeholder(case.facts, "主要事实、争议事项、各方的责任")),
+            body(_text_or_placeholder(case.facts, "主要事实、争议事项、各方的责任")),
             _heading("二、双方自愿达成的协议"),
-            _body(_text_or_placeholder(case.agreement, "协议内容")),
+            body(_text_or_placeholder(case.agreement, "协议内容")),
             _heading("三、履行的方式和期限"),
-            _body(_placeholder("履行方式"), _text_or_placeholder(by, "履行期限")),
-            _body("本协议一式三份，双方当事人各执一份，人民调解委员会留存一份。"),
-            _body(
+            body(_placeholder("履行方式"), _text_or_placeholder(by, "履行期限")),
+            body("本协议一式三份，双方当事人各执一份，人民调解委员会留存一份。"),
+            body(
                 f"双方认为有必要的，可以在{format_chinese_day(until)}前（协议生效之日起{CONFIRM_DAYS}日内）"
                 "共同向人民法院申请司法确认。"
             ),
-            _body("当事人（签名、盖章或者按指印）："),
-            _body("人民调解员（签名）：", case.mediators),
+            body("当事人（签名、盖章或者按指印）："),
+            body("人民调解员（签名）：", case.mediators),
         ),
         issuer=_committee(case),
         issued_on=line(format_chinese_day(settled)),
@@ -120,11 +116,11 @@ def _oral(case: Dispute, today: date) -> Paper:
         blocks=(
             _parties(case),
             _heading("一、纠纷的主要事实"),
-            _body(_text_or_placeholder(case.facts, "主要事实")),
+            body(_text_or_placeholder(case.facts, "主要事实")),
             _heading("二、口头协议的内容"),
-            _body(_text_or_placeholder(case.agreement, "协议内容、履行的方式和期限")),
-            _body(f"达成协议的日期：{format_chinese_day(settled)}，自这一天起生效。"),
-            _body("人民调解员（签名）：", case.mediators),
+            body(_text_or_placeholder(case.agreement, "协议内容、履行的方式和期限")),
+            body(f"达成协议的日期：{format_chinese_day(settled)}，自这一天起生效。"),
+            body("人民调解员（签名）：", case.mediators),
         ),
         issuer=_committee(case),
         issued_on=line(format_chinese_day(settled)),
@@ -138,11 +134,11 @@ def _referral(case: Dispute, today: date) -> Paper:
         title=line("关于移交矛盾纠纷的函"),
         addressee=(*_committee(case), Run("：")),
         blocks=(
-            _body(f"我镇{day}登记的一起{case.called}，不宜由人民调解继续处理，现转请你单位办理。"),
-            _body("当事人：", _text_or_placeholder(case.parties, "姓名、联系方式")),
-            _body("主要事实：", _text_or_placeholder(case.facts, "主要事实")),
-            _body("已告知当事人到你单位办理。请将办理情况告知我镇。"),
-            _body("联系人：", _placeholder("姓名、电话")),
+            body(f"我镇{day}登记的一起{case.called}，不宜由人民调解继续处理，现转请你单位办理。"),
+            body("当事人：", _text_or_placeholder(case.parties, "姓名、联系方式")),
+            body("主要事实：", _text_or_placeholder(case.facts, "主要事实")),
+            body("已告知当事人到你单位办理。请将办理情况告知我镇。"),
+            body("联系人：", _placeholder("姓名、电话")),
         ),
         issuer=line(f"{case.township}人民调解委员会"),
         issued_on=line(format_chinese_day(today)),
@@ -154,13 +150,13 @@ def _termination_notice(case: Dispute, today: date) -> Paper:
         title=line("终止调解告知书"),
         addressee=(_text_or_placeholder(case.parties, "当事人"), Run("：")),
         blocks=(
-            _body(f"你们之间的{case.get_kind_display()}纠纷，经调解没有达成协议，调解终止。"),
-            _body(
+            body(f"你们之间的{case.get_kind_display()}纠纷，经调解没有达成协议，调解终止。"),
+            body(
                 "依照人民调解法第二十六条，你们可以通过仲裁、行政、司法等途径维护自己的权利：",
                 _placeholder("具体到哪个部门、地址、电话"),
                 "。",
             ),
-            _body("收到人（签名）："),
+            body("收到人（签名）："),
         ),
         issuer=_committee(case),
         issued_on=line(format_chinese_day(today)),
