@@ -13,7 +13,7 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from daibiao.lib.cell_text import half_width, is_nothing
-from daibiao.lib.numerals import to_chinese
+from daibiao.lib.numerals import ONE_TO_TEN, to_chinese
 
 EPOCH = dt.date(1899, 12, 30)
 MONTHS = 12
@@ -89,7 +89,7 @@ _YEAR = re.compile(r"((?:19|20)\d{2})\s*年?度?$")
 _BETWEEN = re.compile(r"\s*(--|[-—–―~～－至到])+\s*|\s*[、,，;；和及与&\s/+]\s*|(?<=[日号])(?=\d)")
 _RANGE = re.compile(r"[-—–―~～－至到]")
 _THIS_YEAR = re.compile(r"^(?:今年|本年度?|当年|公元|['’‘](?=\d))")
-_LUNAR = re.compile(r"农历|阴历|旧历|[正腊冬]月|闰.月|月初[一二三四五六七八九十]")
+_LUNAR = re.compile(rf"农历|阴历|旧历|[正腊冬]月|闰.月|月初[{ONE_TO_TEN}]")
 _NUMERALS = re.compile(r"[〇零一二三四五六七八九十廿]+")
 _ALL_NUMERALS = re.compile(
     r"[〇零一二三四五六七八九十廿]+([./\-][〇零一二三四五六七八九十廿]+){1,2}"

@@ -9,6 +9,7 @@ DIGITS = {char: value for value, row in enumerate(_ROWS.split()) for char in row
 STEPS = {"十": 10, "拾": 10, "百": 100, "佰": 100, "千": 1000, "仟": 1000}
 MYRIADS = {"万": 10_000, "亿": 100_000_000}
 NUMERAL = "".join(DIGITS) + "".join(STEPS)
+ONE_TO_TEN = "一二三四五六七八九十"  # for character classes: rf"第[{ONE_TO_TEN}]+届"
 
 _FULL_WIDTH = str.maketrans("０１２３４５６７８９．，", "0123456789.,")
 _ARABIC = re.compile(r"\d+(?:\.\d+)?")

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
+from daibiao.lib.numerals import ONE_TO_TEN
+
 _HAN = "[一二三四五六七八九十百零〇]+"
 # the outermost style first: a paragraph takes the first style that fits
 _STYLES: tuple[tuple[str, re.Pattern[str]], ...] = (
@@ -13,7 +15,7 @@ _STYLES: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("（一）", re.compile(rf"[（(]{_HAN}[)）]、?\s*")),
     ("一、", re.compile(rf"{_HAN}[、.．]\s*")),
     ("一 ", re.compile(rf"{_HAN}[ \u3000]+(?=\S)")),
-    ("一是", re.compile(rf"{_HAN}(?:是|要|抓)(?=[^，。]{{2,}})|其[一二三四五六七八九十][，、是]")),
+    ("一是", re.compile(rf"{_HAN}(?:是|要|抓)(?=[^，。]{{2,}})|其[{ONE_TO_TEN}][，、是]")),
     ("（1）", re.compile(r"[（(]\d{1,2}[)）]、?\s*|[\u2474-\u2487]")),
     ("①", re.compile(r"[\u2460-\u2473]")),
     ("1、", re.compile(r"\d{1,2}、\s*")),

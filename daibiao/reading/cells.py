@@ -10,6 +10,7 @@ from typing import Any
 from daibiao.lib import amounts, numbered_items
 from daibiao.lib.cell_text import is_nothing, remove_spaces
 from daibiao.lib.names import read_name, read_names
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.lib.surnames import may_be_names
 from daibiao.reading.choice_cells import parse_choice_cell, question_parser
 from daibiao.reading.choice_matching import parse_congress_levels, parse_yes_no
@@ -75,7 +76,7 @@ _STAGE = re.compile(
     r"(?:主体|土建|基础|地基|路基|垫层|招标|招投标|设计|勘察|勘测|选址|立项|征地|前期)"
     r"(?:工程|施工|工作|部分|手续|结构)?(?:已经?|基本|全部)?(?:完工|完成|竣工|建成|到位|办结|验收|[建做铺弄]好)"
 )
-_TENTHS = re.compile(r"(10|[一二三四五六七八九十\d])成")
+_TENTHS = re.compile(rf"(10|[{ONE_TO_TEN}\d])成")
 _UNFINISHED = re.compile(r"正在|预计|计划|明年|下年|即将|争取|拟|停工|停建|缓建|[还只][没差剩]")
 _PERCENT = re.compile(r"(\d+(?:\.\d+)?)\s*[%％]")
 _DAY = re.compile(r"\d{1,2}月|\d{4}[.年/-]\d|\d{1,2}[./]\d{1,2}日")

@@ -6,6 +6,7 @@ import re
 from functools import lru_cache
 
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.reading.embedded_choices import find_embedded_choice, negated_codes
 from daibiao.reading.schemas import choice_words, unsure_words
 from daibiao.reading.spelling import strip_decoration
@@ -103,7 +104,7 @@ _LEVELS = {"township": "镇乡", "county": "县区", "city": "市州"}
 # 省 as a level, not as part of an address such as 甘肃省云川县
 _PROVINCE = re.compile(
     r"(?:^|[\W镇乡县区市州兼和及])省(?:$|[\W镇乡县区市州兼和及两三四])"
-    r"|省(?:级(?!\w)|级?(?:人大|人民代表|代表)|第?[\d一二三四五六七八九十]+届)"
+    rf"|省(?:级(?!\w)|级?(?:人大|人民代表|代表)|第?[\d{ONE_TO_TEN}]+届)"
 )
 
 

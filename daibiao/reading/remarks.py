@@ -11,6 +11,7 @@ from typing import Any
 from daibiao.lib import amounts, dates
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.dates import PartialDate
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.reading.departed_people import DIED
 from daibiao.reading.lines import Standing
 
@@ -18,7 +19,7 @@ _DAY = (
     r"(?:\d{4}\s*[年./-])?\s*\d{1,2}\s*[月./-]\s*\d{1,2}\s*[日号]?"
     r"|(?:\d{4}\s*[年./-])?\s*\d{1,2}\s*月"
 )
-_TENS = "[一二三四五六七八九十]"
+_TENS = f"[{ONE_TO_TEN}]"
 _CN_DAY = rf"(?:[一二〇○零三四五六七八九]{{4}}年)?{_TENS}{{1,2}}月{_TENS}{{1,3}}[日号]"
 _ANY_DAY = rf"({_DAY}|{_CN_DAY})"
 _SHOULD_BE = r"(?:应为|应是|实为|实际为|实际是|更正为|改为|改正为|应系|系|是|即|为)"

@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.numerals import ONE_TO_TEN
 
 _VILLAGE_END = re.compile(r"(村民委员会|村委会|村委|行政村|村两委|居委会|居民委员会)$")
-_GROUP_END = re.compile(r"(第?[\d一二三四五六七八九十]+(组|社|队|村民小组))$")
-_DISTRICT = re.compile(r"^第?[\d一二三四五六七八九十]+选区[:：]?(?=.*(?:村|社区|居委会)$)")
+_GROUP_END = re.compile(rf"(第?[\d{ONE_TO_TEN}]+(组|社|队|村民小组))$")
+_DISTRICT = re.compile(rf"^第?[\d{ONE_TO_TEN}]+选区[:：]?(?=.*(?:村|社区|居委会)$)")
 _IN_BRACKETS = re.compile(r"[（(]([^）)]*(?:村|社区|居委会))[）)]")
 
 

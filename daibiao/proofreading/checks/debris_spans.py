@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.proofreading.helpers.web_vocabulary import (
     FILLER_WORDS,
     SITE_WORDS,
@@ -36,7 +37,7 @@ _REPORT_WORDS = lazy_re("代表|人大|主席|选民|群众|[镇乡村县]|政�
 _OPENING_MARK = lazy_re("[（(【［\\[“*]")
 _HAN = lazy_re("[\u4e00-\u9fff]")
 _LABEL_SEPARATOR = lazy_re(" ?[：:>＞»|]")  # followed by names that are in no word list
-_HEADING = lazy_re("[（(第]?[一二三四五六七八九十\\d]+[、.．）)条]")
+_HEADING = lazy_re(f"[（(第]?[{ONE_TO_TEN}\\d]+[、.．）)条]")
 _STOPS = "。！？\n"
 _MAX_MARKER_REACH = 60
 _MAX_LEFTOVER_LENGTH = 30

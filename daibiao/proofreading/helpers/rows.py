@@ -5,11 +5,12 @@ from __future__ import annotations
 import re
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN
 
 _CELL_SEPARATOR = lazy_re(r"\t+|\s*[|｜]\s*|[ \u3000]+")
 _SEPARATOR_CHARACTER = lazy_re(r"[\t|｜ \u3000]")
 _HEADING_MARK = lazy_re(
-    r"[一二三四五六七八九十]+、|[（(][一二三四五六七八九十]+[）)]|[一二三四五六]是|第[一二三四五六七八九十]+[章节]"
+    rf"[{ONE_TO_TEN}]+、|[（(][{ONE_TO_TEN}]+[）)]|[一二三四五六]是|第[{ONE_TO_TEN}]+[章节]"
 )
 _ENTRY = lazy_re(
     r"[^，。；：:]{2,16}[：:][^。]+。?|[^。！？]*\d[^。！？]*|[^，。\s]{2,8}\s+[^，。\s]{2,8}"

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.lib.numerals import to_number
+from daibiao.lib.numerals import ONE_TO_TEN, to_number
 from daibiao.proofreading.page import Page
 
 _HAN = "\u4e00-\u9fff"
@@ -30,7 +30,7 @@ _COUNT_THEN_LIST = lazy_re(
     rf"(?P<list>{_ITEM}(?:、{_ITEM})*)(?=[。；\n）)！]|——|$|，(?:都|均|每[次个项]|做到|逐[处个一项件]))"
 )
 _LIST_THEN_COUNT = lazy_re(
-    rf"(?P<list>(?![一二三四五六七八九十]{{1,2}}、)(?:[{_HAN}“”《》]{{1,12}}、){{1,9}}[{_HAN}“”《》]{{1,12}}?)(?P<open>等)?的?这?(?P<at>{_NUMBER}(?:{_MEASURE}))"
+    rf"(?P<list>(?![{ONE_TO_TEN}]{{1,2}}、)(?:[{_HAN}“”《》]{{1,12}}、){{1,9}}[{_HAN}“”《》]{{1,12}}?)(?P<open>等)?的?这?(?P<at>{_NUMBER}(?:{_MEASURE}))"
     rf"(?=(?:[{_HAN}]{{0,4}}?(?:村|镇|乡|社区|方面|环节|领域|行业|片区|小组|选区|点|地方|地点|场所|单位|部门|站所|企业|学校|项目|工程|问题|主题|内容|代表|同志|人|法律|制度|议题|专题|决议|决定|议案|名单|组|都是|均为|全部|分别|活动|报告|区域|话题|方式|作物|产业|等次|档次|等级|层次|类别|阶段|步骤)))"
 )
 _NUMBERS_BEFORE = lazy_re(r"\d[^，。；\n]{0,8}$|[的”]$")
@@ -47,9 +47,7 @@ _COUNT_THEN_ORDINALS = lazy_re(
     rf"(?P<at>{_NUMBER}(?P<what>[件条个点步招项句关])[{_HAN}]{{0,6}})[。：，]\s*(?=第一(?P=what))"
 )
 _LABEL = "建议|议案|议题|案例|问题|意见|故事"
-_LABELLED = lazy_re(
-    rf"(?:^|(?<=\n))(?P<what>{_LABEL})(?P<number>[一二三四五六七八九十])[：:、 \u3000]"
-)
+_LABELLED = lazy_re(rf"(?:^|(?<=\n))(?P<what>{_LABEL})(?P<number>[{ONE_TO_TEN}])[：:、 \u3000]")
 _SLOGAN_THEN_LIST = lazy_re(
     rf"(?P<at>(?<![第十])(?P<n>[二两三四五六七八九十])个?(?P<word>[{_HAN}]{{1,2}}))”[^。；\n：，]{{0,10}}[，：:](?P<list>[^。\n；]{{4,90}})"
 )
@@ -193,16 +191,14 @@ def find_miscounted_ordinals(page: Page) -> Iterator[CountMismatch]:
     for match in _NUMBERED.finditer(text):
         end = text.find("\n", match.end())
         ordinals = re.findall(
-            rf"(?:第|[，；：])([一二三四五六七八九十])个?{match['what']}",
+            rf"(?:第|[，；：])([{ONE_TO_TEN}])个?{match['what']}",
             text[match.end("at") : end if end > 0 else None],
         )
         if len(ordinals) > 1 and _is_consecutive(ordinals):
             yield from _compare_count(match, len(ordinals))
     for match in _COUNT_THEN_ORDINALS.finditer(text):
         listing = text[match.end() :]
-        ordinals = re.findall(
-            rf"(?:^|[。！？；\n])第([一二三四五六七八九十]){match['what']}", listing
-        )
+        ordinals = re.findall(rf"(?:^|[。！？；\n])第([{ONE_TO_TEN}]){match['what']}", listing)
         has_more = re.search(rf"(?:还有|最后|另外?)[一1]{match['what']}", listing)
         if len(ordinals) > 1 and _is_consecutive(ordinals) and not has_more:
             yield from _compare_count(match, len(ordinals))

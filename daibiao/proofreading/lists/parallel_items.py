@@ -7,12 +7,12 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.lib.numerals import to_number
+from daibiao.lib.numerals import ONE_TO_TEN, to_number
 from daibiao.proofreading.lists.enumerations import CountMismatch
 from daibiao.proofreading.page import Page
 from daibiao.prose.spans import Span
 
-_NUMERAL = "[一二三四五六七八九十]"
+_NUMERAL = f"[{ONE_TO_TEN}]"
 _COUNT_PATTERN = (
     r"(?<![第每\d.一二两三四五六七八九十百届])(?P<at>(?P<n>[二两三四五六七八九十]|[2-9])"
     "(?:[个项件位名次场种条期门道档家类点]|阶段|方面|部分))(?![月年小工]|以[上下内]|会议|性|之和)"

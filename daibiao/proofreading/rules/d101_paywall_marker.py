@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import pattern_check, span_check
 from daibiao.proofreading.debris.ads import find_ads, is_pure_ad
@@ -66,7 +67,7 @@ _check_patterns = by_line(
         rf"|{_SHOP}[^\n。；\u4e00-\u9fff]{{0,6}}{_URL}{_URL_TAIL}"
         r"|(?:会员|VIP)[\u4e00-\u9fff]{2,6}下载[ 　]*[¥￥]?[ 　]*[\d.]*元?"
         r"|[¥￥][ 　]*\d+(?:\.\d+)?(?=\s*(?:$|\n|下载|购买|会员))"
-        r"|[（(]?(?:未完，?)?(?:下转|上接|转|(?<=未完，)接)第[一二三四五六七八九十\d]+[版页][)）]?"
+        rf"|[（(]?(?:未完，?)?(?:下转|上接|转|(?<=未完，)接)第[{ONE_TO_TEN}\d]+[版页][)）]?"
         rf"|[您你请先需要还没有尚未立即马上]{{0,8}}(?:{_LOGIN})[^\n。！]{{0,20}}"
         rf"|(?:^|(?<=[\n。！]))[^\n。！，；]{{0,12}}(?:登[录陆]后(?:查看|阅读|下载)|开通(?:VIP"
         rf"|会员)|试读结束|(?:点击|立即)下载|下载(?:本文|全文|原文)|阅读全文|展开全文"

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.lib.numerals import to_number
+from daibiao.lib.numerals import ONE_TO_TEN, to_number
 from daibiao.proofreading.lists.announced_lists import find_miscounted_lists
 from daibiao.proofreading.lists.enumerations import find_miscounted_ordinals
 from daibiao.proofreading.lists.parallel_items import find_miscounted_parallel_items
@@ -113,7 +113,7 @@ def _check_titles(text: str) -> Iterator[Hit]:
 
 def _check_inline_lists(text: str) -> Iterator[Hit]:
     for match in _INLINE_LIST.finditer(text):
-        numbers = re.findall(r"(?:^|(?<=[；，]))([一二三四五六七八九十])、", match["list"])
+        numbers = re.findall(rf"(?:^|(?<=[；，]))([{ONE_TO_TEN}])、", match["list"])
         listed, count = len(numbers), to_number(match["number"])
         is_in_order = [to_number(number) for number in numbers] == [*range(1, listed + 1)]
         if listed > 1 and is_in_order and listed != count:
@@ -125,7 +125,7 @@ def _check_stages(page: Page) -> Iterator[Hit]:
     for match in _IN_STAGES.finditer(page.text):
         end = page.text.find("\n", match.end())
         ordinals = re.findall(
-            rf"第([一二三四五六七八九十])(?:{match['what']}|{match['what'][0]})",
+            rf"第([{ONE_TO_TEN}])(?:{match['what']}|{match['what'][0]})",
             page.text[match.end() : end if end > 0 else None],
         )
         numbers = [to_number(number) for number in ordinals]

@@ -7,6 +7,7 @@ from bisect import bisect
 from collections.abc import Iterator, Sequence
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import span_check
 from daibiao.proofreading.debris.placeholders import find_placeholders
@@ -38,7 +39,7 @@ _PLACEHOLDER = lazy_re(
     rf"|&{{2,}}(?:{_UNIT})?|[_＿]+(?:\.[_＿]+)?(?:\s?{_UNIT})?|[+＋]{{2,}}(?:{_UNIT})?"
     rf"|(?<=[{_HAN}])-{{2,}}(?={_UNIT})|(?<![?？])[?？]{{1,20}}(?={_UNIT})|#{{1,}}(?=[个名件条次户人项起])"
     rf"|(?<![{_HAN}])[○◯]{{2,20}}|(?<=[{_HAN}，。“])[○◯]{{1,20}}(?:[.．][○◯]{{1,4}})?(?={_UNIT})"
-    rf"|(?<![一二三四五六七八九十]{{1}})〇{{2,20}}(?:{_UNIT})"
+    rf"|(?<![{ONE_TO_TEN}]{{1}})〇{{2,20}}(?:{_UNIT})"
     rf"|[△▲◇◆☆★□■]+(?={_UNIT}|[、，])|[△□■◇]{{2,}}"
     rf"|[（(\[［【「《“‘][ \t\u3000\xa0]*[）)\]］】」》”’](?:{_UNIT})?"
     rf"|(?<=[{_HAN}：:])[ \t\u3000\xa0]+(?:人次|名|人|位|件|条|起|户|个|家|处|项|次|份|票|张|场"

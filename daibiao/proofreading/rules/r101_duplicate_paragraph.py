@@ -5,14 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
 MIN_LENGTH = 18
 _MIN_LENGTH_IF_ADJACENT = 8
 _MARK = lazy_re(
-    r"^(?:第?[一二三四五六七八九十\d]+[、.．条]|[（(][一二三四五六七八九十\d]+[）)]"
-    r"|[一二三四五六七八九十]是)\s*"
+    rf"^(?:第?[{ONE_TO_TEN}\d]+[、.．条]|[（(][{ONE_TO_TEN}\d]+[）)]"
+    rf"|[{ONE_TO_TEN}]是)\s*"
 )
 _DEBRIS = lazy_re(r"銆€|&nbsp;|\d{1,2}/\d{1,2}(?=[\u4e00-\u9fff])")
 _NOISE = lazy_re(r"[\s\ufffd□?，。；：、！？,.;:（）()“”\"]")

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from itertools import pairwise
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.lib.numerals import to_number
+from daibiao.lib.numerals import ONE_TO_TEN, to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.times.sessions import (
@@ -16,7 +16,7 @@ from daibiao.proofreading.times.sessions import (
     find_wrong_terms,
 )
 
-_NUMBER = r"[一二三四五六七八九十]+|\d+"
+_NUMBER = rf"[{ONE_TO_TEN}]+|\d+"
 _SESSION = lazy_re(
     rf"(?P<level>[镇乡县市区省]|全国)?(?:人大|人民代表大会)?(?P<at>第?(?P<term>{_NUMBER})届"
     rf"(?P<of>[镇乡县市区]|全国)?(?:人民代表大会|人大|人代会|居民议[事政]会)?(?P<standing>常委会|常务委员会)?第?(?P<session>{_NUMBER})次(?:人代会|会议))"

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from functools import cache
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.lib.numerals import to_number
+from daibiao.lib.numerals import ONE_TO_TEN, to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.times.years import year_near
@@ -24,7 +24,7 @@ _SESSION = lazy_re(
 )
 _FOUNDING_YEAR = lazy_re(
     r"(?P<at>19\d\d年)(?:\d{1,2}月)?(?:\d{1,2}日)?，?(?:(?P<in1954>第?一届全国人(?:大|民代表大会)第?一次会议)"
-    r"|(?P<in1949>(?:新中国|中华人民共和国)成立)|(?P<in1921>中国共产党成立))(?![\d一二三四五六七八九十]|以?[前后]|初)"
+    rf"|(?P<in1949>(?:新中国|中华人民共和国)成立)|(?P<in1921>中国共产党成立))(?![\d{ONE_TO_TEN}]|以?[前后]|初)"
 )
 # 十八届一中全会 to 七中全会, and so on
 _PLENUM_YEARS = {

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.claims.clause import Clause, ClausePart
 from daibiao.prose.claims.content import KIND_WORDS, meanings_of
@@ -47,7 +48,7 @@ _TOTAL_WORDS = frozenset({"合计", "累计"})
 _TOPICS = families("labels")
 _KINDS = frozenset(_TOPICS.values())
 _ITEM = lazy_re(
-    "(?P<number>[一二三四五六七八九十]是|(?:首先|其次|再次|最后|第[一二三四五六七八九十]件?|头一[件个桩])(?:就|也|还)?[是数]|[先再]说|[①-⑨])?"
+    f"(?P<number>[{ONE_TO_TEN}]是|(?:首先|其次|再次|最后|第[{ONE_TO_TEN}]件?|头一[件个桩])(?:就|也|还)?[是数]|[先再]说|[①-⑨])?"
     "(?P<about>[\u4e00-\u9fff]+?)(?:的?问题|的事情?|方面|上|类)?"
 )
 # 反映最多的是路，意见19条

@@ -10,6 +10,7 @@ import re
 from dataclasses import dataclass, field, replace
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.prose.claims.scope import ClaimScope, Mood, Time
 from daibiao.prose.lexicon.times import find_times, year_of
 
@@ -48,7 +49,7 @@ _PERIOD = lazy_re(
 )
 _SENTENCE_OPENER = lazy_re(rf"{_ADDRESS}(?:(?:今年|{_YEAR}年)|在|回顾|自)?")
 _COUNT = lazy_re(r"\d[余多]?[次件条名个人场期项户起%]")
-_FIRST = lazy_re(r"\W*第?(?:[一1](?![一二三四五六七八九十\d])|[①⑴])")
+_FIRST = lazy_re(rf"\W*第?(?:[一1](?![{ONE_TO_TEN}\d])|[①⑴])")
 
 
 @dataclass(frozen=True)

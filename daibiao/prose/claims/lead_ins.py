@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import TypeVar
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.claims.outline import RunningLine
 from daibiao.prose.claims.subjects import (
@@ -26,7 +27,7 @@ from daibiao.prose.segmentation import STATEMENT
 T = TypeVar("T")
 _MAX_CARRY_DISTANCE = 2  # sentences without a number
 _CLAUSE_ENDS = "，,：:"
-_NEW_ITEM = lazy_re(r"\s*(?:[一二三四五六七八九十]是|同时|此外|另外|与此同时|另一方面)")
+_NEW_ITEM = lazy_re(rf"\s*(?:[{ONE_TO_TEN}]是|同时|此外|另外|与此同时|另一方面)")
 # Words that refer back to something or single it out.
 _SUBSET_CUE = lazy_re(
     "就此|这方面|这[项件场支类批]|这些(?!工作|意见，)|这一(?![年]|情况|问题|实际).|[这此该]种方式|(?<![\u4e00-\u9fff])本人(?!辞职|申请)|单独(?!或者?联名)|另[办设开]|专门(?:召开|组织|安排|举办|听取(?![^，。]{0,4}人大))"

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, replace
 
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.claims.clause import Clause
 from daibiao.prose.claims.content import meanings_of
@@ -25,7 +26,7 @@ _WHOLE_YEAR_SENTENCE = re.compile(
 )
 _FUTURE_CUE = re.compile("[要将拟再]|争取|力争|确保|不[少低]于|至少|以上|[明来]年|计划|打算")
 
-_ITEM = re.compile("[一二三四五六七八九十]是")
+_ITEM = re.compile(f"[{ONE_TO_TEN}]是")
 
 
 class TrailingTimeTracker:

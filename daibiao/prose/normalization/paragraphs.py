@@ -8,10 +8,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.prose.normalization.change import HAN, Change
 
 _SPACE = "[ \xa0\u3000]"
-_NUMERAL = "[一二三四五六七八九十]"
+_NUMERAL = f"[{ONE_TO_TEN}]"
 _MARK = rf"(?:{_NUMERAL}{{1,2}}、(?!{_NUMERAL}[、季类级组期等])|（{_NUMERAL}{{1,2}}）)"
 _YEAR = (
     r"(?:20[\dxX×*]{2} ?年度?|[今明]年|今后|下一?步|[上下]半年|下一?年度?|新的一年|过去一年|一年来)"

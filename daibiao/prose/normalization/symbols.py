@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 from unicodedata import normalize
 
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.prose.normalization.change import HAN, Change
 
 _INVISIBLE = re.compile("[\u200b-\u200f\u2060\ufeff]+")
@@ -22,7 +23,7 @@ _WORD = f"[{HAN}%‰”’》）)]"
 _NARROW = re.compile(rf"[,;:!](?:(?<={_WORD}.)(?![,;/])|(?<=\d,)(?= ?[{HAN}“]))[ ]?")
 # not in 三.加强, 报告.docx, nor where the digits are lost: 修路.公里
 _DOT = re.compile(
-    rf"\.(?<={_WORD}\.)(?<![一二三四五六七八九十]\.)(?<!^..[)）]\.)(?![万亿]|个百分点|公里)"
+    rf"\.(?<={_WORD}\.)(?<![{ONE_TO_TEN}]\.)(?<!^..[)）]\.)(?![万亿]|个百分点|公里)"
     rf"(?= *(?:$|[{HAN}“”]|\d+[{HAN}]))[ ]?",
     re.MULTILINE,
 )

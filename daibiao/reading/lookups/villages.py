@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.places.models import Village
 from daibiao.reading.lookups.spelling import SimilarNames, plain
 
@@ -14,7 +15,7 @@ _TAIL = re.compile(
     r"(村民委员会|村委会|居民委员会|居委会|党支部|党总支|党群服务中心|行政村|社区|村)+$"
 )
 _COMMUNITY = "社区"
-_GROUP = re.compile(r"(第?[\d一二三四五六七八九十]+)(村民小组|小组|组|社|队|号).*$")
+_GROUP = re.compile(rf"(第?[\d{ONE_TO_TEN}]+)(村民小组|小组|组|社|队|号).*$")
 _BRACKET = re.compile(r"[（(【\[]([^）)】\]]*)[）)】\]]")
 
 

@@ -6,12 +6,12 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from daibiao.lib.numerals import in_chinese
+from daibiao.lib.numerals import ONE_TO_TEN, in_chinese
 from daibiao.reports.drafts.draft import Draft, Paragraph, merge_text
 
 CLOSING = "closing"
 FIRST_LABELS = {"heading1": "一、", "heading2": "（一）"}
-_LABEL = re.compile("^(?:[一二三四五六七八九十]+、|（[一二三四五六七八九十]+）)")
+_LABEL = re.compile(f"^(?:[{ONE_TO_TEN}]+、|（[{ONE_TO_TEN}]+）)")
 
 
 def heading_words(paragraph: Paragraph) -> str:

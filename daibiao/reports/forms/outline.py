@@ -13,6 +13,7 @@ from dataclasses import dataclass, replace
 from itertools import chain
 
 from daibiao.figures.codes import figure_of
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.reports.drafts.draft import BODY, MARKS, Draft, Inset, Paragraph, Piece, merge_text
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.drafts.sentences import Pieces, chips_of, plain_text, split_sentences
@@ -35,7 +36,7 @@ _SUBTITLES = {"次会议上": "occasion", "人大主席": "speaker"}
 FIGURE_WEIGHT = 6
 MARKED_WEIGHT = 3  # a keyword in a sentence that will go, against one in a sentence that stays
 _COMMENT = re.compile("群众|村民|大家|此举|这[一项些次件]|该|受到|得到|赢得")
-_ITEM_LABEL = re.compile(r"（[一二三四五六七八九十\d]+）|[一二三四五六七八九十]+[是、]|\d+[.、]|——")
+_ITEM_LABEL = re.compile(rf"（[{ONE_TO_TEN}\d]+）|[{ONE_TO_TEN}]+[是、]|\d+[.、]|——")
 
 
 @dataclass(frozen=True)

@@ -8,6 +8,7 @@ from typing import Any
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.tables.sections import split_day
+from daibiao.lib.numerals import ONE_TO_TEN
 
 _ROLL_SUFFIX = re.compile(
     r"(的|人员|情况|代表)*(签到|请假|考勤|出勤|到课|出席|缺席|点名|到会|参会|登记)+.*$"
@@ -16,7 +17,7 @@ ROLL_WITH_EVENT = re.compile(r"([^：:]*(?:签到|点名|考勤)[册表簿单本
 _LEADING_YEAR = re.compile(r"^(20\d{2})年(度)?")
 _DOCUMENT_WORD = re.compile(r"[表册单簿账]$|情况|记录|统计")
 _PRESENCE = (("leave", "请假"), ("absent", "缺席"))
-_GROUP = re.compile(r"第[一二三四五六七八九十\d]+(代表)?小?组")
+_GROUP = re.compile(rf"第[{ONE_TO_TEN}\d]+(代表)?小?组")
 
 
 def add_title_values(values: dict[str, Any], match: Match, title: str, town: str) -> dict[str, Any]:

@@ -32,6 +32,7 @@ from daibiao.exchange.layouts.tables.title_kinds import (
 from daibiao.exchange.layouts.tables.titles import parse_title
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.names import read_name
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.reading import cells
 from daibiao.reading.clauses import clauses_of
@@ -45,7 +46,7 @@ from daibiao.reading.subjects import registers_mentioned_in
 from daibiao.reading.synonyms import with_standard_synonyms
 from daibiao.registers.columns import Kind
 
-_SECTION = re.compile(r"[（(]?[一二三四五六七八九十]+[、)）.．]")
+_SECTION = re.compile(rf"[（(]?[{ONE_TO_TEN}]+[、)）.．]")
 _LABEL = re.compile(
     r"(?:^|(?<=[\s；;，,）)（(]))((?:[㐀-鿿]|(?<=[㐀-鿿])[/／](?=[㐀-鿿])|[（(][㐀-鿿]{1,6}[）)]){2,12}?)\s*[:：]\s*"
 )
@@ -60,7 +61,7 @@ _BARE_DATE_LABELS = frozenset(["时间", "日期"])
 _DATE_LABEL = re.compile("(?:日[期子]?|时间)$")
 _NOTE_PREFIX = re.compile(r"^(填表说明|填写说明|说明|注|#)")
 _ROLL_TITLE = re.compile(r"[㐀-鿿](?:签到|考勤|点名|出席|请假)[册表簿单本]$")  # 视察：水库签到册
-_NUMBERED = re.compile(r"^(?:[一二三四五六七八九十]+[、.．]|[（(][一二三四五六七八九十]+[)）])")
+_NUMBERED = re.compile(rf"^(?:[{ONE_TO_TEN}]+[、.．]|[（(][{ONE_TO_TEN}]+[)）])")
 _AFTER_DEPUTY_NAME = re.compile(r"(?<=^.{2})代表.*|(?<=^.{3})代表.*")  # 陈刚代表民情走访本
 _DEPUTY_IN_TITLE = re.compile(
     r"(?:[镇乡县市]?人大)?代表(?!全|联系|走访)([㐀-鿿]{2,3}?)(?:同志)?(?=20\d\d年|走访|联系|入户|民情|履职|接待|的|$)"

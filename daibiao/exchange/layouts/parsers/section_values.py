@@ -20,6 +20,7 @@ from daibiao.exchange.layouts.tables.sections import read_section
 from daibiao.exchange.layouts.tables.title_dates import day_in
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.dates import PartialDate
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.lib.surnames import is_named_like_them, may_be_a_name
 from daibiao.reading import cells
 from daibiao.reading.cells import are_people
@@ -39,7 +40,7 @@ MIN_SECTIONS_FOR_FIELD = 2
 MAX_SECTION_LENGTH = 14
 MIN_MATCHING_SHARE = 0.8
 
-_NUMBER = re.compile(r"^[一二三四五六七八九十]+[、.．]")
+_NUMBER = re.compile(rf"^[{ONE_TO_TEN}]+[、.．]")
 _COUNT = re.compile(r"[（(][^（(）)]*\d+[^（(）)]*[）)]$|[：:]$")
 _PLACES = frozenset({Kind.VILLAGE, Kind.HOME})
 MIN_SECTIONS = 3

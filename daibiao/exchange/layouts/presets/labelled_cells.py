@@ -9,6 +9,7 @@ from typing import Any
 
 from daibiao.exchange.layouts.tables.headers import Header, is_known
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.headings import Heading
@@ -16,7 +17,7 @@ from daibiao.reading.headings import Heading
 _LABEL = re.compile(r"(?:^|(?<=[\s；;，,。]))([㐀-鿿]{2,8})\s*[:：]\s*")
 # 组　长： is as wide as 副组长： in the line below it
 _WIDENED = re.compile(r"(?:(?<=[\s；;，,。])|^)([㐀-鿿](?:[ \u3000\xa0]+[㐀-鿿]){1,3})(?=\s*[:：])")
-_NTH = re.compile(r"[一二三四五六七八九十]+$")
+_NTH = re.compile(rf"[{ONE_TO_TEN}]+$")
 SAMPLE_ROWS = 200
 MIN_LABELLED_SHARE = 0.6
 MIN_LABELS = 2

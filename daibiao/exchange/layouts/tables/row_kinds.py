@@ -10,7 +10,7 @@ from typing import Any
 from daibiao.exchange.layouts.tables.headers import Header, is_known
 from daibiao.lib import dates
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.lib.numerals import to_chinese
+from daibiao.lib.numerals import ONE_TO_TEN, to_chinese
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.reading.cells import EMPTY_MARKS
@@ -65,7 +65,7 @@ _COLUMN_MARK_LABELS = ("栏次", "栏号", "列次", "列号", "栏目", "栏序
 _FIRST_MARKS = frozenset({"甲", 1, "1", "（1）", "(1)", *_COLUMN_MARK_LABELS})
 _STEMS = "甲乙丙丁戊己庚辛壬癸"
 MIN_COUNTED = 4
-_IN_ORDER = re.compile(r"^[（(][一二三四五六七八九十]+[)）]")
+_IN_ORDER = re.compile(rf"^[（(][{ONE_TO_TEN}]+[)）]")
 _ORDINAL = re.compile(
     r"^(第?\d{1,5}|[一二三四五六七八九十百零〇]{1,6}|[（(]?\d{1,4}[)）]|[①-⑳])[.、．号]?$"
 )

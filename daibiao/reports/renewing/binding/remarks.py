@@ -7,6 +7,7 @@ from bisect import bisect
 from functools import lru_cache
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.prose.lexicon.vocabulary import Names, Role, words_of
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 
@@ -43,7 +44,7 @@ _A_WIDE_NOTE = lazy_re(
     r"(?=[^，。；\n]{0,12}(?:数[据字]|[累合]计数))[^。；）\n]{1,40})[。）]*[^\S\n]*$",
     re.MULTILINE,
 )
-_A_CHAPTER = lazy_re(r"^[^\S\n]*[一二三四五六七八九十]+、", re.MULTILINE)
+_A_CHAPTER = lazy_re(rf"^[^\S\n]*[{ONE_TO_TEN}]+、", re.MULTILINE)
 _OF_ANOTHER_TIME = lazy_re(
     "本届|[两三四五]年|半年|季度|[去上]年(?!同期)|不含|不包|一个[村站]|预计|[至止到](?:[1-9]|10)月"
 )

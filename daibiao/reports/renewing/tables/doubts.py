@@ -12,6 +12,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.prose.cells import Cell, caption_of, tables_in, with_tabs
 from daibiao.prose.lexicon.vocabulary import Names
 from daibiao.reports.renewing.matching.result import Binding
@@ -24,7 +25,7 @@ _YEARS = re.compile("^年[度份]?$")
 _DAYS = re.compile("时间|日期")
 _EVENT_HEADING = lazy_re("内容|主题|名称|地点|议题")
 _BARE_YEAR = lazy_re(r"(?:19|20)\d\d")
-_A_SESSION = lazy_re("[一二三四五六七八九十]次(?:会议|人代会)$")
+_A_SESSION = lazy_re(f"[{ONE_TO_TEN}]次(?:会议|人代会)$")
 _NO_MEMBERS = "群众"
 _PLACES = frozenset({"village", "home"})
 
