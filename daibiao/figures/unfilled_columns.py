@@ -13,9 +13,10 @@ from django.db.models import Count, F, Q, QuerySet
 
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.catalogue.suggestions import PAPERS
-from daibiao.figures.codes import CACHE_SIZE, filters_of, require_figure
+from daibiao.figures.codes import CACHE_SIZE, filters_of
 from daibiao.figures.count import FigureResult
 from daibiao.figures.figure import Figure, Kind
+from daibiao.figures.rows import counted_by
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
@@ -39,7 +40,7 @@ def unfilled_warnings(
 ) -> dict[str, str]:
     """Map the code of each unreliable 0 to a warning; one query per register that has a 0."""
     counts = list(counts)
-    zeros = {c.figure.code: _numerator_or_self(c.figure) for c in counts if _is_zero(c)}
+    zeros = {c.figure.code: counted_by(c.figure) for c in counts if _is_zero(c)}
     columns_by_source: dict[Source, set[Column]] = {}
     for part in filter(input_columns, zeros.values()):
         columns_by_source.setdefault(part.source, set()).update(input_columns(part))
@@ -82,10 +83,6 @@ def counted_by_figures() -> frozenset[tuple[str, str]]:
 
 def _is_zero(counted: FigureResult) -> bool:
     return (counted.numerator if counted.figure.kind is Kind.RATE else counted.value) == 0
-
-
-def _numerator_or_self(figure: Figure) -> Figure:
-    return require_figure(figure.numerator) if figure.kind is Kind.RATE else figure
 
 
 @lru_cache(CACHE_SIZE)

@@ -350,3 +350,8 @@ def parse_yes_no(text: str) -> bool | None:
         return True
     last = _CLAUSES.split(text.strip())[-1]  # 票不够，没选上
     return parse_yes_no(last) if last and last != text.strip() else None
+
+
+def is_a_tick(cell: object) -> bool:
+    """Whether the cell is a single character that means yes."""
+    return isinstance(cell, str) and len(cell.strip()) == 1 and parse_yes_no(cell) is True

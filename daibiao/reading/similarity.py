@@ -100,7 +100,7 @@ def _fields_by_skeleton(code: str) -> tuple[dict[str, list[str]], dict[str, list
     known_shapes = known_skeletons()
     # 拟销号时间 is due, although its skeleton is 销号时间
     entries = (
-        (known_shapes[word], field.name, is_due(word) or _is_deadline(field))
+        (known_shapes[word], field.name, is_due(word) or is_deadline(field))
         for word, field in pairs
     )
     for bare, name, due in dict.fromkeys(entries):
@@ -108,7 +108,7 @@ def _fields_by_skeleton(code: str) -> tuple[dict[str, list[str]], dict[str, list
     return actual, planned
 
 
-def _is_deadline(field: Field) -> bool:
+def is_deadline(field: Field) -> bool:
     """Return whether the field is a deadline, however its heading is worded: 定的回音日子."""
     return field.kind is Kind.DATE and is_due(field.heading)
 

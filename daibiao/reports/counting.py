@@ -7,14 +7,12 @@ files, through `settings.COUNTS_ELSEWHERE`.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from decimal import Decimal
 
 from django.conf import settings
 from django.utils.module_loading import import_string
 
-from daibiao.figures.count import Counts, FigureResult, Value, count, count_each, rate
+from daibiao.figures.count import Counts, FigureResult, Value, count, count_each, rate, sum_values
 from daibiao.figures.figure import Figure, Kind, RollUp
-from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
@@ -85,13 +83,9 @@ def _combine(local: FigureResult, remote: Iterable[Mapping[str, FigureResult]]) 
     if figure.without_rows and not rows:
         return FigureResult(figure, None, 0)
     if figure.rolls_up is RollUp.SUM:
-        return FigureResult(figure, _sum(counted.value for counted in all_counts), rows)
+        return FigureResult(figure, sum_values(counted.value for counted in all_counts), rows)
     numerator, denominator = (
-        _sum(counted.numerator for counted in all_counts),
-        _sum(counted.denominator for counted in all_counts),
+        sum_values(counted.numerator for counted in all_counts),
+        sum_values(counted.denominator for counted in all_counts),
     )
     return FigureResult(figure, rate(numerator, denominator), rows, numerator, denominator)
-
-
-def _sum(values: Iterable[Value]) -> Number:
-    return normalize_number(sum(value for value in values if isinstance(value, int | Decimal)))

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from decimal import Decimal
 from types import MappingProxyType
 
 from django.db.models import QuerySet
 
-from daibiao.figures.count import Counts, FigureResult, Value, count_each, rate
+from daibiao.figures.count import Counts, FigureResult, Value, count_each, rate, sum_values
 from daibiao.figures.figure import Figure, Kind, RollUp
-from daibiao.figures.measure import Number, normalize_number
+from daibiao.figures.measure import Number
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
@@ -143,11 +142,7 @@ def _total(figure: Figure, cells: Iterable[TownCell]) -> Total:
     if not reported:
         return Total(figure, None, 0)
     if figure.rolls_up is RollUp.SUM:
-        return Total(figure, _sum(counted.value for counted in reported), len(reported))
-    numerator = _sum(counted.numerator for counted in reported)
-    denominator = _sum(counted.denominator for counted in reported)
+        return Total(figure, sum_values(counted.value for counted in reported), len(reported))
+    numerator = sum_values(counted.numerator for counted in reported)
+    denominator = sum_values(counted.denominator for counted in reported)
     return Total(figure, rate(numerator, denominator), len(reported), numerator, denominator)
-
-
-def _sum(values: Iterable[Value]) -> Number:
-    return normalize_number(sum(value for value in values if isinstance(value, int | Decimal)))

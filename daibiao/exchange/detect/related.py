@@ -11,15 +11,9 @@ from daibiao.exchange.detect.scoring.matching import match_as
 from daibiao.exchange.execute.pages import PageBuilder
 from daibiao.exchange.layouts.columns.headcounts import headcount_page
 from daibiao.exchange.layouts.columns.match import Match
-from daibiao.exchange.layouts.splitters.selection import (
-    ACTIVITIES,
-    SESSIONS,
-    TITLE,
-    is_session,
-    word_at,
-)
+from daibiao.exchange.layouts.splitters.selection import ACTIVITIES, SESSIONS, TITLE, is_session
 from daibiao.exchange.plan.model import RelatedPlan
-from daibiao.lib.rows import cell_at
+from daibiao.lib.rows import cell_at, word_at
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.lookups.events import is_congress

@@ -22,11 +22,11 @@ from daibiao.exchange.layouts.splitters.selection import (
     NamedLines,
     Selected,
     is_session,
-    word_at,
 )
 from daibiao.exchange.layouts.splitters.signed_activities import with_activities
 from daibiao.exchange.layouts.splitters.visit_days import with_visits
 from daibiao.exchange.plan.model import RelatedPlan
+from daibiao.lib.rows import word_at
 from daibiao.reading.lines import Line, Page
 from daibiao.reading.lookups.events import is_congress
 from daibiao.reading.subjects import registers_named_by

@@ -196,9 +196,9 @@ def _is_irrelevant_law(law: str, *, is_election: bool) -> bool:
     relevant = _ELECTION_LAWS if is_election else (*_ELECTION_LAWS, *_SESSION_LAWS)
     if any(name in law for name in relevant):
         return False
-    return law in _laws() or law == "中国共产党章程"
+    return law in known_laws() or law == "中国共产党章程"
 
 
 @cache
-def _laws() -> frozenset[str]:
+def known_laws() -> frozenset[str]:
     return frozenset(name for line in lines("law_names") for name in line.split())

@@ -8,9 +8,9 @@ from functools import cache
 from operator import ne
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.proofreading.names.powers import known_laws
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.words import lines
 
 _CITED = lazy_re(
     r"《(?P<state>中华人民共和国)?(?P<law>[\u4e00-\u9fff]{2,40}?(?:法典?|条例|办法))(?:（[^）]*）)?》"
@@ -56,7 +56,7 @@ def _law_for_regulation(text: str, match: re.Match[str]) -> str | None:
 def _is_unknown_law(text: str, match: re.Match[str]) -> bool:
     """Return whether a cited law is missing from the list of laws in force, which is complete."""
     law = match["law"].removeprefix(_STATE)  # 宪法 and 水法 are shorter than what is looked for
-    if not law.endswith("法") or law.endswith("办法") or law in _laws():
+    if not law.endswith("法") or law.endswith("办法") or law in known_laws():
         return False
     if match["state"] or law != match["law"]:
         return True
@@ -66,14 +66,9 @@ def _is_unknown_law(text: str, match: re.Match[str]) -> bool:
 
 
 @cache
-def _laws() -> frozenset[str]:
-    return frozenset(name for line in lines("law_names") for name in line.split())
-
-
-@cache
 def _nearest_law(law: str) -> str | None:
     """Return the only law that differs by omitted or mistyped characters, or None."""
-    if law in _laws() or _LOCAL_REGULATION.search(law):
+    if law in known_laws() or _LOCAL_REGULATION.search(law):
         return None
     if law.endswith("条例"):
         return _only_known_law([law.removesuffix("条例") + "法"])
@@ -86,12 +81,12 @@ def _nearest_law(law: str) -> str | None:
     if len(law) < MIN_NAME_LENGTH:
         return None
     return _only_known_law(
-        name for name in _laws() if _is_shortened(law, name) or _is_one_off(law, name)
+        name for name in known_laws() if _is_shortened(law, name) or _is_one_off(law, name)
     )
 
 
 def _only_known_law(names: Iterator[str] | list[str]) -> str | None:
-    laws = [name for name in names if name in _laws()]
+    laws = [name for name in names if name in known_laws()]
     return laws[0] if len(laws) == 1 else None
 
 

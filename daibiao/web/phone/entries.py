@@ -25,6 +25,7 @@ from daibiao.registers.rules import ConfirmationNeeded, Question
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.web.date_fields import DayField
+from daibiao.web.negotiation import wants_json
 from daibiao.web.phone.access import get_deputy_context
 from daibiao.web.phone.entry_forms import ActivityForm, EntryForm, OpinionEntryForm, VisitForm
 from daibiao.web.saved_input import posted_or_saved
@@ -77,7 +78,7 @@ def _page(request: HttpRequest, form: EntryForm, title: str) -> HttpResponse:
                 HTTPStatus.UNPROCESSABLE_ENTITY,
                 error.questions,
             )
-        if _wants_json(request):
+        if wants_json(request):
             confirm = {"confirm": [question.mark for question in questions]} if questions else {}
             return JsonResponse({"wrong": wrong, **confirm}, status=status)
         if not wrong:
@@ -129,10 +130,6 @@ def _files(request: HttpRequest) -> Iterator[IncomingFile]:
     for file in request.FILES.getlist("photo")[:MAX_PHOTOS] + request.FILES.getlist("voice")[:1]:
         if file.size:
             yield IncomingFile(file.name or "", file.read())
-
-
-def _wants_json(request: HttpRequest) -> bool:
-    return request.get_preferred_type(["text/html", "application/json"]) == "application/json"
 
 
 # A deputy corrects or withdraws an entry of their own; the history keeps what it said.

@@ -23,6 +23,7 @@ from daibiao.slips.actions import RateLimitReached, RequestInfo, Submission, sto
 from daibiao.slips.proof import create_challenge, verify_solution
 from daibiao.slips.rules import MAX_NAME_LENGTH, MAX_PHONE_LENGTH, MAX_TEXT_LENGTH
 from daibiao.web.account.client_ip import rate_limit_key
+from daibiao.web.negotiation import wants_json
 from daibiao.web.public.qr_codes import CodeTarget, is_closed, public_phone_of, resolve_code
 
 MAX_REQUEST_BYTES = 25_000_000
@@ -65,7 +66,7 @@ def submit_opinion(request: HttpRequest, token: str) -> HttpResponse:
             STATUS_BY_ERROR.get(type(error), HTTPStatus.UNPROCESSABLE_ENTITY),
         )
     follow = reverse("slip", args=[slip.code])
-    if _wants_json(request):
+    if wants_json(request):
         return JsonResponse({"slip": slip.code, "follow": follow})
     return redirect(follow)
 
@@ -116,14 +117,10 @@ def _describe_request(request: HttpRequest) -> RequestInfo:
     )
 
 
-def _wants_json(request: HttpRequest) -> bool:
-    return request.get_preferred_type(["text/html", "application/json"]) == "application/json"
-
-
 def _refuse(
     request: HttpRequest, token: str, target: CodeTarget, message: str, status: int
 ) -> HttpResponse:
-    if _wants_json(request):
+    if wants_json(request):
         return JsonResponse({"error": message}, status=status)
     if status == HTTPStatus.GONE:
         return redirect("door", token=token)

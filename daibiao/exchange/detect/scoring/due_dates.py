@@ -10,8 +10,7 @@ from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.tables.column_fit import Samples
 from daibiao.lib import dates
 from daibiao.reading.headings import Heading
-from daibiao.reading.schemas import Field
-from daibiao.reading.similarity import is_due
+from daibiao.reading.similarity import is_deadline, is_due
 from daibiao.registers.columns import Kind
 
 DUE = "due"
@@ -97,7 +96,7 @@ def fix_due_and_done(match: Match, cells: dict[int, Samples]) -> None:
         ),
         "",
     )
-    due = next((f.name for f in match.kind.fields if _is_day_due(f) and f.name != end), "")
+    due = next((f.name for f in match.kind.fields if is_deadline(f) and f.name != end), "")
     if end not in match.columns or due not in match.columns:
         return
     if is_due(match.headings[due].spellings[-1]) and not is_due(match.headings[end].spellings[-1]):
@@ -113,10 +112,6 @@ def _is_always_filled(sample: Samples) -> bool:
     return len(sample.cells) >= MIN_GOOD_FIT * (
         len(sample.cells) + sample.blank_count + sample.denied
     )
-
-
-def _is_day_due(field: Field) -> bool:
-    return field.kind is Kind.DATE and is_due(field.heading)
 
 
 def _holds_months(sample: Samples) -> bool:

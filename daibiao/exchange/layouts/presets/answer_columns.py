@@ -16,7 +16,7 @@ from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.cells import as_text
-from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
+from daibiao.reading.choice_matching import is_a_tick, match_choice_codes
 from daibiao.reading.colloquial import formalize_heading
 from daibiao.reading.headings import Heading
 from daibiao.reading.schemas import REMARK
@@ -41,7 +41,7 @@ def join_answers(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]
     """
     start = header.row + header.height
     sample = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
-    ticked = any(_is_a_tick(cell) for row in sample for cell in row)
+    ticked = any(is_a_tick(cell) for row in sample for cell in row)
     for run, choices in _runs(header.headings) if ticked else ():
         columns = [heading.column for heading in run]
         if not _are_exclusive(sample, columns):
@@ -152,7 +152,7 @@ def _are_exclusive(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> boo
     lines = [cells for cells in filled_cells if cells]
     filled = sum(any(value not in ("", None) for value in row) for row in rows)
     several = sum(len(cells) > 1 for cells in lines)
-    ticks = sum(_is_a_tick(cell) for cells in lines for cell in cells)
+    ticks = sum(is_a_tick(cell) for cells in lines for cell in cells)
     numbers = any(isinstance(cell, int | float) for cells in lines for cell in cells)
     enough = len(lines) >= max(MIN_ROWS, MIN_ANSWERED_SHARE * filled)
     return enough and several <= MAX_MULTIPLE_SHARE * len(lines) and ticks > 0 and not numbers
@@ -160,11 +160,7 @@ def _are_exclusive(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> boo
 
 def _only_ticks(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
     cells = [row[c] for row in rows for c in columns if cell_at(row, c) not in ("", None)]
-    return all(map(_is_a_tick, cells))
-
-
-def _is_a_tick(cell: Any) -> bool:
-    return isinstance(cell, str) and len(cell.strip()) == 1 and parse_yes_no(cell) is True
+    return all(map(is_a_tick, cells))
 
 
 def _join_row(row: Sequence[Any], run: Sequence[Heading], width: int) -> list[Any]:
@@ -177,6 +173,6 @@ def _join_row(row: Sequence[Any], run: Sequence[Heading], width: int) -> list[An
     for heading in run:
         new_row[heading.column] = ""
     new_row[run[0].column] = plain(answer.text)
-    if not _is_a_tick(cell):
+    if not is_a_tick(cell):
         new_row[width if is_date(cell) else width + 1] = cell if is_date(cell) else as_text(cell)
     return new_row

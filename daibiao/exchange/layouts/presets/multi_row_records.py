@@ -13,7 +13,7 @@ from daibiao.exchange.layouts.tables.headers import Header, is_known, read_heade
 from daibiao.exchange.layouts.tables.row_kinds import RowClassifier
 from daibiao.lib import amounts
 from daibiao.lib.cell_text import remove_spaces
-from daibiao.lib.rows import cell_at
+from daibiao.lib.rows import cell_at, word_at
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import RowKind
@@ -252,7 +252,7 @@ def spread_items(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]
         width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])
         first = -1
         for at in range(start, min(end, len(rows))):
-            item = _word(rows[at], labels.column)
+            item = word_at(rows[at], labels.column)
             if item not in items:
                 first = -1
                 continue
@@ -277,19 +277,14 @@ def spread_items(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]
 
 def _items(rows: Sequence[Sequence[Any]], labels: int, values: int) -> list[str]:
     """The words of a column, if they are headings that come again and again, beside numbers."""
-    words = [word for row in rows if (word := _word(row, labels))]
+    words = [word for row in rows if (word := word_at(row, labels))]
     items = [*dict.fromkeys(words)]
     if not MIN_ITEMS <= len(items) <= MAX_ITEMS or len(words) < MIN_REPEATS * len(items):
         return []
-    numbers = [cell_at(row, values) for row in rows if _word(row, labels)]
+    numbers = [cell_at(row, values) for row in rows if word_at(row, labels)]
     counts = [raw for raw in numbers if raw not in ("", None)]
     all_known = all(map(is_known, items)) and bool(counts)
     return items if all_known and all(amounts.read(raw).value is not None for raw in counts) else []
-
-
-def _word(row: Sequence[Any], column: int) -> str:
-    raw = cell_at(row, column)
-    return remove_spaces(raw) if isinstance(raw, str) else ""
 
 
 def _without(row: list[Any], columns: Sequence[int]) -> list[Any]:

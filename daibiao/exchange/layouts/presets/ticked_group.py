@@ -10,7 +10,7 @@ from typing import Any
 from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.choice_matching import parse_yes_no
+from daibiao.reading.choice_matching import is_a_tick
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 
@@ -47,7 +47,7 @@ def _are_exclusive_ticks(rows: Sequence[Sequence[Any]], columns: Sequence[int]) 
     """Whether the columns hold only ticks, and hardly ever two in a line."""
     filled_cells = [[row[c] for c in columns if cell_at(row, c) not in ("", None)] for row in rows]
     lines = [cells for cells in filled_cells if cells]
-    ticks = all(_is_a_tick(cell) for cells in lines for cell in cells)
+    ticks = all(is_a_tick(cell) for cells in lines for cell in cells)
     several = sum(len(cells) > 1 for cells in lines)
     filled = sum(sum(value not in ("", None) for value in row) > 1 for row in rows)
     enough = len(lines) >= max(MIN_ROWS, MIN_TICKED_SHARE * filled)
@@ -55,11 +55,7 @@ def _are_exclusive_ticks(rows: Sequence[Sequence[Any]], columns: Sequence[int]) 
 
 
 def _is_ticked(row: Sequence[Any], column: int) -> bool:
-    return column < len(row) and _is_a_tick(row[column])
-
-
-def _is_a_tick(cell: Any) -> bool:
-    return isinstance(cell, str) and len(cell.strip()) == 1 and parse_yes_no(cell) is True
+    return column < len(row) and is_a_tick(row[column])
 
 
 def _joined_row(row: Sequence[Any], columns: Sequence[int], ticked: Sequence[Heading]) -> list[Any]:

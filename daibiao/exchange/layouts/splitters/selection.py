@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from typing import Any
 
-from daibiao.lib.cell_text import remove_spaces
-from daibiao.lib.rows import cell_at
 from daibiao.reading.lines import Line
 from daibiao.reading.lookups.events import is_congress, session_number
 
@@ -21,11 +18,6 @@ _NTH = re.compile(r"\s*第?[一二三四五六七八九十\d]{1,3}次(?:会议?|
 def is_session(title: str) -> bool:
     """Whether a title in the session register names one: 十八届四次 is enough."""
     return is_congress(title) or session_number(title) is not None or bool(_NTH.fullmatch(title))
-
-
-def word_at(row: Sequence[Any], column: int) -> str:
-    raw = cell_at(row, column)
-    return remove_spaces(raw) if isinstance(raw, str) else ""
 
 
 @dataclass(frozen=True)
