@@ -54,7 +54,9 @@ def edit_section_row(request: HttpRequest, section: str, pk: int | None = None) 
     if request.method == "POST":
         must_write(desk)
         by = author_of(request.user)
-        if save_if_unchanged(form, request.POST.get("seen", ""), lambda: definition.save(form, by)):
+        if save_if_unchanged(
+            form, request.POST.get("seen", ""), lambda: definition.save_form(form, by)
+        ):
             others = form.others if isinstance(form, NewVillagesForm) else ()
             names = "、".join((name_of(definition, form.instance), *others))
             message = f"{definition.name}：{names}已{'改好' if pk else '添加'}。"

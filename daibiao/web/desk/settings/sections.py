@@ -45,7 +45,7 @@ class SettingsSection:
     rows: Callable[[Township], QuerySet[Any]]
     cells: Callable[[Any], Line]
     fresh: Callable[[Township], Model]
-    save: Callable[[forms.ModelForm[Any], Author], Model]
+    save_form: Callable[[forms.ModelForm[Any], Author], Model]
     more: tuple[str, str] | None = None
     form_of_new: type[forms.ModelForm[Any]] | None = None  # where it is not the same form
 
@@ -90,7 +90,7 @@ SECTIONS: tuple[SettingsSection, ...] = (
         rows=lambda town: Term.objects.filter(township=town),
         cells=lambda row: (row.get_level_display(), day_text(row.began_on), day_text(row.ended_on)),
         fresh=lambda town: Term(township=town),
-        save=lambda form, by: people.begin_term(term=form.instance, by=by),
+        save_form=lambda form, by: people.begin_term(term=form.instance, by=by),
         more=("settings-next-term", "换届"),
     ),
     SettingsSection(
@@ -110,7 +110,7 @@ SECTIONS: tuple[SettingsSection, ...] = (
             day_text(row.retired_on),
         ),
         fresh=lambda town: Village(township=town),
-        save=_save_villages,
+        save_form=_save_villages,
         form_of_new=NewVillagesForm,
     ),
     SettingsSection(
@@ -129,7 +129,7 @@ SECTIONS: tuple[SettingsSection, ...] = (
         ),
         cells=lambda row: (row.village.name,),
         fresh=lambda town: VillageGroup(),
-        save=lambda form, by: place_edits.save_village_group(group=form.instance, by=by),
+        save_form=lambda form, by: place_edits.save_village_group(group=form.instance, by=by),
     ),
     SettingsSection(
         slug="districts",
@@ -143,7 +143,7 @@ SECTIONS: tuple[SettingsSection, ...] = (
         rows=lambda town: districts_now(town).prefetch_related("villages"),
         cells=_district_cells,
         fresh=lambda town: District(township=town),
-        save=_save_district,
+        save_form=_save_district,
     ),
     SettingsSection(
         slug="units",
@@ -157,7 +157,7 @@ SECTIONS: tuple[SettingsSection, ...] = (
         rows=lambda town: HandlingUnit.objects.filter(township=town),
         cells=lambda row: (),
         fresh=lambda town: HandlingUnit(township=town),
-        save=lambda form, by: people.save_unit(unit=form.instance, by=by),
+        save_form=lambda form, by: people.save_unit(unit=form.instance, by=by),
     ),
     SettingsSection(
         slug="years",
@@ -171,7 +171,7 @@ SECTIONS: tuple[SettingsSection, ...] = (
         rows=lambda town: ReportYear.objects.filter(township=town).order_by("-year"),
         cells=lambda row: (day_text(row.first), day_text(row.cut_off)),
         fresh=next_report_year,
-        save=lambda form, by: place_edits.save_report_year(report_year=form.instance, by=by),
+        save_form=lambda form, by: place_edits.save_report_year(report_year=form.instance, by=by),
     ),
 )
 BY_SLUG = {section.slug: section for section in SECTIONS}
