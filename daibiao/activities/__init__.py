@@ -1,0 +1,1 @@
+"""Trainings, deputies' activities, campaigns, materials, bulletins and received documents."""

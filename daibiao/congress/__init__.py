@@ -1,0 +1,1 @@
+"""Sessions and presidium meetings, with their agendas, attendance and votes."""

@@ -1,0 +1,1 @@
+"""Consent to publish a photograph, a telephone number or an opinion."""

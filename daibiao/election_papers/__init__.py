@@ -1,0 +1,1 @@
+"""The notices and forms of an election, and the import of its workbooks."""

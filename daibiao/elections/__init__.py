@@ -1,0 +1,1 @@
+"""The direct election and recall of deputies."""

@@ -1,0 +1,1 @@
+"""Forms for one row of any register, roll calls and workflow steps."""

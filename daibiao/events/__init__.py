@@ -1,0 +1,1 @@
+"""Dated events with their attendance, shared by several registers."""

@@ -1,0 +1,1 @@
+"""Import workbooks into the registers. The entry points are in `actions.py`."""

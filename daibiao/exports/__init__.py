@@ -1,0 +1,1 @@
+"""Export registers as workbooks, empty templates and printed tables."""

@@ -1,0 +1,1 @@
+"""Define and count every figure of a report. Start at `figure.py`."""

@@ -1,0 +1,1 @@
+"""Attachments of any row: storage, type detection and picture processing."""

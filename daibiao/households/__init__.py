@@ -1,0 +1,1 @@
+"""Contact households, visits, assistance plans and industry leaders."""

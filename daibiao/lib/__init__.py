@@ -1,0 +1,1 @@
+"""Helpers without Django: dates, numerals, names, files, encryption and spreadsheets."""

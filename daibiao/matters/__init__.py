@@ -1,0 +1,1 @@
+"""Bills, suggestions, opinions and disputes, with their workflows and deadlines."""

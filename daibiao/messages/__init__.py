@@ -1,0 +1,1 @@
+"""Inbox notices, and their delivery by mail, chat robot or SMS."""

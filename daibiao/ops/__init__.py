@@ -1,0 +1,1 @@
+"""The `daibiao` command, the server, upgrades, backups and nightly work."""

@@ -1,0 +1,1 @@
+"""Accounts and roles, deputies and their mandates, groups and handling units."""

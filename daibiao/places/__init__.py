@@ -1,0 +1,1 @@
+"""Counties, townships, villages, electoral districts, homes and local parameters."""

@@ -1,0 +1,1 @@
+"""Annual work plans, village plans and calendar subscriptions."""

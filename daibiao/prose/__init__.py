@@ -1,0 +1,1 @@
+"""Parse Chinese text into sentences, quantities, dates and claims. Start at `document.py`."""

@@ -1,0 +1,1 @@
+"""Work lists, deadlines and daily digests over all registers."""

@@ -1,0 +1,1 @@
+"""Draft papers from the records, renew past reports, and sign and export them."""

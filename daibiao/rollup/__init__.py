@@ -1,0 +1,1 @@
+"""County totals, and the files and notices that towns and their county exchange."""

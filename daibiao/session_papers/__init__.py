@@ -1,0 +1,1 @@
+"""Build the papers of a session or presidium meeting from its records."""

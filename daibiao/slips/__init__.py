@@ -1,0 +1,1 @@
+"""Residents' submissions by QR code, and their receipts."""

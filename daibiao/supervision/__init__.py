@@ -1,0 +1,1 @@
+"""Inspections, special reports, appraisals, projects and findings."""

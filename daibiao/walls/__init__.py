@@ -1,0 +1,1 @@
+"""The content of wall boards, posters, reception notices and QR labels."""

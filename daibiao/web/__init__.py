@@ -1,0 +1,1 @@
+"""The pages of the office, handling units, the county, deputies and residents."""

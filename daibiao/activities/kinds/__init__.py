@@ -1,0 +1,1 @@
+"""The models and register declarations of trainings, activities and publications."""

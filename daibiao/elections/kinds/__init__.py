@@ -1,0 +1,1 @@
+"""The models of an election: committee, contests, voters, candidates, polls and recalls."""

@@ -1,0 +1,1 @@
+"""The models of import jobs, plans, learned mappings and unwritten rows."""

@@ -1,0 +1,1 @@
+"""The models and register declarations of households, visits and assistance."""

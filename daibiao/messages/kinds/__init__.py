@@ -1,0 +1,1 @@
+"""The models of notices and delivery channels."""

@@ -1,0 +1,1 @@
+"""Create, encrypt, rotate and restore backups."""

@@ -1,0 +1,1 @@
+"""The models and register declarations of users, deputies, groups, units and awards."""

@@ -1,0 +1,1 @@
+"""The model and register declaration of electoral districts."""

@@ -1,0 +1,1 @@
+"""The models of plan items, village plans and calendar links."""

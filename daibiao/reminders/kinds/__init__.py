@@ -1,0 +1,1 @@
+"""The model of reminders given to a matter's holder (催办)."""

@@ -1,5 +1,5 @@
 """Signed editions.
 
-`sign_off.py` freezes the text and its figures (`editions.py`), `editions.py` reports blockers
+`sign_off.py` freezes the text and its figures, `editions.py` reports blockers
 and later changes, and `publishing.py` makes an edition public.
 """

@@ -1,0 +1,1 @@
+"""The models of county notices, their enclosures and the towns' submission files."""

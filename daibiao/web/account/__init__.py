@@ -1,0 +1,1 @@
+"""Pages for logging in, first setup, password resets and the user's profile."""

@@ -1,0 +1,1 @@
+"""The township office's pages. `access.py` builds the context of each request."""

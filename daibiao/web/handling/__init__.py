@@ -1,0 +1,1 @@
+"""The forms, steps and letters for handling matters, shared by several interfaces."""

@@ -1,0 +1,1 @@
+"""The deputies' pages, designed for phones."""

@@ -1,0 +1,1 @@
+"""Pages that need no login: submissions, receipts, check-in and the hall screen."""

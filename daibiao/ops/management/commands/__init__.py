@@ -1,0 +1,1 @@
+"""Django management commands. There are none: see `ops/commands/`."""

@@ -1,0 +1,1 @@
+"""Pages that receive the signed files of offline towns."""

@@ -1,0 +1,1 @@
+"""Pages for county notices, their receipts and the tables that towns return."""

@@ -1,0 +1,1 @@
+"""Pages for the parameters, standards and templates that a county sets."""

@@ -1,0 +1,1 @@
+"""Pages that manage accounts and print login slips."""

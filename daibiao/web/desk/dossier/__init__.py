@@ -1,0 +1,1 @@
+"""Pages for deputies' dossiers, announcements and scores."""

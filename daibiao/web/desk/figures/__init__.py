@@ -1,0 +1,1 @@
+"""Pages that show figures, their breakdowns and the rows behind them."""

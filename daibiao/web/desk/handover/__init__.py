@@ -1,0 +1,1 @@
+"""Pages for the hand-over to a new clerk."""

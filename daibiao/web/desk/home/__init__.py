@@ -1,0 +1,1 @@
+"""The office's home page: due items, decisions and the year's figures."""

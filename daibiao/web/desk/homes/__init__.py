@@ -1,0 +1,1 @@
+"""Pages for deputies' homes: rotas, wall boards and checks against a standard."""

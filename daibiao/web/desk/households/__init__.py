@@ -1,0 +1,1 @@
+"""Pages for contact households and their requests about personal data."""

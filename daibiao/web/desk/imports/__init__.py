@@ -1,0 +1,1 @@
+"""Pages that upload workbooks, preview an import and edit its plan."""

@@ -1,0 +1,1 @@
+"""Pages that prepare, run and follow up a meeting."""

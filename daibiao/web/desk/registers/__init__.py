@@ -1,0 +1,1 @@
+"""The list of any register, with filters, search, bulk actions and printing."""

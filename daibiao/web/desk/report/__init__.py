@@ -1,0 +1,1 @@
+"""Pages that create, edit, sign off and export reports."""

@@ -1,0 +1,1 @@
+"""Pages for one row of any register: details, form, attachments and workflow steps."""

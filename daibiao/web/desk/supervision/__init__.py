@@ -1,0 +1,1 @@
+"""Pages for inspection stops and follow-ups."""
