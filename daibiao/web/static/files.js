@@ -3,11 +3,25 @@
   "use strict";
   var form = document.querySelector("[data-add-files]");
   if (!form) return;
-  var input = form.querySelector("#add-files"), photo = form.querySelector("[capture]");
-  var says = form.querySelector("[data-add-says]"), card = form.closest(".card");
-  photo.addEventListener("change", function () { if (photo.files.length) form.requestSubmit ? form.requestSubmit() : form.submit(); });
-  ["dragenter", "dragover"].forEach(function (name) { card.addEventListener(name, function (e) { e.preventDefault(); form.classList.add("is-over"); }); });
-  ["dragleave", "drop"].forEach(function (name) { card.addEventListener(name, function (e) { e.preventDefault(); form.classList.remove("is-over"); }); });
+  var input = form.querySelector("#add-files"),
+    photo = form.querySelector("[capture]");
+  var says = form.querySelector("[data-add-says]"),
+    card = form.closest(".card");
+  photo.addEventListener("change", function () {
+    if (photo.files.length) form.requestSubmit ? form.requestSubmit() : form.submit();
+  });
+  ["dragenter", "dragover"].forEach(function (name) {
+    card.addEventListener(name, function (e) {
+      e.preventDefault();
+      form.classList.add("is-over");
+    });
+  });
+  ["dragleave", "drop"].forEach(function (name) {
+    card.addEventListener(name, function (e) {
+      e.preventDefault();
+      form.classList.remove("is-over");
+    });
+  });
   card.addEventListener("drop", function (e) {
     if (!e.dataTransfer.files.length) return;
     input.files = e.dataTransfer.files;
@@ -18,6 +32,8 @@
     if (!number) return;
     says.textContent = "正在上传 " + number + " 个文件，请稍等…";
     says.hidden = false;
-    setTimeout(function () { form.querySelector("button[type=submit]").disabled = true; }, 0);
+    setTimeout(function () {
+      form.querySelector("button[type=submit]").disabled = true;
+    }, 0);
   });
 })();

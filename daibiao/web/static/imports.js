@@ -1,63 +1,149 @@
 /* 代表之家 imports.js: files dropped on the page, limits told before sending, no second press. */
 (function () {
   "use strict";
-  function size(bytes) { return bytes < 1048576 ? Math.max(1, Math.round(bytes / 1024)) + " KB" : (bytes / 1048576).toFixed(1) + " MB"; }
+  function size(bytes) {
+    return bytes < 1048576
+      ? Math.max(1, Math.round(bytes / 1024)) + " KB"
+      : (bytes / 1048576).toFixed(1) + " MB";
+  }
 
   var form = document.querySelector("[data-upload]");
   if (form) {
-    var drop = form.querySelector("[data-drop]"), list = form.querySelector("[data-chosen]"), send = form.querySelector("[data-send]");
-    var input = document.getElementById("files"), folder = document.getElementById("folder");
+    var drop = form.querySelector("[data-drop]"),
+      list = form.querySelector("[data-chosen]"),
+      send = form.querySelector("[data-send]");
+    var input = document.getElementById("files"),
+      folder = document.getElementById("folder");
 
     var show = function () {
-      var files = [].slice.call(input.files).concat([].slice.call(folder.files)), whole = 0, bad = [];
+      var files = [].slice.call(input.files).concat([].slice.call(folder.files)),
+        whole = 0,
+        bad = [];
       list.textContent = "";
-      files.forEach(function (file) { whole += file.size; if (file.size > form.dataset.largest * 1048576) bad.push(file.name + " 超过 " + form.dataset.largest + " MB，请拆开"); });
-      if (files.length > form.dataset.mostFiles) bad.push("一次最多 " + form.dataset.mostFiles + " 个文件，请分几次");
-      if (whole > form.dataset.together * 1048576) bad.push("合起来超过 " + form.dataset.together + " MB，请分几次");
-      var line = function (words, late) { var li = document.createElement("li"); li.textContent = words; if (late) li.className = "is-late"; list.appendChild(li); };
-      bad.forEach(function (words) { line(words, true); });
+      files.forEach(function (file) {
+        whole += file.size;
+        if (file.size > form.dataset.largest * 1048576)
+          bad.push(file.name + " 超过 " + form.dataset.largest + " MB，请拆开");
+      });
+      if (files.length > form.dataset.mostFiles)
+        bad.push("一次最多 " + form.dataset.mostFiles + " 个文件，请分几次");
+      if (whole > form.dataset.together * 1048576)
+        bad.push("合起来超过 " + form.dataset.together + " MB，请分几次");
+      var line = function (words, late) {
+        var li = document.createElement("li");
+        li.textContent = words;
+        if (late) li.className = "is-late";
+        list.appendChild(li);
+      };
+      bad.forEach(function (words) {
+        line(words, true);
+      });
       if (files.length) line("选了 " + files.length + " 个文件，共 " + size(whole) + "：");
-      files.slice(0, 30).forEach(function (file) { line(file.name + "　" + size(file.size)); });
-      list.hidden = !files.length; send.disabled = bad.length > 0;
+      files.slice(0, 30).forEach(function (file) {
+        line(file.name + "　" + size(file.size));
+      });
+      list.hidden = !files.length;
+      send.disabled = bad.length > 0;
     };
-    input.addEventListener("change", show); folder.addEventListener("change", show);
+    input.addEventListener("change", show);
+    folder.addEventListener("change", show);
 
     var walk = function (entry, found) {
-      if (entry.isFile) return new Promise(function (done) { entry.file(function (file) { found.push(file); done(); }, done); });
+      if (entry.isFile)
+        return new Promise(function (done) {
+          entry.file(function (file) {
+            found.push(file);
+            done();
+          }, done);
+        });
       var reader = entry.createReader();
       var more = function () {
-        return new Promise(function (done) { reader.readEntries(done, function () { done([]); }); }).then(function (entries) {
-          return entries.length ? Promise.all(entries.map(function (one) { return walk(one, found); })).then(more) : null;
+        return new Promise(function (done) {
+          reader.readEntries(done, function () {
+            done([]);
+          });
+        }).then(function (entries) {
+          return entries.length
+            ? Promise.all(
+                entries.map(function (one) {
+                  return walk(one, found);
+                }),
+              ).then(more)
+            : null;
         });
       };
       return more();
     };
-    ["dragenter", "dragover"].forEach(function (name) { drop.addEventListener(name, function (e) { e.preventDefault(); drop.classList.add("is-over"); }); });
-    ["dragleave", "drop"].forEach(function (name) { drop.addEventListener(name, function (e) { e.preventDefault(); drop.classList.remove("is-over"); }); });
-    drop.addEventListener("drop", function (e) {
-      var found = [], entries = [].slice.call(e.dataTransfer.items || []).map(function (item) { return item.webkitGetAsEntry && item.webkitGetAsEntry(); }).filter(Boolean);
-      var all = entries.length ? Promise.all(entries.map(function (one) { return walk(one, found); })) : Promise.resolve(found = [].slice.call(e.dataTransfer.files));
-      all.then(function () {
-        var carrier = new DataTransfer();
-        [].slice.call(input.files).concat(found).forEach(function (file) { if (!/^(\.|~\$)/.test(file.name)) carrier.items.add(file); });
-        input.files = carrier.files; show();
+    ["dragenter", "dragover"].forEach(function (name) {
+      drop.addEventListener(name, function (e) {
+        e.preventDefault();
+        drop.classList.add("is-over");
       });
     });
-    form.addEventListener("submit", function () { setTimeout(function () { send.disabled = true; send.lastChild.textContent = "正在上传，请稍等…"; }, 0); });
+    ["dragleave", "drop"].forEach(function (name) {
+      drop.addEventListener(name, function (e) {
+        e.preventDefault();
+        drop.classList.remove("is-over");
+      });
+    });
+    drop.addEventListener("drop", function (e) {
+      var found = [],
+        entries = [].slice
+          .call(e.dataTransfer.items || [])
+          .map(function (item) {
+            return item.webkitGetAsEntry && item.webkitGetAsEntry();
+          })
+          .filter(Boolean);
+      var all = entries.length
+        ? Promise.all(
+            entries.map(function (one) {
+              return walk(one, found);
+            }),
+          )
+        : Promise.resolve((found = [].slice.call(e.dataTransfer.files)));
+      all.then(function () {
+        var carrier = new DataTransfer();
+        [].slice
+          .call(input.files)
+          .concat(found)
+          .forEach(function (file) {
+            if (!/^(\.|~\$)/.test(file.name)) carrier.items.add(file);
+          });
+        input.files = carrier.files;
+        show();
+      });
+    });
+    form.addEventListener("submit", function () {
+      setTimeout(function () {
+        send.disabled = true;
+        send.lastChild.textContent = "正在上传，请稍等…";
+      }, 0);
+    });
   }
 
   document.addEventListener("submit", function (e) {
-    if (e.target.hasAttribute("data-once")) setTimeout(function () { e.target.querySelector("button[type=submit]").disabled = true; }, 0);
+    if (e.target.hasAttribute("data-once"))
+      setTimeout(function () {
+        e.target.querySelector("button[type=submit]").disabled = true;
+      }, 0);
   });
 
   /* after an answer: back to where the eye was */
   try {
-    var key = "import-scroll:" + location.pathname, at = sessionStorage.getItem(key);
-    if (at && document.querySelector(".imp, .imp-sheet")) { window.scrollTo(0, +at); }
+    var key = "import-scroll:" + location.pathname,
+      at = sessionStorage.getItem(key);
+    if (at && document.querySelector(".imp, .imp-sheet")) {
+      window.scrollTo(0, +at);
+    }
     sessionStorage.removeItem(key);
-    document.addEventListener("submit", function (e) { if (e.target.closest(".imp, .imp-sheet")) sessionStorage.setItem(key, String(window.scrollY)); });
+    document.addEventListener("submit", function (e) {
+      if (e.target.closest(".imp, .imp-sheet")) sessionStorage.setItem(key, String(window.scrollY));
+    });
   } catch (err) {}
 
   var which = document.querySelector(".imp-which");
-  if (which) which.addEventListener("change", function () { which.submit(); });
+  if (which)
+    which.addEventListener("change", function () {
+      which.submit();
+    });
 })();

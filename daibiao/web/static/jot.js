@@ -2,13 +2,24 @@
    drops the place), records a voice, and puts everything into the outbox first, network or not. */
 (function () {
   "use strict";
-  var form = document.querySelector("form[data-jot]"), outbox = window.daibiao && window.daibiao.outbox;
+  var form = document.querySelector("form[data-jot]"),
+    outbox = window.daibiao && window.daibiao.outbox;
   if (!form || !outbox) return;
-  var SIDE = 1280, QUALITY = 0.72, photos = [], voice = null, mended = null;
-  var shown = form.querySelector("[data-photos]"), saved = document.querySelector("[data-saved]"), waits = Promise.resolve();
+  var SIDE = 1280,
+    QUALITY = 0.72,
+    photos = [],
+    voice = null,
+    mended = null;
+  var shown = form.querySelector("[data-photos]"),
+    saved = document.querySelector("[data-saved]"),
+    waits = Promise.resolve();
 
   function number() {
-    return Array.prototype.map.call(crypto.getRandomValues(new Uint8Array(16)), function (one) { return ("0" + one.toString(16)).slice(-2); }).join("");
+    return Array.prototype.map
+      .call(crypto.getRandomValues(new Uint8Array(16)), function (one) {
+        return ("0" + one.toString(16)).slice(-2);
+      })
+      .join("");
   }
   function day() {
     var now = new Date();
@@ -18,8 +29,12 @@
   function bytes(blob, field, name) {
     return new Promise(function (good, bad) {
       var reader = new FileReader();
-      reader.onload = function () { good({ field: field, name: name, type: blob.type, bytes: reader.result }); };
-      reader.onerror = function () { bad(reader.error); };
+      reader.onload = function () {
+        good({ field: field, name: name, type: blob.type, bytes: reader.result });
+      };
+      reader.onerror = function () {
+        bad(reader.error);
+      };
       reader.readAsArrayBuffer(blob);
     });
   }
@@ -28,14 +43,23 @@
   function small(file) {
     return new Promise(function (good) {
       var image = new Image();
-      image.onerror = function () { good(file); };
+      image.onerror = function () {
+        good(file);
+      };
       image.onload = function () {
-        var share = Math.min(1, SIDE / Math.max(image.naturalWidth, image.naturalHeight)), canvas = document.createElement("canvas");
+        var share = Math.min(1, SIDE / Math.max(image.naturalWidth, image.naturalHeight)),
+          canvas = document.createElement("canvas");
         canvas.width = Math.round(image.naturalWidth * share);
         canvas.height = Math.round(image.naturalHeight * share);
         canvas.getContext("2d").drawImage(image, 0, 0, canvas.width, canvas.height);
         URL.revokeObjectURL(image.src);
-        canvas.toBlob(function (blob) { good(blob || file); }, "image/jpeg", QUALITY);
+        canvas.toBlob(
+          function (blob) {
+            good(blob || file);
+          },
+          "image/jpeg",
+          QUALITY,
+        );
       };
       image.src = URL.createObjectURL(file);
     });
@@ -43,38 +67,62 @@
   function show() {
     while (shown.firstChild) shown.removeChild(shown.firstChild);
     photos.forEach(function (photo, at) {
-      var button = document.createElement("button"), picture = document.createElement("img");
+      var button = document.createElement("button"),
+        picture = document.createElement("img");
       picture.src = URL.createObjectURL(new Blob([photo.bytes], { type: photo.type }));
       picture.alt = "第" + (at + 1) + "张照片";
       button.type = "button";
       button.appendChild(picture);
       button.appendChild(document.createTextNode("去掉"));
-      button.addEventListener("click", function () { photos.splice(at, 1); show(); });
+      button.addEventListener("click", function () {
+        photos.splice(at, 1);
+        show();
+      });
       shown.appendChild(button);
     });
   }
   form.querySelector("[data-photo]").addEventListener("change", function () {
-    var input = this, most = Number(input.dataset.most);
+    var input = this,
+      most = Number(input.dataset.most);
     Array.prototype.forEach.call(input.files, function (file) {
-      waits = waits.then(function () { return small(file); }).then(function (blob) { return bytes(blob, "photo", "photo.jpg"); }).then(function (photo) {
-        if (photos.length < most) photos.push(photo);
-        show();
-      });
+      waits = waits
+        .then(function () {
+          return small(file);
+        })
+        .then(function (blob) {
+          return bytes(blob, "photo", "photo.jpg");
+        })
+        .then(function (photo) {
+          if (photos.length < most) photos.push(photo);
+          show();
+        });
     });
-    waits.then(function () { window.daibiao.say("照片加好了，一共 " + photos.length + " 张"); });
+    waits.then(function () {
+      window.daibiao.say("照片加好了，一共 " + photos.length + " 张");
+    });
   });
 
   /* ── a voice ── */
-  var record = form.querySelector("[data-record]"), file = form.querySelector("[data-voice]");
+  var record = form.querySelector("[data-record]"),
+    file = form.querySelector("[data-voice]");
   function heard(blob) {
-    waits = waits.then(function () { return bytes(blob, "voice", "voice"); }).then(function (one) { voice = one; });
+    waits = waits
+      .then(function () {
+        return bytes(blob, "voice", "voice");
+      })
+      .then(function (one) {
+        voice = one;
+      });
   }
   var recording = window.daibiao.recorder(record, file, heard);
-  file.addEventListener("change", function () { if (file.files.length) heard(file.files[0]); });
+  file.addEventListener("change", function () {
+    if (file.files.length) heard(file.files[0]);
+  });
 
   /* ── what must be said depends on what was chosen: the telephone asks, there may be no network ── */
   function need() {
-    var parts = form.elements, asked = [];
+    var parts = form.elements,
+      asked = [];
     if (parts.household) asked.push([parts.head, !parts.household.value]);
     if (parts.when) asked.push([parts.other_day, parts.when.value === "other"]);
     asked.forEach(function (pair) {
@@ -90,7 +138,11 @@
   function fields() {
     var found = [];
     new FormData(form).forEach(function (value, name) {
-      if (typeof value === "string" && ["csrfmiddlewaretoken", "key", "who", "end", "written_on"].indexOf(name) < 0) found.push([name, value]);
+      if (
+        typeof value === "string" &&
+        ["csrfmiddlewaretoken", "key", "who", "end", "written_on"].indexOf(name) < 0
+      )
+        found.push([name, value]);
     });
     found.push(["written_on", mended ? said(mended, "written_on")[0] : day()]);
     return found;
@@ -98,36 +150,54 @@
 
   /* ── what was refused is opened as it was written, and keeps its number and its day ── */
   function said(entry, name) {
-    return entry.fields.filter(function (pair) { return pair[0] === name; }).map(function (pair) { return pair[1]; });
+    return entry.fields
+      .filter(function (pair) {
+        return pair[0] === name;
+      })
+      .map(function (pair) {
+        return pair[1];
+      });
   }
   function fill(entry) {
     Array.prototype.forEach.call(form.elements, function (part) {
       if (!part.name || part.type === "hidden" || part.type === "file") return;
       var told = said(entry, part.name);
-      if (part.type === "radio" || part.type === "checkbox") part.checked = told.indexOf(part.value) >= 0;
+      if (part.type === "radio" || part.type === "checkbox")
+        part.checked = told.indexOf(part.value) >= 0;
       else part.value = told[0] || "";
     });
-    photos = entry.files.filter(function (one) { return one.field === "photo"; });
-    voice = entry.files.filter(function (one) { return one.field === "voice"; })[0] || null;
+    photos = entry.files.filter(function (one) {
+      return one.field === "photo";
+    });
+    voice =
+      entry.files.filter(function (one) {
+        return one.field === "voice";
+      })[0] || null;
     if (voice) record.querySelector("span").textContent = "重新录音";
     show();
     need();
   }
   function mend() {
-    var asked = /^#mend=(\w+)$/.exec(location.hash), note = document.querySelector("[data-mending]");
-    if (asked) outbox.get(asked[1]).then(function (entry) {
-      if (!entry) return;
-      mended = entry;
-      fill(entry);
-      note.querySelector("span").textContent = entry.wrong ? "没有送出：" + entry.wrong : "";
-      note.hidden = false;
-    });
+    var asked = /^#mend=(\w+)$/.exec(location.hash),
+      note = document.querySelector("[data-mending]");
+    if (asked)
+      outbox.get(asked[1]).then(function (entry) {
+        if (!entry) return;
+        mended = entry;
+        fill(entry);
+        note.querySelector("span").textContent = entry.wrong ? "没有送出：" + entry.wrong : "";
+        note.hidden = false;
+      });
   }
   window.addEventListener("hashchange", mend);
   mend();
 
   function title() {
-    var told = form.querySelector("textarea").value.trim().slice(0, 40).replace(/[，。；、]+$/, "");
+    var told = form
+      .querySelector("textarea")
+      .value.trim()
+      .slice(0, 40)
+      .replace(/[，。；、]+$/, "");
     return form.dataset.jot + (told ? "：" + told : "");
   }
   function done() {
@@ -158,13 +228,31 @@
     if (!input || form.elements.when.value !== "other" || input.value <= day()) return false;
     input.setCustomValidity("这一天还没到，请选实际发生的日期。");
     input.reportValidity();
-    form.addEventListener("input", function () { input.setCustomValidity(""); }, { once: true });
+    form.addEventListener(
+      "input",
+      function () {
+        input.setCustomValidity("");
+      },
+      { once: true },
+    );
     return true;
   }
 
   function keep() {
-    waits.then(function () {
-      return outbox.add({ key: mended ? mended.key : number(), to: form.action.split("#")[0], at: mended ? mended.at : Date.now(), title: title(), fields: fields(), files: photos.concat(voice || []) });
-    }).then(done, function () { form.dataset.plain = "yes"; form.submit(); });
+    waits
+      .then(function () {
+        return outbox.add({
+          key: mended ? mended.key : number(),
+          to: form.action.split("#")[0],
+          at: mended ? mended.at : Date.now(),
+          title: title(),
+          fields: fields(),
+          files: photos.concat(voice || []),
+        });
+      })
+      .then(done, function () {
+        form.dataset.plain = "yes";
+        form.submit();
+      });
   }
 })();

@@ -3,8 +3,10 @@
   "use strict";
   document.addEventListener("keydown", function (event) {
     if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
-    var here = event.target, hits = Array.prototype.slice.call(document.querySelectorAll("#hits a.hit"));
-    var at = hits.indexOf(here), box = document.querySelector("[data-hits-input]");
+    var here = event.target,
+      hits = Array.prototype.slice.call(document.querySelectorAll("#hits a.hit"));
+    var at = hits.indexOf(here),
+      box = document.querySelector("[data-hits-input]");
     if (!hits.length || (at < 0 && here !== box)) return;
     event.preventDefault();
     var next = at + (event.key === "ArrowDown" ? 1 : -1);

@@ -4,9 +4,13 @@
   var opened = [];
   window.addEventListener("beforeprint", function () {
     opened = Array.from(document.querySelectorAll("main details:not([open])"));
-    opened.forEach(function (fold) { fold.open = true; });
+    opened.forEach(function (fold) {
+      fold.open = true;
+    });
   });
   window.addEventListener("afterprint", function () {
-    opened.forEach(function (fold) { fold.open = false; });
+    opened.forEach(function (fold) {
+      fold.open = false;
+    });
   });
 })();

@@ -22,7 +22,11 @@
 
   function setMargin(node, side, gap) {
     // Only the style map tells "auto" from a length; a margin of the page's own stays.
-    if (node.computedStyleMap && parseFloat(gap) && String(node.computedStyleMap().get("margin-" + side)) === "0px") {
+    if (
+      node.computedStyleMap &&
+      parseFloat(gap) &&
+      String(node.computedStyleMap().get("margin-" + side)) === "0px"
+    ) {
       node.style.setProperty("margin-" + side, gap);
     }
   }
@@ -33,12 +37,15 @@
       if (!/flex/.test(style.display) || box.closest("[contenteditable]")) return;
       var isColumn = /column/.test(style.flexDirection);
       var gap = isColumn ? style.rowGap : style.columnGap;
-      Array.from(box.childNodes).filter(isFlexItem).forEach(function (item, index, items) {
-        if (!index) return;
-        var previous = items[index - 1];
-        if (previous.nodeType === Node.ELEMENT_NODE) setMargin(previous, isColumn ? "bottom" : "right", gap);
-        else setMargin(item, isColumn ? "top" : "left", gap);
-      });
+      Array.from(box.childNodes)
+        .filter(isFlexItem)
+        .forEach(function (item, index, items) {
+          if (!index) return;
+          var previous = items[index - 1];
+          if (previous.nodeType === Node.ELEMENT_NODE)
+            setMargin(previous, isColumn ? "bottom" : "right", gap);
+          else setMargin(item, isColumn ? "top" : "left", gap);
+        });
     });
   }
 
@@ -57,7 +64,11 @@
     new MutationObserver(function () {
       clearTimeout(timer);
       timer = setTimeout(fillGaps, 200);
-    }).observe(document.body, { childList: true, subtree: true, attributeFilter: ["hidden", "open"] });
+    }).observe(document.body, {
+      childList: true,
+      subtree: true,
+      attributeFilter: ["hidden", "open"],
+    });
   }
 
   if (document.readyState === "complete") start();

@@ -6,7 +6,12 @@
 
   /* `heard` is given each recording; the answer stops a running one and calls back when it is there */
   window.daibiao.recorder = function (button, input, heard) {
-    var words = button.querySelector("span"), first = words.textContent, running = null, player = null, clock = null, after = null;
+    var words = button.querySelector("span"),
+      first = words.textContent,
+      running = null,
+      player = null,
+      clock = null,
+      after = null;
 
     function listen(blob) {
       if (!player) {
@@ -19,7 +24,9 @@
       player.src = URL.createObjectURL(blob);
     }
     function ended(stream, parts, type) {
-      stream.getTracks().forEach(function (track) { track.stop(); });
+      stream.getTracks().forEach(function (track) {
+        track.stop();
+      });
       clearInterval(clock);
       running = null;
       button.classList.remove("is-on");
@@ -28,13 +35,21 @@
       listen(blob);
       heard(blob);
       window.daibiao.say("录音完成，可以听一遍");
-      if (after) { after(); after = null; }
+      if (after) {
+        after();
+        after = null;
+      }
     }
     function begin(stream) {
-      var parts = [], left = SECONDS;
+      var parts = [],
+        left = SECONDS;
       running = new MediaRecorder(stream);
-      running.ondataavailable = function (event) { parts.push(event.data); };
-      running.onstop = function () { ended(stream, parts, running.mimeType); };
+      running.ondataavailable = function (event) {
+        parts.push(event.data);
+      };
+      running.onstop = function () {
+        ended(stream, parts, running.mimeType);
+      };
       running.start();
       button.classList.add("is-on");
       words.textContent = "正在录音，点一下停止";
@@ -52,7 +67,10 @@
       button.hidden = false;
       input.closest("label").hidden = true;
       button.addEventListener("click", function () {
-        if (running) { running.stop(); return; }
+        if (running) {
+          running.stop();
+          return;
+        }
         navigator.mediaDevices.getUserMedia({ audio: true }).then(begin, function () {
           choose();
           window.daibiao.say("没有允许录音，可以选一段录好的");
@@ -67,7 +85,13 @@
         running.stop();
         return true;
       },
-      forget: function () { words.textContent = first; if (player) { player.remove(); player = null; } }
+      forget: function () {
+        words.textContent = first;
+        if (player) {
+          player.remove();
+          player = null;
+        }
+      },
     };
   };
 })();

@@ -5,31 +5,73 @@
   const { Schema, tableNodes } = window.ProseMirror;
   const paper = document.getElementById("paper");
   const TAGS = { title: "h1", heading1: "h2", heading2: "h3", heading3: "h4", heading4: "h5" };
-  const CLASSES = { note: "footnote", subtitle: "by", addressee: "flush", attachment: "attached", issuer: "sign", issued_on: "sign" };
-  const TOKENS = /【([^【】#\n]*)#([a-z0-9_]+\.[^\s【】#/]+)(?:\/([万亿]))?】|(【图片#[0-9a-f]{16}\/\d+】|【(?:注|并左|并上)#】)|(【(?:去年的事，请核|待核)】)/g;
+  const CLASSES = {
+    note: "footnote",
+    subtitle: "by",
+    addressee: "flush",
+    attachment: "attached",
+    issuer: "sign",
+    issued_on: "sign",
+  };
+  const TOKENS =
+    /【([^【】#\n]*)#([a-z0-9_]+\.[^\s【】#/]+)(?:\/([万亿]))?】|(【图片#[0-9a-f]{16}\/\d+】|【(?:注|并左|并上)#】)|(【(?:去年的事，请核|待核)】)/g;
   const DOTS_PER_MILLIMETRE = 3.3;
   const factNames = {};
 
   function factDOM({ attrs }) {
     const name = factNames[attrs.code] || "台账";
     const href = paper.dataset.evidence.replace("CODE", encodeURIComponent(attrs.code));
-    return ["a", { class: "fig", href, tabindex: "0", title: name, "aria-label": `${attrs.text}，${name}，看依据`, "data-code": attrs.code, "data-per": attrs.per }, attrs.text];
+    return [
+      "a",
+      {
+        class: "fig",
+        href,
+        tabindex: "0",
+        title: name,
+        "aria-label": `${attrs.text}，${name}，看依据`,
+        "data-code": attrs.code,
+        "data-per": attrs.per,
+      },
+      attrs.text,
+    ];
   }
 
   function insetDOM({ attrs }) {
     const picture = /#(\w+)\/(\d+)/.exec(attrs.token);
-    if (!picture) return [attrs.token === "【注#】" ? "sup" : "span", { "data-inset": attrs.token }];
+    if (!picture)
+      return [attrs.token === "【注#】" ? "sup" : "span", { "data-inset": attrs.token }];
     const src = paper.dataset.picture.replace("KEY", picture[1]);
-    return ["img", { "data-inset": attrs.token, src, width: Math.round(picture[2] * DOTS_PER_MILLIMETRE), alt: "图片" }];
+    return [
+      "img",
+      {
+        "data-inset": attrs.token,
+        src,
+        width: Math.round(picture[2] * DOTS_PER_MILLIMETRE),
+        alt: "图片",
+      },
+    ];
   }
 
   function paragraphDOM({ attrs }) {
     const recipe = attrs.recipe && JSON.stringify(attrs.recipe);
-    return [TAGS[attrs.kind] || "p", { class: CLASSES[attrs.kind], "data-kind": attrs.kind, "data-recipe": recipe }, 0];
+    return [
+      TAGS[attrs.kind] || "p",
+      { class: CLASSES[attrs.kind], "data-kind": attrs.kind, "data-recipe": recipe },
+      0,
+    ];
   }
 
   function atom(attrs, toDOM, tag, getAttrs, leafText) {
-    return { group: "inline", inline: true, atom: true, selectable: false, attrs, toDOM, leafText, parseDOM: [{ tag, getAttrs }] };
+    return {
+      group: "inline",
+      inline: true,
+      atom: true,
+      selectable: false,
+      attrs,
+      toDOM,
+      leafText,
+      parseDOM: [{ tag, getAttrs }],
+    };
   }
 
   const tables = tableNodes({ tableGroup: "block", cellContent: "inline*", cellAttributes: {} });
@@ -37,21 +79,62 @@
     nodes: {
       doc: { content: "block+" },
       paragraph: {
-        group: "block", content: "inline*", toDOM: paragraphDOM,
+        group: "block",
+        content: "inline*",
+        toDOM: paragraphDOM,
         attrs: { kind: { default: "body" }, recipe: { default: null } },
-        parseDOM: [{ tag: "p, h1, h2, h3, h4, h5", getAttrs: (dom) => ({ kind: dom.dataset.kind || "body", recipe: JSON.parse(dom.dataset.recipe || "null") }) }],
+        parseDOM: [
+          {
+            tag: "p, h1, h2, h3, h4, h5",
+            getAttrs: (dom) => ({
+              kind: dom.dataset.kind || "body",
+              recipe: JSON.parse(dom.dataset.recipe || "null"),
+            }),
+          },
+        ],
       },
       ...tables,
       table: {
-        ...tables.table, attrs: { kind: { default: "row" } },
-        toDOM: ({ attrs }) => ["table", { class: attrs.kind === "bar" ? "bars" : null }, ["tbody", 0]],
-        parseDOM: [{ tag: "table", getAttrs: (dom) => ({ kind: dom.classList.contains("bars") ? "bar" : "row" }) }],
+        ...tables.table,
+        attrs: { kind: { default: "row" } },
+        toDOM: ({ attrs }) => [
+          "table",
+          { class: attrs.kind === "bar" ? "bars" : null },
+          ["tbody", 0],
+        ],
+        parseDOM: [
+          {
+            tag: "table",
+            getAttrs: (dom) => ({ kind: dom.classList.contains("bars") ? "bar" : "row" }),
+          },
+        ],
       },
       text: { group: "inline" },
-      fact: atom({ code: {}, text: {}, per: { default: "" } }, factDOM, "a[data-code]", (dom) => ({ code: dom.dataset.code, per: dom.dataset.per || "", text: dom.textContent }), (node) => node.attrs.text),
-      inset: atom({ token: {} }, insetDOM, "[data-inset]", (dom) => ({ token: dom.dataset.inset }), () => ""),
+      fact: atom(
+        { code: {}, text: {}, per: { default: "" } },
+        factDOM,
+        "a[data-code]",
+        (dom) => ({ code: dom.dataset.code, per: dom.dataset.per || "", text: dom.textContent }),
+        (node) => node.attrs.text,
+      ),
+      inset: atom(
+        { token: {} },
+        insetDOM,
+        "[data-inset]",
+        (dom) => ({ token: dom.dataset.inset }),
+        () => "",
+      ),
       /* The server's marks 【待核】 and 【去年的事，请核】, drawn as one small dot. */
-      flag: atom({ text: {} }, ({ attrs }) => ["span", { class: "flag", "data-flag": attrs.text, title: attrs.text.slice(1, -1) }], "[data-flag]", (dom) => ({ text: dom.dataset.flag }), () => ""),
+      flag: atom(
+        { text: {} },
+        ({ attrs }) => [
+          "span",
+          { class: "flag", "data-flag": attrs.text, title: attrs.text.slice(1, -1) },
+        ],
+        "[data-flag]",
+        (dom) => ({ text: dom.dataset.flag }),
+        () => "",
+      ),
     },
   });
 
@@ -61,8 +144,14 @@
     let at = 0;
     for (const match of line.matchAll(TOKENS)) {
       if (match.index > at) nodes.push(schema.text(line.slice(at, match.index)));
-      if (match[2]) nodes.push(schema.node("fact", { text: match[1], code: match[2], per: match[3] || "" }));
-      else nodes.push(match[4] ? schema.node("inset", { token: match[4] }) : schema.node("flag", { text: match[5] }));
+      if (match[2])
+        nodes.push(schema.node("fact", { text: match[1], code: match[2], per: match[3] || "" }));
+      else
+        nodes.push(
+          match[4]
+            ? schema.node("inset", { token: match[4] })
+            : schema.node("flag", { text: match[5] }),
+        );
       at = match.index + match[0].length;
     }
     return at < line.length ? [...nodes, schema.text(line.slice(at))] : nodes;
@@ -72,24 +161,40 @@
   function tableOf(kind, lines) {
     const rows = lines.map((line) => line.split("\t"));
     const width = Math.max(...rows.map((cells) => cells.length));
-    const cellOf = (text, n, cells) => schema.node("table_cell", { colspan: n === cells.length - 1 ? width - n : 1 }, parseLine(text));
-    return schema.node("table", { kind }, rows.map((cells) => schema.node("table_row", null, cells.map(cellOf))));
+    const cellOf = (text, n, cells) =>
+      schema.node(
+        "table_cell",
+        { colspan: n === cells.length - 1 ? width - n : 1 },
+        parseLine(text),
+      );
+    return schema.node(
+      "table",
+      { kind },
+      rows.map((cells) => schema.node("table_row", null, cells.map(cellOf))),
+    );
   }
 
   function fromLines(lines) {
     const blocks = [];
     let rows = [];
     lines.forEach(([kind, text, recipe], n) => {
-      if (kind !== "row" && kind !== "bar") { blocks.push(schema.node("paragraph", { kind, recipe: recipe || null }, parseLine(text))); return; }
+      if (kind !== "row" && kind !== "bar") {
+        blocks.push(schema.node("paragraph", { kind, recipe: recipe || null }, parseLine(text)));
+        return;
+      }
       rows.push(text);
-      if (lines[n + 1]?.[0] !== kind) { blocks.push(tableOf(kind, rows)); rows = []; }
+      if (lines[n + 1]?.[0] !== kind) {
+        blocks.push(tableOf(kind, rows));
+        rows = [];
+      }
     });
     return schema.nodes.doc.createAndFill(null, blocks);
   }
 
   function tokensOf(node) {
     const { text, code, per, token } = node.attrs;
-    if (node.isLeaf) return code ? `【${text}#${code}${per && "/" + per}】` : node.text || token || text;
+    if (node.isLeaf)
+      return code ? `【${text}#${code}${per && "/" + per}】` : node.text || token || text;
     const parts = [];
     node.forEach((child) => parts.push(tokensOf(child)));
     return parts.join(node.type.name === "table_row" ? "\t" : "");
@@ -101,7 +206,8 @@
     doc.descendants((node, pos, parent) => {
       if (node.type.name === "table") return true;
       const tokens = tokensOf(node);
-      if (tokens.trim()) blocks.push({ node, pos, tokens, kind: node.attrs.kind || parent.attrs.kind });
+      if (tokens.trim())
+        blocks.push({ node, pos, tokens, kind: node.attrs.kind || parent.attrs.kind });
       return false;
     });
     return blocks;
@@ -114,7 +220,8 @@
       node.descendants((child, offset) => {
         let at = pos + 1 + offset;
         if (!child.isInline && offset) characters.push(["\t", at, at]);
-        for (const character of child.text || "") characters.push([character, at, at += character.length]);
+        for (const character of child.text || "")
+          characters.push([character, at, (at += character.length)]);
         for (const character of child.attrs.text || "") characters.push([character, at, at + 1]);
       });
       const isBlank = (entry) => entry && " \u3000\u00a0".includes(entry[0]);
@@ -125,6 +232,15 @@
     });
   }
 
-  const toLines = (doc) => blocksOf(doc).map(({ kind, tokens, node }) => [kind, tokens, node.attrs.recipe || null]);
-  window.daibiao.reportDocument = { schema, factNames, parseLine, fromLines, toLines, blocksOf, characterPositions };
+  const toLines = (doc) =>
+    blocksOf(doc).map(({ kind, tokens, node }) => [kind, tokens, node.attrs.recipe || null]);
+  window.daibiao.reportDocument = {
+    schema,
+    factNames,
+    parseLine,
+    fromLines,
+    toLines,
+    blocksOf,
+    characterPositions,
+  };
 })();

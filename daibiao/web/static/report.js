@@ -1,17 +1,32 @@
 /* 代表之家 report.js: the report's page. It joins the editor, the lists at its left and the drawer at its right. */
 (function () {
   "use strict";
-  const { Saver, complain, post } = window.daibiao.reportSaving, { factNames } = window.daibiao.reportDocument;
+  const { Saver, complain, post } = window.daibiao.reportSaving,
+    { factNames } = window.daibiao.reportDocument;
   const byId = (id) => document.getElementById(id);
-  const paper = byId("paper"), side = byId("side"), drawer = byId("ev"), notice = byId("pressed");
+  const paper = byId("paper"),
+    side = byId("side"),
+    drawer = byId("ev"),
+    notice = byId("pressed");
   const SECOND_LOOK_MS = 5000;
   const NARROW_PIXELS = 1180;
-  const mayWrite = paper.hasAttribute("data-may-write"), loaded = JSON.parse(byId("report-document").textContent);
-  const turns = { side: 0, drawer: 0 }; /* an answer that a later request has overtaken is dropped */
-  let opener = null, panelIndex = -1, sideTimer = 0, decisions = Promise.resolve();
+  const mayWrite = paper.hasAttribute("data-may-write"),
+    loaded = JSON.parse(byId("report-document").textContent);
+  const turns = {
+    side: 0,
+    drawer: 0,
+  }; /* an answer that a later request has overtaken is dropped */
+  let opener = null,
+    panelIndex = -1,
+    sideTimer = 0,
+    decisions = Promise.resolve();
 
   Object.assign(factNames, loaded.names);
-  const editor = new window.daibiao.ReportEditor(paper, loaded.lines, { changed: () => saver.changed(), moved, rewritten });
+  const editor = new window.daibiao.ReportEditor(paper, loaded.lines, {
+    changed: () => saver.changed(),
+    moved,
+    rewritten,
+  });
   const saver = new Saver(editor, (answer) => {
     notice.innerHTML = answer.notice || "";
     if (byId("sign")) byId("sign").hidden = answer.is_signed;
@@ -20,22 +35,40 @@
   });
 
   async function fetchPart(address, body) {
-    const response = await fetch(address, { method: body ? "POST" : "GET", body, headers: { "HX-Request": "true" } });
-    if (response.redirected || !(response.ok || response.status === 422)) throw new Error(response.statusText);
+    const response = await fetch(address, {
+      method: body ? "POST" : "GET",
+      body,
+      headers: { "HX-Request": "true" },
+    });
+    if (response.redirected || !(response.ok || response.status === 422))
+      throw new Error(response.statusText);
     return response.text();
   }
 
   /* ── the lists ────────────────────────────────────── */
   function showFindings() {
-    const marks = Array.from(side.querySelectorAll("[data-level]"), ({ dataset }) => ({ start: +dataset.start, end: +dataset.end, level: dataset.level === "open" ? "blank" : dataset.level }));
-    editor.show(marks, Array.from(side.querySelectorAll("[data-card]"), (element) => ({ index: +element.dataset.card, element })));
+    const marks = Array.from(side.querySelectorAll("[data-level]"), ({ dataset }) => ({
+      start: +dataset.start,
+      end: +dataset.end,
+      level: dataset.level === "open" ? "blank" : dataset.level,
+    }));
+    editor.show(
+      marks,
+      Array.from(side.querySelectorAll("[data-card]"), (element) => ({
+        index: +element.dataset.card,
+        element,
+      })),
+    );
     side.setAttribute("aria-busy", "false");
     if (side.querySelector("[data-unread]")) reloadSideLater();
   }
 
   function reloadSideLater() {
     clearTimeout(sideTimer);
-    sideTimer = setTimeout(() => document.hidden ? reloadSideLater() : reloadSide(), SECOND_LOOK_MS);
+    sideTimer = setTimeout(
+      () => (document.hidden ? reloadSideLater() : reloadSide()),
+      SECOND_LOOK_MS,
+    );
   }
 
   async function reloadSide() {
@@ -43,8 +76,16 @@
     side.setAttribute("aria-busy", "true");
     const html = await fetchPart(side.dataset.address).catch(() => "");
     if (turn !== turns.side || saver.isDirty) return;
-    if (!html || editor.view.composing || document.activeElement.matches("#side input, [data-card] input")) { reloadSideLater(); return; }
-    const tab = side.querySelector("[role=tab][aria-selected=true]").id, top = side.scrollTop;
+    if (
+      !html ||
+      editor.view.composing ||
+      document.activeElement.matches("#side input, [data-card] input")
+    ) {
+      reloadSideLater();
+      return;
+    }
+    const tab = side.querySelector("[role=tab][aria-selected=true]").id,
+      top = side.scrollTop;
     side.innerHTML = html;
     side.querySelectorAll("[role=tab]").forEach((other) => {
       other.setAttribute("aria-selected", other.id === tab);
@@ -58,8 +99,13 @@
   /* ── the drawer ───────────────────────────────────── */
   async function fillDrawer(address, body) {
     const turn = ++turns.drawer;
-    const html = await fetchPart(address, body).catch(() => complain("没有打开，可能是连不上服务器或者登录已经到期。请稍后再试。"));
-    if (html && turn === turns.drawer) { drawer.innerHTML = html; drawer.scrollTop = 0; }
+    const html = await fetchPart(address, body).catch(() =>
+      complain("没有打开，可能是连不上服务器或者登录已经到期。请稍后再试。"),
+    );
+    if (html && turn === turns.drawer) {
+      drawer.innerHTML = html;
+      drawer.scrollTop = 0;
+    }
   }
 
   function focusDrawer() {
@@ -112,16 +158,23 @@
 
   /* ── decisions, made in place ─────────────────────── */
   async function decide(form, body) {
-    if (!await saver.save()) return;
+    if (!(await saver.save())) return;
     const card = form.closest("[data-card]");
-    if (form.dataset.afterSave === "same" && body.get("version") !== saver.version || card && !card.isConnected) {
+    if (
+      (form.dataset.afterSave === "same" && body.get("version") !== saver.version) ||
+      (card && !card.isConnected)
+    ) {
       complain("正文刚有改动，位置可能变了，请在更新后再按一次。");
       return;
     }
     if (card) body.set("index", card.paragraphIndex());
     body.set("version", saver.version);
-    const response = await post(form.getAttribute("action"), body), answer = await response.json();
-    if (!response.ok) { complain(answer.why); return; }
+    const response = await post(form.getAttribute("action"), body),
+      answer = await response.json();
+    if (!response.ok) {
+      complain(answer.why);
+      return;
+    }
     Object.assign(factNames, answer.names);
     if (panelIndex < 0) closeDrawer();
     if (form.contains(document.activeElement)) document.activeElement.blur();
@@ -134,16 +187,24 @@
     const form = event.target;
     if (!form.matches("[data-after-save], [data-drawer]")) return;
     event.preventDefault();
-    const body = new FormData(form), button = event.submitter || document.activeElement;
+    const body = new FormData(form),
+      button = event.submitter || document.activeElement;
     if (button.matches("button[name]")) body.set(button.name, button.value);
     if (form.closest("[data-panel]")) body.set("index", panelIndex);
     if (form.matches("[aria-busy=true]")) return;
     form.setAttribute("aria-busy", "true");
-    decisions = decisions.then(() => {
-      editor.lock("decision", true);
-      return form.matches("[data-drawer]") ? openDrawer(form.getAttribute("action"), paper, body) : decide(form, body);
-    }).catch(() => complain("没有办成，可能是连不上服务器或者登录已经到期。请刷新页面后再试。"))
-      .finally(() => { editor.lock("decision", false); form.removeAttribute("aria-busy"); });
+    decisions = decisions
+      .then(() => {
+        editor.lock("decision", true);
+        return form.matches("[data-drawer]")
+          ? openDrawer(form.getAttribute("action"), paper, body)
+          : decide(form, body);
+      })
+      .catch(() => complain("没有办成，可能是连不上服务器或者登录已经到期。请刷新页面后再试。"))
+      .finally(() => {
+        editor.lock("decision", false);
+        form.removeAttribute("aria-busy");
+      });
   });
 
   const CLICKS = [
@@ -151,21 +212,44 @@
     ["#side a[data-start]", ({ dataset }) => editor.select(+dataset.start, +dataset.end)],
     ["#ev [data-close]", closeDrawer],
     ["a[data-drawer]", (link) => openDrawer(link.href, link)],
-    ["a[data-after-save]", async (link) => { await decisions; if (await saver.save()) location.href = link.href; }],
+    [
+      "a[data-after-save]",
+      async (link) => {
+        await decisions;
+        if (await saver.save()) location.href = link.href;
+      },
+    ],
     ["[data-command]", ({ dataset }) => editor.run(dataset.command)],
-    ["#steer", async () => { await saver.save(); await showPanel(); focusDrawer(); }],
+    [
+      "#steer",
+      async () => {
+        await saver.save();
+        await showPanel();
+        focusDrawer();
+      },
+    ],
     ["#save", () => saver.save()],
   ];
   document.addEventListener("click", (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     const [selector, action] = CLICKS.find(([candidate]) => event.target.closest(candidate)) || [];
-    if (action) { event.preventDefault(); action(event.target.closest(selector)); }
-    else if (mayWrite && panelIndex < 0 && event.target.closest("#paper > :not([data-card])")) showPanel();
+    if (action) {
+      event.preventDefault();
+      action(event.target.closest(selector));
+    } else if (mayWrite && panelIndex < 0 && event.target.closest("#paper > :not([data-card])"))
+      showPanel();
   });
   document.addEventListener("keydown", (event) => {
-    if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "s") { event.preventDefault(); saver.save(); }
-    if (event.key === "Enter" && event.target.matches("#paper [data-code]")) { event.preventDefault(); openFact(event.target); }
-    if (event.key === "Escape" && opener && !document.querySelector("details.menu[open]")) closeDrawer();
+    if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "s") {
+      event.preventDefault();
+      saver.save();
+    }
+    if (event.key === "Enter" && event.target.matches("#paper [data-code]")) {
+      event.preventDefault();
+      openFact(event.target);
+    }
+    if (event.key === "Escape" && opener && !document.querySelector("details.menu[open]"))
+      closeDrawer();
   });
 
   showFindings();

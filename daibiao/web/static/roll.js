@@ -1,26 +1,35 @@
 /* 代表之家 roll.js: everybody with one tap; who had to come and is not ticked gets a line. */
 (function () {
   "use strict";
-  var each = window.daibiao.each, form = document.getElementById("roll");
+  var each = window.daibiao.each,
+    form = document.getElementById("roll");
   if (!form) return;
 
   /* nobody is away before the first is there; who was not expected has a line when it says something */
   function showAways() {
     var begun = form.querySelector("[data-one]:checked");
-    each("[data-one]", function (one) {
-      var line = form.querySelector('[data-away="' + one.value + '"]');
-      var asked = begun && line.hasAttribute("data-expected");
-      line.hidden = one.checked || !(asked || line.querySelector("select").value);
-    }, form);
+    each(
+      "[data-one]",
+      function (one) {
+        var line = form.querySelector('[data-away="' + one.value + '"]');
+        var asked = begun && line.hasAttribute("data-expected");
+        line.hidden = one.checked || !(asked || line.querySelector("select").value);
+      },
+      form,
+    );
   }
   var all = form.querySelector("[data-everybody]");
   all.hidden = false;
   all.addEventListener("click", function () {
-    each("[data-whole]", function (whole) {
-      if (whole.checked) return;
-      whole.checked = true;
-      whole.dispatchEvent(new Event("change", { bubbles: true }));
-    }, form);
+    each(
+      "[data-whole]",
+      function (whole) {
+        if (whole.checked) return;
+        whole.checked = true;
+        whole.dispatchEvent(new Event("change", { bubbles: true }));
+      },
+      form,
+    );
   });
   document.addEventListener("change", function (event) {
     if (event.target.closest("[data-one], [data-whole]")) showAways();
@@ -31,7 +40,10 @@
     if (!event.target.closest("[data-one]") || !/^Arrow/.test(event.key)) return;
     var names = Array.prototype.slice.call(form.querySelectorAll("[data-one]"));
     var next = names[names.indexOf(event.target) + (/Right|Down/.test(event.key) ? 1 : -1)];
-    if (next) { event.preventDefault(); next.focus(); }
+    if (next) {
+      event.preventDefault();
+      next.focus();
+    }
   });
 
   /* one more on leave: the line is there already */

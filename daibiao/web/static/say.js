@@ -4,7 +4,8 @@
   "use strict";
   var form = document.getElementById("say");
   if (!form) return;
-  var SIDE = 1280, QUALITY = 0.72;
+  var SIDE = 1280,
+    QUALITY = 0.72;
 
   /* on an address without https the browser does not calculate: the words go as they are */
   function solve() {
@@ -17,7 +18,15 @@
       task.number = event.data.number;
       form.elements.proof.value = btoa(JSON.stringify(task));
     };
-    worker.postMessage({ type: "work", payload: { algorithm: task.algorithm, challenge: task.challenge, salt: task.salt, max: task.maxNumber } });
+    worker.postMessage({
+      type: "work",
+      payload: {
+        algorithm: task.algorithm,
+        challenge: task.challenge,
+        salt: task.salt,
+        max: task.maxNumber,
+      },
+    });
   }
 
   function chosen(input, words) {
@@ -34,7 +43,8 @@
   }
 
   function shrink(input) {
-    var file = input.files[0], image = new Image();
+    var file = input.files[0],
+      image = new Image();
     image.onload = function () {
       var share = Math.min(1, SIDE / Math.max(image.naturalWidth, image.naturalHeight));
       var canvas = document.createElement("canvas");
@@ -42,7 +52,13 @@
       canvas.height = Math.round(image.naturalHeight * share);
       canvas.getContext("2d").drawImage(image, 0, 0, canvas.width, canvas.height);
       URL.revokeObjectURL(image.src);
-      canvas.toBlob(function (blob) { if (blob && blob.size < file.size) replace(input, blob, "photo.jpg"); }, "image/jpeg", QUALITY);
+      canvas.toBlob(
+        function (blob) {
+          if (blob && blob.size < file.size) replace(input, blob, "photo.jpg");
+        },
+        "image/jpeg",
+        QUALITY,
+      );
     };
     image.src = URL.createObjectURL(file);
   }
@@ -50,8 +66,10 @@
   form.addEventListener("change", function (event) {
     var input = event.target;
     if (input.type !== "file" || !input.files.length) return;
-    if (input.hasAttribute("data-photo")) { chosen(input, "照片选好了"); shrink(input); }
-    else chosen(input, "录音选好了");
+    if (input.hasAttribute("data-photo")) {
+      chosen(input, "照片选好了");
+      shrink(input);
+    } else chosen(input, "录音选好了");
   });
 
   /* without a network the browser would show a page of its own, and the words would be gone */
@@ -65,10 +83,18 @@
   });
 
   /* ── a voice goes with the form like a file that was chosen ── */
-  var record = form.querySelector("[data-record]"), voice = form.elements.voice;
-  var recording = window.daibiao.recorder(record, voice, function (blob) { replace(voice, blob, "voice"); });
+  var record = form.querySelector("[data-record]"),
+    voice = form.elements.voice;
+  var recording = window.daibiao.recorder(record, voice, function (blob) {
+    replace(voice, blob, "voice");
+  });
   form.addEventListener("submit", function (event) {
-    if (recording.stop(function () { form.requestSubmit(); })) event.preventDefault();
+    if (
+      recording.stop(function () {
+        form.requestSubmit();
+      })
+    )
+      event.preventDefault();
   });
 
   if (form.dataset.task) solve();

@@ -15,6 +15,8 @@
     try {
       var kept = localStorage.getItem(name);
       if (kept) root.setAttribute("data-" + name, kept);
-    } catch (closed) { /* a browser that keeps nothing shows the standard */ }
+    } catch (closed) {
+      /* a browser that keeps nothing shows the standard */
+    }
   });
 })();
