@@ -84,7 +84,10 @@ def _offer_input_back(request: HttpRequest, unsaved: Typed) -> HttpResponse:
     if not isinstance(request.user, User):
         return show_door(request, Knock.with_typed(unsaved), status=403)
     return render(
-        request, "web/stale.html", {"kept": unsaved.signed, **_layout_context(request)}, status=403
+        request,
+        "web/stale_form.html",
+        {"kept": unsaved.signed, **_layout_context(request)},
+        status=403,
     )
 
 

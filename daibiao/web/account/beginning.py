@@ -93,7 +93,7 @@ def begin(request: HttpRequest, code: str) -> HttpResponse:
         close_entrance(Entrance.BEGIN)
         return redirect("login")
     if not opens(Entrance.BEGIN, code):
-        return render(request, "web/closed_entrance.html", status=GONE)
+        return render(request, "web/link_expired.html", status=GONE)
     form = _form(request)
     if request.method == "POST" and form.is_valid():
         try:
@@ -107,7 +107,7 @@ def begin(request: HttpRequest, code: str) -> HttpResponse:
         else:
             close_entrance(Entrance.BEGIN)
             return let_in(request, user, Knock(target="/import/"), Device.SHARED)
-    return render(request, "web/begin.html", {"form": form, "entrance": code})
+    return render(request, "web/setup.html", {"form": form, "entrance": code})
 
 
 def _form(request: HttpRequest) -> ClerkForm:

@@ -59,4 +59,4 @@ def _page(request: HttpRequest, code: str, wrong: str = "", status: int = 200) -
         "shown": format_code(normalize_code(code)),
         "wrong": wrong,
     }
-    return render(request, "web/by_code.html", context, status=status)
+    return render(request, "web/code_login.html", context, status=status)

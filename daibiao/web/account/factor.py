@@ -40,7 +40,7 @@ def set_up(request: HttpRequest) -> HttpResponse:
     key = factors.new_key(user)
     picture = mark_safe(qr.svg(key.address, "动态口令的二维码"))  # noqa: S308 - our own drawing
     context = {**base_context, "key": key, "picture": picture, "wrong": error}
-    return render(request, "web/account/factor.html", context)
+    return render(request, "web/account/two_factor_setup.html", context)
 
 
 @sensitive_post_parameters("password")
@@ -78,4 +78,6 @@ def _reauthenticate(request: HttpRequest) -> User | None:
 
 
 def _show_codes(request: HttpRequest, codes: list[str]) -> HttpResponse:
-    return render(request, "web/account/codes.html", {**surroundings(request), "codes": codes})
+    return render(
+        request, "web/account/recovery_codes.html", {**surroundings(request), "codes": codes}
+    )

@@ -40,7 +40,7 @@ class NewPassword(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def forgotten(request: HttpRequest, code: str) -> HttpResponse:
     if not opens(Entrance.FORGOTTEN, code):
-        return render(request, "web/closed_entrance.html", {"forgotten": True}, status=GONE)
+        return render(request, "web/link_expired.html", {"forgotten": True}, status=GONE)
     form = NewPassword(request.POST if request.method == "POST" else None)
     if request.method == "POST" and form.is_valid():
         user, password = form.cleaned_data["account"], form.cleaned_data["password"]
@@ -50,5 +50,5 @@ def forgotten(request: HttpRequest, code: str) -> HttpResponse:
             form.add_error("password", error)
         else:
             close_entrance(Entrance.FORGOTTEN)
-            return render(request, "web/forgotten.html", {"user_of": user})
-    return render(request, "web/forgotten.html", {"form": form})
+            return render(request, "web/password_reset.html", {"user_of": user})
+    return render(request, "web/password_reset.html", {"form": form})

@@ -64,7 +64,7 @@ def restore(request: HttpRequest, code: str) -> HttpResponse:
     if not is_empty():
         return redirect("login")
     if not opens(Entrance.BEGIN, code):
-        return render(request, "web/closed_entrance.html", status=404)
+        return render(request, "web/link_expired.html", status=404)
     form = RestoreForm(request.POST, request.FILES) if request.method == "POST" else RestoreForm()
     if form.is_valid():
         with alone(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS) as has_lock:
@@ -82,7 +82,7 @@ def restore(request: HttpRequest, code: str) -> HttpResponse:
     if "file" in request.FILES and "file" not in form.errors:
         # Browsers empty a file field, so the next attempt would fall back on a found backup.
         form.add_error("file", "请重新选择备份文件。")
-    return render(request, "web/begin_restore.html", {"form": form, "entrance": code})
+    return render(request, "web/setup_restore.html", {"form": form, "entrance": code})
 
 
 def _restore(data: dict[str, Any]) -> datetime:

@@ -27,7 +27,7 @@ def surroundings(request: HttpRequest) -> dict[str, Any]:
     desk = _desk_or_none(request)
     return {
         "desk": desk,
-        "layout": "desk/base.html" if desk else "web/account/alone.html",
+        "layout": "desk/base.html" if desk else "web/account/standalone_base.html",
         "holder": user,
         "scope": desk.scope if desk else scope_of(user),
     }

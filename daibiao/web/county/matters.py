@@ -77,4 +77,4 @@ def matter(request: HttpRequest, pk: int) -> HttpResponse:
         "form": form,
     }
     status = 422 if form.errors else 200
-    return render(request, "county/matters/one.html", context, status=status)
+    return render(request, "county/matters/detail.html", context, status=status)

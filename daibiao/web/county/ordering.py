@@ -38,7 +38,10 @@ def order(request: HttpRequest) -> HttpResponse:
     ]
     context = {"here": office, "rows": rows, "wrong": error_message}
     return render(
-        request, "county/order.html", context, status=HTTP_UNPROCESSABLE if error_message else 200
+        request,
+        "county/town_order.html",
+        context,
+        status=HTTP_UNPROCESSABLE if error_message else 200,
     )
 
 

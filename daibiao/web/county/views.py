@@ -91,7 +91,7 @@ def missing(request: HttpRequest) -> HttpResponse:
     rows, late = behind(office.townships, office.period, _offline_reports(office))
     heads = [(total, subject_of(total.figure)) for total in late]
     context = {"here": office, "rows": rows, "late": heads, "days": _period_query(office)}
-    return render(request, "county/missing.html", context)
+    return render(request, "county/overdue.html", context)
 
 
 def _offline_reports(office: CountyOffice) -> dict[int, Reported]:

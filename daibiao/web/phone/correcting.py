@@ -56,7 +56,7 @@ def entry(request: HttpRequest, pk: int) -> HttpResponse:
             return redirect("my-facts")
     return render(
         request,
-        "phone/entry.html",
+        "phone/edit_entry.html",
         {"seat": seat, "form": form},
         status=422 if form.errors else 200,
     )

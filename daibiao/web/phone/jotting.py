@@ -76,7 +76,7 @@ def _page(request: HttpRequest, form: WrittenForm, title: str) -> HttpResponse:
         "key": request.POST.get("key") or secrets.token_hex(16),
         "most": MOST_PHOTOS,
     }
-    return render(request, "phone/jot.html", context, status=status)
+    return render(request, "phone/quick_entry.html", context, status=status)
 
 
 def _save(request: HttpRequest, form: WrittenForm) -> tuple[str, int]:

@@ -110,7 +110,7 @@ def facts(request: HttpRequest) -> HttpResponse:
     dossier = year_of(seat)
     counts = counts_of(seat, dossier, opinions_of_deputy(seat.person))
     if chosen := next((counted for counted in counts if counted.of == request.GET.get("of")), None):
-        return render(request, "phone/counted.html", {"seat": seat, "counted": chosen})
+        return render(request, "phone/count_details.html", {"seat": seat, "counted": chosen})
     named = {
         deed.key: deed for counted in counts for deed in counted.deeds if counted.of == "visits"
     }

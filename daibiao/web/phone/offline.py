@@ -61,4 +61,4 @@ def sending(request: HttpRequest) -> HttpResponse:
 @require_safe
 def waiting(request: HttpRequest) -> HttpResponse:
     """Show the outbox; the phone's script fills in the list."""
-    return render(request, "phone/waiting.html", {"seat": seat_of(request)})
+    return render(request, "phone/outbox.html", {"seat": seat_of(request)})

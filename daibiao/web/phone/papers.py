@@ -103,7 +103,7 @@ def papers(request: HttpRequest) -> HttpResponse:
         "heard_before": heard[MAX_OPINIONS_EXPANDED:],
         "rest": [line for line in lines if not line.verb and line not in others],
     }
-    return render(request, "phone/papers.html", context)
+    return render(request, "phone/suggestions.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -127,7 +127,7 @@ def write(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         "form": form,
         "draft": _draft_storage_key(seat, pk or "new"),
     }
-    return render(request, "phone/write.html", context, status=status)
+    return render(request, "phone/write_suggestion.html", context, status=status)
 
 
 def _draft_storage_key(seat: Seat, which: int | str) -> str:
@@ -177,7 +177,7 @@ def paper(request: HttpRequest, pk: int) -> HttpResponse:
         if state is SuggestionState.DRAFT
         else "",
     }
-    return render(request, "phone/paper.html", context)
+    return render(request, "phone/suggestion.html", context)
 
 
 @require_POST

@@ -60,7 +60,7 @@ def word(request: HttpRequest, pk: int) -> HttpResponse:
         "word": word_of(seat, opinion),
         "files": files_of(opinion),
     }
-    return render(request, "phone/word.html", context)
+    return render(request, "phone/opinion.html", context)
 
 
 @require_safe

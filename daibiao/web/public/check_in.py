@@ -25,7 +25,7 @@ def check_in(request: HttpRequest, code: str) -> HttpResponse:
         raise Http404
     now = timezone.now()
     if not may_check_in(event, now):
-        return render(request, "public/closed.html", {"event": event}, status=403)
+        return render(request, "public/check_in_closed.html", {"event": event}, status=403)
     roll = roll_of(event, Known(event.township, timezone.localdate().year))
     if request.method == "POST":
         return _submit(request, event, _find_seat(roll, request.POST.get("person", "")))

@@ -11,4 +11,4 @@ from django.views.decorators.http import require_safe
 @never_cache
 @require_safe
 def confirm_connection(request: HttpRequest) -> HttpResponse:
-    return render(request, "public/reached.html")
+    return render(request, "public/connection_test.html")

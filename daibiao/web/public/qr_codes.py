@@ -78,4 +78,4 @@ def render_revoked_code(request: HttpRequest, home: Home) -> HttpResponse:
     if request.get_preferred_type(["text/html", "application/json"]) == "application/json":
         return JsonResponse({"error": REVOKED_MESSAGE}, status=GONE)
     context = {"home": home, "town": home.township, "phone": public_phone_of(home)}
-    return render(request, "public/ended.html", context, status=GONE)
+    return render(request, "public/code_retired.html", context, status=GONE)

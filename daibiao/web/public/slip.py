@@ -58,7 +58,7 @@ CONFIRMATIONS = {
 def find_slip(request: HttpRequest) -> HttpResponse:
     """Ask for a slip number and redirect to its page."""
     typed = normalize_code(request.GET.get("code", ""))
-    return redirect("slip", code=typed) if typed else render(request, "public/find.html")
+    return redirect("slip", code=typed) if typed else render(request, "public/find_receipt.html")
 
 
 @csrf_exempt  # the secret number is the only credential; no cookie is used
@@ -68,7 +68,7 @@ def show_slip(request: HttpRequest, code: str) -> HttpResponse:
     """Show the slip or one of its result photos, or apply the posted action."""
     slip = slip_of(code)
     if slip is None:
-        return render(request, "public/find.html", {"typed": code}, status=404)
+        return render(request, "public/find_receipt.html", {"typed": code}, status=404)
     if (photo := request.GET.get("photo", "")).isalnum():
         return with_file(
             request, get_object_or_404(_result_photos(slip.opinion).filter(digest=photo)[:1])
@@ -165,4 +165,4 @@ def _render_slip(
         "wrong": error,
         "done": CONFIRMATIONS.get(request.GET.get("done", ""), ""),
     }
-    return render(request, "public/slip.html", context, status=status)
+    return render(request, "public/receipt.html", context, status=status)

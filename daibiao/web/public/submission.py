@@ -146,4 +146,4 @@ def _render_form(
         "longest_phone": MAX_PHONE_LENGTH,
         "longest_name": MAX_NAME_LENGTH,
     }
-    return render(request, "public/say.html", context, status=status)
+    return render(request, "public/submit_opinion.html", context, status=status)

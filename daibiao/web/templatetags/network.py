@@ -11,7 +11,7 @@ from daibiao.web.site import site_of
 register = template.Library()
 
 
-@register.inclusion_tag("parts/reach.html", takes_context=True)
+@register.inclusion_tag("parts/network_warning.html", takes_context=True)
 def reach_note(context: Context, *, when_printable: bool = False) -> dict[str, object]:
     """With `when_printable`, say nothing while printing would be refused anyway."""
     site = site_of(context["request"])

@@ -133,7 +133,7 @@ def paper(request: HttpRequest, pk: int) -> HttpResponse:
         "files": files_of(paper),
         "letters": [(k, name) for k, name in letters_of(paper) if k == "reply"],
     }
-    return render(request, "unit/paper.html", context)
+    return render(request, "unit/suggestion.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -66,7 +66,7 @@ def file(request: HttpRequest, pk: int) -> HttpResponse:
         return redirect("county-file", pk=pk)
     context = {"here": office, "taken": received, "form": form, **_content_context(received)}
     status = 422 if form.errors else 200
-    return render(request, "county/files/one.html", context, status=status)
+    return render(request, "county/files/detail.html", context, status=status)
 
 
 def _try_send_back(received: TakenIn, form: RemarksForm, office: CountyOffice) -> bool:
@@ -135,4 +135,4 @@ def slip(request: HttpRequest, pk: int) -> HttpResponse:
     office = county_of(request)
     sent_back = taken_by(office.county).filter(returned_at__isnull=False)
     received = get_object_or_404(sent_back, pk=pk)
-    return render(request, "county/files/slip.html", {"here": office, "taken": received})
+    return render(request, "county/files/return_slip.html", {"here": office, "taken": received})

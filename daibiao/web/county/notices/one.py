@@ -34,7 +34,7 @@ def notice(request: HttpRequest, pk: int) -> HttpResponse:
         "waiting": [receipt for receipt in waiting if receipt.township_id in reached],
         "away": [receipt for receipt in waiting if receipt.township_id not in reached],
     }
-    return render(request, "county/notices/one.html", context)
+    return render(request, "county/notices/detail.html", context)
 
 
 @require_POST

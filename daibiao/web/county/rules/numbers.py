@@ -61,7 +61,7 @@ def number(request: HttpRequest, parameter: str) -> HttpResponse:
         "towns": [row for row in local_values if row.township_id],
     }
     status = 422 if form.errors else 200
-    return render(request, "county/rules/number.html", context, status=status)
+    return render(request, "county/rules/parameter.html", context, status=status)
 
 
 def _try_save(office: CountyOffice, declared: Parameter, form: NumberForm) -> bool:

@@ -69,7 +69,7 @@ def rules(request: HttpRequest) -> HttpResponse:
         "templates": templates_given_by(office.county),
     }
     status = 422 if form.errors else 200
-    return render(request, "county/rules/all.html", context, status=status)
+    return render(request, "county/rules/overview.html", context, status=status)
 
 
 def _save_template(office: CountyOffice, form: TemplateForm) -> str:

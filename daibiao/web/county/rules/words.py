@@ -60,7 +60,7 @@ def _handle_meanings(request: HttpRequest, office: CountyOffice) -> HttpResponse
             (key, meaning.in_words(), meanings[meaning]) for key, meaning in unshared.items()
         ],
     }
-    return render(request, "county/rules/words.html", context)
+    return render(request, "county/rules/shared_words.html", context)
 
 
 def _key(meaning: WordMeaning) -> str:

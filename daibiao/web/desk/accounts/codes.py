@@ -69,7 +69,7 @@ def codes(request: HttpRequest) -> HttpResponse:
             "who": who,
             "choices": PRESELECTIONS,
         }
-        return render(request, "desk/accounts/codes.html", context)
+        return render(request, "desk/accounts/login_codes.html", context)
     selected = set(request.POST.getlist("person"))
     chosen = [
         line.person for line in lines if str(line.person.pk) in selected and not line.by_password
@@ -157,4 +157,4 @@ def _render_slips(
         "until": timezone.localdate() + timedelta(days=CODE_DAYS),
         "origin": origin_of(request),
     }
-    return render(request, "desk/accounts/sheet.html", context)
+    return render(request, "desk/accounts/login_slips.html", context)

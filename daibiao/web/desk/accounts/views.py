@@ -185,10 +185,10 @@ def _render_account(
         "no_code": why_no_code(user),
         "form": form,
     }
-    return render(request, "desk/accounts/one.html", context)
+    return render(request, "desk/accounts/detail.html", context)
 
 
 def _slip(request: HttpRequest, desk: Desk, user: User, password: str) -> HttpResponse:
     identities = Identity.objects.filter(user=user).select_related("county", "township", "unit")
     context = {"desk": desk, "account": user, "password": password, "identities": identities}
-    return render(request, "desk/accounts/slip.html", context)
+    return render(request, "desk/accounts/first_password.html", context)

@@ -132,5 +132,5 @@ def page(request: HttpRequest) -> HttpResponse:
         "handouts": handouts.defer("text"),
     }
     return render(
-        request, "desk/dossier/distributing.html", context, status=422 if form.errors else 200
+        request, "desk/dossier/announcements.html", context, status=422 if form.errors else 200
     )

@@ -72,7 +72,7 @@ def new(request: HttpRequest, person: int, slug: str, row: int) -> HttpResponse:
             return redirect(f"{reverse('dossier', args=[person])}#objections")
     context: dict[str, Any] = {"desk": access.desk, "asked": access, "deed": deed, "form": form}
     status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
-    return render(request, "desk/dossier/object.html", context, status=status)
+    return render(request, "desk/dossier/record_objection.html", context, status=status)
 
 
 def _deed(access: DossierAccess, slug: str, row: int) -> Deed:
@@ -110,4 +110,4 @@ def reply(request: HttpRequest, pk: int) -> HttpResponse:
             return redirect(f"{reverse('dossier', args=[objection.deputy_id])}#objections")
     context = {"desk": desk, "objection": objection, "form": form}
     status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
-    return render(request, "desk/dossier/answer.html", context, status=status)
+    return render(request, "desk/dossier/answer_objection.html", context, status=status)

@@ -116,7 +116,7 @@ def rules(request: HttpRequest) -> HttpResponse:
     context = {"desk": desk, "form": form, "full": full}
     return render(
         request,
-        "desk/dossier/rules.html",
+        "desk/dossier/scoring_rules.html",
         context,
         status=HTTP_UNPROCESSABLE if form.errors else 200,
     )

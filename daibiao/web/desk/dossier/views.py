@@ -95,7 +95,7 @@ def dossier(request: HttpRequest, person: int) -> HttpResponse:
         "is_scored": access.desk.may_write and is_scored(access.desk),
         "mandate": access.held.mandates[0].pk if access.held.mandates else None,
     }
-    return render(request, "desk/dossier/one.html", context)
+    return render(request, "desk/dossier/detail.html", context)
 
 
 def figures(dossier: Dossier) -> list[tuple[str, str, str, int]]:

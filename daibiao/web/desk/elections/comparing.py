@@ -72,7 +72,7 @@ def page(request: HttpRequest, election: int) -> HttpResponse:
         "most": MAX_ROWS_SHOWN,
     }
     status = HTTP_UNPROCESSABLE if form.errors else 200
-    return render(request, "desk/elections/compare.html", context, status=status)
+    return render(request, "desk/elections/compare_voters.html", context, status=status)
 
 
 def _compare(

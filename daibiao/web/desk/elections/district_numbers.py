@@ -84,7 +84,7 @@ def page(request: HttpRequest, election: int) -> HttpResponse:
         "lines": form.lines(),
     }
     status = HTTP_UNPROCESSABLE if form.errors else 200
-    return render(request, "desk/elections/numbers.html", context, status=status)
+    return render(request, "desk/elections/district_counts.html", context, status=status)
 
 
 def _save_district(contest: Contest, access: Any) -> None:

@@ -65,7 +65,7 @@ def listing(request: HttpRequest, election: int) -> HttpResponse:
         "chosen": _requested_district(request, access),
         "each": PaperScope.DISTRICT,
     }
-    return render(request, "desk/elections/papers.html", context)
+    return render(request, "desk/elections/documents.html", context)
 
 
 @require_safe

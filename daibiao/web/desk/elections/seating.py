@@ -200,7 +200,7 @@ def seats(request: HttpRequest, election: int) -> HttpResponse:
         "is_general": election_row.kind != ElectionKind.BY_ELECTION,
     }
     status = HTTP_UNPROCESSABLE if form.errors else 200
-    return render(request, "desk/elections/seats.html", context, status=status)
+    return render(request, "desk/elections/seat_deputies.html", context, status=status)
 
 
 def _same_names(access: ElectionAccess, elected: list[Candidate]) -> dict[str, list[Person]]:
@@ -278,4 +278,4 @@ def after(request: HttpRequest, election: int) -> HttpResponse:
         "without_login": seated(election_row).filter(person__identity=None).count(),
         "boards": len(stale_boards(election_row.township, today, site_of(request))),
     }
-    return render(request, "desk/elections/after.html", context)
+    return render(request, "desk/elections/follow_up.html", context)

@@ -136,7 +136,7 @@ def sheet(request: HttpRequest, election: int, poll: int, station: int) -> HttpR
         "photos": photos_of(entries),
     }
     status = HTTP_UNPROCESSABLE if form.errors else 200
-    return render(request, "desk/elections/sheet.html", context, status=status)
+    return render(request, "desk/elections/count_sheet.html", context, status=status)
 
 
 def _reopen(

@@ -131,7 +131,7 @@ def _edit_election(request: HttpRequest, desk: Desk, election: Election) -> Http
     }
     return render(
         request,
-        "desk/elections/facts.html",
+        "desk/elections/edit.html",
         context,
         status=HTTP_UNPROCESSABLE if form.errors else 200,
     )
@@ -238,7 +238,7 @@ def move(request: HttpRequest, election: int) -> HttpResponse:
     }
     return render(
         request,
-        "desk/elections/move.html",
+        "desk/elections/reschedule.html",
         context,
         status=HTTP_UNPROCESSABLE if form.errors else 200,
     )

@@ -68,7 +68,7 @@ def words(request: HttpRequest, election: int, code: str) -> HttpResponse:
         ],
         "lapsed": lapsed(paper, changed),
     }
-    return render(request, "desk/elections/words.html", context)
+    return render(request, "desk/elections/edit_notice.html", context)
 
 
 def _day(request: HttpRequest) -> date:

@@ -33,14 +33,14 @@ def pack(request: HttpRequest) -> HttpResponse:
         years = [year for year in available if low <= year <= high]
         if not years:
             context = {"desk": desk, "years": available}
-            return render(request, "desk/handover/none.html", context, status=422)
+            return render(request, "desk/handover/no_records.html", context, status=422)
         with_files = "files" in request.POST
         begin(township=desk.town, years=years, with_files=with_files, by=desk.author)
         return redirect("handover-pack")
     packing = packing_of(desk.town)
     if packing is None:
         return redirect("handover")
-    return render(request, "desk/handover/packing.html", {"desk": desk, "packing": packing})
+    return render(request, "desk/handover/archive.html", {"desk": desk, "packing": packing})
 
 
 @never_cache

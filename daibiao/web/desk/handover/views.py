@@ -55,7 +55,7 @@ def archive(request: HttpRequest) -> HttpResponse | FileResponse:
     years = [year for year in available if low <= year <= high]
     if not years:
         return render(
-            request, "desk/handover/none.html", {"desk": desk, "years": available}, status=422
+            request, "desk/handover/no_records.html", {"desk": desk, "years": available}, status=422
         )
     archive_file = archive_to_send(
         desk.town, years, desk.author, with_files="files" in request.POST

@@ -40,7 +40,7 @@ def code(request: HttpRequest, home: int) -> HttpResponse:
         "door": doors.filter(closed_on=None).order_by("pk").first(),
         "ended": doors.exclude(closed_on=None).order_by("-closed_on", "-pk"),
     }
-    return render(request, "desk/homes/code.html", context)
+    return render(request, "desk/homes/door_code.html", context)
 
 
 @require_safe

@@ -104,4 +104,4 @@ def show_home(request: HttpRequest, home: int) -> HttpResponse:
         ],
         "merged": Home.objects.filter(merged_into=home_row),
     }
-    return render(request, "desk/homes/one.html", context)
+    return render(request, "desk/homes/detail.html", context)

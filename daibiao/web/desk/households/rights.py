@@ -32,7 +32,9 @@ def copy(request: HttpRequest, pk: int) -> HttpResponse:
     """On POST, download the Word file and log that it was made."""
     home = _household_for_clerk(request, pk)
     if request.method == "GET":
-        return render(request, "desk/households/copy.html", {"desk": home.desk, "home": home})
+        return render(
+            request, "desk/households/export_personal_data.html", {"desk": home.desk, "home": home}
+        )
     content = docx.write(paper_of(home.entry))
     note_copy(entry=home.entry, by=home.desk.author)
     response = HttpResponse(content, content_type=MEDIA[FileKind.WORD])
@@ -66,4 +68,6 @@ def forgetting(request: HttpRequest, pk: int) -> HttpResponse:
             )
             return redirect("household", pk=pk)
     context = {"desk": home.desk, "home": home, "wrong": error}
-    return render(request, "desk/households/forget.html", context, status=SENT if error else 200)
+    return render(
+        request, "desk/households/erase_personal_data.html", context, status=SENT if error else 200
+    )

@@ -67,7 +67,9 @@ def job(request: HttpRequest, pk: int) -> HttpResponse:
         return render(request, "desk/imports/running.html", context | _progress(job))
     if job.state == JobState.ASKING:
         open_sheets = jobs.open_sheets(job)
-        return render(request, "desk/imports/asking.html", context | {"sheets": open_sheets})
+        return render(
+            request, "desk/imports/identify_sheets.html", context | {"sheets": open_sheets}
+        )
     if job.state == JobState.READY:
         return render(
             request, "desk/imports/preview.html", context | _preview_context(request, job)
@@ -79,7 +81,7 @@ def job(request: HttpRequest, pk: int) -> HttpResponse:
         context["uncountable"] = uncountable(job.township, job.year, slugs)
     _switch_to_imported_year(request, batch)
     context["desk"] = desk_of(request)  # the year may just have changed
-    return render(request, "desk/imports/ended.html", context)
+    return render(request, "desk/imports/result.html", context)
 
 
 def _switch_to_imported_year(request: HttpRequest, batch: ImportBatch | None) -> None:

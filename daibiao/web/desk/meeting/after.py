@@ -87,7 +87,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         "slug": slug,
         "row": row,
     }
-    return render(request, "desk/meeting/after.html", context)
+    return render(request, "desk/meeting/follow_up.html", context)
 
 
 def _bills_awaiting_conversion(event: Event) -> list[Bill]:

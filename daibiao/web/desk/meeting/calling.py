@@ -48,7 +48,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
     }
     return render(
         request,
-        "desk/meeting/called.html",
+        "desk/meeting/delegations.html",
         context,
         status=HTTP_UNPROCESSABLE if error_message else 200,
     )

@@ -56,7 +56,7 @@ def page(request: HttpRequest, pk: int, vote: int) -> HttpResponse:
         "sent": posted,
         **_inputs(row, posted),
     }
-    return render_page(request, event, "correct", context, is_wrong=bool(error_message))
+    return render_page(request, event, "correct_vote", context, is_wrong=bool(error_message))
 
 
 def _write(vote: Vote, posted: QueryDict, by_roll: int, by: Author) -> str:

@@ -62,4 +62,4 @@ def hall(request: HttpRequest, pk: int) -> HttpResponse:
     desk = desk_of(request)
     event = meeting_of(desk, pk)
     context = {"desk": desk, "event": event, "at": timezone.localtime(), **votes_of(event)}
-    return render(request, "desk/meeting/hall.html", context)
+    return render(request, "desk/meeting/hall_screen.html", context)

@@ -71,7 +71,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         **proposal(desk, event),
         **_budget(desk, event),
     }
-    return render(request, "desk/meeting/money.html", context)
+    return render(request, "desk/meeting/allowances.html", context)
 
 
 def _warnings(event: Event, rows: list[Subsidy]) -> list[str]:

@@ -65,7 +65,7 @@ def kit(request: HttpRequest, pk: int) -> HttpResponse:
         "papers": list(paper_states(facts).values()),
         "problems": [text for budget in budgets(facts) for text in budget.problems()],
     }
-    return render_page(request, event, "papers", context)
+    return render_page(request, event, "documents", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -156,7 +156,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
     context = {"desk": desk, "opinion": opinion, "form": form, "title": title, "last": last}
     context["call"] = call_of(desk, opinion) if isinstance(form, FeedbackForm) else None
     status = HTTP_UNPROCESSABLE if form.errors else 200
-    return render(request, "desk/opinions/anew.html", context, status=status)
+    return render(request, "desk/opinions/reopen.html", context, status=status)
 
 
 def _initial(today: date) -> dict[str, Any]:

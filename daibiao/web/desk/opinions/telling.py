@@ -59,7 +59,7 @@ def page(request: HttpRequest) -> HttpResponse:
             opinion for opinion in waiting if not opinion.village_id and not _reachable(opinion)
         ],
     }
-    return render(request, "desk/opinions/telling.html", context)
+    return render(request, "desk/opinions/pending_feedback.html", context)
 
 
 def _reachable(opinion: Opinion) -> bool:

@@ -68,7 +68,9 @@ def dress(request: HttpRequest, report: int) -> HttpResponse:
             return redirect("report-page", row.pk)
     context = {"desk": desk, "report": row, "form": form}
     context["may_write"] = row.is_written_by(desk.author)
-    return render(request, "desk/report/dress.html", context, status=422 if form.errors else 200)
+    return render(
+        request, "desk/report/letterhead.html", context, status=422 if form.errors else 200
+    )
 
 
 def _initial(report: Report) -> dict[str, str]:

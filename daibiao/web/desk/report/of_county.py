@@ -33,7 +33,7 @@ class CountyDesk(Desk):
 
     @property
     def frame(self) -> str:
-        return "desk/report/frame_of_county.html"
+        return "desk/report/county_base.html"
 
     @property
     def shelf(self) -> str:

@@ -90,7 +90,7 @@ def _unused(report: Report, draft: Draft, facts: Facts) -> list[tuple[str, str, 
 def render_part(request: HttpRequest, part: str, context: dict[str, Any]) -> HttpResponse:
     """Render a part for the editor's drawer, or as a page of its own."""
     template = f"desk/report/{part}.html"
-    name = template if "HX-Request" in request.headers else "desk/report/part.html"
+    name = template if "HX-Request" in request.headers else "desk/report/drawer_page.html"
     status = 422 if context.get("why") else 200
     return render(request, name, context | {"part": template}, status=status)
 

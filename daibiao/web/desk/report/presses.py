@@ -65,7 +65,7 @@ def _editor_response(request: HttpRequest, report: Report, words: str) -> HttpRe
         "words": words,
         "may_write": True,
     }
-    notice = render_to_string("desk/report/pressed.html", context, request)
+    notice = render_to_string("desk/report/edit_result.html", context, request)
     is_signed = report.editions.filter(version=report.version).exists()
     return JsonResponse(document_of(report) | {"notice": notice, "is_signed": is_signed})
 

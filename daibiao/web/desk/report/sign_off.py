@@ -71,4 +71,4 @@ def _page(
         "wish": submission,
         "trouble": error,
     }
-    return render(request, "desk/report/sign.html", context, status=422 if error else 200)
+    return render(request, "desk/report/finalise.html", context, status=422 if error else 200)

@@ -116,4 +116,4 @@ def _conflict_response(
         "pairs": diff_drafts(theirs, submitted),
         "lines": "\n".join(paragraph.tokens for paragraph in submitted.paragraphs),
     }
-    return render(request, "desk/report/both.html", context, status=409)
+    return render(request, "desk/report/edit_conflict.html", context, status=409)

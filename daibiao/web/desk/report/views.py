@@ -113,7 +113,7 @@ def side(request: HttpRequest, report: int) -> HttpResponse:
     """Render the sidebar for htmx after a save, otherwise the whole page."""
     desk, row = desk_and_report(request, report)
     is_full_page = "HX-Request" not in request.headers
-    name = "desk/report/page.html" if is_full_page else "desk/report/side.html"
+    name = "desk/report/page.html" if is_full_page else "desk/report/sidebar.html"
     return render(request, name, _editor_context(desk, row))
 
 
@@ -163,7 +163,7 @@ def place(request: HttpRequest, report: int) -> HttpResponse:
         "back": reverse("report-page", args=[row.pk]),
     }
     is_htmx = "HX-Request" in request.headers
-    name = "desk/report/place_part.html" if is_htmx else "desk/report/place.html"
+    name = "desk/report/blank_part.html" if is_htmx else "desk/report/blank.html"
     return render(request, name, context)
 
 

@@ -40,4 +40,6 @@ def paste(request: HttpRequest) -> HttpResponse:
         "near": books_near(desk.town, today - NEARBY_WINDOW, today + NEARBY_WINDOW),
         "new": [BY_SLUG[slug] for slug in NEW_EVENT_REGISTERS],
     }
-    return render(request, "desk/roll/chain.html", context, status=422 if context["wrong"] else 200)
+    return render(
+        request, "desk/roll/paste_signup.html", context, status=422 if context["wrong"] else 200
+    )

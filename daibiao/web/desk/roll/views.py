@@ -136,4 +136,4 @@ def state(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     event_roll = roll_of(event, known)
     shown = state_of(event_roll, read(request.POST, event_roll, known))
     context = {"desk": desk, "follow": "follow" in request.POST, **shown}
-    return render(request, "desk/roll/state.html", context)
+    return render(request, "desk/roll/summary.html", context)

@@ -65,4 +65,4 @@ def step_beside(request: HttpRequest, desk: Desk, entry: BookRow, chosen: Step) 
         "others": [step for step in steps if step is not chosen and desk.takes(step)],
     }
     status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
-    return render(request, "desk/rows/beside.html", context, status=status)
+    return render(request, "desk/rows/handling_step.html", context, status=status)

@@ -129,7 +129,7 @@ def publicity(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     }
     return render(
         request,
-        "desk/rows/public.html",
+        "desk/rows/consent.html",
         context,
         status=HTTP_UNPROCESSABLE if error_message else 200,
     )

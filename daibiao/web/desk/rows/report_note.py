@@ -57,8 +57,8 @@ def save(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     except Refused as error:
         form.add_error("outcome", str(error))
     context = {"desk": desk, "book": entry.register, "row": entry.row, "report_note": form}
-    context |= {"title": "写进报告", "part": "desk/report/note.html"}
-    return render(request, "desk/report/part.html", context, status=422)
+    context |= {"title": "写进报告", "part": "desk/report/material_card.html"}
+    return render(request, "desk/report/drawer_page.html", context, status=422)
 
 
 def _confirm(request: HttpRequest, note: RecordNote, entry: BookRow) -> None:

@@ -29,7 +29,7 @@ def beside(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "same": find_similar(query_for(entry.row)),
         "joins": pk if desk.may_write and _may_join(entry.row) else None,
     }
-    return render(request, "desk/rows/same_page.html", context)
+    return render(request, "desk/rows/similar.html", context)
 
 
 def _may_join(row: object) -> bool:
@@ -42,4 +42,4 @@ def listing(request: HttpRequest, slug: str) -> HttpResponse:
     if slug not in TABLES:
         raise Http404
     context = {"desk": desk, "book": book, "pairs": find_duplicates(desk.town, slug)}
-    return render(request, "desk/rows/repeated.html", context)
+    return render(request, "desk/rows/similar_pairs.html", context)

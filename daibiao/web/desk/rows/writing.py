@@ -241,7 +241,7 @@ def counts(request: HttpRequest, slug: str) -> HttpResponse:
         "dates": describe_completed(completed),
         "same": same_as(matter) if matter else [],
     }
-    return render(request, "desk/rows/moves.html", context)
+    return render(request, "desk/rows/figure_preview.html", context)
 
 
 @require_http_methods(["GET", "POST"])

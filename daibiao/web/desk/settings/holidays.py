@@ -188,7 +188,7 @@ def notice(request: HttpRequest) -> HttpResponse:
         "lines": _consecutive_runs(parsed) if parsed else [],
         "may": may_keep(by),
     }
-    return render(request, "desk/settings/notice.html", context)
+    return render(request, "desk/settings/holiday_notice.html", context)
 
 
 def _consecutive_runs(parsed: Notice) -> list[tuple[str, str, date, date, int]]:

@@ -49,7 +49,7 @@ def id_key(request: HttpRequest) -> HttpResponse:
     }
     return render(
         request,
-        "desk/settings/id_key.html",
+        "desk/settings/recovery_key.html",
         context,
         status=HTTP_UNPROCESSABLE if error_message else 200,
     )
@@ -69,7 +69,7 @@ def sheet(request: HttpRequest) -> HttpResponse:
     if ending in WRITERS:
         return _file(paper, ending)
     context = {"desk": desk, "paper": mark_safe(fragment(paper))}  # noqa: S308 - our own words
-    return render(request, "desk/settings/id_sheet.html", context)
+    return render(request, "desk/settings/recovery_sheet.html", context)
 
 
 def office_of(desk: Desk) -> str:

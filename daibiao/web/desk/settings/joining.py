@@ -38,7 +38,7 @@ def joining(request: HttpRequest) -> HttpResponse:
             return redirect("settings-join")
     else:  # an abandoned merge must not leave another office's data here
         (replacing.folder() / replacing.JOINING).unlink(missing_ok=True)
-    return render(request, "desk/settings/join.html", context)
+    return render(request, "desk/settings/merge_town.html", context)
 
 
 def _preview_upload(request: HttpRequest) -> dict[str, object]:

@@ -39,7 +39,7 @@ def second_look(request: HttpRequest) -> HttpResponse:
         "download": language_model.DOWNLOAD,
         "size": language_model.SIZE,
     }
-    return render(request, "desk/settings/second_look.html", context)
+    return render(request, "desk/settings/typo_model.html", context)
 
 
 def _handle_post(request: HttpRequest) -> None:

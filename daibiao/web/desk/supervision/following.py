@@ -60,7 +60,7 @@ def page(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "sent": request.POST,
         "today": timezone.localdate(),
     }
-    return render(request, "desk/supervision/following.html", context)
+    return render(request, "desk/supervision/follow_up.html", context)
 
 
 def _unlisted_decisions(row: Any, rows: Iterable[FollowUp]) -> str:
