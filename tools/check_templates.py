@@ -1,0 +1,64 @@
+"""Check the layout of the Django templates: `python -m tools.check_templates [FILE…]`.
+
+A template starts with a comment, has no line over 160 characters, and is indented by two spaces
+with one block element to a line. docs/howto/add-a-page.md says where a line may be broken.
+"""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+PACKAGE = Path(__file__).parent.parent / "daibiao"
+MAX_LINE_LENGTH = 160
+BLOCK_ELEMENTS = (
+    "article|aside|body|caption|dd|details|div|dl|dt|fieldset|figcaption|figure|footer|form|h[1-6]"
+    "|head|header|legend|li|main|nav|ol|optgroup|option|p|section|summary|table|tbody|td|tfoot|th"
+    "|thead|tr|ul"
+)
+BLOCK_START = re.compile(rf"<(?:{BLOCK_ELEMENTS})(?=[\s>{{]|$)")
+COMMENT = re.compile(r"\{#.*?#\}")
+# a line that holds nothing but a tag whose content follows on the next lines
+LONE_START = re.compile(
+    rf"<(?:{BLOCK_ELEMENTS})\b[^<>]*>|\{{% (?:if|elif|else|for|empty|with|block|part|joinlines)\b"
+    r"(?:(?!%\}).)*%\}"
+)
+END_OR_BRANCH = re.compile(r"</|\{% (?:end|elif|else|empty)")
+
+
+def find_problems(source: str) -> Iterator[tuple[int, str]]:
+    """Yield a line number and a message for each breach of the layout."""
+    if not re.match(r"\{# \S.* #\}", source):
+        yield 1, "start with a {# comment #} that says what this page or part is"
+    parent_indent = None
+    for number, line in enumerate(source.split("\n"), start=1):
+        if len(line) > MAX_LINE_LENGTH:
+            yield number, f"line has {len(line)} characters; the limit is {MAX_LINE_LENGTH}"
+        code = COMMENT.sub("", line).strip(" ")
+        if not code:
+            continue
+        indent = len(line) - len(line.lstrip(" "))
+        if indent % 2 or code.startswith("\t"):
+            yield number, "indent by multiples of two spaces"
+        elif parent_indent not in {None, indent - 2} and not END_OR_BRANCH.match(code):
+            yield number, "indent two spaces deeper than the enclosing tag"
+        if BLOCK_START.search(code, pos=1):
+            yield number, "start each block element on a line of its own"
+        parent_indent = indent if LONE_START.fullmatch(code) else None
+
+
+def main(arguments: list[str]) -> int:
+    paths = [Path(name) for name in arguments] or sorted(PACKAGE.rglob("*.html"))
+    problems = [
+        f"{path}:{number}: {message}\n"
+        for path in paths
+        for number, message in find_problems(path.read_text(encoding="utf-8"))
+    ]
+    sys.stdout.writelines(problems)
+    return 1 if problems else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))
