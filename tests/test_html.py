@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.html import complaints
+from tests.support.html import complaints, unindented
 
 HEAD = "<!doctype html><html lang=zh><head><meta charset=utf-8><title>页</title></head><body>"
 
@@ -39,3 +39,8 @@ def test_a_plain_page_has_nothing_to_complain_of() -> None:
 )
 def test_a_mistake_is_found(body: str, words: str) -> None:
     assert words in all_complaints(body)
+
+
+def test_unindented_drops_line_breaks_but_not_spaces_or_typed_text() -> None:
+    page = '<p id="a"\n    hidden>\n  共 <b>3</b>\n</p>\n<textarea>甲\n  乙</textarea>\n'
+    assert unindented(page) == '<p id="a" hidden>共 <b>3</b></p><textarea>甲\n  乙</textarea>'

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element
@@ -49,6 +50,18 @@ ONE_REFERENCE = ("for", "list", "form")
 REFERENCES = ("aria-labelledby", "aria-describedby", "aria-controls", "aria-owns", "headers")
 SVG = "{http://www.w3.org/2000/svg}"
 QUIET = {"script", "template"}
+
+
+def unindented(html: str) -> str:
+    """Return a page without its template's line breaks, for tests that look for markup in it.
+
+    A break next to a tag is dropped. Any other is one space, as between attributes or words.
+    """
+    pieces = re.split(r"(<textarea\b.*?</textarea>)", html, flags=re.DOTALL)
+    for index in range(0, len(pieces), 2):
+        piece = re.sub(r"(?:^|(?<=>)) *\n[ \n]*| *\n[ \n]*(?=/?[<>]|\Z)", "", pieces[index])
+        pieces[index] = re.sub(r" *\n[ \n]*", " ", piece)
+    return "".join(pieces)
 
 
 def complaints(html: str) -> list[str]:
