@@ -20,6 +20,7 @@ from daibiao.places.models import Home, Township
 from daibiao.reports.queries import wanted
 from daibiao.reports.renewal import renew_text
 from daibiao.reports.renewing.compose import compose
+from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 
@@ -51,7 +52,7 @@ def said_everywhere(doors: dict[Role, Client]) -> dict[str, str]:
         "county": doors[Role.COUNTY].get("/county/figures/opinions.open/"),
         "telephone": doors[Role.DEPUTY].get("/m/me/?of=opinions"),
     }
-    return {name: answer.content.decode() for name, answer in pages.items()}
+    return {name: unindented(answer.content.decode()) for name, answer in pages.items()}
 
 
 def four_opinions(town: Township) -> list[Opinion]:

@@ -26,6 +26,7 @@ from daibiao.people.models import Role
 from daibiao.places.actions import set_report_year
 from daibiao.places.models import ReportYear, Township
 from daibiao.registers.recording import record
+from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 
@@ -118,7 +119,7 @@ def test_what_a_town_has_not_told_is_a_word(
     officer: Client, town: Township, neighbour: Township
 ) -> None:
     some_opinions(town, 2, timezone.localdate())
-    page = shown(officer, "/county/figures/opinions.received/")
+    page = unindented(shown(officer, "/county/figures/opinions.received/"))
     assert re.search(r"水源镇</th><td class=\"n\"><span class=\"faint\">未报", page)
     assert "2个乡镇中报了1个" in page
 

@@ -16,6 +16,7 @@ from daibiao.matters.models import Opinion
 from daibiao.people.models import Mandate, Person, Role
 from daibiao.places.models import Township, Village
 from daibiao.registers.recording import record
+from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 NEW = "/registers/opinions/new/"
@@ -121,7 +122,9 @@ def test_what_is_wrong_is_said_at_the_blank_and_nothing_is_lost(
 
 
 def test_a_suggestion_pressed_takes_the_place_of_the_text(clerk: Client) -> None:
-    page = clerk.post(NEW, SAID | {"deputy": "王春升", "use": "deputy=王春生"}).content.decode()
+    page = unindented(
+        clerk.post(NEW, SAID | {"deputy": "王春升", "use": "deputy=王春生"}).content.decode()
+    )
     assert 'name="deputy" class="form-control" value="王春生"' in page
     assert not Opinion.objects.exists()
 
@@ -143,7 +146,7 @@ def test_many_are_recorded_in_a_row(clerk: Client) -> None:
 
 
 def test_the_figures_move_exactly_as_the_side_note_said(clerk: Client, town: Township) -> None:
-    page = clerk.post("/registers/opinions/counts/", SAID).content.decode()
+    page = unindented(clerk.post("/registers/opinions/counts/", SAID).content.decode())
     assert not Opinion.objects.exists()
     announced = dict(re.findall(r"<span>([^<]+)</span><span class=\"to\">\S+ → (\S+) ", page))
     before = counted(town)
@@ -169,7 +172,7 @@ def test_a_change_stands_in_the_history_with_who_and_from_what(clerk: Client) ->
     form = edit_of(clerk, row.pk) | {"content": "路灯", "answer": "已经修好"}
     clerk.post(f"/registers/opinions/{row.pk}/edit/", form)
     page = opened(clerk, f"/registers/opinions/{row.pk}/")
-    assert "<del>村口路灯不亮</del> → <ins>路灯</ins>" in page
+    assert "<del>村口路灯不亮</del> → <ins>路灯</ins>" in " ".join(page.split())
     assert "已改：反映内容" in page
     # in the order of the book
     assert page.index("<ins>路灯</ins>") < page.index("<ins>已经修好</ins>")
@@ -269,7 +272,7 @@ def test_who_only_reads_is_told_so(town: Township, clerk: Client) -> None:
     keeper = Client()
     keeper.force_login(an_account(Role.SYSTEM))
     address = f"/registers/opinions/{row.pk}/"
-    assert "修改</a>" not in opened(keeper, address)
+    assert "修改</a>" not in unindented(opened(keeper, address))
     for page in (NEW, f"{address}edit/", f"{address}void/"):
         assert keeper.get(page).status_code == 403
         assert keeper.post(page, SAID).status_code == 403

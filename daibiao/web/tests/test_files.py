@@ -20,6 +20,7 @@ from daibiao.files.models import Attachment
 from daibiao.files.tests.samples import A_PDF, a_photo
 from daibiao.people.models import Role
 from daibiao.places.models import Township
+from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 
@@ -106,7 +107,7 @@ def test_a_happening_has_its_photos_in_every_book(town: Township) -> None:
     send(client, f"/registers/trainings/{training.pk}/", 课堂_jpg=a_photo())
     attachment = Attachment.objects.get()
     assert (attachment.table, attachment.row) == ("events.Event", training.event_id)
-    assert "1<span" in client.get("/registers/trainings/?all=1").content.decode()
+    assert "1<span" in unindented(client.get("/registers/trainings/?all=1").content.decode())
 
 
 def test_a_file_is_described_and_taken_off_with_a_reason(town: Township) -> None:

@@ -21,6 +21,7 @@ from daibiao.registers.author import Author
 from daibiao.web.desk.registers import listing
 from daibiao.web.desk.registers.asking import KEPT
 from daibiao.web.desk.registers.facets import facets_of
+from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 LIST = "/registers/opinions/"
@@ -68,10 +69,10 @@ def test_chips_narrow_and_say_how_many_rows_they_would_leave(clerk: Client, town
     opinion(town, "甲", topic="roads")
     opinion(town, "乙", topic="roads", received_on=date(2025, 4, 1))
     opinion(town, "丙", topic="water")
-    shown = page(clerk, topic="roads")
+    shown = unindented(page(clerk, topic="roads"))
     assert '<b class="num">2</b> 条' in shown
     assert '饮水水利<span class="num' in shown
-    both = clerk.get(f"{LIST}?topic=roads&topic=water&month=3").content.decode()
+    both = unindented(clerk.get(f"{LIST}?topic=roads&topic=water&month=3").content.decode())
     assert '<b class="num">2</b> 条' in both
     assert "乙</a>" not in both
 

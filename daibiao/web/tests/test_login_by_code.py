@@ -15,6 +15,7 @@ from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.people.actions import demand_new_password, grant, hand_out_code
 from daibiao.people.models import Identity, Login, Role, User
 from daibiao.people.rules import WRONG_CODES
+from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 
@@ -130,16 +131,16 @@ def test_who_becomes_a_clerk_is_no_longer_in_by_the_slip(deputy: User) -> None:
 def test_the_clerk_prints_a_sheet_for_all(deputy: User) -> None:
     clerk = Client()
     clerk.force_login(an_account(Role.CLERK, deputy.identities.get().township))
-    page = text_of(clerk.get("/settings/accounts/codes/"))
+    page = unindented(text_of(clerk.get("/settings/accounts/codes/")))
     people = re.findall(r'name="person" value="(\d+)" checked', page)
     assert len(people) == 1
-    sheet = text_of(clerk.post("/settings/accounts/codes/", {"person": people}))
+    sheet = unindented(text_of(clerk.post("/settings/accounts/codes/", {"person": people})))
     code = re.findall(r'class="digits">([\d ]+)<', sheet)
     assert len(code) == 1
     assert "<svg" in sheet
     phone = Client()
     assert enter(phone, code[0]).status_code == 302
-    assert "手机已登录" in text_of(clerk.get("/settings/accounts/codes/"))
+    assert "手机已登录" in unindented(text_of(clerk.get("/settings/accounts/codes/")))
 
 
 def test_nobody_chosen_is_said(deputy: User) -> None:

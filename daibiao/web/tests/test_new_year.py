@@ -31,6 +31,7 @@ from daibiao.plans.models import PlanItem
 from daibiao.registers.recording import record
 from daibiao.rollup.models import Circular
 from daibiao.supervision.models import SpecialReport
+from tests.support.html import unindented
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2027-01-04")]
 TODAY = date(2027, 1, 4)
@@ -241,7 +242,9 @@ def test_the_county_opens_on_the_year_that_most_towns_report(officer, town) -> N
 
 
 def test_a_home_visit_is_preselected(clerk: Client) -> None:
-    assert 'name="form" value="home" checked' in clerk.get("/registers/visits/new/").text
+    assert 'name="form" value="home" checked' in unindented(
+        clerk.get("/registers/visits/new/").text
+    )
 
 
 def test_correcting_an_old_date_asks_before_it_changes_the_year(clerk, town) -> None:

@@ -47,6 +47,7 @@ from daibiao.session_papers.actions import issue_paper
 from daibiao.session_papers.facts import facts_of
 from daibiao.supervision.models import LivelihoodProject, SpecialReport
 from tests.support.five_roles import Roles, read, submit
+from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2025, 11, 20)
@@ -381,7 +382,7 @@ def test_wishes_noted_on_visits_stand_apart_from_the_figure(roles: Roles) -> Non
         visited_on=MARCH,
         needs="想学养牛",
     )
-    assert '0<br><small class="muted">另有1户' in read(roles.clerk, "/households/")
+    assert '0<br><small class="muted">另有1户' in unindented(read(roles.clerk, "/households/"))
 
 
 def opinion_counts(until: date, *names: str) -> list[object]:

@@ -13,6 +13,7 @@ from daibiao.places.models import Township
 from daibiao.proofreading.run import proofread
 from daibiao.reports.queries import wanted
 from daibiao.web.tests.test_settings import logged_in, seen_in, text_of
+from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 ADDRESS = "/settings/proofreading/"
@@ -41,7 +42,9 @@ def test_the_settings_apply_and_can_be_taken_back() -> None:
 
 def test_a_bad_line_is_named_and_nothing_typed_is_lost() -> None:
     clerk = logged_in(Role.CLERK, a_township(county=a_county()))
-    page = text_of(clerk.post(ADDRESS, {"corrections": "甲 乙\n孤词", "disabled": "C103"}))
+    page = unindented(
+        text_of(clerk.post(ADDRESS, {"corrections": "甲 乙\n孤词", "disabled": "C103"}))
+    )
     assert "第2行请写两个不同的词" in page
     assert "孤词" in page
     assert 'value="C103" checked' in page

@@ -19,6 +19,7 @@ from daibiao.places.models import Township
 from daibiao.reports.models import KeptFinding, Report
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.web.tests.reporting import PAST, TIMES
+from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 
@@ -166,9 +167,9 @@ def test_numbers_are_counted_again_and_shown_old_and_new(
 ) -> None:
     assert "没有变" in press(clerk, report, "refresh")
     a_training(town, date(2025, 6, 1), "另一场")
-    assert "与台账不符 1" in shown(clerk, at(report))
+    assert "与台账不符 1" in unindented(shown(clerk, at(report)))
     assert "有1处变了" in press(clerk, report, "refresh")
-    page = shown(clerk, at(report))
+    page = unindented(shown(clerk, at(report)))
     assert '<td class="n was">1场次</td><td class="n now">2场次</td>' in page
 
 
@@ -210,7 +211,7 @@ def test_what_is_typed_stands_in_an_open_place(clerk: Client, town: Township) ->
     here = f"/report/{report.pk}/"
     fields = re.findall(
         r'name="start" value="(\d+)">.*?name="end" value="(\d+)">.*?name="said" value="([^"]*)"',
-        clerk.get(here).content.decode(),
+        unindented(clerk.get(here).content.decode()),
     )
     assert [value for *_, value in fields] == ["3次", "300"]
     (start, end, _), _ = fields
@@ -228,17 +229,17 @@ def test_a_part_of_a_figure_is_chosen_in_the_drawer(
     press(clerk, report, "refresh")
     start = text(report).index("2场次")
     asked = {"report": str(report.pk), "start": str(start)}
-    page = shown(clerk, "/evidence/training.sessions/", **asked)
+    page = unindented(shown(clerk, "/evidence/training.sessions/", **asked))
     assert '<option value="law">法律法规（1）</option>' in page
     sent = {"start": start, "end": start + 1, "code": "training.sessions", "only.category": "law"}
     assert "举办培训（法律法规） 1" in press(clerk, report, "bind", **sent)
     code = "training.sessions@category=law"
-    assert 'aria-label="1，举办培训（法律法规），看依据"' in shown(clerk, at(report))
-    page = shown(clerk, f"/evidence/{code}/", **asked)
+    assert 'aria-label="1，举办培训（法律法规），看依据"' in unindented(shown(clerk, at(report)))
+    page = unindented(shown(clerk, f"/evidence/{code}/", **asked))
     assert "只数法律法规" in page
     assert "宪法学习" in page
     assert "果树修剪" not in page
-    assert "果树修剪" not in shown(clerk, f"/figures/{code}/")
+    assert "果树修剪" not in unindented(shown(clerk, f"/figures/{code}/"))
     sent = {"start": start, "end": start + 1, "code": code, "only.category": "law", "whole": "1"}
     assert "举办培训 2" in press(clerk, report, "bind", **sent)
 

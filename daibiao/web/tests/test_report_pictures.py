@@ -25,6 +25,7 @@ from daibiao.registers.author import Author
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
 from daibiao.web.tests.reporting import TIMES
+from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 IMAGE = re.compile(r'<img data-inset="([^"]+)"[^>]* src="([^"]+)"')
@@ -115,7 +116,7 @@ def test_whoever_sees_the_report_sees_them_and_nobody_else(
 
 def test_somebody_says_of_each_whether_it_stays(clerk: Client, report: Report) -> None:
     def press(**more: str) -> None:
-        page = clerk.get(f"/report/{report.pk}/").content.decode()
+        page = unindented(clerk.get(f"/report/{report.pk}/").content.decode())
         identity = re.findall(r">图片</a>.*?name=\"identity\" value=\"(\w+)\"", page, re.DOTALL)[0]
         report.refresh_from_db()
         sent = {"version": report.version, "identity": identity, **more}
@@ -126,7 +127,7 @@ def test_somebody_says_of_each_whether_it_stays(clerk: Client, report: Report) -
     assert "图1" not in "".join(text for _, text in kinds(report))
     press(stays="kept")
     assert len(pictures_in(clerk, report)) == 2
-    assert ">图片</a>" not in clerk.get(f"/report/{report.pk}/").content.decode()
+    assert ">图片</a>" not in unindented(clerk.get(f"/report/{report.pk}/").content.decode())
 
 
 def test_a_picture_of_another_report_is_not_taken_in(clerk: Client, report: Report) -> None:

@@ -18,6 +18,7 @@ from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.starting import Start, start_report
 from daibiao.web.tests.reporting import PAST, TIMES
+from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 
@@ -161,13 +162,13 @@ def test_last_years_report_of_this_office_is_the_first_choice(
 ) -> None:
     half = of_last_year(town, Period(date(2024, 1, 1), date(2024, 6, 30)))
     whole = of_last_year(town, Period.year(2024))
-    assert f'value="report-{whole.pk}" checked' in shown(clerk, "/report/new/")
-    assert f"/report/new/?source=report-{half.pk}" in shown(clerk, "/report/")
+    assert f'value="report-{whole.pk}" checked' in unindented(shown(clerk, "/report/new/"))
+    assert f"/report/new/?source=report-{half.pk}" in unindented(shown(clerk, "/report/"))
     asked = f"report-{half.pk}"
-    assert f'value="{asked}" checked' in shown(clerk, "/report/new/", source=asked)
+    assert f'value="{asked}" checked' in unindented(shown(clerk, "/report/new/", source=asked))
     for source, is_warned in ((whole, False), (half, True)):
         answer = clerk.post("/report/new/", {"source": f"report-{source.pk}", **TIMES}, follow=True)
-        assert ("时间长短不同" in answer.content.decode()) == is_warned
+        assert ("时间长短不同" in unindented(answer.content.decode())) == is_warned
         assert "举办各类学习培训1场次" in text(Report.objects.latest("pk"))
 
 
