@@ -92,7 +92,7 @@ class Configuration:
         )
 
     def demand_secret_key(self) -> None:
-        """Raise WrongSetting unless a persistent secret key is configured."""
+        """Raise InvalidSetting unless a persistent secret key is configured."""
         if self.secret_key is None:
             raise InvalidSetting(f"{self.data} 里还没有密钥。请先运行 daibiao init。")
 

@@ -74,7 +74,7 @@ class VoidsLaterRounds(Refused):
 
 
 def require_no_poll(*items: AgendaItem) -> None:
-    """Raise NotYet while one of the items has an uncounted vote by phone."""
+    """Raise WrongMeetingState while one of the items has an uncounted vote by phone."""
     if poll := PhonePoll.objects.filter(item__in=items).first():
         raise WrongMeetingState(f"“{poll.item}”正在用手机投票，请先合并计票或者取消。")
 
@@ -86,7 +86,7 @@ def sitting_of(event: Event) -> Sitting:
 
 @transaction.atomic
 def open_meeting(*, event: Event, at: datetime, there: Headcount, by: Author) -> Sitting:
-    """Open the meeting (宣布开会), fixing the base of every majority. Raises NotYet, NotAllowed."""
+    """Open the meeting (宣布开会), fixing the base of every majority. Raises WrongMeetingState, NotAllowed."""
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)
     sitting = sitting_of(event)
@@ -105,7 +105,7 @@ def open_meeting(*, event: Event, at: datetime, there: Headcount, by: Author) ->
 
 @transaction.atomic
 def close_meeting(*, event: Event, at: datetime, by: Author) -> Sitting:
-    """宣布闭会. Raises NotYet, NotAllowed."""
+    """宣布闭会. Raises WrongMeetingState, NotAllowed."""
     sitting = sitting_of(event)
     if sitting.opened_at is None:
         raise WrongMeetingState("还没有宣布开会，不能闭会。")
@@ -120,7 +120,7 @@ def close_meeting(*, event: Event, at: datetime, by: Author) -> Sitting:
 def record_vote(*, item: AgendaItem, counted: CountedVote, there: Headcount, by: Author) -> Vote:
     """Store and return a counted vote. A repeated `counted.key` returns the stored vote.
 
-    Raises NotYet, Impossible, NotAllowed; then nothing is written.
+    Raises WrongMeetingState, InconsistentCount, NotAllowed; then nothing is written.
     """
     by.must_write(item.event.township_id)
     AgendaItem.objects.select_for_update().get(pk=item.pk)
@@ -146,7 +146,7 @@ def record_vote(*, item: AgendaItem, counted: CountedVote, there: Headcount, by:
 
 
 def next_round(item: AgendaItem) -> NextVote:
-    """Return the item's next round of voting. Raises NotYet if the item is decided."""
+    """Return the item's next round of voting. Raises WrongMeetingState if the item is decided."""
     result = result_of(item)
     if not item.chooses and result.passed is None:
         return NextVote(Turn.FIRST, 1, ())
@@ -183,7 +183,7 @@ def _build_vote(
 
 
 def validate_count(ballots: Ballots, counted: CountedVote, then: NextVote) -> None:
-    """Raise Impossible if these ballots cannot give this count in the round `then`."""
+    """Raise InconsistentCount if these ballots cannot give this count in the round `then`."""
     if errors := "".join(_find_count_errors(ballots, counted, then)):
         raise InconsistentCount(errors)
 
@@ -276,7 +276,7 @@ def _summarize_vote(vote: Vote) -> str:
 
 
 def split_rounds(vote: Vote) -> tuple[list[Vote], list[Vote]]:
-    """The item's valid votes before and after this one. Raises NotYet if it was voided."""
+    """The item's valid votes before and after this one. Raises WrongMeetingState if it was voided."""
     votes = list(Vote.objects.filter(item=vote.item_id, standing=Standing.CONFIRMED))
     if vote not in votes:
         raise WrongMeetingState("这次表决已经作废，请刷新页面。")
@@ -303,7 +303,7 @@ def correct_vote(
     """Replace a vote's numbers. It keeps its time and, unless given, the number `present`.
 
     Later rounds stay if they still follow from it; otherwise `void_later` must allow voiding them.
-    Raises Impossible, MissingReason, VoidsLaterRounds, NotAllowed; then nothing is written.
+    Raises InconsistentCount, MissingReason, VoidsLaterRounds, NotAllowed; then nothing is written.
     """
     item = AgendaItem.objects.select_for_update().get(pk=vote.item_id)
     township, vote = item.event.township_id, Vote.objects.get(pk=vote.pk)
@@ -351,7 +351,7 @@ def _find_stale_rounds(
 def dispose_of_open_items(*, event: Event, answers: Mapping[int, str], by: Author) -> None:
     """Record a `Disposition`, by item key, for each item without a result.
 
-    Raises NotYet, naming the items for which there is no answer.
+    Raises WrongMeetingState, naming the items for which there is no answer.
     """
     items = [result.item for result in results_of(event) if result.is_open]
     for item in items:

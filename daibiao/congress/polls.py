@@ -38,7 +38,7 @@ ENDED = "这次手机投票已经结束。"
 
 
 def _lock(poll: PhonePoll) -> PhonePoll:
-    """Reload the poll under its item's lock. Raises NotYet if it is gone."""
+    """Reload the poll under its item's lock. Raises WrongMeetingState if it is gone."""
     AgendaItem.objects.select_for_update().get(pk=poll.item_id)
     if stored := PhonePoll.objects.filter(pk=poll.pk).first():
         return stored
@@ -110,7 +110,7 @@ def issue_paper_ballots(
 
 @transaction.atomic
 def return_paper_ballot(*, poll: PhonePoll, person: int, by: Author) -> None:
-    """A blank ballot came back, so the deputy may vote by phone. Raises NotYet, NotAllowed."""
+    """A blank ballot came back, so the deputy may vote by phone. Raises WrongMeetingState, NotAllowed."""
     by.must_write(poll.item.event.township_id)
     _lock_open(poll).voters.filter(person=person, on_paper=True).delete()
 
@@ -139,7 +139,7 @@ def _discard(poll: PhonePoll, by: Author) -> None:
 
 @transaction.atomic
 def cancel_poll(*, poll: PhonePoll, reason: str, by: Author) -> None:
-    """Discard the poll uncounted. Raises MissingReason, NotYet, NotAllowed."""
+    """Discard the poll uncounted. Raises MissingReason, WrongMeetingState, NotAllowed."""
     poll = _lock(poll)
     note_correction(poll.item.event, str(poll), old="未计票", new="取消", reason=reason, by=by)
     _discard(poll, by)

@@ -35,7 +35,7 @@ def send_announcement(
 def distribute_file(
     *, town: Township, file: IncomingFile, event: Event | None, by: Author
 ) -> Handout:
-    """Store a file for deputies, with its text if that can be read. Raises NotTaken."""
+    """Store a file for deputies, with its text if that can be read. Raises SubmissionRejected."""
     row = Handout(township=town, title=PurePath(file.name).stem[:200], event=event)
     with suppress(UnreadableDocument):  # a scan or a slide show can still be downloaded
         document = parse_document(file.content)

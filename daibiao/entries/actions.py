@@ -83,7 +83,7 @@ class SubmittedForm:
 def register_row(*, form: SubmittedForm, known: TownLookups, by: Author) -> RegisterRow:
     """Create and return a row; a repeated ticket returns the row that it first created.
 
-    Raises NotRight or NotAllowed; then nothing is written.
+    Raises InvalidForm or NotAllowed; then nothing is written.
     """
     by.must_write(known.township.pk)
     by = by.confirming(form.confirmed)
@@ -138,7 +138,7 @@ def change_row(
     With `has_happened` the change is dated, and figures for earlier days keep the old value.
     Otherwise it is a correction, which applies to all days.
 
-    Raises ChangedMeanwhile, NotRight or NotAllowed; then nothing is written.
+    Raises ChangedMeanwhile, InvalidForm or NotAllowed; then nothing is written.
     """
     by.must_write(known.township.pk)
     by = by.confirming(form.confirmed)
@@ -234,7 +234,7 @@ def write(
 ) -> None:
     """Save the parsed values with all related rows; an event's standing follows from `today`.
 
-    Raises NotRight if a rule fails or a question needs confirmation.
+    Raises InvalidForm if a rule fails or a question needs confirmation.
     """
     try:
         with transaction.atomic():

@@ -51,7 +51,7 @@ class SubmittedRoll:
 def save_roll(*, event: Event, roll: SubmittedRoll, by: Author) -> RollTally:
     """Save a roll and its derived counts without losing concurrent edits; return its tally.
 
-    Raises CalledMeanwhile if both changed the same person, or NotAllowed; then nothing is written.
+    Raises RollConflict if both changed the same person, or NotAllowed; then nothing is written.
     """
     by.must_write(event.township_id)
     event = Event.objects.select_for_update().get(pk=event.pk)
@@ -191,7 +191,7 @@ def request_leave(
 ) -> None:
     """Record a deputy's own request for leave, pending approval, until the event is over.
 
-    A `leave` of None withdraws an unapproved request. Raises NoLeaveNow, NotAllowed.
+    A `leave` of None withdraws an unapproved request. Raises LeaveNotPossible, NotAllowed.
     """
     event = Event.objects.select_for_update().get(pk=event.pk)
     last = event.ended_on or event.held_on

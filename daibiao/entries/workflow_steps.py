@@ -33,7 +33,7 @@ def apply_step(
 ) -> tuple[str, ...]:
     """Apply the step and return the names of the changed fields.
 
-    Raises StepGone, NotRight, ChangedMeanwhile, NotAllowed; then nothing is written.
+    Raises StepUnavailable, InvalidForm, ChangedMeanwhile, NotAllowed; then nothing is written.
     """
     step.check_permission(by, known.township.pk)
     stored = lock(entry)

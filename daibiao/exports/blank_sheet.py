@@ -109,7 +109,7 @@ def build_blank_sheet(register: Register, township: Township, year: int) -> Shee
 
 
 def export_blank(register: Register, township: Township, year: int, path: Path) -> None:
-    """Write the empty sheet. Raises UnknownEnding."""
+    """Write the empty sheet. Raises UnknownExtension."""
     must_be_workbook(path)
     write_atomically(path, write(build_blank_sheet(register, township, year)))
 

@@ -72,7 +72,7 @@ def register_named(name: str) -> Register:
 
 
 def export(register: Register, township: Township, year: int, path: Path) -> int:
-    """Write the sheet, or nothing; returns how many rows. Raises UnknownEnding, DoesNotFit."""
+    """Write the sheet, or nothing; returns how many rows. Raises UnknownExtension, TableTooLarge."""
     must_be_workbook(path)
     exported = sheet_of(register, township, year)
     write_atomically(path, write(exported.table))
@@ -80,7 +80,7 @@ def export(register: Register, township: Township, year: int, path: Path) -> int
 
 
 def must_be_workbook(path: Path) -> None:
-    """Raises UnknownEnding."""
+    """Raises UnknownExtension."""
     if path.suffix.lower() != ".xlsx":
         raise UnknownExtension(f"台账只能写成 .xlsx：{path.name}。请把文件名改成以 .xlsx 结尾。")
 

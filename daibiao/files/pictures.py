@@ -46,7 +46,7 @@ class Picture:
 
 
 def normalize_picture(content: bytes, side: int = SHORT_SIDE) -> Picture:
-    """Return a JPEG whose short side is at most `side`. Raises NotTaken if damaged or too large."""
+    """Return a JPEG whose short side is at most `side`. Raises SubmissionRejected if damaged or too large."""
     with _open_image(content) as image:
         _check_pixel_count(
             image.size, MAX_CAMERA_PIXELS if _is_baseline_jpeg(image) else MAX_PIXELS
@@ -70,7 +70,7 @@ def _scale_to_jpeg(image: Image.Image, side: int) -> Picture:
 def convert_document_picture(content: bytes, cut: tuple[float, float, float, float]) -> Picture:
     """Convert a document's picture, cropped by the fractions `cut` (left, top, right, bottom).
 
-    Raises NotTaken, also for drawings that only Word can render.
+    Raises SubmissionRejected, also for drawings that only Word can render.
     """
     with _open_image(content, (*FORMATS, "GIF", "BMP", "TIFF")) as image:
         _check_pixel_count(image.size, MAX_PIXELS)

@@ -48,7 +48,7 @@ class Key:
         return self._cipher.encrypt(content, [context] if context else None)
 
     def open(self, sealed: bytes, context: bytes = b"") -> bytes:
-        """Decrypt. Raises CannotOpen for a wrong key or context, or altered data."""
+        """Decrypt. Raises DecryptionFailed for a wrong key or context, or altered data."""
         try:
             return self._cipher.decrypt(sealed, [context] if context else None)
         except (InvalidTag, ValueError) as error:

@@ -72,7 +72,7 @@ def score_similarity(text: str, others: Sequence[str]) -> list[float]:
     traits, readings = read(text), [read(other) for other in others]
     subject_weights, problem_weights, char_weights = (
         _weights([getattr(reading, part) for reading in (traits, *readings)])
-        for part in ("things", "troubles", "signs")
+        for part in ("subjects", "problems", "characters")
     )
     return [
         (

@@ -18,7 +18,7 @@ from daibiao.registers.author import Author
 def grant_extension(*, matter: Suggestion | Opinion, on: date, by: Author) -> date:
     """Move the deadline to the requested date and return that.
 
-    Raises StepGone if there is no request, ValidationError or NotAllowed.
+    Raises StepUnavailable if there is no request, ValidationError or NotAllowed.
     """
     requests = (
         open_opinion_requests(matter) if isinstance(matter, Opinion) else open_requests(matter)

@@ -16,7 +16,7 @@ SLUG_BY_MODEL = {Suggestion: "suggestions", Opinion: "opinions"}
 def lock_for_step(matter: Matter, verb: str, by: Author) -> Matter:
     """Return the matter, reloaded and locked until the transaction ends.
 
-    Raises StepGone if its state does not allow the step, or NotAllowed.
+    Raises StepUnavailable if its state does not allow the step, or NotAllowed.
     """
     stored = type(matter).objects.select_for_update().get(pk=matter.pk)
     slug = SLUG_BY_MODEL[type(matter)]

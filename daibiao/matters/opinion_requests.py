@@ -32,7 +32,7 @@ def submit_request(
 ) -> OpinionRequest:
     """Store and return the request; the unit stays responsible until it is answered.
 
-    Raises StepGone, ValidationError or NotAllowed.
+    Raises StepUnavailable, ValidationError or NotAllowed.
     """
     request_kind = Wish.LONGER if asked.until else Wish.RETURN
     stored = lock_for_step(opinion, f"ask-{request_kind}", by)

@@ -125,7 +125,7 @@ def _count_by_key() -> Counter[str]:
 def add_recovery_code(*, code: str, by: Author) -> KeyState:
     """Add the key from a typed recovery code and return the new state.
 
-    Raises Mistyped or OtherKey, and then changes nothing.
+    Raises Mistyped or WrongKey, and then changes nothing.
     """
     key, wanted = Key(recovery_code.read(code)), _database_key_mark()
     if key.mark != wanted and key.mark not in _count_by_key():
@@ -170,7 +170,7 @@ def reset_key(*, by: Author) -> int:
 
 
 def key_for_printing(*, by: Author) -> Key:
-    """Return the key for the recovery sheet and record it as printed. Raises NoKey."""
+    """Return the key for the recovery sheet and record it as printed. Raises MissingKey."""
     key = get_key_ring().current
     if key is None:
         raise MissingKey(MissingKey.__doc__)

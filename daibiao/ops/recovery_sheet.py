@@ -21,7 +21,7 @@ INSTRUCTIONS = (
 
 
 def recovery_sheet(office: str, by: Author) -> Paper:
-    """Raises NoKey."""
+    """Raises MissingKey."""
     today, key = timezone.localdate(), key_for_printing(by=by)
     return Paper(
         title=line("代表之家恢复码单"),

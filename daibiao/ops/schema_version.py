@@ -73,7 +73,7 @@ def unknown_migrations(
 def require_compatible(
     what: str, applied: Collection[MigrationKey], loader: MigrationLoader
 ) -> SchemaVersion:
-    """Raises OtherProgram where the tables are not this program's or an older one's."""
+    """Raises IncompatibleSchema where the tables are not this program's or an older one's."""
     edition = classify_version(applied, loader)
     if edition in VERSION_MESSAGES:
         step = " ".join(unknown_migrations(applied, loader)[0])

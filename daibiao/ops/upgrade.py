@@ -34,7 +34,8 @@ class NotUpgraded(Refused):
 def upgrade(progress: Progress = lambda _: None) -> int:
     """Returns how many rows were indexed anew; 0 where the tables are those of today.
 
-    Raises OtherProgram, NotUpgraded; OSError and NotABackup where the backup could not be written.
+    Raises IncompatibleSchema, NotUpgraded; OSError and NotABackup where the backup could not be
+    written.
     """
     loader = MigrationLoader(connection)
     applied = loader.applied_migrations

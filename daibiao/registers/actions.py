@@ -59,8 +59,8 @@ def values_of(row: models.Model) -> dict[str, Any]:
 def save(*, row: models.Model, township: int, by: Author, verb: str = "", why: str = "") -> None:
     """Validate, save and log one row, then its dependents; `verb` and `why` go into the log.
 
-    Raises NotAllowed, ValidationError, or its subclass Doubtful if the author must confirm
-    something; then nothing is written.
+    Raises NotAllowed, ValidationError, or its subclass ConfirmationNeeded if the author must
+    confirm something; then nothing is written.
     """
     by.must_write(township)
     fill_foreign_keys([row])

@@ -131,7 +131,7 @@ def mark_of(stored: object) -> str:
 
 
 def seal_bytes(content: bytes) -> bytes:
-    """Return the encrypted content with its header. Raises NoKey."""
+    """Return the encrypted content with its header. Raises MissingKey."""
     key = _require_key()
     return f"{SEALED_PREFIX}{key.mark}.".encode() + key.seal(content)
 
@@ -156,7 +156,7 @@ def unseal_bytes(sealed: bytes) -> bytes | None:
 
 
 def seal_text(text: str) -> str:
-    """Return the encrypted text; empty or sealed text is unchanged. Raises NoKey."""
+    """Return the encrypted text; empty or sealed text is unchanged. Raises MissingKey."""
     if not text or is_sealed(text):
         return text
     key = _require_key()
@@ -170,5 +170,5 @@ def unseal_text(sealed: str) -> str | None:
         _, mark, content = sealed.split(".", 2)
         key = get_key_ring().keys.get(mark)
         return key.open(urlsafe_b64decode(content)).decode() if key else None
-    except ValueError:  # CannotOpen is one
+    except ValueError:  # DecryptionFailed is one
         return None

@@ -44,7 +44,7 @@ def seal(table: Table, field: Any) -> int:
 
 
 def unseal(table: Table, field: Any) -> int:
-    """Store the column as plain text; return the number of changed rows. Raises NoKey."""
+    """Store the column as plain text; return the number of changed rows. Raises MissingKey."""
     plain, connection = field.stored_as(), _connection(table)
 
     def opened(old: Any) -> Any:

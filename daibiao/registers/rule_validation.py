@@ -88,7 +88,8 @@ def enforce_rules(
 ) -> None:
     """Apply the register's rules; for a changed row, only those about changed fields.
 
-    Raises ValidationError for a hard rule, and Doubtful for questions that are not confirmed.
+    Raises ValidationError for a hard rule, and ConfirmationNeeded for questions that are not
+    confirmed.
     """
     register = register_of(type(rows[0]))
     if register is None or not register.rules:

@@ -103,7 +103,7 @@ class SealedText(Text):
             return NO_MATCH
 
     def get_db_prep_save(self, value: Any, connection: Any) -> Any:
-        """Raises NoKey."""
+        """Raises MissingKey."""
         stored = super().get_db_prep_save(value, connection)
         if stored == NO_MATCH:
             raise MissingKey(MissingKey.__doc__)

@@ -38,7 +38,7 @@ class Photo:
 
 @transaction.atomic
 def add_photo(*, report: Report, version: int, photo: Photo, by: Author) -> None:
-    """Store and place a photo. Raises NotTaken for a non-image, Refused, NotAllowed or Conflict."""
+    """Store and place a photo. Raises SubmissionRejected for a non-image, Refused, NotAllowed or Conflict."""
     report.must_be_written_by(by)
     kind_of(photo.content)  # refuses videos and HEIC files with advice
     digest, picture = (

@@ -98,7 +98,7 @@ def create_submission(*, township: Township, wish: SubmissionRequest, by: Author
 def receive_submission(*, county: County, data: bytes, by: Author) -> TakenIn:
     """Store a town's file. It counts only once its key has been verified.
 
-    Raises NotAllowed or NotTaken, and then writes nothing.
+    Raises NotAllowed or SubmissionRejected, and then writes nothing.
     """
     by.must_write_county(county.pk)
     file = submission_file.read(data)
@@ -127,7 +127,7 @@ def receive_submission(*, county: County, data: bytes, by: Author) -> TakenIn:
 
 
 def _lock_sender(county: County, name: str, key: bytes) -> Sender:
-    """Return the sender, locked and created if new. Raises NotTaken if its key differs."""
+    """Return the sender, locked and created if new. Raises SubmissionRejected if its key differs."""
     township = Township.objects.filter(county=county, name=name).first()
     sender, _ = Sender.objects.select_for_update().get_or_create(
         county=county, name=name, defaults={"township": township, "key": key.hex()}
@@ -141,7 +141,7 @@ def _lock_sender(county: County, name: str, key: bytes) -> Sender:
 
 
 def _must_be_new(sender: Sender, sealed_file: submission_file.VerifiedSubmission) -> None:
-    """Raises NotTaken for a file that was taken in before, or that is older by number and by time.
+    """Raises SubmissionRejected for a file that was taken in before, or that is older by number and by time.
     Both are asked: a restored town counts its files anew, and a clock may be wrong."""
     head = sealed_file.content.head
     facts: dict[str, Any] = {"town": head.town, "year": head.year, "number": head.number}

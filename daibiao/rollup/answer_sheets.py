@@ -97,7 +97,7 @@ def build_answer_sheet(taken: TakenIn) -> bytes:
 def import_answers(*, town: Township, data: bytes, by: Author) -> AnswerImportResult:
     """Import the answers; an invalid line does not block the others.
 
-    Raises NotAllowed, UnreadableFile, NotAnAnswer.
+    Raises NotAllowed, UnreadableFile, InvalidAnswerSheet.
     """
     by.must_write(town.pk)
     written, wrong = 0, []
@@ -135,7 +135,7 @@ def _match_key(value: object) -> str:
 
 
 def _parse_answer(town: Township, line: Mapping[str, Any]) -> tuple[Opinion, Reply]:
-    """Return the opinion and reply. Raises NotAnAnswer for an unknown opinion or result."""
+    """Return the opinion and reply. Raises InvalidAnswerSheet for an unknown opinion or result."""
     number = str(line[NUMBER]).strip().removesuffix(".0")
     sent = Opinion.objects.filter(township=town, standing=Standing.CONFIRMED, route=Route.COUNTY)
     opinion = sent.filter(pk=int(number)).first() if number.isdecimal() else None

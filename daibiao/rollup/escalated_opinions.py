@@ -75,7 +75,7 @@ def held_by(county: County) -> QuerySet[Opinion]:
 
 @transaction.atomic
 def answer(*, opinion: Opinion, reply: Reply, by: Author) -> None:
-    """Record the county's answer in the town's register. Raises NotAllowed, NotRight, StepGone."""
+    """Record the county's answer in the town's register. Raises NotAllowed, InvalidForm, StepUnavailable."""
     town, county = opinion.township, opinion.township.county
     if county is None:
         raise StepUnavailable(StepUnavailable.__doc__)
@@ -84,7 +84,7 @@ def answer(*, opinion: Opinion, reply: Reply, by: Author) -> None:
 
 
 def write_answer(*, opinion: Opinion, reply: Reply, by: Author) -> None:
-    """The same step as if a unit of the town had the result. Raises NotRight, StepGone."""
+    """The same step as if a unit of the town had the result. Raises InvalidForm, StepUnavailable."""
     step = step_of(REGISTER_SLUG, reply.verb)
     if step is None:
         raise StepUnavailable(StepUnavailable.__doc__)

@@ -152,7 +152,7 @@ def write(content: SubmissionContent, secret: bytes) -> bytes:
 
 
 def read(data: bytes) -> VerifiedSubmission:
-    """Verify and parse a file. Raises NotTaken if it is damaged, foreign, too large or unsigned."""
+    """Verify and parse a file. Raises SubmissionRejected if it is damaged, foreign, too large or unsigned."""
     members = _read_members(data)
     if MANIFEST not in members:
         raise SubmissionRejected(FOREIGN)
@@ -233,7 +233,7 @@ def _check_kind_and_version(manifest: bytes) -> None:
 
 
 def _validate_json(kind: type[T], member: bytes) -> T:
-    """The JSON as values of that kind. Raises NotTaken where it is anything else."""
+    """The JSON as values of that kind. Raises SubmissionRejected where it is anything else."""
     try:
         return TypeAdapter(kind).validate_json(member)
     except ValidationError as error:

@@ -104,7 +104,7 @@ def place_lane(lane: Lane, first: date, last: date, today: date) -> dict[str, ob
     return {
         "name": lane.name,
         "state": lane.state,
-        "words": lane.label,
+        "label": lane.label,
         "x": begin,
         "width": round(end - begin, 1),
         "fill": round(max(0.0, min(reached, end) - begin), 1),

@@ -94,7 +94,7 @@ def _offer_input_back(request: HttpRequest, unsaved: SavedInput) -> HttpResponse
         )
     return render(
         request,
-        "web/stale.html",
+        "web/stale_form.html",
         {"kept": unsaved.signed, **_layout_context(request)},
         status=HTTPStatus.FORBIDDEN,
     )

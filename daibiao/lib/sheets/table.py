@@ -98,7 +98,7 @@ def cell_name(row: int, column: int) -> str:
 
 
 def write(*tables: SheetTable) -> bytes:
-    """Return a workbook with one sheet for each table. Raises DoesNotFit."""
+    """Return a workbook with one sheet for each table. Raises TableTooLarge."""
     buffer = io.BytesIO()
     workbook = xlsxwriter.Workbook(buffer, {"constant_memory": True})
     try:

@@ -30,7 +30,7 @@ from daibiao.registers.author import Author
 
 
 def preview_merge(path: Path, county: str = "") -> MergePlan:
-    """Return what a merge would do. Raises CannotJoin, NotABackup, OSError."""
+    """Return what a merge would do. Raises MergeConflict, NotABackup, OSError."""
     with open_reader(path) as backup:
         backup.check()
         return plan_merge(backup, county)
@@ -39,7 +39,7 @@ def preview_merge(path: Path, county: str = "") -> MergePlan:
 def merge_backup(path: Path, county: str = "", by: Author | None = None) -> MergePlan:
     """Merge the backup, logged as `by` or the operator.
 
-    Raises CannotJoin, NotABackup or OSError, and then writes nothing.
+    Raises MergeConflict, NotABackup or OSError, and then writes nothing.
     """
     with open_reader(path) as backup:
         backup.check()

@@ -57,7 +57,7 @@ class MergePlan:
 
 
 def plan_merge(backup: BackupReader, county: str = "") -> MergePlan:
-    """Return the merge plan. `county` overrides the backup's. Raises CannotJoin, Refused."""
+    """Return the merge plan. `county` overrides the backup's. Raises MergeConflict, Refused."""
     _require_same_version(backup)
     town = _only_town(backup)
     county_name = county or _county_of(backup, town)

@@ -107,7 +107,7 @@ def set_up_office(request: HttpRequest, code: str) -> HttpResponse:
         revoke_code(OneTimePage.BEGIN)
         return redirect("login")
     if not is_valid_code(OneTimePage.BEGIN, code):
-        return render(request, "web/closed_entrance.html", status=HTTPStatus.NOT_FOUND)
+        return render(request, "web/link_expired.html", status=HTTPStatus.NOT_FOUND)
     form = _form(request)
     if request.method == "POST" and form.is_valid():
         try:
@@ -121,7 +121,7 @@ def set_up_office(request: HttpRequest, code: str) -> HttpResponse:
         else:
             revoke_code(OneTimePage.BEGIN)
             return complete_login(request, user, LoginAttempt(target="/import/"), Device.SHARED)
-    return render(request, "web/begin.html", {"form": form, "entrance": code})
+    return render(request, "web/setup.html", {"form": form, "entrance": code})
 
 
 def _form(request: HttpRequest) -> ClerkForm:
@@ -190,7 +190,7 @@ def restore_from_backup(request: HttpRequest, code: str) -> HttpResponse:
     if not is_empty():
         return redirect("login")
     if not is_valid_code(OneTimePage.BEGIN, code):
-        return render(request, "web/closed_entrance.html", status=HTTPStatus.NOT_FOUND)
+        return render(request, "web/link_expired.html", status=HTTPStatus.NOT_FOUND)
     form = RestoreForm(request.POST, request.FILES) if request.method == "POST" else RestoreForm()
     if form.is_valid():
         with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS) as has_lock:
@@ -208,7 +208,7 @@ def restore_from_backup(request: HttpRequest, code: str) -> HttpResponse:
     if "file" in request.FILES and "file" not in form.errors:
         # Browsers empty a file field, so the next attempt would fall back on a found backup.
         form.add_error("file", "请重新选择备份文件。")
-    return render(request, "web/begin_restore.html", {"form": form, "entrance": code})
+    return render(request, "web/setup_restore.html", {"form": form, "entrance": code})
 
 
 def _restore(data: dict[str, Any]) -> datetime:

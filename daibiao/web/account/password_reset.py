@@ -43,7 +43,7 @@ class NewPasswordForm(forms.Form):
 def reset_password(request: HttpRequest, code: str) -> HttpResponse:
     if not is_valid_code(OneTimePage.FORGOTTEN, code):
         return render(
-            request, "web/closed_entrance.html", {"forgotten": True}, status=HTTPStatus.NOT_FOUND
+            request, "web/link_expired.html", {"forgotten": True}, status=HTTPStatus.NOT_FOUND
         )
     form = NewPasswordForm(request.POST if request.method == "POST" else None)
     if request.method == "POST" and form.is_valid():
@@ -54,5 +54,5 @@ def reset_password(request: HttpRequest, code: str) -> HttpResponse:
             form.add_error("password", error)
         else:
             revoke_code(OneTimePage.FORGOTTEN)
-            return render(request, "web/forgotten.html", {"user_of": user})
-    return render(request, "web/forgotten.html", {"form": form})
+            return render(request, "web/password_reset.html", {"user_of": user})
+    return render(request, "web/password_reset.html", {"form": form})

@@ -145,7 +145,7 @@ def set_up_second_factor(request: HttpRequest) -> HttpResponse:
     key = factors.new_key(user)
     picture = mark_safe(qr.svg(key.address, "动态口令的二维码"))  # noqa: S308 - our own drawing
     context = {**base_context, "key": key, "picture": picture, "wrong": error}
-    return render(request, "web/account/factor.html", context)
+    return render(request, "web/account/two_factor_setup.html", context)
 
 
 @sensitive_post_parameters("password")
@@ -183,7 +183,9 @@ def _reauthenticate(request: HttpRequest) -> User | None:
 
 
 def _show_codes(request: HttpRequest, codes: list[str]) -> HttpResponse:
-    return render(request, "web/account/codes.html", {**surroundings(request), "codes": codes})
+    return render(
+        request, "web/account/recovery_codes.html", {**surroundings(request), "codes": codes}
+    )
 
 
 # Change the user's own password.

@@ -79,4 +79,4 @@ def answer_escalated(request: HttpRequest, pk: int) -> HttpResponse:
         "form": form,
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
-    return render(request, "county/matters/one.html", context, status=status)
+    return render(request, "county/matters/detail.html", context, status=status)

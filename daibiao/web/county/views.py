@@ -191,7 +191,7 @@ def list_missing_data(request: HttpRequest) -> HttpResponse:
     rows, late = find_backlogs(office.townships, office.period, _offline_reports(office))
     heads = [(total, subject_of(total.figure)) for total in late]
     context = {"here": office, "rows": rows, "late": heads, "days": _period_query(office)}
-    return render(request, "county/missing.html", context)
+    return render(request, "county/overdue.html", context)
 
 
 def _offline_reports(office: CountyContext) -> dict[int, SubmittedFigures]:
@@ -232,7 +232,7 @@ def edit_town_order(request: HttpRequest) -> HttpResponse:
     context = {"here": office, "rows": rows, "wrong": error_message}
     return render(
         request,
-        "county/order.html",
+        "county/town_order.html",
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
     )

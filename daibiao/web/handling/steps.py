@@ -38,7 +38,7 @@ def build_step_form(request: HttpRequest, verb: str, here: StepContext) -> StepF
 def try_step(request: HttpRequest, form: StepForm | OpinionForm, by: Author) -> bool:
     """Run a posted step; return False if it is not posted or has errors, left on the form.
 
-    Raises StepGone, NotAllowed.
+    Raises StepUnavailable, NotAllowed.
     """
     if request.method != "POST" or not form.is_valid():
         return False

@@ -95,11 +95,11 @@ def _page(request: HttpRequest, form: EntryForm, title: str) -> HttpResponse:
         "key": request.POST.get("key") or secrets.token_hex(16),
         "most": MAX_PHOTOS,
     }
-    return render(request, "phone/jot.html", context, status=status)
+    return render(request, "phone/quick_entry.html", context, status=status)
 
 
 def _save(request: HttpRequest, form: EntryForm) -> tuple[str, HTTPStatus]:
-    """Save the form, and return (error message or "", HTTP status). Raises Doubtful.
+    """Save the form, and return (error message or "", HTTP status). Raises ConfirmationNeeded.
 
     `end` is every form's last field: without it the upload was cut and a photo may be partial.
     """
@@ -163,7 +163,7 @@ def correct_entry(request: HttpRequest, pk: int) -> HttpResponse:
             return redirect("my-facts")
     return render(
         request,
-        "phone/entry.html",
+        "phone/edit_entry.html",
         {"seat": seat, "form": form},
         status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )

@@ -113,7 +113,7 @@ def show_my_record(request: HttpRequest) -> HttpResponse:
     dossier = year_period(seat)
     counts = year_counts(seat, dossier, opinions_of_deputy(seat.person))
     if chosen := next((counted for counted in counts if counted.of == request.GET.get("of")), None):
-        return render(request, "phone/counted.html", {"seat": seat, "counted": chosen})
+        return render(request, "phone/count_details.html", {"seat": seat, "counted": chosen})
     named = {
         deed.key: deed for counted in counts for deed in counted.deeds if counted.of == "visits"
     }

@@ -63,4 +63,4 @@ def check_outbox_session(request: HttpRequest) -> HttpResponse:
 @require_safe
 def show_outbox(request: HttpRequest) -> HttpResponse:
     """Show the outbox; the phone's script fills in the list."""
-    return render(request, "phone/waiting.html", {"seat": get_deputy_context(request)})
+    return render(request, "phone/outbox.html", {"seat": get_deputy_context(request)})

@@ -60,7 +60,7 @@ def show_opinion(request: HttpRequest, pk: int) -> HttpResponse:
         "word": build_heard_opinion(seat, opinion),
         "files": files_of(opinion),
     }
-    return render(request, "phone/word.html", context)
+    return render(request, "phone/opinion.html", context)
 
 
 @require_safe

@@ -27,7 +27,9 @@ def check_in(request: HttpRequest, code: str) -> HttpResponse:
         raise Http404
     now = timezone.now()
     if not may_check_in(event, now):
-        return render(request, "public/closed.html", {"event": event}, status=HTTPStatus.FORBIDDEN)
+        return render(
+            request, "public/check_in_closed.html", {"event": event}, status=HTTPStatus.FORBIDDEN
+        )
     roll = roll_of(event, TownLookups(event.township, timezone.localdate().year))
     if request.method == "POST":
         return _submit(request, event, _find_seat(roll, request.POST.get("person", "")))

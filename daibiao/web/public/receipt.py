@@ -198,7 +198,7 @@ def _mask_personal_data(opinion: Opinion, text: str) -> str:
 def find_slip(request: HttpRequest) -> HttpResponse:
     """Ask for a slip number and redirect to its page."""
     typed = normalize_code(request.GET.get("code", ""))
-    return redirect("slip", code=typed) if typed else render(request, "public/find.html")
+    return redirect("slip", code=typed) if typed else render(request, "public/find_receipt.html")
 
 
 @csrf_exempt  # the secret number is the only credential; no cookie is used
@@ -208,7 +208,9 @@ def show_slip(request: HttpRequest, code: str) -> HttpResponse:
     """Show the slip or one of its result photos, or apply the posted action."""
     slip = slip_of(code)
     if slip is None:
-        return render(request, "public/find.html", {"typed": code}, status=HTTPStatus.NOT_FOUND)
+        return render(
+            request, "public/find_receipt.html", {"typed": code}, status=HTTPStatus.NOT_FOUND
+        )
     if (photo := request.GET.get("photo", "")).isalnum():
         return attachment_response(
             request, get_object_or_404(_result_photos(slip.opinion).filter(digest=photo)[:1])
@@ -305,4 +307,4 @@ def _render_slip(
         "wrong": error,
         "done": CONFIRMATIONS.get(request.GET.get("done", ""), ""),
     }
-    return render(request, "public/slip.html", context, status=status)
+    return render(request, "public/receipt.html", context, status=status)

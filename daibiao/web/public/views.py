@@ -224,4 +224,4 @@ def show_report(request: HttpRequest, token: str, pk: int) -> HttpResponse:
 @never_cache
 @require_safe
 def confirm_connection(request: HttpRequest) -> HttpResponse:
-    return render(request, "public/reached.html")
+    return render(request, "public/connection_test.html")

@@ -40,7 +40,7 @@ def test_the_import_of_books_hands_a_list_of_candidates_over() -> None:
     client.force_login(an_account(Role.CLERK, town))
     place, table = new_name(), build_candidate_template(election)
     cells = ["王䶮", "第2选区", *[""] * (len(table.columns) - 2)]
-    data = write(type(table)(**{**vars(table), "rows": [SheetRow(cells=cells)], "room": 0}))
+    data = write(type(table)(**{**vars(table), "rows": [SheetRow(cells=cells)], "empty_rows": 0}))
     files = [["候选人.xlsx", *store_upload(place, [data])]]
     job = ImportJob.objects.create(
         township=town, year=2027, ticket="x", folder=place, files=files, state=JobState.READY

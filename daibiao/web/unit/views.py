@@ -142,7 +142,7 @@ def show_suggestion(request: HttpRequest, pk: int) -> HttpResponse:
         "files": files_of(paper),
         "letters": [(k, name) for k, name in required_letters(paper) if k == "reply"],
     }
-    return render(request, "unit/paper.html", context)
+    return render(request, "unit/suggestion.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -189,7 +189,7 @@ def run_step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
 def _take_step(
     request: HttpRequest, unit_context: UnitContext, suggestion: Suggestion, form: StepForm
 ) -> bool:
-    """Save the step and its photos, or neither. Raises StepGone, NotTaken."""
+    """Save the step and its photos, or neither. Raises StepUnavailable, SubmissionRejected."""
     if not try_step(request, form, unit_context.author):
         return False
     add_photos(request, unit_context, suggestion)

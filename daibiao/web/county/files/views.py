@@ -129,7 +129,7 @@ def show_file(request: HttpRequest, pk: int) -> HttpResponse:
         return redirect("county-file", pk=pk)
     context = {"here": office, "taken": received, "form": form, **_content_context(received)}
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
-    return render(request, "county/files/one.html", context, status=status)
+    return render(request, "county/files/detail.html", context, status=status)
 
 
 def _try_send_back(received: TakenIn, form: RemarksForm, office: CountyContext) -> bool:
@@ -202,7 +202,7 @@ def show_return_slip(request: HttpRequest, pk: int) -> HttpResponse:
     office = get_county_context(request)
     sent_back = taken_by(office.county).filter(returned_at__isnull=False)
     received = get_object_or_404(sent_back, pk=pk)
-    return render(request, "county/files/slip.html", {"here": office, "taken": received})
+    return render(request, "county/files/return_slip.html", {"here": office, "taken": received})
 
 
 # The rows of one register as a town sent them.

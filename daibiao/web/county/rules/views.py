@@ -97,7 +97,7 @@ def list_rules(request: HttpRequest) -> HttpResponse:
         "templates": templates_given_by(office.county),
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
-    return render(request, "county/rules/all.html", context, status=status)
+    return render(request, "county/rules/overview.html", context, status=status)
 
 
 def _save_template(office: CountyContext, form: TemplateForm) -> str:
@@ -156,7 +156,7 @@ def edit_parameter(request: HttpRequest, parameter: str) -> HttpResponse:
         "towns": [row for row in local_values if row.township_id],
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
-    return render(request, "county/rules/number.html", context, status=status)
+    return render(request, "county/rules/parameter.html", context, status=status)
 
 
 def _try_save_parameter(office: CountyContext, declared: Parameter, form: ParameterForm) -> bool:
@@ -295,7 +295,7 @@ def _handle_meanings(request: HttpRequest, office: CountyContext) -> HttpRespons
             (key, meaning.in_words(), meanings[meaning]) for key, meaning in unshared.items()
         ],
     }
-    return render(request, "county/rules/words.html", context)
+    return render(request, "county/rules/shared_words.html", context)
 
 
 def _key(meaning: WordMeaning) -> str:

@@ -138,7 +138,7 @@ def manage_announcements(request: HttpRequest) -> HttpResponse:
     }
     return render(
         request,
-        "desk/dossier/distributing.html",
+        "desk/dossier/announcements.html",
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )

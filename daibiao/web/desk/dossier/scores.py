@@ -122,7 +122,7 @@ def edit_score_rules(request: HttpRequest) -> HttpResponse:
     context = {"desk": desk, "form": form, "full": full}
     return render(
         request,
-        "desk/dossier/rules.html",
+        "desk/dossier/scoring_rules.html",
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )

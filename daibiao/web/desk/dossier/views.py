@@ -133,7 +133,7 @@ def show_dossier(request: HttpRequest, person: int) -> HttpResponse:
         "is_scored": access.desk.may_write and is_scored(access.desk),
         "mandate": access.held.mandates[0].pk if access.held.mandates else None,
     }
-    return render(request, "desk/dossier/one.html", context)
+    return render(request, "desk/dossier/detail.html", context)
 
 
 def headline_figures(dossier: Dossier) -> list[tuple[str, str, str, int]]:
@@ -312,7 +312,7 @@ def create_objection(request: HttpRequest, person: int, slug: str, row: int) -> 
             return redirect(f"{reverse('dossier', args=[person])}#objections")
     context: dict[str, Any] = {"desk": access.desk, "asked": access, "deed": deed, "form": form}
     status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
-    return render(request, "desk/dossier/object.html", context, status=status)
+    return render(request, "desk/dossier/record_objection.html", context, status=status)
 
 
 def _deed(access: DossierAccess, slug: str, row: int) -> DossierRecord:
@@ -350,4 +350,4 @@ def answer_objection(request: HttpRequest, pk: int) -> HttpResponse:
             return redirect(f"{reverse('dossier', args=[objection.deputy_id])}#objections")
     context = {"desk": desk, "objection": objection, "form": form}
     status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
-    return render(request, "desk/dossier/answer.html", context, status=status)
+    return render(request, "desk/dossier/answer_objection.html", context, status=status)

@@ -142,7 +142,7 @@ def enter_count_sheet(request: HttpRequest, election: int, poll: int, station: i
         "photos": box_photos(entries),
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
-    return render(request, "desk/elections/sheet.html", context, status=status)
+    return render(request, "desk/elections/count_sheet.html", context, status=status)
 
 
 def _reopen(

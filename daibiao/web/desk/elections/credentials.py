@@ -217,7 +217,7 @@ def seat_elected(request: HttpRequest, election: int) -> HttpResponse:
         "is_general": election_row.kind != ElectionKind.BY_ELECTION,
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
-    return render(request, "desk/elections/seats.html", context, status=status)
+    return render(request, "desk/elections/seat_deputies.html", context, status=status)
 
 
 def _same_names(access: ElectionAccess, elected: list[Candidate]) -> dict[str, list[Person]]:
@@ -295,4 +295,4 @@ def list_new_term_tasks(request: HttpRequest, election: int) -> HttpResponse:
         "without_login": seated_mandates(election_row).filter(person__identity=None).count(),
         "boards": len(stale_boards(election_row.township, today, site_url(request))),
     }
-    return render(request, "desk/elections/after.html", context)
+    return render(request, "desk/elections/follow_up.html", context)

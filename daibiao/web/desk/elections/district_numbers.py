@@ -84,7 +84,7 @@ def edit_district_numbers(request: HttpRequest, election: int) -> HttpResponse:
         "lines": form.lines(),
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
-    return render(request, "desk/elections/numbers.html", context, status=status)
+    return render(request, "desk/elections/district_counts.html", context, status=status)
 
 
 def _save_district(contest: Contest, access: Any) -> None:

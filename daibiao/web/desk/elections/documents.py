@@ -89,7 +89,7 @@ def list_documents(request: HttpRequest, election: int) -> HttpResponse:
         "chosen": _requested_district(request, access),
         "each": PaperScope.DISTRICT,
     }
-    return render(request, "desk/elections/papers.html", context)
+    return render(request, "desk/elections/documents.html", context)
 
 
 @require_safe
@@ -326,7 +326,7 @@ def edit_notice_text(request: HttpRequest, election: int, code: str) -> HttpResp
         ],
         "lapsed": find_stale_rewordings(paper, changed),
     }
-    return render(request, "desk/elections/words.html", context)
+    return render(request, "desk/elections/edit_notice.html", context)
 
 
 def _day(request: HttpRequest) -> date:

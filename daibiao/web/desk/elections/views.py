@@ -136,7 +136,7 @@ def _edit_election(request: HttpRequest, desk: Desk, election: Election) -> Http
     }
     return render(
         request,
-        "desk/elections/facts.html",
+        "desk/elections/edit.html",
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )
@@ -245,7 +245,7 @@ def reschedule_election(request: HttpRequest, election: int) -> HttpResponse:
     }
     return render(
         request,
-        "desk/elections/move.html",
+        "desk/elections/reschedule.html",
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )

@@ -72,7 +72,7 @@ def show_voter_comparison(request: HttpRequest, election: int) -> HttpResponse:
         "most": MAX_ROWS_SHOWN,
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
-    return render(request, "desk/elections/compare.html", context, status=status)
+    return render(request, "desk/elections/compare_voters.html", context, status=status)
 
 
 def _compare(

@@ -61,7 +61,7 @@ def download_archive(request: HttpRequest) -> HttpResponse | FileResponse:
     if not years:
         return render(
             request,
-            "desk/handover/none.html",
+            "desk/handover/no_records.html",
             {"desk": desk, "years": available},
             status=HTTPStatus.UNPROCESSABLE_ENTITY,
         )
@@ -97,7 +97,10 @@ def start_export(request: HttpRequest) -> HttpResponse:
         if not years:
             context = {"desk": desk, "years": available}
             return render(
-                request, "desk/handover/none.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY
+                request,
+                "desk/handover/no_records.html",
+                context,
+                status=HTTPStatus.UNPROCESSABLE_ENTITY,
             )
         with_files = "files" in request.POST
         start_archive(township=desk.town, years=years, with_files=with_files, by=desk.author)
@@ -105,7 +108,7 @@ def start_export(request: HttpRequest) -> HttpResponse:
     packing = archive_status(desk.town)
     if packing is None:
         return redirect("handover")
-    return render(request, "desk/handover/packing.html", {"desk": desk, "packing": packing})
+    return render(request, "desk/handover/archive.html", {"desk": desk, "packing": packing})
 
 
 @never_cache

@@ -139,7 +139,9 @@ def download_data_copy(request: HttpRequest, pk: int) -> HttpResponse:
     """On POST, download the Word file and log that it was made."""
     home = _household_for_clerk(request, pk)
     if request.method == "GET":
-        return render(request, "desk/households/copy.html", {"desk": home.desk, "home": home})
+        return render(
+            request, "desk/households/export_personal_data.html", {"desk": home.desk, "home": home}
+        )
     content = docx.write(build_data_copy(home.entry))
     log_data_copy(entry=home.entry, by=home.desk.author)
     response = HttpResponse(content, content_type=MEDIA[FileKind.WORD])
@@ -175,7 +177,7 @@ def erase_household(request: HttpRequest, pk: int) -> HttpResponse:
     context = {"desk": home.desk, "home": home, "wrong": error}
     return render(
         request,
-        "desk/households/forget.html",
+        "desk/households/erase_personal_data.html",
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if error else HTTPStatus.OK,
     )

@@ -77,7 +77,7 @@ def show_hall_screen(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     event = get_meeting(desk, pk)
     context = {"desk": desk, "event": event, "at": timezone.localtime(), **votes_context(event)}
-    return render(request, "desk/meeting/hall.html", context)
+    return render(request, "desk/meeting/hall_screen.html", context)
 
 
 # Offline support of the meeting day: the service worker and the outbox's session check.

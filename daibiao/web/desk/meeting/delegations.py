@@ -57,7 +57,7 @@ def edit_delegations(request: HttpRequest, pk: int) -> HttpResponse:
     }
     return render(
         request,
-        "desk/meeting/called.html",
+        "desk/meeting/delegations.html",
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
     )

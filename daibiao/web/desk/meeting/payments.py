@@ -93,7 +93,7 @@ def show_payments(request: HttpRequest, pk: int) -> HttpResponse:
         **propose_payments(desk, event),
         **_budget(desk, event),
     }
-    return render(request, "desk/meeting/money.html", context)
+    return render(request, "desk/meeting/allowances.html", context)
 
 
 def _warnings(event: Event, rows: list[Subsidy]) -> list[str]:

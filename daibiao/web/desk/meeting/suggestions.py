@@ -117,7 +117,7 @@ def _hand_over(
 ) -> int:
     """Assign all or none. A new unit named in several rows is created once.
 
-    Raises ValidationError, StepGone.
+    Raises ValidationError, StepUnavailable.
     """
     on = read_day(request.POST.get("on", "").strip() or "今天")
     units = {row.unit: known.unit(row.unit) for row in rows if row.unit}

@@ -24,7 +24,7 @@ MAX_NAME = 100
 
 
 def parse_count(text: str) -> int | None:
-    """None for a blank. Raises Impossible for anything that is not a number."""
+    """None for a blank. Raises InconsistentCount for anything that is not a number."""
     digits = normalize("NFKC", text).strip()
     if digits and not (digits.isdecimal() and len(digits) <= MAX_DIGITS):
         raise InconsistentCount(f"票数只填数字，“{text[:MAX_KEY]}”请改一改。")
@@ -41,7 +41,7 @@ def named_voters(item: AgendaItem, at: datetime) -> list[str]:
 
 
 def parse_vote(item: AgendaItem, sent: QueryDict, at: datetime, present: int) -> CountedVote:
-    """Read a vote cast `at` a moment with so many deputies `present`. Raises Impossible."""
+    """Read a vote cast `at` a moment with so many deputies `present`. Raises InconsistentCount."""
     issued, returned, void, places = (
         parse_count(sent.get(name, "")) for name in ("issued", "returned", "void", "places")
     )

@@ -167,7 +167,7 @@ def correct_or_void_vote(request: HttpRequest, pk: int, vote: int) -> HttpRespon
         "sent": posted,
         **_inputs(row, posted),
     }
-    return render_page(request, event, "correct", context, is_wrong=bool(error_message))
+    return render_page(request, event, "correct_vote", context, is_wrong=bool(error_message))
 
 
 def _write_correction(vote: Vote, posted: QueryDict, by_roll: int, by: Author) -> str:

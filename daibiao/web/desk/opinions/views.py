@@ -242,7 +242,7 @@ def rework_opinion(request: HttpRequest, pk: int) -> HttpResponse:
     context = {"desk": desk, "opinion": opinion, "form": form, "title": title, "last": last}
     context["call"] = feedback_contact(desk, opinion) if isinstance(form, FeedbackForm) else None
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
-    return render(request, "desk/opinions/anew.html", context, status=status)
+    return render(request, "desk/opinions/reopen.html", context, status=status)
 
 
 def _initial(today: date) -> dict[str, Any]:
@@ -317,7 +317,7 @@ def list_pending_feedback(request: HttpRequest) -> HttpResponse:
             opinion for opinion in waiting if not opinion.village_id and not _reachable(opinion)
         ],
     }
-    return render(request, "desk/opinions/telling.html", context)
+    return render(request, "desk/opinions/pending_feedback.html", context)
 
 
 def _reachable(opinion: Opinion) -> bool:

@@ -119,4 +119,4 @@ def _conflict_response(
         "pairs": diff_drafts(theirs, submitted),
         "lines": "\n".join(paragraph.tokens for paragraph in submitted.paragraphs),
     }
-    return render(request, "desk/report/both.html", context, status=HTTPStatus.CONFLICT)
+    return render(request, "desk/report/edit_conflict.html", context, status=HTTPStatus.CONFLICT)

@@ -236,7 +236,7 @@ def _page(
     }
     return render(
         request,
-        "desk/report/sign.html",
+        "desk/report/finalise.html",
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if error else HTTPStatus.OK,
     )

@@ -76,7 +76,7 @@ def edit_letterhead(request: HttpRequest, report: int) -> HttpResponse:
     context["may_write"] = row.is_written_by(desk.author)
     return render(
         request,
-        "desk/report/dress.html",
+        "desk/report/letterhead.html",
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
     )

@@ -66,7 +66,7 @@ def _editor_response(request: HttpRequest, report: Report, message: str) -> Http
         "words": message,
         "may_write": True,
     }
-    notice = render_to_string("desk/report/pressed.html", context, request)
+    notice = render_to_string("desk/report/edit_result.html", context, request)
     is_signed = report.editions.filter(version=report.version).exists()
     return JsonResponse(build_editor_payload(report) | {"notice": notice, "is_signed": is_signed})
 

@@ -198,7 +198,7 @@ def show_sidebar(request: HttpRequest, report: int) -> HttpResponse:
     """Render the sidebar for htmx after a save, otherwise the whole page."""
     desk, row = get_desk_and_report(request, report)
     is_full_page = "HX-Request" not in request.headers
-    name = "desk/report/page.html" if is_full_page else "desk/report/side.html"
+    name = "desk/report/page.html" if is_full_page else "desk/report/sidebar.html"
     return render(request, name, _editor_context(desk, row))
 
 
@@ -248,7 +248,7 @@ def suggest_figures(request: HttpRequest, report: int) -> HttpResponse:
         "back": reverse("report-page", args=[row.pk]),
     }
     is_htmx = "HX-Request" in request.headers
-    name = "desk/report/place_part.html" if is_htmx else "desk/report/place.html"
+    name = "desk/report/blank_part.html" if is_htmx else "desk/report/blank.html"
     return render(request, name, context)
 
 

@@ -163,7 +163,7 @@ def show_live_tally(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     event_roll = roll_of(event, known)
     shown = sidebar_context(event_roll, parse_submission(request.POST, event_roll, known))
     context = {"desk": desk, "follow": "follow" in request.POST, **shown}
-    return render(request, "desk/roll/state.html", context)
+    return render(request, "desk/roll/summary.html", context)
 
 
 # 粘贴接龙 from the home page: paste the sign-up list, then choose its event.
@@ -190,7 +190,7 @@ def paste_sign_up_list(request: HttpRequest) -> HttpResponse:
     }
     return render(
         request,
-        "desk/roll/chain.html",
+        "desk/roll/paste_signup.html",
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if context["wrong"] else HTTPStatus.OK,
     )

@@ -130,7 +130,7 @@ def edit_consent(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     }
     return render(
         request,
-        "desk/rows/public.html",
+        "desk/rows/consent.html",
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
     )

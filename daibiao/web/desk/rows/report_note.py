@@ -58,8 +58,10 @@ def save_report_note(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     except Refused as error:
         form.add_error("outcome", str(error))
     context = {"desk": desk, "book": entry.register, "row": entry.row, "report_note": form}
-    context |= {"title": "写进报告", "part": "desk/report/note.html"}
-    return render(request, "desk/report/part.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY)
+    context |= {"title": "写进报告", "part": "desk/report/material_card.html"}
+    return render(
+        request, "desk/report/drawer_page.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY
+    )
 
 
 def _confirm(request: HttpRequest, note: RecordNote, entry: RegisterRow) -> None:

@@ -135,7 +135,7 @@ def handle_custom_step(
         "others": [step for step in steps if step is not chosen and desk.may_take_step(step)],
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if request.method == "POST" else HTTPStatus.OK
-    return render(request, "desk/rows/beside.html", context, status=status)
+    return render(request, "desk/rows/handling_step.html", context, status=status)
 
 
 # The page for one workflow step, with only the fields that the step needs.

@@ -192,7 +192,7 @@ def import_holiday_notice(request: HttpRequest) -> HttpResponse:
         "lines": _consecutive_runs(parsed) if parsed else [],
         "may": may_edit_holidays(by),
     }
-    return render(request, "desk/settings/notice.html", context)
+    return render(request, "desk/settings/holiday_notice.html", context)
 
 
 def _consecutive_runs(parsed: Notice) -> list[tuple[str, str, date, date, int]]:

@@ -50,7 +50,7 @@ def enter_recovery_code(request: HttpRequest) -> HttpResponse:
     }
     return render(
         request,
-        "desk/settings/id_key.html",
+        "desk/settings/recovery_key.html",
         context,
         status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
     )
@@ -70,7 +70,7 @@ def show_recovery_sheet(request: HttpRequest) -> HttpResponse:
     if ending in WRITERS:
         return _file(paper, ending)
     context = {"desk": desk, "paper": mark_safe(fragment(paper))}  # noqa: S308 - our own words
-    return render(request, "desk/settings/id_sheet.html", context)
+    return render(request, "desk/settings/recovery_sheet.html", context)
 
 
 def office_of(desk: Desk) -> str:
