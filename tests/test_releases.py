@@ -10,12 +10,15 @@ from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from dataclasses import replace
 from datetime import UTC, datetime
+from io import BytesIO
 from pathlib import Path
 from typing import Any
 
+import docx
 import pytest
 import time_machine
 from django.conf import settings
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
@@ -27,22 +30,28 @@ from daibiao.configuration import Configuration
 from daibiao.figures.catalogue import FIGURES
 from daibiao.ops.cli import main
 from daibiao.ops.commands import COMMANDS
-from daibiao.people.models import Person
+from daibiao.people.models import Person, User
 from tests.support.corrected_figures import CORRECTED
 from tests.support.databases import use_database
+from tests.support.imported_rows import imported_rows
 from tests.support.permission_walk import ADDRESSES
 from tests.support.shared_samples import SAMPLES
 from tests.support.surface import commands, keys_of, offered_to_programs, python_name_exists
 
 pytestmark = pytest.mark.only_on("sqlite")
 RELEASES = sorted(path for path in (SAMPLES / "releases").iterdir() if path.is_dir())
-FIRST, SECOND = SAMPLES / "releases/aa7cecc", SAMPLES / "releases/11cecbc"
+FIRST, SECOND, THIRD = (SAMPLES / "releases" / name for name in ("aa7cecc", "11cecbc", "c5b2743"))
+# Plans and a draft that the third release made on its data: see the README there.
+WORK = THIRD / "work"
+TOWN_YEAR = ("--town", "qingshan", "--year", "2026")
+DRAFT = 3  # the presidium's report, drafted from the records
 # Later than every sample was made: nothing is counted before its date.
 NOW = datetime(2027, 1, 4, 2, tzinfo=UTC)
 # How many identity numbers each release stored, and the SHA-256 of them in the order of their rows.
 ID_NUMBERS = {
     "aa7cecc": (127, "1b6a63435d0522f1bb43372e3b17c84f9ccf02fe3382c4d32bb717669e426ff8"),
     "11cecbc": (175, "3975b98599f9baeadcf2b478b1b6a10daef3b770e6cb5d4a330e74eed8300332"),
+    "c5b2743": (175, "3975b98599f9baeadcf2b478b1b6a10daef3b770e6cb5d4a330e74eed8300332"),
 }
 Ask = Callable[..., Any]
 
@@ -54,14 +63,15 @@ def unpacked(release: Path, folder: Path) -> Configuration:
             packed.extraction_filter = tarfile.tar_filter  # with its permissions
         packed.extractall(folder)  # noqa: S202 - our own sample
     data = folder / "data"
-    return replace(configuration_of(data), secret_key=(data / "secret_key").read_text())
+    return configuration_of(data, (data / "secret_key").read_text())
 
 
-def configuration_of(data: Path) -> Configuration:
+def configuration_of(data: Path, secret_key: str | None) -> Configuration:
     """The configuration of an installation that keeps everything, keys too, in `data`."""
     return replace(
         settings.CONFIGURATION,
         data=data,
+        secret_key=secret_key,
         backups=data / "backups",
         id_key=data / "id_number_key",
         database={**settings.CONFIGURATION.database, "NAME": str(data / "daibiao.sqlite3")},
@@ -127,7 +137,9 @@ def assert_same_figures(release: Path, ask: Ask) -> None:
     for file in files:
         then = json.loads(file.read_text(encoding="utf-8"))
         year = str(then["year"])
-        now = ask("figures", "--town", then["town"], "--year", year)
+        # The third release's figures of 2026 were taken before its report year's cut-off day.
+        as_of = ("--as-of", then["as_of"]) if release == THIRD else ()
+        now = ask("figures", "--town", then["town"], "--year", year, *as_of)
         values = {figure["code"]: figure["value"] for figure in now["figures"]}
         expected = {
             figure["code"]: corrected.get((year, figure["code"]), figure["value"])
@@ -153,24 +165,88 @@ def test_its_identity_numbers_open(release: Path) -> None:
     assert id_numbers() == ID_NUMBERS[release.name]
 
 
-def test_a_backup_of_the_second_release_is_restored_on_another_machine(
-    ask: Ask, tmp_path: Path
-) -> None:
+@pytest.mark.parametrize("sample", [SECOND, THIRD], ids=lambda path: path.name)
+def test_its_backup_is_restored_on_another_machine(sample: Path, ask: Ask, tmp_path: Path) -> None:
     """The first release's backup needs every migration, so test_backup.py restores it nightly."""
-    original = unpacked(SECOND, tmp_path)
+    original = unpacked(sample, tmp_path)
     recovery_code = original.id_key_file.read_text().splitlines()[1]
-    restored = configuration_of(tmp_path / "restored")
+    restored = configuration_of(tmp_path / "restored", original.secret_key)
     with using(restored):
-        assert ask("restore", str(SECOND / "demo.backup"))["closed_id_numbers"] == 175
+        assert ask("restore", str(sample / "demo.backup"))["closed_id_numbers"] == 175
         assert ask("key", "--enter", recovery_code)["closed"] == 0
-        assert id_numbers() == ID_NUMBERS[SECOND.name]
-        assert_same_figures(SECOND, ask)
+        assert id_numbers() == ID_NUMBERS[sample.name]
+        assert_same_figures(sample, ask)
     before, after = (
         {file.name: file.read_bytes() for file in folder.rglob("*") if file.is_file()}
         for folder in (original.uploads, restored.uploads)
     )
     assert len(after) == 7
     assert after == before
+
+
+def assert_same_rows(batch: int, sample: str) -> None:
+    """The batch wrote the sample's rows and values. Columns added since then are ignored."""
+    expected = json.loads((WORK / sample).read_text(encoding="utf-8"))
+    written = imported_rows(batch)
+    assert written.keys() == expected.keys()
+    for place, values in expected.items():
+        assert {name: written[place].get(name) for name in values} == values, place
+
+
+def test_a_saved_plan_file_gives_the_same_rows(ask: Ask, tmp_path: Path) -> None:
+    with using(unpacked(THIRD, tmp_path)):
+        assert main(["init"]) == 0
+        plan = ("--plan", str(WORK / "plan.json"))
+        result = ask("import", str(WORK / "workbook.xlsx"), *TOWN_YEAR, *plan, "--commit")
+        assert_same_rows(result["batch"], "rows.json")
+
+
+class TestEncryptedCopy:
+    """The third release's second copy, taken after an import with a plan and a Word export."""
+
+    @pytest.fixture(scope="class", autouse=True)
+    @classmethod
+    def restored(cls, tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+        folder = tmp_path_factory.mktemp("encrypted")
+        original = unpacked(THIRD, folder)
+        recovery_code = original.id_key_file.read_text().splitlines()[1]
+        empty = configuration_of(folder / "restored", original.secret_key)
+        with using(empty), time_machine.travel(NOW):
+            assert main(["restore", str(WORK / "encrypted.backup"), "--code", recovery_code]) == 0
+            yield
+
+    @pytest.fixture
+    def clerk(self) -> Client:
+        client = Client()
+        client.force_login(User.objects.get(username="maxiaoyun"))
+        return client
+
+    def test_the_recovery_code_opens_its_identity_numbers(self) -> None:
+        assert id_numbers() == ID_NUMBERS[THIRD.name]
+
+    def test_its_stored_plans_are_listed(self, clerk: Client) -> None:
+        assert "《workbook.xlsx》走访意见" in clerk.get("/import/sources/").text
+
+    def test_its_stored_plans_apply_to_a_later_workbook(self, ask: Ask) -> None:
+        result = ask("import", str(WORK / "workbook-later.xlsx"), *TOWN_YEAR, "--commit")
+        assert_same_rows(result["batch"], "rows-later.json")
+
+    def test_its_draft_opens_and_exports_the_same_text(self, clerk: Client) -> None:
+        expected = word_paragraphs((WORK / "draft.docx").read_bytes())
+        assert len(expected) > 20
+        page = clerk.get(f"/report/{DRAFT}/")
+        assert page.status_code == 200
+        assert "坚持党的领导，依法行使职权" in page.text
+        exported = clerk.get(f"/report/{DRAFT}/export/docx/?anyway=1")
+        assert word_paragraphs(exported.content) == expected
+
+    def test_its_word_export_comes_back_unchanged(self, clerk: Client) -> None:
+        file = SimpleUploadedFile("draft.docx", (WORK / "draft.docx").read_bytes())
+        assert "正文没有新的改动" in clerk.post(f"/report/{DRAFT}/word/", {"file": file}).text
+
+
+def word_paragraphs(file: bytes) -> list[str]:
+    return [paragraph.text for paragraph in docx.Document(BytesIO(file)).paragraphs]
 
 
 def test_a_lost_python_name_or_argument_is_noticed() -> None:
@@ -211,6 +287,10 @@ def test_nothing_that_it_offered_has_gone(release: Path, ask: Ask, tmp_path: Pat
         "api": offered_to_programs(Client().get("/api/v1/openapi.json").json()),
         "python": set(filter(python_name_exists, offered.get("python", ()))),
     }
+    if release == THIRD:
+        # Its list also has figures that this text does not cite: each must still exist.
+        cited = {f"report.sentences[].figures.{code}" for code in today["figures"]}
+        today["json"] |= {key for key in offered["json"] if key.partition("@")[0] in cited}
     assert {part: sorted(set(offered[part]) - today[part]) for part in offered} == {
         part: [] for part in offered
     }
