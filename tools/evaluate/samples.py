@@ -18,10 +18,10 @@ import django
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "daibiao.settings")
 django.setup()
 
-from daibiao.reports.tests.test_whole_papers import tally
 from tests.support.labelled import labelled_in
 from tests.support.scoring import Label, Score, score_one
 from tests.support.shared_samples import shared
+from tools.evaluate.scores.binding import tally
 
 
 def main() -> None:

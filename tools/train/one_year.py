@@ -3,8 +3,8 @@
     just train
 
 Logistic regressions over `one_year.tsv` and `taught/one_year_words.txt` in `tests/samples/reading`;
-the weights are written to `reports/renewing`. `reports/tests/test_one_year.py` measures them on
-other reports.
+the weights are written to `reports/renewing`. `tools/evaluate/scores/renewal.py` measures them
+on other reports.
 """
 
 from __future__ import annotations

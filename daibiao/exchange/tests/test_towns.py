@@ -24,24 +24,6 @@ def test_every_figure_is_true_after_one_import(
 
 
 @EVERY_TOWN
-def test_every_row_that_a_person_must_decide_is_asked(
-    town: str, sample_towns: dict[str, Imported]
-) -> None:
-    asked = towns.said(sample_towns[town].verdict, Severity.DOUBTFUL)
-    entries = list(towns.of_list(town, "ask"))
-    missed = [e for e in entries if not any(place in asked for place in towns.places(e))]
-    assert len(missed) <= 0.03 * len(entries), missed
-
-
-@EVERY_TOWN
-def test_hardly_any_question_is_needless(town: str, sample_towns: dict[str, Imported]) -> None:
-    verdict = sample_towns[town].verdict
-    wanted = {place for e in towns.of_list(town, "ask") for place in towns.places(e)}
-    needless = towns.said(verdict, Severity.DOUBTFUL).keys() - wanted
-    assert len(needless) <= 0.01 * len(towns.states(verdict)), needless
-
-
-@EVERY_TOWN
 def test_what_was_repaired_is_shown(town: str, sample_towns: dict[str, Imported]) -> None:
     shown = towns.said(sample_towns[town].verdict, Severity.REPAIRED)
     for entry in towns.of_list(town, "confirm"):

@@ -1,32 +1,11 @@
-"""The rules against the model-labelled corpus: recall and precision, and silence on clean texts."""
+"""The rules against the model-labelled corpus: clean texts, and the seed's defects."""
 
 from __future__ import annotations
 
-import pytest
-
 from daibiao.proofreading.run import proofread
-from tests.support.scoring import Score, score, seen
 from tests.support.shared_samples import shared
 
 CLEAN = ("101", "106", "111", "115", "119", "121", "131", "138", "143")
-
-
-@pytest.fixture(scope="module")
-def result() -> Score:
-    return score(shared() / "corpus/dev", seen())
-
-
-def test_nine_of_ten_defects_are_found(result: Score) -> None:
-    assert result.recall() >= 0.9, dict(result.missed)
-
-
-def test_nine_of_ten_findings_are_right(result: Score) -> None:
-    assert result.precision() >= 0.9, dict(result.too_much)
-
-
-def test_every_kind_is_found_more_often_than_not(result: Score) -> None:
-    weak = {kind for kind, labels in result.missed.items() if len(labels) > result.right[kind]}
-    assert weak == set()
 
 
 def test_clean_reports_and_regulations_have_no_errors() -> None:

@@ -2,29 +2,10 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
-from daibiao.reading import words
 from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
-from daibiao.reading.guessing import guess_choice, leading_code, rank_choices
-
-
-def test_leave_one_out_guesses_are_rarely_wrong() -> None:
-    """Uses words from sample workbooks, also leaving out their substrings and superstrings."""
-    right = wrong = 0
-    for path in (Path(words.__file__).parent / "values").glob("*.tsv"):
-        for line in path.read_text(encoding="utf-8").splitlines()[1:]:
-            code, word, seen = line.split("\t")
-            if path.stem != "YesNo" and "{" not in word and seen != "usual" and len(word) > 1:
-                guessed = leading_code(
-                    rank_choices(path.stem, word, without=words.plain_cell(word))
-                )
-                right += guessed == code
-                wrong += guessed not in (code, None)
-    assert wrong <= 0.03 * (right + wrong)
-    assert right > 300
+from daibiao.reading.guessing import guess_choice
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import replace
 from decimal import Decimal
-from pathlib import Path
 
 import pytest
 
@@ -100,7 +99,7 @@ def test_doubted_number_is_open_with_its_figure_offered() -> None:
 @pytest.mark.parametrize("rest", ["", "\n五、存在的问题\n" + "监督的实效还有待增强。" * 90])
 def test_classifier_fills_no_part_with_the_total(rest: str) -> None:
     """Alone, and in a long paper; 闭会期间 is a part that has its own figure."""
-    lines = (Path(__file__).parent / "led_in.tsv").read_text("utf-8").splitlines()
+    lines = (shared() / "reading" / "led_in.tsv").read_text("utf-8").splitlines()
     parts = [line.removeprefix("some\t") for line in lines if line.startswith("some\t")]
     texts = [TITLE + part.replace("\\n", "\n") + rest for part in parts]
     filled = [

@@ -1,32 +1,10 @@
-"""Whole reports, of which no weight was learnt: the sentences of their year alone are marked."""
+"""Sentences that are true of their year alone are marked when a report is renewed."""
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-
 import pytest
 
-from daibiao.reports.renewing.edits import Edit
-from daibiao.reports.renewing.last_years import find_dated_sentences
-from tests.support.shared_samples import shared
-
-LABEL = "◆"
-
-
-def marked_in(text: str) -> set[str]:
-    return {matter.text for matter in find_dated_sentences(text, 2025, "青山镇", [])}
-
-
-def test_most_are_marked_and_few_others() -> None:
-    papers = (shared() / "reading" / "one_year_apart.txt").read_text("utf-8").split("\n=====\n")
-    counted: Counter[tuple[bool, bool]] = Counter()
-    for paper in papers:
-        marked = marked_in(paper.replace(LABEL, ""))
-        for sentence in re.findall(r"[^。！？\n]+[。！？][”’」]?", paper):
-            counted[LABEL in sentence, sentence.replace(LABEL, "").strip() in marked] += 1
-    assert counted[True, True] >= 0.8 * (counted[True, True] + counted[True, False]), counted
-    assert counted[False, True] <= 0.12 * (counted[False, True] + counted[False, False]), counted
+from tests.support.dated_sentences import is_marked_when_counted, marked_in
 
 
 @pytest.mark.parametrize(
@@ -43,24 +21,6 @@ def test_most_are_marked_and_few_others() -> None:
 )
 def test_a_story_needs_no_day_and_no_number(sentence: str, *, is_marked: bool) -> None:
     assert bool(marked_in(f"镇人大2024年工作总结\n{sentence}\n")) is is_marked
-
-
-def is_marked_when_counted(sentence: str, figure: str = "presidium.meetings") -> bool:
-    """Every 0 stands for a number, and the first one is counted anew."""
-    text = "镇人大2024年工作总结\n" + re.sub(r"(?<!\d)0(?!\d)", "12", sentence)
-    at = text.find("12", text.index("\n"))
-    edits = [Edit(start=at, end=at + 2, text="9", figure=figure)] if at > 0 else []
-    return any(find_dated_sentences(text, 2025, "青山镇", edits))
-
-
-def test_last_years_words_beside_a_new_number_are_mostly_marked() -> None:
-    sentences = (shared() / "reading" / "one_year_words_apart.txt").read_text("utf-8").splitlines()
-    counted = Counter(
-        ("⟦" in sentence, is_marked_when_counted(re.sub("[⟦⟧]", "", sentence)))
-        for sentence in sentences
-    )
-    assert counted[True, True] >= 0.85 * (counted[True, True] + counted[True, False]), counted
-    assert counted[False, True] <= 0.12 * (counted[False, True] + counted[False, False]), counted
 
 
 @pytest.mark.parametrize(

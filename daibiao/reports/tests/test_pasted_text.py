@@ -19,8 +19,8 @@ from daibiao.reports.drafts.draft import Inset
 from daibiao.reports.evidence.outside_text import facts_of
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.tests.test_compose import wanted
-from daibiao.reports.tests.test_reading import names, passages
 from daibiao.reports.uploads.structure import SourceInset, SourceStructure
+from tests.support.passages import names, passages
 
 TITLE = "青山镇人大2024年工作总结\n"
 FEWEST_FILLED = 50

@@ -1,8 +1,6 @@
-"""What leads in to a number: `led_in.tsv` has passages whose numbers are all, or only some."""
+"""What leads in to a number decides whether it counts all, or only some."""
 
 from __future__ import annotations
-
-from pathlib import Path
 
 import pytest
 
@@ -10,17 +8,10 @@ from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.binding.bind import bind
 from daibiao.reports.matching.result import Binding
 
-LEAST_FILLED, MOST_ASTRAY = 0.9, 0.03
-
 
 def bound(passage: str) -> tuple[Binding, ...]:
     text = "青山镇2024年人大工作汇报\n\n" + passage.replace("\\n", "\n")
     return bind(text, find_slots(text))
-
-
-def labelled(label: str) -> list[str]:
-    lines = (Path(__file__).parent / "led_in.tsv").read_text("utf-8").splitlines()
-    return [line.partition("\t")[2] for line in lines if line.startswith(f"{label}\t")]
 
 
 @pytest.mark.parametrize(
@@ -80,17 +71,6 @@ def test_a_subject_outlasts_a_stop_and_a_sweeping_word(passage: str) -> None:
 )
 def test_rhetoric_examples_and_what_has_ended_narrow_nothing(passage: str) -> None:
     assert all(binding.figure for binding in bound(passage))
-
-
-def test_the_number_of_some_hardly_ever_gets_the_figure_of_all() -> None:
-    some = labelled("some")
-    astray = [p for p in some if any(b.figure and "@" not in b.figure for b in bound(p))]
-    assert len(astray) <= MOST_ASTRAY * len(some), astray
-
-
-def test_the_numbers_of_all_are_filled() -> None:
-    bindings = [binding for passage in labelled("all") for binding in bound(passage)]
-    assert sum(bool(binding.figure) for binding in bindings) >= LEAST_FILLED * len(bindings)
 
 
 def test_an_unknown_kind_of_reception_stays_open_with_the_whole_figure_offered() -> None:

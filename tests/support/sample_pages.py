@@ -1,0 +1,31 @@
+"""The sheets of a sample town as the importer reads them, beside their truth."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from daibiao.exchange.pipeline import sheet_pages
+from daibiao.exchange.splitting.logbook import LOG
+from daibiao.exchange.tests.samples import town
+from daibiao.lib.sheets import read
+from daibiao.reading.lines import Page
+
+
+@cache
+def pages_of(folder: Path) -> list[tuple[str, dict[str, Any], list[Page]]]:
+    """Return each sheet's file, truth and pages; a town is read once."""
+    return list(_pages_of(folder))
+
+
+def _pages_of(folder: Path) -> Iterator[tuple[str, dict[str, Any], list[Page]]]:
+    book, manifest = town(folder)
+    for file in manifest["files"]:
+        workbook = read(folder / "registers" / file["file"])
+        for sheet, sheet_truth in zip(workbook.sheets, file["sheets"], strict=True):
+            pages = [p for p in sheet_pages(sheet, book, named=workbook.named) if p.layout != LOG]
+            for page in pages:
+                page.source = list(page.lines)
+            yield file["file"], sheet_truth, pages
