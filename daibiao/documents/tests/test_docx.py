@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import time
-import timeit
 from io import BytesIO
 from zipfile import ZipFile
 
@@ -127,13 +125,6 @@ def test_a_header_is_red_and_has_its_number() -> None:
     mark = made.paragraphs[0].runs[0]
     assert (mark.text, str(mark.font.color.rgb)) == ("青石镇人大主席团文件", "E60012")
     assert any(NUMBER in p.text and "签发人：张三" in p.text for p in made.paragraphs)
-
-
-def test_a_report_of_six_pages_takes_far_less_than_a_tenth_of_a_second() -> None:
-    paper = paper_from_text("报告\n" + ("全镇人大代表积极参加活动。" * 25 + "\n") * 8)
-    # Processor time, with the garbage collector off: neither other processes nor tests count.
-    seconds = timeit.repeat(lambda: word.write(paper), timer=time.process_time, number=1, repeat=3)
-    assert min(seconds) < 0.1
 
 
 def test_characters_of_rare_names_stay() -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Sequence
 from datetime import date, timedelta
 
@@ -15,6 +14,7 @@ from daibiao.election_papers.voter_lists import VoterList, read_list
 from daibiao.elections.models import Contest, Election, Voter
 from daibiao.elections.registering import add_voters, doubles, strike, tell_apart, too_young
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
+from tests.support.calls import count_calls
 
 pytestmark = pytest.mark.django_db
 HEADS = ("姓名", "性别", "身份证号码", "村", "联系电话")
@@ -74,9 +74,8 @@ def test_doubles_among_thirty_thousand_are_found_at_once() -> None:
     )
     twin = Voter.objects.get(election=election, number=7)
     Voter.objects.create(election=election, contest=contest, name=twin.name, birth=twin.birth)
-    began = time.process_time()
     pairs = doubles(election)
-    assert time.process_time() - began < 2
+    assert count_calls(doubles, election) < 30 * 30_000  # not pair by pair
     assert [pair.first for pair in pairs] == [twin]
     tell_apart(pair=(pairs[0].first, pairs[0].second), by=OPERATOR)
     assert doubles(election) == []

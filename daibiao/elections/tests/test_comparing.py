@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import time
 from dataclasses import replace
 from datetime import date, timedelta
 
 from daibiao.elections.comparing import ListedVoter, differences
+from tests.support.calls import count_calls
 
 WANG = ListedVoter("王五", "622701197805120012", date(1978, 5, 12), 1, "柳湾村")
 TWIN = replace(WANG, id_number="622701197805120039")
@@ -31,7 +31,6 @@ def test_thirty_thousand_are_compared_at_once() -> None:
     before = [
         ListedVoter("王五", f"{n:018}", first + timedelta(days=n % 25000)) for n in range(30_000)
     ]
-    began = time.process_time()
     difference = differences(before, before[100:])
-    assert time.process_time() - began < 2
+    assert count_calls(differences, before, before[100:]) < 50 * len(before)  # not pair by pair
     assert (len(difference.gone), difference.same) == (100, 29_900)

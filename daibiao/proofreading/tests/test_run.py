@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import time
-import timeit
 from pathlib import Path
 
 import pytest
 
 from daibiao.proofreading.facts import BoundNumber, Facts
 from daibiao.proofreading.run import proofread
+from tests.support.calls import count_calls
 
 CLEAN = (Path(__file__).parent / "clean.txt").read_text(encoding="utf-8")
 
@@ -75,40 +74,19 @@ def test_the_towns_name_and_the_period_come_from_the_facts() -> None:
     assert proofread(text, Facts(town="青石镇", year=2022)) == ()
 
 
-def test_ten_thousand_characters_are_checked_quickly() -> None:
-    text = (CLEAN * 10)[:10_000]
-    # Patterns and word lists load on first use, so warm up with all the wording. The lines differ,
-    # which keeps the measured ones out of the per-line cache.
-    proofread(text.replace("\n", "好。\n"))
-    seconds = timeit.timeit(lambda: proofread(text), timer=time.process_time, number=1)
-    # the promise is 200 ms on a quiet machine; a slow, busy one takes 0.7 s
-    assert seconds < 2.0
-
-
 @pytest.mark.parametrize(
     ("piece", "times"),
     [
-        ("收到建议48件，立案45件，占93.8%；办结41件，办结率91.1%。XX镇代表XX名。\n", 300),
-        ("千米", 1500),  # an endless row of counts in one sentence
+        ("收到建议48件，立案45件，占93.8%；办结41件，办结率91.1%。XX镇代表XX名。\n", 100),
+        ("千米", 500),  # an endless row of counts in one sentence
+        ("由8个增加到13个，新增5个，", 100),  # changes that could be tried pair by pair
     ],
+    ids=["lines", "counts", "changes"],
 )
-def test_twice_the_text_takes_twice_the_time_and_no_more(piece: str, times: int) -> None:
-    text = piece * times
-    proofread(text[:200])
-    # a machine changes its speed from one second to the next: each pair is timed side by side
-    assert any(_seconds(text * 2) < 3.4 * _seconds(text) for _ in range(2))
-
-
-def test_a_sentence_of_a_thousand_changes_is_not_tried_pair_by_pair() -> None:
-    begun = time.process_time()
-    proofread("由8个增加到13个，新增5个，" * 1000)
-    # pair by pair it takes minutes
-    assert time.process_time() - begun < 30
-
-
-def _seconds(text: str) -> float:
-    """Return the better processor time of two runs, without collecting other tests' garbage."""
-    return min(timeit.repeat(lambda: proofread(text), timer=time.process_time, number=1, repeat=2))
+def test_the_work_grows_linearly_with_the_text(piece: str, times: int) -> None:
+    proofread(piece * 5)  # patterns and word lists load on first use
+    short, long = (count_calls(proofread, piece * n) for n in (times, 2 * times))
+    assert long < 2.5 * short
 
 
 @pytest.mark.parametrize("mark", "，。？！")

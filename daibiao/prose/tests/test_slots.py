@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from itertools import pairwise
 
 import pytest
@@ -10,6 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.prose.quantities.slots import Slot, find_refusals, find_slots
+from tests.support.calls import count_calls
 
 
 def only(text: str) -> Slot:
@@ -109,13 +109,8 @@ def test_any_text_gives_slots_in_order_that_do_not_overlap(text: str) -> None:
     assert all(a.end <= b.start for a, b in pairwise(slots))
 
 
-def test_one_long_paragraph_takes_linear_time() -> None:
+def test_one_long_paragraph_takes_linear_work() -> None:
     sentence = "召开会议12次，收集意见XX条，走访农户三百余户，满意率98.5%；"
-    short, long = (min(_seconds(sentence * n) for _ in range(3)) for n in (300, 1200))
-    assert long < 12 * short
-
-
-def _seconds(text: str) -> float:
-    start = time.process_time()  # of the processor: neighbours do not lengthen it
-    find_slots(text)
-    return time.process_time() - start
+    find_slots(sentence)  # patterns and word lists load on first use
+    short, long = (count_calls(find_slots, sentence * n) for n in (100, 400))
+    assert long < 5 * short
