@@ -22,7 +22,6 @@ from django.db import connections, transaction
 
 from daibiao.files import store
 from tests.clock import DEFAULT_DAY, DEMO_DAY, clock_on
-from tests.support.shared_samples import SAMPLES
 
 if TYPE_CHECKING:  # these take two seconds to import
     from daibiao.demo.county import WishedCounty
@@ -32,19 +31,40 @@ PROJECT = Path(__file__).parents[2]
 CACHE_DIR = PROJECT / ".pytest_cache" / "databases"
 ATTACHED = CACHE_DIR / "attached"
 EMPTY = "tables"
+# The top layers: they have no tables, and the demo and the importer cannot import them.
+NOT_IN_DIGEST = ("web", "urls.py")
 _made_here: set[str] = set()  # on PostgreSQL
 
 
 @cache
 def source_digest() -> str:
     """Return a digest of everything that the cached databases depend on."""
+    return digest_of(PROJECT)
+
+
+def digest_of(project: Path) -> str:
     digest = hashlib.sha256(f"{DEFAULT_DAY} {DEMO_DAY}".encode())
-    sources = [p for p in (PROJECT / "daibiao").rglob("*.py") if "tests" not in p.parts]
-    books = [p for p in (SAMPLES / "registers/dev").rglob("*") if p.is_file()]
-    own = [*Path(__file__).parent.glob("*.py"), PROJECT / "requirements/base.txt"]
-    for path in sorted([*sources, *books, *own]):
+    for path in digested_files(project):
+        digest.update(f"\0{path.relative_to(project).as_posix()}\0".encode())
         digest.update(path.read_bytes())
     return digest.hexdigest()[:16]
+
+
+def digested_files(project: Path) -> list[Path]:
+    """Return the product's code and data files, the sample towns, their builders and the pins."""
+    package = project / "daibiao"
+    product = (path for path in package.rglob("*") if _can_affect_data(path.relative_to(package)))
+    patterns = ("tests/samples/registers/dev/**/*", "tests/support/*.py", "requirements/base.txt")
+    others = (path for pattern in patterns for path in project.glob(pattern))
+    return sorted(path for path in (*product, *others) if path.is_file())
+
+
+def _can_affect_data(path: Path) -> bool:
+    return (
+        path.parts[0] not in NOT_IN_DIGEST
+        and path.name != "README.md"
+        and {"tests", "__pycache__"}.isdisjoint(path.parts)
+    )
 
 
 def cached_path(kind: str) -> Path:
