@@ -27,15 +27,9 @@ from daibiao.registers.wordtable import make
 EXAMPLES = {"pure": (50, 300), "database": (4, 300), "slow": (4, 12)}
 
 
-def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--nightly", action="store_true", help="also run what takes long")
-
-
-def pytest_configure(config: pytest.Config) -> None:
+def pytest_configure() -> None:
     # Findings must not depend on whether this machine has the optional typo data.
     os.environ["DAIBIAO_TYPO_DATA"] = os.devnull
-    config.addinivalue_line("markers", "nightly(on): takes too long for every change")
-    config.addinivalue_line("markers", "only_on(vendor): speaks of one kind of database")
 
 
 def pytest_pycollect_makemodule(module_path: Path, parent: pytest.Collector) -> None:
@@ -43,16 +37,6 @@ def pytest_pycollect_makemodule(module_path: Path, parent: pytest.Collector) -> 
     # importing it takes a second, which most runs need not wait for
     if b"hypothesis" in module_path.read_bytes():
         load_hypothesis_profiles(nightly=bool(parent.config.getoption("--nightly")))
-
-
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Deselect nightly tests by day and, on PostgreSQL, tests that use no database."""
-    nightly = bool(config.getoption("--nightly"))
-    wanted = [item for item in items if is_selected(item, nightly=nightly)]
-    if len(wanted) < len(items):
-        kept = set(wanted)
-        config.hook.pytest_deselected(items=[item for item in items if item not in kept])
-        items[:] = wanted
 
 
 def pytest_collection_finish() -> None:
@@ -80,22 +64,6 @@ def load_hypothesis_profiles(*, nightly: bool) -> None:
             suppress_health_check=[HealthCheck.too_slow],  # that is the machine, not the test
         )
     settings.load_profile("pure")
-
-
-def is_selected(item: pytest.Item, *, nightly: bool) -> bool:
-    vendor = connections["default"].vendor
-    late = item.get_closest_marker("nightly")
-    if late and not nightly and late.kwargs.get("on", vendor) == vendor:
-        return False
-    if (only := item.get_closest_marker("only_on")) and only.args != (vendor,):
-        return False
-    return vendor == "sqlite" or opens_the_database(item)
-
-
-def opens_the_database(item: pytest.Item) -> bool:
-    """By its mark, or through a fixture that asks for the tests' database."""
-    fixtures = {"django_db_setup", "live_server"} & set(getattr(item, "fixturenames", ()))
-    return bool(fixtures) or item.get_closest_marker("django_db") is not None
 
 
 @pytest.fixture(scope="module")

@@ -22,6 +22,7 @@ from daibiao.exchange.background.jobs import MAX_UPLOAD_BYTES
 from daibiao.people.models import FailedLogin
 from tests.support.nginx import HOST, PACKAGE, nginx
 
+pytestmark = pytest.mark.needs("nginx")
 PROJECT = Path(__file__).parent.parent
 STRANGER = "9.9.9.9"
 PATIENCE = 240  # seconds: a busy machine starts slowly

@@ -331,6 +331,7 @@ def test_archive(office: Installation, tmp_path: Path) -> None:
         assert any(name.endswith("2023年/群众意见登记簿.xlsx") for name in archive.namelist())
 
 
+@pytest.mark.needs("fonts")
 def test_board(office: Installation, tmp_path: Path) -> None:
     file = tmp_path / "展板.pdf"
     assert "双峪村人大代表之家展板第1版" in office.run("board", "双峪村", *TOWN, "-o", file)

@@ -29,7 +29,11 @@ from daibiao.slips.rules import LIMIT_WITHOUT_PROOF
 from tests.support import desk
 from tests.support.nginx import HOST, free_ports, nginx
 
-pytestmark = [pytest.mark.nightly, pytest.mark.today(None)]
+pytestmark = [
+    pytest.mark.nightly,
+    pytest.mark.today(None),
+    pytest.mark.needs("nginx", "postgresql"),
+]
 PATIENCE = 240
 OFFICE = """
 import django; django.setup()

@@ -14,6 +14,7 @@ from daibiao.documents import docx as word
 from daibiao.documents.paper import Paper
 from daibiao.documents.plain import paper_from_text
 from daibiao.documents.tests.sample import SAMPLE
+from tests.support.system_packages import require
 
 _STAND_INS = {
     "方正小标宋简体": "Noto Serif CJK SC", "仿宋_GB2312": "Noto Serif CJK SC",
@@ -27,9 +28,10 @@ def paper() -> Paper:
 
 
 def program(name: str) -> str:
-    """The program's path."""
+    """Return the path of LibreOffice or of a poppler tool; skip the test if it is missing."""
+    require("libreoffice" if name == "soffice" else "poppler")
     path = shutil.which(name)
-    assert path, f"{name} is missing: script/test --setup-only installs it"
+    assert path, f"{name} is not on the path"
     return path
 
 

@@ -98,6 +98,7 @@ def differing(page: Image.Image, approved: Image.Image) -> float:
     return sum(counts[MOST:]) / sum(counts)
 
 
+@pytest.mark.needs("browser", "fonts", "poppler")
 def test_each_page_looks_as_approved(printed: tuple[str, Path], tmp_path: Path) -> None:
     kind, file = printed
     pages = pages_of(file, tmp_path)

@@ -35,6 +35,7 @@ def test_a_machine_without_chinese_fonts_says_so(paper: Paper) -> None:
         pdf.write(paper, typst.Fonts(include_system_fonts=False))
 
 
+@pytest.mark.needs("fonts")
 def test_the_body_is_set_in_the_best_face_that_the_machine_has(
     paper: Paper, tmp_path: Path
 ) -> None:

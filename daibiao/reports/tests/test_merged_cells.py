@@ -26,6 +26,7 @@ from daibiao.reports.tests.word_files import (
     renewed,
 )
 from daibiao.reports.uploads.structure import load_structure
+from tests.support.system_packages import require
 
 
 def with_two_heads(rows: int = 1) -> Document:
@@ -44,6 +45,7 @@ def cells_of(paper: Paper) -> list[str]:
 
 
 def printed(paper: Paper) -> str:
+    require("poppler")
     command = ["pdftotext", "-layout", "-", "-"]
     done = subprocess.run(command, input=pdf.write(paper), capture_output=True, check=True)  # noqa: S603
     return done.stdout.decode()

@@ -21,6 +21,7 @@ from daibiao.reports.renewing.compose import compose
 from daibiao.reports.tests.test_compose import wanted
 from daibiao.reports.uploads.structure import SourceInset, SourceStructure
 from tests.support.passages import names, passages
+from tests.support.system_packages import require
 
 TITLE = "青山镇人大2024年工作总结\n"
 FEWEST_FILLED = 50
@@ -31,6 +32,7 @@ def wrapped(text: str) -> str:
 
 
 def out_of_a_pdf(text: str) -> str:
+    require("poppler")
     printed = pdf.write(paper_from_text(text))
     return subprocess.run(
         ["pdftotext", "-", "-"],  # noqa: S607  as installed

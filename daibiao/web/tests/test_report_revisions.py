@@ -83,6 +83,7 @@ def test_only_his_changes_are_shown_and_links_stay(clerk: Client, report: Report
 
 
 @pytest.mark.only_on("sqlite")
+@pytest.mark.needs("libreoffice")
 def test_a_file_saved_by_another_word_processor_gives_no_change(
     clerk: Client, report: Report, tmp_path: Path
 ) -> None:
