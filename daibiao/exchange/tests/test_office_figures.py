@@ -1,73 +1,136 @@
-"""The workbooks of whole sample offices keep giving the right figures."""
+"""The workbooks of whole sample offices give the right figures.
+
+A figure that is known to be misread is an expected failure: take it off the list when it passes.
+"""
 
 from __future__ import annotations
+
+from functools import cache
+from typing import Any, NamedTuple
 
 import pytest
 
 from tests.support import towns, truth
 
-pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite")]
-LATER = pytest.mark.nightly
-# Figures that need a correction in the editor or an answer: see test_office_plans.py.
-OFF = {
-    "choumutang": "",
-    "duanliang": "",
-    "lingwang": "",
-    "mayingqing": "",
-    "qinggangya": "",
-    "ruoxiban": "reception.days reception.visitors reception.items",
-    "chunxi": "",
-    "huaibo": "",
-    "jinyuan": "opinions.to_villages opinions.to_township",
-    "liao": "",
-    "chaqing": (
-        "assistance.plans assistance.measures assistance.measures_done assistance.funds "
-        "assistance.done_rate"
-    ),
-    "banan": "",
-    "chahuaqing": (
-        "attendance.due attendance.leave attendance.absent attendance.present attendance.rate "
-        "opinions.on_spot opinions.cannot_do opinions.open opinions.concluded "
-        "opinions.conclusion_rate opinions.told_back opinions.resulted opinions.feedback_rate "
-        "visits.deputies"
-    ),
-    "dingao": "",
-    "huapidian": "subsidies.payments subsidies.amount",
-    "qitang": "",
-    "xianyong": "",
-    "duanshupao": "",
-    "fengmuao": "",
-    "gudang": "",
-    "jianquangou": "",
-    "suoyiping": "",
-    "huaixian": "",
-    "maiduoying": (
-        "opinions.at_reception opinions.category.health opinions.conclusion_rate "
-        "opinions.out_of_scope opinions.received"
-    ),
-    "nanqi": (
-        "suggestions.assigned suggestions.due suggestions.in_session suggestions.overdue "
-        "suggestions.received suggestions.reply_rate"
-    ),
-    "nongtong": (
-        "disputes.base disputes.found disputes.oral disputes.settled "
-        "disputes.settled_carried_over disputes.settled_of_found disputes.settlement_rate "
-        "disputes.written homes.equipped "
-        "households.surveyed opinions.at_reception opinions.category.water "
-        "opinions.closed opinions.concluded opinions.conclusion_rate "
-        "opinions.feedback_rate opinions.received opinions.resulted opinions.to_township "
-        "opinions.told_back"
-    ),
-    "zhaopu": "deputy_reports.voters",
-}
+pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite"), pytest.mark.slow]
+EVERYDAY_OFFICES = ("choumutang", "duanliang", "lingwang")
+OTHER_OFFICES = (
+    "banan", "chahuaqing", "chaqing", "chunxi", "dingao", "duanshupao", "fengmuao", "gudang",
+    "huaibo", "huaixian", "huapidian", "jianquangou", "jinyuan", "liao", "maiduoying", "mayingqing",
+    "nanqi", "nongtong", "qinggangya", "qitang", "ruoxiban", "suoyiping", "xianyong", "zhaopu",
+)  # fmt: skip
 # the facts of the first six towns in the books of other clerks
 AGAIN = ("jiyuan2", "jiyuan3", "qingsui2", "wanglong2", "wanglong3", "weihe2", "weihe3", "yannao2")
 
+# By office and reason. test_office_plans.py holds the corrections that a clerk would make.
+MISREAD = {
+    "ruoxiban": {
+        "reception days are a matrix of homes and months that needs two reshaping steps": (
+            "reception.days reception.visitors reception.items"
+        ),
+    },
+    "jinyuan": {
+        "the handler of one opinion is misread until its cell is replaced": (
+            "opinions.to_villages opinions.to_township"
+        ),
+    },
+    "chaqing": {
+        "two rows of the assistance sheet are read as plans, though they are none": (
+            "assistance.plans assistance.measures assistance.measures_done assistance.funds "
+            "assistance.done_rate"
+        ),
+    },
+    "chahuaqing": {
+        "a sign-in list with one row for each deputy is not grouped into its activities": (
+            "attendance.due attendance.leave attendance.absent attendance.present attendance.rate"
+        ),
+        "已答复（暂不具备条件） is not read as closed with an explanation": (
+            "opinions.on_spot opinions.cannot_do opinions.open opinions.concluded "
+            "opinions.conclusion_rate opinions.told_back opinions.resulted opinions.feedback_rate"
+        ),
+        "the visiting deputy is named only in section headings": "visits.deputies",
+    },
+    "huapidian": {
+        "one row of the subsidy sheet is misread until four of its cells are emptied": (
+            "subsidies.payments subsidies.amount"
+        ),
+    },
+    "maiduoying": {
+        "rows wait until the clerk says which namesake or village is meant": (
+            "opinions.at_reception opinions.category.health opinions.conclusion_rate "
+            "opinions.out_of_scope opinions.received"
+        ),
+    },
+    "nanqi": {
+        "rows wait until the clerk says which namesake or village is meant": (
+            "suggestions.assigned suggestions.due suggestions.in_session suggestions.overdue "
+            "suggestions.received suggestions.reply_rate"
+        ),
+    },
+    "nongtong": {
+        "the column 哪天 of three villages is not read as the day of settlement": (
+            "disputes.base disputes.found disputes.oral disputes.settled "
+            "disputes.settled_carried_over disputes.settled_of_found disputes.settlement_rate "
+            "disputes.written"
+        ),
+        "equipment in one row of things and ticks is not found as a table": "homes.equipped",
+        "a tick says that incomes were asked, not what they are": "households.surveyed",
+        "opinions are missing until a date is corrected and the questions are answered": (
+            "opinions.at_reception opinions.category.water "
+            "opinions.closed opinions.concluded opinions.conclusion_rate "
+            "opinions.feedback_rate opinions.received opinions.resulted opinions.to_township "
+            "opinions.told_back"
+        ),
+    },
+    "zhaopu": {
+        "several deputies and the numbers of their voters share one cell": "deputy_reports.voters",
+    },
+}
+REASONS = {
+    (office, figure): reason
+    for office, reasons in MISREAD.items()
+    for reason, figures in reasons.items()
+    for figure in figures.split()
+}
 
-@pytest.mark.parametrize("town", [*OFF, *(pytest.param(town, marks=LATER) for town in AGAIN)])
-def test_the_figures_of_a_whole_office_are_right(town: str) -> None:
-    here = truth.made(town)
-    verdict = towns.imported(here, town, towns.files_of(town))
-    expected = set(OFF.get(town, "").split())
-    assert set(towns.untrue(here, town)) == expected
-    assert verdict.to_look_at or not expected
+
+class Outcome(NamedTuple):
+    wrong_figures: dict[str, tuple[Any, Any]]
+    needs_attention: bool
+
+
+@cache
+def import_office(office: str) -> Outcome:
+    """Import once: the rows are rolled back with the first test that asks, the outcome stays."""
+    township = truth.made(office)
+    verdict = towns.imported(township, office, towns.files_of(office))
+    return Outcome(towns.untrue(township, office), bool(verdict.to_look_at))
+
+
+@pytest.mark.parametrize(
+    "office",
+    [
+        *(pytest.param(office, marks=pytest.mark.everyday) for office in EVERYDAY_OFFICES),
+        *OTHER_OFFICES,
+        *(pytest.param(office, marks=pytest.mark.nightly) for office in AGAIN),
+    ],
+)
+def test_figures_are_right_apart_from_known_misreads(office: str) -> None:
+    wrong = import_office(office).wrong_figures
+    assert {code: values for code, values in wrong.items() if (office, code) not in REASONS} == {}
+
+
+@pytest.mark.parametrize(
+    ("office", "figure"),
+    [
+        pytest.param(*case, marks=pytest.mark.xfail(reason=why, raises=AssertionError, strict=True))
+        for case, why in REASONS.items()
+    ],
+)
+def test_a_hard_figure_is_right(office: str, figure: str) -> None:
+    assert figure not in import_office(office).wrong_figures
+
+
+@pytest.mark.parametrize("office", MISREAD)
+def test_an_import_with_a_misread_asks_for_attention(office: str) -> None:
+    assert import_office(office).needs_attention
