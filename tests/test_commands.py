@@ -30,6 +30,7 @@ from daibiao.documents.reading import read
 from daibiao.ops.commands import COMMANDS
 from tests.support.data_folders import empty_office, told_office
 
+pytestmark = pytest.mark.slow
 PROJECT = Path(__file__).parent.parent
 PROGRAM = (sys.executable, "-m", "daibiao")
 TOWN = ("--town", "qingsui")

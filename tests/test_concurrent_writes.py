@@ -26,7 +26,7 @@ from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.everyday_on_postgresql]
 CLERKS = 4
 TODAY = date(2025, 11, 20)
 

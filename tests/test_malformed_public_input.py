@@ -15,7 +15,7 @@ from daibiao.slips.actions import SpokenWord, say
 from daibiao.slips.tests.test_submission import sent
 from tests.permissions.interfaces import BEHIND_CODES, COME_IN
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ODD = ("长" * 300, "9" * 300, "a\0b", "\u202e😀'\"%s{{ 1 }}")
 FIELDS = (
     *("username", "password", "next", "kept", "otp", "code"),

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import date
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
@@ -31,6 +32,7 @@ from daibiao.places.models import Township
 from daibiao.registers.recording import record
 from daibiao.registers.standing import Standing
 
+pytestmark = pytest.mark.slow
 BOOK, DAY = "opinions", date(2025, 6, 2)
 YEAR = Period(date(2025, 1, 1), date(2025, 12, 31))
 SAID = {

@@ -28,7 +28,7 @@ from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 FILE = Path(__file__).with_name("query_counts.json")
 BUDGET: dict[str, int] = json.loads(FILE.read_text(encoding="utf-8"))

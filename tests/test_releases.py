@@ -38,7 +38,7 @@ from tests.support.permission_walk import ADDRESSES
 from tests.support.shared_samples import SAMPLES
 from tests.support.surface import commands, keys_of, offered_to_programs, python_name_exists
 
-pytestmark = pytest.mark.only_on("sqlite")
+pytestmark = [pytest.mark.only_on("sqlite"), pytest.mark.slow]
 RELEASES = sorted(path for path in (SAMPLES / "releases").iterdir() if path.is_dir())
 FIRST, SECOND, THIRD = (SAMPLES / "releases" / name for name in ("aa7cecc", "11cecbc", "c5b2743"))
 # Plans and a draft that the third release made on its data: see the README there.
@@ -193,6 +193,7 @@ def assert_same_rows(batch: int, sample: str) -> None:
         assert {name: written[place].get(name) for name in values} == values, place
 
 
+@pytest.mark.everyday
 def test_a_saved_plan_file_gives_the_same_rows(ask: Ask, tmp_path: Path) -> None:
     with using(unpacked(THIRD, tmp_path)):
         assert main(["init"]) == 0
@@ -201,6 +202,7 @@ def test_a_saved_plan_file_gives_the_same_rows(ask: Ask, tmp_path: Path) -> None
         assert_same_rows(result["batch"], "rows.json")
 
 
+@pytest.mark.everyday
 class TestEncryptedCopy:
     """The third release's second copy, taken after an import with a plan and a Word export."""
 

@@ -108,6 +108,7 @@ def test_every_commit_has_a_version_of_its_own(tmp_path: Path) -> None:
     assert hatch_build.version(tmp_path) == "0.1.20261220.905"
 
 
+@pytest.mark.slow
 class TestWheel:
     def test_it_admits_only_the_versions_that_were_tested(self, built: Path) -> None:
         with zipfile.ZipFile(built) as packed:

@@ -27,7 +27,7 @@ MARKERS = (
 )
 NEEDS_OF_FIXTURES = {"browser": ("browser", "fonts"), "office_pdfs": ("libreoffice", "fonts")}
 # A test that uses one of these is slow without a marker.
-SLOW_FIXTURES = frozenset({"browser", "office_pdfs", "sample_towns"})
+SLOW_FIXTURES = frozenset({"browser", "office_pdfs", "sample_towns", "story"})
 SLOW_NEEDS = frozenset({"browser", "libreoffice", "nginx", "postgresql"})
 # Rough costs in seconds, good enough to start the long files first.
 SLOW_TEST_SECONDS = 3.0

@@ -80,6 +80,7 @@ def tell_the_village(desk: Desk, opinion: Opinion) -> None:
     assert (opinion.told_by, opinion.satisfaction) == ("wall", "")
 
 
+@pytest.mark.everyday
 def test_one_opinion_goes_through_all_hands(desk: Desk, browser: Browser, villager: Page) -> None:
     page, slip = desk.page, speak(villager)
     page.set_viewport_size(PHONE)  # type: ignore[arg-type]

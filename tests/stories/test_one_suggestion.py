@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import Browser
 
 from daibiao.matters.models import Suggestion
@@ -88,6 +89,7 @@ def handed_over(chair: Desk) -> None:
     chair.reads("办理中")
 
 
+@pytest.mark.everyday
 def test_one_suggestion_through_all_hands(desk: Desk, browser: Browser) -> None:
     hands = Hands(browser, desk.address)
     here = f"/registers/suggestions/{dictated(desk).pk}/"

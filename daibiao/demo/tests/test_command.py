@@ -41,6 +41,7 @@ def elsewhere(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Rows
         return told_elsewhere() if connection.vendor == "sqlite" else None
 
 
+@pytest.mark.slow
 @pytest.mark.today("2025-11-20")
 def test_it_says_where_to_look_and_who_may_and_a_second_time_changes_nothing(
     elsewhere: Rows | None, capsys: pytest.CaptureFixture[str]

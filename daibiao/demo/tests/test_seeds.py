@@ -9,7 +9,7 @@ from django.db import connection, transaction
 from daibiao.demo.county import WishedCounty, tell
 from tests.support.databases import demo_database
 
-pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite")]
+pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite"), pytest.mark.slow]
 ASK = (
     "SELECT content, received_on, route FROM matters_opinion ORDER BY id",
     "SELECT name, birth, phone FROM people_person ORDER BY id",

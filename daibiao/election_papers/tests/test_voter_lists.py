@@ -58,6 +58,7 @@ def test_one_number_on_two_lines_is_named() -> None:
     assert "王武与王五的身份证号相同" in voter_list.problems[-1].words
 
 
+@pytest.mark.slow
 def test_doubles_among_thirty_thousand_are_found_at_once() -> None:
     election = an_election(a_township())
     contest = election.contests.all()[0]

@@ -7,6 +7,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
@@ -36,6 +37,7 @@ from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.money.models import FundEntry
 from daibiao.places.models import Township
 
+pytestmark = pytest.mark.slow
 Fact = Callable[[Office], Any]
 BEFORE = Period(date(2022, 12, 31), date(2023, 6, 1))  # it shares days with the year
 AROUND = [YEAR.first, YEAR.last, date(2023, 6, 1)]

@@ -23,6 +23,7 @@ from tests.support.corrected_figures import CORRECTED
 from tests.support.data_folders import empty_office, told_office
 from tests.support.shared_samples import SAMPLES
 
+pytestmark = pytest.mark.slow
 LONGEST = 240
 
 

@@ -27,6 +27,7 @@ from daibiao.ops.tests.test_worker import until
 from daibiao.places.models import Township
 from daibiao.proofreading.language_model.proofreader import ModelProofreader
 
+pytestmark = pytest.mark.slow
 __all__ = ["environ"]
 WITHOUT_CONSOLE = """
 import sys

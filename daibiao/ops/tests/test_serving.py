@@ -17,6 +17,7 @@ from urllib.error import HTTPError
 
 import pytest
 
+pytestmark = pytest.mark.slow
 PROJECT = Path(__file__).parents[3]
 SILENT = ("DATABASE_URL", "DAIBIAO_SECRET_KEY", "DAIBIAO_ALLOWED_HOSTS", "DAIBIAO_COLLECTED")
 

@@ -25,6 +25,7 @@ from daibiao.ops.tables import all_or_nothing, make_tables, migrate
 from daibiao.ops.tests.test_backup import Installation
 from tests.support.data_folders import told_office
 
+pytestmark = pytest.mark.slow
 PROJECT = Path(__file__).parents[3]
 MIGRATE = """
 import os; os.environ["DJANGO_SETTINGS_MODULE"] = "daibiao.settings"

@@ -20,6 +20,8 @@ from daibiao.ops.checks import files
 from daibiao.ops.commands import serve
 from daibiao.ops.keeper import _end_when_told
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_taken_port_is_asked_for_alone(monkeypatch: pytest.MonkeyPatch) -> None:
     """There SO_REUSEADDR takes a port that somebody serves at; another option does not."""

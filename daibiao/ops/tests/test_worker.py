@@ -16,6 +16,7 @@ import pytest
 
 from daibiao.ops.tests.test_serving import PROJECT, SILENT, daibiao, serving, status
 
+pytestmark = pytest.mark.slow
 ROWS = 13_000  # so many that their writing can be seen, and cut short
 BUILD = f"""
 import django; django.setup()

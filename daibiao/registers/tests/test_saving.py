@@ -14,7 +14,7 @@ from daibiao.places.models import Township, Village
 from daibiao.registers.actions import save, save_new
 from daibiao.registers.author import Author, NotAllowed
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.everyday_on_postgresql]
 
 
 def opinion(town: Township, **more: object) -> Opinion:
