@@ -86,7 +86,10 @@ def sitting_of(event: Event) -> Sitting:
 
 @transaction.atomic
 def open_meeting(*, event: Event, at: datetime, there: Headcount, by: Author) -> Sitting:
-    """Open the meeting (宣布开会), fixing the base of every majority. Raises WrongMeetingState, NotAllowed."""
+    """Open the meeting (宣布开会), fixing the base of every majority.
+
+    Raises WrongMeetingState, NotAllowed.
+    """
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)
     sitting = sitting_of(event)
@@ -276,7 +279,10 @@ def _summarize_vote(vote: Vote) -> str:
 
 
 def split_rounds(vote: Vote) -> tuple[list[Vote], list[Vote]]:
-    """The item's valid votes before and after this one. Raises WrongMeetingState if it was voided."""
+    """The item's valid votes before and after this one.
+
+    Raises WrongMeetingState if it was voided.
+    """
     votes = list(Vote.objects.filter(item=vote.item_id, standing=Standing.CONFIRMED))
     if vote not in votes:
         raise WrongMeetingState("这次表决已经作废，请刷新页面。")

@@ -110,7 +110,10 @@ def issue_paper_ballots(
 
 @transaction.atomic
 def return_paper_ballot(*, poll: PhonePoll, person: int, by: Author) -> None:
-    """A blank ballot came back, so the deputy may vote by phone. Raises WrongMeetingState, NotAllowed."""
+    """A blank ballot came back, so the deputy may vote by phone.
+
+    Raises WrongMeetingState, NotAllowed.
+    """
     by.must_write(poll.item.event.township_id)
     _lock_open(poll).voters.filter(person=person, on_paper=True).delete()
 

@@ -72,7 +72,10 @@ def register_named(name: str) -> Register:
 
 
 def export(register: Register, township: Township, year: int, path: Path) -> int:
-    """Write the sheet, or nothing; returns how many rows. Raises UnknownExtension, TableTooLarge."""
+    """Write the sheet, or nothing; returns how many rows.
+
+    Raises UnknownExtension, TableTooLarge.
+    """
     must_be_workbook(path)
     exported = sheet_of(register, township, year)
     write_atomically(path, write(exported.table))

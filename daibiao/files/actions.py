@@ -45,7 +45,7 @@ class IncomingFile:
 def attach(*, row: Model, township: int, file: IncomingFile, by: Author) -> Attachment:
     """Store the file and attach it to `row`.
 
-    Raises NotAllowed, or SubmissionRejected with a message meant to follow the file name.
+    Raises NotAllowed, or FileRejected with a message meant to follow the file name.
     """
     by.must_write(township)
     attachment = store_file(file)
@@ -54,7 +54,7 @@ def attach(*, row: Model, township: int, file: IncomingFile, by: Author) -> Atta
 
 
 def store_file(file: IncomingFile, side: int = SHORT_SIDE) -> Attachment:
-    """Store the bytes and return an unsaved Attachment. Raises SubmissionRejected.
+    """Store the bytes and return an unsaved Attachment. Raises FileRejected.
 
     Cleanup spares unattached bytes for one day.
     """
@@ -69,7 +69,7 @@ def store_file(file: IncomingFile, side: int = SHORT_SIDE) -> Attachment:
 def link_attachment(
     *, attachment: Attachment, row: Model, township: int | None, by: Author
 ) -> None:
-    """Link a stored attachment to `row`. Raises SubmissionRejected, NotAllowed.
+    """Link a stored attachment to `row`. Raises FileRejected, NotAllowed.
 
     For a county row `township` is None and the caller must check permission.
     """
@@ -98,7 +98,7 @@ def attach_picture(
 ) -> Attachment:
     """Attach an already processed picture; `brought` is the digest of its original.
 
-    Raises SubmissionRejected, NotAllowed.
+    Raises FileRejected, NotAllowed.
     """
     if township is not None:
         by.must_write(township)

@@ -67,7 +67,7 @@ UNKNOWN_FORMAT_MESSAGE = "不是照片、扫描件或文件，请选 JPG、PNG�
 
 
 def kind_of(content: bytes) -> FileKind:
-    """Detect the file type. Raises SubmissionRejected with a message meant to follow the file name."""
+    """Detect the file type. Raises FileRejected with a message meant to follow the file name."""
     if content[:3] == b"\xff\xd8\xff" or content[:8] == b"\x89PNG\r\n\x1a\n":
         return FileKind.PICTURE
     if content[:4] == b"RIFF" and content[8:12] == b"WEBP":

@@ -42,7 +42,7 @@ class JottingInput:
 def save_jotting(*, noted: JottingInput, by: Author) -> Jotting:
     """Store the note and its files atomically; a repeat returns the first jotting.
 
-    Raises ValidationError, SubmissionRejected or NotAllowed.
+    Raises ValidationError, FileRejected or NotAllowed.
     """
     existing = _find_existing(noted)
     if existing is not None:

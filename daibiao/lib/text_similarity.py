@@ -63,8 +63,8 @@ def read(text: str) -> TextTraits:
 
 def find_synonyms(text: str) -> list[str]:
     """Return all synonyms of the subjects in `text`, for finding candidate rows."""
-    things = read(text).subjects
-    return [word for words in WORDS.values() for word, _, name in words if name in things]
+    subjects = read(text).subjects
+    return [word for words in WORDS.values() for word, _, name in words if name in subjects]
 
 
 def score_similarity(text: str, others: Sequence[str]) -> list[float]:

@@ -152,7 +152,10 @@ def write(content: SubmissionContent, secret: bytes) -> bytes:
 
 
 def read(data: bytes) -> VerifiedSubmission:
-    """Verify and parse a file. Raises SubmissionRejected if it is damaged, foreign, too large or unsigned."""
+    """Verify and parse a file.
+
+    Raises SubmissionRejected if it is damaged, foreign, too large or unsigned.
+    """
     members = _read_members(data)
     if MANIFEST not in members:
         raise SubmissionRejected(FOREIGN)

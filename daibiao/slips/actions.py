@@ -94,7 +94,7 @@ def store_submission(*, home: Home, word: Submission, sending: RequestInfo) -> S
     For a message to a deputy, pass an unsaved `home` that only names the town. A repeat from the
     same form, or from the same address on the same day, returns the first slip.
 
-    Raises InvalidSubmission, SubmissionRejected or RateLimitReached.
+    Raises InvalidSubmission, FileRejected or RateLimitReached.
     """
     _validate(word)
     slip = _build_slip(home, word, sending)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Sequence
 from datetime import date, timedelta
 
@@ -21,6 +20,7 @@ from daibiao.elections.voter_list import (
     remove_voter,
 )
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
+from tests.support.calls import count_calls
 
 pytestmark = pytest.mark.django_db
 HEADS = ("姓名", "性别", "身份证号码", "村", "联系电话")
@@ -64,6 +64,7 @@ def test_one_number_on_two_lines_is_named() -> None:
     assert "王武与王五的身份证号相同" in voter_list.problems[-1].message
 
 
+@pytest.mark.slow
 def test_doubles_among_thirty_thousand_are_found_at_once() -> None:
     election = an_election(a_township())
     contest = election.contests.all()[0]
@@ -80,9 +81,8 @@ def test_doubles_among_thirty_thousand_are_found_at_once() -> None:
     )
     twin = Voter.objects.get(election=election, number=7)
     Voter.objects.create(election=election, contest=contest, name=twin.name, birth=twin.birth)
-    began = time.process_time()
     pairs = find_possible_duplicates(election)
-    assert time.process_time() - began < 2
+    assert count_calls(find_possible_duplicates, election) < 30 * 30_000  # not pair by pair
     assert [pair.first for pair in pairs] == [twin]
     mark_distinct(pair=(pairs[0].first, pairs[0].second), by=OPERATOR)
     assert find_possible_duplicates(election) == []

@@ -16,7 +16,7 @@ MAX_PHOTOS = 5
 def add_photos(request: HttpRequest, unit_context: UnitContext, row: Model) -> None:
     """Attach the posted photos.
 
-    Raises SubmissionRejected for another kind of file; call it in a transaction.
+    Raises FileRejected for another kind of file; call it in a transaction.
     """
     for file in request.FILES.getlist("photo")[:MAX_PHOTOS]:
         upload = IncomingFile(file.name or "", file.read())

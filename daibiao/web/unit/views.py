@@ -189,7 +189,7 @@ def run_step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
 def _take_step(
     request: HttpRequest, unit_context: UnitContext, suggestion: Suggestion, form: StepForm
 ) -> bool:
-    """Save the step and its photos, or neither. Raises StepUnavailable, SubmissionRejected."""
+    """Save the step and its photos, or neither. Raises StepUnavailable, FileRejected."""
     if not try_step(request, form, unit_context.author):
         return False
     add_photos(request, unit_context, suggestion)
