@@ -19,9 +19,9 @@ from django.utils import timezone
 
 from tests.support.standalone import FOLDER  # first: it sets Django up
 from bench.lists import log_in
-from daibiao.demo.builders import a_county, a_township, an_account
 from daibiao.matters.models import Opinion
 from daibiao.people.models import HandlingUnit, Person, Role
+from tests.support.builders import a_county, a_township, an_account
 
 MATTERS = 10_000
 RUNS = 7

@@ -32,7 +32,6 @@ from django.test import Client
 
 from tests.support.standalone import FOLDER  # first: it sets Django up
 from daibiao.activities.models import Training
-from daibiao.demo.builders import a_deputy, a_home, a_township, an_account
 from daibiao.events.models import Event
 from daibiao.files.models import Attachment
 from daibiao.matters.kinds.opinion_choices import Channel, Result, Topic
@@ -41,6 +40,7 @@ from daibiao.people.models import HandlingUnit, Role, User
 from daibiao.places.models import ReportYear, Township, Village
 from daibiao.registers.bulk_insert import insert
 from daibiao.registers.search import build
+from tests.support.builders import a_deputy, a_home, a_township, an_account
 from tests.support.ledger import MATTERS, ROUTES, UNITS, VILLAGES
 
 MADE = 20_000

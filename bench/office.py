@@ -36,11 +36,11 @@ from tests.support.standalone import FOLDER
 from bench.crash_safety import free_port
 from bench.lists import fill, log_in, middle_and_95
 from bench.public import spent
-from daibiao.demo.builders import an_account
 from daibiao.ops.commands.serve import THREADS
 from daibiao.ops.schema_setup import make_tables
 from daibiao.people.models import Role, User
 from daibiao.registers.search import build
+from tests.support.builders import an_account
 
 WORKERS = 2
 PATIENCE = 300  # seconds until a server of a busy machine answers

@@ -24,13 +24,13 @@ from django.test.utils import CaptureQueriesContext
 
 from tests.support.standalone import FOLDER  # first: it sets Django up
 from bench.lists import fill, log_in, middle_and_95, timed
-from daibiao.demo.builders import a_report, an_account
 from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.demo.vocabulary import MAIN_TOWN
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role, User
 from daibiao.places.models import Township
 from daibiao.registers.search import build
+from tests.support.builders import a_report, an_account
 
 GOAL = 100  # ms, p95
 STORY = "maxiaoyun"  # the clerk of the story town

@@ -23,10 +23,10 @@ from django.db import connection
 
 from tests.support.standalone import FOLDER
 from bench.report import daibiao
-from daibiao.demo.builders import a_township
-from daibiao.demo.first_session import hold_session, prepare_session
 from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.session_papers.output import papers_of
+from tests.support.builders import a_township
+from tests.support.first_session import hold_session, prepare_session
 
 
 def seconds(step: Callable[[], object], times: int) -> list[float]:

@@ -19,8 +19,6 @@ from django.db import connection
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from tests.support.standalone import FOLDER
-from daibiao.demo.an_election import an_election
-from daibiao.demo.builders import a_township
 from daibiao.documents import docx
 from daibiao.documents.text_to_paper import paper_from_text
 from daibiao.elections.models import Voter
@@ -29,6 +27,8 @@ from daibiao.elections.voter_list import find_possible_duplicates
 from daibiao.ops.schema_setup import make_tables
 from daibiao.proofreading.run import proofread
 from daibiao.prose.quantities.slots import find_slots
+from tests.support.builders import a_township
+from tests.support.election import an_election
 
 PROJECT = Path(__file__).resolve().parent.parent
 VOTERS = 30_000

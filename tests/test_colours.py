@@ -99,7 +99,7 @@ def lab(colour: str, sight: tuple[Three, ...]) -> Three:
     return 116 * y - 16, 500 * (x - y), 200 * (y - z)
 
 
-def test_a_word_is_read_on_its_ground() -> None:
+def test_text_and_background_colours_meet_wcag_contrast() -> None:
     assert len(PAIRS) > 50
     for (theme, colours), (word, ground, needed) in itertools.product(THEMES.items(), PAIRS):
         assert contrast(colours[word], colours[ground]) >= needed, (theme, word, ground)

@@ -28,7 +28,7 @@ from openpyxl import load_workbook
 
 from daibiao.documents.reader import read
 from daibiao.ops.commands import COMMANDS
-from tests.support.data_folders import empty_office, told_office
+from tests.support.data_folders import demo_office, empty_office
 
 pytestmark = pytest.mark.slow
 PROJECT = Path(__file__).parent.parent
@@ -309,13 +309,13 @@ def test_undo_import(office: Installation) -> None:
 
 
 def test_words(office: Installation) -> None:
-    words = office.json("words", *TOWN)["words"]
-    assert {word["written"]: word["means"] for word in words} == {"技术、政策": "实用技术"}
+    learned = office.json("words", *TOWN)["words"]
+    assert {word["written"]: word["means"] for word in learned} == {"技术、政策": "实用技术"}
 
 
 def test_demo(tmp_path: Path) -> None:
     # The cached folder was itself filled by `daibiao demo` in a subprocess.
-    office = Installation(told_office(tmp_path / "data"))
+    office = Installation(demo_office(tmp_path / "data"))
     assert office.json("demo", "--towns", "1", "--years", "1")["town"] == "qingshan"
 
 

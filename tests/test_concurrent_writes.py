@@ -10,7 +10,6 @@ import pytest
 from django.db import close_old_connections, connection
 
 from daibiao.audit.queries import first_broken
-from daibiao.demo.builders import a_township, some_opinions
 from daibiao.entries.actions import (
     EditConflict,
     InvalidForm,
@@ -25,6 +24,7 @@ from daibiao.entries.lookups import TownLookups
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
+from tests.support.builders import a_township, some_opinions
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.everyday_on_postgresql]
 CLERKS = 4
@@ -51,7 +51,7 @@ def at_once(act: Callable[[int], str]) -> list[str]:
     return results
 
 
-def test_of_clerks_who_save_one_row_together_one_writes_and_the_others_are_told() -> None:
+def test_concurrent_saves_of_one_row_give_one_write_and_conflicts() -> None:
     town = a_township()
     some_opinions(town, 1)
     pk = Opinion.objects.get().pk
@@ -74,7 +74,7 @@ def test_of_clerks_who_save_one_row_together_one_writes_and_the_others_are_told(
     assert first_broken() is None
 
 
-def test_one_form_pressed_many_times_at_once_is_one_row() -> None:
+def test_form_submitted_concurrently_creates_one_row() -> None:
     town = a_township()
 
     def press(_: int) -> str:
@@ -88,7 +88,7 @@ def test_one_form_pressed_many_times_at_once_is_one_row() -> None:
     assert set(results) == {str(Opinion.objects.get().pk)}
 
 
-def test_papers_that_come_in_together_have_each_their_own_number() -> None:
+def test_concurrent_suggestions_get_distinct_numbers() -> None:
     town = a_township()
 
     def register(number: int) -> str:

@@ -1,4 +1,4 @@
-"""What the environment may say, and how a wrong setting is answered."""
+"""Settings read from the environment, and errors for invalid ones."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ def read(home: Path, **environ: str) -> Configuration:
     return Configuration.from_environment(environ, home)
 
 
-class TestNothingSaid:
-    def test_the_data_lie_in_var_beside_the_code(self, tmp_path: Path) -> None:
+class TestDefaults:
+    def test_default_data_folder_is_var_beside_the_code(self, tmp_path: Path) -> None:
         assert read(tmp_path).data == tmp_path / "var"
 
     def test_the_database_is_a_file_with_the_measured_options(self, tmp_path: Path) -> None:
@@ -27,7 +27,7 @@ class TestNothingSaid:
         assert "journal_mode=WAL" in database["OPTIONS"]["init_command"]
         assert "synchronous=FULL" in database["OPTIONS"]["init_command"]
 
-    def test_only_this_machine_is_answered(self, tmp_path: Path) -> None:
+    def test_only_loopback_hosts_are_allowed_by_default(self, tmp_path: Path) -> None:
         assert read(tmp_path).allowed_hosts == ("localhost", "127.0.0.1", "[::1]")
 
     def test_no_key_is_invented(self, tmp_path: Path) -> None:
@@ -42,27 +42,27 @@ class TestNothingSaid:
 
 
 class TestDataFolder:
-    def test_it_can_be_said(self, tmp_path: Path) -> None:
+    def test_data_folder_can_be_set(self, tmp_path: Path) -> None:
         assert read(tmp_path, DAIBIAO_DATA="/srv/jia").data == Path("/srv/jia")
 
-    def test_a_relative_folder_is_taken_from_where_we_stand(
+    def test_relative_folder_resolves_from_the_working_directory(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.chdir(tmp_path)
         assert read(Path("/"), DAIBIAO_DATA="here").data == tmp_path / "here"
 
-    def test_a_file_is_refused(self, tmp_path: Path) -> None:
+    def test_file_as_data_folder_is_refused(self, tmp_path: Path) -> None:
         (tmp_path / "file").touch()
         with pytest.raises(InvalidSetting, match="不是文件夹"):
             read(tmp_path, DAIBIAO_DATA=str(tmp_path / "file"))
 
 
 class TestSecretKey:
-    def test_the_kept_key_is_used(self, tmp_path: Path) -> None:
+    def test_stored_secret_key_is_used(self, tmp_path: Path) -> None:
         (tmp_path / "secret_key").write_text(f"{KEY}\n")
         assert read(tmp_path, DAIBIAO_DATA=str(tmp_path)).secret_key == KEY
 
-    def test_a_said_key_goes_before_the_kept_one(self, tmp_path: Path) -> None:
+    def test_environment_key_overrides_the_stored_one(self, tmp_path: Path) -> None:
         (tmp_path / "secret_key").write_text(KEY)
         key = "s" * 32
         settings = read(tmp_path, DAIBIAO_DATA=str(tmp_path), DAIBIAO_SECRET_KEY=key)
@@ -84,7 +84,7 @@ class TestSecretKey:
 
 
 class TestDatabaseUrl:
-    def test_every_part_is_read(self, tmp_path: Path) -> None:
+    def test_database_url_parts_are_parsed(self, tmp_path: Path) -> None:
         url = "postgresql://jia:p%40ss@db.example.cn:5433/county?sslmode=require"
         database = read(tmp_path, DATABASE_URL=url).database
         expected = {"NAME": "county", "USER": "jia", "PASSWORD": "p@ss", "PORT": "5433"}
@@ -92,7 +92,7 @@ class TestDatabaseUrl:
         assert database["HOST"] == "db.example.cn"
         assert database["OPTIONS"] == {"sslmode": "require"}
 
-    def test_connections_are_kept_and_looked_at_before_use(self, tmp_path: Path) -> None:
+    def test_connections_are_persistent_and_health_checked(self, tmp_path: Path) -> None:
         database = read(tmp_path, DATABASE_URL="postgres://db/county").database
         assert database["CONN_MAX_AGE"] is None
         assert database["CONN_HEALTH_CHECKS"] is True
@@ -119,31 +119,33 @@ class TestDatabaseUrl:
             ("postgresql://[::1/county", "写法不对"),
         ],
     )
-    def test_another_address_is_refused(self, tmp_path: Path, url: str, why: str) -> None:
+    def test_unsupported_database_url_is_refused(self, tmp_path: Path, url: str, why: str) -> None:
         with pytest.raises(InvalidSetting, match=why):
             read(tmp_path, DATABASE_URL=url)
 
 
 class TestAllowedHosts:
-    def test_they_come_beside_the_loopback(self, tmp_path: Path) -> None:
+    def test_allowed_hosts_are_added_to_loopback(self, tmp_path: Path) -> None:
         hosts = read(tmp_path, DAIBIAO_ALLOWED_HOSTS="jia.cn， 10.0.0.8,,localhost").allowed_hosts
         assert hosts == ("localhost", "127.0.0.1", "[::1]", "jia.cn", "10.0.0.8")
 
-    def test_the_address_of_telephones_is_one_of_them(self, tmp_path: Path) -> None:
+    def test_public_address_is_an_allowed_host(self, tmp_path: Path) -> None:
         hosts = read(tmp_path, DAIBIAO_ADDRESS="http://10.0.0.8:8000").allowed_hosts
         assert hosts == ("localhost", "127.0.0.1", "[::1]", "10.0.0.8")
 
     @pytest.mark.parametrize("host", ["http://jia.cn", "jia.cn:8000", "青山.cn", "jia cn", "[x]"])
-    def test_what_is_no_host_is_refused(self, tmp_path: Path, host: str) -> None:
+    def test_invalid_host_is_refused(self, tmp_path: Path, host: str) -> None:
         with pytest.raises(InvalidSetting, match="不是主机名"):
             read(tmp_path, DAIBIAO_ALLOWED_HOSTS=host)
 
 
 class TestHttps:
     @pytest.mark.parametrize(("switch", "meant"), [("1", True), ("ON", True), ("0", False)])
-    def test_it_is_a_switch(self, tmp_path: Path, switch: str, meant: bool) -> None:  # noqa: FBT001
+    def test_https_setting_is_parsed_as_a_boolean(
+        self, tmp_path: Path, switch: str, meant: bool
+    ) -> None:  # noqa: FBT001
         assert read(tmp_path, DAIBIAO_HTTPS=switch).https is meant
 
-    def test_anything_else_is_refused(self, tmp_path: Path) -> None:
+    def test_invalid_https_value_is_refused(self, tmp_path: Path) -> None:
         with pytest.raises(InvalidSetting, match="DAIBIAO_HTTPS 只能是 1 或 0"):
             read(tmp_path, DAIBIAO_HTTPS="也许")

@@ -30,8 +30,12 @@ def test_the_pages_of_one_row_keep_to_their_budget(clerk: Client) -> None:
     """Read, changed and begun anew: with a full history of the story behind them."""
     counts = {}
     for slug in ROWS:
-        book = BY_SLUG[slug]
-        pk = book.model._default_manager.order_by("-pk").values_list("pk", flat=True).first()
+        page_register = BY_SLUG[slug]
+        pk = (
+            page_register.model._default_manager.order_by("-pk")
+            .values_list("pk", flat=True)
+            .first()
+        )
         for page in ("<pk>/", "<pk>/edit/", "new/"):
             address = f"/registers/{slug}/{page}"
             counts[address] = queries(clerk, address.replace("<pk>", str(pk)))

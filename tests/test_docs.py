@@ -89,7 +89,7 @@ def targets(page: Path) -> list[str]:
     return [unquote(target.partition("#")[0]) for target in links]
 
 
-def test_every_link_leads_somewhere() -> None:
+def test_every_docs_link_resolves() -> None:
     links = [(page, target) for page in PAGES for target in targets(page)]
     assert len(links) > 40
     broken = [(page.name, target) for page, target in links if not (page.parent / target).exists()]

@@ -1,4 +1,4 @@
-"""Every step of every book × every role: who writes the town's books may take it, nobody else.
+"""Every step of every register, for every role: only the town's writers may take it.
 
 What the presidium decides, it alone.
 """
@@ -9,13 +9,13 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_deputy
 from daibiao.matters.models import Bill
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.people.models import Role
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_deputy
 from tests.support.office import ROLES, WRITERS, TwoTowns
-from tests.support.permission_walk import client_of, without_words, written
+from tests.support.permission_walk import client_of, skip_rendering, written
 from tests.support.url_examples import a_case, a_suggestion
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -34,7 +34,7 @@ def a_matter(slug: str, office: TwoTowns) -> int:
 
 
 @pytest.mark.parametrize("slug", WORKFLOWS)
-def test_only_who_writes_the_books_may_take_a_step(slug: str) -> None:
+def test_only_town_writers_can_take_a_step(slug: str) -> None:
     office = TwoTowns()
     row = a_matter(slug, office)
     clients = {role: client_of(office, role) for role in ROLES}
@@ -47,7 +47,7 @@ def test_only_who_writes_the_books_may_take_a_step(slug: str) -> None:
         if step.presidium_only:
             assert clients[Role.CLERK].post(here, {"remark": "字"}).status_code == 403, step.verb
         for role in others:
-            with without_words():
+            with skip_rendering():
                 answers = clients[role].get(here), clients[role].post(here, {"remark": "字"})
             seen = {answer.status_code for answer in answers}
             assert seen <= {302, 403, 404}, (step.verb, role, seen)

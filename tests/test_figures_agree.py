@@ -10,7 +10,6 @@ import time_machine
 from django.core.cache import cache
 from django.test import Client
 
-from daibiao.demo.builders import OPERATOR, a_county, a_township, an_account, some_opinions
 from daibiao.lib.periods import Period
 from daibiao.matters.feedback import Feedback, finish_rework, record_feedback
 from daibiao.matters.models import Opinion
@@ -20,12 +19,13 @@ from daibiao.places.models import Home, Township
 from daibiao.reports.queries import wanted
 from daibiao.reports.renewal import renew_text
 from daibiao.reports.renewing.compose import compose
+from tests.support.builders import OPERATOR, a_county, a_township, an_account, some_opinions
 from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 
 CODE = "abc"
-TODAY, SAID, ENDED = date(2026, 6, 1), date(2026, 3, 5), date(2026, 3, 20)
+TODAY, RECEIVED, ENDED = date(2026, 6, 1), date(2026, 3, 5), date(2026, 3, 20)
 BLANKS = "青山镇2026年工作报告\n收集群众意见建议XX条，办结XX条，正在办理XX条。"
 
 
@@ -36,13 +36,13 @@ def now() -> Iterator[None]:
         yield
 
 
-def door_of(role: Role, town: Township) -> Client:
+def client_for(role: Role, town: Township) -> Client:
     client = Client()
     client.force_login(an_account(role, town))
     return client
 
 
-def said_everywhere(doors: dict[Role, Client]) -> dict[str, str]:
+def pages_by_interface(doors: dict[Role, Client]) -> dict[str, str]:
     """The page of each door on which the numbers stand."""
     cache.clear()
     pages = {
@@ -59,26 +59,26 @@ def four_opinions(town: Township) -> list[Opinion]:
     """Of one deputy; three have a result, one of them rated 不满意 in the book alone."""
     home = Home.objects.create(township=town, name="镇机关代表之家")
     create_wall_code(home=home, token=CODE, by=OPERATOR)
-    rows = some_opinions(town, 4, SAID)
+    rows = some_opinions(town, 4, RECEIVED)
     deputy = Person.objects.get(township=town, name="代表本人")
     town.opinion_set.update(deputy=deputy)
     ended = town.opinion_set.filter(pk__in=[row.pk for row in rows[:3]])
-    ended.update(result="closed", resulted_on=ENDED, handed_over_on=SAID)
+    ended.update(result="closed", resulted_on=ENDED, handed_over_on=RECEIVED)
     ended.filter(pk=rows[1].pk).update(told_on=ENDED, satisfaction="dissatisfied")
     return rows
 
 
-def test_who_is_not_satisfied_is_in_hand_again_at_every_door() -> None:
+def test_reopened_opinion_counts_as_open_in_every_interface() -> None:
     town = a_township(county=a_county())
-    doors = {role: door_of(role, town) for role in (Role.CLERK, Role.COUNTY, Role.DEPUTY)}
+    doors = {role: client_for(role, town) for role in (Role.CLERK, Role.COUNTY, Role.DEPUTY)}
     rows = four_opinions(town)
 
     def check(done: int, in_hand: int) -> None:
-        pages = said_everywhere(doors)
+        pages = pages_by_interface(doors)
         assert f'正在办理<span class="num">{in_hand}</span>' in pages["list"]
         assert f"{in_hand} 条" in pages["figures"] or f">{in_hand}<" in pages["figures"]
-        words = f"今年收到 <b>4</b> 条：办成 <b>{done}</b> 条，正在办 <b>{in_hand}</b> 条"
-        assert words in pages["public"]
+        expected = f"今年收到 <b>4</b> 条：办成 <b>{done}</b> 条，正在办 <b>{in_hand}</b> 条"
+        assert expected in pages["public"]
         assert f">{in_hand}<" in pages["county"]
         assert "意见 4条" in pages["telephone"]
         period = Period(date(2026, 1, 1), TODAY)
@@ -89,8 +89,10 @@ def test_who_is_not_satisfied_is_in_hand_again_at_every_door() -> None:
 
     check(3, 1)  # a rating alone changes nothing
     word = Feedback(on=date(2026, 4, 1), satisfaction="dissatisfied", why="又坏了")
-    anew = record_feedback(opinion=rows[0], feedback=word, by=OPERATOR)
-    assert anew is not None
+    rework = record_feedback(opinion=rows[0], feedback=word, by=OPERATOR)
+    assert rework is not None
     check(2, 2)
-    finish_rework(rework=anew, result="closed", answer="换了新的", on=date(2026, 4, 9), by=OPERATOR)
+    finish_rework(
+        rework=rework, result="closed", answer="换了新的", on=date(2026, 4, 9), by=OPERATOR
+    )
     check(3, 1)

@@ -1,4 +1,4 @@
-"""The same facts told by the demo, read from workbooks, typed into forms: the same figures."""
+"""Demo data, workbook import and form entry give the same figures."""
 
 from __future__ import annotations
 
@@ -34,14 +34,14 @@ YEAR, TODAY = 2025, date(2025, 11, 20)
 # who and where: the other books name them; the roll hangs on a happening that must stand first
 FIRST = ("deputies", "districts", "homes", "groups", "households")
 TWICE = ("trainings", "inspections", "activities")
-TOLD = [r.slug for r in REGISTERS if r.slug not in (*FIRST, "attendance")]
+GENERATED_SLUGS = [r.slug for r in REGISTERS if r.slug not in (*FIRST, "attendance")]
 
 
 def story_town() -> Township:
     return Township.objects.get(code="qingshan")
 
 
-def books(here: Township, folder: Path) -> dict[str, Path]:
+def exported_workbooks(here: Township, folder: Path) -> dict[str, Path]:
     """Every register of the town as a workbook."""
     files = {register.slug: folder / f"{register.slug}.xlsx" for register in REGISTERS}
     for slug, path in files.items():
@@ -75,7 +75,7 @@ def figures(here: Township) -> dict[str, Any]:
     }
 
 
-def unlike(first: dict[str, Any], other: dict[str, Any]) -> dict[str, tuple[Any, Any]]:
+def differing_figures(first: dict[str, Any], other: dict[str, Any]) -> dict[str, tuple[Any, Any]]:
     return {code: (value, other[code]) for code, value in first.items() if value != other[code]}
 
 
@@ -92,27 +92,27 @@ def changed(verdict: Verdict) -> dict[str, list[str]]:
 
 def test_every_register_comes_back_unchanged(tmp_path: Path) -> None:
     here = story_town()
-    verdict = imported(here, *books(here, tmp_path).values())
+    verdict = imported(here, *exported_workbooks(here, tmp_path).values())
     assert changed(verdict) == {}
 
 
-def test_the_books_of_the_demo_fill_an_empty_office_with_its_figures(tmp_path: Path) -> None:
+def test_demo_workbooks_reproduce_its_figures_in_an_empty_office(tmp_path: Path) -> None:
     here = story_town()
-    files = books(here, tmp_path)
+    files = exported_workbooks(here, tmp_path)
     with transaction.atomic():  # a paper book has no column for what is handled anew
         Rework.objects.filter(resulted_on=None).delete()
         expected = figures(here)
         transaction.set_rollback(True)
     there = empty_office(here)
     imported(there, *files.values(), accept=True)
-    assert unlike(expected, figures(there)) == {}
+    assert differing_figures(expected, figures(there)) == {}
 
 
 @pytest.fixture(scope="module")
 def begun(story: None, tmp_path_factory: pytest.TempPathFactory) -> tuple[Township, Township, Path]:
     """The story town, and an office that knows its people and places and nothing else."""
     here, folder = story_town(), tmp_path_factory.mktemp("books")
-    files = books(here, folder)
+    files = exported_workbooks(here, folder)
     there = empty_office(here)
     imported(there, *(files[slug] for slug in FIRST), accept=True)
     return here, there, folder
@@ -123,8 +123,10 @@ def counted(slug: str, here: Township) -> list[int]:
 
     A training is an activity too, but typed into its own book, which asks more of it.
     """
-    book = BY_SLUG[slug]
-    mine = rows_of(book, here, YEAR).filter(**{book.standing: Standing.CONFIRMED})
+    target_register = BY_SLUG[slug]
+    mine = rows_of(target_register, here, YEAR).filter(
+        **{target_register.standing: Standing.CONFIRMED}
+    )
     for fuller in TWICE if slug == "activities" else ():
         if fuller != slug:
             mine = mine.exclude(event__in=BY_SLUG[fuller].model._default_manager.values("event"))
@@ -136,13 +138,13 @@ def workbooks(slug: str, rows: list[int], here: Township, folder: Path) -> Itera
     wanted = {slug: set(rows)}
     if slug in TWICE:
         events = BY_SLUG[slug].model._default_manager.filter(pk__in=rows).values("event")
-        for book in TWICE:
-            same = BY_SLUG[book].model._default_manager.filter(event__in=events)
-            wanted[book] = set(same.values_list("pk", flat=True))
-    for book, keys in wanted.items():
+        for target_register in TWICE:
+            same = BY_SLUG[target_register].model._default_manager.filter(event__in=events)
+            wanted[target_register] = set(same.values_list("pk", flat=True))
+    for target_register, keys in wanted.items():
         part = SheetPart(keys=frozenset(keys), year=YEAR, unmasked=True)
-        path = folder / f"{book}.xlsx"
-        path.write_bytes(write(part_of(BY_SLUG[book], here, part, YEAR).table))
+        path = folder / f"{target_register}.xlsx"
+        path.write_bytes(write(part_of(BY_SLUG[target_register], here, part, YEAR).table))
         yield path
 
 
@@ -154,7 +156,10 @@ def typed(slug: str, row: int, here: Township, there: Township) -> None:
 
 
 @settings(settings.get_profile("slow"))
-@given(slug=st.sampled_from(TOLD), picks=st.sets(st.integers(0, 999), min_size=1, max_size=4))
+@given(
+    slug=st.sampled_from(GENERATED_SLUGS),
+    picks=st.sets(st.integers(0, 999), min_size=1, max_size=4),
+)
 def test_typed_or_read_from_a_workbook_a_row_counts_the_same(
     begun: tuple[Township, Township, Path], slug: str, picks: set[int]
 ) -> None:
@@ -168,5 +173,5 @@ def test_typed_or_read_from_a_workbook_a_row_counts_the_same(
         transaction.set_rollback(True)
     with transaction.atomic():
         imported(there, *workbooks(slug, rows, here, folder), accept=True)
-        assert unlike(by_hand, figures(there)) == {}
+        assert differing_figures(by_hand, figures(there)) == {}
         transaction.set_rollback(True)

@@ -1,4 +1,4 @@
-"""The validator of pages finds what it says it finds."""
+"""The HTML validator detects the mistakes it claims to."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ def all_complaints(body: str) -> str:
     return "; ".join(complaints(f"{HEAD}{body}</body></html>"))
 
 
-def test_a_plain_page_has_nothing_to_complain_of() -> None:
+def test_valid_page_has_no_complaints() -> None:
     assert all_complaints('<p id="a">字</p><ul><li><a href="#a">看</a></li></ul>') == ""
 
 

@@ -29,14 +29,14 @@ def a_wheel(folder: Path, name: str, version: str, needs: str = "") -> str:
 
 
 def test_a_release_newer_than_the_pinned_one_does_not_stop_the_installation(tmp_path: Path) -> None:
-    shelf = tmp_path / "shelf"
-    shelf.mkdir()
+    package_folder = tmp_path / "shelf"
+    package_folder.mkdir()
     needs = "Requires-Dist: measure[toml]>=1\n"
     pins = {
-        "measure==1.0": a_wheel(shelf, "measure", "1.0", "Provides-Extra: toml\n"),
-        "asks==1.0": a_wheel(shelf, "asks", "1.0", needs),
+        "measure==1.0": a_wheel(package_folder, "measure", "1.0", "Provides-Extra: toml\n"),
+        "asks==1.0": a_wheel(package_folder, "asks", "1.0", needs),
     }
-    a_wheel(shelf, "measure", "2.0", "Provides-Extra: toml\n")
+    a_wheel(package_folder, "measure", "2.0", "Provides-Extra: toml\n")
     (tmp_path / "requirements").mkdir()
     (tmp_path / "requirements/base.txt").write_text(
         "".join(f"{pin} --hash=sha256:{digest}\n" for pin, digest in pins.items()), encoding="utf-8"
@@ -49,7 +49,7 @@ def test_a_release_newer_than_the_pinned_one_does_not_stop_the_installation(tmp_
         env={
             "PATH": "/usr/bin:/bin",
             "PIP_NO_INDEX": "1",
-            "PIP_FIND_LINKS": str(shelf),
+            "PIP_FIND_LINKS": str(package_folder),
             "HOME": str(tmp_path),
         },
         capture_output=True,
@@ -62,7 +62,7 @@ def test_a_release_newer_than_the_pinned_one_does_not_stop_the_installation(tmp_
     assert {"measure-1.0.dist-info", "asks-1.0.dist-info"} <= installed
 
 
-def test_the_lists_leave_nothing_missing() -> None:
+def test_pinned_requirements_pass_pip_check() -> None:
     """The lists are installed as they stand, so nothing else would fetch what they forgot."""
     checked = subprocess.run(
         [sys.executable, "-m", "pip", "check"], capture_output=True, text=True, check=False

@@ -8,12 +8,12 @@ from urllib.parse import quote
 import pytest
 from django.test import Client
 
-from daibiao.demo.builders import a_home, a_township, a_training, an_account
 from daibiao.people.models import Role
 from daibiao.places.models import Door
 from daibiao.slips.actions import Submission, store_submission
 from daibiao.slips.tests.test_submission import sent
 from tests.permissions.interfaces import BEHIND_CODES, COME_IN
+from tests.support.builders import a_home, a_township, a_training, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ODD = ("长" * 300, "9" * 300, "a\0b", "\u202e😀'\"%s{{ 1 }}")
@@ -25,7 +25,7 @@ FIELDS = (
 
 
 @pytest.fixture
-def right() -> dict[str, str]:
+def valid_url_values() -> dict[str, str]:
     """What opens each address, by its blank."""
     home = a_home(a_township())
     Door.objects.create(home=home, token="liuwan")  # noqa: S106 - stands on a wall
@@ -38,9 +38,11 @@ def right() -> dict[str, str]:
 
 
 @pytest.mark.parametrize("address", [*BEHIND_CODES, *COME_IN])
-def test_no_word_breaks_a_page_that_everybody_may_open(address: str, right: dict[str, str]) -> None:
+def test_malformed_input_causes_no_500_on_public_pages(
+    address: str, valid_url_values: dict[str, str]
+) -> None:
     client = Client(raise_request_exception=False)
-    opened = re.sub(r"<\w+:(\w+)>", lambda blank: right.get(blank[1], "1"), address)
+    opened = re.sub(r"<\w+:(\w+)>", lambda blank: valid_url_values.get(blank[1], "1"), address)
     broken = []
     for odd in ODD:
         paths = {

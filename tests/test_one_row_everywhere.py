@@ -1,4 +1,4 @@
-"""Of every register: one typed row is on its page, in the export, in the figures as was said."""
+"""A row typed into any register appears on its page, in the export and in the figures."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from daibiao.entries.lookups import TownLookups
 from daibiao.entries.prefill import SEVERAL, build_prefill
 from daibiao.entries.queries import format_field_text
 from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.tests.test_form_round_trip import made_new
+from daibiao.entries.tests.test_form_round_trip import retyped_row
 from daibiao.events.models import Event
 from daibiao.exports.sheet import sheet_of
 from daibiao.figures.count import count
@@ -51,14 +51,18 @@ def values(known: TownLookups) -> Values:
 
 def a_form(slug: str, known: TownLookups) -> SubmittedForm:
     """The book's last row of the year as a new one, told apart where the book demands it."""
-    book = next(register for register in REGISTERS if register.slug == slug)
-    mine = book.model._default_manager.filter(**{book.township: known.township})
-    mine = mine.filter(**{f"{book.day}__year": known.year}) if book.day else mine
+    source_register = next(register for register in REGISTERS if register.slug == slug)
+    mine = source_register.model._default_manager.filter(
+        **{source_register.township: known.township}
+    )
+    mine = (
+        mine.filter(**{f"{source_register.day}__year": known.year}) if source_register.day else mine
+    )
     mine = mine.filter(year=known.year) if slug == "plan-items" else mine
     row = mine.order_by("pk").last()
     assert row is not None
     texts = build_form_texts(load(slug, row.pk, known), known)
-    return SubmittedForm(slug=slug, texts=made_new(slug, texts, row.pk, known), today=TODAY)
+    return SubmittedForm(slug=slug, texts=retyped_row(slug, texts, row.pk, known), today=TODAY)
 
 
 def as_pairs(moves: FigureImpact) -> dict[str, tuple[Any, Any]]:
@@ -70,8 +74,8 @@ def moved(before: Values, after: Values) -> dict[str, tuple[Any, Any]]:
 
 
 def exported(slug: str, known: TownLookups) -> int:
-    book = next(register for register in REGISTERS if register.slug == slug)
-    return len(list(sheet_of(book, known.township, known.year).table.rows))
+    source_register = next(register for register in REGISTERS if register.slug == slug)
+    return len(list(sheet_of(source_register, known.township, known.year).table.rows))
 
 
 def must_be_on_its_page(entry: RegisterRow, known: TownLookups) -> None:
@@ -86,14 +90,14 @@ def must_be_on_its_page(entry: RegisterRow, known: TownLookups) -> None:
         (blank for blank in get_form_fields(entry.slug) if blank.column is ATTENDEES_COLUMN), None
     )
     for blank in get_form_fields(entry.slug):
-        words = format_field_text(entry, blank, texts[blank.name])
-        words = mask_value(words, blank.column) if blank.column.restricted else words
-        lines = words.split("、") if blank is came else words.splitlines()
+        shown_text = format_field_text(entry, blank, texts[blank.name])
+        shown_text = mask_value(shown_text, blank.column) if blank.column.restricted else shown_text
+        lines = shown_text.split("、") if blank is came else shown_text.splitlines()
         assert all(line in page for line in lines), blank.name
 
 
 @pytest.mark.parametrize("slug", SLUGS)
-def test_a_typed_row_counts_as_was_said_and_no_more_once_it_is_void(slug: str) -> None:
+def test_typed_row_counts_as_previewed_until_voided(slug: str) -> None:
     known = TownLookups(Township.objects.get(), 2025)
     form = a_form(slug, known)
     before, lines, rows = values(known), exported(slug, known), written()
@@ -113,8 +117,10 @@ def test_a_typed_row_counts_as_was_said_and_no_more_once_it_is_void(slug: str) -
 
 
 def newest(slug: str, known: TownLookups) -> RegisterRow:
-    book = BY_SLUG[slug]
-    mine = book.model._default_manager.filter(**{book.township: known.township})
+    source_register = BY_SLUG[slug]
+    mine = source_register.model._default_manager.filter(
+        **{source_register.township: known.township}
+    )
     row = mine.order_by("pk").last()
     assert row is not None
     return load(slug, row.pk, known)
@@ -131,7 +137,7 @@ def things(entry: RegisterRow, known: TownLookups, how: InputType) -> set[Any]:
     return named
 
 
-def test_of_no_pair_of_books_the_second_asks_what_the_first_knows() -> None:
+def test_follow_up_forms_are_prefilled_for_every_register_pair() -> None:
     """The one person, home or village of a row stands in every form that begins with the row."""
     known = TownLookups(Township.objects.get(), 2025)
     walked = 0
@@ -162,7 +168,7 @@ def columns_of(slug: str) -> set[tuple[type[Model], str]]:
     return {(field.model, field.name) for field in fields if field is not None}
 
 
-def test_two_books_write_one_column_only_where_they_share_the_happening() -> None:
+def test_registers_share_only_event_columns() -> None:
     typed = {slug: columns_of(slug) for slug in SLUGS}
     twice = {
         (slug, other): shared
@@ -181,7 +187,9 @@ def test_two_books_write_one_column_only_where_they_share_the_happening() -> Non
         ("activities", "inspections", "inspection"),
     ],
 )
-def test_a_happening_of_two_books_is_typed_into_one(typed: str, also: str, kind: str) -> None:
+def test_event_entered_in_one_register_appears_in_the_other(
+    typed: str, also: str, kind: str
+) -> None:
     known = TownLookups(Township.objects.get(), 2025)
     form = a_form(typed, known)
     texts = {**form.texts, "attendances": "", **({"kind": kind} if kind else {})}

@@ -11,7 +11,6 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township, a_unit
 from daibiao.entries.actions import SubmittedForm, load, restore_row, void_row
 from daibiao.entries.edit_conflicts import digest_fields
 from daibiao.entries.form_texts import build_form_texts
@@ -31,11 +30,12 @@ from daibiao.matters.steps import WORKFLOWS, step_of
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
+from tests.support.builders import OPERATOR, a_deputy, a_township, a_unit
 
 pytestmark = pytest.mark.slow
-BOOK, DAY = "opinions", date(2025, 6, 2)
+SLUG, DAY = "opinions", date(2025, 6, 2)
 YEAR = Period(date(2025, 1, 1), date(2025, 12, 31))
-SAID = {
+FORM_DATA = {
     "received_on": "2025-06-02",
     "handed_over_on": "2025-06-02",
     "resulted_on": "2025-06-02",
@@ -48,7 +48,7 @@ SUM, PARTS = "opinions.received", CONTROL_SUMS["opinions.received"]
 
 
 @dataclass
-class OpinionBook:
+class OpinionRegister:
     """What happened so far; a number picks one of the opinions."""
 
     town: Township
@@ -63,11 +63,11 @@ class OpinionBook:
         self.rows.append(record(row=row, by=OPERATOR).pk)
 
     def step(self, verb: str, number: int) -> None:
-        entry, step = load(BOOK, self.at(number).pk, self.known), step_of(BOOK, verb)
+        entry, step = load(SLUG, self.at(number).pk, self.known), step_of(SLUG, verb)
         assert step is not None
-        texts = {name: SAID[name] for name in step.required_fields}
+        texts = {name: FORM_DATA[name] for name in step.required_fields}
         form = SubmittedForm(
-            slug=BOOK,
+            slug=SLUG,
             texts=texts,
             today=DAY,
             seen=digest_fields(build_form_texts(entry, self.known)),
@@ -82,7 +82,7 @@ class OpinionBook:
         unmerge(opinion=self.at(number), by=OPERATOR)
 
     def void(self, number: int, _: int) -> None:
-        entry = load(BOOK, self.at(number).pk, self.known)
+        entry = load(SLUG, self.at(number).pk, self.known)
         turn = restore_row if entry.row.standing == Standing.VOID else void_row
         turn(entry=entry, reason="试", by=OPERATOR)
 
@@ -99,22 +99,22 @@ class OpinionBook:
             finish_rework(rework=last, result=Result.CLOSED, answer="好了", on=DAY, by=OPERATOR)
 
 
-Act = Callable[[OpinionBook, int, int], None]
+Act = Callable[[OpinionRegister, int, int], None]
 COME_LATER = ("routed_on", "resulted_on")
 
 
 def by_step(verb: str) -> Act:
-    return lambda book, number, _: book.step(verb, number)
+    return lambda opinion_register, number, _: opinion_register.step(verb, number)
 
 
 ACTS: dict[str, Act] = {
-    "say": OpinionBook.say,
-    "merge": OpinionBook.merge,
-    "part": OpinionBook.part,
-    "void": OpinionBook.void,
-    "rate": OpinionBook.rate,
-    "conclude": OpinionBook.conclude,
-    **{step.verb: by_step(step.verb) for step in WORKFLOWS[BOOK].steps},
+    "say": OpinionRegister.say,
+    "merge": OpinionRegister.merge,
+    "part": OpinionRegister.part,
+    "void": OpinionRegister.void,
+    "rate": OpinionRegister.rate,
+    "conclude": OpinionRegister.conclude,
+    **{step.verb: by_step(step.verb) for step in WORKFLOWS[SLUG].steps},
 }
 
 
@@ -131,19 +131,19 @@ class TestAnyOrder(TestCase):
         town = a_township()
         a_deputy(town)
         a_unit(town)
-        book = OpinionBook(town, TownLookups(town, 2025))
+        opinion_register = OpinionRegister(town, TownLookups(town, 2025))
         for _ in range(3):
-            book.say()
+            opinion_register.say()
         for name, number, other in acts:
             try:
-                ACTS[name](book, number, other)
+                ACTS[name](opinion_register, number, other)
             except Refused:
                 continue
-            _must_add_up(book)
+            _must_add_up(opinion_register)
 
 
-def _must_add_up(book: OpinionBook) -> None:
-    towns = Township.objects.filter(pk=book.town.pk)
+def _must_add_up(opinion_register: OpinionRegister) -> None:
+    towns = Township.objects.filter(pk=opinion_register.town.pk)
     figures = {code: figure.value for code, figure in count(towns, YEAR, FIGURES).items()}
     counted = Opinion.objects.filter(standing=Standing.CONFIRMED)
     assert figures[SUM] == counted.count()

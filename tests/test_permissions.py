@@ -24,9 +24,9 @@ from tests.support.permission_walk import (
     ADDRESSES,
     SHOWN_OF_THE_TOWN,
     Walk,
+    cached_users,
     client_of,
     example,
-    known_by_sight,
     written,
 )
 
@@ -68,7 +68,7 @@ def a_key(town: Township) -> str:
 
 def wrong(complaint: Callable[[str], str], roles: Iterable[str] = ROLES) -> list[str]:
     """What each of the roles is told amiss; nothing where all is well."""
-    return [f"{role}: {words}" for role in roles if (words := complaint(role))]
+    return [f"{role}: {outcome_text}" for role in roles if (outcome_text := complaint(role))]
 
 
 def test_the_table_names_addresses_that_exist() -> None:
@@ -76,13 +76,13 @@ def test_the_table_names_addresses_that_exist() -> None:
 
 
 @pytest.mark.parametrize("address", GUARDED)
-def test_everybody_gets_at_an_address_what_the_table_says(
+def test_each_role_gets_the_access_in_the_route_table(
     address: str, office: TwoTowns, pytestconfig: pytest.Config
 ) -> None:
     walk = Walk(address, office)
     may = walk.may
     walk.whole.update(ROLES if pytestconfig.getoption("--nightly") else ())
-    with known_by_sight(office.known):
+    with cached_users(office.known):
         assert wrong(walk.opens) == []
         assert wrong(walk.shows_their_own, STRANGERS) == []
         assert wrong(walk.is_no_way_around, {*may.reads[:1], "clerk of others", "nobody"}) == []
@@ -94,7 +94,7 @@ def test_everybody_gets_at_an_address_what_the_table_says(
 
 
 @pytest.mark.parametrize("address", [a for a in PROGRAMS if a not in DESCRIPTIONS])
-def test_a_program_comes_in_with_a_key_of_its_town_alone(address: str, office: TwoTowns) -> None:
+def test_api_accepts_only_a_token_of_its_town(address: str, office: TwoTowns) -> None:
     """No login of a person, no key that was guessed; a key of another town shows that town."""
     path = example(address, office)
 
@@ -109,51 +109,51 @@ def test_a_program_comes_in_with_a_key_of_its_town_alone(address: str, office: T
     guessed = Client(headers={"Authorization": "Bearer dbj_guessed"})
     for client in (guessed, *(client_of(office, role) for role in ROLES)):
         assert {status for status, _ in answers(client)} <= {401, 405}
-    for status, words in answers(Client(headers={"Authorization": f"Bearer {key}"})):
+    for status, outcome_text in answers(Client(headers={"Authorization": f"Bearer {key}"})):
         assert status in {200, 404, 405, 422}
-        assert SHOWN_OF_THE_TOWN not in words
+        assert SHOWN_OF_THE_TOWN not in outcome_text
     assert written() == before
 
 
-def test_a_key_opens_no_page_of_the_desk(office: TwoTowns) -> None:
+def test_api_token_opens_no_desk_page(office: TwoTowns) -> None:
     client = Client(headers={"Authorization": f"Bearer {a_key(office.town)}"})
     for address in ("/", "/registers/opinions/", "/settings/tokens/"):
         assert client.get(address).headers["Location"].startswith("/login/")
 
 
-def test_the_description_for_programs_speaks_of_no_town(office: TwoTowns) -> None:
+def test_api_description_contains_no_town_data(office: TwoTowns) -> None:
     answer = Client().get("/api/v1/openapi.json")
     assert answer.status_code == 200
     assert office.town.name not in answer.content.decode()
 
 
-def test_health_is_told_to_everybody(office: TwoTowns) -> None:
+def test_health_check_is_open_to_every_role(office: TwoTowns) -> None:
     for role in ROLES:
         answer = client_of(office, role).get("/healthz")
         assert (answer.status_code, answer.json()) == (200, {"ok": True})
 
 
-def test_the_door_is_shown_to_who_is_outside(office: TwoTowns) -> None:
+def test_login_page_is_shown_to_anonymous_users(office: TwoTowns) -> None:
     for role in ROLES:
         expected = 200 if role == "nobody" else 302
         assert client_of(office, role).get("/login/").status_code == expected
 
 
 @pytest.mark.parametrize("address", ["/logout/", "/typed/"])
-def test_nothing_happens_at_the_door_by_a_link(address: str, office: TwoTowns) -> None:
+def test_session_actions_need_post_with_csrf(address: str, office: TwoTowns) -> None:
     for role in ROLES:
         assert client_of(office, role).get(address).status_code == 405
         assert client_of(office, role, strict=True).post(address).status_code == 403
         assert client_of(office, role).post(address).status_code == 302
 
 
-def test_who_has_left_is_outside(office: TwoTowns) -> None:
+def test_logged_out_user_is_redirected(office: TwoTowns) -> None:
     client = client_of(office, "clerk")
     client.post("/logout/")
     assert client.get("/").status_code == 302
 
 
-def test_a_town_remembered_from_before_is_not_opened_to_who_lost_it(office: TwoTowns) -> None:
+def test_remembered_town_is_refused_after_losing_access(office: TwoTowns) -> None:
     """The session keeps the choice, the scope is asked again each time."""
     client = client_of(office, "clerk of others")
     session = client.session
@@ -165,19 +165,19 @@ def test_a_town_remembered_from_before_is_not_opened_to_who_lost_it(office: TwoT
     assert SHOWN_OF_THE_TOWN not in answer.content.decode()
 
 
-def test_a_town_that_is_not_there_looks_like_a_town_of_others(office: TwoTowns) -> None:
+def test_unknown_town_responds_like_a_forbidden_one(office: TwoTowns) -> None:
     answer = client_of(office, "clerk").get("/", {"town": "nix"})
     assert answer.status_code == 403
 
 
 @pytest.mark.parametrize("role", READERS)
-def test_a_closed_account_is_outside(role: str, office: TwoTowns) -> None:
+def test_closed_account_is_logged_out(role: str, office: TwoTowns) -> None:
     client = client_of(office, role)
     User.objects.filter(pk=office.user(role).pk).update(is_active=False)
     assert client.get("/").status_code == 302
 
 
-def test_walking_around_is_not_noted_as_a_write(office: TwoTowns) -> None:
+def test_get_requests_add_no_write_audit_entries(office: TwoTowns) -> None:
     before = Entry.objects.count()
     for address in ("/", "/figures/", "/registers/opinions/", "/report/"):
         client_of(office, "clerk").get(address)

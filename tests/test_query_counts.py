@@ -12,7 +12,12 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
-from daibiao.demo.builders import (
+from daibiao.exchange.models import ImportBatch, ImportJob
+from daibiao.households.models import Visit
+from daibiao.people.models import Role
+from daibiao.places.models import Township
+from daibiao.registers.row_creation import record
+from tests.support.builders import (
     OPERATOR,
     a_county,
     a_report,
@@ -22,11 +27,6 @@ from daibiao.demo.builders import (
     some_opinions,
     some_visits,
 )
-from daibiao.exchange.models import ImportBatch, ImportJob
-from daibiao.households.models import Visit
-from daibiao.people.models import Role
-from daibiao.places.models import Township
-from daibiao.registers.row_creation import record
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -85,7 +85,7 @@ def counted_after(rows: int, town: Township, client: Client) -> dict[str, int]:
     return counts
 
 
-def test_a_report_takes_as_many_queries_whatever_stands_in_the_books() -> None:
+def test_report_query_count_is_independent_of_row_count() -> None:
     """Its own page, the drawer of a figure and the export."""
     town = a_township()
     client = Client()

@@ -121,9 +121,9 @@ def release(
 def ask(capsys: pytest.CaptureFixture[str]) -> Ask:
     """What a command says as JSON."""
 
-    def asked(*words: str) -> Any:
+    def asked(*argv: str) -> Any:
         capsys.readouterr()
-        assert main([*words, "--json"]) in {0, 1}
+        assert main([*argv, "--json"]) in {0, 1}
         return json.loads(capsys.readouterr().out)
 
     return asked
@@ -155,13 +155,13 @@ def id_numbers() -> tuple[int, str]:
     return len(numbers), hashlib.sha256(" ".join(numbers).encode()).hexdigest()
 
 
-def test_its_data_is_sound_and_says_the_same_figures(release: Path, ask: Ask) -> None:
+def test_old_release_data_is_valid_and_gives_the_same_figures(release: Path, ask: Ask) -> None:
     checks = ask("doctor")
     assert checks["ok"], checks
     assert_same_figures(release, ask)
 
 
-def test_its_identity_numbers_open(release: Path) -> None:
+def test_old_release_id_numbers_decrypt(release: Path) -> None:
     assert id_numbers() == ID_NUMBERS[release.name]
 
 
@@ -258,9 +258,9 @@ def test_a_lost_python_name_or_argument_is_noticed() -> None:
     assert not python_name_exists("daibiao.gone.tasks.clear")
 
 
-def test_nothing_that_it_offered_has_gone(release: Path, ask: Ask, tmp_path: Path) -> None:
+def test_released_interfaces_still_exist(release: Path, ask: Ask, tmp_path: Path) -> None:
     offered = json.loads((release / "surface.json").read_text(encoding="utf-8"))
-    book = SAMPLES / "registers/forms/09-suggestions-of-one-session.csv"
+    workbook = SAMPLES / "registers/forms/09-suggestions-of-one-session.csv"
     # Figure codes are keys of the report's JSON, so the text must touch on each released subject.
     seed, subjects = (
         (SAMPLES / n).read_text("utf-8") for n in ("seed.txt", "releases/subjects.txt")
@@ -273,7 +273,7 @@ def test_nothing_that_it_offered_has_gone(release: Path, ask: Ask, tmp_path: Pat
     answers = {
         "demo": ask("demo"),
         "figures": ask("figures", *here),
-        "import": ask("import", str(book), str(undated), *here),
+        "import": ask("import", str(workbook), str(undated), *here),
         "proofread": ask("proofread", str(text)),
         "registers": ask("registers"),
         "report": ask("report", str(text), *here, "--out", str(tmp_path / "new.docx")),
@@ -298,7 +298,7 @@ def test_nothing_that_it_offered_has_gone(release: Path, ask: Ask, tmp_path: Pat
     }
 
 
-def test_data_of_another_program_is_named_for_what_it_is(
+def test_data_of_another_program_is_identified(
     release: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     recorder = MigrationRecorder(connection)

@@ -26,7 +26,7 @@ def exported(here: Township, town: str, folder: Path) -> list[tuple[str, Path]]:
     return files
 
 
-def odd(verdict: Verdict) -> dict[str, list[str]]:
+def changed_rows(verdict: Verdict) -> dict[str, list[str]]:
     """Every row that is not as it was, and what is said of it."""
     return {
         f"{file.path}: {state} {row}": [a.problem.message for a in sheet.problems if a.row == row]
@@ -46,7 +46,7 @@ def test_an_export_fills_an_empty_office_with_the_same_figures(
     Township.objects.filter(pk=here.pk).update(name="从前的镇")
     there = truth.made(town, code="elsewhere")
     towns.imported(there, town, files)
-    assert towns.untrue(there, town) == {}
+    assert towns.mismatched_figures(there, town) == {}
 
 
 @pytest.mark.parametrize("town", truth.ONE_TOWN)
@@ -62,4 +62,4 @@ def test_an_export_imported_again_changes_nothing(
             )
             silent.filter(pk__in=[row.pk for row in silent[:1]]).update(standing="void")
     again = towns.imported(here, town, exported(here, town, tmp_path), accept=False)
-    assert odd(again) == {}
+    assert changed_rows(again) == {}

@@ -45,7 +45,7 @@ def test_every_dependency_is_pinned() -> None:
     assert names(declared["dependency-groups"]["dev"]) <= pins("dev").keys(), "run script/lock"
 
 
-def test_the_build_is_pinned_as_it_is_said() -> None:
+def test_build_group_matches_build_system_requirements() -> None:
     declared = project()
     assert declared["dependency-groups"]["build"] == declared["build-system"]["requires"]
 
@@ -110,7 +110,7 @@ def test_every_commit_has_a_version_of_its_own(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 class TestWheel:
-    def test_it_admits_only_the_versions_that_were_tested(self, built: Path) -> None:
+    def test_wheel_requires_only_the_tested_versions(self, built: Path) -> None:
         with zipfile.ZipFile(built) as packed:
             (name,) = (name for name in packed.namelist() if name.endswith("/METADATA"))
             lines = packed.read(name).decode().splitlines()
@@ -121,16 +121,14 @@ class TestWheel:
         assert {line.partition("==")[0] for line in asked} == pins("base").keys()
         assert "Requires-Python: <3.15,>=3.11" in lines
 
-    def test_it_holds_the_built_assets(self, wheel: frozenset[str]) -> None:
+    def test_wheel_holds_the_built_assets(self, wheel: frozenset[str]) -> None:
         built = {f"daibiao/web/static/built/{name}" for name in ("base.css", "htmx.min.js")}
         assert built <= wheel
 
-    def test_it_holds_every_template_and_data_file(self, wheel: frozenset[str]) -> None:
+    def test_wheel_holds_every_template_and_data_file(self, wheel: frozenset[str]) -> None:
         assert sorted(data_files() - wheel) == []
 
-    def test_it_holds_neither_tests_nor_the_sources_of_the_assets(
-        self, wheel: frozenset[str]
-    ) -> None:
+    def test_wheel_holds_no_tests_or_asset_sources(self, wheel: frozenset[str]) -> None:
         assert [name for name in wheel if "/tests/" in name or "/assets/" in name] == []
 
 

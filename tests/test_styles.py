@@ -68,12 +68,12 @@ def test_a_page_has_no_style_script_or_handler_inside() -> None:
     assert found_in(PAGES, INSIDE_A_PAGE) == []
 
 
-def test_a_part_says_first_what_it_takes() -> None:
+def test_every_partial_starts_with_a_comment() -> None:
     parts = [page for page in PAGES if page.parent.name == "parts"]
     assert [part for part in parts if not part.read_text("utf-8").startswith("{# ")] == []
 
 
-def test_every_icon_that_a_page_names_is_drawn() -> None:
+def test_every_referenced_icon_exists() -> None:
     drawn = set(re.findall(r"\.i-([a-z0-9-]+)", (WEB / "static/icons.css").read_text()))
     named = {
         icon

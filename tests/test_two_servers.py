@@ -37,7 +37,7 @@ pytestmark = [
 PATIENCE = 240
 OFFICE = """
 import django; django.setup()
-from daibiao.demo.builders import a_home
+from tests.support.builders import a_home
 from daibiao.people.models import Identity, Role, User
 from daibiao.places.models import Door, Village
 from tests.support import desk
@@ -123,8 +123,8 @@ class Visitor:
     def log_in(self, port: int, name: str = "clerk", typed: str = "Liuwan-hebian-2025") -> bool:
         return self.send(port, "/login/", {"username": name, "password": typed}).is_redirect
 
-    def speak(self, port: int, words: str) -> requests.Response:
-        return self.send(port, "/d/liuwan/say/", {"words": words}, accept="application/json")
+    def speak(self, port: int, opinion_text: str) -> requests.Response:
+        return self.send(port, "/d/liuwan/say/", {"words": opinion_text}, accept="application/json")
 
     def upload(self, port: int, year: int, count: int) -> int:
         """Upload that many opinions, wait for the preview, and return the import's number."""
@@ -132,8 +132,8 @@ class Visitor:
             (f"{year}.3.{n % 28 + 1}", "王春生", f"孙{n}", "东坡村", f"{year}年第{n}处渠道淤堵")
             for n in range(count)
         ]
-        book = desk.opinions(self.county.folder / f"意见{year}.xlsx", *rows)
-        files = {"files": (book.name, book.read_bytes())}
+        workbook = desk.opinions(self.county.folder / f"意见{year}.xlsx", *rows)
+        files = {"files": (workbook.name, workbook.read_bytes())}
         moved = self.send(port, "/import/", {"year": year}, files=files)
         job = int(moved.headers["Location"].split("/")[2])
         self.county.wait_for_import(job, "ready")
@@ -179,7 +179,7 @@ def test_a_login_and_a_logout_hold_on_both(county: County, clerk: Visitor) -> No
     assert clerk.send(first, "/import/").is_redirect
 
 
-def test_wrong_passwords_add_up(county: County) -> None:
+def test_failed_logins_are_counted_across_servers(county: County) -> None:
     visitor = Visitor(county)
     for attempt in range(MAX_FAILURES):
         assert not visitor.log_in(county.ports[attempt % 2], "forgetful", "wrong")
@@ -187,7 +187,7 @@ def test_wrong_passwords_add_up(county: County) -> None:
     assert Visitor(county, "192.0.2.2").log_in(county.ports[0], "forgetful")
 
 
-def test_the_public_limit_adds_up(county: County) -> None:
+def test_public_rate_limit_is_shared_across_servers(county: County) -> None:
     visitor = Visitor(county, "192.0.2.3")
     sent = range(LIMIT_WITHOUT_PROOF.address + 2)
     taken = [visitor.speak(county.ports[n % 2], f"第{n}段水渠漏水").ok for n in sent]
@@ -225,9 +225,9 @@ def test_the_survivor_finishes_an_import(county: County, clerk: Visitor) -> None
 def test_killing_one_loses_nothing_acknowledged(county: County) -> None:
     acknowledged: list[str] = []
 
-    def speak(words: str) -> None:
-        until(lambda: Visitor(county).speak(county.proxy, words).ok)
-        acknowledged.append(words)
+    def speak(opinion_text: str) -> None:
+        until(lambda: Visitor(county).speak(county.proxy, opinion_text).ok)
+        acknowledged.append(opinion_text)
 
     with ThreadPoolExecutor(8) as crowd:
         sent = crowd.map(

@@ -1,4 +1,4 @@
-"""A wrong row is refused, and a doubtful one asked about, in the same words through every door."""
+"""Every interface refuses wrong rows and confirms doubtful ones with the same message."""
 
 from __future__ import annotations
 
@@ -17,7 +17,6 @@ from django.utils import timezone
 from daibiao.api.actions import issue
 from daibiao.api.models import Scope
 from daibiao.catalogue import BY_SLUG
-from daibiao.demo.builders import an_account
 from daibiao.exchange.actions import confirm
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.money.models import Subsidy
@@ -28,6 +27,7 @@ from daibiao.registers.author import Author
 from daibiao.registers.rules import ConfirmationNeeded
 from daibiao.supervision.models import Appraisal, LivelihoodProject
 from tests.support import desk
+from tests.support.builders import an_account
 from tests.support.wrong_rows import ASKED, OPINION, REFUSED, Wrong
 
 pytestmark = pytest.mark.django_db
@@ -70,21 +70,21 @@ def marks_in(page: str) -> list[str]:
     return [part.split('"')[0] for part in page.split('name="confirmed" value="')[1:]]
 
 
-def book(row: Wrong, folder: Path) -> Path:
+def workbook_for(row: Wrong, folder: Path) -> Path:
     register = BY_SLUG[row.slug]
     headings = [register.column(name).heading for name in row.says]
-    return desk.book(folder / f"{row.code}.xlsx", register.name, headings, list(row.says.values()))
+    return desk.write_workbook(
+        folder / f"{row.code}.xlsx", register.name, headings, list(row.says.values())
+    )
 
 
-def test_what_cannot_be_is_refused_at_the_desk_and_by_an_import(
-    here: Township, tmp_path: Path
-) -> None:
+def test_impossible_row_is_refused_by_form_and_import(here: Township, tmp_path: Path) -> None:
     clerk = clerk_of(here)
     for row in REFUSED:
         before = number_of(row.slug)
         status, page = typed(clerk, row)
         assert (status, row.words in page, marks_in(page)) == (422, True, []), row
-        verdict = desk.imported(here, book(row, tmp_path), accept=True)
+        verdict = desk.imported(here, workbook_for(row, tmp_path), accept=True)
         asked = [
             row_problem.problem
             for row_problem in desk.problems(verdict)
@@ -93,11 +93,14 @@ def test_what_cannot_be_is_refused_at_the_desk_and_by_an_import(
         assert [problem.code for problem in asked] == [row.code], row
         tab, at = BY_SLUG[row.slug].name, desk.problems(verdict)[0].row
         as_it_is = {(f"{row.code}.xlsx", tab, at, problem.cell): "照原样" for problem in asked}
-        confirm(wish=replace(desk.wish(here, book(row, tmp_path)), answers=as_it_is), by=OPERATOR)
+        confirm(
+            wish=replace(desk.import_request(here, workbook_for(row, tmp_path)), answers=as_it_is),
+            by=OPERATOR,
+        )
         assert number_of(row.slug) == before, row
 
 
-def test_what_cannot_be_is_refused_to_every_other_writer(here: Township) -> None:
+def test_impossible_row_is_refused_by_save_and_bulk_save(here: Township) -> None:
     """Whatever comes later writes by these two, the demo town too."""
     ballots = Appraisal(township=here, unit="镇供电所", held_on=DAY, valid=10, satisfied=55)
     project = LivelihoodProject(township=here, name="路灯", chosen=True)
@@ -116,7 +119,7 @@ def many(row: Any, here: Township) -> None:
     save_new(rows=[row], township=here.pk, by=OPERATOR)
 
 
-def test_what_is_doubtful_is_asked_at_the_desk_and_written_after_the_answer(
+def test_doubtful_row_is_saved_after_confirmation(
     here: Township,
 ) -> None:
     clerk = clerk_of(here)
@@ -130,19 +133,28 @@ def test_what_is_doubtful_is_asked_at_the_desk_and_written_after_the_answer(
         assert number_of(row.slug) == before + 1, row
 
 
-def test_a_number_that_is_kept_in_short_is_asked_about(here: Township) -> None:
+def test_shortened_suggestion_number_needs_confirmation(here: Township) -> None:
     clerk = clerk_of(here)
-    says = {"number": "2025-07", "received_on": "2025-03-05", "title": "修桥", "lead": "王春生"}
-    status, page = typed(clerk, Wrong("suggestions", "", "", says))
+    form_fields = {
+        "number": "2025-07",
+        "received_on": "2025-03-05",
+        "title": "修桥",
+        "lead": "王春生",
+    }
+    status, page = typed(clerk, Wrong("suggestions", "", "", form_fields))
     assert (status, "“2025-07”会登记为本年第7号" in page) == (422, True)
-    assert typed(clerk, Wrong("suggestions", "", "", says), confirmed=marks_in(page))[0] == 302
+    assert (
+        typed(clerk, Wrong("suggestions", "", "", form_fields), confirmed=marks_in(page))[0] == 302
+    )
     assert Suggestion.objects.get(title="修桥").number == "7"
 
 
-def test_an_import_asks_the_same_or_knows_the_row(here: Township, tmp_path: Path) -> None:
+def test_import_asks_the_same_question_or_recognises_the_row(
+    here: Township, tmp_path: Path
+) -> None:
     for row in ASKED:
         before = number_of(row.slug)
-        file = book(row, tmp_path)
+        file = workbook_for(row, tmp_path)
         verdict = desk.imported(here, file)
         if row.same:
             assert (verdict.counts["same"], number_of(row.slug)) == (1, before), row
@@ -151,11 +163,11 @@ def test_an_import_asks_the_same_or_knows_the_row(here: Township, tmp_path: Path
         assert (problem.code, row.words in problem.message) == (row.code, True), row
         assert number_of(row.slug) == before
         clerk = Author(townships=frozenset({here.pk}))
-        confirm(wish=desk.wish(here, file, accept=True), by=clerk)
+        confirm(wish=desk.import_request(here, file, accept=True), by=clerk)
         assert number_of(row.slug) == before + 1, row
 
 
-def test_a_program_is_given_the_question_and_gives_the_answer(here: Township) -> None:
+def test_api_client_can_confirm_a_doubtful_row(here: Township) -> None:
     scopes = [Scope.OPINIONS, Scope.EVENTS]
     _, key = issue(
         township=here, name="热线", scopes=scopes, days=9, today=timezone.localdate(), by=OPERATOR
@@ -167,18 +179,18 @@ def test_a_program_is_given_the_question_and_gives_the_answer(here: Township) ->
         return client.post(f"/api/v1/{path}", json.dumps(body), content_type="application/json")
 
     assert post("events", event).status_code == 201
-    for path, body, words in (
+    for path, body, message in (
         ("opinions", OPINION.says, OPINION.words),
         ("events", event, "台账里已有同一天、同一地点的“果树修剪”"),
     ):
         answer = post(path, body)
         questions = answer.json()["questions"]
-        assert (answer.status_code, words in questions[0]["message"]) == (409, True)
+        assert (answer.status_code, message in questions[0]["message"]) == (409, True)
         confirmed = {"confirmed": [question["mark"] for question in questions]}
         assert post(path, body | confirmed).status_code == 201
 
 
-def test_a_telephone_is_given_the_question_and_gives_the_answer(here: Township) -> None:
+def test_phone_client_can_confirm_a_doubtful_row(here: Township) -> None:
     Village.objects.create(township=here, name="柳湾村")  # where the account's deputy lives
     client = Client()
     client.force_login(an_account(Role.DEPUTY, here))

@@ -100,7 +100,7 @@ def writers() -> dict[str, list[str]]:
     return by_file
 
 
-def test_nobody_but_the_actions_writes_rows() -> None:
+def test_only_actions_and_listed_writers_write_rows() -> None:
     others = {
         path: lines
         for path, lines in writers().items()
@@ -109,7 +109,7 @@ def test_nobody_but_the_actions_writes_rows() -> None:
     assert others == {}, "write through registers.actions, or name the writer and its reason here"
 
 
-def test_no_named_writer_is_forgotten_here() -> None:
+def test_every_listed_writer_still_writes() -> None:
     assert set(WRITERS) <= set(writers())
 
 
@@ -126,12 +126,12 @@ def test_no_named_writer_is_forgotten_here() -> None:
         "Head.objects.select_for_update().get_or_create(pk=1)",
     ],
 )
-def test_a_write_is_seen(source: str) -> None:
+def test_write_call_is_detected(source: str) -> None:
     assert len(list(calls(source))) == 1
 
 
 @pytest.mark.parametrize(
     "source", ["seen.add(row)", "values.update(more)", "save(row=row)", "Opinion.objects.filter()"]
 )
-def test_what_is_no_write_is_not_taken_for_one(source: str) -> None:
+def test_non_write_call_is_not_flagged(source: str) -> None:
     assert list(calls(source)) == []

@@ -1,4 +1,4 @@
-"""What the books of a sample town say, free of the hand that wrote them."""
+"""The facts in a sample town's workbooks, independent of their layout."""
 
 from __future__ import annotations
 
@@ -46,9 +46,9 @@ def facts(town: str) -> dict[str, list[Fact]]:
     folder = shared() / "registers" / "dev" / town
     rows = _json(folder / "rows.json")
     plans = {
-        (book["file"], sheet["sheet"]): sheet
-        for book in _json(folder / "MANIFEST.json")["files"]
-        for sheet in book["sheets"]
+        (workbook["file"], sheet["sheet"]): sheet
+        for workbook in _json(folder / "MANIFEST.json")["files"]
+        for sheet in workbook["sheets"]
     }
     asked = {a["row"]: a for a in _json(folder / "truth.json")["lists"]["ask"] if "field" in a}
     by_register: dict[str, list[Fact]] = {}
@@ -79,14 +79,14 @@ def _lines(
         fact.hidden = first in grid.hidden
         fact.values["__above"] = _above(plan, grid, first)
         if plan["layout"] == "form":
-            fact.values["remark"] = _beside(plan, grid, row)
+            fact.values["remark"] = _extra_cells(plan, grid, row)
         else:
             _read_cells(fact, grid, first, columns)
             _read_doubts(fact, grid, first, columns, asked)
         yield fact
 
 
-def _beside(plan: dict[str, Any], grid: Grid, rows: list[int]) -> str:
+def _extra_cells(plan: dict[str, Any], grid: Grid, rows: list[int]) -> str:
     """What stands beside the word for remarks in a form of labels and values."""
     label = next((c["header"] for c in plan["columns"] if c.get("field") == "remark"), "备注")
     for row in range(rows[0], rows[1] + 1):
@@ -126,9 +126,9 @@ def _above(plan: dict[str, Any], grid: Grid, row: int) -> str:
 
 @lru_cache(maxsize=80)
 def _grids(path: Path) -> dict[str, Grid]:
-    book = read(path)
-    grids = {sheet.name: _grid(sheet) for sheet in book}
-    return grids if book.named else defaultdict(lambda: next(iter(grids.values())))
+    workbook = read(path)
+    grids = {sheet.name: _grid(sheet) for sheet in workbook}
+    return grids if workbook.named else defaultdict(lambda: next(iter(grids.values())))
 
 
 def _grid(sheet: Sheet) -> Grid:
@@ -146,10 +146,10 @@ def crossed(town: str) -> list[tuple[str, str, str]]:
     """The events above the columns of an attendance matrix: id, name, day as written."""
     folder = shared() / "registers" / "dev" / town
     events = []
-    for book in _json(folder / "MANIFEST.json")["files"]:
-        for sheet in book["sheets"]:
+    for workbook in _json(folder / "MANIFEST.json")["files"]:
+        for sheet in workbook["sheets"]:
             if str(sheet["layout"]).startswith("matrix:deputy"):
-                grid = _grids(folder / "registers" / book["file"])[sheet["sheet"]]
+                grid = _grids(folder / "registers" / workbook["file"])[sheet["sheet"]]
                 last = sheet["rows"]["header"][0][1]
                 events += [
                     (column["field"].partition(":")[2], column["header"], grid.text(last, n))

@@ -1,11 +1,11 @@
-"""A clerk's hand: which words, orders, layouts and habits a town's books are written in."""
+"""A clerk's style: the wording, order and layouts of a town's workbooks."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-Words = Mapping[str, Mapping[str, str]]
+Vocabulary = Mapping[str, Mapping[str, str]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +48,7 @@ class Hand:
 
     name: str
     forms: tuple[Form, ...]
-    words: Words
+    words: Vocabulary
     dates: str = "dot"
     joint: str = "、"
     items: str = "{n}.{text}；"

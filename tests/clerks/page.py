@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any
 
+from tests.clerks.cell_formats import MONEY, format_value
 from tests.clerks.facts import Fact
 from tests.clerks.hand import Form, Hand, Head
-from tests.clerks.saying import MONEY, say
 
 
 @dataclass(slots=True)
@@ -36,7 +36,7 @@ class Page:
         return text.format(town=self.name, year=self.year, **more)
 
     def cell(self, head: Head, value: Any) -> Any:
-        return say(self.hand, self.form, self.unit(head), value, self.year)
+        return format_value(self.hand, self.form, self.unit(head), value, self.year)
 
     def unit(self, head: Head) -> Head:
         """The head with what the title says of all money."""

@@ -1,4 +1,4 @@
-"""Books in other hands than the samples': the same facts, the same figures."""
+"""Workbooks in other clerks' styles give the same figures as the samples."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ import pytest
 from daibiao.exchange.write.import_run import walk
 from tests.clerks.hand import Hand
 from tests.clerks.hands import HANDS
-from tests.clerks.writing import write
+from tests.clerks.workbooks import write
 from tests.support import towns, truth
 
 BY_NAME = {hand.name: hand for hand in HANDS}
 LATER = pytest.mark.nightly
-BOOKS = [
+STYLE_TOWN_PAIRS = [
     ("county_form", "wanglong"),
     ("many_columns", "qingsui"),
     ("old_ledger", "qingsui"),
@@ -26,26 +26,26 @@ BOOKS = [
 ]
 
 
-def untrue(hand: Hand, town: str, folder: Path) -> object:
+def mismatched_figures(hand: Hand, town: str, folder: Path) -> object:
     """What is wrong after the town's books in this hand were imported into an empty office."""
     write(hand, town, folder)
     here = truth.made(town)
     towns.imported(here, town, walk([folder]))
-    return towns.untrue(here, town)
+    return towns.mismatched_figures(here, town)
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize(("name", "town"), BOOKS)
-def test_every_figure_is_true_in_every_hand(name: str, town: str, tmp_path: Path) -> None:
-    assert untrue(BY_NAME[name], town, tmp_path) == {}
+@pytest.mark.parametrize(("name", "town"), STYLE_TOWN_PAIRS)
+def test_figures_are_right_in_every_clerk_style(name: str, town: str, tmp_path: Path) -> None:
+    assert mismatched_figures(BY_NAME[name], town, tmp_path) == {}
 
 
-def test_every_hand_keeps_every_register() -> None:
+def test_every_clerk_style_covers_every_register() -> None:
     for hand in HANDS:
         assert len({form.register for form in hand.forms}) == 27, hand.name
 
 
-def test_the_hands_share_few_headings() -> None:
+def test_clerk_styles_share_few_headings() -> None:
     for hand in HANDS:
         own = {(f.register, h.field): h.word for f in hand.forms for h in f.heads()}
         for other in HANDS:

@@ -1,4 +1,4 @@
-"""Who reads and writes an address: how it is said, for the tables beside this one."""
+"""Types that declare who may read and write a route."""
 
 from __future__ import annotations
 

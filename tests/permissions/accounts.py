@@ -14,8 +14,8 @@ def somebodys_account(office: TwoTowns) -> object:
 
 OWN = Who(reads=INSIDE, writes=INSIDE, town=False)
 OWN_BY_POST = Who(reads=INSIDE, writes=INSIDE, answer=405, town=False)
-KEPT = Who(reads=KEEPERS, writes=KEEPERS, examples={"<int:account>": somebodys_account})
-KEPT_BY_POST = replace(KEPT, answer=405)
+MANAGED = Who(reads=KEEPERS, writes=KEEPERS, examples={"<int:account>": somebodys_account})
+MANAGED_BY_POST = replace(MANAGED, answer=405)
 
 ACCOUNTS: dict[str, Who] = {
     "account/": Who(reads=INSIDE, town=False),
@@ -43,19 +43,19 @@ ACCOUNTS: dict[str, Who] = {
     "settings/id-key/": Who(reads=("system",), writes=("system",)),
     "settings/id-key/sheet/": Who(reads=("system",), writes=("system",), answer=405),
     "settings/id-key/anew/": Who(reads=("system",), writes=("system",), answer=405),
-    "settings/accounts/new/": KEPT,
+    "settings/accounts/new/": MANAGED,
     "settings/accounts/codes/": Who(
         reads=("system", "clerk"), writes=("system", "clerk"), posts={"person": "0"}
     ),
     "settings/accounts/<int:account>/code/": replace(
-        KEPT_BY_POST, examples={"<int:account>": lambda office: office.user("deputy").pk}
+        MANAGED_BY_POST, examples={"<int:account>": lambda office: office.user("deputy").pk}
     ),
-    "settings/accounts/<int:account>/end/": KEPT_BY_POST,
-    "settings/accounts/<int:account>/": Who(reads=KEEPERS, examples=KEPT.examples),
-    "settings/accounts/<int:account>/password/": KEPT_BY_POST,
-    "settings/accounts/<int:account>/identities/": KEPT_BY_POST,
-    "settings/accounts/<int:account>/identities/revoke/": KEPT_BY_POST,
+    "settings/accounts/<int:account>/end/": MANAGED_BY_POST,
+    "settings/accounts/<int:account>/": Who(reads=KEEPERS, examples=MANAGED.examples),
+    "settings/accounts/<int:account>/password/": MANAGED_BY_POST,
+    "settings/accounts/<int:account>/identities/": MANAGED_BY_POST,
+    "settings/accounts/<int:account>/identities/revoke/": MANAGED_BY_POST,
     "settings/accounts/<int:account>/<str:verb>/": replace(
-        KEPT_BY_POST, examples={**KEPT.examples, "<str:verb>": "unlock"}
+        MANAGED_BY_POST, examples={**MANAGED.examples, "<str:verb>": "unlock"}
     ),
 }

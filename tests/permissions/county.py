@@ -30,9 +30,9 @@ YEAR = Period(date(2025, 1, 1), date(2025, 12, 31))
 
 def a_sealed_file(town: Township) -> HandedUp:
     """The same one whenever it is asked for."""
-    wish = SubmissionRequest(year=2025, period=YEAR, with_rows=True)
+    submission = SubmissionRequest(year=2025, period=YEAR, with_rows=True)
     known = HandedUp.objects.filter(township=town).first()
-    return known or create_submission(township=town, wish=wish, by=OPERATOR)
+    return known or create_submission(township=town, wish=submission, by=OPERATOR)
 
 
 def a_taken_file(town: Township) -> TakenIn:

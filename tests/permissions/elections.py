@@ -88,7 +88,7 @@ def a_photo(election: Election) -> Attachment:
     return attach(row=tally, township=election.township_id, file=file, by=Author.operator())
 
 
-def of(pick: Callable[[Election], object]) -> Example:
+def election_example(pick: Callable[[Election], object]) -> Example:
     return lambda office: pick(a_small_election(office.town))
 
 
@@ -102,17 +102,23 @@ def _election(office: TwoTowns) -> object:
 
 PARTS: dict[str, Example] = {
     "<int:election>": _election,
-    "<int:pk>": of(lambda office: _contest(office).pk),
-    "<int:poll>": of(lambda office: _contest(office).polls.get(number=2).pk),
-    "<int:station>": of(lambda office: _contest(office).stations.get().pk),
+    "<int:pk>": election_example(lambda office: _contest(office).pk),
+    "<int:poll>": election_example(lambda office: _contest(office).polls.get(number=2).pk),
+    "<int:station>": election_example(lambda office: _contest(office).stations.get().pk),
     "<slug:code>": "day",
     "<str:ending>": "docx",
     "<slug:slug>": "districts",
     "<slug:what>": "candidates",
 }
 RECALLED: dict[str, Example] = {"<int:pk>": lambda office: a_recall(office.town).pk}
-ELECTED: dict[str, Example] = {**PARTS, "<int:pk>": of(lambda office: one_elected(office).pk)}
-VOTED: dict[str, Example] = {**PARTS, "<int:pk>": of(lambda office: office.voters.get().pk)}
+ELECTED: dict[str, Example] = {
+    **PARTS,
+    "<int:pk>": election_example(lambda office: one_elected(office).pk),
+}
+VOTED: dict[str, Example] = {
+    **PARTS,
+    "<int:pk>": election_example(lambda office: office.voters.get().pk),
+}
 SEEN = Who(examples=PARTS)
 TYPED = Who(reads=WRITERS, writes=WRITERS, examples=PARTS)
 BY_POST = replace(TYPED, answer=405)
@@ -179,11 +185,12 @@ ELECTIONS: dict[str, Who] = {
     },
     f"{HERE}credentials/<int:pk>/": replace(TYPED, examples=ELECTED),
     f"{HERE}photos/<int:pk>/": replace(
-        SEEN, examples={**PARTS, "<int:pk>": of(lambda office: a_photo(office).pk)}
+        SEEN, examples={**PARTS, "<int:pk>": election_example(lambda office: a_photo(office).pk)}
     ),
     f"{HERE}candidates/<int:pk>/": replace(BY_POST, examples=ELECTED),
     f"{HERE}done/<int:pk>/undo/": replace(
-        BY_POST, examples={**PARTS, "<int:pk>": of(lambda office: office.done.get().pk)}
+        BY_POST,
+        examples={**PARTS, "<int:pk>": election_example(lambda office: office.done.get().pk)},
     ),
     f"{HERE}voters/<int:pk>/": replace(BY_POST, examples=VOTED),
     f"{HERE}voters/<int:pk>/edit/": replace(TYPED, examples=VOTED),

@@ -15,9 +15,9 @@ from tests.support.office import WRITERS, TwoTowns
 def an_import(office: TwoTowns) -> ImportJob:
     """One book, looked at and not written yet; the same one whenever it is asked for."""
     content = f"{','.join(OPINIONS)}\n2025.3.4,,孙一,柳湾村,路灯不亮,镇级交办,正在办理,\n".encode()
-    book = Upload("意见.csv", len(content), lambda: [content])
+    upload = Upload("意见.csv", len(content), lambda: [content])
     by = author_of(office.user("clerk"))
-    return start(township=office.town, year=2025, uploads=[book], ticket="example", by=by)
+    return start(township=office.town, year=2025, uploads=[upload], ticket="example", by=by)
 
 
 def a_written_import(office: TwoTowns) -> object:

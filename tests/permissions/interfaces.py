@@ -1,17 +1,17 @@
-"""Who may read and write behind the doors beside the desk, and what is open to everybody."""
+"""Access to the routes outside the desk, and to public routes."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 from datetime import date
 
-from daibiao.demo.builders import a_session, a_training
 from daibiao.dossier.models import Acknowledgement, Announcement, Handout
 from daibiao.jottings.models import Jotting
 from daibiao.matters.models import Opinion
 from daibiao.people.models import HandlingUnit, Person
 from daibiao.supervision.models import FollowUp
 from tests.permissions.access import Example, Who
+from tests.support.builders import a_session, a_training
 from tests.support.office import TwoTowns
 from tests.support.url_examples import (
     a_draft_of,

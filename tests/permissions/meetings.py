@@ -1,4 +1,4 @@
-"""Who may see and write a meeting: everybody with the town's books sees it, the office writes."""
+"""Access to meetings: the town's readers see them, its writers edit them."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from decimal import Decimal
 from django.utils import timezone
 
 from daibiao.congress.models import AgendaItem, Candidate, SessionSitting, Sitting, Vote
-from daibiao.demo.builders import OPERATOR, a_session
 from daibiao.events.models import Event
 from daibiao.money.models import Subsidy
 from daibiao.places.models import Township
@@ -17,6 +16,7 @@ from daibiao.registers.actions import save
 from daibiao.registers.row_creation import record
 from daibiao.supervision.models import Inspection, SpecialReport
 from tests.permissions.access import Example, Who
+from tests.support.builders import OPERATOR, a_session
 from tests.support.office import WRITERS, TwoTowns
 
 FIRST = "通过会议议程"

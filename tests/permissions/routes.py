@@ -11,7 +11,6 @@ from dataclasses import replace
 
 from django.db.models import Model
 
-from daibiao.demo.builders import a_home, a_training
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Home, Township
 from tests.permissions.access import DESK, Example, Who, of_town
@@ -22,6 +21,7 @@ from tests.permissions.imports import IMPORTS
 from tests.permissions.interfaces import COUNTY, DEPUTIES, UNITS
 from tests.permissions.meetings import MEETINGS
 from tests.permissions.messages import MESSAGES
+from tests.support.builders import a_home, a_training
 from tests.support.office import READERS, WRITERS, TwoTowns
 from tests.support.url_examples import (
     OF_SETTINGS,
@@ -72,7 +72,7 @@ A_HOUSEHOLD: dict[str, Example] = {
     "<int:pk>": lambda office: a_measure(office.town).plan.household_id,
     "<int:measure>": lambda office: a_measure(office.town).pk,
 }
-HAPPENING: dict[str, Example] = {
+EVENT_EXAMPLES: dict[str, Example] = {
     "<slug:slug>": "trainings",
     "<int:pk>": lambda office: a_training(office.town).pk,
 }
@@ -242,10 +242,12 @@ WHO: dict[str, Who] = {
         reads=("clerk",), writes=("clerk",), answer=405, examples=A_HOUSEHOLD
     ),
     "households/<int:pk>/forget/": Who(reads=("clerk",), writes=("clerk",), examples=A_HOUSEHOLD),
-    "registers/<slug:slug>/<int:pk>/roll/": replace(WRITTEN, examples=HAPPENING),
-    "registers/<slug:slug>/<int:pk>/roll/state/": replace(WRITTEN_BY_POST, examples=HAPPENING),
-    "registers/<slug:slug>/<int:pk>/roll/signed/": replace(WRITTEN_BY_POST, examples=HAPPENING),
-    "registers/<slug:slug>/<int:pk>/roll/sheet/": Who(examples=HAPPENING),
+    "registers/<slug:slug>/<int:pk>/roll/": replace(WRITTEN, examples=EVENT_EXAMPLES),
+    "registers/<slug:slug>/<int:pk>/roll/state/": replace(WRITTEN_BY_POST, examples=EVENT_EXAMPLES),
+    "registers/<slug:slug>/<int:pk>/roll/signed/": replace(
+        WRITTEN_BY_POST, examples=EVENT_EXAMPLES
+    ),
+    "registers/<slug:slug>/<int:pk>/roll/sheet/": Who(examples=EVENT_EXAMPLES),
     "chain/": WRITTEN,
     **IMPORTS,
     "settings/term/next/": Who(writes=WRITERS),

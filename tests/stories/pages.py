@@ -11,7 +11,6 @@ from django.urls import URLPattern, URLResolver, get_resolver, resolve
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.congress.models import Vote
-from daibiao.demo.builders import a_report
 from daibiao.dossier.models import Objection
 from daibiao.exchange.models import ImportBatch, ImportJob, JobState
 from daibiao.files.models import Attachment
@@ -26,8 +25,9 @@ from daibiao.rollup.models import Receipt
 from daibiao.slips.models import Slip
 from tests.permissions.elections import a_recall, a_small_election, one_elected
 from tests.permissions.meetings import a_meeting, a_report_heard, an_inspection
-from tests.stories.unwalked import BY_POST, NO_PAGE
-from tests.support.desk import book, opinions
+from tests.stories.skipped_routes import BY_POST, NO_PAGE
+from tests.support.builders import a_report
+from tests.support.desk import opinions, write_workbook
 from tests.support.url_examples import (
     a_channel,
     a_county_table,
@@ -76,7 +76,9 @@ class StoryOffice:
         good = ("2025.3.4", "", "孙四", village, "渠道淤堵，浇不上水", "镇级交办")
         bad = ("2025.9.31", "", "孙一", village, "路灯不亮", "镇级交办")
         folder = self.folder
-        yield self.upload("asked", book(folder / "a.xlsx", "杂项", ("甲", "乙"), ("1", "2")))
+        yield self.upload(
+            "asked", write_workbook(folder / "a.xlsx", "杂项", ("甲", "乙"), ("1", "2"))
+        )
         yield self.upload("ready", opinions(folder / "b.xlsx", good, bad))
         done = self.upload("done", opinions(folder / "c.xlsx", good))
         self.client.post(f"/import/{done.pk}/write/")
@@ -212,7 +214,7 @@ class StoryOffice:
         district, _ = District.objects.get_or_create(
             township=here, number="1", defaults={"seats": 2}
         )
-        kept = {
+        stored = {
             "term": Term.objects.filter(township=here).first(),
             "villages": village,
             "groups": group,
@@ -220,7 +222,7 @@ class StoryOffice:
             "units": HandlingUnit.objects.filter(township=here).first(),
             "years": ReportYear.objects.filter(township=here).first(),
         }
-        yield from (f"/settings/{slug}/{row.pk}/" for slug, row in kept.items() if row)
+        yield from (f"/settings/{slug}/{row.pk}/" for slug, row in stored.items() if row)
         yield f"/settings/channels/{a_channel(here).pk}/"
         yield f"/registers/groups/{a_group(here).pk}/members/"
         receipts = Receipt.objects.filter(township=here)

@@ -1,4 +1,4 @@
-"""A clerk in front of a report: what stories about its sheet do again and again."""
+"""Browser helpers for the report editor."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def saved(desk: Desk) -> None:
     expect(desk.page.locator("#saved")).to_contain_text("已存")
 
 
-def type_after(desk: Desk, words: str, more: str) -> None:
+def type_after(desk: Desk, phrase: str, more: str) -> None:
     """Put the caret behind those words, wherever they stand, and type."""
     expect(desk.page.locator("#tools")).to_be_visible()
     desk.page.evaluate(
@@ -67,14 +67,14 @@ def type_after(desk: Desk, words: str, more: str) -> None:
             }
             throw new Error("not on the sheet: " + words);
         }""",
-        words,
+        phrase,
     )
     desk.page.keyboard.type(more)
 
 
-def ask_for(desk: Desk, words: str) -> None:
+def ask_for(desk: Desk, phrase: str) -> None:
     """The first of what the words find goes to the caret."""
-    desk.page.get_by_label("插入数字、名单或日期").fill(words)
+    desk.page.get_by_label("插入数字、名单或日期").fill(phrase)
     desk.page.keyboard.press("Enter")
     expect(desk.page.locator("#ask-found button").first).to_be_focused()
     desk.page.keyboard.press("Enter")

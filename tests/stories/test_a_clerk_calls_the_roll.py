@@ -11,7 +11,7 @@ from daibiao.events.models import Attendance, Event, Presence, Way
 from daibiao.events.queries import code_of
 from daibiao.people.models import Person
 from daibiao.registers.standing import Standing
-from tests.stories import looks
+from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.stories.test_every_page import visit
 
@@ -106,7 +106,7 @@ def test_a_deputy_signs_in_with_two_taps_and_is_counted_once(desk: Desk) -> None
     with time_machine.travel(datetime.fromisoformat(f"{event.held_on}T08:30:00+08:00")):
         for _ in range(2):
             seen = visit(desk, address)
-            assert looks.as_text(seen) == "{}"
+            assert visual_checks.as_text(seen) == "{}"
             page.locator("summary").first.click()
             page.locator("button[name=person]").first.click()
             expect(page.get_by_role("heading", level=1)).to_have_text("已签到")

@@ -77,7 +77,7 @@ def test_enter_writes_and_many_follow_each_other(desk: Desk) -> None:
 
 
 @pytest.mark.nightly(on="postgresql")
-def test_what_was_typed_is_there_after_the_page_was_left(desk: Desk) -> None:
+def test_draft_input_survives_leaving_the_page(desk: Desk) -> None:
     desk.open(NEW)
     desk.log_in("maxiaoyun")
     desk.page.locator("#b-content").fill("还没写完")
@@ -130,6 +130,6 @@ def test_two_clerks_edit_one_row(desk: Desk, browser: Browser, choice: str) -> N
         desk.page.get_by_role("button", name="改用").click()
         expect(desk.page.locator("#b-content")).to_have_value("主席写的")
     desk.page.get_by_role("button", name="保存修改").click()
-    words = "干事写的" if choice == "mine" else "主席写的"
-    expect(desk.page.get_by_role("heading", level=1)).to_have_text(words)
-    assert Opinion.objects.get(pk=pk).content == words
+    expected = "干事写的" if choice == "mine" else "主席写的"
+    expect(desk.page.get_by_role("heading", level=1)).to_have_text(expected)
+    assert Opinion.objects.get(pk=pk).content == expected

@@ -8,7 +8,7 @@ from pathlib import Path
 from playwright.sync_api import expect
 
 from daibiao.lib.sheets import read_bytes
-from tests.stories import looks
+from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.stories.test_every_page import visit
 
@@ -62,9 +62,9 @@ def test_the_table_fits_one_sheet_that_lies_on_its_side(desk: Desk) -> None:
     assert sheets == [(b"841", b"594")]
 
 
-def test_the_countys_pages_in_every_look(desk: Desk) -> None:
-    looks.window(desk.page, 1440, 900)
+def test_county_pages_pass_the_visual_checks(desk: Desk) -> None:
+    visual_checks.window(desk.page, 1440, 900)
     desk.open("/login/")
     desk.log_in("gaomin")
-    seen = {path: looks.as_text(visit(desk, path)) for path in PAGES}
+    seen = {path: visual_checks.as_text(visit(desk, path)) for path in PAGES}
     assert seen == dict.fromkeys(PAGES, "{}"), "\n".join(seen.values())

@@ -30,7 +30,7 @@ DIGEST = """() => new Promise(good => {
       good(Array.from(new Uint8Array(one)).map(n => n.toString(16).padStart(2, "0")).join("")));
   };
 })"""
-ALL_KEPT = """async () => {
+ALL_CACHED = """async () => {
   const kept = await caches.open("daibiao-pages");
   while ((await kept.keys()).length < 7) await new Promise(go => setTimeout(go, 100));
 }"""
@@ -85,7 +85,7 @@ def at_home(desk: Desk) -> Page:
     desk.page.set_viewport_size({"width": 390, "height": 844})
     desk.open("/m/")
     desk.log_in("wangjianguo")
-    desk.page.evaluate(ALL_KEPT)
+    desk.page.evaluate(ALL_CACHED)
     return desk.page
 
 
@@ -129,10 +129,12 @@ def test_a_visit_arrives_whole_and_once(desk: Desk, wire: Wire, photo: Path) -> 
 
 def is_the_photo(digest: str) -> None:
     """The bytes that lay on the telephone, and nothing is missing of what is kept of them."""
-    kept = Attachment.objects.get(table="households.Visit", row=Visit.objects.get(head=HEAD).pk)
-    assert kept.brought == digest
-    assert is_intact(kept.digest)
-    assert max(kept.width, kept.height) == 1280
+    attachment = Attachment.objects.get(
+        table="households.Visit", row=Visit.objects.get(head=HEAD).pk
+    )
+    assert attachment.brought == digest
+    assert is_intact(attachment.digest)
+    assert max(attachment.width, attachment.height) == 1280
 
 
 REFUSED = """() => window.daibiao.outbox.add({
@@ -141,7 +143,7 @@ REFUSED = """() => window.daibiao.outbox.add({
   ["written_on", "2025-11-03"]], files: []}).then(() => window.daibiao.outbox.send())"""
 
 
-def test_what_the_office_refused_is_opened_mended_and_sent_again(desk: Desk) -> None:
+def test_refused_outbox_entry_can_be_corrected_and_resent(desk: Desk) -> None:
     page, bar = at_home(desk), desk.page.locator("[data-outbox]")
     page.evaluate(REFUSED.replace("/m/visits/new/", reverse("my-visit-new")))
     expect(bar).to_contain_text("1 条没有送出")
@@ -170,7 +172,7 @@ HEARD = """to => {
 
 
 @pytest.mark.nightly
-def test_what_waits_for_days_is_warned_of_and_a_question_is_answered_there(desk: Desk) -> None:
+def test_outbox_warns_of_old_entries_and_asks_about_duplicates(desk: Desk) -> None:
     page, bar = at_home(desk), desk.page.locator("[data-outbox]")
     page.evaluate(COUNTED)
     page.context.set_offline(True)

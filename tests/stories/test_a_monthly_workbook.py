@@ -11,7 +11,7 @@ from pytest_django import Settings
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Village
 from tests.stories.conftest import Desk
-from tests.support.desk import book
+from tests.support.desk import write_workbook
 
 HEADING = ("日期", "反映人", "所在村", "反映内容", "办理结果", "丙栏")
 
@@ -59,14 +59,14 @@ def test_a_corrected_reading_holds_next_month(
     desk.page.set_viewport_size({"width": width, "height": height})
     desk.open("/import/")
     desk.log_in("maxiaoyun")
-    upload(desk, book(tmp_path / "九月.xlsx", "群众意见登记簿", HEADING, *rows))
+    upload(desk, write_workbook(tmp_path / "九月.xlsx", "群众意见登记簿", HEADING, *rows))
     correct_the_reading(desk)
     desk.submit("写入 3 行")
 
     rows[2] = (*rows[2][:4], "已答复", rows[2][5])
     rows.insert(0, ("2025.10.8", "马兰", village, "垃圾无人清运", "已答复", "换了车辆"))
     desk.open("/import/")
-    upload(desk, book(tmp_path / "十月.xlsx", "群众意见登记簿", HEADING, *rows))
+    upload(desk, write_workbook(tmp_path / "十月.xlsx", "群众意见登记簿", HEADING, *rows))
     expect(desk.page.get_by_text("要您认一下")).to_have_count(0)
     desk.submit("写入 2 行")
     written = Opinion.objects.filter(answer__in=[row[5] for row in rows]).order_by("pk")

@@ -1,16 +1,16 @@
-"""The county tells its towns something; one reads it, one is told on the telephone."""
+"""The county sends a notice; one town reads it and another is notified by phone."""
 
 from __future__ import annotations
 
 from playwright.sync_api import expect
 
-from daibiao.demo.builders import a_township
 from daibiao.places.models import Township
 from daibiao.rollup.models import Circular
-from tests.stories import looks
+from tests.stories import visual_checks
 from tests.stories.conftest import Desk
-from tests.stories.test_a_file_on_a_stick import changed_hands
 from tests.stories.test_every_page import visit
+from tests.stories.test_offline_submission import switch_user
+from tests.support.builders import a_township
 
 
 def written(desk: Desk) -> None:
@@ -24,19 +24,19 @@ def written(desk: Desk) -> None:
     desk.reads("3 个乡镇看过 0 个")
 
 
-def test_who_has_read_it_and_who_has_not(desk: Desk) -> None:
+def test_county_tracks_which_towns_read_a_notice(desk: Desk) -> None:
     page = desk.page
     a_township("ankou", "安口镇", Township.objects.get(code="qingshan").county)
-    changed_hands(desk, "gaomin")
+    switch_user(desk, "gaomin")
     written(desk)
 
-    changed_hands(desk, "maxiaoyun")
+    switch_user(desk, "maxiaoyun")
     page.get_by_role("link", name="关于报送培训照片的通知").click()
     desk.reads("请每场培训选一张照片。")
     page.get_by_role("button", name="已阅").click()
     desk.reads("已告知县里：已阅。")
 
-    changed_hands(desk, "gaomin")
+    switch_user(desk, "gaomin")
     desk.open(f"/county/notices/{Circular.objects.latest('pk').pk}/")
     desk.reads("3 个乡镇看过 1 个")
     page.get_by_role("button", name="提醒").click()
@@ -49,10 +49,10 @@ def test_who_has_read_it_and_who_has_not(desk: Desk) -> None:
     expect(page.locator("#main")).to_contain_text("高敏告诉赵主席（电话）")
 
 
-def test_the_countys_notices_in_every_look(desk: Desk) -> None:
-    changed_hands(desk, "gaomin")
-    looks.window(desk.page, 1440, 900)
+def test_county_notice_pages_pass_the_visual_checks(desk: Desk) -> None:
+    switch_user(desk, "gaomin")
+    visual_checks.window(desk.page, 1440, 900)
     notice = f"/county/notices/{Circular.objects.latest('pk').pk}/"
     paths = ("/county/notices/", "/county/notices/new/", notice)
-    seen = {path: looks.as_text(visit(desk, path)) for path in paths}
+    seen = {path: visual_checks.as_text(visit(desk, path)) for path in paths}
     assert seen == dict.fromkeys(seen, "{}")

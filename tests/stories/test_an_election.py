@@ -9,13 +9,13 @@ from datetime import date
 
 from playwright.sync_api import expect
 
-from daibiao.demo.an_election import rest_of_an_election
 from daibiao.elections.models import Election
 from daibiao.elections.queries import elections_of
 from daibiao.people.models import Mandate
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Township
 from tests.stories.conftest import MOST_WAITING, Desk
+from tests.support.election import rest_of_an_election
 
 Sheet = tuple[tuple[int, ...], tuple[int, ...]]
 SESSION = date(2027, 3, 1)
@@ -54,8 +54,8 @@ def begun(desk: Desk, town: Township) -> Election:
     election = elections_of(town).get()
     here = f"/elections/{election.pk}/"
     page.locator("#now").get_by_role("link", name="填写基本情况").click()
-    for name, words in FACTS.items():
-        page.locator(f"[name={name}]").fill(words)
+    for name, phrase in FACTS.items():
+        page.locator(f"[name={name}]").fill(phrase)
     page.get_by_role("button", name="保存", exact=True).click()
     desk.open(f"{here}lists/committee/new/")
     page.get_by_label("姓名").fill("高志远")
@@ -95,8 +95,8 @@ def counted(desk: Desk, election: Election, number: int, sheet: Sheet, day: str)
     page.get_by_label("投票日期").fill(day)
     page.get_by_role("button", name="准备选票").click()
     desk.reads("要两个人校对后才能打印")
-    for words in ("录入计票单", "再录一次"):
-        page.get_by_role("link", name=words).click()
+    for phrase in ("录入计票单", "再录一次"):
+        page.get_by_role("link", name=phrase).click()
         labels = ("本人领票", "代投领票", "收回选票")
         for label, papers in zip(labels, sheet[0], strict=True):
             page.get_by_label(label).fill(str(papers))

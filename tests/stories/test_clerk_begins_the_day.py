@@ -15,7 +15,7 @@ CANVAS = ".plot canvas"
 @pytest.mark.parametrize(
     ("width", "height"), [pytest.param(1440, 900, marks=pytest.mark.nightly), (390, 844)]
 )
-def test_from_what_is_due_to_the_page_where_it_is_done(desk: Desk, width: int, height: int) -> None:
+def test_due_item_links_to_its_action_page(desk: Desk, width: int, height: int) -> None:
     desk.page.set_viewport_size({"width": width, "height": height})
     desk.open("/")
     desk.log_in("maxiaoyun")

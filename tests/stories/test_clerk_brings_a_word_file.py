@@ -15,7 +15,7 @@ from tests.stories.conftest import Desk
 from tests.stories.report_sheet import WIDE, saved, sheet, type_after
 
 
-def test_head_merges_and_attachment_outlast_the_writing(desk: Desk, tmp_path: Path) -> None:
+def test_letterhead_merged_cells_and_attachment_survive_editing(desk: Desk, tmp_path: Path) -> None:
     head = ("青山镇人大主席团文件", "青人〔2024〕12号")
     signed = ("青山镇人大主席团", "2024年12月20日")
     document = document_of(*head, TITLE, "一是抓好学习。", *signed, "附件1", "办理情况表")

@@ -33,26 +33,26 @@ def test_a_clerk_finds_rows_and_hands_them_on(desk: Desk, tmp_path: Path) -> Non
     desk.submit("按所选的显示")
     expect(page.locator("thead")).to_contain_text("备注")
     number = page.locator("tbody tr").count()
-    book = exported(desk, tmp_path / "b.xlsx", number)
+    workbook = exported(desk, tmp_path / "b.xlsx", number)
     town = Township.objects.get(code="qingshan")
-    verdict = preview(wish=ImportRequest(township=town, year=2025, files=[("b.xlsx", book)]))
+    verdict = preview(wish=ImportRequest(township=town, year=2025, files=[("b.xlsx", workbook)]))
     # nothing new: every row is known again
     assert verdict.counts["same"] == number
     assert not verdict.to_look_at
     assert desk.complaints == []
 
 
-def exported(desk: Desk, book: Path, number: int) -> Path:
+def exported(desk: Desk, workbook: Path, number: int) -> Path:
     page = desk.page
     page.locator("summary", has_text="Excel").click()
     page.get_by_role("link", name="导出查到的记录").click()
     with page.expect_download() as coming:
         page.get_by_role("button", name=f"导出 {number} 条").click()
-    coming.value.save_as(book)
-    return book
+    coming.value.save_as(workbook)
+    return workbook
 
 
-def test_the_arrow_keys_walk_through_what_was_found(desk: Desk) -> None:
+def test_arrow_keys_move_through_search_results(desk: Desk) -> None:
     desk.open("/search/")
     desk.log_in("maxiaoyun")
     page = desk.page

@@ -13,7 +13,7 @@ SIZES = [(1440, 900), (390, 844)]
 @pytest.mark.parametrize(
     ("width", "height"), [SIZES[0], pytest.param(*SIZES[1], marks=pytest.mark.nightly)]
 )
-def test_from_the_door_to_the_rows_behind_a_figure(desk: Desk, width: int, height: int) -> None:
+def test_from_login_to_the_rows_behind_a_figure(desk: Desk, width: int, height: int) -> None:
     desk.page.set_viewport_size({"width": width, "height": height})
     desk.open("/figures/")
     desk.log_in("maxiaoyun")
@@ -72,7 +72,7 @@ def test_the_county_looks_from_town_to_town(desk: Desk) -> None:
     expect(desk.page.locator(".sub")).to_contain_text("水源镇")
 
 
-def test_a_deputy_comes_to_a_door_of_their_own_and_finds_no_desk(desk: Desk) -> None:
+def test_deputy_lands_on_the_phone_pages_without_desk_access(desk: Desk) -> None:
     desk.open("/")
     desk.log_in("wangjianguo")
     expect(desk.page.get_by_role("link", name="提建议")).to_be_visible()

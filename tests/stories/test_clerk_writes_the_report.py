@@ -7,7 +7,6 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from daibiao.demo.builders import a_training
 from daibiao.documents.reader import read
 from daibiao.places.models import Township
 from daibiao.reports.models import Report
@@ -23,6 +22,7 @@ from tests.stories.report_sheet import (
     sheet,
     type_after,
 )
+from tests.support.builders import a_training
 
 
 @pytest.fixture
@@ -64,9 +64,9 @@ def test_from_last_years_text_to_this_years_word_file(writing: Desk, tmp_path: P
     expect(page.locator(".diff .now")).to_have_text("15场次")
     page.get_by_role("tab", name="待填数字 1").click()
     expect(page.locator("#s-open")).to_contain_text("XX期")
-    words = exported(writing, tmp_path / "again.docx")
-    assert "组织代表开展培训15场次，部署下一步工作。编发工作简报XX期。" in words
-    assert words.startswith("青山镇2025年人大工作汇报")
+    actual_text = exported(writing, tmp_path / "again.docx")
+    assert "组织代表开展培训15场次，部署下一步工作。编发工作简报XX期。" in actual_text
+    assert actual_text.startswith("青山镇2025年人大工作汇报")
     assert writing.complaints == []
 
 
@@ -149,7 +149,7 @@ def test_the_second_of_two_writers_sees_both_texts(writing: Desk) -> None:
     expect(second.locator("#paper")).not_to_contain_text("乙写的")
 
 
-def test_what_was_typed_outlives_the_session(writing: Desk) -> None:
+def test_report_text_survives_session_expiry(writing: Desk) -> None:
     page = writing.page
     page.set_viewport_size(WIDE)
     page.context.clear_cookies(name="sessionid")
@@ -161,7 +161,7 @@ def test_what_was_typed_outlives_the_session(writing: Desk) -> None:
     expect(sheet(writing)).to_contain_text("二是建好阵地，三是管好档案")
 
 
-def test_the_page_fits_a_phone_and_works_without_scripts(writing: Desk) -> None:
+def test_report_page_fits_a_phone_and_works_without_scripts(writing: Desk) -> None:
     page = writing.page
     page.set_viewport_size(PHONE)
     page.reload()
@@ -172,9 +172,9 @@ def test_the_page_fits_a_phone_and_works_without_scripts(writing: Desk) -> None:
     plain.goto(page.url)
     plain.get_by_role("link", name="改文字").click()
     box = plain.get_by_label("正文")
-    words = box.input_value()
-    assert "【14#training.sessions】场次" in words
-    box.fill(words.replace("二是建好阵地", "二是用好阵地"))
+    actual_text = box.input_value()
+    assert "【14#training.sessions】场次" in actual_text
+    box.fill(actual_text.replace("二是建好阵地", "二是用好阵地"))
     plain.get_by_role("button", name="保存").click()
     expect(plain.locator("#paper")).to_contain_text("二是用好阵地")
     expect(plain.locator("#s-outline")).to_be_visible()

@@ -12,7 +12,7 @@ from pytest_django.live_server_helper import LiveServer
 
 from daibiao.people.models import User
 from daibiao.places.models import Township
-from tests.stories import looks
+from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.stories.pages import pages
 from tests.support.html import complaints
@@ -29,23 +29,28 @@ def measured(page: Page, *, nightly: bool = False) -> dict[str, list[str]]:
     axe takes most of the time: it sees these pages in light and those in dark, and at night all in
     both and on a phone. 大字版 only darkens the ink.
     """
-    seen = {"keyboard": looks.unreached(page), "wide": looks.wider(page)}
-    looks.with_axe(page)
+    seen = {
+        "keyboard": visual_checks.unreachable_by_keyboard(page),
+        "wide": visual_checks.horizontal_overflow(page),
+    }
+    visual_checks.with_axe(page)
     turn = len(urlsplit(page.url).path) % 2
     for theme in THEMES if nightly else THEMES[turn : turn + 1]:
-        looks.wear(page, theme=theme)
-        seen[theme or "light"] = looks.axe(page, every=nightly)
-    looks.wear(page, size="elder")
-    seen["elder"] = looks.small(page) + looks.wider(page)
-    looks.window(page, 390, 844)
-    seen["elder on a phone"] = looks.small(page) + looks.wider(page)
-    looks.wear(page)
-    seen["phone"] = looks.wider(page) + (looks.axe(page, colours=False) if nightly else [])
+        visual_checks.set_appearance(page, theme=theme)
+        seen[theme or "light"] = visual_checks.axe(page, every=nightly)
+    visual_checks.set_appearance(page, size="elder")
+    seen["elder"] = visual_checks.small(page) + visual_checks.horizontal_overflow(page)
+    visual_checks.window(page, 390, 844)
+    seen["elder on a phone"] = visual_checks.small(page) + visual_checks.horizontal_overflow(page)
+    visual_checks.set_appearance(page)
+    seen["phone"] = visual_checks.horizontal_overflow(page) + (
+        visual_checks.axe(page, colours=False) if nightly else []
+    )
     if urlsplit(page.url).path.startswith(FOR_THUMBS):
-        seen["thumb"] = looks.hard_to_tap(page)
-    looks.window(page, 320, 640)
-    seen["reflow"] = looks.wider(page)
-    looks.window(page, 1440, 900)
+        seen["thumb"] = visual_checks.hard_to_tap(page)
+    visual_checks.window(page, 320, 640)
+    seen["reflow"] = visual_checks.horizontal_overflow(page)
+    visual_checks.window(page, 1440, 900)
     return seen
 
 
@@ -61,35 +66,39 @@ def visit(desk: Desk, path: str, *, nightly: bool = False) -> dict[str, list[str
 
 
 @pytest.mark.parametrize("part", range(PARTS))
-def test_every_page_in_every_look(
+def test_every_page_passes_the_visual_checks(
     part: int, desk: Desk, tmp_path: Path, pytestconfig: pytest.Config
 ) -> None:
     see = partial(visit, desk, nightly=bool(pytestconfig.getoption("--nightly")))
     clerk = User.objects.get(username="maxiaoyun")
     paths = [*pages(clerk, Township.objects.get(code="qingshan"), tmp_path), *REFUSED]
     assert len(paths) >= 60
-    looks.window(desk.page, 1440, 900)
+    visual_checks.window(desk.page, 1440, 900)
     seen = {"/login/": see("/login/")} if part == 0 else {}
     desk.open("/login/")
     desk.log_in("maxiaoyun")
     seen |= {path: see(path) for path in paths[part::PARTS]}
-    wrong = {path: text for path, looked in seen.items() if (text := looks.as_text(looked)) != "{}"}
+    wrong = {
+        path: text
+        for path, looked in seen.items()
+        if (text := visual_checks.as_text(looked)) != "{}"
+    }
     assert not wrong, "\n".join(f"{path} {text}" for path, text in wrong.items())
 
 
-def test_faint_words_are_seen_though_others_like_them_passed(desk: Desk) -> None:
+def test_contrast_check_catches_one_faint_label(desk: Desk) -> None:
     desk.open("/login/")
-    looks.with_axe(desk.page)
-    assert looks.axe(desk.page) == []
+    visual_checks.with_axe(desk.page)
+    assert visual_checks.axe(desk.page) == []
     desk.page.evaluate("document.querySelector('label').style.color = '#bbb'")
-    assert "insufficient color contrast" in looks.axe(desk.page)[0]
+    assert "insufficient color contrast" in visual_checks.axe(desk.page)[0]
 
 
-def test_who_may_not_is_told_so_in_every_look(desk: Desk) -> None:
-    looks.window(desk.page, 1440, 900)
+def test_forbidden_page_passes_the_visual_checks(desk: Desk) -> None:
+    visual_checks.window(desk.page, 1440, 900)
     desk.open("/")
     desk.log_in("wangjianguo")
-    assert looks.as_text(measured(desk.page)) == "{}"
+    assert visual_checks.as_text(measured(desk.page)) == "{}"
 
 
 def test_without_scripts_the_pages_open_and_the_menus_too(

@@ -20,7 +20,7 @@ from daibiao.ops.parser import Parser
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from tests.stories.conftest import Desk
-from tests.support.desk import book, opinions
+from tests.support.desk import opinions, write_workbook
 from tests.support.first_day_walk import MOST_PRESSES, walk
 from tests.support.shared_samples import shared
 
@@ -86,7 +86,7 @@ def fill_in(desk: Desk, path: str, button: str, **boxes: str) -> None:
     desk.page.get_by_role("button", name=button).click()
 
 
-def brought_in(desk: Desk, file: Path, rows: int) -> None:
+def import_workbook(desk: Desk, file: Path, rows: int) -> None:
     page = desk.page
     desk.open("/import/")
     page.get_by_label("选文件（可以一次选多个）").set_input_files(file)
@@ -150,11 +150,13 @@ def test_from_an_empty_office_to_the_exported_word_file(
     steps(empty, 0)
     set_up(empty)
     steps(empty, 1)
-    brought_in(empty, book(tmp_path / "代表名册.xlsx", "代表名册", ROSTER, *DEPUTIES), 3)
+    import_workbook(
+        empty, write_workbook(tmp_path / "代表名册.xlsx", "代表名册", ROSTER, *DEPUTIES), 3
+    )
     steps(empty, 2)
     open_a_home(empty)
     steps(empty, 3)
-    brought_in(empty, opinions(tmp_path / "群众意见.xlsx", *OPINIONS), 4)
+    import_workbook(empty, opinions(tmp_path / "群众意见.xlsx", *OPINIONS), 4)
     steps(empty, 4)
     words = exported(empty, tmp_path / "report.docx")
     here = Township.objects.get(code="qingshan")
@@ -166,7 +168,7 @@ def test_from_an_empty_office_to_the_exported_word_file(
 
 
 @pytest.mark.nightly
-def test_a_stranger_is_through_in_few_presses(empty: Desk, tmp_path: Path) -> None:
+def test_new_user_finishes_setup_in_few_clicks(empty: Desk, tmp_path: Path) -> None:
     """The same day as in the clean systems of `script/try-package`, on this very tree."""
     settings.CONFIGURATION.data.mkdir(parents=True, exist_ok=True)
     town, report = shared() / "registers/dev/qingsui", tmp_path / "report.docx"

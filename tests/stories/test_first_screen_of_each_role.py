@@ -12,12 +12,12 @@ from daibiao.matters.models import Opinion
 from daibiao.people.models import DeputyDoor
 from daibiao.slips.models import Slip
 from tests.stories.conftest import Desk
-from tests.stories.looks import axe, with_axe
 from tests.stories.report_sheet import decide
+from tests.stories.visual_checks import axe, with_axe
 
 PHONE = {"width": 390, "height": 844}
 ASKED = 5
-WORDS = "桥头护栏断了一截"
+OPINION_TEXT = "桥头护栏断了一截"
 
 
 def come_as(desk: Desk, login: str, path: str) -> None:
@@ -88,15 +88,15 @@ def the_county_writes_its_report(desk: Desk) -> None:
 def what_the_clerk_types_survives_a_closed_tab(desk: Desk) -> None:
     come_as(desk, "maxiaoyun", "/registers/opinions/new/")
     expect(desk.page.locator("#entry .field:visible")).to_have_count(ASKED)
-    desk.page.get_by_label("反映内容").fill(WORDS)
+    desk.page.get_by_label("反映内容").fill(OPINION_TEXT)
     desk.page.get_by_label("反映内容").blur()
     again = desk.page.context.new_page()
     desk.page.close()
     again.goto(f"{desk.address}/registers/opinions/new/")
-    expect(again.get_by_label("反映内容")).to_have_value(WORDS)
+    expect(again.get_by_label("反映内容")).to_have_value(OPINION_TEXT)
 
 
-def test_each_finds_first_what_they_came_for(desk: Desk) -> None:
+def test_each_role_sees_its_main_task_first(desk: Desk) -> None:
     desk.page.set_viewport_size(PHONE)
     a_deputy_asks_for_leave(desk)
     the_chairperson_decides_on_the_first_screen(desk, a_unit_asks_for_more_time(desk))

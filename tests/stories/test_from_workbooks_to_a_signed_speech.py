@@ -6,7 +6,6 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
-from daibiao.demo.builders import PASSWORD, an_account
 from daibiao.people.models import Role
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.models import Edition
@@ -15,6 +14,7 @@ from daibiao.supervision.models import Inspection
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import decide, saved, sheet, type_after
 from tests.support import towns, truth
+from tests.support.builders import PASSWORD, an_account
 
 OUTCOME = "供水管网已在入冬前完成改造"
 OWN_WORDS = "这是代表们一步步走出来的。"
@@ -37,7 +37,9 @@ def test_from_workbooks_through_the_chairpersons_edits_to_a_signed_speech(
     assert (
         "——2023年12月20日在青穗镇第十九届人民代表大会第九次会议上\n青穗镇人大主席　李椿" in signed
     )
-    assert all(words in signed for words in (OUTCOME, OWN_WORDS, "埋头苦干", "收到代表建议14件"))
+    assert all(
+        expected in signed for expected in (OUTCOME, OWN_WORDS, "埋头苦干", "收到代表建议14件")
+    )
     assert desk.complaints == []
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from daibiao.places.models import Door
-from tests.stories import looks
+from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.support.html import complaints
 
@@ -17,13 +17,13 @@ CUT = """all => all.filter(part => {
 
 def test_the_screen_is_whole_and_readable(desk: Desk) -> None:
     door = Door.objects.filter(home__township__code="qingshan", closed_on=None).earliest("pk")
-    looks.window(desk.page, 1920, 1080)
+    visual_checks.window(desk.page, 1920, 1080)
     desk.page.clock.install()
     answer = desk.page.goto(f"{desk.address}/d/{door.token}/screen/")
     assert answer is not None
     assert complaints(answer.text()) == []
-    looks.with_axe(desk.page)
-    assert looks.axe(desk.page) + looks.wider(desk.page) == []
+    visual_checks.with_axe(desk.page)
+    assert visual_checks.axe(desk.page) + visual_checks.horizontal_overflow(desk.page) == []
     assert desk.complaints == []
     with desk.page.expect_navigation():
         desk.page.clock.run_for(301_000)

@@ -1,4 +1,4 @@
-"""A clerk who is looking at last year's books types a date that fits both years."""
+"""With last year selected, a clerk types a date that fits both years."""
 
 from __future__ import annotations
 

@@ -9,16 +9,16 @@ from django.utils import timezone
 from playwright.sync_api import Locator, Page, expect
 
 from daibiao.congress.models import AgendaItem, Session, Sitting, Vote
-from daibiao.demo.builders import OPERATOR, a_session
 from daibiao.events.models import Invitation, Outing
 from daibiao.money.models import Subsidy
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record_all
 from daibiao.registers.standing import Standing
 from daibiao.supervision.models import LivelihoodProject
-from tests.stories import looks
+from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.stories.wire import Wire
+from tests.support.builders import OPERATOR, a_session
 
 CHOSEN = "甲文华\n乙志强\n丙秀英\n丁永福"
 
@@ -90,7 +90,7 @@ def open_it(desk: Desk, here: str) -> None:
     expect(by_hands(page, "通过会议议程", "0").locator(".item-end")).to_contain_text("通过")
 
 
-KEPT = """async pages => {
+CACHED_PAGES = """async pages => {
   const kept = await caches.open("daibiao-pages");
   while ((await kept.keys()).length < pages) await new Promise(go => setTimeout(go, 100));
 }"""
@@ -116,8 +116,8 @@ def open_again(page: Page) -> None:
     second.goto(page.url)
     for window in (page, second):
         expect(window.locator("#seats [data-here]")).to_have_text("56")
-        kept = item(window, "人民政府工作报告的决议").locator(".vote-form [data-kept]")
-        expect(kept).to_contain_text("赞成 55 票，需要 33 票，通过")
+        offline_note = item(window, "人民政府工作报告的决议").locator(".vote-form [data-kept]")
+        expect(offline_note).to_contain_text("赞成 55 票，需要 33 票，通过")
         expect(item(window, "选举副镇长").locator(".counted").last).to_contain_text("30 票 当选")
     second.close()
 
@@ -126,7 +126,7 @@ def go_on_without_a_network(desk: Desk, wire: Wire) -> None:
     """Two go home, votes are counted, a tie is voted on again; it all arrives, with the number that
     was present."""
     page, bar = desk.page, desk.page.locator("[data-outbox]")
-    page.evaluate(KEPT, 4)  # the day, the large view, two parts that change
+    page.evaluate(CACHED_PAGES, 4)  # the day, the large view, two parts that change
     page.evaluate(SEATED)
     expect(page.locator(".seat.in").first).to_be_attached()
     wire.down = True
@@ -174,8 +174,8 @@ def write_up(desk: Desk, here: str) -> None:
     page.get_by_role("button", name="宣布闭会").click()
     page.get_by_role("link", name="整理会议记录").click()
     minutes = page.get_by_role("textbox", name="会议记录", exact=True)
-    for words in ("实到58人", "中途离会：", "丙秀英当选副镇长"):
-        assert words in minutes.input_value()
+    for expected in ("实到58人", "中途离会：", "丙秀英当选副镇长"):
+        assert expected in minutes.input_value()
     page.get_by_role("button", name="登记签字").click()
     expect(page.get_by_text("已签字")).to_be_visible()
     desk.open(f"{here}money/")
@@ -192,10 +192,10 @@ def write_up(desk: Desk, here: str) -> None:
 
 
 def the_hall_sees_it(desk: Desk, here: str) -> None:
-    looks.window(desk.page, 1920, 1080)
+    visual_checks.window(desk.page, 1920, 1080)
     desk.open(f"{here}hall/")
-    looks.with_axe(desk.page)
-    assert looks.axe(desk.page) + looks.wider(desk.page) == []
+    visual_checks.with_axe(desk.page)
+    assert visual_checks.axe(desk.page) + visual_checks.horizontal_overflow(desk.page) == []
 
 
 @pytest.fixture
@@ -223,11 +223,11 @@ def test_a_session_from_its_notice_to_the_list_for_the_bank(desk: Desk, wire: Wi
     the_hall_sees_it(desk, here)
     desk.open(f"{here}?pane=votes")
     write_up(desk, here)
-    must_stand_in_the_books(session)
+    assert_registers_updated(session)
     assert [line for line in desk.complaints if "ERR_INTERNET_DISCONNECTED" not in line] == []
 
 
-def must_stand_in_the_books(session: Session) -> None:
+def assert_registers_updated(session: Session) -> None:
     session.refresh_from_db()
     assert (session.due, session.present, session.elected.count()) == (65, 58, 3)
     assert session.resolutions.count() == 4

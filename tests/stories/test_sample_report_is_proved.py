@@ -1,4 +1,4 @@
-"""The year that the first report told of: into the books, and proved sentence by sentence."""
+"""The sample report's year is entered, and each sentence is proved or marked."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from django.test import Client
 from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
-from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from daibiao.people.models import Role
 from daibiao.places.actions import set_report_year
 from daibiao.places.models import ReportYear
 from tests.stories.conftest import Desk
+from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from tests.support.shared_samples import shared
 
 CAMPAIGN = "双联“人大代表在行动”活动"
@@ -64,14 +64,14 @@ def enter(desk: Desk, slug: str, blanks: dict[str, str]) -> None:
     page = desk.page
     desk.open(f"/registers/{slug}/new/")
     page.locator("main details").evaluate_all("all => all.forEach(one => one.open = true)")
-    for name, words in blanks.items():
+    for name, value in blanks.items():
         blank = page.locator(f"[name='{name}']")
         if blank.first.get_attribute("type") == "radio":
-            page.locator(f"[name='{name}'][value='{words}']").check(force=True)
+            page.locator(f"[name='{name}'][value='{value}']").check(force=True)
         elif blank.evaluate("one => one.tagName") == "SELECT":
-            blank.select_option(words)
+            blank.select_option(value)
         else:
-            blank.fill(words)
+            blank.fill(value)
     page.get_by_role("button", name="登记", exact=True).click()
     expect(page).to_have_url(re.compile(rf"/registers/{slug}/\d+/$"))
 

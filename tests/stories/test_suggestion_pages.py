@@ -1,4 +1,4 @@
-"""The pages of a suggestion's steps, and those of a unit, in every look."""
+"""Visual checks of the suggestion step, unit and deputy pages."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.selectors import suggestions_of_unit
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.people.models import HandlingUnit, Identity
-from tests.stories import looks
+from tests.stories import visual_checks
 from tests.stories.conftest import Desk
 from tests.stories.test_every_page import visit
 from tests.support.url_examples import a_draft_of
@@ -22,11 +22,15 @@ AT = {
 }
 
 
-def all_well(desk: Desk, paths: Iterator[str]) -> None:
-    looks.window(desk.page, 1440, 900)
+def assert_pages_pass(desk: Desk, paths: Iterator[str]) -> None:
+    visual_checks.window(desk.page, 1440, 900)
     seen = {path: visit(desk, path) for path in paths}
     assert seen
-    wrong = {path: text for path, looked in seen.items() if (text := looks.as_text(looked)) != "{}"}
+    wrong = {
+        path: text
+        for path, looked in seen.items()
+        if (text := visual_checks.as_text(looked)) != "{}"
+    }
     assert wrong == {}
 
 
@@ -41,10 +45,10 @@ def at_the_desk() -> Iterator[str]:
     yield f"/registers/suggestions/{turns[SuggestionState.AGAIN]}/"
 
 
-def test_the_steps_of_a_suggestion_in_every_look(desk: Desk) -> None:
+def test_suggestion_step_pages_pass_the_visual_checks(desk: Desk) -> None:
     desk.open("/promises/")
     desk.log_in("zhuxi")
-    all_well(desk, at_the_desk())
+    assert_pages_pass(desk, at_the_desk())
 
 
 def at_the_unit() -> Iterator[str]:
@@ -58,13 +62,13 @@ def at_the_unit() -> Iterator[str]:
     yield from (f"/unit/opinions/{opinion}/{more}" for more in ("", "close/"))
 
 
-def test_the_pages_of_a_unit_in_every_look(desk: Desk) -> None:
+def test_unit_pages_pass_the_visual_checks(desk: Desk) -> None:
     desk.open("/unit/")
     desk.log_in("jianshe")
-    all_well(desk, at_the_unit())
+    assert_pages_pass(desk, at_the_unit())
 
 
-def test_the_pages_of_a_deputy_in_every_look(desk: Desk) -> None:
+def test_deputy_pages_pass_the_visual_checks(desk: Desk) -> None:
     deputy = Identity.objects.get(user__username="wangjianguo").person
     draft = a_draft_of(deputy).pk
     others = Suggestion.objects.filter(standing="planned").exclude(lead=deputy).earliest("pk").pk
@@ -84,4 +88,6 @@ def test_the_pages_of_a_deputy_in_every_look(desk: Desk) -> None:
         "vote/",
         f"me/visits/{went}/",
     )
-    all_well(desk, iter([*(f"/m/{path}" for path in own), *(here + path for path in paths)]))
+    assert_pages_pass(
+        desk, iter([*(f"/m/{path}" for path in own), *(here + path for path in paths)])
+    )

@@ -11,7 +11,6 @@ from playwright.sync_api import expect
 
 from daibiao.congress.models import Session
 from daibiao.congress.queries import office_holders
-from daibiao.demo.builders import a_session
 from daibiao.events.models import Event
 from daibiao.lib.periods import Period
 from daibiao.money.models import Subsidy
@@ -20,6 +19,7 @@ from daibiao.reports.queries import wanted
 from daibiao.reports.renewing.compose import compose
 from tests.stories.conftest import Desk
 from tests.stories.test_one_session import ballot, by_hands, call_the_roll, item
+from tests.support.builders import a_session
 
 FIRST = date(2025, 11, 20)
 SECOND = date(2025, 11, 21)
@@ -121,7 +121,7 @@ def downloaded(desk: Desk, name: str) -> str:
 
 def assert_papers_agree(desk: Desk) -> None:
     minutes, announcement = downloaded(desk, "会议记录"), downloaded(desk, "公告")
-    for words in (
+    for expected in (
         "实到58人",
         "出席56人",
         "赞成53票",
@@ -130,9 +130,9 @@ def assert_papers_agree(desk: Desk) -> None:
         "魏东昇当选副镇长",
         "第2版",
     ):
-        assert words in minutes
-    for words in ("11月20日至21日", "魏东昇当选为青山镇人民政府副镇长", ACCOUNTS, WORK, "第2号"):
-        assert words in announcement
+        assert expected in minutes
+    for expected in ("11月20日至21日", "魏东昇当选为青山镇人民政府副镇长", ACCOUNTS, WORK, "第2号"):
+        assert expected in announcement
     assert "魏东升" not in minutes + announcement
 
 

@@ -6,9 +6,9 @@ from playwright.sync_api import Browser, expect
 
 from daibiao.people.models import DeputyDoor
 from tests.stories.conftest import Desk
-from tests.stories.test_one_suggestion import Hands, follow
+from tests.stories.test_suggestion_lifecycle import Hands, follow
 
-WORDS = "县道过村的桥栏杆断了"
+OPINION_TEXT = "县道过村的桥栏杆断了"
 
 
 def pick_up(hands: Hands, login: str) -> Desk:
@@ -16,7 +16,7 @@ def pick_up(hands: Hands, login: str) -> Desk:
     if earlier := hands.known.pop(login, None):
         earlier.page.context.close()
     desk = hands.of(login)
-    link = desk.page.get_by_role("link", name=WORDS).first
+    link = desk.page.get_by_role("link", name=OPINION_TEXT).first
     expect(link).to_be_in_viewport()
     assert not desk.is_wider_than_the_window()
     with desk.page.expect_navigation(wait_until="domcontentloaded"):
@@ -30,7 +30,7 @@ def test_a_letter_goes_through_two_rounds_and_the_county(desk: Desk, browser: Br
     code = DeputyDoor.objects.get(person__name="王建国", person__township__code="qingshan")
     desk.open(f"/d/{code.token}/")
     follow(desk, "有话要说")
-    villager.get_by_label("什么事").fill(WORDS)
+    villager.get_by_label("什么事").fill(OPINION_TEXT)
     desk.submit("送出")
 
     pick_up(hands, "wangjianguo").submit("转交镇人大")

@@ -1,4 +1,4 @@
-"""A line between a telephone and the office that can be down, be cut, and lose an answer."""
+"""A proxy between phone and server that can be down, cut, or drop a response."""
 
 from __future__ import annotations
 

@@ -1,10 +1,10 @@
-"""Figures that a release told wrongly, by year, with what is right."""
+"""Figures that a release computed wrongly, by year, with the correct values."""
 
 from __future__ import annotations
 
 # An opinion whose speaker was not satisfied is handled anew: until that has a result it is in hand,
 # not concluded.
-IN_HAND_ANEW = {
+IN_REWORK = {
     "opinions.closed": 84,
     "opinions.open": 28,
     "opinions.concluded": 168,
@@ -17,5 +17,5 @@ CORRECTED = {
     # who left the group in 2025 was no member of it in 2024: the past had changed with the present
     ("2024", "groups.members"): 69,
     ("2024", "groups.ungrouped"): 2,
-    **{("2025", code): value for code, value in IN_HAND_ANEW.items()},
+    **{("2025", code): value for code, value in IN_REWORK.items()},
 }

@@ -7,7 +7,7 @@ from daibiao.matters.steps.disputes import DisputeState
 from daibiao.matters.steps.opinions import OpinionState
 from daibiao.matters.steps.suggestions import SuggestionState
 
-TOLD_BACK = {OpinionState.CLOSED, OpinionState.EXPLAINED}
+FEEDBACK_GIVEN = {OpinionState.CLOSED, OpinionState.EXPLAINED}
 COUNTED_STATES: dict[str, set[str]] = {
     "opinions.open": {
         OpinionState.RECEIVED,
@@ -20,9 +20,9 @@ COUNTED_STATES: dict[str, set[str]] = {
     "opinions.out_of_scope": {OpinionState.REFERRED},
     "opinions.became_suggestion": {OpinionState.TO_SUGGESTION},
     "opinions.became_topic": {OpinionState.TO_TOPIC},
-    "opinions.told_back": {*TOLD_BACK},
-    "opinions.resulted": {*TOLD_BACK, OpinionState.RESULTED},
-    "opinions.concluded": {*TOLD_BACK, OpinionState.RESULTED, OpinionState.ANSWERED},
+    "opinions.told_back": {*FEEDBACK_GIVEN},
+    "opinions.resulted": {*FEEDBACK_GIVEN, OpinionState.RESULTED},
+    "opinions.concluded": {*FEEDBACK_GIVEN, OpinionState.RESULTED, OpinionState.ANSWERED},
     "disputes.open": {DisputeState.FOUND, DisputeState.OPEN},
     "disputes.settled": {DisputeState.AGREED, DisputeState.VISITED, DisputeState.BROKEN},
     "disputes.transferred": {DisputeState.TRANSFERRED, DisputeState.RETURNED},

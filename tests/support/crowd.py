@@ -21,7 +21,7 @@ PROJECT = Path(__file__).parents[2]
 TOKEN = "liuwan"  # noqa: S105 - stands on a wall
 FOUND = f"""
 import django; django.setup()
-from daibiao.demo.builders import a_home, a_township
+from tests.support.builders import a_home, a_township
 from daibiao.places.models import Door
 Door.objects.create(home=a_home(a_township()), token="{TOKEN}")
 """

@@ -23,22 +23,22 @@ def empty_office(folder: Path) -> Path:
     return _copied("empty", folder)
 
 
-def told_office(folder: Path) -> Path:
+def demo_office(folder: Path) -> Path:
     """The same with the story town in its first year."""
     return _copied("told", folder)
 
 
 def _copied(kind: str, folder: Path) -> Path:
-    kept = CACHE_DIR / f"{source_digest()}-office-{kind}"
+    cached = CACHE_DIR / f"{source_digest()}-office-{kind}"
     CACHE_DIR.mkdir(parents=True, exist_ok=True)
     with (CACHE_DIR / "lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # others wait for it instead of making it too
-        if not kept.exists():
-            half = kept.with_name(f"half-office-{os.getpid()}")
+        if not cached.exists():
+            half = cached.with_name(f"half-office-{os.getpid()}")
             with clock_on(DEFAULT_DAY):
                 _make(kind, half)
-            half.replace(kept)  # whole, or not at all
-    shutil.copytree(kept, folder, dirs_exist_ok=True)
+            half.replace(cached)  # whole, or not at all
+    shutil.copytree(cached, folder, dirs_exist_ok=True)
     return folder
 
 

@@ -141,13 +141,13 @@ def _verdicts() -> Path:
     return CACHE_DIR / f"{source_digest()}-{connections['default'].vendor}.pickle"
 
 
-def demo_database(wish: DemoOptions) -> str:
+def demo_database(options: DemoOptions) -> str:
     """Return the name of the shared, read-only database of such a demo county."""
     from daibiao.demo.county import generate_county  # noqa: PLC0415
 
     with clock_on(DEMO_DAY):  # the same for whichever test asks first
         return _get_or_build(
-            f"{wish.towns}-{wish.years}-{wish.seed}", partial(generate_county, wish)
+            f"{options.towns}-{options.years}-{options.seed}", partial(generate_county, options)
         )
 
 

@@ -39,7 +39,7 @@ def office() -> Township:
     return here
 
 
-def book(path: Path, title: str, heading: Sequence[str], *rows: Sequence[str]) -> Path:
+def write_workbook(path: Path, title: str, heading: Sequence[str], *rows: Sequence[str]) -> Path:
     """A workbook with a title line, a heading and rows, all as texts."""
     columns = tuple(SheetColumn(heading=text) for text in heading)
     filled = [SheetRow(cells=[*row, *[""] * (len(heading) - len(row))]) for row in rows]
@@ -48,21 +48,21 @@ def book(path: Path, title: str, heading: Sequence[str], *rows: Sequence[str]) -
 
 
 def opinions(path: Path, *rows: Sequence[str]) -> Path:
-    return book(path, "群众意见登记簿", OPINIONS, *rows)
+    return write_workbook(path, "群众意见登记簿", OPINIONS, *rows)
 
 
-def wish(here: Township, *files: Path, accept: bool = False) -> ImportRequest:
+def import_request(here: Township, *files: Path, accept: bool = False) -> ImportRequest:
     return ImportRequest(
         township=here, year=2025, files=[(file.name, file) for file in files], accept=accept
     )
 
 
 def imported(here: Township, *files: Path, accept: bool = False) -> Verdict:
-    return confirm(wish=wish(here, *files, accept=accept), by=BY)
+    return confirm(wish=import_request(here, *files, accept=accept), by=BY)
 
 
 def previewed(here: Township, *files: Path) -> Verdict:
-    return preview(wish=wish(here, *files))
+    return preview(wish=import_request(here, *files))
 
 
 def only_sheet(verdict: Verdict) -> SheetVerdict:

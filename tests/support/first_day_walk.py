@@ -46,8 +46,8 @@ class Hand:
 
     def write(self, *boxes: str) -> None:
         """From box to box; the last is sent."""
-        for number, words in enumerate(boxes, start=1):
-            self.page.keyboard.insert_text(words)
+        for number, box_text in enumerate(boxes, start=1):
+            self.page.keyboard.insert_text(box_text)
             self.key("Enter" if number == len(boxes) else "Tab")
 
     def choose(self, target: Locator, folder: Path) -> None:
@@ -74,9 +74,9 @@ def begin(hand: Hand, address: str, town: dict[str, Any]) -> None:
     expect(hand.page.get_by_role("heading", level=1)).to_have_text("把台账拖进来", timeout=60_000)
 
 
-def bring_in(hand: Hand, books: Path) -> None:
+def bring_in(hand: Hand, workbook_folder: Path) -> None:
     page = hand.page
-    hand.choose(page.get_by_label("选整个文件夹"), books)
+    hand.choose(page.get_by_label("选整个文件夹"), workbook_folder)
     hand.press(page.get_by_role("button", name="上传并核对"), "upload")
     write = page.get_by_role("button", name=re.compile(r"^写入 \d+ 行"))
     later = page.get_by_role("button", name="先核对别的表，这些以后再认")
@@ -97,7 +97,7 @@ def answer(hand: Hand, write: Locator) -> None:
     """Take what has evidence, leave what is wrong; the doubtful rows wait on the desk."""
     page = hand.page
     backed = page.get_by_role("button", name="有依据的建议全部采纳")
-    aside = page.get_by_role("button", name=re.compile("其余写入"))
+    write_rest = page.get_by_role("button", name=re.compile("其余写入"))
     may_go_on = page.locator("#dock button:enabled", has_text=re.compile("写入"))
     for _ in range(MOST_ROUNDS):
         expect(may_go_on.first).to_be_visible(timeout=PATIENCE)
@@ -105,7 +105,7 @@ def answer(hand: Hand, write: Locator) -> None:
             break
         hand.press(backed, "suggestions")
         page.wait_for_load_state()
-    hand.press(aside if aside.is_visible() else write, "write")
+    hand.press(write_rest if write_rest.is_visible() else write, "write")
 
 
 def report(hand: Hand, cut_off: str, file: Path) -> None:

@@ -9,18 +9,13 @@ from typing import Any
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.demo.builders import (
-    OPERATOR,
-    a_county,
-    a_township,
-    an_account,
-)
 from daibiao.matters.models import Suggestion
 from daibiao.people.models import HandlingUnit, Person, Role
 from daibiao.places.models import Home
 from daibiao.registers.row_creation import record
 from daibiao.slips.actions import RequestInfo, Submission, store_submission
 from daibiao.slips.models import Slip
+from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 
 def read(client: Client, path: str) -> str:
@@ -56,10 +51,10 @@ class Roles:
         client.force_login(an_account(role, self.town))
         return client
 
-    def letter(self, words: str = "村口的桥栏杆断了") -> Slip:
+    def letter(self, opinion_text: str = "村口的桥栏杆断了") -> Slip:
         return store_submission(
             home=Home(township=self.town),
-            word=Submission(words=words, deputy=self.person),
+            word=Submission(words=opinion_text, deputy=self.person),
             sending=RequestInfo(at=timezone.now()),
         )
 

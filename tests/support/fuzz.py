@@ -42,7 +42,7 @@ SLOWEST = 3.0
 SLOWEST_PROOFREADING = 10.0  # a text with a possible typo at every place takes 1.6 to 3.2 s
 EXAMPLES = 100
 
-_WORDS = """
+_VOCABULARY = """
 代表 人大代表 建议 意见 其中 占 共 合计 第 届 届人大 会议 年 月 日 约 近 余 多 以上 左右 至
 到 的 和 不 镇 村 乡 县 XXX ×× ** __ （） （ ） ( ) [ ] 〇〇 ○ &&& ++ ？ # ￥ ¥ ％ % ‰
 ， 。 、 ； ： ！ “ ” 《 》 —— - ~ ～ · . \\ ＼ / 一是 二是 一、 二、 （一） （二） 1.
@@ -51,7 +51,7 @@ _WORDS = """
 三个代表 百分之
 """
 _PIECES = [
-    *_WORDS.split(),
+    *_VOCABULARY.split(),
     "\n",
     "\r\n",
     " ",

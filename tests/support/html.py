@@ -121,7 +121,7 @@ def attributes(root: Element) -> Iterator[str]:
         if tag == "img" and "alt" not in names:
             yield f"<img src={names.get('src')}> has no alt"
         if tag == "button" and "type" not in names:
-            yield f"a <button> does not say its type: {words(element)}"
+            yield f"a <button> does not say its type: {element_text(element)}"
         if tag == "form" and names.get("method", "get").lower() not in {"get", "post"}:
             yield "a <form> has no known method"
     for table in root.iter("table"):
@@ -131,8 +131,8 @@ def attributes(root: Element) -> Iterator[str]:
 def table_words(table: Element) -> Iterator[str]:
     for cell in table.iter("th"):
         if "scope" not in cell.attrib:
-            yield f"<th> {words(cell)!r} does not say its scope"
+            yield f"<th> {element_text(cell)!r} does not say its scope"
 
 
-def words(element: Element) -> str:
+def element_text(element: Element) -> str:
     return "".join(element.itertext()).strip()[:30]

@@ -1,4 +1,4 @@
-"""A plausible workbook for the benchmarks: roster, homes, and one year's book of opinions.
+"""A plausible workbook for the benchmarks: roster, homes and one year's opinions.
 
 Columns, words and date forms as clerks write them: a title, a line of 填报单位, a two-row header,
 headers repeated, 〃 and 同上, names with a space inside, villages with and without 村, dates as
@@ -196,7 +196,7 @@ def _written(fact: Fact, dice: random.Random, before: tuple[Any, ...]) -> tuple[
         elif isinstance(value, date):
             cells.append(day_as_written(value, dice))
         else:
-            cells.append(WORDS.get(name, _as_it_is)(value, dice))
+            cells.append(VOCABULARY.get(name, _as_it_is)(value, dice))
     moved = dict(zip(CLEAN, cells, strict=True))
     return tuple(moved[name] for name in ORDER)
 
@@ -219,8 +219,8 @@ def _as_it_is(value: Any, _: random.Random) -> Any:
     return "" if value is None else value
 
 
-def _from(words: dict[str, tuple[str, ...]]) -> Any:
-    return lambda value, dice: dice.choice(words[value]) if value in words else ""
+def _from(vocabulary: dict[str, tuple[str, ...]]) -> Any:
+    return lambda value, dice: dice.choice(vocabulary[value]) if value in vocabulary else ""
 
 
 def name_as_written(value: str, dice: random.Random) -> str:
@@ -238,7 +238,7 @@ def _phone(value: str, dice: random.Random) -> str:
 
 
 DITTO = frozenset({"received_on", "home", "deputy", "village"})
-WORDS = {
+VOCABULARY = {
     "channel": _from(CHANNELS),
     "topic": _from(TOPICS),
     "route": _from(ROUTES),

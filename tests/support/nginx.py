@@ -39,12 +39,12 @@ def a_certificate(folder: Path) -> tuple[Path, Path]:
     made = made.not_valid_before(now).not_valid_after(now + timedelta(days=1))
     names = x509.SubjectAlternativeName([x509.IPAddress(ip_address("127.0.0.1"))])
     made = made.add_extension(names, critical=False)
-    shown, kept = folder / "daibiao.crt", folder / "daibiao.key"
+    shown, key_file = folder / "daibiao.crt", folder / "daibiao.key"
     pem = serialization.Encoding.PEM
     shown.write_bytes(made.sign(key, hashes.SHA256()).public_bytes(pem))
     form, plain = serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
-    kept.write_bytes(key.private_bytes(pem, form, plain))
-    return shown, kept
+    key_file.write_bytes(key.private_bytes(pem, form, plain))
+    return shown, key_file
 
 
 @contextmanager

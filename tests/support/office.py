@@ -1,4 +1,4 @@
-"""Two offices with somebody of each role: who walks from address to address."""
+"""Two offices with an account of each role, for the permission walk."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ from django.conf import settings
 from django.contrib.auth.models import AnonymousUser
 from django.test import Client
 
-from daibiao.demo.builders import a_county, a_report, a_township, an_account, some_opinions
 from daibiao.people.models import Role, User
 from daibiao.places.models import Township
+from tests.support.builders import a_county, a_report, a_township, an_account, some_opinions
 
 READERS = ("system", "county", "clerk", "presidium")
 WRITERS = ("clerk", "presidium")

@@ -1,4 +1,4 @@
-"""Somebody of each role at an address, as the table in permissions/routes.py says it."""
+"""Requests a route as each role and checks it against permissions/routes.py."""
 
 from __future__ import annotations
 
@@ -47,9 +47,9 @@ def who_may(address: str) -> Who:
 
 def example(address: str, office: TwoTowns) -> str:
     filled = address
-    for blank, words in {**EXAMPLES, **who_may(address).examples}.items():
+    for blank, value in {**EXAMPLES, **who_may(address).examples}.items():
         if blank in filled:
-            filled = filled.replace(blank, str(words(office) if callable(words) else words))
+            filled = filled.replace(blank, str(value(office) if callable(value) else value))
     assert "<" not in filled, f"no example for {address}: add one to permissions/routes.py"
     return f"/{filled}"
 
@@ -86,7 +86,7 @@ class Walk:
         self.whole = {*(self.may.reads[turn::2] or self.may.reads), STRANGERS[turn]}
 
     def words_for(self, role: str) -> AbstractContextManager[object]:
-        return nullcontext() if role in self.whole else without_words()
+        return nullcontext() if role in self.whole else skip_rendering()
 
     def get(self, role: str, data: Mapping[str, str], **more: Any) -> Any:
         answer = client_of(self.office, role).get(self.path, data, **more)
@@ -126,7 +126,7 @@ class Walk:
 
     def is_no_way_around(self, role: str) -> str:
         """Asked by htmx or a program: the same refusals, never the login page inside a page."""
-        with without_words():
+        with skip_rendering():
             answer = self.get(role, self.town, headers=PART)
         refused = {401} if role == "nobody" else REFUSED
         expected = {self.may.answer} if role in self.may.reads else refused
@@ -134,12 +134,12 @@ class Walk:
 
     def is_not_forged(self, role: str) -> str:
         """A form of another site is refused before anybody asks who sends it."""
-        with without_words():
+        with skip_rendering():
             answer = self.post(role, strict=True)
         return "" if answer.status_code in {403, 405} else str(answer.status_code)
 
     def refuses(self, role: str) -> str:
-        with without_words():
+        with skip_rendering():
             answer = self.post(role)
         at_door = role == "nobody" and answer.headers.get("Location", "").startswith("/login/")
         return "" if at_door or answer.status_code in REFUSED else str(answer.status_code)
@@ -150,12 +150,12 @@ class Walk:
         return "" if answer.status_code < 500 and answer.status_code != 403 else "refused"
 
 
-def without_words() -> AbstractContextManager[object]:
+def skip_rendering() -> AbstractContextManager[object]:
     """Where the status is asked for alone no page is filled in: that is most of the time."""
     return patch.object(Template, "render", lambda *_, **__: "")
 
 
-def known_by_sight(known: dict[str | None, User | AnonymousUser]) -> AbstractContextManager[object]:
+def cached_users(known: dict[str | None, User | AnonymousUser]) -> AbstractContextManager[object]:
     """While nobody writes, an account and its identities are read once, not for each request."""
     ask = auth.get_user
 

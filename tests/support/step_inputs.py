@@ -1,17 +1,17 @@
-"""Every step that asks more than its book has, taken with the least to say."""
+"""Minimal inputs for each workflow step that needs more than register fields."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import date
 
-from daibiao.demo.builders import OPERATOR
 from daibiao.matters import assignments, drafts, opinion_requests, replies
 from daibiao.matters.assignments import Assignment, RequestDetails
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.replies import Reply, ReplyRating
 from daibiao.matters.steps.suggestions import SuggestionState
 from daibiao.people.models import HandlingUnit
+from tests.support.builders import OPERATOR
 
 TODAY = date(2025, 11, 20)
 LATER = date(2026, 4, 1)
@@ -26,7 +26,7 @@ def unit_of(paper: Suggestion, name: str) -> HandlingUnit:
     return unit or HandlingUnit(township=paper.township, name=name)
 
 
-def hands(paper: Suggestion, lead: str = "农业农村办", *assisting: str) -> Assignment:
+def assignment_to(paper: Suggestion, lead: str = "农业农村办", *assisting: str) -> Assignment:
     return Assignment(lead=unit_of(paper, lead), assisting=[unit_of(paper, n) for n in assisting])
 
 
@@ -54,13 +54,15 @@ ACTS: dict[str, Callable[[Suggestion], object]] = {
     "cosign": lambda p: drafts.cosign(paper=p, persons=[], until=None, on=TODAY, by=OPERATOR),
     "submit": lambda p: drafts.submit(paper=p, on=TODAY, by=OPERATOR),
     "hand-over": lambda p: assignments.assign_units(
-        paper=p, hands=hands(p, "农业农村办", "水利站"), on=TODAY, by=OPERATOR
+        paper=p, hands=assignment_to(p, "农业农村办", "水利站"), on=TODAY, by=OPERATOR
     ),
     "reassign": lambda p: assignments.reassign(
-        paper=p, hands=hands(p, "村镇建设办", "水利站"), on=TODAY, by=OPERATOR
+        paper=p, hands=assignment_to(p, "村镇建设办", "水利站"), on=TODAY, by=OPERATOR
     ),
     "extend": lambda p: assignments.extend(paper=p, until=LATER, on=TODAY, by=OPERATOR),
-    "refuse": lambda p: assignments.refuse(paper=p, words="属你单位职责", on=TODAY, by=OPERATOR),
+    "refuse": lambda p: assignments.refuse(
+        paper=p, explanation="属你单位职责", on=TODAY, by=OPERATOR
+    ),
     "accept": lambda p: assignments.accept(paper=p, on=TODAY, handler="周勇", by=OPERATOR),
     "ask-return": lambda p: assignments.submit_unit_request(
         paper=p, asked=RequestDetails(reason="不归我们管", on=TODAY), by=OPERATOR

@@ -1,4 +1,4 @@
-"""Imports of the sample towns' own files, and what truth says of them."""
+"""Imports of the sample towns' files, and comparison with their expected values."""
 
 from __future__ import annotations
 
@@ -63,11 +63,13 @@ def files_of(town: str) -> list[tuple[str, Path]]:
 def imported(
     here: Township, town: str, files: Iterable[tuple[str, Path]], *, accept: bool = True
 ) -> Verdict:
-    wish = ImportRequest(township=here, year=year_of(town), files=list(files), accept=accept)
-    return confirm(wish=wish, by=Author.operator())
+    import_request = ImportRequest(
+        township=here, year=year_of(town), files=list(files), accept=accept
+    )
+    return confirm(wish=import_request, by=Author.operator())
 
 
-def untrue(here: Township, town: str) -> dict[str, tuple[Any, Any]]:
+def mismatched_figures(here: Township, town: str) -> dict[str, tuple[Any, Any]]:
     """Every figure that is not as truth has it: (counted, true)."""
     year = year_of(town)
     counted = count(Township.objects.filter(pk=here.pk), period_of(here, year))
@@ -87,7 +89,7 @@ def places(entry: dict[str, Any]) -> list[Place]:
     return [(file, sheet, row) for row in (rows if isinstance(rows, list) else [rows])]
 
 
-def said(verdict: Verdict, kind: Severity) -> dict[Place, list[str]]:
+def problems_by_place(verdict: Verdict, kind: Severity) -> dict[Place, list[str]]:
     """The codes of all problems of one kind, by place."""
     codes: dict[Place, list[str]] = defaultdict(list)
     for file in verdict.files:
@@ -107,7 +109,7 @@ def states(verdict: Verdict) -> dict[Place, RowState]:
     }
 
 
-def of_list(town: str, name: str, *reasons: str) -> Iterator[dict[str, Any]]:
+def truth_entries(town: str, name: str, *reasons: str) -> Iterator[dict[str, Any]]:
     for entry in truth.listed(town, name):
         if "at" in entry and (not reasons or entry["reason"] in reasons):
             yield entry

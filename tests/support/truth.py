@@ -1,4 +1,4 @@
-"""The sample towns of the shared folder: what their books say, as clean lines, and what is true."""
+"""The sample towns as clean lines, with their expected figures."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ PERSONS = {"leader", "deputy", "person", "member", "lead", "person__name"}
 LISTS_OF_PERSONS = {"vice", "members", "cosponsors", "on_duty", "received_by", "deputies", "head"}
 LEVELS = ("township", "county", "city")
 FLAGS = {"yes": True, "no": False}
-WORDS = {"landtaking": "land_taking", "refused": "petition"}
+CODE_ALIASES = {"landtaking": "land_taking", "refused": "petition"}
 STANDINGS = {
     "void": Standing.VOID,
     "cancelled": Standing.CANCELLED,
@@ -133,8 +133,8 @@ def _split(
             values = {k: v for k, v in values.items() if not k.startswith("G10-")}
             title, day = _attended(town, event)
             clean = dict(_clean(register, values))
-            happening = {"event__title": title, "event__held_on": day}
-            yield clean | happening | _tally(town, event), {}
+            event_fields = {"event__title": title, "event__held_on": day}
+            yield clean | event_fields | _tally(town, event), {}
     else:
         yield (
             dict(_clean(register, written)) | _above(town, register, ids),
@@ -180,7 +180,7 @@ def _value(field: str, value: Any) -> Any:
         return FLAGS.get(value, value)
     if not isinstance(value, str):
         return Decimal(str(value)) if isinstance(value, float) else value
-    return _dated(value) if field.endswith(("_on", "since")) else WORDS.get(value, value)
+    return _dated(value) if field.endswith(("_on", "since")) else CODE_ALIASES.get(value, value)
 
 
 def _several(field: str, value: list[Any]) -> Any:

@@ -1,4 +1,4 @@
-"""Rows of a town for the blanks of the addresses: a token, rows of the settings."""
+"""Example rows that fill the parameters of URL patterns."""
 
 from __future__ import annotations
 
@@ -11,7 +11,6 @@ from django.utils import timezone
 
 from daibiao.api.actions import issue
 from daibiao.api.models import Scope
-from daibiao.demo.builders import a_deputy, a_report, a_training
 from daibiao.demo.reports import build_county_workbook
 from daibiao.dossier.models import Objection
 from daibiao.events.actions import Mark, call_roll
@@ -38,6 +37,7 @@ from daibiao.reports.models import CountyTable, Edition, Template
 from daibiao.reports.signing.sign_off import SignOff, sign_off
 from daibiao.reports.templates import save_county_template
 from daibiao.reports.uploads.reader import UploadedReport as Past
+from tests.support.builders import a_deputy, a_report, a_training
 
 OPERATOR = Author.operator()
 

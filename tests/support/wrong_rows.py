@@ -1,4 +1,4 @@
-"""Rows that cannot be, and rows that are doubtful, as a clerk writes them."""
+"""Impossible and doubtful rows, as a clerk would enter them."""
 
 from __future__ import annotations
 

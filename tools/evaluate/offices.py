@@ -42,14 +42,18 @@ def measure(town: str, *, show: bool) -> None:
     make_tables()
     here = truth.made(town)
     verdict = towns.imported(here, town, towns.files_of(town))
-    off = towns.untrue(here, town)
+    off = towns.mismatched_figures(here, town)
     figures = truth.read(town, "truth.json")["figures"]
     waits = set(_waiting(verdict))
     told = truth.read(town, "truth.json")
     listed = told.get("lists", told).get("ask", ())
     wanted = {place for entry in listed if "at" in entry for place in towns.places(entry)}
     states = towns.states(verdict)
-    asked = {place for place in towns.said(verdict, towns.Severity.DOUBTFUL) if place not in wanted}
+    asked = {
+        place
+        for place in towns.problems_by_place(verdict, towns.Severity.DOUBTFUL)
+        if place not in wanted
+    }
     questions = _questions(verdict)
     silent = [code for code in off if not _is_waited_for(town, code, waits)]
     right = len(figures) - len(off)

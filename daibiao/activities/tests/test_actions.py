@@ -6,10 +6,10 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.activities.models import Activity, Training
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.events.models import Event, EventKind
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_township
 
 pytestmark = pytest.mark.django_db
 
@@ -27,12 +27,12 @@ def test_a_training_that_is_an_activity_is_one_event() -> None:
     assert Event.objects.get().activity.present == Event.objects.get().training.deputies
 
 
-def test_no_more_are_present_than_were_due() -> None:
+def test_present_count_above_expected_is_refused() -> None:
     activity = Activity(event=an_event(a_township()), due=10, present=11)
     with pytest.raises(ValidationError, match="不能多于应到人数"):
         record(row=activity, by=OPERATOR)
 
 
-def test_all_who_were_due_may_be_present() -> None:
+def test_present_count_may_equal_expected() -> None:
     activity = Activity(event=an_event(a_township()), due=10, present=10)
     assert record(row=activity, by=OPERATOR).pk

@@ -1,4 +1,4 @@
-"""A program comes in with a key, does what it may in its own town, and writes nothing twice."""
+"""API tokens: authentication, scopes, town isolation and idempotent writes."""
 
 from __future__ import annotations
 
@@ -18,7 +18,6 @@ from pytest_django import Settings
 from daibiao.api.actions import author_of, issue, revoke
 from daibiao.api.models import Received, Scope, Token
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import a_county, a_township, some_opinions
 from daibiao.events.models import Attendance
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.tests.samples import a_photo
@@ -26,11 +25,12 @@ from daibiao.matters.models import Opinion
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.author import Author, NotAllowed
+from tests.support.builders import a_county, a_township, some_opinions
 
 pytestmark = pytest.mark.django_db
 
 OPERATOR = Author.operator()
-WORDS = {"content": "村口路灯坏了", "received_on": "2025-03-05"}
+OPINION_PAYLOAD = {"content": "村口路灯坏了", "received_on": "2025-03-05"}
 
 
 def a_key(town: Township, *scopes: Scope, name: str = "热线") -> str:
@@ -65,7 +65,7 @@ def town() -> Township:
     return a_township(county=a_county())
 
 
-def test_nobody_comes_in_without_a_key(town: Township) -> None:
+def test_request_without_a_valid_token_gets_401(town: Township) -> None:
     for client in (Client(), Client(headers={"Authorization": "Bearer dbj_guessed"})):
         answer = client.get("/api/v1/registers")
         assert answer.status_code == 401
@@ -73,11 +73,13 @@ def test_nobody_comes_in_without_a_key(town: Township) -> None:
         assert answer["WWW-Authenticate"] == "Bearer"
 
 
-def test_a_login_of_a_person_is_no_key(town: Township, admin_client: Client) -> None:
+def test_session_login_does_not_authenticate_api_calls(
+    town: Township, admin_client: Client
+) -> None:
     assert admin_client.get("/api/v1/registers").status_code == 401
 
 
-def test_a_key_ends_after_its_last_day_and_when_it_is_taken_back(town: Township) -> None:
+def test_expired_or_revoked_token_is_refused(town: Township) -> None:
     key = a_key(town, Scope.READ)
     token = Token.objects.get()
     assert token.holds_on(token.ends_on)
@@ -89,13 +91,13 @@ def test_a_key_ends_after_its_last_day_and_when_it_is_taken_back(town: Township)
         revoke(token=token, today=timezone.localdate(), by=OPERATOR)
 
 
-def test_the_key_itself_is_never_kept(town: Township) -> None:
+def test_token_is_never_stored_in_plain_text(town: Township) -> None:
     key = a_key(town)
     assert key not in json.dumps(list(Token.objects.values()), default=str)
     assert key not in json.dumps(list(Entry.objects.values()), default=str)
 
 
-def test_only_who_writes_for_the_town_hands_out_keys(town: Township) -> None:
+def test_only_town_writers_can_issue_tokens(town: Township) -> None:
     other = a_township("bieshan", "别山镇")
     outsider = Author(user=1, name="别山", townships=frozenset({other.pk}))
     with pytest.raises(NotAllowed):
@@ -103,21 +105,21 @@ def test_only_who_writes_for_the_town_hands_out_keys(town: Township) -> None:
     assert not Token.objects.exists()
 
 
-def test_a_key_does_only_what_it_was_given_for(town: Township) -> None:
+def test_token_is_limited_to_its_scopes(town: Township) -> None:
     reader, writer = (
         Program(a_key(town, Scope.READ)),
         Program(a_key(town, Scope.OPINIONS, name="网格")),
     )
-    assert reader.post("opinions", WORDS)[0] == 403
+    assert reader.post("opinions", OPINION_PAYLOAD)[0] == 403
     assert (
         reader.post("events", {"kind": "activity", "title": "x", "held_on": "2025-01-01"})[0] == 403
     )
     assert writer.get("figures", year=2025)[0] == 403
     assert not Opinion.objects.exists()
-    assert writer.post("opinions", WORDS)[0] == 201
+    assert writer.post("opinions", OPINION_PAYLOAD)[0] == 201
 
 
-def test_a_key_sees_its_own_town_alone(town: Township) -> None:
+def test_token_sees_only_its_own_town(town: Township) -> None:
     other = a_township("bieshan", "别山镇")
     some_opinions(other, 3)
     status, answer = Program(a_key(town)).get("registers/opinions/rows", year=2025)
@@ -126,11 +128,11 @@ def test_a_key_sees_its_own_town_alone(town: Township) -> None:
     assert next(f for f in answer["figures"] if f["code"] == "opinions.received")["value"] == 0
 
 
-def test_words_sent_twice_under_one_number_are_one_opinion(town: Township) -> None:
+def test_opinion_posted_twice_with_one_reference_is_stored_once(town: Township) -> None:
     program = Program(a_key(town))
     Village.objects.create(township=town, name="石桥村")
     opinion = {
-        **WORDS,
+        **OPINION_PAYLOAD,
         "village": "石桥村",
         "speaker": "王建国",
         "phone": "13800001234",
@@ -160,10 +162,12 @@ def test_words_sent_twice_under_one_number_are_one_opinion(town: Township) -> No
         ({"channel": "telepathy"}, "channel"),
     ],
 )
-def test_wrong_words_are_said_at_their_field_and_nothing_is_written(
+def test_invalid_opinion_returns_field_errors_and_writes_nothing(
     town: Township, change: dict[str, str], field: str
 ) -> None:
-    status, answer = Program(a_key(town)).post("opinions", {**WORDS, **change, "reference": "R"})
+    status, answer = Program(a_key(town)).post(
+        "opinions", {**OPINION_PAYLOAD, **change, "reference": "R"}
+    )
     assert status in {409, 422}
     assert field in answer["fields"]
     assert not Opinion.objects.exists()
@@ -182,7 +186,7 @@ def test_an_event_with_its_roll_is_entered_once_and_counted(town: Township) -> N
     assert figures["training.sessions"] == 1
 
 
-def test_one_of_two_of_one_name_must_be_told_apart(town: Township) -> None:
+def test_ambiguous_attendee_name_gets_409(town: Township) -> None:
     Person.objects.create(township=town, name="王军")
     Person.objects.create(township=town, name="王军")
     event = {
@@ -197,7 +201,7 @@ def test_one_of_two_of_one_name_must_be_told_apart(town: Township) -> None:
     assert not Attendance.objects.exists()
 
 
-def test_what_is_not_there_is_said_so(town: Township) -> None:
+def test_unknown_resource_or_invalid_period_gets_an_error_status(town: Township) -> None:
     program = Program(a_key(town))
     assert program.get("registers/nix/rows", year=2025)[0] == 404
     assert program.get("figures/nix/rows", year=2025)[0] == 404
@@ -205,7 +209,7 @@ def test_what_is_not_there_is_said_so(town: Township) -> None:
     assert program.get("figures", year=2025, as_of="2020-01-01")[0] == 409
 
 
-def test_a_program_writes_under_its_own_name_for_its_town_only(town: Township) -> None:
+def test_api_writes_are_attributed_to_the_token_and_its_town(town: Township) -> None:
     a_key(town)
     author = author_of(Token.objects.get())
     assert author.townships == frozenset({town.pk})
@@ -213,7 +217,7 @@ def test_a_program_writes_under_its_own_name_for_its_town_only(town: Township) -
         author.must_write(town.pk + 1)
 
 
-def test_the_whole_archive_with_its_photos_goes_to_who_was_given_it(
+def test_token_with_archive_scope_downloads_the_archive_with_photos(
     town: Township, settings: Settings, tmp_path: Path
 ) -> None:
     settings.MEDIA_ROOT = tmp_path

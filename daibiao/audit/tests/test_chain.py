@@ -1,4 +1,4 @@
-"""Whoever changes the log afterwards is found out."""
+"""Tampering with the audit log is detected."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ def write(*rows: int, verb: str = "add", **change: Any) -> None:
     note(actor=3, actor_name="马晓芸", notes=notes)
 
 
-def test_an_empty_log_is_whole() -> None:
+def test_empty_audit_log_verifies() -> None:
     assert first_broken() is None
     assert head_matches()
 
 
-def test_nothing_to_note_leaves_the_log_whole() -> None:
+def test_empty_note_list_adds_no_audit_entry() -> None:
     note(actor=None, actor_name="", notes=[])
     assert Entry.objects.count() == 0
     assert head_matches()
@@ -41,13 +41,13 @@ def test_each_entry_carries_the_digest_of_the_last() -> None:
     assert first_broken() is None
 
 
-def test_values_that_json_does_not_know_keep_their_digest() -> None:
+def test_non_json_values_have_a_stable_digest() -> None:
     write(1, day=date(2025, 3, 8), money=Decimal("12.50"), text="路灯“不亮”", nothing=None)
     assert first_broken() is None
     assert Entry.objects.get().change["money"] == "12.50"
 
 
-def test_the_digest_stays_that_of_the_logs_already_written() -> None:
+def test_digest_is_compatible_with_existing_logs() -> None:
     change = {"text": "路灯“不亮”", "day": date(2025, 3, 8), "money": Decimal("12.50")}
     fields = ["2025-03-08T00:00:00+00:00", 3, "马晓芸", 1, "add", "t", 1, change]
     known = "e38b086c63c28af2cd1a5551742d7c41a437b8cc2928cfe0a51a8197baf2d3cf"
@@ -106,7 +106,7 @@ def test_the_newest_entry_taken_away_is_found() -> None:
     assert not head_matches()
 
 
-def test_the_whole_log_taken_away_is_found() -> None:
+def test_deleting_the_whole_log_is_detected() -> None:
     write(1)
     Entry.objects.all().delete()
     assert not head_matches()

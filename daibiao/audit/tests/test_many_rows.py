@@ -1,4 +1,4 @@
-"""Rows written alike share an entry; of each it can still be told who did what to it, when."""
+"""Batch audit entries still give each row its own history."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def change(row: int, verb: str = "change") -> None:
     note(actor=4, actor_name="乔梁", notes=[act])
 
 
-def test_a_row_among_many_has_its_own_history() -> None:
+def test_row_in_a_batch_entry_has_its_own_history() -> None:
     write(range(1, 2 * MAX_ROWS_PER_ENTRY))
     change(7)
     assert Entry.objects.count() == 3
@@ -45,7 +45,7 @@ def test_a_row_among_many_has_its_own_history() -> None:
 
 
 @pytest.mark.parametrize("row", [0, MAX_ROWS_PER_ENTRY + 1])
-def test_a_row_just_outside_has_none(row: int) -> None:
+def test_row_outside_the_batch_range_has_no_history(row: int) -> None:
     write(range(1, MAX_ROWS_PER_ENTRY + 1))
     assert history_of([("t", row)]) == history_of([("u", 1)]) == []
     assert newest_about([("t", row)]) == 0
@@ -66,7 +66,7 @@ def test_each_row_has_the_version_of_its_newest_entry() -> None:
     assert newest_about([("t", 3)]) == newest_entry() - 1
 
 
-def test_what_was_changed_and_then_taken_back_with_others_is_not_lost() -> None:
+def test_changed_since_ignores_rows_undone_in_a_batch() -> None:
     write(range(1, 4))
     before = newest_entry()
     change(2)
@@ -76,13 +76,13 @@ def test_what_was_changed_and_then_taken_back_with_others_is_not_lost() -> None:
     assert changed_since(before, rows) == 0
 
 
-def test_nothing_to_note_leaves_the_log_as_it_is() -> None:
+def test_empty_batch_adds_no_audit_entry() -> None:
     write([])
     assert Entry.objects.count() == 0
     assert head_matches()
 
 
-def test_one_value_changed_among_many_is_found() -> None:
+def test_tampered_value_in_a_batch_entry_is_detected() -> None:
     write(range(1, 30))
     change(3)
     assert first_broken() is None
@@ -95,7 +95,7 @@ def test_one_value_changed_among_many_is_found() -> None:
 
 
 @pytest.mark.parametrize("last", [28, 30, None])
-def test_a_row_may_not_be_taken_from_the_many(last: int | None) -> None:
+def test_tampered_batch_range_is_detected(last: int | None) -> None:
     write(range(1, 30))
     Entry.objects.update(last=last)
     assert first_broken() is not None

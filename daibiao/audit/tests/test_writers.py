@@ -47,7 +47,7 @@ def test_writers_one_after_another() -> None:
 
 
 @pytest.mark.django_db(transaction=True)
-def test_what_is_taken_back_leaves_no_gap() -> None:
+def test_rolled_back_write_leaves_no_gap_in_the_chain() -> None:
     write(1)
     with transaction.atomic():
         write(2)

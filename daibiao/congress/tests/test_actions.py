@@ -7,9 +7,9 @@ from django.core.exceptions import ValidationError
 
 from daibiao.congress.kinds.sessions import is_of_next_year
 from daibiao.congress.models import DeputyReport, PresidiumMeeting, Session
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.events.models import Event, EventKind
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_deputy, a_township
 
 pytestmark = pytest.mark.django_db
 
@@ -18,7 +18,7 @@ def an_event(kind: EventKind = EventKind.SESSION) -> Event:
     return Event(township=a_township(), kind=kind, title="会议", held_on=date(2025, 1, 16))
 
 
-def test_a_session_keeps_its_resolutions_and_its_elected() -> None:
+def test_session_saves_its_resolutions_and_elected_officers() -> None:
     session = Session(event=an_event(), due=65, present=60, leave=4, absent=1)
     record(
         row=session,
@@ -37,7 +37,7 @@ def test_the_numbers_of_a_session_add_up() -> None:
     assert not Event.objects.exists()
 
 
-def test_numbers_that_nobody_wrote_are_not_added() -> None:
+def test_session_with_partial_counts_skips_the_sum_check() -> None:
     session = Session(event=an_event(), due=65, present=60)
     assert record(row=session, by=OPERATOR).pk
 
@@ -55,14 +55,14 @@ def test_an_empty_topic_is_refused() -> None:
     assert not PresidiumMeeting.objects.exists()
 
 
-def test_a_deputy_of_another_town_does_not_report_here() -> None:
+def test_deputy_of_another_town_cannot_report_here() -> None:
     other = a_township("shuiyuan", "水源镇")
     report = DeputyReport(event=an_event(EventKind.DEPUTY_REPORT), deputy=a_deputy(other))
     with pytest.raises(ValidationError, match="另一个乡镇"):
         record(row=report, by=OPERATOR)
 
 
-def test_a_session_in_january_is_asked_for_its_year_in_december() -> None:
+def test_january_session_is_requested_for_its_year_in_december() -> None:
     session = Session(event=Event(held_on=date(2026, 1, 20)))
     assert "2027年1月20日" in is_of_next_year(session, date(2026, 12, 20))
     assert is_of_next_year(session, date(2026, 2, 20)) == ""

@@ -8,11 +8,11 @@ import pytest
 
 from daibiao.congress.models import PresidiumMeeting, Session
 from daibiao.congress.queries import MEETINGS_PER_YEAR, STANDARD, due
-from daibiao.demo.builders import a_deputy, a_township
 from daibiao.events.models import Attendance, Event, EventKind
 from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Township
 from daibiao.registers.due import ActionPage, Limit, Urgency
+from tests.support.builders import a_deputy, a_township
 
 pytestmark = pytest.mark.django_db
 
@@ -32,7 +32,7 @@ def a_session(town: Township, day: date, *away: Person, presence: str = "absent"
         Attendance.objects.create(event=event, person=person, presence=presence)
 
 
-def test_one_absence_without_approval_is_a_reminder_two_are_a_case(town: Township) -> None:
+def test_one_unapproved_absence_is_a_reminder_and_two_escalate(town: Township) -> None:
     deputy = a_deputy(town)
     a_session(town, date(2024, 1, 16), deputy)
     a_session(town, date(2025, 1, 16))
@@ -45,7 +45,7 @@ def test_one_absence_without_approval_is_a_reminder_two_are_a_case(town: Townshi
     assert task.words == "提请审查"
 
 
-def test_leave_before_the_term_and_ended_mandates_do_not_count(town: Township) -> None:
+def test_leave_and_absences_outside_the_mandate_are_not_counted(town: Township) -> None:
     deputy, gone = a_deputy(town), a_deputy(town, "李玉梅")
     a_session(town, date(2025, 1, 16), deputy, presence="sick")
     a_session(town, date(2021, 1, 10), deputy)  # of the term before
@@ -54,7 +54,7 @@ def test_leave_before_the_term_and_ended_mandates_do_not_count(town: Township) -
     assert due(town, TODAY) == []
 
 
-def test_no_law_says_how_often_the_presidium_meets(town: Township) -> None:
+def test_presidium_meeting_frequency_has_no_default(town: Township) -> None:
     a_session(town, date(2025, 1, 16))
     assert due(town, TODAY, STANDARD) == []
     (task,) = due(town, TODAY, QUARTERLY)
@@ -62,7 +62,7 @@ def test_no_law_says_how_often_the_presidium_meets(town: Township) -> None:
     assert due(town, date(2025, 12, 24), QUARTERLY)[0].ends == date(2025, 12, 31)
 
 
-def test_a_meeting_on_the_first_day_of_the_quarter_is_of_it(town: Township) -> None:
+def test_meeting_on_a_quarters_first_day_counts_for_that_quarter(town: Township) -> None:
     a_session(town, date(2025, 1, 16))
     for day, expected in ((date(2025, 9, 30), 1), (date(2025, 10, 1), 0)):
         event = Event.objects.create(
@@ -72,7 +72,7 @@ def test_a_meeting_on_the_first_day_of_the_quarter_is_of_it(town: Township) -> N
         assert len(due(town, TODAY, QUARTERLY)) == expected
 
 
-def test_a_year_without_a_session_is_said_in_its_last_quarter(town: Township) -> None:
+def test_missing_annual_session_is_flagged_in_the_last_quarter(town: Township) -> None:
     assert due(town, date(2025, 9, 30)) == []
     (task,) = due(town, date(2025, 10, 1))
     assert task.urgency(date(2025, 10, 1)) is Urgency.GAP

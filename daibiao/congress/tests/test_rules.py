@@ -57,7 +57,7 @@ SITTINGS = {
 
 
 @pytest.mark.parametrize("case", SITTINGS)
-def test_opened_and_passed(case: str) -> None:
+def test_quorum_and_pass_thresholds(case: str) -> None:
     deputies, here, voices, opened, passed = SITTINGS[case]
     assert (here >= quorum(deputies)) is opened
     if voices:
@@ -86,7 +86,9 @@ VOTES = st.dictionaries(st.integers(0, 9), st.integers(0, 70), max_size=8)
 
 
 @given(VOTES, st.integers(1, 5), st.integers(1, 160), st.sampled_from(Turn))
-def test_whatever_is_counted(votes: dict[int, int], places: int, deputies: int, turn: Turn) -> None:
+def test_election_outcome_invariants_hold_for_any_votes(
+    votes: dict[int, int], places: int, deputies: int, turn: Turn
+) -> None:
     outcome = elect(votes, places, deputies, turn)
     open_in_tie = places - len(outcome.elected) - outcome.empty
     assert open_in_tie >= 0
@@ -107,7 +109,7 @@ def counted(yes: int, deputies: int, present: int) -> VoteResult:
 
 
 @given(st.integers(0, 160), st.integers(1, 160), st.integers(0, 160), st.integers(0, 160))
-def test_more_who_are_present_change_nothing(
+def test_higher_attendance_does_not_change_the_outcome(
     yes: int, deputies: int, first: int, second: int
 ) -> None:
     """P16."""
@@ -116,7 +118,9 @@ def test_more_who_are_present_change_nothing(
 
 
 @given(st.integers(0, 160), st.integers(0, 160), st.integers(0, 160), st.integers(0, 160))
-def test_voices_fit_those_present(yes: int, no: int, abstain: int, present: int) -> None:
+def test_more_votes_than_deputies_present_are_refused(
+    yes: int, no: int, abstain: int, present: int
+) -> None:
     """P17."""
     refused = find_vote_count_error(Ballots(present=present), yes, no, abstain)
     assert bool(refused) == (yes + no + abstain > present)

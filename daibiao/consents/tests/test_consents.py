@@ -8,9 +8,9 @@ from django.core.exceptions import ValidationError
 from daibiao.consents.actions import grant_consent, mark_reviewed, withdraw_consent
 from daibiao.consents.models import Consent, Part
 from daibiao.consents.queries import shown_in
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.people.models import Person
 from daibiao.places.models import Township
+from tests.support.builders import OPERATOR, a_deputy, a_township
 
 pytestmark = pytest.mark.django_db
 DAY = date(2026, 3, 5)
@@ -20,7 +20,7 @@ def a_consent(town: Township, **fields: object) -> Consent:
     return Consent(township=town, part=Part.PICTURE, given_on=DAY, **fields)
 
 
-def test_it_shows_from_the_reading_until_it_is_taken_back() -> None:
+def test_consent_is_valid_from_grant_until_withdrawal() -> None:
     town = a_township()
     person = a_deputy(town)
     given = grant_consent(consent=a_consent(town), row=person, by=OPERATOR)

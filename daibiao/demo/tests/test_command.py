@@ -8,17 +8,17 @@ from django.apps import apps
 from django.db import connection
 from pytest_django import DjangoDbBlocker
 
-from daibiao.demo.builders import a_township
-from daibiao.demo.tests.test_seeds import Rows, told_elsewhere, what_is_told
+from daibiao.demo.tests.test_seeds import Rows, generate_on_sqlite, generated_rows
 from daibiao.ops.cli import main
 from daibiao.people.models import Person, User
+from tests.support.builders import a_township
 
 pytestmark = pytest.mark.django_db
 SMALL = ("--towns", "1", "--years", "1", "--as-of", "2025-11-20")
 
 
 @pytest.fixture(autouse=True)
-def no_set_up(monkeypatch: pytest.MonkeyPatch) -> None:
+def skip_setup_check(monkeypatch: pytest.MonkeyPatch) -> None:
     """The test's database is there; whether a file lies on the disk is another test's question."""
     monkeypatch.setattr("daibiao.ops.cli.require_database", lambda: None)
     monkeypatch.setattr("daibiao.ops.cli.use_utf8", lambda: None)
@@ -35,16 +35,16 @@ def rows() -> dict[str, int]:
 
 
 @pytest.fixture(scope="module")
-def elsewhere(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Rows | None:
+def sqlite_rows(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Rows | None:
     """What was told there, on SQLite."""
     with django_db_blocker.unblock():
-        return told_elsewhere() if connection.vendor == "sqlite" else None
+        return generate_on_sqlite() if connection.vendor == "sqlite" else None
 
 
 @pytest.mark.slow
 @pytest.mark.today("2025-11-20")
-def test_it_says_where_to_look_and_who_may_and_a_second_time_changes_nothing(
-    elsewhere: Rows | None, capsys: pytest.CaptureFixture[str]
+def test_demo_command_prints_links_and_logins_and_is_idempotent(
+    sqlite_rows: Rows | None, capsys: pytest.CaptureFixture[str]
 ) -> None:
     answer = run_demo(capsys)
     assert (answer["town"], answer["year"]) == ("qingshan", 2025)
@@ -54,9 +54,9 @@ def test_it_says_where_to_look_and_who_may_and_a_second_time_changes_nothing(
     assert roles == {"system", "county", "clerk", "presidium", "deputy", "unit"}
     for account in answer["accounts"]:
         assert User.objects.get(username=account["login"]).check_password(account["password"])
-    now = what_is_told()
+    now = generated_rows()
     assert len(now) > 100
-    assert elsewhere is None or now == elsewhere  # one seed tells one story
+    assert sqlite_rows is None or now == sqlite_rows  # one seed tells one story
     before = rows()
     assert run_demo(capsys) == answer
     assert run_demo(capsys, "--seed", "9") == answer
@@ -72,7 +72,7 @@ def test_it_says_where_to_look_and_who_may_and_a_second_time_changes_nothing(
 @pytest.mark.parametrize(
     "options", [("--towns", "0"), ("--towns", "99"), ("--years", "0"), ("--towns", "many")]
 )
-def test_a_wish_that_cannot_be_told(
+def test_invalid_demo_options_exit_2(
     options: tuple[str, str], capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert main(["demo", *options]) == 2
@@ -80,7 +80,7 @@ def test_a_wish_that_cannot_be_told(
     assert not Person.objects.exists()
 
 
-def test_a_town_of_that_code_that_somebody_made_is_left_alone(
+def test_demo_leaves_an_existing_town_with_its_code_alone(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     a_township("qingshan")

@@ -18,7 +18,7 @@ SMALL = DemoOptions(towns=1, years=1)
 Rows = list[tuple[object, ...]]
 
 
-def what_is_told() -> Rows:
+def generated_rows() -> Rows:
     rows: Rows = []
     with connection.cursor() as cursor:
         for question in ASK:
@@ -27,23 +27,23 @@ def what_is_told() -> Rows:
     return rows
 
 
-def story(wish: DemoOptions) -> Rows:
+def story(options: DemoOptions) -> Rows:
     """What is told then; nothing of it stays."""
     with transaction.atomic():
-        generate_county(wish)
-        rows = what_is_told()
+        generate_county(options)
+        rows = generated_rows()
         transaction.set_rollback(True)
     return rows
 
 
-def told_elsewhere() -> Rows:
+def generate_on_sqlite() -> Rows:
     """The same story in a database of its own, told another time and perhaps by another process."""
     with closing(sqlite3.connect(demo_database(SMALL))) as then:
         return [tuple(map(str, row)) for question in ASK for row in then.execute(question)]
 
 
 @pytest.mark.nightly
-def test_another_seed_tells_another_story() -> None:
+def test_different_seed_generates_different_data() -> None:
     assert story(DemoOptions(towns=1, years=1, seed=5)) != story(
         DemoOptions(towns=1, years=1, seed=6)
     )

@@ -36,7 +36,7 @@ def facts_of(pdf: bytes, folder: Path) -> str:
 
 
 @pytest.mark.parametrize("number", [0, 1, 6, 7, 25, 60])
-def test_any_number_of_deputies_stands_on_one_sheet(
+def test_board_fits_any_number_of_deputies_on_one_sheet(
     number: int, words_of: Words, tmp_path: Path
 ) -> None:
     rules = (("接待选民制度", "当场能答的当场答"),)
@@ -56,7 +56,7 @@ def test_the_sheet_has_the_size_that_was_asked_for(tmp_path: Path) -> None:
         assert line in facts_of(write(a_board(3), size), tmp_path)
 
 
-def test_names_are_never_taken_for_markup_and_rare_ones_are_no_boxes(words_of: Words) -> None:
+def test_board_escapes_names_and_renders_rare_characters(words_of: Words) -> None:
     names = ("#panic[x] *粗*", "买买提·阿布都热合曼·吐尔逊江", "赟䶮堃")
     deputies = tuple(Deputy(name=name, mandate="镇人大代表") for name in names)
     text = "".join(words_of(write(a_board(0, deputies=deputies))).split())

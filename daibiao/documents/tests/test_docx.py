@@ -73,13 +73,13 @@ def test_a_leading_heading_and_its_text_have_two_fonts(document: Document) -> No
     assert [run.font.name for run in paragraph.runs] == ["楷体_GB2312", "仿宋_GB2312"]
 
 
-def test_body_is_indented_by_characters_with_a_length_to_fall_back_on(document: Document) -> None:
+def test_body_indent_is_in_characters_with_a_length_fallback(document: Document) -> None:
     paragraph = next(p for p in document.paragraphs if p.text.startswith("受镇"))
     indent = paragraph._p.xpath("w:pPr/w:ind")[0]
     assert (indent.get(qn("w:firstLineChars")), indent.get(qn("w:firstLine"))) == ("200", "630")
 
 
-def test_the_file_tells_title_and_issuer_and_nothing_else(paper: Paper) -> None:
+def test_docx_metadata_holds_only_title_and_issuer(paper: Paper) -> None:
     file = word.write(paper)
     properties = docx.Document(BytesIO(file)).core_properties
     assert (properties.title, properties.author) == (paper.title_text, "青石镇人大主席团")
@@ -88,7 +88,7 @@ def test_the_file_tells_title_and_issuer_and_nothing_else(paper: Paper) -> None:
     assert not [n for n in names if "thumbnail" in n or "app.xml" in n or "custom" in n]
 
 
-def test_an_open_blank_is_yellow_and_a_figure_is_not() -> None:
+def test_open_blank_is_highlighted_and_a_figure_is_not() -> None:
     text = "镇报告\n开会3次，参加XX人。\n"
     marks = [
         MarkedText(6, 7, figure="a.b"),
@@ -99,7 +99,7 @@ def test_an_open_blank_is_yellow_and_a_figure_is_not() -> None:
     assert [run.text for run in runs if run.font.highlight_color] == ["XX"]
 
 
-def test_all_words_come_back_when_read_again(paper: Paper) -> None:
+def test_docx_text_round_trips(paper: Paper) -> None:
     assert read(word.write(paper)).split() == SAMPLE.replace("关于开展", "关于开展\n").split()
 
 

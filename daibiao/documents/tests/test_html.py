@@ -7,7 +7,7 @@ from daibiao.documents.paper import Block, Kind, Paper, Run, line
 from daibiao.documents.text_to_paper import MarkedText, paper_from_text
 
 
-def test_the_shape_of_a_report(paper: Paper) -> None:
+def test_report_html_structure(paper: Paper) -> None:
     page = html.write(paper)
     assert page.startswith("<!doctype html>")
     assert "<h1>青石镇人大主席团关于开展<br>“人大代表在行动”活动情况的报告</h1>" in page
@@ -37,7 +37,7 @@ def test_a_figure_opens_to_its_rows_and_a_blank_is_marked() -> None:
     assert '<mark class="blank" title="尚未填写">XX</mark>' in linked
 
 
-def test_a_page_runs_nothing_and_loads_nothing(paper: Paper) -> None:
+def test_page_has_no_scripts_or_external_resources(paper: Paper) -> None:
     page = html.write(paper)
     for forbidden in ("<script", "style=", "http:", "https:", "<link", "<img"):
         assert forbidden not in page

@@ -18,19 +18,19 @@ from daibiao.documents.text_to_paper import paper_from_text
 Words = Callable[[bytes], str]
 
 
-def test_all_words_are_in_it(paper: Paper, words_of: Words) -> None:
+def test_pdf_contains_all_text(paper: Paper, words_of: Words) -> None:
     text = "".join(words_of(pdf.write(paper)).split())
     for words in SAMPLE.split():
         assert words.removeprefix("附件：").split(".")[-1] in text
 
 
-def test_words_are_never_taken_for_markup(words_of: Words) -> None:
+def test_text_is_never_interpreted_as_markup(words_of: Words) -> None:
     nasty = '#panic("x") $1$ *粗* _斜_ @a <b> \\ "引号" [括] // 注'
     text = words_of(pdf.write(paper_from_text(f"镇报告\n{nasty}\n")))
     assert "".join(nasty.split()) in "".join(text.split())
 
 
-def test_a_machine_without_chinese_fonts_says_so(paper: Paper) -> None:
+def test_missing_chinese_fonts_are_reported(paper: Paper) -> None:
     with pytest.raises(pdf.NoChineseFont, match="没有可用的中文字体"):
         pdf.write(paper, typst.Fonts(include_system_fonts=False))
 
@@ -57,10 +57,10 @@ def test_header_table_and_imprint_are_printed(words_of: Words) -> None:
         assert words in text
 
 
-def test_an_empty_paper_and_a_second_time(paper: Paper) -> None:
+def test_empty_paper_and_repeated_rendering_work(paper: Paper) -> None:
     assert pdf.write(Paper((), ())).startswith(b"%PDF")
     assert pdf.write(paper) == pdf.write(paper)
 
 
-def test_rare_names_are_no_boxes(words_of: Words) -> None:
+def test_rare_name_characters_have_glyphs(words_of: Words) -> None:
     assert "赟䶮堃" in words_of(pdf.write(paper_from_text("名单\n代表赟䶮堃参加。\n")))

@@ -2,8 +2,8 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.demo.builders import a_deputy, a_township
 from daibiao.people.models import Person
+from tests.support.builders import a_deputy, a_township
 
 
 @pytest.fixture

@@ -7,7 +7,6 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from daibiao.congress.models import DeputyReport, Session
-from daibiao.demo.builders import OPERATOR, a_deputy, a_training
 from daibiao.dossier.parts import Dossier
 from daibiao.dossier.queries import dossier_of, mandates_of
 from daibiao.events.models import Attendance, Event, EventKind, Presence
@@ -16,6 +15,7 @@ from daibiao.lib.periods import Period
 from daibiao.matters.models import Suggestion
 from daibiao.people.models import Award, Person
 from daibiao.registers.row_creation import record, record_all
+from tests.support.builders import OPERATOR, a_deputy, a_training
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2025, 11, 20)
@@ -56,7 +56,7 @@ def test_a_deputy_who_did_nothing_has_an_empty_dossier(deputy: Person) -> None:
     assert "代表小组" in dossier_in(deputy).basics.missing
 
 
-def test_a_training_is_in_the_dossier_of_who_was_there(deputy: Person) -> None:
+def test_training_appears_in_its_attendees_dossiers(deputy: Person) -> None:
     training = a_training(deputy.township)
     away = a_deputy(deputy.township, "李二梅")
     roll = [
@@ -87,7 +87,7 @@ def test_absences_without_approval_are_counted_over_the_term(deputy: Person) -> 
     assert [deed.day for deed in met.deeds] == [date(2025, 1, 16)]
 
 
-def test_a_session_that_says_nothing_of_the_deputy_is_told(deputy: Person) -> None:
+def test_session_without_the_deputys_attendance_is_reported(deputy: Person) -> None:
     other = a_deputy(deputy.township, "李二梅")
     a_session(other, date(2025, 1, 16), Presence.PRESENT)
     assert dossier_in(deputy).meetings.unknown == 1
@@ -101,7 +101,7 @@ def test_neither_name_nor_matter_of_a_household_is_in_the_dossier(deputy: Person
     assert "看病" not in repr(dossier)
 
 
-def test_a_suggestion_counts_for_who_leads_and_for_who_signs(deputy: Person) -> None:
+def test_suggestion_counts_for_its_lead_and_cosigners(deputy: Person) -> None:
     other = a_deputy(deputy.township, "李二梅")
     paper = Suggestion(
         township=deputy.township, title="修路", lead=deputy, received_on=date(2025, 2, 1)

@@ -6,12 +6,12 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from daibiao.dossier.actions import answer, object_to
 from daibiao.dossier.models import Objection, Outcome
 from daibiao.people.models import Person, Role
 from daibiao.people.queries import author_of
 from daibiao.registers.author import Author, NotAllowed
+from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 DAY = date(2025, 11, 3)
@@ -37,27 +37,27 @@ def test_a_deputy_objects_with_their_own_account() -> None:
     assert Entry.objects.latest("pk").verb == "object"
 
 
-def test_a_deputy_objects_for_nobody_else() -> None:
+def test_deputy_cannot_object_for_another() -> None:
     town = a_township()
     account = an_account(Role.DEPUTY, town)
     with pytest.raises(NotAllowed):
         object_to(objection=objection(a_deputy(town)), by=author_of(account))
 
 
-def test_the_clerk_writes_it_down_for_the_deputy(deputy: Person) -> None:
+def test_clerk_can_record_an_objection_for_a_deputy(deputy: Person) -> None:
     account = an_account(Role.CLERK, deputy.township)
     assert object_to(objection=objection(deputy), by=author_of(account)).taken_by == "马晓芸"
 
 
 @pytest.mark.parametrize("role", [Role.COUNTY, Role.UNIT, Role.SYSTEM])
-def test_who_only_reads_writes_no_objection(role: Role) -> None:
+def test_read_only_role_cannot_file_an_objection(role: Role) -> None:
     town = a_township(county=a_county())
     deputy = a_deputy(town)
     with pytest.raises(NotAllowed):
         object_to(objection=objection(deputy), by=author_of(an_account(role, town)))
 
 
-def test_the_clerk_of_another_town_is_an_outsider(deputy: Person) -> None:
+def test_clerk_of_another_town_is_refused(deputy: Person) -> None:
     other = an_account(Role.CLERK, a_township("bieshan", "别山镇"))
     with pytest.raises(NotAllowed):
         object_to(objection=objection(deputy), by=author_of(other))
@@ -73,7 +73,7 @@ def test_a_second_objection_waits_for_the_answer_to_the_first(deputy: Person) ->
     object_to(objection=objection(deputy), by=OPERATOR)
 
 
-def test_the_answer_is_given_once_and_kept(deputy: Person) -> None:
+def test_objection_is_answered_only_once(deputy: Person) -> None:
     made = object_to(objection=objection(deputy), by=OPERATOR)
     answer(objection=made, outcome=Outcome.CORRECTED, words="已补上", on=DAY, by=OPERATOR)
     with pytest.raises(ValidationError, match="已经答复过"):
@@ -83,7 +83,7 @@ def test_the_answer_is_given_once_and_kept(deputy: Person) -> None:
 
 
 @pytest.mark.parametrize(("outcome", "words"), [("open", "好"), ("kept", "  "), ("", "好")])
-def test_an_answer_without_a_result_or_words_is_none(
+def test_answer_without_outcome_or_text_is_refused(
     deputy: Person, outcome: str, words: str
 ) -> None:
     made = object_to(objection=objection(deputy), by=OPERATOR)

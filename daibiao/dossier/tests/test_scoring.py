@@ -8,7 +8,6 @@ from django.core.exceptions import ValidationError
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.dossier.models import Allowance, RuleSet
 from daibiao.dossier.parts import (
     Activities,
@@ -27,6 +26,7 @@ from daibiao.households.models import Visit
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person
 from daibiao.registers.row_creation import record_all
+from tests.support.builders import OPERATOR, a_deputy, a_township
 
 TODAY = date(2025, 11, 20)
 VISITS = ScoringRule("visits", Decimal(2), Decimal(20), 50)
@@ -53,13 +53,13 @@ def with_visits(number: int) -> Dossier:
 
 
 @given(st.integers(0, 500), st.integers(10, 100))
-def test_more_of_one_thing_than_its_cap_gives_nothing(number: int, share: int) -> None:
+def test_points_are_capped_per_item(number: int, share: int) -> None:
     (line,) = compute_score_lines(with_visits(number), [VISITS], share)
     assert 0 <= line.points <= VISITS.top
 
 
 @given(st.integers(0, 500), st.integers(10, 90))
-def test_who_is_asked_for_less_never_has_fewer_points(number: int, share: int) -> None:
+def test_reduced_quota_never_lowers_the_score(number: int, share: int) -> None:
     dossier = with_visits(number)
     assert (
         compute_score_lines(dossier, [VISITS], share)[0].points
@@ -67,7 +67,7 @@ def test_who_is_asked_for_less_never_has_fewer_points(number: int, share: int) -
     )
 
 
-def test_half_the_visits_are_enough_where_half_is_asked() -> None:
+def test_half_quota_is_met_by_half_the_visits() -> None:
     assert compute_score_lines(with_visits(5), [VISITS], 50) == compute_score_lines(
         with_visits(5), [VISITS], 50
     )
@@ -94,13 +94,13 @@ def rules(deputy: Person, adopted_on: date) -> RuleSet:
 
 
 @pytest.mark.django_db
-def test_scoring_is_off_where_nobody_asked_for_it(deputy: Person) -> None:
+def test_scoring_is_off_by_default(deputy: Person) -> None:
     assert full_score(deputy.township, TODAY) is None
     assert score_of(deputy, 2025, TODAY) is None
 
 
 @pytest.mark.django_db
-def test_nothing_counts_from_before_the_rules_were_adopted(deputy: Person) -> None:
+def test_score_ignores_activity_before_the_rules_were_adopted(deputy: Person) -> None:
     adopt_rules(rules=rules(deputy, date(2025, 6, 1)), items=[VISITS], full=100, by=OPERATOR)
     score = score_of(deputy, 2025, TODAY)
     assert score is not None
@@ -109,7 +109,7 @@ def test_nothing_counts_from_before_the_rules_were_adopted(deputy: Person) -> No
 
 
 @pytest.mark.django_db
-def test_an_allowance_is_set_anew_for_the_same_year(deputy: Person) -> None:
+def test_second_allowance_for_a_year_replaces_the_first(deputy: Person) -> None:
     adopt_rules(rules=rules(deputy, date(2024, 12, 1)), items=[VISITS], full=100, by=OPERATOR)
     for share in (80, 50):
         row = Allowance(

@@ -7,8 +7,6 @@ from collections.abc import Sequence
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.an_election import a_first_round, an_election
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.election_papers.candidate_import import read_candidates, write_candidate
 from daibiao.election_papers.count_import import build_count_template, read_counts, write_count
 from daibiao.election_papers.district_import import (
@@ -21,6 +19,8 @@ from daibiao.election_papers.import_preview import entry_from_json, find_unanswe
 from daibiao.elections.models import Candidate, Tally
 from daibiao.exchange.layouts.tables.election_tables import election_skip_reason
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
+from tests.support.builders import OPERATOR, a_township
+from tests.support.election import a_first_round, an_election
 
 pytestmark = pytest.mark.django_db
 HEADS = ("选区", "姓名", "性别", "出生年月", "政治面貌", "推荐方式", "联名选民")
@@ -32,7 +32,7 @@ def workbook(heads: Sequence[str], *rows: Sequence[str]) -> bytes:
     return write(SheetTable(tab="表", title="表", columns=columns, rows=lines))
 
 
-def test_candidates_are_read_and_what_is_open_is_asked() -> None:
+def test_candidate_import_asks_about_unresolved_values() -> None:
     election = an_election(a_township())
     data = workbook(
         HEADS,
@@ -61,7 +61,7 @@ def test_candidates_are_read_and_what_is_open_is_asked() -> None:
     assert again.position == 1
 
 
-def test_districts_and_places_are_read_and_brought_up() -> None:
+def test_district_and_station_import_creates_and_updates_rows() -> None:
     election = an_election(a_township())
     heads = ("选区号", "选区范围", "应选名额", "选民数")
     lines = (("第2选区", "柳湾村、镇中学", "2", "1300"), ("4", "上堡村", "1", ""))
@@ -80,7 +80,7 @@ def test_districts_and_places_are_read_and_brought_up() -> None:
     assert str(fourth.stations.get()) == "流动票箱（一社）"
 
 
-def test_a_table_of_counts_is_one_of_two_entries() -> None:
+def test_imported_count_table_is_one_of_the_two_entries() -> None:
     election = an_election(a_township())
     poll = a_first_round(election.contests.get(number=2))
     place = poll.contest.stations.get().place
@@ -112,6 +112,6 @@ def test_a_table_of_counts_is_one_of_two_entries() -> None:
         ("代表名册", False),
     ],
 )
-def test_the_import_of_books_leaves_an_election_alone(name: str, left: bool) -> None:  # noqa: FBT001
+def test_register_import_skips_election_files(name: str, left: bool) -> None:  # noqa: FBT001
     """A list of voters looks like a roster: thousands would be deputies."""
     assert bool(election_skip_reason(name)) is left

@@ -9,8 +9,6 @@ from io import BytesIO
 import docx
 import pytest
 
-from daibiao.demo.an_election import a_first_round, an_election, counted, declared
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.documents.paper import Paper
 from daibiao.election_papers.catalogue import FORMS, NOTICES, TEMPLATES
 from daibiao.election_papers.output import (
@@ -25,6 +23,8 @@ from daibiao.election_papers.template import PaperContext
 from daibiao.elections.models import Candidate, Contest, Voter
 from daibiao.elections.records import ElectionRecords
 from daibiao.registers.actions import save
+from tests.support.builders import OPERATOR, a_township
+from tests.support.election import a_first_round, an_election, counted, declared
 
 pytestmark = pytest.mark.django_db
 ON = date(2027, 1, 21)
@@ -61,9 +61,9 @@ def test_every_paper_is_written_with_names_as_on_the_identity_card() -> None:
     poll = a_first_round(rare.contest)
     counted(poll, (1012, 88, 1096, 0), {"丁大山": 702, "王䶮·阿不都": 560, "李春梅": 533})
     declared(poll)
-    book, texts = ElectionRecords(election), {}
+    records, texts = ElectionRecords(election), {}
     for template in TEMPLATES:
-        made = template.make(PaperContext(records=book, on=ON, number=3))
+        made = template.make(PaperContext(records=records, on=ON, number=3))
         texts[template.code] = words_of(write(made, WORD))
         for closed in ("None", *secrets):
             assert closed not in texts[template.code], template.code  # P23
@@ -74,7 +74,7 @@ def test_every_paper_is_written_with_names_as_on_the_identity_card() -> None:
     assert write(made, PDF).startswith(b"%PDF")
 
 
-def test_a_notice_keeps_its_words_and_says_what_is_no_longer_so() -> None:
+def test_stored_notice_reports_differences_from_current_data() -> None:
     election = an_election(a_township())
     template = NOTICES[2]
     paper = template.make(PaperContext(records=ElectionRecords(election), on=ON, number=3))

@@ -13,8 +13,6 @@ from django.db.models import ForeignKey, ManyToManyField
 import daibiao.web.public
 from daibiao.audit.models import Entry
 from daibiao.catalogue import REGISTERS
-from daibiao.demo.an_election import DAY, a_first_round, an_election, counted, declared
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.elections import models as tables
 from daibiao.elections.actions import Published, delete_step_done, publish
 from daibiao.elections.kinds.candidates import Opinion
@@ -48,6 +46,8 @@ from daibiao.places.models import District, Township
 from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.registers.actions import save
 from daibiao.registers.search_schema import indexed_fields
+from tests.support.builders import OPERATOR, a_township
+from tests.support.election import DAY, a_first_round, an_election, counted, declared
 
 pytestmark = pytest.mark.django_db
 FIRST_SESSION = date(2027, 3, 1)
@@ -57,7 +57,7 @@ def of_district(election: Election, number: int) -> Contest:
     return election.contests.get(number=number)
 
 
-def test_a_notice_goes_out_in_time_or_says_which_election_day_would_do() -> None:
+def test_late_notice_is_refused_with_the_earliest_lawful_election_day() -> None:
     election = an_election(a_township())
     notice = Published(notice="list", on=date(2027, 1, 2), words=["x"])
     with pytest.raises(ValidationError, match="选举日要改到2027年1月22日或者以后"):
@@ -79,7 +79,7 @@ def test_a_notice_goes_out_in_time_or_says_which_election_day_would_do() -> None
     assert ElectionRecords(election).done == {}
 
 
-def test_what_stands_against_a_notice() -> None:
+def test_wrong_seat_or_candidate_counts_block_publishing() -> None:
     election = an_election(a_township())
     contest = of_district(election, 1)
     contest.seats = 3
@@ -91,7 +91,7 @@ def test_what_stands_against_a_notice() -> None:
         publish(book=ElectionRecords(election), notice=replace(notice, notice="final"), by=OPERATOR)
 
 
-def test_sheets_are_entered_twice_and_a_third_look_decides() -> None:
+def test_count_sheets_are_entered_twice_and_a_third_entry_settles_it() -> None:
     election = an_election(a_township())
     contest = of_district(election, 2)
     poll = a_first_round(contest)
@@ -111,7 +111,7 @@ def test_sheets_are_entered_twice_and_a_third_look_decides() -> None:
         enter_sheet(poll=poll, station=station, entered=SheetEntry(sheet=sheet), by=OPERATOR)
 
 
-def test_a_sheet_that_cannot_be_is_refused() -> None:
+def test_impossible_count_sheet_is_refused() -> None:
     poll = a_first_round(of_district(an_election(a_township()), 3))
     key, station = str(poll.candidates.all()[0].pk), poll.contest.stations.get()
     sheet = CountSheet(in_person=600, returned=600, votes={key: 601})
@@ -126,7 +126,7 @@ def test_more_ballots_than_voters_need_a_reason() -> None:
         declared(poll)
 
 
-def test_another_outcome_than_the_numbers_needs_a_reason() -> None:
+def test_overriding_the_computed_outcome_needs_a_reason() -> None:
     election = an_election(a_township())
     poll = a_first_round(of_district(election, 2))
     counted(poll, (600, 0, 600, 0), {"赵铁柱": 320, "孙桂花": 250})
@@ -191,9 +191,9 @@ def test_the_elected_become_the_deputies_of_the_new_term() -> None:
     old_map, (stays, _) = an_old_term(town)
     election = an_election(town)
     voted(election)
-    book = ElectionRecords(election)
-    names = [candidate.name for _, candidate in book.every_elected]
-    assert book.completed_on == date(2027, 1, 24)
+    records = ElectionRecords(election)
+    names = [candidate.name for _, candidate in records.every_elected]
+    assert records.completed_on == date(2027, 1, 24)
     assert names == ["丁大山", "王建国", "赵铁柱", "陈小满"]
     all_confirmed(election)
     again = Candidate.objects.get(name="丁大山")
@@ -209,8 +209,13 @@ def test_the_elected_become_the_deputies_of_the_new_term() -> None:
         mandate.person_id for mandate in sitting
     }  # the preparatory meeting
     assert Mandate.objects.get(person=stays, ended_on=FIRST_SESSION).district == old_map
-    kept = District.objects.get(pk=old_map.pk)
-    assert (kept.number, kept.seats, kept.population, kept.term) == (1, 3, 4000, 18)
+    old_district = District.objects.get(pk=old_map.pk)
+    assert (
+        old_district.number,
+        old_district.seats,
+        old_district.population,
+        old_district.term,
+    ) == (1, 3, 4000, 18)
     assert District.objects.filter(township=town, number=1).count() == 2
     assert {code: counted.value for code, counted in count(here, last_year).items()} == figures
 
@@ -253,7 +258,7 @@ def test_no_table_joins_a_voter_to_a_vote() -> None:
         assert not {"voted", "has_voted", "ballot"} & columns, name
 
 
-def test_no_search_and_no_export_meets_an_election() -> None:
+def test_election_data_is_excluded_from_search_and_export() -> None:
     """P23: whatever the catalogue lists is searched and sent on; none of this is there."""
     own = {getattr(tables, name) for name in tables.__all__}
     assert own.isdisjoint(indexed_fields())

@@ -56,7 +56,7 @@ def test_the_worked_examples(example: str) -> None:
     assert not is_asked(count)
 
 
-def test_a1_goes_on_between_the_two_next() -> None:
+def test_further_slate_takes_the_next_two_candidates() -> None:
     count = EXAMPLES["A1"][0]
     assert further_slate(count.votes, ["甲"], 1).certain == ("乙", "丙")
     equal = further_slate({**count.votes, "丁": 533}, ["甲"], 1)
@@ -98,7 +98,7 @@ def test_ballots() -> None:
     )
 
 
-def test_the_boxes_of_a_district_are_one() -> None:
+def test_count_sheets_of_a_district_are_summed() -> None:
     station = CountSheet(in_person=640, by_proxy=60, returned=698)
     meeting = CountSheet(in_person=290, by_proxy=20, returned=310)
     mobile = CountSheet(in_person=82, by_proxy=8, returned=88)
@@ -108,7 +108,7 @@ def test_the_boxes_of_a_district_are_one() -> None:
     assert total.issued == sum(sheet.issued for sheet in (station, meeting, mobile))  # P20
 
 
-def test_how_many_candidates() -> None:
+def test_candidate_count_limits() -> None:
     numbers = [
         (allowed_candidate_counts(seats)[0], allowed_candidate_counts(seats)[-1])
         for seats in (1, 2, 3)
@@ -133,7 +133,7 @@ def counts(draw: st.DrawFn, *kinds: Round) -> Count:
 
 
 @given(counts())
-def test_seats_add_up_and_nobody_is_passed_over(count: Count) -> None:
+def test_seats_add_up_and_candidates_are_elected_in_vote_order(count: Count) -> None:
     """P4 to P10."""
     came_out = outcome(count)
     if came_out.verdict is not Verdict.VALID:
@@ -159,7 +159,9 @@ def test_seats_add_up_and_nobody_is_passed_over(count: Count) -> None:
 
 
 @given(counts(), st.randoms(use_true_random=False), st.integers(0, 40))
-def test_what_changes_nothing(count: Count, random: object, more: int) -> None:
+def test_outcome_ignores_candidate_order_and_zero_vote_candidates(
+    count: Count, random: object, more: int
+) -> None:
     """P11: order and somebody without votes; P12: more voters never make a vote valid."""
     names = sorted(count.votes, reverse=True)
     other = replace(count, votes={"癸": 0} | {name: count.votes[name] for name in names})
@@ -169,7 +171,9 @@ def test_what_changes_nothing(count: Count, random: object, more: int) -> None:
 
 
 @given(counts(), st.data())
-def test_boxes_do_not_matter(count: Count, data: st.DataObject) -> None:
+def test_outcome_is_independent_of_the_split_into_ballot_boxes(
+    count: Count, data: st.DataObject
+) -> None:
     """P13."""
     first = {name: data.draw(st.integers(0, votes)) for name, votes in count.votes.items()}
     issued = data.draw(st.integers(0, count.issued))

@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.elections.models import Recall
 from daibiao.elections.recalls import end_mandate, is_carried, list_recall_stages, save_recall
 from daibiao.people.models import Mandate
+from tests.support.builders import OPERATOR, a_deputy, a_township
 
 pytestmark = pytest.mark.django_db
 VOTED = date(2026, 12, 10)
@@ -57,6 +57,6 @@ def test_more_than_half_of_all_voters_recall_a_deputy() -> None:
         ({"issued": 900, "returned": 901}, "多于发出的"),
     ],
 )
-def test_what_the_law_does_not_know_is_refused(wrong: dict[str, Any], words: str) -> None:
+def test_unlawful_recall_is_refused(wrong: dict[str, Any], words: str) -> None:
     with pytest.raises(ValidationError, match=words):
         save_recall(recall=a_recall(**wrong), by=OPERATOR)

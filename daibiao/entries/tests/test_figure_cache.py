@@ -1,4 +1,4 @@
-"""Whichever book is written into, the numbers kept from before are counted again."""
+"""A write to any register invalidates cached figures."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from daibiao.catalogue import REGISTERS
 from daibiao.entries.actions import SubmittedForm, load, register_row
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
-from daibiao.entries.tests.test_form_round_trip import BY, TODAY, made_new, rows
+from daibiao.entries.tests.test_form_round_trip import BY, TODAY, retyped_row, rows
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count_periods
 from daibiao.lib.periods import Period
@@ -21,7 +21,7 @@ YEAR = Period(date(2025, 1, 1), date(2025, 12, 31))
 
 
 @pytest.mark.django_db
-def test_a_new_row_of_any_book_is_counted_at_once(story: None) -> None:
+def test_new_row_in_any_register_invalidates_cached_figures(story: None) -> None:
     town = Township.objects.get()
     here = Township.objects.filter(pk=town.pk)
     changed = set()
@@ -29,7 +29,7 @@ def test_a_new_row_of_any_book_is_counted_at_once(story: None) -> None:
         known = TownLookups(town, 2025)
         before = count_periods(here, [YEAR], FIGURES, versions())
         (pk, *_) = rows(slug, known, 1)
-        texts = made_new(slug, build_form_texts(load(slug, pk, known), known), pk, known)
+        texts = retyped_row(slug, build_form_texts(load(slug, pk, known), known), pk, known)
         register_row(form=SubmittedForm(slug=slug, texts=texts, today=TODAY), known=known, by=BY)
         after = count_periods(here, [YEAR], FIGURES, versions())
         assert after == count_periods(here, [YEAR]), slug

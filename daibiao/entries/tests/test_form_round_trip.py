@@ -48,25 +48,25 @@ def test_a_form_opened_and_saved_changes_nothing(slug: str, known: TownLookups) 
 
 
 @pytest.mark.parametrize("slug", SLUGS)
-def test_a_row_copied_by_hand_into_a_new_form_says_the_same(slug: str, known: TownLookups) -> None:
+def test_row_retyped_into_a_new_form_has_the_same_values(slug: str, known: TownLookups) -> None:
     """Every text is read again: 陈小满（东坡村） is that person, 11月18日 that day."""
     for pk in rows(slug, known, 5):
         stored = build_form_texts(load(slug, pk, known), known)
-        texts = made_new(slug, stored, pk, TownLookups(known.township, 2025))
+        texts = retyped_row(slug, stored, pk, TownLookups(known.township, 2025))
         form = SubmittedForm(slug=slug, texts=texts, today=TODAY)
         copied = register_row(form=form, known=TownLookups(known.township, 2025), by=BY)
         again = build_form_texts(load(slug, copied.row.pk, known), known)
-        assert {n for n in texts if not is_same_text(again[n], texts[n])} <= SAID_MORE_FULLY.get(
+        assert {n for n in texts if not is_same_text(again[n], texts[n])} <= NORMALIZED_FIELDS.get(
             slug, set()
         )
 
 
 # a month gets its year, a paper's number loses what stands before it: as an import reads them
-SAID_MORE_FULLY = {"plan-items": {"due"}, "suggestions": {"number"}}
+NORMALIZED_FIELDS = {"plan-items": {"due"}, "suggestions": {"number"}}
 UNIQUE = {"homes": "name", "groups": "name", "deputies": "person__name"}
 
 
-def made_new(slug: str, stored: dict[str, str], pk: int, known: TownLookups) -> dict[str, str]:
+def retyped_row(slug: str, stored: dict[str, str], pk: int, known: TownLookups) -> dict[str, str]:
     """What a book holds only once is told apart; a telephone is kept without its dash."""
     texts = stored | {
         name: stored[name].replace("-", "") for name in stored if name.endswith("phone")
@@ -84,21 +84,21 @@ def made_new(slug: str, stored: dict[str, str], pk: int, known: TownLookups) -> 
 
 
 @pytest.mark.parametrize("slug", [r.slug for r in REGISTERS if r.followed_by])
-def test_what_follows_begins_with_what_is_known(slug: str, known: TownLookups) -> None:
+def test_follow_up_form_is_prefilled_from_its_source_row(slug: str, known: TownLookups) -> None:
     entry = load(slug, rows(slug, known, 1)[0], known)
     assert [
-        book.slug
-        for book in follow_up_registers(slug)
-        if not build_prefill(entry, book.slug, known)
+        next_register.slug
+        for next_register in follow_up_registers(slug)
+        if not build_prefill(entry, next_register.slug, known)
     ] == []
 
 
-def test_every_column_of_every_book_is_a_blank_or_derived_from_others() -> None:
+def test_every_register_column_is_a_form_field_or_derived() -> None:
     left_out = {
         (register.slug, column.field)
         for register in REGISTERS
         for column in register.columns
-        if column.field not in {blank.name for blank in get_form_fields(register.slug)}
+        if column.field not in {form_field.name for form_field in get_form_fields(register.slug)}
     }
     assert left_out == {
         ("districts", "vacant"),

@@ -1,4 +1,4 @@
-"""A measure keeps the day on which it was done when another one of its plan is worded anew."""
+"""Rewording one measure keeps the completion dates of the others."""
 
 from __future__ import annotations
 
@@ -6,18 +6,18 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.entries.actions import SubmittedForm, change_row, load
 from daibiao.entries.edit_conflicts import digest_fields
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.households.models import AssistancePlan
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_township
 
 pytestmark = pytest.mark.django_db
 
 
-def test_what_was_done_stays_done() -> None:
+def test_rewording_one_measure_keeps_the_done_date_of_another() -> None:
     town = a_township()
     plan = AssistancePlan(
         township=town, head="孙一", goal="年内增收三千元", approved_on=date(2025, 3, 1)

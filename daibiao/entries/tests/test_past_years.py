@@ -7,11 +7,18 @@ from datetime import date
 import pytest
 from django.db import transaction
 
-from daibiao.demo.builders import a_county, a_deputy, a_township, some_opinions
 from daibiao.entries.actions import SubmittedForm, register_row
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.tests.test_stepping import BEGUN, BY, TODAY, a_matter, a_step, go, way_to
+from daibiao.entries.tests.test_workflow_steps import (
+    BEGUN,
+    BY,
+    TODAY,
+    a_matter,
+    a_step,
+    run_step,
+    way_to,
+)
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import Value, count
 from daibiao.lib.periods import Period
@@ -23,11 +30,12 @@ from daibiao.matters.steps.suggestions import SuggestionState
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from tests.support import step_inputs
+from tests.support.builders import a_county, a_deputy, a_township, some_opinions
 
 YEAR = Period(date(2025, 1, 1), date(2025, 12, 31))
 NEXT_YEAR = date(2026, 1, 15)
-BOOKS = ("suggestions", "opinions", "disputes")
-OF_BOOKS = [figure for figure in FIGURES if figure.code.partition(".")[0] in BOOKS]
+MATTER_SLUGS = ("suggestions", "opinions", "disputes")
+MATTER_FIGURES = [figure for figure in FIGURES if figure.code.partition(".")[0] in MATTER_SLUGS]
 
 
 @pytest.fixture
@@ -39,39 +47,41 @@ def known() -> TownLookups:
 
 def figures(known: TownLookups) -> dict[str, Value]:
     here = Township.objects.filter(pk=known.township.pk)
-    return {code: counted.value for code, counted in count(here, YEAR, OF_BOOKS).items()}
+    return {code: counted.value for code, counted in count(here, YEAR, MATTER_FIGURES).items()}
 
 
-def stays(entry: RegisterRow, verb: str, known: TownLookups) -> None:
+def assert_step_keeps_figures(entry: RegisterRow, verb: str, known: TownLookups) -> None:
     before = figures(known)
-    go(entry, a_step(entry.slug, verb), known, on=NEXT_YEAR)
+    run_step(entry, a_step(entry.slug, verb), known, on=NEXT_YEAR)
     assert figures(known) == before, (entry.slug, verb)
 
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("slug", ["opinions", "disputes"])
-def test_a_step_of_the_new_year_leaves_the_old_one(slug: str, known: TownLookups) -> None:
+def test_workflow_step_in_the_new_year_keeps_last_years_figures(
+    slug: str, known: TownLookups
+) -> None:
     for step in WORKFLOWS[slug].steps:
         with transaction.atomic():
             entry = a_matter(slug, known)
             for before in way_to(slug, step):
-                go(entry, before, known)
-            stays(entry, step.verb, known)
+                run_step(entry, before, known)
+            assert_step_keeps_figures(entry, step.verb, known)
             transaction.set_rollback(True)
 
 
 @pytest.mark.django_db
-def test_an_opinion_that_goes_elsewhere_later_stays_where_it_was(known: TownLookups) -> None:
+def test_rerouting_an_opinion_later_keeps_last_years_figures(known: TownLookups) -> None:
     texts = BEGUN["opinions"] | {"route": "village"}
     for verb in ("answer", "to-village", "to-unit", "to-suggestion", "refer"):
         with transaction.atomic():
             form = SubmittedForm(slug="opinions", texts=texts, today=TODAY)
-            stays(register_row(form=form, known=known, by=BY), verb, known)
+            assert_step_keeps_figures(register_row(form=form, known=known, by=BY), verb, known)
             transaction.set_rollback(True)
 
 
 @pytest.mark.django_db
-def test_a_suggestion_that_goes_on_in_the_new_year_leaves_the_old_one(
+def test_continuing_a_suggestion_later_keeps_last_years_figures(
     known: TownLookups, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for step in WORKFLOWS["suggestions"].steps:
@@ -92,7 +102,7 @@ def act(entry: RegisterRow, verb: str, known: TownLookups, on: date) -> None:
         step_inputs.ACTS[verb](entry.row)
         entry.row.refresh_from_db()
     else:
-        go(entry, a_step("suggestions", verb), known, on=on)
+        run_step(entry, a_step("suggestions", verb), known, on=on)
 
 
 EARLY = date(2025, 3, 3)  # what is handed over then is due within the year
@@ -100,9 +110,7 @@ EARLY = date(2025, 3, 3)  # what is handed over then is due within the year
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("result", ["open", "closed"])
-def test_an_opinion_that_is_merged_later_was_its_own_until_then(
-    known: TownLookups, result: str
-) -> None:
+def test_merging_an_opinion_later_keeps_last_years_figures(known: TownLookups, result: str) -> None:
     main, other = some_opinions(known.township, 2, EARLY)
     main.route, main.result = "township", result
     main.resulted_on = TODAY if result == "closed" else None
@@ -117,11 +125,11 @@ def test_an_opinion_that_is_merged_later_was_its_own_until_then(
 
 
 @pytest.mark.django_db
-def test_more_time_given_later_makes_no_late_reply_a_timely_one(known: TownLookups) -> None:
+def test_later_extension_does_not_make_a_late_reply_timely(known: TownLookups) -> None:
     texts = BEGUN["suggestions"] | {"received_on": EARLY.isoformat()}
     form = SubmittedForm(slug="suggestions", texts=texts, today=TODAY)
     paper = register_row(form=form, known=known, by=BY).row
-    assign_units(paper=paper, hands=step_inputs.hands(paper), on=EARLY, by=BY)
+    assign_units(paper=paper, hands=step_inputs.assignment_to(paper), on=EARLY, by=BY)
     before = figures(known)
     assert before["suggestions.overdue"] == 1
     extend(paper=paper, until=date(2025, 9, 1), on=NEXT_YEAR, by=BY)
@@ -129,7 +137,7 @@ def test_more_time_given_later_makes_no_late_reply_a_timely_one(known: TownLooku
 
 
 @pytest.mark.django_db
-def test_a_word_that_is_changed_twice_is_still_the_first_of_the_old_year(
+def test_changing_a_rating_later_keeps_last_years_figures(
     known: TownLookups,
 ) -> None:
     entry = a_matter("suggestions", known)

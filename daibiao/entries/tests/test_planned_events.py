@@ -1,4 +1,4 @@
-"""What is typed before its day is a plan; it counts once it was written up."""
+"""An event entered before its date is planned and counts once it is confirmed."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_county, a_township
 from daibiao.entries.actions import SubmittedForm, change_row, load, register_row
 from daibiao.entries.edit_conflicts import digest_fields
 from daibiao.entries.form_texts import build_form_texts
@@ -18,6 +17,7 @@ from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
+from tests.support.builders import OPERATOR, a_county, a_township
 
 pytestmark = pytest.mark.django_db
 BEFORE, DAY, AFTER = date(2025, 6, 1), date(2025, 6, 12), date(2025, 6, 13)
@@ -56,14 +56,14 @@ def test_a_training_counts_from_the_day_it_is_written_up(known: TownLookups) -> 
     assert (standing_of(now), counted(known)) == (Standing.CONFIRMED, 1)
 
 
-def test_saving_it_as_it_stands_is_enough(known: TownLookups) -> None:
+def test_saving_a_planned_event_unchanged_on_its_day_confirms_it(known: TownLookups) -> None:
     form = SubmittedForm(slug="trainings", texts=TEXTS, today=BEFORE)
     training = register_row(form=form, known=known, by=OPERATOR)
     changed(training, known, DAY)
     assert counted(known) == 1
 
 
-def test_what_is_put_off_is_a_plan_again(known: TownLookups) -> None:
+def test_event_moved_to_a_future_date_stops_counting(known: TownLookups) -> None:
     form = SubmittedForm(slug="trainings", texts=TEXTS, today=DAY)
     training = register_row(form=form, known=known, by=OPERATOR)
     assert counted(known) == 1

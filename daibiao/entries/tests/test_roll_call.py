@@ -1,4 +1,4 @@
-"""One press writes who came, and every number that follows from it."""
+"""Roll call saves attendance and updates the counts derived from it."""
 
 from __future__ import annotations
 
@@ -10,7 +10,6 @@ from django.utils import timezone
 
 from daibiao.activities.models import Activity, Training
 from daibiao.congress.models import Session
-from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township, a_training
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.roll import roll_of, tally_of
 from daibiao.entries.roll_call import RollConflict, SubmittedRoll, save_roll, sign_in
@@ -23,6 +22,7 @@ from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, a_training
 
 pytestmark = pytest.mark.django_db
 DAY = date(2025, 7, 22)
@@ -63,7 +63,7 @@ def test_the_numbers_of_a_session_follow_its_roll(town: Township, deputies: list
     assert numbers(session) == (3, 1, 1, 1)
 
 
-def test_who_is_not_spoken_of_is_neither_on_leave_nor_absent(
+def test_unmarked_deputies_are_neither_on_leave_nor_absent(
     town: Township, deputies: list[Person]
 ) -> None:
     session = a_session(town)
@@ -71,7 +71,7 @@ def test_who_is_not_spoken_of_is_neither_on_leave_nor_absent(
     assert numbers(session) == (3, 1, None, None)
 
 
-def test_a_number_that_was_typed_otherwise_stays_until_the_clerk_says_so(
+def test_typed_count_is_kept_until_the_clerk_replaces_it(
     town: Township, deputies: list[Person]
 ) -> None:
     session = a_session(town, present=2)
@@ -84,7 +84,7 @@ def test_a_number_that_was_typed_otherwise_stays_until_the_clerk_says_so(
     assert numbers(session)[1] == 1
 
 
-def test_a_deputy_of_another_level_is_not_called_at_the_towns_session(town: Township) -> None:
+def test_deputy_of_another_level_is_not_on_the_town_session_roll(town: Township) -> None:
     a_deputy(town, "县代表", Level.COUNTY)
     assert roll_of(a_session(town).event, TownLookups(town, 2025)).seats == ()
 
@@ -95,9 +95,7 @@ def test_the_quorum_is_two_thirds_of_all(town: Township, deputies: list[Person])
     assert roll_of(a_session(town).event, TownLookups(town, 2025)).quorum == 3
 
 
-def test_who_missed_a_session_before_is_known_at_the_next(
-    town: Township, deputies: list[Person]
-) -> None:
+def test_roll_shows_earlier_missed_sessions(town: Township, deputies: list[Person]) -> None:
     called(a_session(town, date(2023, 1, 5)).event, {deputies[0]: ABSENT, deputies[1]: SICK})
     roll = roll_of(a_session(town).event, TownLookups(town, 2025))
     assert {seat.name: seat.missed for seat in roll.seats} == {
@@ -107,7 +105,7 @@ def test_who_missed_a_session_before_is_known_at_the_next(
     }
 
 
-def test_two_who_call_at_once_lose_nothing(town: Township, deputies: list[Person]) -> None:
+def test_concurrent_roll_calls_lose_nothing(town: Township, deputies: list[Person]) -> None:
     first, second, _ = deputies
     event = a_session(town).event
     called(event, {first: HERE, second: None})
@@ -119,7 +117,7 @@ def test_two_who_call_at_once_lose_nothing(town: Township, deputies: list[Person
     assert event.attendances.get(person=first).presence == Presence.PRESENT
 
 
-def test_who_was_ticked_by_mistake_is_void_and_comes_back(
+def test_unticked_attendance_is_voided_and_can_be_restored(
     town: Township, deputies: list[Person]
 ) -> None:
     event, person = a_training(town).event, deputies[0]
@@ -131,7 +129,7 @@ def test_who_was_ticked_by_mistake_is_void_and_comes_back(
     assert event.attendances.get().standing == Standing.CONFIRMED
 
 
-def test_a_planned_happening_has_taken_place_when_somebody_was_there(
+def test_planned_event_is_confirmed_once_someone_is_present(
     town: Township, deputies: list[Person]
 ) -> None:
     event = a_training(town).event
@@ -144,7 +142,7 @@ def test_a_planned_happening_has_taken_place_when_somebody_was_there(
     assert event.standing == Standing.CONFIRMED
 
 
-def test_at_a_reception_the_roll_is_who_received_voters(
+def test_reception_roll_lists_the_receiving_deputies(
     town: Township, deputies: list[Person]
 ) -> None:
     event = Event(
@@ -158,7 +156,7 @@ def test_at_a_reception_the_roll_is_who_received_voters(
     assert Attendance.objects.get().person == second
 
 
-def test_a_stranger_calls_no_roll(town: Township, deputies: list[Person]) -> None:
+def test_outsider_cannot_call_the_roll(town: Township, deputies: list[Person]) -> None:
     roll = SubmittedRoll(marks={deputies[0].pk: HERE}, seen={})
     with pytest.raises(NotAllowed):
         save_roll(event=a_session(town).event, roll=roll, by=Author(user=1, name="别人"))
@@ -183,7 +181,7 @@ def test_scanning_twice_counts_once(town: Township, deputies: list[Person]) -> N
     assert training.deputies == 1
 
 
-def test_who_was_on_leave_and_came_is_there(town: Township, deputies: list[Person]) -> None:
+def test_sign_in_overrides_leave(town: Township, deputies: list[Person]) -> None:
     event, person = a_training(town, DAY).event, deputies[0]
     called(event, {person: Mark(presence="sick", reason="住院", approver="主席团")})
     row = sign_in(event=event, person=person, at=at(DAY, 8))
@@ -191,12 +189,14 @@ def test_who_was_on_leave_and_came_is_there(town: Township, deputies: list[Perso
 
 
 @pytest.mark.parametrize("hour", [5, 22])
-def test_the_code_is_closed_at_night(town: Township, deputies: list[Person], hour: int) -> None:
+def test_check_in_code_is_closed_at_night(
+    town: Township, deputies: list[Person], hour: int
+) -> None:
     with pytest.raises(CheckInClosed, match="一样算"):
         sign_in(event=a_training(town, DAY).event, person=deputies[0], at=at(DAY, hour))
 
 
-def test_the_code_is_closed_on_another_day(town: Township, deputies: list[Person]) -> None:
+def test_check_in_code_is_closed_on_another_day(town: Township, deputies: list[Person]) -> None:
     event = a_training(town, DAY).event
     with pytest.raises(CheckInClosed):
         sign_in(event=event, person=deputies[0], at=at(date(2025, 7, 23), 9))

@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.row_creation import record, record_all
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_township
 
 pytestmark = pytest.mark.django_db
 
@@ -20,7 +20,7 @@ def an_event(town: Township) -> Event:
     )
 
 
-def test_a_happening_is_written_with_its_roll() -> None:
+def test_event_is_saved_with_its_attendance() -> None:
     town = a_township()
     event = an_event(town)
     roll = [Attendance(event=event, person=a_deputy(town), presence=Presence.PRESENT)]
@@ -28,7 +28,7 @@ def test_a_happening_is_written_with_its_roll() -> None:
     assert [row.presence for row in event.attendances.all()] == [Presence.PRESENT]
 
 
-def test_a_deputy_stands_once_in_a_roll() -> None:
+def test_deputy_appears_once_in_a_roll() -> None:
     town = a_township()
     event, person = an_event(town), a_deputy(town)
     twice = [Attendance(event=event, person=person, presence=p) for p in ("present", "sick")]
@@ -54,7 +54,7 @@ def test_an_event_is_not_held_in_another_towns_home() -> None:
         record_all(rows=[event], township=town.pk, by=OPERATOR)
 
 
-def test_the_outsider_writes_nothing() -> None:
+def test_outsider_cannot_write_events() -> None:
     event = an_event(a_township())
     with pytest.raises(NotAllowed):
         record(row=event, by=Author(user=1, townships=frozenset()))

@@ -42,10 +42,10 @@ class Clerk:
     def load(self, file: Path, *changes: Change, answer: str = "", **more: Any) -> Verdict:
         """Import a file after those changes to its plan, giving every question that answer."""
         plans = edited_plans(self.town, 2025, file, None, *changes)
-        wish = replace(desk.wish(self.town, file), **{"plans": plans, **more})
-        asked = questions(preview(wish=wish)) if answer else []
-        answers = wish.answers | {all_rows_place(one.question): answer for one in asked}
-        return confirm(wish=replace(wish, answers=answers), by=desk.BY)
+        import_request = replace(desk.import_request(self.town, file), **{"plans": plans, **more})
+        asked = questions(preview(wish=import_request)) if answer else []
+        answers = import_request.answers | {all_rows_place(one.question): answer for one in asked}
+        return confirm(wish=replace(import_request, answers=answers), by=desk.BY)
 
     def edit(self, row: Model, **values: Any) -> None:
         """Change a record in the product."""
@@ -62,7 +62,7 @@ def edited_plans(
     A register's code among them selects that register's table for the following ones.
     """
     plans, register, table = list[SheetPlan](), "", 0
-    workbook, book = (
+    workbook, context = (
         read(file),
         with_file_name(build_workbook_context(ImportContext(town, year)), file.name),
     )
@@ -71,7 +71,7 @@ def edited_plans(
             register = change
             continue
         library = PlanLibrary(plans, plans_for(town))
-        reading = next(read_workbook(workbook, book, library, file.name, digest_of(file), sheet))
+        reading = next(read_workbook(workbook, context, library, file.name, digest_of(file), sheet))
         codes = [table.register for table in reading.plan.tables]
         editor = PlanEditor(reading, codes.index(register) if register else table)
         change(editor)

@@ -12,7 +12,7 @@ from daibiao.exchange.pipeline import sheet_pages
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Line, Page, WorkbookContext
 
-BOOK = WorkbookContext(
+CONTEXT = WorkbookContext(
     2023,
     "青山镇",
     ("松坪村", "槐崖村", "上滩村", "下滩村"),
@@ -104,14 +104,14 @@ NAMES: dict[str, dict[str, str]] = {
 
 def page(rows: Sequence[Sequence[Any]], tab: str = "Sheet1", **marks: Any) -> Page:
     """The first page of a sheet of these rows."""
-    return next(iter(sheet_pages(Sheet(tab, [list(row) for row in rows], **marks), BOOK)))
+    return next(iter(sheet_pages(Sheet(tab, [list(row) for row in rows], **marks), CONTEXT)))
 
 
 def lines(rows: Sequence[Sequence[Any]], tab: str = "Sheet1", **marks: Any) -> list[Line]:
     """All lines of a sheet of these rows."""
     return [
         line
-        for sheet_page in sheet_pages(Sheet(tab, [list(row) for row in rows], **marks), BOOK)
+        for sheet_page in sheet_pages(Sheet(tab, [list(row) for row in rows], **marks), CONTEXT)
         for line in sheet_page.lines
     ]
 

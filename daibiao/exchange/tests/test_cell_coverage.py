@@ -29,14 +29,14 @@ def test_an_unmapped_column_stays_in_the_remark() -> None:
 
 
 @pytest.mark.parametrize("name", TOWNS)
-def test_every_filled_cell_of_a_table_ends_somewhere(name: str) -> None:
+def test_every_filled_cell_is_accounted_for(name: str) -> None:
     folder = shared() / "registers" / "dev" / name
-    book, _ = town(folder)
+    context, _ = town(folder)
     lost = []
     for path in sorted((folder / "registers").iterdir()):
         workbook = read(path)
         rows = {sheet.name: sheet.rows for sheet in workbook}
-        for read_page in pages(workbook, book):
+        for read_page in pages(workbook, context):
             if read_page.register and read_page.layout == "table":
                 lost += [(path.name, *cell) for cell in _lost(read_page, rows[read_page.sheet])]
     assert lost == []
@@ -70,7 +70,7 @@ def _stays(line: Line, value: Any) -> bool:
     return any(text.endswith(f"：{as_text(value)}") for text in line.unmapped_cells)
 
 
-def test_furniture_only_numbers_signs_or_adds_up() -> None:
+def test_only_serial_signature_and_total_headings_are_auxiliary() -> None:
     words = ["序号", "领取人签名", "满意率", "合计收入"]
     assert all(map(is_auxiliary_heading, words))
     assert not any(map(is_auxiliary_heading, ["联系电话", "天气", "经办人", "概率"]))

@@ -7,7 +7,7 @@ from typing import Any
 
 from daibiao.exchange.layouts.legends.code_tables import EXPLAINED
 from daibiao.exchange.pipeline import pages
-from daibiao.exchange.tests.samples import BOOK
+from daibiao.exchange.tests.samples import CONTEXT
 from daibiao.exchange.tests.test_informal_layouts import read
 from daibiao.exchange.tests.test_unusual_tables import values
 from daibiao.lib.sheets import Sheet, Workbook
@@ -27,7 +27,7 @@ CODES: list[list[Any]] = [
 def together(**sheets: list[list[Any]]) -> list[tuple[Page, list[Line]]]:
     """The pages of a workbook with these sheets, which knows no codes before."""
     workbook = Workbook([Sheet(name, rows) for name, rows in sheets.items()], "xlsx")
-    return [(page, list(page.lines)) for page in pages(workbook, replace(BOOK, codes=Codes()))]
+    return [(page, list(page.lines)) for page in pages(workbook, replace(CONTEXT, codes=Codes()))]
 
 
 def test_a_sheet_of_codes_explains_those_of_the_other_sheets() -> None:

@@ -13,9 +13,7 @@ from daibiao.reading.schemas import schemas_by_code
 
 
 @pytest.mark.parametrize(("other", "meant"), [("看病", "environment"), ("修路", "health")])
-def test_hygiene_is_that_of_the_village_where_health_has_its_own_word(
-    other: str, meant: str
-) -> None:
+def test_hygiene_means_sanitation_when_the_column_also_has_health(other: str, meant: str) -> None:
     first, _ = read(
         ["群众意见登记"],
         ["反映时间", "反映人", "反映内容", "类别"],
@@ -42,7 +40,7 @@ def test_a_title_tells_the_place_where_no_column_does() -> None:
 @pytest.mark.parametrize(
     ("words", "strange"), [(("走访慰问", "座谈"), 1), (("视察", "专题调研"), 0)]
 )
-def test_words_that_a_register_does_not_have_speak_against_it(
+def test_foreign_vocabulary_counts_against_a_register(
     words: tuple[str, str], strange: float
 ) -> None:
     rows = [[word] for word in words * 4]
@@ -50,7 +48,7 @@ def test_words_that_a_register_does_not_have_speak_against_it(
     assert measure_contradiction(match, {0: sample_column(rows, 0)}) == strange
 
 
-def test_a_table_of_visits_and_talks_is_no_book_of_inspections() -> None:
+def test_table_of_visits_and_talks_is_read_as_activities() -> None:
     rows = [
         [f"3月{day}日", f"到第{day}组", ("走访慰问", "座谈")[day % 2], "东沟村", 10 + day, "李椿"]
         for day in range(1, 9)

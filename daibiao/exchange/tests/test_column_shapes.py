@@ -9,7 +9,7 @@ import pytest
 
 from daibiao.exchange.detect.totals import is_summary_table
 from daibiao.exchange.layouts.tables import outcomes
-from daibiao.exchange.tests.samples import BOOK, lines, page
+from daibiao.exchange.tests.samples import CONTEXT, lines, page
 from daibiao.reading.lines import Standing
 
 
@@ -57,7 +57,7 @@ def test_two_headings_over_one_column_are_two_columns() -> None:
     (line,) = lines(
         [["视察登记"], ["时间、地点", "视察内容", "参加人数"], ["2月26日，松坪村水库", "防汛", 9]]
     )
-    assert line.values["event__held_on"] == dt.date(BOOK.year, 2, 26)
+    assert line.values["event__held_on"] == dt.date(CONTEXT.year, 2, 26)
     assert line.values["event__place"] == "松坪村水库"
     assert line.cell("event__place") == "A3"
 
@@ -67,7 +67,7 @@ def test_units_in_a_line_of_their_own_belong_to_their_headings() -> None:
     assert line["budget"] == 500_000
 
 
-def test_a_tab_says_the_kind_of_every_row() -> None:
+def test_sheet_name_gives_the_kind_of_every_row() -> None:
     head = ["日期", "内容", "参加代表数", "意见条数"]
     assert [
         read(head, ["2023.5.6", "养老服务", 9, 2], tab=tab)[0]["kind"] for tab in ("视察", "调研")
@@ -80,14 +80,14 @@ def test_a_last_line_that_adds_up_the_others_is_a_total() -> None:
     assert len(trainings) == 3
 
 
-def test_a_plan_without_a_day_and_without_people_was_not_held() -> None:
+def test_plan_without_date_or_attendees_is_read_as_not_held() -> None:
     rows = [[f"{month}月6日", "种菜技术", "村部", 10 + month, 20] for month in (2, 3, 4, 5)]
     head = ["日期", "培训题目", "地点", "代表人数", "群众人数"]
     trainings = lines([head, *rows, ["", "普法", "村部", "", ""]])
     assert [line.standing for line in trainings][-2:] == [Standing.CONFIRMED, Standing.PLANNED]
 
 
-def test_numbers_by_month_are_visits_and_no_roll_call() -> None:
+def test_monthly_counts_are_read_as_visits_not_attendance() -> None:
     head = ["序号", "代表", "所在村", *(f"{month}月" for month in range(1, 7))]
     rows = [[n, name, "松坪村", 3, 1, 4, 2, 5, 1] for n, name in enumerate(["张培英", "曹玉珍"], 1)]
     visits = page([["代表走访户数统计"], head, *rows])
@@ -108,7 +108,7 @@ def test_an_outcome_is_inferred_from_a_description(text: str, means: str | None)
     assert outcomes.infer_outcome("Result", text) == means
 
 
-def test_how_many_came_from_each_village_are_no_opinions() -> None:
+def test_per_village_counts_are_a_summary_table() -> None:
     head, body = (
         ["序号", "村（社区）", "件数"],
         [[1, "东坡村", 7], [2, "上河村", 6], [3, "下河村", 9]],

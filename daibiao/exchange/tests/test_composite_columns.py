@@ -6,7 +6,7 @@ import datetime as dt
 from typing import Any
 
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.test_informal_layouts import BOOK, read
+from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.lines import Line, Standing
@@ -88,11 +88,11 @@ def test_letters_and_colours_mean_what_the_table_says() -> None:
         ["黄色：正在办", "", "", ""],
     ]
     coloured = Sheet("Sheet1", coloured_rows, colours={(1, 3): "绿", (2, 3): "黄", (3, 0): "绿"})
-    (page,) = sheet_pages(coloured, BOOK)
+    (page,) = sheet_pages(coloured, CONTEXT)
     assert column_of(list(page.lines), "result") == ["closed", "open"]
 
 
-def test_a_diary_of_two_columns_under_a_title_that_names_its_book() -> None:
+def test_two_column_diary_is_identified_by_its_title() -> None:
     lines = read(
         ["2025年党委重视人大工作情况", ""],
         ["时间", "什么事"],
@@ -104,7 +104,7 @@ def test_a_diary_of_two_columns_under_a_title_that_names_its_book() -> None:
     assert column_of(lines, "kind") == ["committee", "hearing", "joint", None]
 
 
-def test_votes_under_strange_headings_are_known_by_their_sums() -> None:
+def test_unknown_vote_headings_are_inferred_from_sums() -> None:
     lines = read(
         ["站所", "投票日期", "分发", "收取", "计入", "作废", "满意", "尚可", "不满"],
         ["水利站", "2025年3月5日", 46, 45, 44, 1, 31, 11, 2],

@@ -61,7 +61,9 @@ def test_a_save_neither_waits_for_an_import_nor_is_written_twice(
 ) -> None:
     town = desk.office()
     file = desk.opinions(tmp_path / "意见.xlsx", *ROWS)
-    confirm(wish=desk.wish(town, desk.opinions(tmp_path / "旧.xlsx", ROWS[0])), by=desk.BY)
+    confirm(
+        wish=desk.import_request(town, desk.opinions(tmp_path / "旧.xlsx", ROWS[0])), by=desk.BY
+    )
     known = Opinion.objects.get()
     failed: list[BaseException] = []
 
@@ -74,8 +76,8 @@ def test_a_save_neither_waits_for_an_import_nor_is_written_twice(
         if words.startswith("核对") and Opinion.objects.count() == 1:
             failed.extend(by_another_clerk(type_in))
 
-    wish = replace(desk.wish(town, file), progress=meanwhile)
-    verdict = confirm(wish=wish, by=desk.BY)
+    import_request = replace(desk.import_request(town, file), progress=meanwhile)
+    verdict = confirm(wish=import_request, by=desk.BY)
     assert failed == []
     assert Opinion.objects.count() == (3 if same else 4)
     assert verdict.counts["new"] == (1 if same else 2)
@@ -87,7 +89,7 @@ def many(tmp_path: Path) -> Path:
 
 
 @pytest.mark.parametrize("end", [Interrupted, Stopped])
-def test_nobody_ever_sees_half_an_import(
+def test_interrupted_import_is_never_partly_visible(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, end: type[Exception]
 ) -> None:
     monkeypatch.setattr(import_run, "CHUNK", 2)
@@ -99,9 +101,9 @@ def test_nobody_ever_sees_half_an_import(
             raise end
 
     with pytest.raises(end):
-        confirm(wish=replace(desk.wish(town, file), progress=dies), by=desk.BY)
+        confirm(wish=replace(desk.import_request(town, file), progress=dies), by=desk.BY)
     assert (seen, Opinion.objects.count(), ImportBatch.objects.count()) == ([0], 0, 0)
-    assert confirm(wish=desk.wish(town, file), by=desk.BY).counts["new"] == 8
+    assert confirm(wish=desk.import_request(town, file), by=desk.BY).counts["new"] == 8
 
 
 @pytest.mark.parametrize("edited", [False, True])

@@ -8,14 +8,14 @@ from typing import Any
 import pytest
 
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.samples import BOOK
+from daibiao.exchange.tests.samples import CONTEXT
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.lines import Page
 
 
 def pages(name: str, *rows: list[Any]) -> list[Page]:
-    return [page for page in sheet_pages(Sheet(name, list(rows)), BOOK) if page.register]
+    return [page for page in sheet_pages(Sheet(name, list(rows)), CONTEXT) if page.register]
 
 
 def values_of(page: Page, *names: str) -> list[tuple[Any, ...]]:
@@ -81,7 +81,7 @@ def test_payments_by_event_need_no_total() -> None:
     ]
 
 
-def test_ticks_say_how_somebody_was_away() -> None:
+def test_ticked_columns_give_the_absence_type() -> None:
     (away,) = pages(
         "请假登记",
         ["代表", "请假原因", "准假", "无故缺席", "批假人"],
@@ -92,7 +92,7 @@ def test_ticks_say_how_somebody_was_away() -> None:
     assert values_of(away, "presence") == [("leave",), ("absent",), ("leave",)]
 
 
-def test_a_book_without_years_that_begins_in_december_began_last_year() -> None:
+def test_yearless_dates_starting_in_december_begin_last_year() -> None:
     days = ["12月4日", "12月28日", "1月3日", "2月4日", "5月9日", "9月2日"]
     (opinions,) = pages(
         "群众意见",
@@ -103,7 +103,7 @@ def test_a_book_without_years_that_begins_in_december_began_last_year() -> None:
     assert read == [2022, 2022, 2023, 2023, 2023, 2023]
 
 
-def test_a_day_that_is_due_says_so_itself() -> None:
+def test_due_date_heading_is_not_read_as_completion_date() -> None:
     heads = ["日期", "反映人", "反映内容", "要求办结时间", "办理结果", "办结时间"]
     done = [["3月8日", "李椿", "路灯不亮", "", "办结", "4月9日"]] * 3
     (opinions,) = pages(
@@ -130,5 +130,5 @@ def test_a_day_that_is_due_says_so_itself() -> None:
         ("Route", "转农业农村办", "township"),
     ],
 )
-def test_what_is_only_wanted_has_not_ended(choices: str, text: str, meant: str) -> None:
+def test_intended_outcome_is_not_matched_as_completed(choices: str, text: str, meant: str) -> None:
     assert match_choice_codes(choices, text) == (meant,)

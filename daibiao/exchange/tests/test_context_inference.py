@@ -8,7 +8,7 @@ import pytest
 
 from daibiao.exchange.layouts.tables import outcomes
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.samples import BOOK, page
+from daibiao.exchange.tests.samples import CONTEXT, page
 from daibiao.exchange.tests.test_unusual_tables import read, values
 from daibiao.lib.sheets import Sheet
 from daibiao.places.models import Home, HomeLevel, Village
@@ -55,7 +55,7 @@ def test_a_table_explains_its_own_signs() -> None:
     assert presences == ["present", "leave", "absent", "present", "present", "present"]
 
 
-def test_a_list_of_all_supervision_belongs_to_the_book_of_each_kind() -> None:
+def test_combined_supervision_list_is_split_by_register() -> None:
     rows = [
         ["监督方式", "议题", "实施日期", "审议意见"],
         ["听取专项工作报告", "生态环境", "2023-03-27", "1.管住垃圾 2.加强收集"],
@@ -63,7 +63,7 @@ def test_a_list_of_all_supervision_belongs_to_the_book_of_each_kind() -> None:
         ["听取专项工作报告", "饮水安全", "2023-05-22", "1.储足备用膜"],
         ["执法检查", "渔业条例", "2023-08-28", ""],
     ]
-    pages = list(sheet_pages(Sheet("清单", rows), BOOK))
+    pages = list(sheet_pages(Sheet("清单", rows), CONTEXT))
     assert {read_page.register: len(list(read_page.lines)) for read_page in pages} == {
         "G18": 2,
         "G17": 2,
@@ -81,7 +81,7 @@ def test_cells_that_name_their_parts_are_several_columns() -> None:
     assert [name.text for name in lines[0].values["members"]] == ["唐大明", "蒋秀碧"]
 
 
-def test_what_only_the_result_says_counts_as_an_end_or_as_none() -> None:
+def test_result_is_inferred_from_the_reply_and_remark() -> None:
     _, lines = read(
         ["日期", "反映人", "反映内容", "答复", "备注"],
         ["3月1日", "李一", "撂荒地谁来种", "合作社流转了", ""],
@@ -104,12 +104,12 @@ def test_the_first_words_decide_a_choice(choices: str, text: str, means: tuple[s
     assert match_choice_codes(choices, text) == means
 
 
-def test_a_denied_word_says_no() -> None:
+def test_negated_word_is_read_as_no() -> None:
     assert [parse_yes_no(word) for word in ("入选", "未入选", "未列候选")] == [True, False, False]
     assert outcomes.infer_outcome("Result", "燃气公司排期中") == "open"
 
 
-def test_a_village_and_a_community_of_one_name_are_two() -> None:
+def test_village_and_community_of_one_name_are_distinct() -> None:
     villages = Villages([Village(name="沙坪村"), Village(name="沙坪社区")])
     assert [str(villages.find(name).village) for name in ("沙坪村委会", "沙坪社区")] == [
         "沙坪村",
@@ -144,7 +144,7 @@ def test_the_chinese_half_of_two_languages_is_read() -> None:
     assert read_page.register == "G14"
 
 
-def test_later_news_stands_in_the_comments_of_cells() -> None:
+def test_later_updates_are_read_from_cell_comments() -> None:
     rows = [["建议", "代表", "状态", "答复日期", "结果"], ["修路", "李椿", "办理中", "", ""]]
     read_page = page(rows, "代表建议", comments={(1, 2): "5月30日已经书面答复，A类"})
     (line,) = read_page.lines

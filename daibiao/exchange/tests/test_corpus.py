@@ -33,7 +33,7 @@ def folder(request: pytest.FixtureRequest) -> Path:
     return shared() / "registers" / "dev" / str(request.param)
 
 
-def test_every_sheet_is_the_register_it_is(folder: Path) -> None:
+def test_every_sheet_is_detected_as_its_register(folder: Path) -> None:
     wrong = [
         (file, sheet_truth["sheet"], sheet_truth["register"], [page.register for page in pages])
         for file, sheet_truth, pages in pages_of(folder)
@@ -42,7 +42,7 @@ def test_every_sheet_is_the_register_it_is(folder: Path) -> None:
     assert wrong == []
 
 
-def test_every_row_is_of_its_kind(folder: Path) -> None:
+def test_every_row_is_classified_correctly(folder: Path) -> None:
     wrong = [
         difference
         for page in pages_of(folder)
@@ -67,7 +67,7 @@ def _rows(spans: list[Any]) -> Iterator[int]:
         yield from range(span[0], span[1] + 1) if isinstance(span, list) else (span,)
 
 
-def test_what_a_person_must_decide_is_asked_and_hardly_more(folder: Path) -> None:
+def test_questions_asked_match_the_labelled_ones(folder: Path) -> None:
     truth = json.loads((folder / "truth.json").read_text("utf-8"))["lists"]
     asked = {
         (file, sheet_truth["sheet"], line.row, problem.code)
@@ -93,7 +93,7 @@ def _first(row: Any) -> int:
     return int(row[0] if isinstance(row, list) else row)
 
 
-def test_a_matrix_gives_one_line_for_each_crossing() -> None:
+def test_matrix_gives_one_line_per_cell() -> None:
     folder = shared() / "registers" / "dev" / "qingsui"
     rows = json.loads((folder / "rows.json").read_text("utf-8"))["sheets"]
     meant = next(entry["rows"] for entry in rows if entry["register"] == "G10")

@@ -1,4 +1,4 @@
-"""What is doubtful, what the files say about it, and what is better not asked."""
+"""Doubtful cells: which are asked about, and the evidence offered."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def test_an_ordinary_line_asks_nothing() -> None:
 @pytest.mark.parametrize(
     ("written", "code"), [("几人", "not_a_number"), ("10余人", "approximate_number")]
 )
-def test_a_vague_number_is_asked_with_the_number_of_the_remark(written: str, code: str) -> None:
+def test_vague_number_is_asked_with_a_suggestion_from_the_remark(written: str, code: str) -> None:
     problem = asked(
         activity_line("5月3日", "植树", "志愿服务", "松坪村", 30, written, "签到表实到26人")
     )
@@ -76,13 +76,13 @@ def test_other_cells_of_the_column_tell_which_number_is_the_month(other: str, da
     assert first.values["event__held_on"] == day
 
 
-def test_a_column_that_is_written_both_ways_tells_nothing() -> None:
+def test_column_with_mixed_date_orders_gives_no_hint() -> None:
     days = ("8/1/2022", "8/25/2022", "26/8/2022")
     rows = [[2, day, "植树", "志愿服务", "松坪村", 9, 9, ""] for day in days]
     assert asked(lines([HEAD, *rows])[0]).code == "day_or_month"
 
 
-def test_a_day_that_does_not_exist_waits_for_the_day_of_the_remark() -> None:
+def test_impossible_date_is_asked_with_the_remarks_date() -> None:
     line = activity_line(
         "2023年6月31日", "植树", "志愿服务", "松坪村", 9, 9, "日期笔误，应为2023年6月30日"
     )
@@ -91,7 +91,7 @@ def test_a_day_that_does_not_exist_waits_for_the_day_of_the_remark() -> None:
 
 
 @pytest.mark.parametrize("remark", ["", "年份笔误，应为2023年"])
-def test_a_year_alone_between_its_neighbours_is_asked(remark: str) -> None:
+def test_outlier_year_between_neighbours_is_asked_about(remark: str) -> None:
     problem = asked(activity_line("2022.5.3", "植树", "志愿服务", "松坪村", 9, 9, remark))
     assert (problem.code, problem.suggestion) == ("year_typo", dt.date(2023, 5, 3))
 
@@ -105,12 +105,12 @@ def test_a_month_is_repaired_but_asked_about_where_the_period_ends() -> None:
     assert (late.code, late.suggestion) == ("month_only_at_cutoff", dt.date(2023, 12, 5))
 
 
-def test_a_line_that_already_stands_at_the_new_day_is_not_asked_about() -> None:
+def test_row_already_dated_to_its_postponed_day_is_not_asked_about() -> None:
     line = activity_line("2023.5.26", "植树", "志愿服务", "松坪村", 9, 9, "改期至5月26日，已开展")
     assert (line.problems, line.standing) == ([], Standing.CONFIRMED)
 
 
-def test_moved_and_held_is_asked_with_the_new_day() -> None:
+def test_postponed_and_held_event_is_asked_with_the_new_date() -> None:
     line = activity_line("5月3日", "植树", "志愿服务", "松坪村", 9, 9, "因雨延期，已于5月26日补开")
     assert line.standing is Standing.CONFIRMED
     assert (asked(line).code, asked(line).suggestion) == (
@@ -134,15 +134,13 @@ def test_moved_and_held_is_asked_with_the_new_day() -> None:
         ("效果很好", Standing.CONFIRMED),
     ],
 )
-def test_a_remark_gives_the_line_its_standing_and_no_question(
-    remark: str, standing: Standing
-) -> None:
+def test_remark_sets_the_row_standing_without_a_question(remark: str, standing: Standing) -> None:
     line = activity_line("5月3日", "植树", "志愿服务", "松坪村", "/", "", remark)
     assert line.standing is standing
     assert line.problems == []
 
 
-def test_a_struck_line_without_a_word_is_asked_with_a_word_it_is_void() -> None:
+def test_struck_row_is_asked_about_unless_its_remark_voids_it() -> None:
     marks = {"struck": {(2, c) for c in range(8)}}
     silent = activity_line("5月3日", "植树", "志愿服务", "松坪村", 9, 9, "", **marks)
     assert (asked(silent).code, asked(silent).suggestion) == ("strikethrough", Standing.VOID)
@@ -214,7 +212,7 @@ def test_other_remarks_change_nothing(remark: str) -> None:
     assert remarks.parse_remark(remark).standing is None
 
 
-def test_a_strange_word_about_a_deputy_leaves_its_own_cell_empty_and_is_shown() -> None:
+def test_unknown_deputy_attribute_is_left_empty_and_reported() -> None:
     rows: list[list[Any]] = [
         ["序号", "姓名", "性别", "政治面貌", "所在村", "代表层级", "任职时间"],
         [1, "李稻", "男", "群众", "松坪村", "镇", "2021-01-08"],

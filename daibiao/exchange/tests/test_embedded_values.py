@@ -23,7 +23,7 @@ def test_the_kind_before_a_colon_is_a_column() -> None:
     assert lines[0].cell("kind") == lines[0].cell("event__title") == "C3"
 
 
-def test_wages_lost_at_a_session_are_no_households() -> None:
+def test_lost_wage_payments_are_read_as_subsidies() -> None:
     page, lines = read(
         ["镇二届人大六次会议无固定工资代表误工补贴"],
         ["发放日期：1月22日"],
@@ -56,7 +56,7 @@ def test_outcome_and_dates_in_one_cell() -> None:
     assert values(lines, "channel") == ["visit"] * len(ends)
 
 
-def test_the_meeting_decides_what_the_chairman_attended() -> None:
+def test_meeting_name_decides_the_support_kind() -> None:
     _, lines = read(
         ["镇党委支持人大工作记录"],
         ["日子", "什么会", "内容"],

@@ -24,7 +24,7 @@ from daibiao.reading.colloquial import formalize_heading
         (("产生方式：换届选举", "状态：在任"), ""),
     ],
 )
-def test_columns_say_an_end_as_a_remark_does(beside: tuple[str, ...], end: str) -> None:
+def test_status_column_ends_a_row_like_a_remark(beside: tuple[str, ...], end: str) -> None:
     assert extract_ending(beside, 2025) == end
 
 
@@ -62,7 +62,7 @@ def test_colloquial_headings() -> None:
     ]
 
 
-def test_two_elected_to_one_office_are_two() -> None:
+def test_two_people_elected_to_one_office_are_both_read() -> None:
     assert _split_election_results("补选王一、李二为副镇长") == [
         "补选王一为副镇长",
         "补选李二为副镇长",
@@ -70,7 +70,7 @@ def test_two_elected_to_one_office_are_two() -> None:
     assert _split_election_results("补选王一为副镇长") == ["补选王一为副镇长"]
 
 
-def test_a_part_begins_with_the_line_over_it() -> None:
+def test_stacked_block_starts_at_its_title_line() -> None:
     labels = [["单位", "甲所"], ["发出", 9], ["收回", 9], ["满意", 9]]
     rows = [["上半年（2025年6月20日）"], *labels, [], ["下半年（2025年12月12日）"], *labels]
     assert [start for start, _ in stacked_ranges(rows)] == [0, 6]
@@ -78,7 +78,7 @@ def test_a_part_begins_with_the_line_over_it() -> None:
     assert dates.read_text("年底前").days == (PartialDate(None, 12, 31),)
 
 
-def test_a_form_numbers_its_list() -> None:
+def test_numbered_form_labels_become_one_numbered_list() -> None:
     rows = [["时间", "3月4日"], ["地点", "会议室"], ["议题一", "审议预算"], ["议题二", "讨论评先"]]
     (record,) = find_forms([*rows, ["会议决定", "通过"]], 0, 5)
     texts = {heading.text: value for heading, _, value in record.cells}

@@ -35,11 +35,11 @@ PRUNED = ("2025.3.4", "果树修剪技术培训", "学习培训", "东坡村代�
 
 
 def trainings(path: Path, *rows: tuple[str, ...]) -> Path:
-    return desk.book(path, "学习培训登记簿", TRAINING, *rows)
+    return desk.write_workbook(path, "学习培训登记簿", TRAINING, *rows)
 
 
 def activities(path: Path, *rows: tuple[str, ...]) -> Path:
-    return desk.book(path, "代表活动登记簿", ACTIVITY, *rows)
+    return desk.write_workbook(path, "代表活动登记簿", ACTIVITY, *rows)
 
 
 @pytest.mark.parametrize("turn", [1, -1])
@@ -55,7 +55,7 @@ def test_a_training_that_also_stands_among_the_activities_is_one_event(
     assert Training.objects.get().event == Activity.objects.get().event == event
 
 
-def test_the_line_of_the_second_book_is_the_same(tmp_path: Path) -> None:
+def test_same_event_in_a_second_register_counts_as_unchanged(tmp_path: Path) -> None:
     here = desk.office()
     files = trainings(tmp_path / "t.xlsx", PRUNING), activities(tmp_path / "a.xlsx", PRUNED)
     verdict = desk.imported(here, *files)
@@ -110,7 +110,7 @@ def test_a_line_put_before_an_event_does_not_move_it(tmp_path: Path) -> None:
 
 def test_attendance_links_to_the_registered_event(tmp_path: Path) -> None:
     here = desk.office()
-    roll = desk.book(
+    roll = desk.write_workbook(
         tmp_path / "r.xlsx",
         "出席请假登记",
         ROLL,
@@ -123,9 +123,9 @@ def test_attendance_links_to_the_registered_event(tmp_path: Path) -> None:
     assert presences == {"王春生": Presence.PRESENT, "李二梅": Presence.PRIVATE}
 
 
-def test_a_rough_number_finds_its_evidence_in_the_attendance_book(tmp_path: Path) -> None:
+def test_approximate_count_is_suggested_from_the_attendance_register(tmp_path: Path) -> None:
     here = desk.office()
-    roll = desk.book(
+    roll = desk.write_workbook(
         tmp_path / "r.xlsx",
         "出席请假登记",
         ROLL,
@@ -140,14 +140,17 @@ def test_a_rough_number_finds_its_evidence_in_the_attendance_book(tmp_path: Path
     assert Training.objects.get().deputies == 2
 
 
-def test_a_leave_list_tells_who_came_when_its_numbers_agree(tmp_path: Path) -> None:
+def test_leave_list_implies_attendance_when_counts_agree(tmp_path: Path) -> None:
     here = desk.office()
     rows = (
         ("镇二届人大六次会议（2025年1月10日）：应到5人，实到4人，请假1人，缺席0人", "", ""),
         ("李二梅", "事假", "外出"),
     )
     desk.imported(
-        here, desk.book(tmp_path / "r.xlsx", "代表考勤登记表", ("姓名", "到会情况", "事由"), *rows)
+        here,
+        desk.write_workbook(
+            tmp_path / "r.xlsx", "代表考勤登记表", ("姓名", "到会情况", "事由"), *rows
+        ),
     )
     presences = list(Attendance.objects.values_list("presence", flat=True))
     assert sorted(presences) == ["present"] * 4 + ["private"]
@@ -160,7 +163,10 @@ def test_a_leave_list_whose_numbers_do_not_agree_concludes_nothing(tmp_path: Pat
         ("李二梅", "事假", "外出"),
     )
     desk.imported(
-        here, desk.book(tmp_path / "r.xlsx", "代表考勤登记表", ("姓名", "到会情况", "事由"), *rows)
+        here,
+        desk.write_workbook(
+            tmp_path / "r.xlsx", "代表考勤登记表", ("姓名", "到会情况", "事由"), *rows
+        ),
     )
     assert list(Attendance.objects.values_list("presence", flat=True)) == ["private"]
 
@@ -169,13 +175,13 @@ SESSION = ("会议名称", "会议时间", "地点", "应到", "实到", "请假
 
 
 @pytest.mark.parametrize("turn", [1, -1])
-def test_a_session_is_one_event_whichever_book_comes_first(tmp_path: Path, turn: int) -> None:
+def test_session_is_one_event_in_either_import_order(tmp_path: Path, turn: int) -> None:
     here = desk.office()
     name = "青山镇第十九届人民代表大会第五次会议"
     session = (name, "2025年1月10日至11日", "镇政府", "5", "4", "0", "1")
     files = [
-        desk.book(tmp_path / "s.xlsx", "人代会会议登记", SESSION, session),
-        desk.book(
+        desk.write_workbook(tmp_path / "s.xlsx", "人代会会议登记", SESSION, session),
+        desk.write_workbook(
             tmp_path / "r.xlsx",
             "出席请假登记",
             ROLL,
@@ -205,7 +211,7 @@ def test_activities_over_the_ticks_of_deputies_are_registered_once(tmp_path: Pat
     here = desk.office()
     headings = ("姓名", "3月4日清理河道", "3月12日植树", "4月1日代表小组会议")
     rows = (("王春生", "√", "", "√"), ("李二梅", "√", "√", "√"), ("赵铁柱", "", "√", ""))
-    ticks = desk.book(tmp_path / "x.xlsx", "代表参加活动情况表", headings, *rows)
+    ticks = desk.write_workbook(tmp_path / "x.xlsx", "代表参加活动情况表", headings, *rows)
 
     def stored_activities() -> list[tuple[str, date | None, int | None, int]]:
         activities = Activity.objects.order_by("event__held_on")
@@ -219,8 +225,8 @@ def test_activities_over_the_ticks_of_deputies_are_registered_once(tmp_path: Pat
     assert stored_activities() == once
     desk.imported(here, ticks)
     assert stored_activities() == once
-    book = ("2025.3.4", "河道清理义务劳动", "志愿服务", "东坡村", "第一小组", "3", "2")
-    desk.imported(here, activities(tmp_path / "a.xlsx", book))
+    activity_row = ("2025.3.4", "河道清理义务劳动", "志愿服务", "东坡村", "第一小组", "3", "2")
+    desk.imported(here, activities(tmp_path / "a.xlsx", activity_row))
     assert stored_activities() == [("河道清理义务劳动", date(2025, 3, 4), 2, 2), once[1]]
     desk.imported(here, ticks)
     assert [activity[2:] for activity in stored_activities()] == [(2, 2), (2, 2)]

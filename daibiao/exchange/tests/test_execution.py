@@ -18,7 +18,7 @@ from daibiao.exchange.tests.clerk import Change
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import WorkbookContext
 
-BOOK = WorkbookContext(2025, villages=("东坡村", "西沟村"))
+CONTEXT = WorkbookContext(2025, villages=("东坡村", "西沟村"))
 TITLED = (
     "东坡村群众意见登记表 日期|反映人|反映内容|办理结果 "
     "3.1|高田|水窖漏水|已办结 3.2|何苗|路灯不亮|已办结"
@@ -44,11 +44,11 @@ def read(text: str, *changes: Change) -> SheetReading:
     rows = [line.split("|") for line in text.split()]
     rows = [row + [""] * (max(map(len, rows)) - len(row)) for row in rows]
     workbook = Workbook([Sheet("表", rows)], "xlsx")
-    reading = next(read_workbook(workbook, BOOK, PlanLibrary()))
+    reading = next(read_workbook(workbook, CONTEXT, PlanLibrary()))
     for change in changes:
         change(editor := PlanEditor(reading, 0))
         plans = load_plans(dump_plans([editor.result()]))
-        reading = next(read_workbook(workbook, BOOK, PlanLibrary(plans)))
+        reading = next(read_workbook(workbook, CONTEXT, PlanLibrary(plans)))
     return reading
 
 

@@ -15,7 +15,7 @@ from daibiao.exchange.resolve.fast_path import PlainLines
 from daibiao.exchange.resolve.line import Examined, Examiner
 from daibiao.places.models import Township, Village
 from daibiao.reading.lines import Line
-from tests.support import ledger, more_books, towns, truth
+from tests.support import ledger, more_workbooks, towns, truth
 from tests.support.ledger import VILLAGES, YEAR
 
 pytestmark = pytest.mark.django_db
@@ -59,14 +59,16 @@ def quick(monkeypatch: pytest.MonkeyPatch) -> Counter[str]:
 
 
 @pytest.mark.parametrize("town", truth.TOWNS)
-def test_in_every_sample_town(town: str, quick: Counter[str]) -> None:
+def test_fast_path_matches_general_path_in_every_sample_town(
+    town: str, quick: Counter[str]
+) -> None:
     here, files = truth.made(town), towns.files_of(town)
     preview(wish=ImportRequest(township=here, year=towns.year_of(town), files=files))
     assert quick.total() > 100
 
 
 @pytest.mark.parametrize("book", ["opinions", "visits", "disputes"])
-def test_nearly_every_line_of_a_long_book_is_plain(
+def test_long_registers_are_read_by_the_fast_path(
     book: str, tmp_path: Path, quick: Counter[str]
 ) -> None:
     town = Township.objects.create(code="qingsui", name="青穗镇")
@@ -75,6 +77,6 @@ def test_nearly_every_line_of_a_long_book_is_plain(
     if book == "opinions":
         ledger.book(file, 300)
     else:
-        more_books.write(file, 300, book)
+        more_workbooks.write(file, 300, book)
     preview(wish=ImportRequest(township=town, year=YEAR, files=[("台账.xlsx", file)]))
     assert quick[BY_SLUG[book].code] == 300

@@ -7,21 +7,21 @@ import datetime as dt
 from daibiao.exchange.layouts.legends.glossaries import expand_glossaries, parse_glossary
 from daibiao.exchange.layouts.legends.short_forms import fill_corner_heading
 from daibiao.exchange.pipeline import pages
-from daibiao.exchange.tests.test_informal_layouts import BOOK, read
+from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import Line
 
 RESULTS = "“结果”：成，办成了；释，办不了，讲清楚了；空着的还在办。“满意”：好，满意；中，基本满意。"
 
 
-def read_book(name: str, *rows: list[object]) -> dict[str, list[Line]]:
+def read_sheet_lines(name: str, *rows: list[object]) -> dict[str, list[Line]]:
     width = max(map(len, rows))
     filled = [[*row, *[""] * (width - len(row))] for row in rows]
-    found = pages(Workbook([Sheet(name, filled)], "xlsx"), BOOK)
+    found = pages(Workbook([Sheet(name, filled)], "xlsx"), CONTEXT)
     return {str(page.register): list(page.lines) for page in found if page.register}
 
 
-def test_what_a_note_says_of_the_words_of_a_column() -> None:
+def test_glossary_is_parsed_from_a_note() -> None:
     assert dict(parse_glossary(RESULTS)) == {
         "结果": {"成": "办成了", "释": "办不了，讲清楚了"},
         "满意": {"好": "满意", "中": "基本满意"},
@@ -31,7 +31,7 @@ def test_what_a_note_says_of_the_words_of_a_column() -> None:
 
 
 def test_a_note_without_a_heading_applies_to_the_column_with_its_words() -> None:
-    lines = read_book(
+    lines = read_sheet_lines(
         "代表建议",
         ["编号", "提出日期", "领衔代表", "建议内容", "结果分类"],
         [1, "2025.3.1", "迟立军", "修路", "干成"],
@@ -48,7 +48,7 @@ def test_words_are_given_their_meaning_in_their_own_column_only() -> None:
 
 
 def test_an_equipment_matrix_with_an_empty_corner() -> None:
-    lines = read_book(
+    lines = read_sheet_lines(
         "家什点验",
         ["√　有，能用　　坏　有，不能用　　缺　没有"],
         ["", "镇机关", "东沟村", "西沟村"],
@@ -64,7 +64,7 @@ def test_an_equipment_matrix_with_an_empty_corner() -> None:
 
 
 def test_days_under_months_are_visits() -> None:
-    lines = read_book(
+    lines = read_sheet_lines(
         "走访月历",
         ["二〇二五年走访月历"],
         ["代表", "村别", "户主", "1月", "2月", "3月", "4月"],
@@ -85,7 +85,7 @@ def test_days_under_months_are_visits() -> None:
     ]
 
 
-def test_a_number_over_rows_holds_for_each() -> None:
+def test_count_in_a_section_line_applies_to_each_row() -> None:
     lines = read(
         ["站所", "收回", "废票", "有效", "满意", "基本满意", "不满意"],
         ["8月20日，每个站所各发票49张", "", "", "", "", "", ""],

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from daibiao.exchange.layouts.sheets.group_cards import read_group_cards
-from daibiao.exchange.tests.test_informal_layouts import BOOK, read
+from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.values import as_text
 
@@ -32,4 +32,4 @@ def test_one_group_alone_has_its_name() -> None:
 
 def test_names_without_an_office_are_no_group() -> None:
     rows = [["第一小组", "李椿"], ["许蒿", "马杏"]]
-    assert [*read_group_cards(Sheet("分组", rows), BOOK)] == []
+    assert [*read_group_cards(Sheet("分组", rows), CONTEXT)] == []

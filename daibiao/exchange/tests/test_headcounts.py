@@ -26,7 +26,7 @@ NUMBERS = (
     ("2025年6月25日", "视察水库防汛", "47", "41", "1", "5", "0"),
 )
 _AWAY = "病假：岑薯\n事假：隆蒲溪，黎渡\n未请假：闭垌，班椰岩"
-TOLD = (
+NARRATIVE_ROWS = (
     ("会议（活动）", "举行日期", "在任代表", "到会", "病假", "事假", "未请假", "未到会人员"),
     ("镇十六届人大七次会议", "2025年1月16日", "61", "56", "1", "2", "2", _AWAY),
 )
@@ -46,9 +46,9 @@ def figures(here: Township) -> list[object]:
 
 def test_bare_headcounts_are_counted_and_survive_a_round_trip(tmp_path: Path) -> None:
     here = Township.objects.create(code="new", name="青山镇")
-    book = desk.book(tmp_path / "a.xlsx", TITLE, *NUMBERS)
+    workbook_path = desk.write_workbook(tmp_path / "a.xlsx", TITLE, *NUMBERS)
     for _ in range(2):  # the second time nothing is added
-        desk.imported(here, book)
+        desk.imported(here, workbook_path)
         assert figures(here) == [141, 125, 15, 1]
     export(BY_SLUG["attendance"], here, 2025, tmp_path / "out.xlsx")
     there = Township.objects.create(code="there", name="青山镇")
@@ -59,21 +59,21 @@ def test_bare_headcounts_are_counted_and_survive_a_round_trip(tmp_path: Path) ->
 def test_deputies_not_listed_as_absent_are_present(tmp_path: Path) -> None:
     here = Township.objects.create(code="new", name="青山镇")
     title = "2025年代表参加会议活动情况"
-    desk.imported(here, desk.book(tmp_path / "a.xlsx", title, *NAMES), accept=True)
+    desk.imported(here, desk.write_workbook(tmp_path / "a.xlsx", title, *NAMES), accept=True)
     assert figures(here) == [159, 150, 6, 3]
 
 
-def test_who_is_named_later_is_taken_out_of_the_number(tmp_path: Path) -> None:
+def test_naming_an_attendee_later_reduces_the_anonymous_headcount(tmp_path: Path) -> None:
     here = Township.objects.create(code="new", name="青山镇")
-    desk.imported(here, desk.book(tmp_path / "a.xlsx", TITLE, *NUMBERS))
+    desk.imported(here, desk.write_workbook(tmp_path / "a.xlsx", TITLE, *NUMBERS))
     who = Person.objects.create(township=here, name="王春生")
     event = Event.objects.get(title="视察春耕备耕")
     call_roll(event=event, marks={who.pk: Mark(presence="sick")}, by=desk.BY)
     assert figures(here) == [141, 125, 15, 1]
 
 
-def test_who_was_away_and_how_stands_in_one_cell() -> None:
-    lines = read([TITLE], [*TOLD[0]], [*TOLD[1]])["G10"]
+def test_absentees_and_reasons_are_read_from_one_cell() -> None:
+    lines = read([TITLE], [*NARRATIVE_ROWS[0]], [*NARRATIVE_ROWS[1]])["G10"]
     assert [lines[0].values[name] for name in WHAT] == [61, 56, 3, 2]
     named = [line.values["presence"] for line in lines[1:]]
     assert named == [Presence.LEAVE] * 3 + [Presence.ABSENT] * 2

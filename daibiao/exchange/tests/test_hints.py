@@ -39,23 +39,27 @@ def taught(town: Township) -> Township:
 
 def test_an_unknown_sheet_says_so(town: Township, tmp_path: Path) -> None:
     sheet = desk.only_sheet(
-        desk.previewed(town, desk.book(tmp_path / "a.xlsx", "", STRANGE, *ROWS))
+        desk.previewed(town, desk.write_workbook(tmp_path / "a.xlsx", "", STRANGE, *ROWS))
     )
     assert sheet.register is None
     assert "啥时候" in sheet.page.top[1]
 
 
 def test_a_users_mapping_is_followed(taught: Township, tmp_path: Path) -> None:
-    verdict = desk.previewed(taught, desk.book(tmp_path / "a.xlsx", "", STRANGE, *ROWS))
+    verdict = desk.previewed(taught, desk.write_workbook(tmp_path / "a.xlsx", "", STRANGE, *ROWS))
     sheet = desk.only_sheet(verdict)
     assert (sheet.register, verdict.counts["new"]) == ("opinions", 2)
 
 
-def test_another_years_book_is_known_by_its_words(taught: Township, tmp_path: Path) -> None:
+def test_next_years_workbook_is_recognised_by_its_headings(
+    taught: Township, tmp_path: Path
+) -> None:
     """Other name, other order, a column more, another title."""
     words = ("序号", "谁接的", "咋说的", "哪家", "啥时候", "天气")
     rows = [("1", "王春生", "渠又堵了", "孙大", "2026.5.4", "晴")]
-    verdict = desk.previewed(taught, desk.book(tmp_path / "2026.xlsx", "乙", words, *rows))
+    verdict = desk.previewed(
+        taught, desk.write_workbook(tmp_path / "2026.xlsx", "乙", words, *rows)
+    )
     assert desk.only_sheet(verdict).register == "opinions"
     assert desk.only_sheet(verdict).page.places.keys() >= set(FIELDS)
 
@@ -70,32 +74,32 @@ def test_one_heading_of_a_known_register_can_be_mapped(town: Township, tmp_path:
         by=desk.BY,
     )
     places = desk.only_sheet(
-        desk.previewed(town, desk.book(tmp_path / "a.xlsx", "群众意见", words, *rows))
+        desk.previewed(town, desk.write_workbook(tmp_path / "a.xlsx", "群众意见", words, *rows))
     ).page.places
     assert places["result"] == 5
     assert "speaker" not in places
 
 
-def test_a_sheet_may_be_left_out_for_ever(town: Township, tmp_path: Path) -> None:
+def test_sheet_can_be_skipped_permanently(town: Township, tmp_path: Path) -> None:
     leave_out(township=town, headings=headings(*STRANGE), by=desk.BY)
-    file = desk.book(tmp_path / "a.xlsx", "", STRANGE, *ROWS)
+    file = desk.write_workbook(tmp_path / "a.xlsx", "", STRANGE, *ROWS)
     sheet = desk.only_sheet(desk.previewed(town, file))
     assert sheet.register is None
 
 
-def test_a_known_sheet_that_is_left_out_says_why(town: Township, tmp_path: Path) -> None:
+def test_skipped_known_sheet_gives_a_reason(town: Township, tmp_path: Path) -> None:
     leave_out(township=town, headings=headings(*desk.OPINIONS), by=desk.BY)
     sheet = desk.only_sheet(desk.previewed(town, desk.opinions(tmp_path / "a.xlsx", ROWS[0])))
     assert (sheet.register, sheet.why) == (None, UNWANTED)
 
 
-def test_one_town_does_not_teach_another(taught: Township) -> None:
+def test_learned_headings_do_not_apply_to_another_town(taught: Township) -> None:
     other = Township.objects.create(code="bieshan", name="别山镇")
     assert not hints_of(other)
     assert hints_of(taught)
 
 
-def test_nobody_teaches_a_town_that_is_not_theirs(town: Township) -> None:
+def test_learning_headings_for_another_town_is_refused(town: Township) -> None:
     stranger = Author(name="邻镇", townships=frozenset({town.pk + 1}))
     with pytest.raises(NotAllowed):
         learn(township=town, register="G13", columns={Heading(0, "甲"): ""}, by=stranger)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.test_informal_layouts import BOOK, read
+from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
 from daibiao.exchange.tests.test_unusual_tables import values
 from daibiao.lib.sheets import Sheet
 
@@ -17,7 +17,7 @@ def furnished(heading: str, *cells: str) -> list[set[str]]:
     homes = [f"{name}村代表之家" for name in ("东沟", "西沟", "南坪")][: len(cells)]
     header = ["代表之家名称", "挂牌日期", heading]
     rows = [header, *([home, "2020年5月", text] for home, text in zip(homes, cells, strict=True))]
-    pages = sheet_pages(Sheet("代表之家登记", rows), replace(BOOK, furniture=STANDARD))
+    pages = sheet_pages(Sheet("代表之家登记", rows), replace(CONTEXT, furniture=STANDARD))
     lines = [line for page in pages if page.register == "G05" for line in page.lines]
     return [
         {line.values["item"] for line in lines if line.values["home"] == home} for home in homes
@@ -28,7 +28,7 @@ def test_fully_equipped_means_every_standard_item() -> None:
     assert furnished("设施配备情况", "齐全", "缺电脑") == [{*STANDARD}, {"桌椅", "书柜"}]
 
 
-def test_under_a_heading_that_asks_what_is_lacking_a_thing_is_not_there() -> None:
+def test_item_under_a_lacking_heading_is_read_as_missing() -> None:
     assert furnished("还缺什么", "不缺", "电脑", "桌椅、书柜") == [
         {*STANDARD},
         {"桌椅", "书柜"},
@@ -36,7 +36,7 @@ def test_under_a_heading_that_asks_what_is_lacking_a_thing_is_not_there() -> Non
     ]
 
 
-def test_columns_headed_by_things_say_how_many_there_are_and_how_they_are() -> None:
+def test_item_columns_give_quantity_and_condition() -> None:
     lines = read(
         ["代表之家登记"],
         ["代表之家名称", "挂牌日期", "桌椅", "电脑"],
@@ -60,11 +60,11 @@ def test_a_home_in_use_with_a_day_of_acceptance_was_accepted() -> None:
     assert values(lines, "state") == ["accepted", "accepted", "built", "built", "closed"]
 
 
-def test_a_list_of_two_known_columns_and_a_strange_one_is_read() -> None:
-    books = read(
+def test_list_with_two_known_columns_and_one_unknown_is_read() -> None:
+    by_register = read(
         ["代表之家名称", "建设情况", "县里验收"],
         ["东坡村代表之家", "已建成", "已通过"],
         ["西坡村代表之家", "已建成", "已通过"],
         ["南坡村代表之家", "已建成", "已通过"],
     )
-    assert values(books["G04"], "state") == ["accepted"] * 3
+    assert values(by_register["G04"], "state") == ["accepted"] * 3

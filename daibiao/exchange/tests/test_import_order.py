@@ -46,7 +46,7 @@ def test_any_order_and_any_split_give_the_same_figures(
         files = [(f"{n:03}{path.suffix}", path) for n, (_, path) in enumerate(files)]
     for part in parts(files, luck):
         towns.imported(here, town, part)
-    assert towns.untrue(here, town) == {}
+    assert towns.mismatched_figures(here, town) == {}
 
 
 @pytest.mark.parametrize("town", truth.ONE_TOWN)
@@ -56,4 +56,4 @@ def test_the_roster_may_be_imported_last(town: str) -> None:
     last = [file for file in files if any(word in file[0] for word in who)]
     for part in ([file for file in files if file not in last], last):
         towns.imported(here, town, part)
-    assert towns.untrue(here, town) == {}
+    assert towns.mismatched_figures(here, town) == {}

@@ -38,7 +38,7 @@ def test_a_preview_writes_nothing(tmp_path: Path) -> None:
     assert not ImportBatch.objects.exists()
 
 
-def test_what_is_confirmed_is_written_with_its_line(tmp_path: Path) -> None:
+def test_confirmed_import_records_each_rows_source_line(tmp_path: Path) -> None:
     here = desk.office()
     verdict = desk.imported(here, desk.opinions(tmp_path / "a.xlsx", FIRST, SECOND))
     assert verdict.committed
@@ -49,7 +49,7 @@ def test_what_is_confirmed_is_written_with_its_line(tmp_path: Path) -> None:
     assert opinion.deputy.name == "李二梅"
 
 
-def test_the_same_file_again_is_all_the_same(tmp_path: Path) -> None:
+def test_reimporting_a_file_reports_all_rows_unchanged(tmp_path: Path) -> None:
     here = desk.office()
     file = desk.opinions(tmp_path / "a.xlsx", FIRST, SECOND)
     desk.imported(here, file)
@@ -96,7 +96,7 @@ def test_a_line_put_in_between_is_new_and_the_others_stay(tmp_path: Path) -> Non
     assert (again.counts["new"], again.counts["same"], again.counts["changed"]) == (1, 2, 0)
 
 
-def test_an_empty_cell_takes_nothing_away(tmp_path: Path) -> None:
+def test_empty_cell_does_not_clear_a_stored_value(tmp_path: Path) -> None:
     here = desk.office()
     desk.imported(here, desk.opinions(tmp_path / "a.xlsx", SECOND))
     desk.imported(here, desk.opinions(tmp_path / "a.xlsx", SECOND[:6]))
@@ -119,7 +119,7 @@ def test_one_line_entered_twice_is_one_opinion(tmp_path: Path) -> None:
     assert (verdict.counts["new"], verdict.counts["same"]) == (2, 1)
 
 
-def test_undoing_takes_back_what_was_added_and_changed(tmp_path: Path) -> None:
+def test_undo_reverts_added_and_changed_rows(tmp_path: Path) -> None:
     here = desk.office()
     desk.imported(here, desk.opinions(tmp_path / "a.xlsx", FIRST))
     done = (*FIRST[:6], "办结")
@@ -138,7 +138,7 @@ def test_an_import_is_undone_only_once(tmp_path: Path) -> None:
         undo(batch=batch + 99, by=desk.BY)
 
 
-def test_undoing_does_not_lose_what_a_person_changed_since(tmp_path: Path) -> None:
+def test_undo_preserves_later_manual_edits(tmp_path: Path) -> None:
     here = desk.office()
     batch = desk.imported(here, desk.opinions(tmp_path / "a.xlsx", FIRST)).batch or 0
     opinion = Opinion.objects.get()
@@ -161,11 +161,13 @@ def test_imports_are_undone_from_the_newest(tmp_path: Path) -> None:
     assert not Opinion.objects.exists()
 
 
-def test_nobody_imports_for_a_township_that_is_not_theirs(tmp_path: Path) -> None:
+def test_import_for_another_township_is_refused(tmp_path: Path) -> None:
     here = desk.office()
     stranger = Author(name="邻镇", townships=frozenset({here.pk + 1}))
     with pytest.raises(NotAllowed):
-        confirm(wish=desk.wish(here, desk.opinions(tmp_path / "a.xlsx", FIRST)), by=stranger)
+        confirm(
+            wish=desk.import_request(here, desk.opinions(tmp_path / "a.xlsx", FIRST)), by=stranger
+        )
     assert not Opinion.objects.exists()
 
 
@@ -189,7 +191,7 @@ def test_a_doubtful_line_waits_until_it_is_answered(tmp_path: Path) -> None:
     assert (asked.problem.code, verdict.counts["doubtful"]) == ("village_ambiguous", 1)
     assert Opinion.objects.count() == 1
     place = (file.name, desk.only_sheet(verdict).sheet, asked.row, asked.problem.cell)
-    answered = replace(desk.wish(here, file), answers={place: "下河村"})
+    answered = replace(desk.import_request(here, file), answers={place: "下河村"})
     confirm(wish=answered, by=desk.BY)
     assert str(Opinion.objects.get(speaker="孙一").village) == "下河村"
 
@@ -203,7 +205,7 @@ def test_a_question_answered_once_is_not_asked_again(tmp_path: Path) -> None:
     assert (again.counts["same"], again.counts["doubtful"]) == (1, 0)
 
 
-def test_a_suggestion_without_evidence_is_not_taken(tmp_path: Path) -> None:
+def test_suggestion_without_evidence_is_not_accepted(tmp_path: Path) -> None:
     here = desk.office()
     unclear = ("2025.3.4", "王春生", "孙一", "河村", "渠道淤堵", "镇级交办", "正在办理")
     verdict = desk.imported(here, desk.opinions(tmp_path / "a.xlsx", unclear), accept=True)
@@ -211,7 +213,7 @@ def test_a_suggestion_without_evidence_is_not_taken(tmp_path: Path) -> None:
     assert not Opinion.objects.exists()
 
 
-def test_a_letter_among_the_books_is_named_and_left_alone(tmp_path: Path) -> None:
+def test_pdf_among_workbooks_is_reported_and_skipped(tmp_path: Path) -> None:
     here = desk.office()
     letter = tmp_path / "b.pdf"
     letter.write_bytes(b"%PDF-1.7 not a table")
@@ -226,7 +228,7 @@ def test_a_group_with_a_row_per_member_has_each_village_once(tmp_path: Path) -> 
     here = desk.office()
     heading = ("小组名称", "代表姓名", "组内职务", "活动范围")
     rows = [("上河小组", name, "组员", "上河村") for name in ("王春生", "李二梅")]
-    desk.imported(here, desk.book(tmp_path / "a.xlsx", "代表小组", heading, *rows))
+    desk.imported(here, desk.write_workbook(tmp_path / "a.xlsx", "代表小组", heading, *rows))
     group = Group.objects.get(name="上河小组")
     assert [village.name for village in group.villages.all()] == ["上河村"]
 
@@ -246,7 +248,7 @@ def test_dates_without_a_year_do_not_determine_the_import_year(tmp_path: Path) -
     assert not verdict.years
 
 
-def test_a_fault_in_one_book_leaves_the_others(
+def test_error_in_one_workbook_does_not_stop_the_others(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def faulty(workbook: Workbook, book: WorkbookContext, *more: Any) -> Iterator[SheetReading]:
@@ -255,14 +257,17 @@ def test_a_fault_in_one_book_leaves_the_others(
             raise KeyError(book.called)
 
     monkeypatch.setattr(import_run, "read_workbook", faulty)
-    books = (desk.opinions(tmp_path / "a.xlsx", FIRST), desk.opinions(tmp_path / "b.xlsx", SECOND))
-    verdict = desk.imported(desk.office(), *books)
+    workbook_paths = (
+        desk.opinions(tmp_path / "a.xlsx", FIRST),
+        desk.opinions(tmp_path / "b.xlsx", SECOND),
+    )
+    verdict = desk.imported(desk.office(), *workbook_paths)
     assert [file.why for file in verdict.files] == [import_run.NOT_READ, ""]
     assert verdict.to_look_at
     assert [opinion.speaker for opinion in Opinion.objects.all()] == ["孙二"]
 
 
-def test_a_number_that_was_left_empty_is_to_be_looked_at(tmp_path: Path) -> None:
+def test_unreadable_number_is_left_empty_and_flagged(tmp_path: Path) -> None:
     book = tmp_path / "培训.csv"
     rows = ("培训时间,培训内容,参加人数", "2025.5.8,代表法,about 45", "2025.8.12,苹果修剪,60")
     book.write_text("\n".join(rows), encoding="utf-8")

@@ -36,7 +36,7 @@ def test_headings_may_be_colloquial(
     assert (read_page.register, read_page.unread) == (register, [])
 
 
-def test_a_day_that_does_not_exist_lies_between_its_neighbours() -> None:
+def test_impossible_date_is_inferred_from_its_neighbours() -> None:
     head = ["活动时间", "活动主题", "活动地点"]
     days = ["2023.5.6", "2023.13.6", "2023.7.8", "2023.9.31"]
     read = lines([["代表活动登记簿"], head, *([day, f"座谈{day}", "村部"] for day in days)])
@@ -44,7 +44,7 @@ def test_a_day_that_does_not_exist_lies_between_its_neighbours() -> None:
     assert asked == [Month(2023, 5), dt.date(2023, 9, 30)]
 
 
-def test_a_number_that_another_column_lists_is_asked_about_where_they_differ() -> None:
+def test_count_that_differs_from_its_list_column_is_asked_about() -> None:
     head = ["时间", "代表", "走访户主", "户数"]
     rows = [[f"2023.5.{n}", "王一", "张三、李四" if n < 6 else "张三", 2] for n in range(1, 7)]
     read = lines([["走访记录"], head, *rows])
@@ -66,7 +66,7 @@ def test_a_sum_that_its_parts_do_not_give_is_asked_about() -> None:
     assert problem.suggestion == 100
 
 
-def test_copies_of_a_matter_do_not_count() -> None:
+def test_rows_marked_as_duplicates_are_void() -> None:
     head = ["来电时间", "诉求内容", "工单状态", "是否重复件"]
     rows = [["2023.5.6", "路灯不亮", "已办结", "否"], ["2023.5.7", "路灯不亮", "已办结", "是"]]
     assert [str(line.standing) for line in lines([["工单"], head, *rows])] == ["confirmed", "void"]

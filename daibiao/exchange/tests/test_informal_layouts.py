@@ -8,7 +8,7 @@ from daibiao.exchange.pipeline import sheet_pages
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Line, Standing, WorkbookContext
 
-BOOK = WorkbookContext(town="云台镇", year=2025, villages=("东沟村", "西沟村"))
+CONTEXT = WorkbookContext(town="云台镇", year=2025, villages=("东沟村", "西沟村"))
 
 
 def read(
@@ -16,7 +16,7 @@ def read(
 ) -> dict[str, list[Line]]:
     width = max(map(len, rows))
     filled = [[*row, *[""] * (width - len(row))] for row in rows]
-    pages = sheet_pages(Sheet("Sheet1", filled, merged=merged or []), BOOK)
+    pages = sheet_pages(Sheet("Sheet1", filled, merged=merged or []), CONTEXT)
     return {str(page.register): list(page.lines) for page in pages}
 
 
@@ -46,16 +46,16 @@ def test_one_report_with_an_opinion_in_each_line() -> None:
 
 
 def test_a_visitor_log_feeds_two_registers() -> None:
-    books = read(
+    by_register = read(
         ["接待日期", "联络站", "进站代表", "来访选民", "同来人数", "反映事项", "结果"],
         ["2025-01-15", "东沟村联络站", "秦风、朱来荣", "胡有芳", "", "机耕路塌了", "在办"],
         ["", "", "", "郝桂贵", 2, "地租拖着不给", "办结"],
         ["2025-02-15", "西沟村联络站", "秦风", "谢永清", 1, "电线打火花", "办结"],
         merged=[(1, 0, 2, 0), (1, 1, 2, 1), (1, 2, 2, 2)],
     )
-    days = [(line.values["visitors"], line.values["items"]) for line in books["G14"]]
+    days = [(line.values["visitors"], line.values["items"]) for line in by_register["G14"]]
     assert days == [(4, 2), (2, 1)]
-    assert len(books["G13"]) == 3
+    assert len(by_register["G13"]) == 3
 
 
 def test_deputies_marked_among_the_mediators() -> None:
@@ -68,7 +68,7 @@ def test_deputies_marked_among_the_mediators() -> None:
     assert [name.text for name in line.values["deputies"]] == ["孟明珍"]
 
 
-def test_tables_on_their_side_one_under_another() -> None:
+def test_stacked_transposed_tables_are_read() -> None:
     half = [
         ["站名", "东沟村联络站", "西沟村联络站", "镇联络站"],
         ["级别", "村级", "村级", "镇级"],
@@ -79,5 +79,5 @@ def test_tables_on_their_side_one_under_another() -> None:
     other = [
         [row[0], *(f"北{cell}" for cell in row[1:])] if row[0] == "站名" else row for row in half
     ]
-    pages = sheet_pages(Sheet("Sheet1", [*half, ["", "", "", ""], *other]), BOOK)
+    pages = sheet_pages(Sheet("Sheet1", [*half, ["", "", "", ""], *other]), CONTEXT)
     assert sum(len(list(page.lines)) for page in pages if page.register == "G04") == 6

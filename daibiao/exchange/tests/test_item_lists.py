@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import Any
 
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.samples import BOOK
+from daibiao.exchange.tests.samples import CONTEXT
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Line, Page
 
 
 def pages(name: str, *rows: list[Any]) -> list[Page]:
-    return [page for page in sheet_pages(Sheet(name, list(rows)), BOOK) if page.register]
+    return [page for page in sheet_pages(Sheet(name, list(rows)), CONTEXT) if page.register]
 
 
 def values_of(page: Page, *names: str) -> list[tuple[Any, ...]]:
@@ -42,7 +42,7 @@ def test_all_of_the_measures_were_taken_or_some() -> None:
     assert values_of(plans, "measures_done") == [(2,), (1,)]
 
 
-def test_what_was_done_stands_in_brackets() -> None:
+def test_measure_status_is_read_from_brackets() -> None:
     (plans,) = pages(
         "帮扶计划",
         ["村", "户主", "帮扶代表", "帮扶事项"],
@@ -104,7 +104,7 @@ def test_a_sign_in_list_gives_its_activities() -> None:
     ]
 
 
-def test_a_list_of_homes_says_what_stands_in_each() -> None:
+def test_homes_list_gives_each_homes_equipment() -> None:
     homes, things = pages(
         "联络站",
         ["联络站", "所在村", "挂牌日期", "验收", "桌椅", "电脑", "书柜"],
@@ -134,7 +134,7 @@ def test_a_time_limit_above_the_table_gives_each_line_a_deadline() -> None:
     assert [str(due) for (due,) in values_of(papers, "due_on")] == ["2023-06-14", "2023-07-25"]
 
 
-def test_things_are_listed_by_their_state() -> None:
+def test_equipment_listed_by_condition_is_read() -> None:
     (things,) = pages(
         "设施清点",
         ["联络站", "现有可用", "损坏未修复", "已采购未到位", "标配中缺少"],
@@ -151,7 +151,7 @@ def test_things_are_listed_by_their_state() -> None:
     ]
 
 
-def test_what_a_presidium_settled_were_its_topics() -> None:
+def test_presidium_decisions_are_read_as_topics() -> None:
     (meetings,) = pages(
         "主席团会议",
         ["次数", "会议日期", "议定事项", "应到", "实到"],

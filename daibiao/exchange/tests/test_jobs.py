@@ -57,7 +57,7 @@ def started(town: Township, by: Author, *files: Path, ticket: str = "t1") -> Imp
     return lifecycle.start(township=town, year=2025, uploads=uploads, ticket=ticket, by=by)
 
 
-def book(folder: Path, *rows: Sequence[str]) -> Path:
+def opinions_workbook(folder: Path, *rows: Sequence[str]) -> Path:
     return desk.opinions(folder / "意见.xlsx", *rows)
 
 
@@ -73,7 +73,7 @@ def fresh(job: ImportJob) -> ImportJob:
 def test_files_are_kept_under_random_names_for_their_owner_only(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
-    job = started(town, clerk, book(tmp_path, GOOD))
+    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
     (name, stored, _), place = job.files[0], job_files.folder(job.folder)
     assert name == "意见.xlsx"
     assert stat.S_IMODE((place / stored).stat().st_mode) == 0o600
@@ -82,7 +82,7 @@ def test_files_are_kept_under_random_names_for_their_owner_only(
 
 
 def test_a_preview_reports_without_writing(town: Township, clerk: Author, tmp_path: Path) -> None:
-    job = started(town, clerk, book(tmp_path, GOOD, UNCLEAR))
+    job = started(town, clerk, opinions_workbook(tmp_path, GOOD, UNCLEAR))
     assert job.state == JobState.READY
     new, asked = rows_of(job, "new"), rows_of(job, "doubtful")
     assert [cell[0] for cell in new[0].cells][:2] == ["2025年3月4日", "王春生"]
@@ -90,10 +90,10 @@ def test_a_preview_reports_without_writing(town: Township, clerk: Author, tmp_pa
     assert not Opinion.objects.exists()
 
 
-def test_an_answer_is_counted_and_written_by_who_confirmed(
+def test_job_answer_is_applied_and_attributed_to_the_confirming_user(
     town: Township, clerk: Author, tmp_path: Path, uploads: Path
 ) -> None:
-    job = started(town, clerk, book(tmp_path, GOOD, UNCLEAR))
+    job = started(town, clerk, opinions_workbook(tmp_path, GOOD, UNCLEAR))
     row = rows_of(job, "doubtful")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="上河村", alike=False, by=clerk)
     assert fresh(job).is_stale
@@ -110,7 +110,7 @@ def test_an_answer_is_counted_and_written_by_who_confirmed(
 def test_an_answer_given_once_is_remembered_for_the_next_import(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
-    file = book(tmp_path, UNCLEAR)
+    file = opinions_workbook(tmp_path, UNCLEAR)
     job = started(town, clerk, file)
     row = rows_of(job, "doubtful")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="上河村", alike=False, by=clerk)
@@ -119,19 +119,21 @@ def test_an_answer_given_once_is_remembered_for_the_next_import(
     assert (len(rows_of(again, "same")), len(rows_of(again, "doubtful"))) == (1, 0)
 
 
-def test_one_answer_serves_all_that_ask_the_same(
+def test_one_answer_applies_to_all_identical_questions(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
-    job = started(town, clerk, book(tmp_path, UNCLEAR, GOOD, ALIKE))
+    job = started(town, clerk, opinions_workbook(tmp_path, UNCLEAR, GOOD, ALIKE))
     row = rows_of(job, "doubtful")[0]
     assert answer(row=row, cell=row.problems[0]["cell"], reply="下河村", alike=True, by=clerk) == 2
     job = lifecycle.refresh_preview(job=job, by=clerk)
     assert len(rows_of(job, "new")) == 3
 
 
-def test_a_wrong_cell_is_mended_in_place(town: Township, clerk: Author, tmp_path: Path) -> None:
+def test_wrong_cell_is_corrected_in_place(town: Township, clerk: Author, tmp_path: Path) -> None:
     papers = [("1", "钱外人", "修路的建议", "2025.3.4", "交通站")]
-    job = started(town, clerk, desk.book(tmp_path / "a.xlsx", "代表建议办理台账", PAPERS, *papers))
+    job = started(
+        town, clerk, desk.write_workbook(tmp_path / "a.xlsx", "代表建议办理台账", PAPERS, *papers)
+    )
     row = rows_of(job, "wrong")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="王春生", alike=False, by=clerk)
     job = lifecycle.write(job=lifecycle.refresh_preview(job=job, by=clerk), by=clerk)
@@ -139,9 +141,9 @@ def test_a_wrong_cell_is_mended_in_place(town: Township, clerk: Author, tmp_path
     assert str(Suggestion.objects.get().lead) == "王春生"
 
 
-def test_a_mended_cell_is_remembered_too(town: Township, clerk: Author, tmp_path: Path) -> None:
+def test_corrected_cell_is_remembered(town: Township, clerk: Author, tmp_path: Path) -> None:
     papers = [("1", "钱外人", "修路的建议", "2025.3.4", "交通站")]
-    file = desk.book(tmp_path / "a.xlsx", "代表建议办理台账", PAPERS, *papers)
+    file = desk.write_workbook(tmp_path / "a.xlsx", "代表建议办理台账", PAPERS, *papers)
     job = started(town, clerk, file)
     row = rows_of(job, "wrong")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="王春生", alike=False, by=clerk)
@@ -150,18 +152,18 @@ def test_a_mended_cell_is_remembered_too(town: Township, clerk: Author, tmp_path
 
 
 def test_a_row_may_be_left_out(town: Township, clerk: Author, tmp_path: Path) -> None:
-    job = started(town, clerk, book(tmp_path, GOOD, UNCLEAR))
+    job = started(town, clerk, opinions_workbook(tmp_path, GOOD, UNCLEAR))
     answer(row=rows_of(job, "new")[0], cell="", reply="不登记", alike=False, by=clerk)
     job = lifecycle.refresh_preview(job=job, by=clerk)
     assert (len(rows_of(job, "ignored")), len(rows_of(job, "new"))) == (1, 0)
 
 
 @pytest.mark.parametrize("reply", ["", "   ", "三百六十五里路"])
-def test_what_does_not_fit_the_cell_is_refused(
+def test_invalid_answer_for_a_cell_is_refused(
     town: Township, clerk: Author, tmp_path: Path, reply: str
 ) -> None:
     bad = ("2025.9.31", *GOOD[1:])
-    job = started(town, clerk, book(tmp_path, bad))
+    job = started(town, clerk, opinions_workbook(tmp_path, bad))
     row = rows_of(job, "doubtful")[0]
     with pytest.raises(NotUnderstood):
         answer(row=row, cell=row.problems[0]["cell"], reply=reply, alike=False, by=clerk)
@@ -172,7 +174,7 @@ def test_what_does_not_fit_the_cell_is_refused(
 def test_a_second_press_neither_uploads_nor_writes_twice(
     town: Township, clerk: Author, tmp_path: Path, uploads: Path
 ) -> None:
-    file = book(tmp_path, GOOD)
+    file = opinions_workbook(tmp_path, GOOD)
     first, second = started(town, clerk, file), started(town, clerk, file)
     assert first.pk == second.pk
     assert len(list((uploads / "imports").iterdir())) == 1
@@ -181,17 +183,17 @@ def test_a_second_press_neither_uploads_nor_writes_twice(
     assert (ImportBatch.objects.count(), Opinion.objects.count()) == (1, 1)
 
 
-def test_two_clerks_with_one_book_write_it_once(
+def test_two_jobs_for_one_workbook_write_it_once(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
-    file = book(tmp_path, GOOD)
+    file = opinions_workbook(tmp_path, GOOD)
     first, second = started(town, clerk, file), started(town, clerk, file, ticket="t2")
     lifecycle.write(job=first, by=clerk)
     assert lifecycle.write(job=second, by=clerk).done == 0
     assert Opinion.objects.count() == 1
 
 
-def test_too_many_too_large_and_nothing_are_refused(town: Township, clerk: Author) -> None:
+def test_too_many_oversized_or_no_files_are_refused(town: Township, clerk: Author) -> None:
     small = Upload("a.xlsx", 1, lambda: [b"x"])
     large = Upload("b.xlsx", lifecycle.MAX_FILE_BYTES + 1, list)
     for uploads in ([], [small] * (lifecycle.MAX_FILES + 1), [small, large]):
@@ -205,8 +207,8 @@ def test_a_stranger_may_not_upload_answer_write_or_stop(
 ) -> None:
     stranger = Author(name="邻镇", townships=frozenset({town.pk + 1}))
     with pytest.raises(NotAllowed):
-        started(town, stranger, book(tmp_path, GOOD))
-    job = started(town, clerk, book(tmp_path, UNCLEAR))
+        started(town, stranger, opinions_workbook(tmp_path, GOOD))
+    job = started(town, clerk, opinions_workbook(tmp_path, UNCLEAR))
     row = rows_of(job, "doubtful")[0]
     with pytest.raises(NotAllowed):
         answer(row=row, cell=row.problems[0]["cell"], reply="上河村", alike=False, by=stranger)
@@ -215,19 +217,19 @@ def test_a_stranger_may_not_upload_answer_write_or_stop(
             act(job=job, by=stranger)
 
 
-def test_who_lost_the_right_meanwhile_writes_nothing(
+def test_job_fails_if_its_user_lost_write_permission(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
-    job = started(town, clerk, book(tmp_path, GOOD))
+    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
     Identity.objects.all().delete()
     job = lifecycle.write(job=job, by=clerk)
     assert (job.state, Opinion.objects.count()) == (JobState.FAILED, 0)
 
 
-def test_what_was_given_up_is_removed(
+def test_cancelled_job_removes_its_uploads(
     town: Township, clerk: Author, tmp_path: Path, uploads: Path
 ) -> None:
-    job = lifecycle.stop(job=started(town, clerk, book(tmp_path, GOOD)), by=clerk)
+    job = lifecycle.stop(job=started(town, clerk, opinions_workbook(tmp_path, GOOD)), by=clerk)
     assert job.state == JobState.CANCELLED
     assert not list((uploads / "imports").iterdir())
     with pytest.raises(NotNow):
@@ -235,7 +237,7 @@ def test_what_was_given_up_is_removed(
 
 
 def test_a_preview_stops_when_asked_to(town: Township, clerk: Author, tmp_path: Path) -> None:
-    job = started(town, clerk, book(tmp_path, GOOD))
+    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
     ImportJob.objects.filter(pk=job.pk).update(state=JobState.READING)
     lifecycle.stop(job=fresh(job), by=clerk)
     tasks.look.call(job.pk)
@@ -245,7 +247,7 @@ def test_a_preview_stops_when_asked_to(town: Township, clerk: Author, tmp_path: 
 def test_writing_stops_when_asked_to_and_leaves_nothing(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
-    job = started(town, clerk, book(tmp_path, GOOD))
+    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
     ImportJob.objects.filter(pk=job.pk).update(state=JobState.WRITING, confirmed_by=clerk.user or 0)
     lifecycle.stop(job=fresh(job), by=clerk)
     tasks.write.call(job.pk)
@@ -256,7 +258,7 @@ def test_writing_stops_when_asked_to_and_leaves_nothing(
 def test_a_refused_change_of_year_changes_nothing(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
-    job = started(town, clerk, book(tmp_path, GOOD))
+    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
     ImportJob.objects.update(state=JobState.WAITING)
     with pytest.raises(NotNow):
         lifecycle.change_year(job=job, year=2024, by=clerk)

@@ -6,7 +6,7 @@ import datetime as dt
 from typing import Any
 
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.samples import BOOK, lines, page
+from daibiao.exchange.tests.samples import CONTEXT, lines, page
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Name, RowKind
 
@@ -36,13 +36,13 @@ APPRAISALS: list[list[Any]] = [
 
 
 def test_two_registers_under_each_other_are_two_pages() -> None:
-    pages = list(sheet_pages(Sheet("监督", REPORTS + APPRAISALS), BOOK))
+    pages = list(sheet_pages(Sheet("监督", REPORTS + APPRAISALS), CONTEXT))
     assert [read_page.register for read_page in pages] == ["G18", "G19"]
     assert [len(list(read_page.lines)) for read_page in pages] == [1, 1]
     assert pages[1].kinds[6] is RowKind.TITLE
 
 
-def test_a_table_on_its_side_gives_a_line_for_each_column() -> None:
+def test_transposed_table_gives_a_line_per_column() -> None:
     rows: list[list[Any]] = [
         ["人代会情况"],
         ["会议名称", "六次会议", "七次会议"],
@@ -162,7 +162,7 @@ def test_amounts_with_a_direction_become_income_and_expense() -> None:
     assert (first.values["income"], second.values["expense"]) == (45000, 500)
 
 
-def test_a_balance_checks_sums_beside_their_direction_and_signatures_are_no_line() -> None:
+def test_balance_check_flags_unmoved_rows_and_skips_signatures() -> None:
     rows: list[list[Any]] = [
         ["日期", "收支", "款项用途", "款额（元）", "滚存（元）"],
         ["1月2日", "承前", "上年余款", 800, 800],
@@ -178,10 +178,10 @@ def test_a_balance_checks_sums_beside_their_direction_and_signatures_are_no_line
     assert [problem.code for problem in unpaid.problems] == ["balance_unmoved"]
 
 
-def test_a_hidden_sheet_an_empty_one_and_a_strange_one_say_why_they_are_not_read() -> None:
+def test_hidden_empty_and_unknown_sheets_give_a_skip_reason() -> None:
     strange: list[list[Any]] = [["食谱", "价格"], ["面条", 8]]
     sheets = [Sheet("旧表", REPORTS, hidden=True), Sheet("Sheet2", []), Sheet("食堂", strange)]
-    pages = [read_page for sheet in sheets for read_page in sheet_pages(sheet, BOOK)]
+    pages = [read_page for sheet in sheets for read_page in sheet_pages(sheet, CONTEXT)]
     assert [read_page.register for read_page in pages] == [None] * 3
     assert len({read_page.why for read_page in pages}) == 3
 
@@ -227,7 +227,7 @@ def test_a_header_of_three_lines_is_one_header() -> None:
     assert line.values["outcome"] == "oral"
 
 
-def test_what_is_called_a_bill_or_a_presidium_meeting_is_never_its_twin() -> None:
+def test_bills_and_presidium_meetings_are_not_taken_for_similar_registers() -> None:
     bills = page([["编号", "议案名称", "领衔代表", "附议代表"], [1, "修路", "张三丰", "李四光"]])
     assert bills.register == "G11"
     unsure = page([["案由", "领衔人", "交办单位"], ["关于修路的议案", "张三丰", "镇政府"]])

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from daibiao.exchange.pipeline import pages
-from daibiao.exchange.tests.samples import BOOK
+from daibiao.exchange.tests.samples import CONTEXT
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import Line, Page
 
@@ -30,14 +30,14 @@ ROWS = [
 
 
 def read(*sheets: Sheet) -> list[tuple[Page, list[Line]]]:
-    return [(page, list(page.lines)) for page in pages(Workbook([*sheets], "xlsx"), BOOK)]
+    return [(page, list(page.lines)) for page in pages(Workbook([*sheets], "xlsx"), CONTEXT)]
 
 
 def values(lines: list[Line], name: str) -> list[Any]:
     return [line.values.get(name) for line in lines]
 
 
-def test_signs_are_read_as_their_legend_says() -> None:
+def test_symbols_are_read_by_their_legend() -> None:
     (first, _), (page, lines) = read(Sheet("先看这里", LEGEND), Sheet("群众意见", [HEADS, *ROWS]))
     assert (first.register, page.register) == (None, "G13")
     assert values(lines, "channel") == ["visit", "reception", "reception"]
@@ -45,7 +45,7 @@ def test_signs_are_read_as_their_legend_says() -> None:
     assert values(lines, "result")[:2] == ["closed", "cannot"]
 
 
-def test_colours_mean_what_a_page_of_their_own_says() -> None:
+def test_colours_are_read_by_a_legend_sheet() -> None:
     key = [["群众意见：看序号格的颜色"], ["", "办好了"], ["", "办不了，已经讲清楚"], ["", "还在办"]]
     shown = {(1, 0): "绿", (2, 0): "蓝", (3, 0): "黄"}
     heads = ["序", "日期", "谁说的", "说什么", "去向"]

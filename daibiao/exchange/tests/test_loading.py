@@ -22,8 +22,8 @@ def test_every_line_of_a_town_is_written_once_and_gives_the_true_figures(town: s
     here, year = truth.made(town), towns.year_of(town)
     batch = load(township=here, year=year, piles=truth.piles(town), by=Author.operator())
     assert batch.rows.filter(did=Did.ADDED).exists()
-    untrue = towns.untrue(here, town)
-    assert [c for c in untrue if not c.startswith(BETWEEN_THE_ROWS.get(town, ("-",)))] == []
+    mismatches = towns.mismatched_figures(here, town)
+    assert [c for c in mismatches if not c.startswith(BETWEEN_THE_ROWS.get(town, ("-",)))] == []
     again = load(township=here, year=year, piles=truth.piles(town), by=Author.operator())
     changed = ImportedRow.objects.filter(batch=again).exclude(did=Did.SAME)
     assert [(row.table, str(row), row.before) for row in changed] == []

@@ -16,8 +16,8 @@ def test_counts_beyond_the_sampled_rows_are_read() -> None:
         ["日期", "东坡村联络站", "上河村联络站"],
         *([f"{day.month}月{day.day}日", 3, 4] for day in days),
     ]
-    book = WorkbookContext(
+    context = WorkbookContext(
         2025, "青山镇", ("东坡村", "上河村"), date(2025, 1, 1), date(2025, 12, 31)
     )
-    parsed = pages(Workbook([Sheet("接待", rows)], "xlsx"), book)
+    parsed = pages(Workbook([Sheet("接待", rows)], "xlsx"), context)
     assert sum(line.values["visitors"] for page in parsed for line in page.lines) == 700

@@ -73,7 +73,7 @@ def test_two_corrected_cells_are_a_question(imported: Clerk, answer: str, record
 @pytest.mark.parametrize(
     "edit", [{"content": "蓄水池要重修"}, {"standing": "void"}, {"unit": None}]
 )
-def test_an_untouched_cell_never_beats_an_edit(imported: Clerk, edit: dict[str, Any]) -> None:
+def test_unchanged_cell_never_overwrites_an_edit(imported: Clerk, edit: dict[str, Any]) -> None:
     imported.edit(first(), **edit)
     for _ in range(2):
         assert counts(imported.load(version(imported, ROWS[0]))) == {"same": 3}
@@ -114,7 +114,7 @@ def test_a_deleted_row_is_listed_once_and_voided_only_on_request(imported: Clerk
     assert not imported.load(file).to_look_at
 
 
-def test_a_row_with_a_question_has_not_left_the_file(imported: Clerk) -> None:
+def test_doubtful_row_is_not_treated_as_missing_from_the_file(imported: Clerk) -> None:
     verdict = imported.load(version(imported, ROWS[0].replace("3.1", "2.30")), void_missing=True)
     assert (desk.only_sheet(verdict).missing, first().standing) == ([], "confirmed")
 
@@ -200,7 +200,7 @@ class Ledger:
         )
         answers: dict[Any, str] = {}
         while asked := questions(
-            preview(wish=replace(desk.wish(clerk.town, file), answers=answers))
+            preview(wish=replace(desk.import_request(clerk.town, file), answers=answers))
         ):
             for one in asked:
                 record = Opinion.objects.filter(pk=self.keys.get(order[one.row - 2], 0)).first()

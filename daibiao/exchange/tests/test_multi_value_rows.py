@@ -10,7 +10,7 @@ import pytest
 from daibiao.catalogue import BY_SLUG
 from daibiao.exchange.layouts.parsers.item_results import ITEM_STATES
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.samples import BOOK
+from daibiao.exchange.tests.samples import CONTEXT
 from daibiao.exchange.tests.test_unusual_tables import read, values
 from daibiao.exports.sheet import export
 from daibiao.figures.count import count
@@ -25,7 +25,7 @@ from daibiao.places.models import Township
 from daibiao.reading.lines import Standing
 from tests.support import desk
 
-YEAR = BOOK.year
+YEAR = CONTEXT.year
 
 
 def test_a_second_state_column_fills_gaps_in_the_first() -> None:
@@ -59,7 +59,7 @@ def test_each_numbered_opinion_gets_its_own_outcome() -> None:
     assert line.facts[ITEM_STATES] == ("result", ("closed", "open", "answered"))
 
 
-def test_names_stand_under_the_hamlet_where_they_live() -> None:
+def test_household_names_are_read_after_hamlet_labels() -> None:
     _, lines = read(
         ["日期", "代表", "联系方式", "哪几户", "说了些什么"],
         ["1月9日", "莫顺昌", "上门", "毛坳组：贾松林、邹胜利；磨石组：何家旺", "想找事做"],
@@ -71,7 +71,7 @@ def test_names_stand_under_the_hamlet_where_they_live() -> None:
     assert heads == [["贾松林", "邹胜利", "何家旺"], ["肖宝山"], ["毛坳组"]]
 
 
-def test_a_list_of_households_tells_its_visits_too() -> None:
+def test_household_list_also_gives_visits() -> None:
     rows = [
         ["村", "户主", "人口", "包联代表", "一季度", "二季度"],
         ["松坪村", "吴水清", 4, "吴厚德", "2.8", "6.14"],
@@ -79,7 +79,7 @@ def test_a_list_of_households_tells_its_visits_too() -> None:
         ["槐崖村", "马玉清", 4, "张金生", "1.28", ""],
         ["槐崖村", "王云生", 3, "张金生", "3.18", "5.23电话"],
     ]
-    households, visits = sheet_pages(Sheet("包联", [list(row) for row in rows]), BOOK)
+    households, visits = sheet_pages(Sheet("包联", [list(row) for row in rows]), CONTEXT)
     lines = list(visits.lines)
     assert (households.register, visits.register, len(lines)) == ("G24", "G23", 7)
     assert values(lines, "form").count("phone") == 2
@@ -133,7 +133,7 @@ def test_section_rows_fill_a_field() -> None:
     assert values(lines, "candidate") == [True, True, False]
 
 
-def test_numbers_by_months_alone_are_no_records() -> None:
+def test_monthly_totals_are_not_records() -> None:
     page, _ = read(
         ["各联络站接待情况"],
         ["联络站", "1月", "2月", "3月", "4月"],
@@ -149,12 +149,12 @@ def test_boards_hang_in_homes_of_which_only_the_name_is_known(tmp_path: Path) ->
     here = Township.objects.create(code="new", name="青山镇")
     headings = ("代表之家", "牌子", "挂上日期", "换下日期")
     row = ("下河村代表之家", "接待选民制度", "2025年3月4日", "")
-    desk.imported(here, desk.book(tmp_path / "b.xlsx", "制度牌", headings, row))
+    desk.imported(here, desk.write_workbook(tmp_path / "b.xlsx", "制度牌", headings, row))
     assert WallBoard.objects.get().home.name == "下河村代表之家"
 
 
 @pytest.mark.django_db
-def test_who_also_sits_in_the_county_has_two_seats(tmp_path: Path) -> None:
+def test_county_seat_in_a_remark_creates_a_second_mandate(tmp_path: Path) -> None:
     here = Township.objects.create(code="new", name="青山镇")
     title = f"{here.name}第十九届人民代表大会代表名单"
     headings = ("姓名", "性别", "出生年月", "政治面貌", "备注")
@@ -162,7 +162,7 @@ def test_who_also_sits_in_the_county_has_two_seats(tmp_path: Path) -> None:
         ("邵成武", "男", "1963.5", "中共党员", "兼县人大代表"),
         ("林向阳", "男", "1965.9", "群众", ""),
     )
-    desk.imported(here, desk.book(tmp_path / "r.xlsx", title, headings, *rows))
+    desk.imported(here, desk.write_workbook(tmp_path / "r.xlsx", title, headings, *rows))
     seats = Mandate.objects.order_by("person__name", "level").values_list("person__name", "level")
     assert [*seats] == [("林向阳", "township"), ("邵成武", "county"), ("邵成武", "township")]
 
@@ -172,22 +172,22 @@ def test_names_after_the_first_deputy_are_cosigners(tmp_path: Path) -> None:
     here = desk.office()
     headings = ("编号", "建议标题", "建议人", "收到日期", "建议内容")
     row = ("1", "关于装路灯的建议", "王春生、李二梅", "2025.3.4", "村口没有路灯")
-    desk.imported(here, desk.book(tmp_path / "s.xlsx", "代表建议办理台账", headings, row))
+    desk.imported(here, desk.write_workbook(tmp_path / "s.xlsx", "代表建议办理台账", headings, row))
     (suggestion,) = Suggestion.objects.all()
     assert (str(suggestion.lead), *map(str, suggestion.cosponsors.all())) == ("王春生", "李二梅")
 
 
 @pytest.mark.django_db
-def test_all_who_went_to_a_household_together_have_visited_it(tmp_path: Path) -> None:
+def test_joint_household_visit_counts_for_every_deputy(tmp_path: Path) -> None:
     here = desk.office()
     headings = ("走访时间", "走访代表", "走访户主", "村组")
     rows = (
         ("2025.3.4", "王春生、李二梅、赵铁柱", "孙一", "东坡村"),
         ("2025.3.5", "李二梅", "孙二", "上河村"),
     )
-    book = desk.book(tmp_path / "v.xlsx", "联系选民登记簿", headings, *rows)
-    desk.imported(here, book)
-    desk.imported(here, book)
+    workbook_path = desk.write_workbook(tmp_path / "v.xlsx", "联系选民登记簿", headings, *rows)
+    desk.imported(here, workbook_path)
+    desk.imported(here, workbook_path)
     went = Visit.objects.order_by("visited_on")
     assert [[str(row.deputy), *map(str, row.companions.all())] for row in went] == [
         ["王春生", "李二梅", "赵铁柱"],
@@ -200,9 +200,9 @@ def test_two_deputies_of_a_household_are_both_in_charge(tmp_path: Path) -> None:
     here = desk.office()
     headings = ("户主姓名", "所在村", "人口数", "联系代表", "联系时间")
     row = ("孙一", "东坡村", "4", "王春生、李二梅", "2022.3.1")
-    book = desk.book(tmp_path / "h.xlsx", "联系户登记", headings, row)
-    desk.imported(here, book)
-    desk.imported(here, book)
+    workbook_path = desk.write_workbook(tmp_path / "h.xlsx", "联系户登记", headings, row)
+    desk.imported(here, workbook_path)
+    desk.imported(here, workbook_path)
     pairings = Pairing.objects.values_list("deputy__name", "beside", "since", "until")
     since = dt.date(2022, 3, 1)
     assert [*pairings] == [("王春生", False, since, None), ("李二梅", True, since, None)]

@@ -51,7 +51,7 @@ def _other(heading: Heading, field: Field | None, known: Match, dice: random.Ran
 
 
 @pytest.mark.parametrize("name", TOWNS)
-def test_other_words_name_the_same_columns(name: str) -> None:
+def test_synonym_headings_map_to_the_same_columns(name: str) -> None:
     dice = random.Random(name)  # noqa: S311 - a test's dice
     wrong, tried = [], 0
     for header, body, known in tables(shared() / "registers" / "dev" / name):
@@ -77,9 +77,9 @@ def other_order(sheet: Sheet) -> list[int]:
 
 
 @pytest.mark.parametrize("name", TOWNS)
-def test_columns_in_another_order_under_another_tab_say_the_same(name: str) -> None:
+def test_reordered_columns_and_renamed_sheet_give_the_same_result(name: str) -> None:
     folder = shared() / "registers" / "dev" / name
-    book, _ = town(folder)
+    context, _ = town(folder)
     for path in sorted((folder / "registers").glob("*.csv")):
         sheet = read(path).sheets[0]
         order = other_order(sheet)
@@ -87,7 +87,7 @@ def test_columns_in_another_order_under_another_tab_say_the_same(name: str) -> N
             "表", [[row[c] if c < len(row) else "" for c in order] for row in sheet.rows]
         )
         before, after = (
-            next(iter(sheet_pages(each, book, named=each is not sheet)))
+            next(iter(sheet_pages(each, context, named=each is not sheet)))
             for each in (sheet, shuffled)
         )
         assert after.register == before.register

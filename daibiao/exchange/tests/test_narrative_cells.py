@@ -6,12 +6,12 @@ import datetime as dt
 
 from daibiao.exchange.detect.unknown_sheets import LETTER
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.test_informal_layouts import BOOK, read
+from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Standing
 
 
-def test_they_all_came_names_those_who_were_due() -> None:
+def test_all_came_resolves_to_the_deputies_on_duty() -> None:
     lines = read(
         ["日期", "在哪儿", "排的谁", "来的谁", "来了几个群众", "记了几条意见"],
         ["1月20日", "东沟村代表之家", "田丰年、罗雪莲", "都来了", 2, 1],
@@ -24,7 +24,7 @@ def test_they_all_came_names_those_who_were_due() -> None:
     assert lines[1].values["received_by"][1].note == "西沟"
 
 
-def test_a_seat_held_since_the_election_has_no_first_day() -> None:
+def test_seat_held_since_the_general_election_has_no_start_date() -> None:
     lines = read(
         ["姓名", "男女", "村", "哪级代表", "啥时候当选"],
         ["田兰香", "女", "东沟村", "乡", "2021年换届"],
@@ -35,7 +35,7 @@ def test_a_seat_held_since_the_election_has_no_first_day() -> None:
     assert lines[1].values["started_on"] == dt.date(2024, 6, 26)
 
 
-def test_one_line_pays_everybody_it_names() -> None:
+def test_one_row_pays_each_person_named() -> None:
     lines = read(
         ["日期", "啥事", "领钱的代表", "每人几天", "一天多少钱", "一共发了", "说明"],
         ["3月5日", "七次会议", "马守信、李得林", "2天", "100元", "400元", ""],
@@ -73,7 +73,7 @@ def test_votes_in_a_sentence() -> None:
     assert [lines[0].values[name] for name in votes] == [46, 45, 44, 1, 34]
 
 
-def test_who_stayed_away_and_why_behind_a_colon() -> None:
+def test_absentees_and_reasons_are_read_around_a_colon() -> None:
     lines = read(
         ["代表到会请假登记", "", "", "", "", ""],
         ["日期", "啥会、啥活动", "应到", "实到", "请假的（为啥）", "没请假没来的"],
@@ -138,9 +138,9 @@ def test_a_meeting_whose_numbers_stand_in_one_sentence() -> None:
     assert numbers == {"due": 47, "present": 42, "leave": 3, "absent": 2}
 
 
-def test_a_letter_to_whoever_comes_next_is_no_register() -> None:
+def test_handover_note_is_not_read_as_a_register() -> None:
     rows = [["周老师："], ["这些表都是县人大统一的格式，列不要删。"], ["在建的先空着。"]]
-    page, *_ = sheet_pages(Sheet("交接说明", rows), BOOK)
+    page, *_ = sheet_pages(Sheet("交接说明", rows), CONTEXT)
     assert (page.register, page.why, page.top) == (None, LETTER, [])
 
 

@@ -22,8 +22,8 @@ SAMPLE_ROWS = 24
 MIN_RECORDS = 3
 
 
-def parse(name: str, rows: Rows, book: WorkbookContext) -> list[Page]:
-    return list(pages(Workbook([Sheet(name, trim_rows(rows))], "xlsx"), book))
+def parse(name: str, rows: Rows, context: WorkbookContext) -> list[Page]:
+    return list(pages(Workbook([Sheet(name, trim_rows(rows))], "xlsx"), context))
 
 
 def count_values(parsed: list[Page]) -> Counter[tuple[str, str, str]]:
@@ -36,7 +36,7 @@ def count_values(parsed: list[Page]) -> Counter[tuple[str, str, str]]:
     )
 
 
-def sample_table(sheet: Sheet, book: WorkbookContext) -> Table | None:
+def sample_table(sheet: Sheet, context: WorkbookContext) -> Table | None:
     """Return the top of a sheet that starts with a single table, or None."""
     top = sheet.rows[:SAMPLE_ROWS]
     headers = [] if sheet.hidden else find_headers(top)
@@ -44,7 +44,7 @@ def sample_table(sheet: Sheet, book: WorkbookContext) -> Table | None:
         return None
     width = max(map(len, top))
     rows = [[*row, *[""] * (width - len(row))] for row in top]
-    page = parse(sheet.name, rows, book)[0]
+    page = parse(sheet.name, rows, context)[0]
     lines = page.lines if page.layout in ("table", "matrix") else ()
     records = tuple(sorted({line.row - 1 for line in lines if line.kind is RowKind.DATA}))
     if len(records) < MIN_RECORDS:
@@ -60,13 +60,13 @@ def distinct_tables(town: str) -> Iterator[tuple[str, Table, WorkbookContext]]:
     first, last = map(date.fromisoformat, about["period"])
     villages, seen = tuple(about["villages"]), set()
     for path in sorted((truth.folder(town) / "registers").rglob("*.*")):
-        book = WorkbookContext(
+        context = WorkbookContext(
             about["year"], about["town"], villages, first, last, called=path.stem
         )
         for sheet in read(path):
-            if (table := sample_table(sheet, book)) and table.header.texts not in seen:
+            if (table := sample_table(sheet, context)) and table.header.texts not in seen:
                 seen.add(table.header.texts)
-                yield sheet.name, table, book
+                yield sheet.name, table, context
 
 
 @pytest.mark.nightly
@@ -79,12 +79,12 @@ def distinct_tables(town: str) -> Iterator[tuple[str, Table, WorkbookContext]]:
 )
 def test_variants_are_read_like_the_original(town: str, variants: tuple[str, ...]) -> None:
     tried, differences = set(), []
-    for name, table, book in distinct_tables(town):
-        expected = count_values(parse(name, table.rows, book))
+    for name, table, context in distinct_tables(town):
+        expected = count_values(parse(name, table.rows, context))
         for variant in variants:
             if changed := VARIANTS[variant](table, Random(f"0 {variant} {town}/{name}")):  # noqa: S311
                 tried.add(variant)
-                actual = count_values(parse(name, changed[1], book))
+                actual = count_values(parse(name, changed[1], context))
                 if actual != expected:
                     differences.append((name, changed[0], expected - actual, actual - expected))
     assert tried == set(variants)

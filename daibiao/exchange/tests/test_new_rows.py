@@ -1,4 +1,4 @@
-"""The quick way to a new row gives the very row that Django makes."""
+"""Fast row construction gives the same rows as Django's constructor."""
 
 from __future__ import annotations
 

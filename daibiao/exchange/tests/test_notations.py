@@ -10,11 +10,11 @@ from daibiao.exchange.tests.samples import lines, values
 
 
 @pytest.mark.parametrize("dress", ["【{}】", "√{}", "☑{}", "“{}”", "{}。", "({})"])
-def test_signs_around_a_word_do_not_turn_it(dress: str) -> None:
+def test_symbols_around_a_word_keep_its_meaning(dress: str) -> None:
     words = [dress.format(word) for word in ("列入候选", "未列候选")]
     rows = [[f"修路{n}", "2023.1.5", word] for n, word in enumerate(words)]
-    book = [["民生实事项目表"], ["项目名称", "征集时间", "是否候选"], *rows]
-    assert values(book, "candidate") == [True, False]
+    sheet_rows = [["民生实事项目表"], ["项目名称", "征集时间", "是否候选"], *rows]
+    assert values(sheet_rows, "candidate") == [True, False]
 
 
 def test_an_apostrophe_only_keeps_a_cell_as_text() -> None:
@@ -23,15 +23,15 @@ def test_an_apostrophe_only_keeps_a_cell_as_text() -> None:
     assert (line.values["event__held_on"], line.values["visitors"]) == (dt.date(2023, 5, 6), 12)
 
 
-def test_nothing_under_the_question_of_satisfaction_is_no_complaint() -> None:
+def test_none_under_satisfaction_is_read_as_empty() -> None:
     rows = [["2023.5.6", f"路灯坏了{n}盏", answer] for n, answer in enumerate(("是", "否", "无"))]
-    book = [["群众意见登记簿"], ["反映时间", "反映内容", "是否满意"], *rows]
-    assert values(book, "satisfaction") == ["satisfied", "dissatisfied", None]
+    sheet_rows = [["群众意见登记簿"], ["反映时间", "反映内容", "是否满意"], *rows]
+    assert values(sheet_rows, "satisfaction") == ["satisfied", "dissatisfied", None]
 
 
-def test_a_stroke_is_no_village() -> None:
-    book = [["代表小组"], ["小组名称", "组长", "所辖村"], ["第一组", "王春生", "－"]]
-    assert values(book, "area") == [None]
+def test_dash_is_not_read_as_a_village() -> None:
+    sheet_rows = [["代表小组"], ["小组名称", "组长", "所辖村"], ["第一组", "王春生", "－"]]
+    assert values(sheet_rows, "area") == [None]
 
 
 def test_two_lines_are_enough_to_know_a_column_by_its_words() -> None:
@@ -40,9 +40,9 @@ def test_two_lines_are_enough_to_know_a_column_by_its_words() -> None:
     assert values([["走访记录"], header, *rows], "form") == ["phone", "home"]
 
 
-def test_a_word_of_the_choice_is_no_yes() -> None:
+def test_choice_word_under_a_yes_no_heading_keeps_its_meaning() -> None:
     rows = [
         ["松坪村代表之家", thing, 1, answer] for thing, answer in (("电脑", "是"), ("书柜", "已坏"))
     ]
-    book = [["设施配备"], ["代表之家", "物品名称", "数量", "是否完好"], *rows]
-    assert values(book, "condition") == ["good", "broken"]
+    sheet_rows = [["设施配备"], ["代表之家", "物品名称", "数量", "是否完好"], *rows]
+    assert values(sheet_rows, "condition") == ["good", "broken"]

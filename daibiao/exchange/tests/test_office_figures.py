@@ -104,7 +104,7 @@ def import_office(office: str) -> Outcome:
     """Import once: the rows are rolled back with the first test that asks, the outcome stays."""
     township = truth.made(office)
     verdict = towns.imported(township, office, towns.files_of(office))
-    return Outcome(towns.untrue(township, office), bool(verdict.to_look_at))
+    return Outcome(towns.mismatched_figures(township, office), bool(verdict.to_look_at))
 
 
 @pytest.mark.parametrize(

@@ -121,16 +121,16 @@ def test_an_office_is_right_after_its_corrections(town: str) -> None:
     for prefix, sheet, changes in CHANGES[town]:
         file = next(path for name, path in files if name.startswith(prefix))
         plans += edited_plans(here, year, file, sheet, *changes)
-    wish = ImportRequest(township=here, year=year, files=files, accept=True, plans=plans)
+    import_request = ImportRequest(township=here, year=year, files=files, accept=True, plans=plans)
     # Which of two namesakes or villages is meant moves none of the figures.
-    asked = [one for one in questions(preview(wish=wish)) if one.problem.choices]
+    asked = [one for one in questions(preview(wish=import_request)) if one.problem.choices]
     answers = {
         all_rows_place(one.question): one.problem.choices[0]
         for one in asked
         if one.problem.code in ("same_name_deputies", "village_ambiguous")
     }
-    verdict = confirm(wish=replace(wish, answers=answers), by=desk.BY)
-    untrue = towns.untrue(here, town)
-    assert untrue.keys() == STILL_OFF.get(town, set()), str(
-        (untrue, {one.problem.message for one in questions(verdict)})
+    verdict = confirm(wish=replace(import_request, answers=answers), by=desk.BY)
+    mismatches = towns.mismatched_figures(here, town)
+    assert mismatches.keys() == STILL_OFF.get(town, set()), str(
+        (mismatches, {one.problem.message for one in questions(verdict)})
     )

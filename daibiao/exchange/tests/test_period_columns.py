@@ -10,7 +10,7 @@ from daibiao.exchange.pipeline import pages
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import Line, Page, Standing, WorkbookContext
 
-BOOK = WorkbookContext(town="云台镇", year=2025, villages=("东沟村", "西沟村"))
+CONTEXT = WorkbookContext(town="云台镇", year=2025, villages=("东沟村", "西沟村"))
 VOTES = ["满意", "基本满意", "不满意"]
 
 
@@ -19,7 +19,7 @@ def read(*tables: list[list[Any]], names: tuple[str, ...] = ("Sheet1",)) -> list
     for name, rows in zip(names, tables, strict=True):
         width = max(map(len, rows))
         sheets.append(Sheet(name, [[*row, *[""] * (width - len(row))] for row in rows]))
-    return list(pages(Workbook(sheets, "xlsx"), BOOK))
+    return list(pages(Workbook(sheets, "xlsx"), CONTEXT))
 
 
 def texts_of(lines: list[Line], *names: str) -> list[tuple[str, ...]]:

@@ -24,17 +24,17 @@ def here() -> Township:
     return town
 
 
-def test_a_home_is_known_by_name_until_the_book_of_homes_comes(
+def test_placeholder_home_is_completed_by_the_homes_register(
     here: Township, tmp_path: Path
 ) -> None:
-    taught = desk.book(
+    taught = desk.write_workbook(
         tmp_path / "a.xlsx",
         "学习培训登记",
         ("日期", "培训题目", "地点", "代表人数"),
         ("2025.3.5", "种菜技术", "东坡村代表之家", "9"),
         ("2025.4.5", "普法", "田间地头", "8"),
     )
-    homes = desk.book(
+    homes = desk.write_workbook(
         tmp_path / "b.xlsx",
         "代表之家登记",
         ("名称", "所在村", "挂牌时间", "建设情况"),
@@ -46,8 +46,8 @@ def test_a_home_is_known_by_name_until_the_book_of_homes_comes(
     assert Training.objects.filter(event__home__isnull=False).count() == 1
 
 
-def test_a_session_is_known_by_who_was_there(here: Township, tmp_path: Path) -> None:
-    roll = desk.book(
+def test_attendance_sheet_creates_a_placeholder_session(here: Township, tmp_path: Path) -> None:
+    roll = desk.write_workbook(
         tmp_path / "a.xlsx",
         "代表出勤表",
         ("姓名", "会议名称", "会议日期", "到会情况"),
@@ -59,8 +59,8 @@ def test_a_session_is_known_by_who_was_there(here: Township, tmp_path: Path) -> 
     assert [(session.present, session.leave) for session in Session.objects.all()] == [(1, 1)]
 
 
-def test_a_strange_kind_does_not_hold_back_an_opinion(here: Township, tmp_path: Path) -> None:
-    heard = desk.book(
+def test_unknown_category_does_not_block_an_opinion(here: Township, tmp_path: Path) -> None:
+    heard = desk.write_workbook(
         tmp_path / "a.xlsx",
         "群众意见登记簿",
         ("日期", "反映人", "意见类别", "反映内容", "办理结果"),
@@ -70,7 +70,7 @@ def test_a_strange_kind_does_not_hold_back_an_opinion(here: Township, tmp_path: 
     assert ["乾坤" in opinion.remark for opinion in Opinion.objects.all()] == [True]
 
 
-def test_who_did_not_come_is_no_visitor() -> None:
+def test_no_show_appointment_is_not_counted_as_a_visitor() -> None:
     head = ["联络站", "接待日期", "接待代表", "预约人", "想反映的事", "状态", "处理结果"]
     rows = [
         ["东站", "2023.5.6", "王春生", "张三", "路灯不亮", "已接待", "当场答复"],

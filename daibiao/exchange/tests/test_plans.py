@@ -22,7 +22,7 @@ from daibiao.exchange.plan.model import IGNORE, Edit, PlanError, Step
 from daibiao.exchange.plan.reuse import PlanLibrary
 from daibiao.exchange.review.editor.changes import Frame
 from daibiao.exchange.tests.clerk import Clerk, counts, questions
-from daibiao.exchange.tests.samples import BOOK, page
+from daibiao.exchange.tests.samples import CONTEXT, page
 from daibiao.exchange.write.learned_headings import learn
 from daibiao.exchange.write.saved_choices import forget, list_remembered, share_plan
 from daibiao.exchange.write.source_workbooks import current_sources
@@ -82,7 +82,7 @@ def test_a_saved_plan_gives_the_same_lines_and_no_cell_changes(file: Path, tmp_p
     workbook = read(file)
     untouched, results, library = deepcopy(workbook), [], PlanLibrary()
     for _ in range(2):
-        readings = list(pipeline.read_workbook(workbook, BOOK, library, file.name, "digest"))
+        readings = list(pipeline.read_workbook(workbook, CONTEXT, library, file.name, "digest"))
         results.append([[*page.lines] for r in readings for pages in r.pages for page in pages])
         write_plan_file((reading.plan for reading in readings), tmp_path / "plan.json")
         library = PlanLibrary(read_plan_file(tmp_path / "plan.json"))
@@ -118,7 +118,7 @@ def test_a_remembered_column_beats_a_preset(clerk: Clerk) -> None:
 
 @pytest.mark.parametrize("homes", [2, 3])
 def test_columns_that_a_preset_drops_are_reported(homes: int) -> None:
-    names = [cell for village in BOOK.villages[:homes] for cell in (f"{village}代表之家", "")]
+    names = [cell for village in CONTEXT.villages[:homes] for cell in (f"{village}代表之家", "")]
     rows = [["桌椅", *[12, 9] * homes], ["电脑", *[2, 1] * homes], ["书柜", *[3, 3] * homes]]
     found = page(
         [["代表之家设施台账"], ["物品名称", *names], ["", *["实有", "完好"] * homes], *rows]
@@ -175,7 +175,7 @@ def test_a_table_without_a_header(clerk: Clerk) -> None:
     assert stored("G13", "speaker", "received_on__day") == [("高田", 4), ("何苗", 4)]
 
 
-def test_a_changed_column_withdraws_what_it_wrote(clerk: Clerk) -> None:
+def test_remapping_a_column_withdraws_its_imported_values(clerk: Clerk) -> None:
     rows = [f"2025.3.4,王春生,关于修{thing}的建议,否,李二梅" for thing in "路桥"]
     file = clerk.file("代表建议", "提出日期,领衔代表,建议标题,上报否,附议代表", *rows)
     clerk.load(file, lambda e: e.set_columns({"上报否": "fate"}))
@@ -260,7 +260,7 @@ def test_a_county_hands_a_plan_to_its_towns(clerk: Clerk) -> None:
 
 
 @pytest.mark.parametrize("title", ["东坡村村级财务收支明细", "一览表"])
-def test_a_table_that_may_not_be_ours_waits_for_an_answer(clerk: Clerk, title: str) -> None:
+def test_uncertain_table_waits_for_an_answer(clerk: Clerk, title: str) -> None:
     rows = (title, "日期,摘要,收入,支出", "2025.3.1,买扫帚,,30", "2025.3.2,付电费,,80")
     verdict = clerk.load(clerk.file("表", *rows), accept=True)
     assert [asked.problem.code for asked in questions(verdict)] == ["table_unconfirmed"]
@@ -279,7 +279,7 @@ def test_a_shopping_list_is_not_taken_for_handouts(clerk: Clerk) -> None:
     assert counts(clerk.load(handouts)) == {"new": 1}
 
 
-def test_a_child_is_no_deputy(clerk: Clerk) -> None:
+def test_list_of_children_is_not_read_as_deputies(clerk: Clerk) -> None:
     rows = ("姓名,性别,出生年月,代表级别", "石磊,男,1970.1,镇", "田甜,女,2016.1,镇")
     assert counts(clerk.load(clerk.file("代表名册", *rows), accept=True)) == {"new": 1, "wrong": 1}
 
@@ -298,7 +298,7 @@ def test_a_failing_sheet_does_not_stop_the_next(monkeypatch: pytest.MonkeyPatch)
 
     monkeypatch.setattr(pipeline, "detect", failing)
     sheets = [Sheet(name, [[*row.split(",")] for row in OPINIONS]) for name in "坏好"]
-    bad, good = pipeline.pages(Workbook(sheets, "xlsx"), BOOK)
+    bad, good = pipeline.pages(Workbook(sheets, "xlsx"), CONTEXT)
     assert (bad.why, len([*good.lines])) == (pipeline.SHEET_FAILED, 3)
 
 

@@ -34,14 +34,14 @@ UNCLEAR = ("2025.3.4", "王春生", "孙一", "河村", "渠道淤堵", "镇级�
 
 
 def papers(path: Path, *rows: tuple[str, ...]) -> Path:
-    return desk.book(path, "代表建议办理台账", PAPERS, *rows)
+    return desk.write_workbook(path, "代表建议办理台账", PAPERS, *rows)
 
 
 def paper(number: str, title: str, lead: str) -> tuple[str, ...]:
     return (number, "2025.2.10", "会上", title, lead, "镇水利站")
 
 
-def test_a_paper_of_somebody_who_is_no_deputy_is_wrong(tmp_path: Path) -> None:
+def test_suggestion_from_a_non_deputy_is_refused(tmp_path: Path) -> None:
     here = desk.office()
     file = papers(tmp_path / "a.xlsx", paper("1", "关于修路的建议", "外来人"))
     verdict = desk.imported(here, file, accept=True)
@@ -49,7 +49,7 @@ def test_a_paper_of_somebody_who_is_no_deputy_is_wrong(tmp_path: Path) -> None:
     assert not Suggestion.objects.exists()
 
 
-def test_without_a_roster_nobody_is_called_no_deputy(tmp_path: Path) -> None:
+def test_without_a_roster_an_unknown_signer_is_only_unknown(tmp_path: Path) -> None:
     here = desk.office()
     Mandate.objects.all().delete()
     Person.objects.all().delete()
@@ -92,38 +92,38 @@ def test_a_choice_is_suggested_and_answered_in_its_words_or_by_its_code() -> Non
     assert words["practical"] == "实用技术"
 
 
-def test_a_standing_is_suggested_in_words() -> None:
+def test_suggested_standing_is_shown_by_its_label() -> None:
     struck = Problem(Severity.DOUBTFUL, "strikethrough", "", "", "A3", Standing.VOID)
     assert RowProblem(3, "", struck, register="G13").suggestion == "作废"
 
 
-def test_two_of_one_name_are_asked(tmp_path: Path) -> None:
+def test_namesakes_are_asked_about(tmp_path: Path) -> None:
     here = desk.office()
     file = papers(tmp_path / "a.xlsx", paper("1", "关于修路的建议", "陈小满"))
     verdict = desk.imported(here, file, accept=True)
     assert (desk.codes(verdict), verdict.counts["doubtful"]) == (["same_name_deputies"], 1)
 
 
-def test_a_roster_line_without_a_village_is_asked_of_whom_it_speaks(tmp_path: Path) -> None:
+def test_roster_row_without_a_village_asks_which_namesake(tmp_path: Path) -> None:
     """Once for all its lines, with both offered; neither of them is taken."""
     here = desk.office()
     heading = ("姓名", "性别", "层级", "备注")
     rows = [("陈小满", "", level) for level in ("县", "市")]
-    file = desk.book(tmp_path / "a.xlsx", "人大代表名册", heading, *rows)
+    file = desk.write_workbook(tmp_path / "a.xlsx", "人大代表名册", heading, *rows)
     verdict = desk.imported(here, file, accept=True)
     (question,) = group_questions(verdict)
     assert (question.rows, question.first.problem.code) == (2, "same_name_deputies")
     assert question.first.problem.choices == ("陈小满（东坡村）", "陈小满（下河村）")
     assert Mandate.objects.filter(level="county").count() == 0
-    wish = replace(
-        desk.wish(here, file), answers={all_rows_place(question.mark): "陈小满（下河村）"}
+    import_request = replace(
+        desk.import_request(here, file), answers={all_rows_place(question.mark): "陈小满（下河村）"}
     )
-    confirm(wish=wish, by=desk.BY)
+    confirm(wish=import_request, by=desk.BY)
     seats = Mandate.objects.filter(level__in=("county", "city"))
     assert {str(seat.person.village) for seat in seats} == {"下河村"}
 
 
-def test_a_note_behind_the_name_tells_which_of_the_two(tmp_path: Path) -> None:
+def test_note_after_the_name_resolves_namesakes(tmp_path: Path) -> None:
     here = desk.office()
     file = papers(tmp_path / "a.xlsx", paper("1", "关于修路的建议", "陈小满（下河村）"))
     desk.imported(here, file)
@@ -137,7 +137,7 @@ def test_a_subsidy_for_a_deputy_with_a_fixed_wage_is_asked(tmp_path: Path) -> No
     Person.objects.filter(name="王春生").update(has_fixed_wage=True)
     row = ("王春生", "镇人代会", "2025.1.10", "1", "100", "100")
     verdict = desk.imported(
-        here, desk.book(tmp_path / "a.xlsx", "误工补贴发放表", PAID, row), accept=True
+        here, desk.write_workbook(tmp_path / "a.xlsx", "误工补贴发放表", PAID, row), accept=True
     )
     assert desk.codes(verdict) == ["payee_has_fixed_wage"]
     assert Subsidy.objects.get().amount == 100
@@ -162,9 +162,9 @@ def test_questions_go_out_as_a_sheet_and_come_back_as_answers(tmp_path: Path) ->
     asked = dict(zip(HEADING, rows[2], strict=False))
     assert (asked["建议"], asked["依据"]) == ("上河村", "备注：系上河村")
     answered = [str(value) for value in [*rows[2][:9], "下河村"]]
-    desk.book(questions, "疑问", HEADING, answered)
-    wish = replace(desk.wish(here, file), answers=read_answers(questions))
-    confirm(wish=wish, by=desk.BY)
+    desk.write_workbook(questions, "疑问", HEADING, answered)
+    import_request = replace(desk.import_request(here, file), answers=read_answers(questions))
+    confirm(wish=import_request, by=desk.BY)
     assert str(Opinion.objects.get().village) == "下河村"
 
 
@@ -176,9 +176,9 @@ def test_one_line_of_the_sheet_answers_for_every_row_that_asks_the_same(tmp_path
     asked, every = read(questions).sheets
     assert [len(asked.rows), len(every.rows)] == [3, 5]  # a title and a heading above the lines
     line = dict(zip(HEADING, map(str, asked.rows[2]), strict=True)) | {"答复": "2025年9月30日"}
-    desk.book(questions, "疑问", HEADING, list(line.values()))
+    desk.write_workbook(questions, "疑问", HEADING, list(line.values()))
     verdict = confirm(
-        wish=replace(desk.wish(here, file), answers=read_answers(questions)), by=desk.BY
+        wish=replace(desk.import_request(here, file), answers=read_answers(questions)), by=desk.BY
     )
     assert (line["几行这样问"], verdict.counts["new"]) == ("3", 3)
 
@@ -188,12 +188,14 @@ def test_an_answer_may_leave_a_line_out(tmp_path: Path) -> None:
     file = desk.opinions(tmp_path / "a.xlsx", UNCLEAR)
     asked = desk.problems(desk.previewed(here, file))[0]
     place = (file.name, "群众意见登记簿", asked.row, asked.problem.cell)
-    verdict = confirm(wish=replace(desk.wish(here, file), answers={place: "不登记"}), by=desk.BY)
+    verdict = confirm(
+        wish=replace(desk.import_request(here, file), answers={place: "不登记"}), by=desk.BY
+    )
     assert (verdict.counts["doubtful"], verdict.counts["new"]) == (0, 0)
     assert not Opinion.objects.exists()
 
 
-def test_any_other_sheet_is_no_sheet_of_answers(tmp_path: Path) -> None:
+def test_other_sheet_is_not_read_as_answers(tmp_path: Path) -> None:
     file = desk.opinions(tmp_path / "a.xlsx", UNCLEAR)
     with pytest.raises(NotOurQuestions, match="不是疑问表"):
         read_answers(file)

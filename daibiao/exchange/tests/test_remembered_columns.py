@@ -27,7 +27,7 @@ def headings(*words: str) -> tuple[Heading, ...]:
     return tuple(Heading(column, text) for column, text in enumerate(words))
 
 
-def test_words_of_one_book_do_not_claim_another() -> None:
+def test_saved_mapping_of_one_register_does_not_claim_another() -> None:
     mapping = dict(
         zip(headings(*PLANS), ("head", "village", "deputy", "approved_on", "remark"), strict=True)
     )
@@ -55,7 +55,7 @@ def test_of_tables_side_by_side_the_column_that_is_read_counts() -> None:
     assert hints_of(town).field("G10", Heading(0, "代表")) == "person"
 
 
-def test_a_column_left_aside_is_asked_about() -> None:
+def test_unread_column_is_asked_about() -> None:
     top = [["汇报部门", "汇报事项", "汇报日", "审议提出（件）"]]
     top += [[unit, "农田水利", "2025-03-19", "4"] for unit in ("镇水务站", "镇财政所", "镇中心校")]
     sheet = JobSheet(
@@ -70,7 +70,7 @@ def test_a_column_left_aside_is_asked_about() -> None:
     assert [column.likely for column in asked.columns] == ["opinions"]
 
 
-def test_a_day_on_which_a_figure_rests_is_asked_for_and_not_chosen() -> None:
+def test_date_column_needed_by_a_figure_is_asked_without_preselection() -> None:
     top = [["案由", "领衔代表", "提出时间", "了账"]]
     top += [[f"关于第{n}件事的建议", "王春生", f"2025.1.{n}", f"2025.6.{n}"] for n in range(1, 5)]
     sheet = JobSheet(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.tests.test_informal_layouts import BOOK, read
+from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
 from daibiao.exchange.tests.test_unusual_tables import values
 from daibiao.reading.values import as_text
 
@@ -33,7 +33,7 @@ def test_proposer_and_handling_unit_are_read_from_clauses() -> None:
     )["G12"]
     assert as_text(first.values["lead"]) == "李椿"
     assert as_text(first.values["cosponsors"]) == "许蒿、马杏"
-    assert second.values["handed_over_on"] == dt.date(BOOK.year, 4, 3)
+    assert second.values["handed_over_on"] == dt.date(CONTEXT.year, 4, 3)
     assert third.values["lead_unit"] == "镇水利站"
     # a value is found again where the clerk wrote it
     assert (first.cell("lead"), first.cell("lead_unit")) == ("C3", "D3")

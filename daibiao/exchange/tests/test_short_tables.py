@@ -17,7 +17,7 @@ from daibiao.supervision.kinds.livelihood_projects import REGISTER as LIVELIHOOD
 NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰", "周大明", "陈立新")
 
 
-def test_of_two_strange_columns_the_one_that_tells_more_kinds_is_the_kind() -> None:
+def test_more_varied_of_two_unknown_columns_is_the_kind() -> None:
     entries = [
         ("镇党委会", "党委专题研究"),
         ("镇党委会", "向党委汇报"),
@@ -27,22 +27,22 @@ def test_of_two_strange_columns_the_one_that_tells_more_kinds_is_the_kind() -> N
     rows = [
         [f"2023.{n}.6", body, f"研究第{n}件事", kind] for n, (body, kind) in enumerate(entries, 1)
     ]
-    book = [["党委研究人大工作登记"], ["时间", "会", "内容", "算哪种"], *rows]
-    assert values(book, "kind") == ["special", "hearing", "committee", "joint"] * 2
+    sheet_rows = [["党委研究人大工作登记"], ["时间", "会", "内容", "算哪种"], *rows]
+    assert values(sheet_rows, "kind") == ["special", "hearing", "committee", "joint"] * 2
 
 
 @pytest.mark.parametrize("other", ["计划", "应落实", "未落实"])
-def test_what_is_done_is_not_added_to_what_is_not(other: str) -> None:
+def test_done_count_excludes_the_not_done_column(other: str) -> None:
     header = [["户主", "联系代表", "帮扶措施", "措施数（项）", ""], ["", "", "", other, "已落实"]]
     rows = [[name, "何金水", "1.发放化肥；2.介绍务工；3.修剪果树", 2, 1] for name in NAMES]
     assert values([["帮扶计划表"], *header, *rows], "measures_done") == [1] * len(NAMES)
 
 
-def test_a_roll_may_explain_its_numbers() -> None:
+def test_attendance_codes_are_read_from_the_legend() -> None:
     header = ["序号", "姓名", "第五次会议（2023年1月9日）", "育苗技术培训（2023年3月20日）"]
     rows = [[n, name, 3, (1, 2, 3)[n % 3]] for n, name in enumerate(NAMES[:3], 1)]
-    book = [["代表出勤情况表"], ["出勤代码：1.缺席  2.请假  3.出席"], header, *rows]
-    assert sorted(values(book, "presence")) == ["absent", "leave", *["present"] * 4]
+    sheet_rows = [["代表出勤情况表"], ["出勤代码：1.缺席  2.请假  3.出席"], header, *rows]
+    assert sorted(values(sheet_rows, "presence")) == ["absent", "leave", *["present"] * 4]
 
 
 def test_a_dash_beside_yes_and_no_is_not_asked_about() -> None:
@@ -93,7 +93,7 @@ def test_columns_that_end_a_mandate_are_not_called_unread() -> None:
         ("41人（代表15人）", (15, 26)),
     ],
 )
-def test_a_number_may_stand_before_whom_it_counts(heard: str, expected: tuple[int, int]) -> None:
+def test_count_may_precede_its_noun(heard: str, expected: tuple[int, int]) -> None:
     header = ["培训时间", "培训主题", "授课人", "听课的人"]
     (line,) = lines([["培训登记簿"], header, ["2023.5.6", "果树修剪", "王春生", heard]])
     assert (line.values["deputies"], line.values["residents"]) == expected
@@ -103,17 +103,17 @@ def test_a_number_may_stand_before_whom_it_counts(heard: str, expected: tuple[in
 def test_a_short_year_between_the_rows_is_their_year(day: str) -> None:
     header = ["被评议部门", "发出票", "收回票", "满意票", "基本满意票", "不满意票"]
     rows = [[unit, 54, 54, 39, 11, 4] for unit in ("镇供电所", "镇林业站")]
-    book = [["工作评议登记簿"], header, [day], *rows, ["23年5月6日"], *rows]
-    assert values(book, "held_on") == [dt.date(2022, 11, 8)] * 2 + [dt.date(2023, 5, 6)] * 2
+    sheet_rows = [["工作评议登记簿"], header, [day], *rows, ["23年5月6日"], *rows]
+    assert values(sheet_rows, "held_on") == [dt.date(2022, 11, 8)] * 2 + [dt.date(2023, 5, 6)] * 2
 
 
 def test_a_short_year_over_an_event_is_not_its_name() -> None:
     header = [["姓名", "23年1月18日", "23年3月20日"], ["", "第五次会议", "育苗技术培训"]]
-    book = [["代表出勤登记簿"], *header, *([name, "√", "√"] for name in NAMES)]
-    assert {*values(book, "event__title")} == {"第五次会议", "育苗技术培训"}
+    sheet_rows = [["代表出勤登记簿"], *header, *([name, "√", "√"] for name in NAMES)]
+    assert {*values(sheet_rows, "event__title")} == {"第五次会议", "育苗技术培训"}
 
 
-def test_strange_words_over_numbered_lines_are_a_header() -> None:
+def test_unknown_words_above_numbered_rows_are_a_header() -> None:
     header = ["次别", "举行时间", "坐首席的", "审议内容", "当日所定", "成员到场情形"]
     rows = [[n, f"2023.{n}.2", "李二梅", "研究接待日安排", "同意", 7] for n in range(1, 5)]
     assert len(values([["主席团例会登记"], header, *rows], "topics")) == len(rows)
@@ -123,33 +123,33 @@ def test_strange_words_over_numbered_lines_are_a_header() -> None:
     ("word", "kind"),
     [("专题性调研", ("study",)), ("专题性视察", ("special",)), ("专题类调研", ("study",))],
 )
-def test_the_last_word_says_what_kind_it_is(word: str, kind: tuple[str, ...]) -> None:
+def test_last_word_decides_the_inspection_kind(word: str, kind: tuple[str, ...]) -> None:
     assert match_choice_codes("InspectionKind", word) == kind
 
 
-def test_what_follows_a_dash_may_make_it_another_kind() -> None:
+def test_text_after_a_dash_can_change_the_kind() -> None:
     assert match_choice_codes("SupportKind", "列席-党政联席会") == ("joint",)
 
 
-def test_a_word_and_its_denial_answer_their_heading() -> None:
+def test_heading_word_and_its_negation_are_read_as_yes_and_no() -> None:
     header = ["项目名称", "征集时间", "纳入候选", "得票数"]
     rows = [[f"修路{n}", "2023.1.5", word, ""] for n, word in enumerate(["纳入", "未纳入"] * 2)]
     assert values([["民生实事项目表"], header, *rows], "candidate") == [True, False] * 2
 
 
-def test_seats_under_the_heading_of_posts_are_levels() -> None:
+def test_seats_in_a_post_column_are_read_as_levels() -> None:
     seats = ["镇人大代表"] * 4 + ["县人大代表", "镇、县人大代表"]
     rows = [[name, seat, "男", "村民"] for name, seat in zip(NAMES, seats, strict=True)]
-    book = [["各级人大代表一览"], ["代表姓名", "代表职务", "性别", "现工作单位和职务"], *rows]
-    assert values(book, "level")[-2:] == [("county",), ("township", "county")]
-    assert {*values(book, "person__post")} == {"村民"}
+    sheet_rows = [["各级人大代表一览"], ["代表姓名", "代表职务", "性别", "现工作单位和职务"], *rows]
+    assert values(sheet_rows, "level")[-2:] == [("county",), ("township", "county")]
+    assert {*values(sheet_rows, "person__post")} == {"村民"}
 
 
 @pytest.mark.parametrize(
     ("written", "kept"),
     [((85000, 0), (85000, None)), ((0, 630), (None, 630)), ((0, 0), (None, 0)), ((5, 6), (5, 6))],
 )
-def test_a_zero_on_the_unused_side_of_a_ledger_says_nothing(
+def test_zero_on_the_unused_side_of_a_ledger_is_ignored(
     written: tuple[int, int], kept: tuple[int | None, int | None]
 ) -> None:
     entry = FundEntry(text="打印复印", income=written[0], expense=written[1])
@@ -166,5 +166,5 @@ def test_a_seat_in_the_province_is_read_from_a_cell_and_from_a_tick() -> None:
         *([name, "男", "√", "√", ""] for name in NAMES[1:]),
         [NAMES[0], "男", "√", "", "√"],
     ]
-    for book in (written, ticked):
-        assert values(book, "level")[-1] == ("township", "province")
+    for sheet_rows in (written, ticked):
+        assert values(sheet_rows, "level")[-1] == ("township", "province")

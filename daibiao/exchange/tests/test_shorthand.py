@@ -7,32 +7,32 @@ import datetime as dt
 from daibiao.exchange.layouts.legends.short_forms import expand_abbreviations
 from daibiao.exchange.layouts.splitters.furnishings import parse_equipment
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.test_informal_layouts import BOOK, read
+from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.choice_matching import match_choice_codes
 
 
 def test_an_equipment_list_in_a_cell_feeds_the_equipment_register() -> None:
-    books = read(
+    by_register = read(
         ["名称", "挂牌日期", "负责人", "里面有什么", "状态"],
         ["东沟村代表之家", "2020.5.1", "李桂英", "桌椅8套、书柜2个、电脑坏了，还没修", "已验收"],
         ["西沟村代表之家", "2021.6.1", "王大山", "桌椅6套、书柜1个、电脑1台", "已验收"],
     )
     things = [
         (line.values["home"], line.values["item"], line.values["condition"])
-        for line in books["G05"]
+        for line in by_register["G05"]
     ]
-    assert len(books["G04"]) == 2
+    assert len(by_register["G04"]) == 2
     assert ("东沟村代表之家", "电脑", "broken") in things
     assert len(things) == 6
 
 
-def test_nothing_is_made_of_a_cell_that_lists_nothing() -> None:
+def test_cell_without_equipment_gives_no_items() -> None:
     assert list(parse_equipment("东西搬到镇机关去了")) == []
     assert [name for name, *_ in parse_equipment("桌椅6套已到，其他还没买")] == ["桌椅"]
 
 
-def test_groups_pinned_to_a_wall_are_read_with_who_leads_them() -> None:
+def test_group_cards_are_read_with_their_leaders() -> None:
     rows = [
         ["第一小组（东沟、西沟）", "", "组长：李桂英", "副组长：王大山"],
         ["赵有田", "李桂英", "王大山", "孙小梅"],
@@ -40,7 +40,7 @@ def test_groups_pinned_to_a_wall_are_read_with_who_leads_them() -> None:
         ["第二小组（南坪）", "", "组长：周小兰", ""],
         ["周小兰", "吴长河", "", ""],
     ]
-    (page,) = sheet_pages(Sheet("分组", rows), BOOK)
+    (page,) = sheet_pages(Sheet("分组", rows), CONTEXT)
     first, second = page.lines
     assert page.register == "G06"
     assert first.values["leader"].text == "李桂英"
@@ -50,15 +50,15 @@ def test_groups_pinned_to_a_wall_are_read_with_who_leads_them() -> None:
 
 def test_a_short_name_that_the_workbook_explains_is_written_out() -> None:
     notes = Sheet("说明", [["街上＝东街社区，其他村写名字"]])
-    book = Sheet("意见", [["日期", "村"], ["1.5", "街上"], ["1.6", "西沟"]])
-    assert [row[1] for row in expand_abbreviations([notes, book])[1].rows] == [
+    sample = Sheet("意见", [["日期", "村"], ["1.5", "街上"], ["1.6", "西沟"]])
+    assert [row[1] for row in expand_abbreviations([notes, sample])[1].rows] == [
         "村",
         "东街社区",
         "西沟",
     ]
 
 
-def test_a_day_beside_an_answer_is_that_of_the_line() -> None:
+def test_date_inside_an_answer_becomes_the_row_date() -> None:
     papers = read(
         ["序号", "领衔代表", "建议内容", "什么时候提的", "交办日期"],
         ["1", "李桂英", "修桥", "五次人代会", "2025-03-06"],
@@ -85,7 +85,7 @@ def test_a_blank_among_ticks_means_no() -> None:
     ]
 
 
-def test_what_is_half_done_is_not_done_and_hung_is_not_yet_accepted() -> None:
+def test_half_done_is_open_and_plaque_hung_is_only_built() -> None:
     assert match_choice_codes("Result", "办了一半") == ("open",)
     assert match_choice_codes("HomeState", "挂了牌，县里还没来验收") == ("built",)
 

@@ -6,7 +6,7 @@ from daibiao.exchange.tests.samples import lines, page
 from daibiao.reading.lines import Standing
 
 
-def test_a_month_without_anybody_in_a_list_of_months_had_no_reception() -> None:
+def test_empty_month_in_a_reception_list_is_cancelled() -> None:
     head = ["月份", "接待代表", "来访选民（人）", "收到意见（条）", "备注"]
     rows = [[f"{month}月", "张培英", 6, 3, ""] for month in (1, 3, 4)]
     receptions = lines([["代表之家2023年接待登记"], head, *rows, ["5月", "", "", "", "农忙"]])

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.tests.test_informal_layouts import BOOK, read
+from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
 from daibiao.exchange.tests.test_unusual_tables import values
 from daibiao.reading.lines import Standing
 from daibiao.reading.values import as_text
 
 
-def test_everybody_who_was_paid_in_one_cell_has_a_payment_of_his_own() -> None:
+def test_each_payee_in_one_cell_gets_a_payment() -> None:
     lines = read(
         ["误工补贴发放表"],
         ["发放时间", "事由", "领款代表", "标准（元/天）", "金额（元）"],
@@ -27,7 +27,7 @@ def test_everybody_who_was_paid_in_one_cell_has_a_payment_of_his_own() -> None:
     ]
 
 
-def test_a_sum_that_the_rate_does_not_explain_is_not_shared_out() -> None:
+def test_total_that_does_not_match_the_rate_is_not_split() -> None:
     *_, odd = read(
         ["误工补贴发放表"],
         ["发放时间", "事由", "领款代表", "标准（元/天）", "金额（元）"],
@@ -52,7 +52,7 @@ def test_a_by_election_row_gives_the_successor() -> None:
     assert [as_text(person) for person in values(lines, "deputy")] == ["李椿", "许蒿"]
     # 马杏 has the seat that is named, 杜松 the one that is left
     assert [as_text(person) for person in values(lines, "successor")] == ["杜松", "马杏"]
-    assert values(lines, "elected_on") == [dt.date(BOOK.year, 6, day) for day in (7, 6)]
+    assert values(lines, "elected_on") == [dt.date(CONTEXT.year, 6, day) for day in (7, 6)]
 
 
 def test_a_by_election_without_a_predecessor_is_void_with_a_notice() -> None:

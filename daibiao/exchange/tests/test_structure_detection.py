@@ -9,17 +9,17 @@ from daibiao.exchange.pipeline import pages
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import Line, Standing, WorkbookContext
 
-BOOK = WorkbookContext(town="云台镇", year=2025, villages=("东沟村", "西沟村"))
+CONTEXT = WorkbookContext(town="云台镇", year=2025, villages=("东沟村", "西沟村"))
 
 
 def read(*rows: list[Any], called: str = "Sheet1") -> dict[str, list[Line]]:
     width = max(map(len, rows))
     sheet = Sheet(called, [[*row, *[""] * (width - len(row))] for row in rows])
-    found = pages(Workbook([sheet], "xlsx"), BOOK)
+    found = pages(Workbook([sheet], "xlsx"), CONTEXT)
     return {str(page.register): list(page.lines) for page in found}
 
 
-def test_days_in_four_figures_below_the_names_of_deputies() -> None:
+def test_four_digit_dates_under_deputy_names_are_read() -> None:
     lines = read(
         ["日期", "村", "走访户主", "联系办法"],
         ["走访代表：李红"],
@@ -38,7 +38,7 @@ def test_days_in_four_figures_below_the_names_of_deputies() -> None:
     assert [line.values["deputy"].text for line in lines] == ["李红"] * 3 + ["周文"]
 
 
-def test_forms_one_below_another_are_known_by_what_they_repeat() -> None:
+def test_stacked_forms_are_recognised_by_repeated_labels() -> None:
     names = ("东沟村", "西沟村", "果品合作社")
     forms: list[list[Any]] = [["云台镇代表之家（一家一档）"]]
     for at, name in enumerate(names, 1):
@@ -51,13 +51,15 @@ def test_forms_one_below_another_are_known_by_what_they_repeat() -> None:
             ["说明事项", ""],
             [],
         ]
-    books = read(*forms)
-    assert [line.values["name"] for line in books["G04"]] == [f"{name}代表之家" for name in names]
-    assert [line.row for line in books["G04"]] == [3, 10, 17]
-    assert len(books["G05"]) == 9
+    by_register = read(*forms)
+    assert [line.values["name"] for line in by_register["G04"]] == [
+        f"{name}代表之家" for name in names
+    ]
+    assert [line.row for line in by_register["G04"]] == [3, 10, 17]
+    assert len(by_register["G05"]) == 9
 
 
-def test_a_column_of_ins_and_outs_says_which_way_money_went() -> None:
+def test_direction_column_splits_income_and_expense() -> None:
     lines = read(
         ["发生日", "收或支", "经济内容", "金额（元）"],
         ["2025-1-1", "上年留存", "", 900],
@@ -85,7 +87,7 @@ def test_days_at_each_meeting_times_one_rate_are_payments() -> None:
     assert {str(line.values["occasion"]) for line in lines} == {"第六次会议", "第七次会议"}
 
 
-def test_numbers_before_what_they_count_and_other_words_for_it() -> None:
+def test_counts_are_read_before_or_after_their_nouns() -> None:
     lines = read(
         ["值守日", "值守阵地", "接待实绩"],
         ["2025-1-5", "东沟村代表之家", "来访4人；意见2条"],
@@ -175,7 +177,7 @@ def test_a_single_date_in_a_sideways_table_applies_to_all_units() -> None:
     assert [line.values["held_on"] for line in lines] == [dt.date(2025, 5, 28)] * 3
 
 
-def test_an_end_beside_a_name_and_an_amount_in_yuan_under_myriads() -> None:
+def test_dissolved_group_note_and_suspect_amount_unit_are_detected() -> None:
     groups = read(
         ["组号", "片区村屯", "全体组员（标注职务）", "在册"],
         ["第一组", "东沟村", "王大山（组长）、李红", "2位"],

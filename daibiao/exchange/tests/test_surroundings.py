@@ -23,7 +23,7 @@ def test_a_day_above_the_header_is_the_day_of_every_row() -> None:
     assert lines(subsidies(["5月份误工补贴发放表"]))[0].values["paid_on"] == Month(2023, 5)
 
 
-def test_the_day_on_which_the_paper_was_made_is_no_day_of_its_rows() -> None:
+def test_print_date_is_not_used_as_the_row_date() -> None:
     for words in ("填报时间：2023年12月8日", "单位：镇人大办  时间：2023年12月8日"):
         assert "paid_on" not in lines(subsidies(["误工补贴发放表"], [words]))[0].values
 
@@ -61,7 +61,7 @@ def test_a_day_written_once_holds_for_the_blanks_below() -> None:
     assert days == [1, 1, 1, 4, 4, 4]
 
 
-def test_a_day_shown_without_its_year_is_of_the_books_year() -> None:
+def test_date_displayed_without_a_year_takes_the_workbook_year() -> None:
     rows = [["活动时间", "活动主题", "活动地点"], [dt.date(2024, 3, 5), "视察", "松坪村"]]
     (line,) = lines(rows, shown={(1, 0): "3月5日"})
     assert line.values["event__held_on"] == dt.date(2023, 3, 5)
@@ -92,7 +92,7 @@ def test_a_sign_in_sheet_of_two_blocks_is_read_whole_and_asked_where_nobody_sign
     assert {line.values["event__held_on"] for line in people} == {dt.date(2023, 5, 8)}
 
 
-def test_the_title_decides_between_two_registers_that_fit() -> None:
+def test_title_decides_between_two_matching_registers() -> None:
     rows = [
         ["活动时间", "活动内容", "活动地点", "负责人", "参加人数"],
         ["3月5日", "看产业路", "松坪村", "李椿", 12],
@@ -118,7 +118,7 @@ def test_a_wrong_year_in_the_first_line_is_asked() -> None:
     assert not lines([rows[0], ["2022-12-20", "王一", "路坏了"], *rows[2:]])[0].problems
 
 
-def test_a_first_line_of_the_year_before_is_believed_where_it_alone_is_in_order() -> None:
+def test_previous_year_in_the_first_row_is_accepted_if_in_order() -> None:
     days = ["2022-01-06", "2023-01-03", "2023-01-05", "2023-01-07"]
     rows = [["反映时间", "反映人", "反映内容"], *([day, "王一", "路坏了"] for day in days)]
     assert not lines(rows)[0].problems
@@ -127,7 +127,7 @@ def test_a_first_line_of_the_year_before_is_believed_where_it_alone_is_in_order(
     assert [problem.code for problem in lines(projects)[0].problems] == ["usual"]
 
 
-def test_a_line_that_counts_the_columns_is_no_record() -> None:
+def test_column_numbering_row_is_not_a_record() -> None:
     rows = [
         ["反映时间", "反映人", "反映内容", "备注"],
         ["1", "2", "3", "4"],
@@ -136,7 +136,7 @@ def test_a_line_that_counts_the_columns_is_no_record() -> None:
     assert [line.row for line in lines(rows)] == [3]
 
 
-def test_a_heading_that_means_something_else_is_never_taken_for_what_is_missing() -> None:
+def test_unrelated_heading_is_not_mapped_to_a_missing_field() -> None:
     wages = [
         ["姓名", "岗位工资", "绩效", "扣款"],
         ["李椿", 3000, 500, 100],
@@ -147,7 +147,7 @@ def test_a_heading_that_means_something_else_is_never_taken_for_what_is_missing(
     assert lines(signed)[0].values["event__title"] == "代表培训"
 
 
-def test_days_that_begin_anew_in_each_village_stay_in_the_books_year() -> None:
+def test_dates_restarting_per_village_stay_in_the_workbook_year() -> None:
     rows: list[list[Any]] = [["序号", "反映时间", "反映人", "反映内容"], ["松坪村"]]
     rows += [[i, f"{i}月9日", "王一", "路坏了"] for i in range(2, 12)]
     rows += [["槐崖村"], [1, "3月5日", "王二", "灯坏了"]]

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from daibiao.exchange.pipeline import pages
-from daibiao.exchange.tests.samples import BOOK, lines, page, values
+from daibiao.exchange.tests.samples import CONTEXT, lines, page, values
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.lines import Severity
@@ -31,7 +31,7 @@ MARKS = [[n, name, "出席", "请假" if n == 2 else "出席"] for n, name in en
         ],
     ],
 )
-def test_events_in_a_second_line_head_a_roll(header: list[list[Any]]) -> None:
+def test_second_header_row_of_events_marks_an_attendance_table(header: list[list[Any]]) -> None:
     read = lines([["代表出勤情况表"], *header, *MARKS])
     events = {(line.values["event__title"], line.values["event__held_on"]) for line in read}
     assert events == {
@@ -85,7 +85,7 @@ def test_the_towns_villages_are_known_under_any_heading() -> None:
     assert page(rows).headings["person__village"] == "片片"
 
 
-def test_the_last_day_is_known_by_its_order_and_a_day_due_is_not() -> None:
+def test_completion_date_column_is_inferred_from_date_order() -> None:
     def headings(last: list[str]) -> dict[str, str]:
         heard = [
             [f"2023.{n}.2", "财政所", f"第{n}项工作", f"2023.{n}.9", last[n - 1]]
@@ -110,7 +110,7 @@ def test_both_sides_of_a_dispute_are_its_parties() -> None:
     assert [name.text for name in values(rows, "parties")[0]] == ["王春生", "李二梅"]
 
 
-def test_a_strange_verb_without_a_day_is_not_done() -> None:
+def test_unknown_status_without_a_date_is_asked_about() -> None:
     done = [[f"第{n}项活动", f"{n}月", f"2023.{n}.9", "已完成"] for n in range(1, 5)]
     rows = [["年度工作计划"], ["工作内容", "计划时间", "完成时间", "完成情况"], *done]
     last = lines([*rows, ["外出考察", "5月", "", "已剥离"]])[-1]
@@ -118,7 +118,7 @@ def test_a_strange_verb_without_a_day_is_not_done() -> None:
     assert [problem.kind for problem in last.problems] == [Severity.DOUBTFUL]
 
 
-def test_the_year_before_the_number_of_a_meeting_is_no_second_number() -> None:
+def test_year_before_a_meeting_number_is_ignored() -> None:
     held = [[f"2023年第{n}次主席团会议", f"2023.{n}.9", "研究工作"] for n in range(1, 4)]
     assert values([["会议次序", "召开时间", "议题"], *held], "number", "主席团") == [1, 2, 3]
 
@@ -137,7 +137,7 @@ def test_small_tables_of_villages_are_no_forms() -> None:
         sheet(village, 4 + n % 3)
         for n, village in enumerate(("柳村", "麻村", "葛村", "沙村", "杜村"))
     ]
-    read = list(pages(Workbook(sheets, "xlsx"), BOOK))
+    read = list(pages(Workbook(sheets, "xlsx"), CONTEXT))
     assert [(one.register, one.layout) for one in read] == [("G24", "table")] * 5
 
 
@@ -148,7 +148,7 @@ VISITS = [["走访记录"], ["走访日期", "走访代表", "村", "户主", "�
     "remark",
     ["经核实予以注销", "与上次重复，已合并", "手误", "因故未果", "错报，剔除"],
 )
-def test_a_remark_that_may_take_its_line_back_is_asked_about(remark: str) -> None:
+def test_remark_that_may_void_its_row_is_asked_about(remark: str) -> None:
     (line,) = lines([*VISITS, ["2023.3.1", "王春生", "松坪村", "张三", remark]])
     assert [(p.code, p.evidence) for p in line.problems if p.kind is Severity.DOUBTFUL] == [
         ("remark_unclear", None)
@@ -156,13 +156,13 @@ def test_a_remark_that_may_take_its_line_back_is_asked_about(remark: str) -> Non
 
 
 @pytest.mark.parametrize("remark", ["苹果滞销", "询问医保报销", "反映误工费", "不是重复走访"])
-def test_other_remarks_with_those_signs_are_not(remark: str) -> None:
+def test_other_remarks_with_the_same_characters_are_not_asked_about(remark: str) -> None:
     (line,) = lines([*VISITS, ["2023.3.1", "王春生", "松坪村", "张三", remark]])
     assert line.standing == "confirmed"
     assert all(problem.kind is not Severity.DOUBTFUL for problem in line.problems)
 
 
-def test_what_was_not_held_in_time_was_not_held() -> None:
+def test_not_held_on_schedule_is_read_as_postponed() -> None:
     rows = [
         ["会议次序", "召开时间", "议题", "备注"],
         [1, "2023.7.1", "研究工作", "未如期举行，顺延至7月7日"],
@@ -170,7 +170,7 @@ def test_what_was_not_held_in_time_was_not_held() -> None:
     assert [line.standing for line in lines(rows, "主席团会议")] == ["postponed"]
 
 
-def test_one_column_tells_how_far_a_project_came() -> None:
+def test_project_progress_is_read_from_one_column() -> None:
     stages = ("票决入选", "列入候选未入选", "初审未列入候选") * 2
     listed = [[f"第{n}项工程", "2023.1.6", stage, 30] for n, stage in enumerate(stages)]
     rows = [["民生实事项目票决情况"], ["项目名称", "征集时间", "结果", "投资（万元）"], *listed]
@@ -194,7 +194,7 @@ def test_the_end_of_a_mandate_is_not_its_beginning() -> None:
     assert page([["镇人大代表名册"], *header, *roster]).headings["started_on"] == "履新日子"
 
 
-def test_things_may_be_parted_by_spaces_and_commas() -> None:
+def test_items_may_be_separated_by_spaces_and_commas() -> None:
     entries = ("桌椅 书柜 电脑", "桌椅，书柜，电脑坏了，还没修", "桌椅、书柜、电脑")
     homes = [
         [len(name), f"{name}村代表之家", things]
@@ -217,19 +217,19 @@ def test_a_meeting_without_numbers_is_asked_about_where_its_remark_is_strange() 
     ("heading", "is_paid"),
     [("是否属无固定工资收入代表", False), ("有无固定工资", True), ("有没有固定工资", True)],
 )
-def test_a_heading_may_ask_for_the_contrary(heading: str, *, is_paid: bool) -> None:
+def test_negatively_worded_heading_inverts_yes_and_no(heading: str, *, is_paid: bool) -> None:
     rows = [["镇人大代表名册"], ["姓名", "性别", "民族", heading], ["王春生", "男", "汉", "是"]]
     assert values(rows, "person__has_fixed_wage") == [is_paid]
 
 
 @pytest.mark.parametrize("total", ["总收入", "全年收入"])
-def test_a_sum_beside_kinds_of_income_is_added_to_none(total: str) -> None:
+def test_total_column_is_not_added_to_an_income_kind(total: str) -> None:
     header = [["户主", "对接代表", "全年收入/元", "", ""], ["", "", "工资性", "经营性", total]]
     homes = [[name, "田竹生", 900, 70, 970] for name in NAMES]
     assert set(values([["联系户收入摸底"], *header, *homes], "income__wage")) == {900}
 
 
-def test_how_far_a_home_has_come_may_stand_in_brackets() -> None:
+def test_home_status_is_read_from_brackets() -> None:
     homes = [
         ["松坪村代表之家", "运行中（已验收）", "2020.6.1"],
         ["槐崖村代表之家", "运行中（未验收）", "2020.6.1"],
@@ -256,7 +256,7 @@ def test_a_number_may_have_an_exponent() -> None:
     assert values(rows, "attended") == [45]
 
 
-def test_a_few_remarks_make_no_log_of_open_days() -> None:
+def test_few_remarks_do_not_make_a_reception_register() -> None:
     header = ["时间", "哪个家", "排的代表", "实际来的代表", "来了几个群众", "收了几条", "情况"]
     held = [
         [f"2023.{n}.15", "松坪村之家", name, name, n + 2, n, ""] for n, name in enumerate(NAMES, 1)
@@ -265,7 +265,7 @@ def test_a_few_remarks_make_no_log_of_open_days() -> None:
     assert values([["代表接待日"], header, *held, *off], "visitors")[:3] == [3, 4, 5]
 
 
-def test_a_last_column_that_strikes_lines_out_is_the_remark() -> None:
+def test_last_column_that_voids_rows_is_the_remark() -> None:
     header = ["时间", "反映人", "反映内容", "办理结果", "情况"]
     entries = [
         [f"2023.{n}.9", name, f"{n}组的路灯坏了", "已办结", "记错了，不算" * (n == 2)]
@@ -276,11 +276,11 @@ def test_a_last_column_that_strikes_lines_out_is_the_remark() -> None:
 
 
 @pytest.mark.parametrize("word", ["办理未毕", "处理未果", "落实尚未完"])
-def test_what_was_begun_and_not_ended_is_not_closed(word: str) -> None:
+def test_unfinished_work_is_not_matched_as_closed(word: str) -> None:
     assert "closed" not in match_choice_codes("Result", word)
 
 
-def test_a_roll_that_says_who_came_is_no_list_of_those_present() -> None:
+def test_sign_in_status_column_gives_each_presence() -> None:
     header = ["参会代表", "会议名称", "召开日期", "签到情况", "未到原因"]
     entries = ("已到", "已请假", "无故未到")
     roll = [

@@ -20,7 +20,7 @@ def visits(*marks: list[Any]) -> list[Line]:
     )["G23"]
 
 
-def test_the_heading_that_is_ticked_is_what_the_line_says() -> None:
+def test_ticked_heading_becomes_the_row_value() -> None:
     lines = visits(["√", "", ""], ["", "√", ""], ["", "", "√"])
     assert values(lines, "form") == ["home", "phone", None]
     # a word that the book does not have is asked about; nothing usual takes its place
@@ -33,8 +33,8 @@ def test_columns_that_hold_more_than_ticks_stay_apart() -> None:
     assert all("form" not in line.columns for line in lines)
 
 
-def test_a_one_where_others_tick_is_a_tick() -> None:
-    books = read(
+def test_digit_one_among_ticks_is_a_tick() -> None:
+    by_register = read(
         ["走访登记"],
         ["时间", "代表", "户主", "村", "上门", "电话", "座谈"],
         ["3月1日", "李椿", "王一", "东坡村", 1, "", ""],
@@ -42,4 +42,4 @@ def test_a_one_where_others_tick_is_a_tick() -> None:
         ["3月3日", "许蒿", "王三", "东坡村", "", "", 1],
         ["3月4日", "许蒿", "王四", "东坡村", "", 1, ""],
     )
-    assert values(books["G23"], "form") == ["home", "phone", "forum", "phone"]
+    assert values(by_register["G23"], "form") == ["home", "phone", "forum", "phone"]

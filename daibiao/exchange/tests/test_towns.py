@@ -20,20 +20,20 @@ EVERY_TOWN = pytest.mark.parametrize("town", truth.TOWNS)
 def test_every_figure_is_true_after_one_import(
     town: str, sample_towns: dict[str, Imported]
 ) -> None:
-    assert towns.untrue(sample_towns[town].here, town) == {}
+    assert towns.mismatched_figures(sample_towns[town].here, town) == {}
 
 
 @EVERY_TOWN
-def test_what_was_repaired_is_shown(town: str, sample_towns: dict[str, Imported]) -> None:
-    shown = towns.said(sample_towns[town].verdict, Severity.REPAIRED)
-    for entry in towns.of_list(town, "confirm"):
+def test_repaired_values_are_reported(town: str, sample_towns: dict[str, Imported]) -> None:
+    shown = towns.problems_by_place(sample_towns[town].verdict, Severity.REPAIRED)
+    for entry in towns.truth_entries(town, "confirm"):
         assert any(place in shown for place in towns.places(entry)), entry
 
 
 @EVERY_TOWN
 def test_rows_to_refuse_are_not_written(town: str, sample_towns: dict[str, Imported]) -> None:
     states = towns.states(sample_towns[town].verdict)
-    for entry in towns.of_list(town, "reject"):
+    for entry in towns.truth_entries(town, "reject"):
         wanted = RowState.WRONG if entry["reason"] == "signer_not_deputy" else None
         assert states.get(towns.places(entry)[0]) == wanted, entry
 
@@ -41,18 +41,18 @@ def test_rows_to_refuse_are_not_written(town: str, sample_towns: dict[str, Impor
 @EVERY_TOWN
 def test_a_line_entered_twice_is_the_same(town: str, sample_towns: dict[str, Imported]) -> None:
     states = towns.states(sample_towns[town].verdict)
-    for entry in towns.of_list(town, "duplicate", "entered_twice"):
+    for entry in towns.truth_entries(town, "duplicate", "entered_twice"):
         assert states[towns.places(entry)[0]] is RowState.SAME, entry
 
 
 @EVERY_TOWN
-def test_what_was_settled_in_one_import_waits_for_nothing(
+def test_only_rows_with_unknown_signers_wait_after_import(
     town: str, sample_towns: dict[str, Imported]
 ) -> None:
     """Only a signer whom no roster knows: he may stand in a roster that is still to come."""
     kept = KeptBook.objects.filter(batch=sample_towns[town].verdict.batch)
-    waiting = {(book.file, line[0], line[2]) for book in kept for line in book.lines}
-    strangers = towns.of_list(town, "reject", "signer_not_deputy")
+    waiting = {(workbook.file, line[0], line[2]) for workbook in kept for line in workbook.lines}
+    strangers = towns.truth_entries(town, "reject", "signer_not_deputy")
     assert waiting == {place for entry in strangers for place in towns.places(entry)}
 
 

@@ -7,7 +7,7 @@ import datetime as dt
 from daibiao.exchange.tests.samples import lines, page
 
 
-def test_a_register_made_of_guesses_gives_way_to_that_of_the_title() -> None:
+def test_title_outweighs_guessed_columns_in_choosing_the_register() -> None:
     read_page = page(
         [
             ["2023年听取专项工作报告情况"],
@@ -19,7 +19,7 @@ def test_a_register_made_of_guesses_gives_way_to_that_of_the_title() -> None:
     assert read_page.register == "G18"
 
 
-def test_a_planned_end_is_no_day_on_which_a_matter_came_up() -> None:
+def test_planned_end_column_is_not_read_as_the_proposal_date() -> None:
     read_page = page(
         [
             ["民生实事项目推进情况"],
@@ -32,7 +32,7 @@ def test_a_planned_end_is_no_day_on_which_a_matter_came_up() -> None:
     assert [column.heading for column in read_page.unread] == ["计划完工"]
 
 
-def test_the_number_of_a_meeting_is_not_that_of_its_term() -> None:
+def test_meeting_number_is_not_read_as_term_number() -> None:
     head = ["会议届次", "开会日期", "应到", "实到", "议定事项"]
     row = ["第十八届主席团第七次会议", "2023.5.6", 9, 8, "同意视察方案"]
     (line,) = lines([["主席团会议记录"], head, row])
@@ -55,7 +55,7 @@ def test_an_ambiguous_outcome_is_settled_by_the_route() -> None:
         assert {problem.suggestion for problem in asked} == {means}
 
 
-def test_graded_words_mean_what_known_ones_do() -> None:
+def test_graded_synonyms_map_to_known_choices() -> None:
     head = ["反映时间", "反映人", "反映内容", "满意度"]
     opinions = [["2023-05-06", "王一", "路坏了", word] for word in ("畅快", "大体畅快", "不畅快")]
     degrees = [line.values["satisfaction"] for line in lines([head, *opinions])]
@@ -72,7 +72,7 @@ def test_another_registers_title_heading_and_a_place_column_are_recognised() -> 
     assert "松坪村" in lines([["代表视察登记"], head, *tours])[0].values["event__place"]
 
 
-def test_a_line_over_its_members_names_the_group_and_who_leads_it() -> None:
+def test_section_row_gives_the_group_name_and_leader() -> None:
     members = [[1, "李椿", "松坪村"], [2, "王一", "槐崖村"]]
     over = ["川区小组（松坪、槐崖）　组长：李椿　副组长：王一", "", ""]
     (first, _) = lines([["代表分组名单"], ["序号", "组员", "居住村"], over, *members])
@@ -94,7 +94,7 @@ def test_meetings_side_by_side_may_have_strange_labels() -> None:
     assert next(iter(read_page.lines)).values["resolutions"] == ("甲决议", "乙决议")
 
 
-def test_columns_are_known_by_what_stands_in_them() -> None:
+def test_columns_are_inferred_from_their_values() -> None:
     head = ["排头", "查摆时间", "存在问题", "整改措施", "改到几时", "改好那天", "改了没"]
     days = ["2023.2.6", "2023.2.7", "", "", "2023.2.9"]
     findings = [
@@ -106,7 +106,7 @@ def test_columns_are_known_by_what_stands_in_them() -> None:
     assert next(iter(read_page.lines)).values["closed_on"] == dt.date(2023, 2, 6)
 
 
-def test_two_columns_of_names_are_who_was_due_and_who_came() -> None:
+def test_two_name_columns_are_expected_and_present_attendees() -> None:
     head = ["坐班日", "哪个家", "该谁坐", "实际谁坐", "来了几人"]
     shifts = [[f"2023.{n}.6", "松坪村之家", "李椿", "王一", 3] for n in range(1, 6)]
     first, *_ = lines([["代表接待日安排"], head, *shifts])

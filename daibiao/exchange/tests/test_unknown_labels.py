@@ -18,7 +18,7 @@ FORM: list[list[Any]] = [
 ]
 
 
-def test_a_strange_label_is_one_by_its_place() -> None:
+def test_unknown_form_label_is_recognised_by_position() -> None:
     meetings = lines([*FORM, *FORM])
     assert [line.row for line in meetings] == [2, 10]
     for line in meetings:
@@ -40,7 +40,7 @@ def test_strange_labels_of_a_form_are_named() -> None:
     ]
 
 
-def test_values_that_sound_like_headings_make_no_table_of_a_form() -> None:
+def test_heading_like_values_do_not_turn_a_form_into_a_table() -> None:
     card: list[list[Any]] = [
         ["青山镇人大主席团会议登记卡"],
         ["第几次", "第6次", "会议日期", "2023年3月9日"],

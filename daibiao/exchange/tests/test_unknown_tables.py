@@ -8,18 +8,22 @@ from daibiao.exchange.pipeline import pages
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import Line, Standing, WorkbookContext
 
-BOOK = WorkbookContext(town="云台镇", year=2025, villages=("东沟村", "西沟村", "南沟村", "北沟村"))
+CONTEXT = WorkbookContext(
+    town="云台镇", year=2025, villages=("东沟村", "西沟村", "南沟村", "北沟村")
+)
 
 
 def read(*rows: list[Any], title: str = "Sheet1") -> dict[str, list[Line]]:
     width = max(map(len, rows))
     sheet = Sheet(title, [[*row, *[""] * (width - len(row))] for row in rows])
-    return {str(page.register): list(page.lines) for page in pages(Workbook([sheet], "xlsx"), BOOK)}
+    return {
+        str(page.register): list(page.lines) for page in pages(Workbook([sheet], "xlsx"), CONTEXT)
+    }
 
 
-def test_what_stands_in_each_card_is_a_label() -> None:
+def test_text_repeated_in_every_card_is_a_label() -> None:
     rows: list[list[Any]] = []
-    for at, village in enumerate(BOOK.villages, 1):
+    for at, village in enumerate(CONTEXT.villages, 1):
         rows += [
             [f"代表之家登记卡（{at}号）"],
             ["站点全称", f"{village}人大代表之家", "站点类型", "村居之家"],
@@ -29,11 +33,11 @@ def test_what_stands_in_each_card_is_a_label() -> None:
             [],
         ]
     homes = read(*rows)["G04"]
-    assert [str(home.values["village"]) for home in homes] == list(BOOK.villages)
+    assert [str(home.values["village"]) for home in homes] == list(CONTEXT.villages)
     assert [home.row for home in homes] == [2, 8, 14, 20]
 
 
-def test_the_last_village_of_a_matrix_holds_no_remarks() -> None:
+def test_last_village_column_of_a_matrix_is_not_remarks() -> None:
     lines = read(
         ["设备", "东沟村", "西沟村", "南沟村", "北沟村"],
         ["桌椅", 8, 11, 9, "6（在途）"],
@@ -62,7 +66,7 @@ def test_income_and_expense_side_by_side() -> None:
     assert lines[-1].standing is Standing.VOID
 
 
-def test_three_grades_that_add_up_are_those_of_satisfaction() -> None:
+def test_three_columns_that_add_up_are_satisfaction_grades() -> None:
     lines = read(
         ["被测部门", "测评日", "发", "收", "有效票数", "废", "好", "较好", "差"],
         ["镇建设局", "2025-8-5", 77, 77, 76, 1, 67, 9, 0],
@@ -74,7 +78,7 @@ def test_three_grades_that_add_up_are_those_of_satisfaction() -> None:
     assert [line.values["basically"] for line in lines] == [9, 10, 4, 6]
 
 
-def test_a_heading_says_in_brackets_what_it_means() -> None:
+def test_bracketed_text_explains_a_heading() -> None:
     lines = read(
         ["小组编号", "牵头人（组长）", "协助人（副组长）", "其余组员"],
         ["第1小组", "戴红", "朱建永，姚祥荣", "周志大，许法水"],
@@ -95,7 +99,7 @@ def test_a_board_hung_before_it_was_taken_down() -> None:
     assert str(lines[0].values["put_up_on"]) == "2023-05-01"
 
 
-def test_years_of_a_book_that_holds_the_end_of_another() -> None:
+def test_year_typo_is_flagged_in_a_register_spanning_two_years() -> None:
     rows = [["一", "2024-12-3"], ["二", "2025-1-4"], ["三", "2025-3-9"], ["四", "2024-3-20"]]
     rows += [["五", "2025-4-8"], ["六", "2025-5-6"]]
     lines = read(

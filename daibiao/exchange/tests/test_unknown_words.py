@@ -26,13 +26,15 @@ pytestmark = pytest.mark.django_db
 HEARD = ("日期", "反映人", "所在村", "反映内容", "办理结果", "办结时间")
 
 
-def heard(day: int, result: str, closed: str = "") -> tuple[str, ...]:
+def opinion_row(day: int, result: str, closed: str = "") -> tuple[str, ...]:
     return (f"2025.3.{day}", f"群众{day}", "上河村", f"第{day}处渠道淤堵", result, closed)
 
 
-def test_one_answer_holds_for_every_row_and_for_the_next_book(tmp_path: Path) -> None:
+def test_answer_for_an_unknown_word_applies_to_all_rows_and_later_imports(tmp_path: Path) -> None:
     here = desk.office()
-    file = desk.book(tmp_path / "a.xlsx", "群众意见", HEARD, *(heard(n, "甲乙") for n in (1, 2, 3)))
+    file = desk.write_workbook(
+        tmp_path / "a.xlsx", "群众意见", HEARD, *(opinion_row(n, "甲乙") for n in (1, 2, 3))
+    )
     asked = [
         problem
         for problem in problems(desk.previewed(here, file))
@@ -41,19 +43,19 @@ def test_one_answer_holds_for_every_row_and_for_the_next_book(tmp_path: Path) ->
     assert {problem.question for problem in asked} == {("result", "unknown_word", "甲乙")}
     assert len(asked) == 3
     answers = {("", "", 0, question_of("G13", asked[0])): "办结"}
-    confirm(wish=replace(desk.wish(here, file), answers=answers), by=desk.BY)
+    confirm(wish=replace(desk.import_request(here, file), answers=answers), by=desk.BY)
     assert set(Opinion.objects.values_list("result", flat=True)) == {"closed"}
-    later = desk.book(tmp_path / "b.xlsx", "群众意见", HEARD, heard(9, "甲乙"))
+    later = desk.write_workbook(tmp_path / "b.xlsx", "群众意见", HEARD, opinion_row(9, "甲乙"))
     desk.imported(here, later)
     assert Opinion.objects.filter(result="closed").count() == 4
 
 
-def test_the_county_hands_a_word_down_to_its_other_towns(tmp_path: Path) -> None:
+def test_county_shares_a_learned_word_with_its_other_towns(tmp_path: Path) -> None:
     here = desk.office()
-    file = desk.book(tmp_path / "a.xlsx", "群众意见", HEARD, heard(1, "甲乙"))
+    file = desk.write_workbook(tmp_path / "a.xlsx", "群众意见", HEARD, opinion_row(1, "甲乙"))
     (asked,) = problems(desk.previewed(here, file))
     answers = {("", "", 0, question_of("G13", asked)): "办结"}
-    confirm(wish=replace(desk.wish(here, file), answers=answers), by=desk.BY)
+    confirm(wish=replace(desk.import_request(here, file), answers=answers), by=desk.BY)
     words = list(meanings(here))
     assert [(word.written, word.value) for word in words] == [("甲乙", "closed")]
     county = County.objects.create(name="拟测县")
@@ -67,19 +69,23 @@ def test_the_county_hands_a_word_down_to_its_other_towns(tmp_path: Path) -> None
     assert desk.previewed(other, file).counts["doubtful"] == 0
 
 
-def test_the_other_columns_say_what_a_word_means(tmp_path: Path) -> None:
+def test_unknown_word_is_inferred_from_other_columns(tmp_path: Path) -> None:
     here = desk.office()
-    rows = [heard(n, "办结", f"2025.4.{n}") for n in range(1, 6)]
-    rows += [heard(n, "正在办理") for n in range(6, 10)]
-    file = desk.book(tmp_path / "a.xlsx", "群众意见", HEARD, *rows, heard(10, "忙着"))
+    rows = [opinion_row(n, "办结", f"2025.4.{n}") for n in range(1, 6)]
+    rows += [opinion_row(n, "正在办理") for n in range(6, 10)]
+    file = desk.write_workbook(
+        tmp_path / "a.xlsx", "群众意见", HEARD, *rows, opinion_row(10, "忙着")
+    )
     (problem,) = problems(desk.previewed(here, file))
     assert (problem.suggestion, bool(problem.evidence)) == ("open", True)
 
 
-def test_a_word_with_two_honest_meanings_is_never_guessed(tmp_path: Path) -> None:
+def test_ambiguous_word_is_never_guessed(tmp_path: Path) -> None:
     here = desk.office()
-    rows = [heard(n, "办结", f"2025.4.{n}") for n in range(1, 6)]
-    file = desk.book(tmp_path / "a.xlsx", "群众意见", HEARD, *rows, heard(7, "已处理", "2025.4.7"))
+    rows = [opinion_row(n, "办结", f"2025.4.{n}") for n in range(1, 6)]
+    file = desk.write_workbook(
+        tmp_path / "a.xlsx", "群众意见", HEARD, *rows, opinion_row(7, "已处理", "2025.4.7")
+    )
     verdict = desk.imported(here, file, accept=True)
     assert [problem.suggestion for problem in problems(verdict)] == [None]
     assert verdict.counts["doubtful"] == 1
@@ -87,13 +93,13 @@ def test_a_word_with_two_honest_meanings_is_never_guessed(tmp_path: Path) -> Non
 
 def test_a_default_is_applied_and_reported_once(tmp_path: Path) -> None:
     here = desk.office()
-    visits = desk.book(
+    visits = desk.write_workbook(
         tmp_path / "a.xlsx",
         "走访登记",
         ("时间", "代表姓名", "走访对象", "所在村", "反映的问题"),
         *((f"2025.3.{n}", "王春生", f"户主{n}", "上河村", "缺化肥") for n in (1, 2, 3)),
     )
-    plan = desk.book(
+    plan = desk.write_workbook(
         tmp_path / "b.xlsx",
         "年度工作计划",
         ("月份", "工作内容", "责任人", "完成情况"),
@@ -114,7 +120,7 @@ def test_a_default_is_applied_and_reported_once(tmp_path: Path) -> None:
 
 def test_words_beside_a_day_say_whether_it_was_held(tmp_path: Path) -> None:
     here = desk.office()
-    file = desk.book(
+    file = desk.write_workbook(
         tmp_path / "a.xlsx",
         "代表活动登记簿",
         ("活动时间", "活动主题", "活动地点", "实到人数"),
@@ -130,8 +136,10 @@ def test_words_beside_a_day_say_whether_it_was_held(tmp_path: Path) -> None:
 def test_uncounted_rows_are_reported_once_per_sheet(tmp_path: Path) -> None:
     here = desk.office()
     heading = ("反映人", "所在村", "反映内容", "办理结果")
-    rows = [heard(n, "办结")[1:5] for n in (1, 2, 3)]
-    verdict = desk.imported(here, desk.book(tmp_path / "a.xlsx", "群众意见", heading, *rows))
+    rows = [opinion_row(n, "办结")[1:5] for n in (1, 2, 3)]
+    verdict = desk.imported(
+        here, desk.write_workbook(tmp_path / "a.xlsx", "群众意见", heading, *rows)
+    )
     uncounted = verdict.files[0].sheets[0].uncounted
     assert uncounted is not None
     assert (uncounted.rows, "日期" in uncounted.why) == (3, True)

@@ -6,16 +6,16 @@ import datetime as dt
 from typing import Any
 
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.samples import BOOK
+from daibiao.exchange.tests.samples import CONTEXT
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Line, Page, Standing
 
-YEAR = BOOK.year
+YEAR = CONTEXT.year
 
 
 def read(*rows: list[Any], name: str = "Sheet1") -> tuple[Page, list[Line]]:
     """The first page of one sheet, and its lines."""
-    page = next(iter(sheet_pages(Sheet(name, [list(row) for row in rows]), BOOK)))
+    page = next(iter(sheet_pages(Sheet(name, [list(row) for row in rows]), CONTEXT)))
     return page, list(page.lines)
 
 
@@ -23,7 +23,7 @@ def values(lines: list[Line], name: str) -> list[Any]:
     return [line.values.get(name) for line in lines]
 
 
-def test_a_chain_copied_out_of_a_chat_is_a_list_of_who_comes() -> None:
+def test_pasted_sign_up_chain_is_read_as_attendance() -> None:
     call = "6月12日下午2:30在溪口村集中学习代表法，能来的请接龙"
     page, lines = read(
         ["#接龙"], [call], ["1. 陈立新"], ["2. 王秀芳（请假，去县里）"], ["3. 周大明"]
@@ -34,7 +34,7 @@ def test_a_chain_copied_out_of_a_chat_is_a_list_of_who_comes() -> None:
     assert [line.cell("person") for line in lines] == ["A3", "A4", "A5"]
 
 
-def test_income_and_expenses_side_by_side_are_one_book_of_money() -> None:
+def test_side_by_side_income_and_expenses_are_one_funds_register() -> None:
     page, lines = read(
         ["代表活动经费公示", "", "", "", "", ""],
         ["收入", "", "", "支出", "", ""],
@@ -47,7 +47,7 @@ def test_income_and_expenses_side_by_side_are_one_book_of_money() -> None:
     assert values(lines, "expense") == [None, 800, 150]
 
 
-def test_single_signs_and_questions_are_headings_too() -> None:
+def test_single_characters_and_questions_can_be_headings() -> None:
     money, lines = read(
         ["经费流水"],
         ["年", "月", "日", "摘要", "收", "支", "余"],
@@ -66,7 +66,7 @@ def test_single_signs_and_questions_are_headings_too() -> None:
     assert values(lines, "present") == [6, 4]
 
 
-def test_names_where_a_number_stands_are_counted_and_kept() -> None:
+def test_names_in_a_count_column_are_counted_and_stored() -> None:
     _, lines = read(
         ["培训时间", "培训内容", "授课人", "参训代表"],
         ["3月12日", "代表法", "林主任", "陈立新 王秀芳 周大明"],
@@ -76,14 +76,14 @@ def test_names_where_a_number_stands_are_counted_and_kept() -> None:
     assert "何建军" in lines[1].values["event__remark"]
 
 
-def test_a_sheet_called_after_a_deputy_holds_what_that_deputy_did() -> None:
+def test_sheet_named_after_a_deputy_is_attributed_to_them() -> None:
     heads = ["何时", "去了谁家", "哪个村", "聊了什么"]
     row = ["3.2", "李阿公", "溪口村", "路灯不亮"]
     page, lines = read(["民情日记"], heads, row, name="陈立新")
     assert (page.register, lines[0].values["deputy"].text) == ("G23", "陈立新")
 
 
-def test_a_column_of_states_says_what_was_cancelled() -> None:
+def test_status_column_marks_cancelled_rows() -> None:
     _, lines = read(
         ["活动名称", "活动时间", "活动地点", "参加人数", "进展状态"],
         ["义诊", "3月5日", "溪口村", 12, "已完成"],

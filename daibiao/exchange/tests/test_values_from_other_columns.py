@@ -12,7 +12,7 @@ from daibiao.reading.lines import Standing
 LEDGER = ["日期", "摘要", "借方", "贷方", "余额"]
 
 
-def test_the_balance_says_which_column_is_income_and_what_is_left_out() -> None:
+def test_balance_identifies_the_income_column_and_omitted_entries() -> None:
     page, lines = read(
         ["代表工作经费明细账"],
         LEDGER,
@@ -30,7 +30,7 @@ def test_the_balance_says_which_column_is_income_and_what_is_left_out() -> None:
     assert (asked.field, asked.suggestion) == ("expense", 150)
 
 
-def test_a_heading_filled_into_each_of_its_cells_is_one_over_two_parts() -> None:
+def test_repeated_heading_cells_form_one_parent_heading() -> None:
     page, lines = read(
         ["序号", "排查时间", "纠纷类型", "当事人", "当事人", "调解结果"],
         ["", "", "", "甲方", "乙方", ""],
@@ -67,7 +67,7 @@ def test_the_result_implies_a_missing_route() -> None:
     assert values(lines, "route") == ["petition", "township"]
 
 
-def test_villages_without_a_home_are_no_homes() -> None:
+def test_rows_of_villages_without_a_home_are_skipped() -> None:
     _, lines = read(
         ["村（社区）", "有没有", "名称", "哪月挂牌"],
         ["松坪村", "有", "松坪村代表之家", f"{YEAR}年5月"],
@@ -78,7 +78,7 @@ def test_villages_without_a_home_are_no_homes() -> None:
     assert [line.row for line in lines] == [2, 4]
 
 
-def test_what_is_still_to_do_stays_in_the_plan() -> None:
+def test_pending_plan_item_stays_and_a_cancelled_one_is_cancelled() -> None:
     _, lines = read(
         ["工作任务", "责任人", "计划时间", "完成时间", "说明"],
         ["评议派出所", "王一", "11月", "", "还没有评"],
@@ -99,12 +99,12 @@ def test_a_deadline_given_as_a_month_is_its_end() -> None:
     assert values(lines, "state") == ["done", "open"]
 
 
-def test_rare_surnames_are_names_among_names_only() -> None:
+def test_rare_surnames_are_accepted_only_among_other_names() -> None:
     assert may_be_names(["及天秀", "秘定生", "及庆", "齐学英"])
     assert not may_be_names(["及时到"])
 
 
-def test_who_died_is_gone_in_whatever_words() -> None:
+def test_synonyms_of_death_are_recognised_in_remarks() -> None:
     assert all(
         remarks.parse_remark(f"5月{word}").facts["why"] == "died"
         for word in ("病逝", "过世", "去世")

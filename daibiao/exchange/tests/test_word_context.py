@@ -20,7 +20,7 @@ def values(lines: list[Line], name: str) -> list[Any]:
     return [line.values.get(name) for line in lines]
 
 
-def test_the_first_and_earliest_day_is_when_a_matter_came_up() -> None:
+def test_earliest_date_column_is_the_received_date() -> None:
     lines = read(
         ["矛盾纠纷登记", *[""] * 6],
         ["号", "摸排日", "事由类别", "双方姓名", "村社", "调解结果", "复查日"],
@@ -32,7 +32,7 @@ def test_the_first_and_earliest_day_is_when_a_matter_came_up() -> None:
     assert values(lines, "found_on")[:2] == [dt.date(2025, 1, 5), dt.date(2025, 1, 9)]
 
 
-def test_how_many_came_stands_in_the_sentence_and_who_called_it_off() -> None:
+def test_attendance_and_cancellation_are_read_from_a_sentence() -> None:
     lines = read(
         ["代表小组活动登记表", "", "", ""],
         ["日期", "活动类别", "小组", "活动内容"],
@@ -58,7 +58,7 @@ def test_two_numbers_in_a_cell_under_strange_words() -> None:
     assert values(lines, "void_ballots") == [1, 0, 0]
 
 
-def test_only_one_number_can_be_wrong() -> None:
+def test_sum_mismatch_identifies_the_single_wrong_number() -> None:
     (line,) = read(
         ["站所评议结果", *[""] * 8],
         ["被评单位", "评议时间", "发出", "收回", "有效", "无效", "满意", "基本满意", "不满意"],
@@ -84,7 +84,7 @@ def test_a_header_of_two_lines_on_each_new_page() -> None:
     assert values(lines, "outcome") == ["written", "oral", "open", "written"]
 
 
-def test_who_leads_a_group_stands_behind_a_name() -> None:
+def test_group_leader_is_read_from_a_note_after_the_name() -> None:
     line, _ = read(
         ["代表小组划分", "", ""],
         ["小组名称", "活动范围", "全体人员"],
@@ -116,16 +116,16 @@ def test_a_year_in_the_column_of_months() -> None:
         ("PovertyStatus", "未列贫困户", "general"),
     ],
 )
-def test_words_that_deny_or_name_a_level(choices: str, text: str, meant: str) -> None:
+def test_negations_and_level_words_are_matched(choices: str, text: str, meant: str) -> None:
     chosen = match_choice_codes(choices, text)
     assert (chosen[0] if chosen else outcomes.infer_outcome(choices, text)) == meant
 
 
-def test_thousands_behind_ten_thousands() -> None:
+def test_mixed_ten_thousand_and_thousand_amount_is_parsed() -> None:
     assert amounts.read_text("2万4千元").value == 24_000
 
 
-def test_a_home_by_some_signs_of_its_name() -> None:
+def test_home_is_found_by_an_abbreviated_name() -> None:
     farm = Home(name="恒泉果品合作社人大代表之家", state=HomeState.BUILT)
     others = Home(name="东沟村人大代表之家", state=HomeState.BUILT)
     assert Homes([farm, others]).find("恒泉合作社人大之家") is farm

@@ -7,7 +7,7 @@ from typing import Any
 
 from daibiao.exchange.layouts.tables.sections import parse_event
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.samples import BOOK
+from daibiao.exchange.tests.samples import CONTEXT
 from daibiao.lib.dates import PartialDate
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Line
@@ -15,7 +15,7 @@ from daibiao.reading.lines import Line
 
 def read(*rows: list[Any]) -> tuple[str | None, list[Line]]:
     """The register and the lines of one sheet."""
-    page = next(iter(sheet_pages(Sheet("Sheet1", [list(row) for row in rows]), BOOK)))
+    page = next(iter(sheet_pages(Sheet("Sheet1", [list(row) for row in rows]), CONTEXT)))
     return page.register, list(page.lines)
 
 
@@ -26,7 +26,7 @@ def visit(day: str) -> list[Any]:
     return [1, day, "张三丰", "李四光", "松坪村", "入户"]
 
 
-def test_a_year_left_out_is_the_books_year_though_one_line_names_another() -> None:
+def test_omitted_year_is_the_workbook_year_despite_one_other_year() -> None:
     days = ["2022年12月6日", "1月6日", "2月3日", "3月1日", "4月9日"]
     _, lines = read(VISITS, *map(visit, days))
     assert [line.values["visited_on"].year for line in lines] == [2022, 2023, 2023, 2023, 2023]
@@ -45,7 +45,7 @@ def test_a_completion_late_in_the_year_stays_in_the_year() -> None:
     assert [line.values["completed_on"] for line in lines] == [dt.date(2023, 12, 23)] * 3
 
 
-def test_a_wide_group_is_a_second_header_line_though_both_lines_are_as_long() -> None:
+def test_wide_group_row_is_detected_as_a_second_header_row() -> None:
     upper = ["序号", "编号", "建议名称", "领衔代表", "办理", "", "", ""]
     lower = ["", "", "", "", "主办单位", "交办日期", "答复日期", "办结日期"]
     row = [1, 7, "关于修路的建议", "张三丰", "镇林业站", "2023.2.1", "2023.3.1", "2023.4.1"]
@@ -67,7 +67,7 @@ def test_the_corner_of_a_matrix_names_both_sides() -> None:
     assert (first["item"], first["home"], first["quantity"]) == ("桌椅", "镇机关代表之家", 10)
 
 
-def test_deputies_may_stand_across_and_marks_may_be_headings_elsewhere() -> None:
+def test_transposed_attendance_matrix_is_read() -> None:
     people = ["张三丰", "李四光", "王五一", "赵六合", "孙七星"]
     register, lines = read(
         ["会议（活动）", "时间", *people],

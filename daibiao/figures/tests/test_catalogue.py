@@ -16,12 +16,12 @@ from daibiao.places.models import Township
 from tests.support.shared_samples import shared
 
 
-def test_every_code_stands_once() -> None:
+def test_figure_codes_are_unique() -> None:
     twice = [code for code, times in Counter(f.code for f in FIGURES).items() if times > 1]
     assert twice == []
 
 
-def test_the_promised_figures_are_there() -> None:
+def test_all_promised_figures_exist() -> None:
     with (shared() / "registers" / "figures.tsv").open(encoding="utf-8") as file:
         promised = {row["code"]: row for row in csv.DictReader(file, delimiter="\t")}
     wanted = {code: (row["name"], row["unit"], row["kind"]) for code, row in promised.items()}
@@ -44,7 +44,7 @@ def test_only_a_rate_has_two_parts_and_both_are_numbers() -> None:
     assert failing(lambda f: all(part.kind in {Kind.STOCK, Kind.FLOW} for part in parts(f))) == []
 
 
-def test_only_a_name_is_read() -> None:
+def test_only_name_figures_have_a_read_function() -> None:
     assert failing(lambda f: (f.read is not None) is (f.kind is Kind.NAME)) == []
 
 
@@ -67,7 +67,7 @@ def parts(figure: Figure) -> list[Figure]:
 
 
 @pytest.mark.django_db
-def test_a_new_column_of_a_register_breaks_no_table_of_parts() -> None:
+def test_new_register_column_does_not_break_breakdowns() -> None:
     """A column may be called what a statement calls one of its own."""
     towns, period = Township.objects.all(), Period.year(2025)
     for figure in FIGURES:

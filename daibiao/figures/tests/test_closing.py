@@ -10,7 +10,6 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
-from daibiao.demo.builders import OPERATOR, an_end
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import Value, count
 from daibiao.figures.tests.office import YEAR, Office, an_office
@@ -24,6 +23,7 @@ from daibiao.people.models import Group, GroupRole, Mandate, Term
 from daibiao.people.term_change import NextTerm, change_term
 from daibiao.places.models import Home
 from daibiao.registers.actions import save
+from tests.support.builders import OPERATOR, an_end
 
 Closing = Callable[[Office, date], object]
 SOME_DAY = date(2022, 3, 1)

@@ -16,7 +16,7 @@ HEARD = "opinions.received"
 
 
 @pytest.fixture
-def heard(office: Office) -> Office:
+def office_with_opinions(office: Office) -> Office:
     """Two opinions this year; three in the same time of last year and one behind it."""
     for day in (
         date(2023, 3, 1),
@@ -30,7 +30,7 @@ def heard(office: Office) -> Office:
     return office
 
 
-def test_the_same_rule_is_asked_of_last_year_and_of_the_difference(heard: Office) -> None:
+def test_comparison_applies_the_same_rule_to_last_year(office_with_opinions: Office) -> None:
     wanted = {
         f"{HEARD}@against=last_year": 3,
         f"{HEARD}@against=more": -1,
@@ -38,10 +38,10 @@ def test_the_same_rule_is_asked_of_last_year_and_of_the_difference(heard: Office
         f"{HEARD}@in=1-6@against=last_year": 2,
         f"{HEARD}@against=villages.total": 1,
     }
-    counted = count(heard.alone, YEAR, [require_figure(code) for code in wanted])
+    counted = count(office_with_opinions.alone, YEAR, [require_figure(code) for code in wanted])
     assert {code: result.value for code, result in counted.items()} == wanted
     for result in counted.values():
-        shown = list(list_counted_rows(result.figure, heard.alone, YEAR))
+        shown = list(list_counted_rows(result.figure, office_with_opinions.alone, YEAR))
         expected = result.value if result.numerator is None else result.numerator
         assert recount_rows(result.figure, shown) == expected
 
@@ -52,7 +52,7 @@ def test_an_empty_year_gives_no_difference(office: Office) -> None:
     assert count(office.alone, YEAR, [require_figure(code)])[code].value is None
 
 
-def test_what_cannot_be_compared_is_no_figure() -> None:
+def test_invalid_comparison_code_gives_no_figure() -> None:
     for code in ("homes.names@against=last_year", f"{HEARD}@against=nix", "nix@against=more"):
         assert figure_of(code) is None
     assert figure_of(f"{HEARD}@against=more@against=more") is None

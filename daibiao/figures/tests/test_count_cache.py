@@ -13,7 +13,6 @@ from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
 from daibiao.audit.versions import versions
-from daibiao.demo.builders import OPERATOR
 from daibiao.figures import count_cache
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count_periods
@@ -21,13 +20,14 @@ from daibiao.figures.tests.office import YEAR, Office
 from daibiao.figures.tests.test_closing import CLOSINGS, a_full_office
 from daibiao.matters.models import Opinion
 from daibiao.registers.actions import delete, save, save_new
+from tests.support.builders import OPERATOR
 
 Write = Callable[[Office, date], object]
 YEARS = [YEAR, YEAR.a_year_earlier]
 UNSHRUNK = (Phase.explicit, Phase.generate)  # an example is told by its list already
 
 
-def say_more(here: Office, on: date) -> None:
+def add_opinions(here: Office, on: date) -> None:
     town = here.township
     rows = [
         Opinion(township=town, received_on=on, channel="visit", content=c) for c in "路水电灯桥"
@@ -47,44 +47,48 @@ def take_back_some(here: Office, on: date) -> None:
     delete(rows=list(rows), township=here.township.pk, by=OPERATOR)
 
 
-def only_try(here: Office, on: date) -> None:
+def write_and_roll_back(here: Office, on: date) -> None:
     """Written, counted and rolled back, as a form does that shows what it would change."""
     with transaction.atomic():
-        say_more(here, on)
+        add_opinions(here, on)
         change_one(here, on)
-        agrees(here)
+        assert_cache_matches(here)
         transaction.set_rollback(True)
 
 
-def agrees(here: Office) -> None:
+def assert_cache_matches(here: Office) -> None:
     fresh = count_periods(here.alone, YEARS)
     assert count_periods(here.alone, YEARS, FIGURES, versions()) == fresh
 
 
-WRITES: tuple[Write, ...] = (say_more, change_one, take_back_some, only_try, *CLOSINGS)
+WRITES: tuple[Write, ...] = (
+    add_opinions,
+    change_one,
+    take_back_some,
+    write_and_roll_back,
+    *CLOSINGS,
+)
 
 
-class TestKept(TestCase):
+class TestCountCache(TestCase):
     @settings(settings.get_profile("slow"), phases=UNSHRUNK)
-    @example([(write, day) for day, write in enumerate((say_more, *WRITES, *WRITES[:4]))])
+    @example([(write, day) for day, write in enumerate((add_opinions, *WRITES, *WRITES[:4]))])
     @given(st.lists(st.tuples(st.sampled_from(WRITES), st.integers(0, 20)), max_size=8))
-    def test_kept_numbers_are_what_a_fresh_count_says(
-        self, writes: list[tuple[Write, int]]
-    ) -> None:
+    def test_cached_counts_equal_a_fresh_count(self, writes: list[tuple[Write, int]]) -> None:
         with transaction.atomic(), patch.object(count_cache, "MIN_RANGE_ROWS", 2):
             here = a_full_office()
-            agrees(here)
+            assert_cache_matches(here)
             for write, days in sorted(writes, key=lambda pair: pair[1]):
                 write(here, YEAR.last + timedelta(days=days - 10))
-                agrees(here)
+                assert_cache_matches(here)
             transaction.set_rollback(True)
 
-    def test_a_write_has_only_its_own_table_counted_again(self) -> None:
+    def test_write_invalidates_only_its_own_tables_counts(self) -> None:
         here = a_full_office()
         for _ in range(2):
-            say_more(here, YEAR.last)
+            add_opinions(here, YEAR.last)
             count_periods(here.alone, YEARS, FIGURES, versions())
-        say_more(here, YEAR.last)
+        add_opinions(here, YEAR.last)
         now = versions()
         with CaptureQueriesContext(connection) as asked:
             count_periods(here.alone, YEARS, FIGURES, now)

@@ -6,8 +6,6 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.an_election import a_first_round, an_election, counted, declared
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.elections.models import Election
 from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.counting import TurnoutReading
@@ -24,6 +22,8 @@ from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
+from tests.support.builders import OPERATOR, a_township
+from tests.support.election import a_first_round, an_election, counted, declared
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2027-12-31")]
 YEAR = Period.year(2027)
@@ -67,7 +67,7 @@ def voted(town: Township) -> Election:
     return election
 
 
-def test_every_figure_is_what_the_table_of_statistics_counts() -> None:
+def test_election_figures_match_the_statistics_table() -> None:
     town = a_township()
     election = voted(town)
     numbers = sum_statistics(compute_statistics(ElectionRecords(election)).values())
@@ -83,7 +83,7 @@ def test_every_figure_is_what_the_table_of_statistics_counts() -> None:
         assert rows[0].title == "第1选区"
 
 
-def test_no_election_is_no_zero() -> None:
+def test_without_an_election_figures_are_not_zero() -> None:
     town = a_township()
     assert {number.value for number in figures(town).values()} == {None}
     an_election(town)

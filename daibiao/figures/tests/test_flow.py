@@ -58,7 +58,7 @@ def test_topics_and_resolutions_are_counted_one_by_one(office: Office) -> None:
     assert office.value("sessions.attendance_rate") == Decimal("88.1")
 
 
-def test_leave_is_leave_and_absence_from_a_session_is_remembered(office: Office) -> None:
+def test_leave_and_session_absence_are_counted_separately(office: Office) -> None:
     session = office.event(DAY, EventKind.SESSION)
     other = office.event(DAY)
     for event, presences in ((session, ("sick", "absent")), (other, ("present", "absent"))):
@@ -85,7 +85,7 @@ def test_a_deputy_who_reports_twice_is_one_deputy_and_two_reports(office: Office
     assert office.value("deputy_reports.voters") == 60
 
 
-def test_who_received_on_two_days_is_one_deputy(office: Office) -> None:
+def test_deputy_on_two_reception_days_is_counted_once(office: Office) -> None:
     for visitors in (3, None):
         day = Reception.objects.create(event=office.event(DAY), visitors=visitors)
         day.received_by.set(office.deputies[:1])
@@ -105,7 +105,7 @@ def test_a_household_visited_twice_is_one_household_and_two_visits(office: Offic
     assert office.value("visits.phone") == 1
 
 
-def test_all_who_went_together_have_visited_and_each_once(office: Office) -> None:
+def test_joint_visit_counts_once_for_each_deputy(office: Office) -> None:
     first, second, third = *office.deputies, office.deputy("李三")
     seen = {"township": office.township, "visited_on": DAY, "form": "home"}
     for head, leader, others in (("张三", first, [second, third]), ("李四", second, [first])):
@@ -166,7 +166,7 @@ def test_a_paper_refused_or_withdrawn_is_not_pending(office: Office) -> None:
     assert office.value("suggestions.pending") == 1
 
 
-def test_a_case_with_three_deputies_is_one_case(office: Office) -> None:
+def test_case_with_three_deputies_counts_once(office: Office) -> None:
     case = Dispute.objects.create(
         township=office.township, found_on=DAY, outcome="oral", settled_on=DAY, amount=500
     )
@@ -220,7 +220,7 @@ def test_a_rate_is_rounded_half_up_to_one_decimal(
     assert rate(numerator, denominator) == Decimal(value)
 
 
-def test_a_rate_over_nothing_is_nothing() -> None:
+def test_rate_with_zero_denominator_is_none() -> None:
     assert rate(0, 0) is None
     assert rate(3, 0) is None
 

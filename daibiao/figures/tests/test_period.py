@@ -34,7 +34,7 @@ def test_a_flow_counts_from_the_first_day_to_the_cut_off_day(
 
 
 @pytest.mark.parametrize("standing", ["planned", "postponed", "cancelled", "void"])
-def test_what_is_not_confirmed_never_counts(office: Office, standing: str) -> None:
+def test_unconfirmed_rows_are_not_counted(office: Office, standing: str) -> None:
     Training.objects.create(event=office.event(YEAR.first, standing=standing), category="law")
     assert office.value("training.sessions") == 0
 

@@ -174,7 +174,7 @@ def values(office: Office) -> dict[str, Value]:
     return {code: counted.value for code, counted in figures.items() if code != "town.name"}
 
 
-class TestWhateverStandsInTheBooks(TestCase):
+class TestFigureInvariants(TestCase):
     @settings(settings.get_profile("slow"))
     @given(books=books)
     def test_the_rows_behind_every_figure_add_up_to_it(self, books: list[Fact]) -> None:
@@ -236,7 +236,7 @@ class TestWhateverStandsInTheBooks(TestCase):
 
     @settings(settings.get_profile("slow"))
     @given(books=books)
-    def test_two_periods_at_once_say_what_each_says_alone(self, books: list[Fact]) -> None:
+    def test_counting_two_periods_together_equals_counting_each(self, books: list[Fact]) -> None:
         office = written("qinghe", books)
         years = [YEAR, BEFORE]
         assert count_periods(office.alone, years) == [count(office.alone, year) for year in years]

@@ -8,7 +8,6 @@ from decimal import Decimal
 import pytest
 
 from daibiao.activities.models import Bulletin
-from daibiao.demo import builders
 from daibiao.figures.codes import require_figure
 from daibiao.figures.contributions import share_code
 from daibiao.figures.count import Value, count
@@ -16,6 +15,7 @@ from daibiao.lib.periods import Period
 from daibiao.matters.models import Bill, Suggestion
 from daibiao.money.models import FundEntry
 from daibiao.places.models import Township
+from tests.support import builders
 
 pytestmark = pytest.mark.django_db
 DAY = date(2025, 3, 1)

@@ -14,7 +14,6 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.demo.builders import OPERATOR
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.required_columns import COUNTING
 from daibiao.lib.periods import Period
@@ -23,6 +22,7 @@ from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR
 from tests.support.counted_states import COUNTED_STATES
 from tests.support.five_roles import Roles
 

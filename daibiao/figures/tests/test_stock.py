@@ -16,7 +16,7 @@ DAY = timedelta(days=1)
 NEXT = YEAR.last + DAY
 
 
-def test_two_persons_of_one_name_are_two(office: Office) -> None:
+def test_namesakes_count_as_two_people(office: Office) -> None:
     for person in office.deputies:
         office.mandate(person)
     assert office.value("deputies.persons") == 2
@@ -31,7 +31,7 @@ def test_a_person_with_two_seats_is_one_person_and_two_seats(office: Office) -> 
     assert office.value("deputies.dual") == 1
 
 
-def test_a_second_seat_that_ended_makes_nobody_hold_two(office: Office) -> None:
+def test_ended_second_mandate_is_not_counted_as_dual(office: Office) -> None:
     person = office.deputies[0]
     office.mandate(person)
     office.mandate(person, level="county", ended_on=YEAR.last)
@@ -72,7 +72,7 @@ def test_a_vice_leader_of_two_groups_counts_once(office: Office) -> None:
     assert office.value("groups.vice_leaders") == 1
 
 
-def test_who_has_left_the_group_or_the_office_is_no_member(office: Office) -> None:
+def test_members_who_left_the_group_or_office_are_not_counted(office: Office) -> None:
     group = Group.objects.create(township=office.township, name="第一小组")
     there, gone = office.deputies
     office.mandate(there)
@@ -127,7 +127,7 @@ def test_homes_are_named_the_townships_own_first_then_by_plaque(office: Office) 
 
 
 @pytest.mark.parametrize("home", ["代表之家", "人大代表之家"])
-def test_a_home_called_like_all_homes_keeps_its_name(office: Office, home: str) -> None:
+def test_home_with_a_generic_name_keeps_it(office: Office, home: str) -> None:
     Home.objects.filter(pk=office.home.pk).update(name=home)
     assert office.value("homes.names") == [home]
 
@@ -165,7 +165,7 @@ def test_without_a_standard_no_home_is_called_equipped(office: Office) -> None:
 
 
 @pytest.mark.parametrize(("is_fixed", "equipped"), [(True, 0), (False, 1)])
-def test_what_the_county_has_fixed_is_demanded_too(
+def test_fixed_county_standard_also_applies_to_equipped_homes(
     office: Office,
     is_fixed: bool,  # noqa: FBT001
     equipped: int,
@@ -179,7 +179,7 @@ def test_what_the_county_has_fixed_is_demanded_too(
     assert office.value("homes.equipped") == equipped
 
 
-def test_a_village_merged_away_is_no_village(office: Office) -> None:
+def test_merged_village_is_not_counted(office: Office) -> None:
     Village.objects.filter(pk=office.villages[0].pk).update(retired_on=YEAR.last)
     assert office.value("villages.total") == 1
 

@@ -1,4 +1,4 @@
-"""A file is kept once, hangs on a row, and goes when nobody needs it."""
+"""Attachments are stored once, linked to rows, and deleted when unreferenced."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ import pytest
 from pytest_django import Settings
 
 from daibiao.audit.queries import first_broken, history_of
-from daibiao.demo.builders import OPERATOR, a_township, some_opinions
 from daibiao.files import store
 from daibiao.files.actions import IncomingFile, attach, clean, describe, detach
 from daibiao.files.models import Attachment
@@ -20,6 +19,7 @@ from daibiao.matters.models import Opinion
 from daibiao.registers.actions import delete
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.voiding import NeedsReason
+from tests.support.builders import OPERATOR, a_township, some_opinions
 
 pytestmark = pytest.mark.django_db
 
@@ -42,7 +42,7 @@ def stored() -> set[str]:
     return {path.name for path in store.folder().rglob("*") if path.is_file()}
 
 
-def test_a_photo_hangs_on_its_row_and_stands_in_its_history(row: Opinion) -> None:
+def test_attached_photo_appears_on_its_row_and_in_its_history(row: Opinion) -> None:
     photo = put(row, a_photo())
     assert files_of(row) == [photo]
     assert store.is_intact(photo.digest)
@@ -62,14 +62,14 @@ def test_the_same_photo_on_two_rows_is_stored_once(row: Opinion) -> None:
     assert list(counted.values_list("files", flat=True)) == [1, 1, 0]
 
 
-def test_the_same_photo_twice_on_one_row_is_said(row: Opinion) -> None:
+def test_duplicate_photo_on_one_row_is_refused(row: Opinion) -> None:
     put(row, a_photo())
     with pytest.raises(FileRejected, match="已经有同样的一份"):
         put(row, a_photo(), "又一张.jpg")
     assert len(files_of(row)) == 1
 
 
-def test_an_empty_file_and_one_too_many_are_said(row: Opinion) -> None:
+def test_empty_file_and_too_many_files_are_refused(row: Opinion) -> None:
     with pytest.raises(FileRejected, match="0 字节"):
         put(row, b"")
     for number in range(MAX_FILES_PER_ROW):
@@ -79,7 +79,7 @@ def test_an_empty_file_and_one_too_many_are_said(row: Opinion) -> None:
     assert len(files_of(row)) == MAX_FILES_PER_ROW
 
 
-def test_who_may_not_write_the_row_attaches_nothing(row: Opinion) -> None:
+def test_attachment_changes_need_write_permission(row: Opinion) -> None:
     stranger = Author(user=7, townships=frozenset({row.township_id + 1}))
     with pytest.raises(NotAllowed):
         put(row, a_photo(), by=stranger)
@@ -100,14 +100,14 @@ def test_a_file_is_taken_off_with_a_reason(row: Opinion) -> None:
     assert history_of([("matters.Opinion", row.pk)])[-1].change == {"why": "会场.jpg，传错了"}
 
 
-def test_bytes_go_a_day_after_the_last_row_let_them_go(row: Opinion) -> None:
-    photo, kept = put(row, a_photo()), put(row, a_photo(colour="red"))
+def test_file_bytes_are_deleted_a_day_after_the_last_reference(row: Opinion) -> None:
+    photo, other_photo = put(row, a_photo()), put(row, a_photo(colour="red"))
     detach(attachment=photo, reason="传错了", by=OPERATOR)
     assert clean(by=OPERATOR) == 0, "they are young: a row may be on its way"
     for path in store.folder().rglob("*"):
         os.utime(path, (0, 0))
     assert clean(by=OPERATOR) == 1
-    assert stored() == {kept.digest, f"{kept.digest}.small"}
+    assert stored() == {other_photo.digest, f"{other_photo.digest}.small"}
     assert clean(by=OPERATOR) == 0
 
 

@@ -1,4 +1,4 @@
-"""What a file is, is said by its content; what cannot be taken is said in one sentence."""
+"""File types are detected from content; unsupported files are refused with advice."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ from daibiao.files.tests.samples import (
         (an_office_file("xl/workbook.xml"), FileKind.SHEET),
     ],
 )
-def test_a_file_is_what_its_content_is(content: bytes, kind: FileKind) -> None:
+def test_file_type_is_detected_from_content(content: bytes, kind: FileKind) -> None:
     assert kind_of(content) is kind
 
 
@@ -47,7 +47,7 @@ def test_a_file_is_what_its_content_is(content: bytes, kind: FileKind) -> None:
         (b"RIFF\0\0\0\0WAVEfmt ", ".wav"),
     ],
 )
-def test_what_telephones_record_is_taken(content: bytes, ending: str) -> None:
+def test_phone_audio_formats_are_accepted(content: bytes, ending: str) -> None:
     assert kind_of(content) is FileKind.VOICE
     name = clean_file_name("录音.bin", FileKind.VOICE, content)
     assert name == f"录音{ending}"
@@ -73,15 +73,15 @@ def test_what_telephones_record_is_taken(content: bytes, ending: str) -> None:
         (an_office_file("word/document.xml", "word/vbaProject.bin"), "宏"),
     ],
 )
-def test_what_is_not_taken_is_told_what_to_do(content: bytes, advice: str) -> None:
+def test_unsupported_file_is_refused_with_advice(content: bytes, advice: str) -> None:
     with pytest.raises(FileRejected, match=advice):
         kind_of(content)
 
 
-def test_a_photo_is_turned_upright_and_forgets_where_it_was_taken() -> None:
-    brought = a_photo(400, 300)
-    assert b"SECRETPLACE" in brought
-    picture = normalize_picture(brought)
+def test_photo_is_rotated_upright_and_stripped_of_location() -> None:
+    original = a_photo(400, 300)
+    assert b"SECRETPLACE" in original
+    picture = normalize_picture(original)
     assert (picture.width, picture.height) == (300, 400)
     assert b"SECRET" not in picture.content
     with Image.open(BytesIO(picture.content)) as image:
@@ -96,7 +96,7 @@ def test_a_large_photo_is_shrunk_and_a_long_screenshot_stays_readable() -> None:
     assert (long.width, long.height) == (1080, 9000)
 
 
-def test_what_is_transparent_is_seen_on_white_paper() -> None:
+def test_transparency_is_flattened_onto_white() -> None:
     picture = normalize_picture(a_picture("PNG", "RGBA"))
     with Image.open(BytesIO(picture.content)) as image:
         assert image.getpixel((5, 5)) == (255, 255, 255)
@@ -117,7 +117,7 @@ def test_a_damaged_picture_and_a_bomb_are_refused() -> None:
         normalize_picture(a_picture("PNG", "1", (20_000, 20_000)))
 
 
-def test_what_must_be_unpacked_whole_is_judged_by_its_head(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_pixel_limit_is_checked_from_the_image_header(monkeypatch: pytest.MonkeyPatch) -> None:
     """A camera's own JPEG may have as many dots as today's telephones make."""
     monkeypatch.setattr(pictures, "MAX_PIXELS", 10_000_000)
     assert normalize_picture(a_photo(8000, 4000)).width == SHORT_SIDE
@@ -126,7 +126,7 @@ def test_what_must_be_unpacked_whole_is_judged_by_its_head(monkeypatch: pytest.M
         normalize_picture(a_photo(8000, 4000, progressive=True))
 
 
-def test_a_name_has_no_folder_and_the_ending_of_its_content() -> None:
+def test_file_name_drops_folders_and_gets_its_contents_extension() -> None:
     assert clean_file_name("C:\\照片\\会场.exe", FileKind.PICTURE, b"") == "会场.jpg"
     assert clean_file_name("../../etc/passwd", FileKind.PDF, b"") == "passwd.pdf"
     assert clean_file_name("", FileKind.PICTURE, b"") == "图片.jpg"

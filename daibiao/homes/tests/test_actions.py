@@ -5,16 +5,16 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township
 from daibiao.events.models import Event, EventKind
 from daibiao.homes.actions import put_up_boards, take_board_down
 from daibiao.homes.models import Reception, WallBoard
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_township
 
 pytestmark = pytest.mark.django_db
 
 
-def test_a_reception_names_who_was_on_the_rota_and_who_came() -> None:
+def test_reception_stores_scheduled_and_actual_deputies() -> None:
     town = a_township()
     home, first, second = a_home(town), a_deputy(town), a_deputy(town, "李玉梅")
     event = Event(township=town, kind=EventKind.RECEPTION, title="接待日", home=home)
@@ -24,7 +24,7 @@ def test_a_reception_names_who_was_on_the_rota_and_who_came() -> None:
     assert list(reception.received_by.all()) == [second]
 
 
-def test_a_board_comes_down_once() -> None:
+def test_board_can_be_taken_down_only_once() -> None:
     town = a_township()
     board = WallBoard(home=a_home(town), board="接待制度", put_up_on=date(2025, 3, 1))
     put_up_boards(boards=[board], township=town.pk, by=OPERATOR)

@@ -1,4 +1,4 @@
-"""What a check finds of equipment stands in its book as well; by it a home is complete."""
+"""Equipment checks update the equipment register and decide whether a home is complete."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_home, a_township
 from daibiao.figures.count import count
 from daibiao.homes.actions import (
     check_home,
@@ -23,6 +22,7 @@ from daibiao.lib.periods import Period
 from daibiao.people.models import Group
 from daibiao.places.models import Home, HomeState, Township
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_home, a_township
 
 pytestmark = pytest.mark.django_db
 DAY = date(2025, 11, 20)
@@ -46,7 +46,7 @@ def complete(home: Home) -> object:
     return count(towns, Period.year(2025))["homes.equipped"].value
 
 
-def test_a_home_is_complete_when_everything_was_found_and_no_longer_when_not(home: Home) -> None:
+def test_home_is_complete_only_while_the_last_check_found_everything(home: Home) -> None:
     assert complete(home) == 0
     check_all(home, Result.HAS)
     assert complete(home) == 1
@@ -57,7 +57,7 @@ def test_a_home_is_complete_when_everything_was_found_and_no_longer_when_not(hom
     assert Equipment.objects.count() == 2
 
 
-def test_what_was_missing_is_known_until_the_next_check(home: Home) -> None:
+def test_missing_items_are_reported_until_the_next_check(home: Home) -> None:
     check_all(home, Result.MISSING, date(2025, 3, 1))
     assert len(last_checks([home], DAY)[home.pk].missing) == 2
     assert last_checks([home], date(2025, 2, 28)) == {}
@@ -77,7 +77,7 @@ def test_a_new_board_takes_the_place_of_the_old_one(home: Home) -> None:
         hang_board(board=new, on=DAY, by=OPERATOR)
 
 
-def test_a_merged_home_gives_its_groups_away_and_keeps_its_rows(home: Home) -> None:
+def test_merged_home_hands_over_its_groups_and_keeps_its_rows(home: Home) -> None:
     other = Home.objects.create(township=home.township, name="上堡村代表之家")
     group = Group(township=home.township, name="第一小组", home=home)
     record(row=group, roles=[], villages=[], by=OPERATOR)

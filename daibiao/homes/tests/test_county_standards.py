@@ -7,7 +7,6 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_county, a_home, a_township, an_account
 from daibiao.homes.actions import check_home, drop_standard, save_standard
 from daibiao.homes.models import HomeCheck, HomeStandard
 from daibiao.homes.queries import offered_to, standards_for
@@ -17,6 +16,7 @@ from daibiao.people.queries import author_of
 from daibiao.places.models import County
 from daibiao.registers.actions import StillUsed
 from daibiao.registers.author import NotAllowed
+from tests.support.builders import OPERATOR, a_county, a_home, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 ITEMS = "设施：桌椅\n簿册:接待簿"
@@ -27,7 +27,7 @@ def given(county: County, *, is_fixed: bool, name: str = "十有") -> HomeStanda
     return save_standard(standard=standard, wanted=read_items(ITEMS), by=OPERATOR)
 
 
-def test_what_is_fixed_holds_and_what_is_open_is_offered() -> None:
+def test_fixed_county_standard_applies_and_an_open_one_is_offered() -> None:
     county = a_county()
     town, stranger = a_township(county=county), a_township("bieshan", "别山镇", a_county("别县"))
     alone = a_township("alone", "无县镇")
@@ -40,14 +40,14 @@ def test_what_is_fixed_holds_and_what_is_open_is_offered() -> None:
         assert [*standards_for(other), *offered_to(other)] == []
 
 
-def test_an_item_that_left_the_list_is_no_longer_a_must() -> None:
+def test_removed_standard_item_is_no_longer_required() -> None:
     standard = given(a_county(), is_fixed=True)
     assert lines_of(standard) == "设施：桌椅\n簿册：接待簿"
     save_standard(standard=standard, wanted=read_items("设施：桌椅\n上墙：制度"), by=OPERATOR)
     assert lines_of(standard) == "设施：桌椅\n上墙：制度"
 
 
-def test_only_the_county_writes_it() -> None:
+def test_only_the_county_can_edit_its_standard() -> None:
     county = a_county()
     standard = given(county, is_fixed=True)
     clerk = author_of(an_account(Role.CLERK, a_township(county=county)))
@@ -57,7 +57,7 @@ def test_only_the_county_writes_it() -> None:
         drop_standard(standard=standard, by=clerk)
 
 
-def test_it_goes_only_while_no_home_was_checked_by_it() -> None:
+def test_standard_used_by_a_check_cannot_be_deleted() -> None:
     county = a_county()
     home = a_home(a_township(county=county))
     unused, used = given(county, is_fixed=False, name="五有"), given(county, is_fixed=True)

@@ -4,11 +4,11 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.builders import a_home, a_township
 from daibiao.events.models import Event, EventKind
 from daibiao.homes.models import Reception
 from daibiao.homes.queries import due
 from daibiao.places.models import Township
+from tests.support.builders import a_home, a_township
 
 pytestmark = pytest.mark.django_db
 
@@ -38,12 +38,12 @@ def test_a_reception_day_is_announced_three_days_ahead(town: Township) -> None:
     assert len(due(town, date(2025, 11, 14))) == 1
 
 
-def test_a_day_that_passed_waits_for_its_line(town: Township) -> None:
+def test_past_reception_day_stays_due_until_recorded(town: Township) -> None:
     (task,) = due(town, date(2025, 11, 22))
     assert "还没有登记" in task.title
 
 
-def test_what_was_held_or_called_off_is_not_due(town: Township) -> None:
+def test_held_cancelled_or_void_reception_is_not_due(town: Township) -> None:
     for standing in ("confirmed", "cancelled", "void"):
         Event.objects.update(standing=standing)
         assert due(town, date(2025, 11, 20)) == []

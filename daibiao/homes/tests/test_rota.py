@@ -1,4 +1,4 @@
-"""Which days, who comes, and how both are said."""
+"""Rota days, their assignment to deputies, and their description."""
 
 from __future__ import annotations
 
@@ -37,16 +37,14 @@ def test_only_days_inside_the_period_are_given() -> None:
 
 
 @given(deputies=st.integers(1, 20), days=st.integers(0, 30), each=st.integers(1, 4))
-def test_nobody_comes_more_than_once_oftener_than_another(
-    deputies: int, days: int, each: int
-) -> None:
+def test_rota_duty_counts_differ_by_at_most_one(deputies: int, days: int, each: int) -> None:
     rota = assign_duties(days_of_month(Period.year(2026), 1) * 3, range(deputies), {}, each)[:days]
     came = Counter(who for _, chosen in rota for who in chosen)
     assert max(came.values(), default=0) - min(came[who] for who in range(deputies)) <= 1
     assert all(len(set(chosen)) == min(each, deputies) for _, chosen in rota)
 
 
-def test_who_came_often_before_waits() -> None:
+def test_rota_prefers_deputies_with_fewer_past_duties() -> None:
     rota = assign_duties(days_of_month(YEAR, 15)[:2], ["甲", "乙"], {"甲": 2}, 1)
     assert [chosen for _, chosen in rota] == [["乙"], ["乙"]]
 
@@ -64,10 +62,10 @@ def test_who_came_often_before_waits() -> None:
         ([date(2026, m, m * 2) for m in range(1, 7)], "1月2日、2月4日、3月6日、4月8日等6天"),
     ],
 )
-def test_days_are_said_shortly(days: list[date], expected: str) -> None:
+def test_rota_days_are_summarised_briefly(days: list[date], expected: str) -> None:
     assert describe_days(days) == expected
 
 
-def test_one_odd_day_does_not_break_a_rule() -> None:
+def test_one_extra_day_does_not_break_the_rota_rule() -> None:
     assert describe_pattern([*days_of_month(YEAR, 15), date(2026, 5, 21)]) == "每月15日"
     assert describe_pattern(days_of_month(YEAR, 15)[:2]) == ""

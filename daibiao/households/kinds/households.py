@@ -58,7 +58,7 @@ CONSENTED = Column(
 
 
 def require_consent(by: Author) -> None:
-    """Raise ConfirmationNeeded if the author has still to confirm saving an income without consent."""
+    """Raise ConfirmationNeeded until the author confirms saving an income without consent."""
     question = Question("income_consent", NOT_ASKED, CONSENT)
     if by.confirmed is not None and question.mark not in by.confirmed:
         raise ConfirmationNeeded([question])

@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.households.actions import unlink_household
 from daibiao.households.models import Household, Pairing
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_deputy, a_township
 
 pytestmark = pytest.mark.django_db
 

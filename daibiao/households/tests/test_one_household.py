@@ -8,7 +8,6 @@ from decimal import Decimal
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.figures.count import count
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.models import Attachment
@@ -25,6 +24,7 @@ from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.joined_fields import WriteContext
 from daibiao.registers.row_creation import record
 from daibiao.registers.voiding import NeedsReason
+from tests.support.builders import OPERATOR, a_deputy, a_township
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2025, 11, 18)
@@ -58,15 +58,15 @@ def test_a_household_is_passed_on_and_the_pairing_before_ends(household: Househo
     ]
 
 
-def test_a_form_names_all_who_are_in_charge(household: Household) -> None:
+def test_form_lists_every_responsible_deputy(household: Household) -> None:
     town, first = household.township, Person.objects.get()
     writing = WriteContext(town.pk, 2025, OPERATOR)
     second, third = a_deputy(town, "李秀英"), a_deputy(town, "马福来")
 
     def now(**typed: object) -> list[object]:
         write_pairings(household, typed, writing)
-        told = read_pairings(household)
-        return [told["deputy"], *told["other_deputies"]]
+        history = read_pairings(household)
+        return [history["deputy"], *history["other_deputies"]]
 
     assert now(other_deputies=(second, first)) == [first, second], "who leads is not named twice"
     assert now(deputy=second) == [second], "who was beside leads now"
@@ -76,7 +76,7 @@ def test_a_form_names_all_who_are_in_charge(household: Household) -> None:
     assert {*ended} == {first.pk, third.pk}
 
 
-def test_a_household_of_who_is_no_deputy_any_more_is_due(household: Household) -> None:
+def test_household_of_a_former_deputy_is_due_for_reassignment(household: Household) -> None:
     deputy = Person.objects.get()
     assert due(household.township, TODAY) == []
     leave(deputy, TODAY)
@@ -102,7 +102,7 @@ def test_no_income_is_kept_without_the_day_of_consent(household: Household) -> N
     assert load_history(household, TODAY).totals == [(2025, Decimal(12300))]
 
 
-def test_what_an_older_book_says_was_done_is_not_counted_twice(household: Household) -> None:
+def test_imported_done_count_is_not_added_to_completed_measures(household: Household) -> None:
     plan = AssistancePlan(
         township=household.township, household=household, head="赵金锁", measures_done=1
     )
@@ -114,7 +114,7 @@ def test_what_an_older_book_says_was_done_is_not_counted_twice(household: Househ
     assert AssistancePlan.objects.get().measures_done == 2
 
 
-def test_a_household_is_forgotten_and_every_count_stays_true(household: Household) -> None:
+def test_anonymizing_a_household_preserves_all_counts(household: Household) -> None:
     town = household.township
     deputy = Person.objects.get()
     visit = Visit(township=town, household=household, deputy=deputy, visited_on=TODAY, form="home")

@@ -1,4 +1,4 @@
-"""What households earn by their trade, told of none; what they want to learn, beside courses."""
+"""Anonymous income averages by industry, and training requests matched to courses."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from decimal import Decimal
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_township, a_training
 from daibiao.households.models import Household, IncomeSurvey, Visit
 from daibiao.households.trends import (
     ALL,
@@ -18,11 +17,12 @@ from daibiao.households.trends import (
 )
 from daibiao.lib.periods import Period
 from daibiao.registers.row_creation import record, record_all
+from tests.support.builders import OPERATOR, a_township, a_training
 
 pytestmark = pytest.mark.django_db
 
 
-def test_no_mean_tells_what_one_household_earns() -> None:
+def test_averages_do_not_reveal_a_single_households_income() -> None:
     town = a_township()
     surveys = [
         IncomeSurvey(
@@ -46,14 +46,17 @@ def test_no_mean_tells_what_one_household_earns() -> None:
     }
 
 
-def test_a_wish_stands_beside_the_training_that_meets_it() -> None:
+def test_training_requests_are_matched_to_trainings() -> None:
     town = a_township()
     first = record(row=Household(township=town, head="赵金锁", skill="果树修剪"), by=OPERATOR)
     day = date(2025, 3, 1)
     visit = Visit(township=town, household=first, head="赵金锁", visited_on=day, needs="想学养牛")
     record(row=visit, by=OPERATOR)
     a_training(town)
-    met = {wish.skill: len(wish.held) for wish in find_requested_trainings(town, Period.year(2025))}
+    met = {
+        skill_request.skill: len(skill_request.held)
+        for skill_request in find_requested_trainings(town, Period.year(2025))
+    }
     assert met == {"果树修剪": 1, "养牛": 0}
     assert teaches_skill("养牛", "肉牛养殖技术")
     assert not teaches_skill("养羊", "肉牛养殖技术")

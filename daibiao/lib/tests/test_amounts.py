@@ -30,7 +30,7 @@ def test_digits_separators_width_and_units_change_nothing(number: int) -> None:
 
 
 @given(text=st.text(max_size=20))
-def test_no_text_makes_the_reader_stumble(text: str) -> None:
+def test_amount_parser_never_raises(text: str) -> None:
     amounts.read(text)
 
 
@@ -62,13 +62,13 @@ def test_none_is_zero(text: str) -> None:
     ("text", "value"),
     [("40多人", 40), ("十余人", 10), ("约30人", 30), ("近20人次", 20), ("30人左右", 30)],
 )
-def test_about_a_number_is_said(text: str, value: int) -> None:
+def test_approximate_number_is_flagged(text: str, value: int) -> None:
     amount = amounts.read(text)
     assert (amount.value, amount.about) == (value, True)
 
 
 @pytest.mark.parametrize("text", ["几人", "未统计", "数十人", "若干"])
-def test_words_are_no_number(text: str) -> None:
+def test_plain_words_give_no_number(text: str) -> None:
     assert amounts.read(text).value is None
 
 
@@ -80,7 +80,7 @@ def test_two_numbers_in_one_cell_keep_their_words() -> None:
     assert amounts.labelled("人大代表18名，村民65名") == [("人大代表", 18), ("村民", 65)]
 
 
-def test_what_was_reckoned_in_the_cell_is_its_result() -> None:
+def test_arithmetic_in_a_cell_is_evaluated() -> None:
     for text, value in (
         ("12+3", 15),
         ("2×100=200", 200),

@@ -34,7 +34,7 @@ def test_words_of_every_length_are_found(text: str, word: str) -> None:
 
 
 @pytest.mark.parametrize(("text", "word"), [("路灯", "灯路"), ("路，灯", "路灯"), ("", "路")])
-def test_what_is_not_there_is_not_found(text: str, word: str) -> None:
+def test_absent_word_is_not_matched(text: str, word: str) -> None:
     assert not may_hold(text, word)
 
 
@@ -43,5 +43,5 @@ def test_punctuation_alone_asks_for_nothing() -> None:
 
 
 @given(LETTERS, LETTERS, LETTERS)
-def test_whatever_is_in_a_text_is_found_in_it(before: str, word: str, after: str) -> None:
+def test_any_substring_is_matched(before: str, word: str, after: str) -> None:
     assert may_hold(before + word + after, word)

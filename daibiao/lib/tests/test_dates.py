@@ -53,14 +53,14 @@ def test_a_year_at_the_end_is_never_lost(form: str, day: dt.date) -> None:
 
 
 @given(day=DAYS.filter(lambda day: day.day > 12))
-def test_a_number_that_is_no_month_is_the_day(day: dt.date) -> None:
+def test_number_above_twelve_is_the_day(day: dt.date) -> None:
     written = dates.read(f"{day.day}/{day.month}/{day.year}")
     assert written.days == (PartialDate(day.year, day.month, day.day),)
     assert not written.turned
 
 
 @given(text=st.text(max_size=30))
-def test_no_text_makes_the_reader_stumble(text: str) -> None:
+def test_date_parser_never_raises(text: str) -> None:
     dates.read(text)
 
 
@@ -79,18 +79,18 @@ def test_no_text_makes_the_reader_stumble(text: str) -> None:
         ("2024.06", [(2024, 6, None)]),
     ],
 )
-def test_what_is_left_out_stays_open(text: str, days: list[tuple[int | None, ...]]) -> None:
+def test_omitted_date_parts_stay_none(text: str, days: list[tuple[int | None, ...]]) -> None:
     assert [day[:3] for day in dates.read(text).days] == days
 
 
 @pytest.mark.parametrize("text", ["2024年1月12日—13日", "1月12日至13日", "2024.1.12-1.13"])
-def test_a_range_is_one_happening(text: str) -> None:
+def test_date_range_is_parsed_as_one_span(text: str) -> None:
     written = dates.read(text)
     assert written.span
     assert [day.day for day in written.days] == [12, 13]
 
 
-def test_a_third_of_a_month_is_kept() -> None:
+def test_ten_day_period_of_a_month_is_preserved() -> None:
     assert dates.read("11月下旬").days == (PartialDate(None, 11, None, "下旬"),)
 
 
@@ -100,7 +100,7 @@ def test_a_day_that_does_not_exist_is_seen(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "/", "无", "待定", "—"])
-def test_nothing_is_nothing(text: str) -> None:
+def test_empty_text_gives_no_dates(text: str) -> None:
     assert dates.read(text).days == ()
 
 
@@ -109,7 +109,7 @@ def test_a_day_typed_as_a_number_may_have_lost_its_zero() -> None:
     assert not dates.read(7.15).unclear
 
 
-def test_two_days_with_points_are_no_year() -> None:
+def test_dotted_date_range_is_not_read_as_a_year() -> None:
     written = dates.read("12.1-12.3")
     assert written.days == (PartialDate(None, 12, 1), PartialDate(None, 12, 3))
     assert written.span
@@ -129,5 +129,5 @@ def test_rarer_ways_to_write_a_day() -> None:
 
 
 @pytest.mark.parametrize("text", ["2025.3.4", "2025-03-04", "2025年12月31日", "3月4日", "2025/1/9"])
-def test_the_usual_forms_are_read_as_the_long_way_reads_them(text: str) -> None:
+def test_fast_path_agrees_with_the_full_date_parser(text: str) -> None:
     assert dates.read_text(text) == dates._read_any(text)

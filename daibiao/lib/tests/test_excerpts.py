@@ -1,4 +1,4 @@
-"""What is quoted of a long sentence."""
+"""Excerpts of long sentences."""
 
 from __future__ import annotations
 
@@ -18,5 +18,5 @@ from daibiao.lib.excerpts import excerpt
         (14, "实到58名【待核】，会议闭幕"),
     ],
 )
-def test_neither_a_number_nor_a_mark_is_cut_in_two(longest: int, shown: str) -> None:
+def test_excerpt_never_splits_a_number_or_marker(longest: int, shown: str) -> None:
     assert excerpt("实到58名【待核】，会议闭幕", longest) == shown

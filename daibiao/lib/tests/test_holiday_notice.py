@@ -26,7 +26,7 @@ def days_of(text: str, year: int) -> dict[date, bool]:
     return {stated_day.day: stated_day.is_off for stated_day in read_notice(text, year).days}
 
 
-def test_the_notice_of_a_year_says_what_the_library_says() -> None:
+def test_parsed_notice_matches_the_holiday_library() -> None:
     notice = read_notice(OF_2026, 1999)
     assert notice.doubts == []
     real = Calendar.of((day, off) for day, _, off in known_days())
@@ -35,7 +35,7 @@ def test_the_notice_of_a_year_says_what_the_library_says() -> None:
     assert [read.is_workday(day) for day in every] == [real.is_workday(day) for day in every]
 
 
-def test_one_part_alone() -> None:
+def test_partial_holiday_notice_is_parsed() -> None:
     text = "一、元旦：1月1日（周四）至3日（周六）放假调休，共3天。1月4日（周日）上班。"
     assert read_notice(text, 2026).days == [
         NoticeDay(date(2026, 1, 1), "元旦", is_off=True),
@@ -63,7 +63,7 @@ def test_a_holiday_over_the_turn_of_the_month() -> None:
     assert notice.days[-1].day == date(2025, 2, 4)
 
 
-def test_off_and_on_in_one_sentence() -> None:
+def test_days_off_and_workdays_in_one_sentence() -> None:
     days = days_of("一、元旦：1月1日至3日放假，1月4日上班。", 2026)
     assert days[date(2026, 1, 3)]
     assert not days[date(2026, 1, 4)]
@@ -82,5 +82,5 @@ def test_off_and_on_in_one_sentence() -> None:
         ("一、元旦：1月1日放假，共1天。", "没有读到国庆节"),
     ],
 )
-def test_what_does_not_agree_is_said(text: str, doubt: str) -> None:
+def test_inconsistent_holiday_notice_reports_doubts(text: str, doubt: str) -> None:
     assert any(doubt in line for line in read_notice(text, 2026).doubts)

@@ -13,7 +13,7 @@ NOW, BEFORE = date(2025, 11, 20), date(2025, 3, 11)
 
 
 @given(st.integers(1, 999))
-def test_what_is_written_is_read_as_the_same_number(number: int) -> None:
+def test_chinese_numerals_round_trip(number: int) -> None:
     assert to_chinese(in_chinese(number)) == number
 
 
@@ -23,12 +23,12 @@ def test_articles_are_numbered_as_laws_number_them(number: int, words: str) -> N
 
 
 @pytest.mark.parametrize("number", [0, 1000, -1])
-def test_there_is_no_such_article(number: int) -> None:
+def test_unknown_article_is_refused(number: int) -> None:
     with pytest.raises(ValueError, match="no number"):
         in_chinese(number)
 
 
-def test_an_article_is_said_in_full() -> None:
+def test_article_is_cited_in_full() -> None:
     assert str(article("代表法", "51(2)", NOW)) == "代表法第五十一条第二款"
 
 
@@ -46,7 +46,7 @@ def test_no_article_stands_twice_on_one_day() -> None:
         assert sum(a.holds_on(NOW) for a in same) <= 1
 
 
-def test_every_article_can_be_said_and_says_something() -> None:
+def test_every_article_has_a_citation_and_text() -> None:
     assert all(str(law_article) and law_article.words for law_article in ARTICLES)
 
 
@@ -67,7 +67,7 @@ def test_an_article_is_cited_as_it_stood_on_the_day(text: str, on: date, names: 
     assert [str(law_article) for law_article in cited(text, on)] == names
 
 
-def test_what_an_article_was_once_called_is_in_the_list() -> None:
+def test_former_article_numbers_are_listed() -> None:
     numbers = {(law_article.law, law_article.number) for law_article in ARTICLES}
     assert all(
         (law_article.law, law_article.once) in numbers

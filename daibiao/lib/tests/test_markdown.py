@@ -13,6 +13,6 @@ def test_no_cell_breaks_the_table() -> None:
     assert last == "| 一\\|二 三 |"
 
 
-def test_code_may_hold_the_sign_of_code() -> None:
+def test_inline_code_may_contain_backticks() -> None:
     assert code("x") == "`x`"
     assert code("a`b") == "``a`b``"

@@ -19,7 +19,7 @@ def test_any_separator_gives_the_same_names(names: list[str], sign: str) -> None
 
 
 @given(names=NAMES)
-def test_names_of_two_characters_may_be_stretched(names: list[str]) -> None:
+def test_two_character_names_may_contain_a_space(names: list[str]) -> None:
     stretched = ["\u3000".join(name) if len(name) == 2 else name for name in names]
     assert [name.text for name in read_names("、".join(stretched))] == names
 
@@ -42,15 +42,15 @@ def test_titles_numbers_and_spaces_fall_away(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "无", "/", "—"])
-def test_nobody_is_nobody(text: str) -> None:
+def test_placeholder_text_gives_no_names(text: str) -> None:
     assert read_name(text) is None
     assert read_names(text) == ()
 
 
-def test_and_parts_two_names_but_not_one() -> None:
+def test_conjunction_splits_two_names_but_not_one_name() -> None:
     assert [name.text for name in read_names("胡禾芸和夏椿秀")] == ["胡禾芸", "夏椿秀"]
     assert [name.text for name in read_names("刘和平")] == ["刘和平"]
 
 
-def test_and_others_is_a_note() -> None:
+def test_and_others_suffix_becomes_a_note() -> None:
     assert read_name("李四等3人") == Name("李四", "等3人")

@@ -40,10 +40,10 @@ def test_arabic_numbers_are_read(text: str, value: float) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "XX", "数十", "1.2.3", "第三", "十个", "1至2"])
-def test_what_is_no_number_is_none(text: str) -> None:
+def test_non_number_gives_none(text: str) -> None:
     assert to_number(text) is None
 
 
 @given(st.text(alphabet="一二两三九十百千万亿零〇", max_size=12))
-def test_any_row_of_numerals_is_read_without_complaint(text: str) -> None:
+def test_numeral_parser_never_raises(text: str) -> None:
     assert text == "" or to_chinese(text) is not None

@@ -25,7 +25,7 @@ def test_a_persons_initials_begin_with_the_surnames_own_reading(name: str, lette
     assert spells(letters, name, is_person=True)
 
 
-def test_the_reading_that_a_surname_has_not_is_not_found() -> None:
+def test_non_surname_reading_does_not_match() -> None:
     assert not spells("dxx", "单雄信", is_person=True)
     assert not spells("cqh", "曾庆红", is_person=True)
 
@@ -38,7 +38,7 @@ def test_syllables_and_initials_may_be_mixed_and_begin_anywhere(letters: str) ->
 
 
 @pytest.mark.parametrize("letters", ["", "wjx", "wjgg", "x", "王"])
-def test_other_letters_spell_it_not(letters: str) -> None:
+def test_other_letters_do_not_match(letters: str) -> None:
     assert not spells(letters, "王建国", is_person=True)
 
 

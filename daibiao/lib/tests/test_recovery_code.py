@@ -1,4 +1,4 @@
-"""What stands on paper comes back, and a slip of the pen is told where it is."""
+"""Recovery codes round-trip, and a typo is located."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.lib.recovery_code import InvalidRecoveryCode, format_code, read
 SECRET = bytes.fromhex("00ff10203040506070809ffffe010203")
 
 
-def test_it_is_read_however_it_is_typed() -> None:
+def test_recovery_code_is_parsed_in_any_format() -> None:
     code = format_code(SECRET)
     assert [len(group) for group in code.split()] == [6] * 8
     full_width = code.translate({ord(str(d)): chr(0xFF10 + d) for d in range(10)})
@@ -17,7 +17,7 @@ def test_it_is_read_however_it_is_typed() -> None:
         assert read(typed) == SECRET
 
 
-def test_every_wrong_digit_and_every_exchange_names_its_group() -> None:
+def test_typo_or_transposition_names_its_group() -> None:
     code = format_code(SECRET).replace(" ", "")
     for at, digit in enumerate(code):
         wrong = [code[:at] + str((int(digit) + 1) % 10) + code[at + 1 :]]

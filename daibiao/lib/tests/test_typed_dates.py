@@ -104,7 +104,7 @@ def test_a_date_follows_the_start_of_its_matter(start, is_typed, timing, text, e
         ),
     ],
 )
-def test_a_likely_slip_is_not_moved_by_a_year_unasked(context, text, offered) -> None:
+def test_likely_typo_is_not_silently_moved_by_a_year(context, text, offered) -> None:
     with pytest.raises(InvalidDate) as asked:
         parse_day(text, context)
     assert asked.value.choices == offered
@@ -114,7 +114,7 @@ def test_a_likely_slip_is_not_moved_by_a_year_unasked(context, text, offered) ->
     today=st.dates(date(2024, 1, 1), date(2032, 12, 31)),
     typed=st.dates(date(2025, 1, 1), date(2025, 12, 31)),
 )
-def test_a_happening_is_the_latest_such_day_and_a_deadline_the_next(today, typed) -> None:
+def test_past_date_takes_the_latest_year_and_deadline_the_next(today, typed) -> None:
     text = f"{typed.month}月{typed.day}日"
     days = [typed.replace(year=today.year + step) for step in (-1, 0, 1)]
     latest, coming = max(d for d in days if d <= today), min(d for d in days if d >= today)

@@ -20,7 +20,9 @@ def test_a_deadline_never_falls_on_a_day_off(day: date, count: int) -> None:
 
 
 @given(DAYS, DAYS, COUNTS, COUNTS)
-def test_later_or_longer_never_ends_earlier(one_day: date, two: date, few: int, many: int) -> None:
+def test_deadline_is_monotonic_in_start_and_length(
+    one_day: date, two: date, few: int, many: int
+) -> None:
     first, second = sorted((one_day, two))
     less, more = sorted((few, many))
     assert REAL.add_workdays(first, less) <= REAL.add_workdays(second, more)
@@ -67,16 +69,16 @@ def test_five_working_days_without_a_notice(start: date, end: date, unknown: int
     assert REAL.first_unknown_year(start, end) == unknown
 
 
-def test_a_single_day_of_a_year_does_not_make_it_known() -> None:
+def test_single_holiday_entry_does_not_make_a_year_known() -> None:
     assert not Calendar.of([(date(2030, 1, 1), True)]).knows(2030)
 
 
-def test_no_day_before_today_is_asked_for() -> None:
+def test_negative_workday_count_is_refused() -> None:
     with pytest.raises(ValueError, match="below 0"):
         REAL.add_workdays(date(2025, 1, 1), -1)
 
 
-def test_every_day_on_duty_is_a_weekend_day() -> None:
+def test_every_make_up_workday_is_a_weekend_day() -> None:
     assert all(day.weekday() >= 5 for day in REAL.on)
     assert min(REAL.off) - timedelta(days=366) < date(2004, 1, 1)
 

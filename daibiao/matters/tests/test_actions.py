@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.matters.models import Dispute
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_deputy, a_township
 
 pytestmark = pytest.mark.django_db
 DAY = date(2025, 1, 16)

@@ -1,4 +1,4 @@
-"""A suggestion in the hands of units: who decides, what is asked, how long it may take."""
+"""Suggestions assigned to units: permissions, requests and deadlines."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township
 from daibiao.matters.assignments import (
     RequestDetails,
     accept,
@@ -23,7 +22,8 @@ from daibiao.matters.steps.step import StepUnavailable
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.row_creation import record
-from tests.support.step_inputs import hands, unit_of
+from tests.support.builders import OPERATOR, a_county, a_deputy, a_township
+from tests.support.step_inputs import assignment_to, unit_of
 
 pytestmark = pytest.mark.django_db
 HANDED = date(2025, 8, 31)
@@ -39,7 +39,7 @@ def paper() -> Suggestion:
 
 
 def given(paper: Suggestion, *, is_difficult: bool = False) -> Suggestion:
-    to = hands(paper, "村镇建设办", "水利站", "财政所")
+    to = assignment_to(paper, "村镇建设办", "水利站", "财政所")
     return assign_units(paper=paper, hands=to, on=HANDED, is_difficult=is_difficult, by=OPERATOR)
 
 
@@ -47,7 +47,7 @@ def test_the_clock_begins_on_the_day_of_the_hand_over(paper: Suggestion) -> None
     assert given(paper).due_on == date(2025, 11, 30)
 
 
-def test_a_difficult_one_has_six_months(paper: Suggestion) -> None:
+def test_difficult_suggestion_is_due_in_six_months(paper: Suggestion) -> None:
     assert given(paper, is_difficult=True).due_on == date(2026, 2, 28)
 
 
@@ -60,14 +60,14 @@ def test_each_assisting_unit_has_a_part_of_its_own(paper: Suggestion) -> None:
     ]
 
 
-def test_it_is_not_handed_over_before_it_came(paper: Suggestion) -> None:
-    to = hands(paper, "村镇建设办")
+def test_handover_before_receipt_is_refused(paper: Suggestion) -> None:
+    to = assignment_to(paper, "村镇建设办")
     with pytest.raises(ValidationError, match="交办日期不能早于收到时间"):
         assign_units(paper=paper, hands=to, on=date(2025, 7, 31), by=OPERATOR)
 
 
 def test_the_presidium_alone_hands_over(paper: Suggestion) -> None:
-    here, to = frozenset({paper.township_id}), hands(paper, "村镇建设办")
+    here, to = frozenset({paper.township_id}), assignment_to(paper, "村镇建设办")
     clerk = Author(user=7, townships=here)
     elsewhere = Author(user=8, townships=frozenset(), presidiums=frozenset())
     for author in (clerk, elsewhere):
@@ -79,13 +79,13 @@ def test_the_presidium_alone_hands_over(paper: Suggestion) -> None:
     assert assign_units(paper=paper, hands=to, on=HANDED, by=chair).handed_over_on == HANDED
 
 
-def test_it_is_handed_over_once(paper: Suggestion) -> None:
+def test_suggestion_is_handed_over_only_once(paper: Suggestion) -> None:
     given(paper)
     with pytest.raises(StepUnavailable):
         given(paper)
 
 
-def test_a_unit_that_gives_it_back_waits_for_the_presidium(paper: Suggestion) -> None:
+def test_returned_suggestion_waits_for_the_presidium(paper: Suggestion) -> None:
     paper = given(paper)
     asked = RequestDetails(reason="桥归交通部门管", on=date(2025, 9, 5))
     submit_unit_request(paper=paper, asked=asked, by=OPERATOR)
@@ -93,7 +93,10 @@ def test_a_unit_that_gives_it_back_waits_for_the_presidium(paper: Suggestion) ->
     with pytest.raises(StepUnavailable):
         submit_unit_request(paper=paper, asked=asked, by=OPERATOR)
     moved = reassign(
-        paper=paper, hands=hands(paper, "交通站", "水利站"), on=date(2025, 9, 8), by=OPERATOR
+        paper=paper,
+        hands=assignment_to(paper, "交通站", "水利站"),
+        on=date(2025, 9, 8),
+        by=OPERATOR,
     )
     assert state_of_suggestion(moved) is SuggestionState.HANDLED
     assert UnitRequest.objects.get().answer == "granted"
@@ -104,7 +107,7 @@ def test_a_unit_that_gives_it_back_waits_for_the_presidium(paper: Suggestion) ->
     assert list(suggestions_of_unit(unit_of(paper, "交通站"))) == [paper]
 
 
-def test_more_time_ends_with_the_sixth_month(paper: Suggestion) -> None:
+def test_extension_is_limited_to_six_months(paper: Suggestion) -> None:
     paper = given(paper)
     for until in (date(2026, 3, 1), date(2025, 11, 30)):
         with pytest.raises(ValidationError):
@@ -113,13 +116,13 @@ def test_more_time_ends_with_the_sixth_month(paper: Suggestion) -> None:
     assert longer.due_on == date(2026, 2, 28)
 
 
-def test_more_time_is_asked_before_it_is_due(paper: Suggestion) -> None:
+def test_extension_must_be_requested_before_the_deadline(paper: Suggestion) -> None:
     late = RequestDetails(reason="等款", on=date(2025, 12, 1), until=date(2026, 1, 31))
     with pytest.raises(ValidationError, match="已经过了答复期限"):
         submit_unit_request(paper=given(paper), asked=late, by=OPERATOR)
 
 
-def test_what_was_refused_may_be_asked_again(paper: Suggestion) -> None:
+def test_refused_extension_can_be_requested_again(paper: Suggestion) -> None:
     paper = given(paper)
     asked = RequestDetails(reason="等款", on=date(2025, 11, 1), until=date(2026, 1, 31))
     submit_unit_request(paper=paper, asked=asked, by=OPERATOR)
@@ -130,14 +133,14 @@ def test_what_was_refused_may_be_asked_again(paper: Suggestion) -> None:
     assert paper.due_on == date(2025, 11, 30)
 
 
-def test_a_unit_without_a_part_does_nothing_here(paper: Suggestion) -> None:
+def test_unassigned_unit_cannot_act(paper: Suggestion) -> None:
     stranger = unit_of(paper, "派出所")
     stranger.save()
     with pytest.raises(ValidationError, match="没有交给这个单位"):
         accept(paper=given(paper), unit=stranger, on=HANDED, handler="某人", by=OPERATOR)
 
 
-def test_a_unit_that_only_the_book_names_has_its_part(paper: Suggestion) -> None:
+def test_unit_named_by_an_import_can_accept_its_assignment(paper: Suggestion) -> None:
     """From a workbook: nobody pressed anything when it was handed over."""
     unit = unit_of(paper, "水利站")
     unit.save()

@@ -20,7 +20,7 @@ HANDED = date(2025, 8, 18)
         (date(2026, 9, 1), date(2026, 2, 18), "疑难的6个月内"),
     ],
 )
-def test_the_reply_is_due_by_the_book_but_never_later_than_the_law(
+def test_reply_deadline_is_the_recorded_date_capped_by_law(
     written: date | None, ends: date, says: str
 ) -> None:
     due_on, authority = reply_due(HANDED, written, STANDARD)
@@ -28,6 +28,6 @@ def test_the_reply_is_due_by_the_book_but_never_later_than_the_law(
     assert says in authority
 
 
-def test_where_nobody_set_a_number_there_is_no_day() -> None:
+def test_unset_limit_gives_no_deadline() -> None:
     assert FEEDBACK_DAYS_CODE not in STANDARD
     assert days_after(HANDED, FEEDBACK_DAYS_CODE, STANDARD) is None

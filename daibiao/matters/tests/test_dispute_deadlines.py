@@ -1,4 +1,4 @@
-"""The clocks of a dispute: begun in time, thirty days for the court, performed by its day."""
+"""Dispute deadlines: start of mediation, court confirmation and performance."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_township, a_village
 from daibiao.matters.dispute_deadlines import START_DAYS, confirmation_deadline
 from daibiao.matters.models import Dispute
 from daibiao.matters.status import DeadlineContext
@@ -18,6 +17,7 @@ from daibiao.registers.actions import save
 from daibiao.registers.due import Due, Limit, Limits, Urgency
 from daibiao.registers.row_creation import record
 from daibiao.reminders.worklists import open_in_town
+from tests.support.builders import OPERATOR, a_township, a_village
 
 pytestmark = pytest.mark.django_db
 
@@ -55,13 +55,13 @@ def test_the_court_may_be_asked_for_thirty_days_and_not_one_more(town: Township)
     assert cases(town, LAST_DAY + 8 * ONE_DAY, {}) == []
 
 
-def test_nobody_is_urged_to_a_court_that_the_parties_did_not_ask_for(town: Township) -> None:
+def test_court_confirmation_is_not_due_once_applied_for(town: Township) -> None:
     assert confirmation_deadline(an_agreement(town)) == LAST_DAY
     an_agreement(town, confirmation="applied")
     assert cases(town, LAST_DAY, {}) == []
 
 
-def test_the_day_of_an_outcome_follows_the_day_it_was_told_by(town: Township) -> None:
+def test_outcome_date_follows_settled_date_unless_set_separately(town: Township) -> None:
     case = a_case(town, outcome="transferred", settled_on=SETTLED)
     for day in (SETTLED + ONE_DAY, None, SETTLED):
         case.settled_on = day
@@ -74,7 +74,7 @@ def test_the_day_of_an_outcome_follows_the_day_it_was_told_by(town: Township) ->
     assert case.outcome_on == LAST_DAY
 
 
-def test_an_agreement_is_gone_back_to_when_it_should_be_performed(town: Township) -> None:
+def test_agreement_follow_up_is_due_on_its_performance_date(town: Township) -> None:
     an_agreement(town, perform_by=LAST_DAY)
     an_agreement(town, perform_by=LAST_DAY, followed_up_on=LAST_DAY)
     (due,) = cases(town, LAST_DAY, {})
@@ -89,7 +89,7 @@ def test_mediation_begins_in_the_days_that_the_place_has_set(town: Township) -> 
     assert cases(town, date(2025, 10, 21), {}) == []
 
 
-def test_no_clock_names_the_parties(town: Township) -> None:
+def test_deadline_text_does_not_name_the_parties(town: Township) -> None:
     an_agreement(town, confirmation="wanted", perform_by=LAST_DAY)
     for due in cases(town, LAST_DAY, {}):
         assert "孙一" not in f"{due.title}{due.detail}"
@@ -109,7 +109,7 @@ def test_no_clock_names_the_parties(town: Township) -> None:
         ),
     ],
 )
-def test_where_a_dispute_stands_follows_from_its_row(
+def test_dispute_state_is_derived_from_its_fields(
     fields: dict[str, Any], state: DisputeState
 ) -> None:
     assert state_of_dispute(Dispute(**fields)) is state

@@ -7,7 +7,6 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township, an_end
 from daibiao.events.models import Event, EventKind
 from daibiao.matters.drafts import cosign, submit
 from daibiao.matters.models import Suggestion
@@ -17,6 +16,7 @@ from daibiao.people.models import Mandate, Person, Term
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
+from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_end
 
 pytestmark = pytest.mark.django_db
 DAY, LAST = date(2025, 8, 1), date(2025, 8, 10)
@@ -54,27 +54,27 @@ def test_others_sign_until_the_last_day(town: Township, draft: Suggestion) -> No
     assert list(draft.cosponsors.all()) == [first]
 
 
-def test_only_deputies_in_office_sign_with_the_first(town: Township, draft: Suggestion) -> None:
+def test_only_sitting_deputies_can_cosign(town: Township, draft: Suggestion) -> None:
     assert draft.lead
     for person, why in ((one_who_left(town), "不是在任的本级代表"), (draft.lead, "领衔")):
         with pytest.raises(ValidationError, match=why):
             cosign(paper=draft, persons=[person], until=None, on=DAY, by=OPERATOR)
 
 
-def test_it_has_a_number_from_the_day_it_was_signed(draft: Suggestion) -> None:
+def test_draft_gets_its_number_on_submission(draft: Suggestion) -> None:
     paper = submit(paper=draft, on=date(2025, 8, 5), by=OPERATOR)
     assert (paper.standing, paper.received_on) == ("confirmed", date(2025, 8, 5))
     assert paper.number == "1"
 
 
-def test_who_is_no_deputy_any_more_gives_nothing_in(town: Township, draft: Suggestion) -> None:
+def test_former_deputy_cannot_submit_a_draft(town: Township, draft: Suggestion) -> None:
     draft.lead = one_who_left(town)
     draft.save()
     with pytest.raises(ValidationError, match="不是在任的本级代表"):
         submit(paper=draft, on=DAY, by=OPERATOR)
 
 
-def test_a_number_says_term_session_and_order(town: Township) -> None:
+def test_number_includes_term_session_and_sequence(town: Township) -> None:
     began = date(2021, 12, 8)
     begin_term(term=Term(township=town, number=18, began_on=began), by=OPERATOR)
     for day in (began, date(2022, 6, 1), date(2025, 1, 16)):
@@ -86,7 +86,7 @@ def test_a_number_says_term_session_and_order(town: Township) -> None:
     assert next_number(Suggestion, town, DAY) == "18-3-10"
 
 
-def test_the_order_goes_on_after_the_papers_of_a_workbook(town: Township) -> None:
+def test_numbering_continues_after_imported_suggestions(town: Township) -> None:
     for number, day in (("14", DAY), ("30", date(2024, 8, 1))):
         Suggestion.objects.create(township=town, title="旧", number=number, received_on=day)
     assert next_number(Suggestion, town, DAY) == "15"

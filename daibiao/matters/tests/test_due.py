@@ -1,4 +1,4 @@
-"""What is due in the books of matters, at the boundary days."""
+"""Due items of the matter registers, at their boundary days."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township, some_opinions
 from daibiao.matters.deadlines import FEEDBACK_DAYS_CODE, HAND_OVER_DAYS, STANDARD
 from daibiao.matters.kinds.disputes import Outcome
 from daibiao.matters.kinds.opinion_choices import Result, Route
@@ -19,12 +18,13 @@ from daibiao.matters.queries import due
 from daibiao.places.models import Township
 from daibiao.registers.due import Due, Limit, Limits, Urgency
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_deputy, a_township, some_opinions
 
 pytestmark = pytest.mark.django_db
 
 TODAY = date(2025, 11, 20)
 ONE_DAY = timedelta(days=1)
-TOLD_IN_SEVEN: Limits = {**STANDARD, FEEDBACK_DAYS_CODE: Limit(7, "县里的文件")}
+SEVEN_DAY_FEEDBACK: Limits = {**STANDARD, FEEDBACK_DAYS_CODE: Limit(7, "县里的文件")}
 
 
 @pytest.fixture
@@ -48,7 +48,7 @@ def only(town: Township, today: date = TODAY, limits: Limits = STANDARD) -> Due:
     return task
 
 
-def test_a_paper_is_due_three_months_after_the_hand_over_and_late_the_day_after(
+def test_suggestion_is_due_three_months_after_handover(
     town: Township,
 ) -> None:
     paper = a_paper(town)
@@ -58,7 +58,7 @@ def test_a_paper_is_due_three_months_after_the_hand_over_and_late_the_day_after(
     assert only(town, TODAY + ONE_DAY).urgency(TODAY + ONE_DAY) is Urgency.LATE
 
 
-def test_a_paper_is_shown_seven_days_ahead_and_not_eight(town: Township) -> None:
+def test_suggestion_is_listed_seven_days_before_its_deadline(town: Township) -> None:
     a_paper(town)
     assert due(town, TODAY - 8 * ONE_DAY) == []
     assert len(due(town, TODAY - 7 * ONE_DAY)) == 1
@@ -74,17 +74,19 @@ def test_a_paper_is_shown_seven_days_ahead_and_not_eight(town: Township) -> None
         {"received_on": TODAY + ONE_DAY, "handed_over_on": None},
     ],
 )
-def test_what_is_answered_or_gone_is_not_due(town: Township, fields: dict[str, Any]) -> None:
+def test_answered_or_withdrawn_suggestion_is_not_due(
+    town: Township, fields: dict[str, Any]
+) -> None:
     a_paper(town, **fields)
     assert due(town, TODAY) == []
 
 
-def test_an_answer_of_tomorrow_does_not_count_today(town: Township) -> None:
+def test_reply_dated_tomorrow_does_not_count_today(town: Township) -> None:
     a_paper(town, replied_on=TODAY + ONE_DAY)
     assert only(town).kind == "suggestion.reply"
 
 
-def test_a_paper_nobody_handed_over_has_no_clock(town: Township) -> None:
+def test_suggestion_not_handed_over_has_no_deadline(town: Township) -> None:
     a_paper(town, handed_over_on=None)
     task = only(town)
     assert (task.kind, task.ends) == ("suggestion.hand_over", None)
@@ -99,22 +101,22 @@ def test_an_opinion_for_the_town_is_handed_over_in_ten_days(town: Township) -> N
     assert due(town, TODAY, without) == []
 
 
-def test_a_result_is_told_back_by_the_local_rule_or_stands_among_the_gaps(town: Township) -> None:
+def test_feedback_deadline_exists_only_with_a_local_limit(town: Township) -> None:
     day = date(2025, 11, 12)
     an_opinion(town, handed_over_on=day, result=Result.CLOSED, resulted_on=day)
     assert only(town).ends is None
-    task = only(town, limits=TOLD_IN_SEVEN)
+    task = only(town, limits=SEVEN_DAY_FEEDBACK)
     assert task.ends == date(2025, 11, 19)
     assert "县里的文件" in task.authority
 
 
-def test_who_was_told_today_is_not_told_again(town: Township) -> None:
+def test_opinion_with_feedback_given_today_is_not_due(town: Township) -> None:
     day = date(2025, 11, 12)
     an_opinion(town, handed_over_on=day, result=Result.CLOSED, resulted_on=day, told_on=TODAY)
-    assert due(town, TODAY, TOLD_IN_SEVEN) == []
+    assert due(town, TODAY, SEVEN_DAY_FEEDBACK) == []
 
 
-def test_open_and_unvisited_disputes_have_no_day_of_their_own(town: Township) -> None:
+def test_open_and_unvisited_disputes_have_no_deadline(town: Township) -> None:
     for outcome, settled in ((Outcome.OPEN, None), (Outcome.ORAL, date(2025, 10, 2))):
         case = Dispute(
             township=town, found_on=date(2025, 10, 1), outcome=outcome, settled_on=settled
@@ -125,12 +127,12 @@ def test_open_and_unvisited_disputes_have_no_day_of_their_own(town: Township) ->
     assert {task.urgency(TODAY) for task in tasks} == {Urgency.GAP}
 
 
-def test_a_neighbours_books_are_not_ours(town: Township) -> None:
+def test_other_towns_matters_are_not_due_here(town: Township) -> None:
     a_paper(a_township("bieshan", "别山镇"))
     assert due(town, TODAY) == []
 
 
-def test_it_takes_as_many_queries_for_many_rows(town: Township) -> None:
+def test_due_query_count_is_independent_of_row_count(town: Township) -> None:
     an_opinion(town)
     with CaptureQueriesContext(connection) as few:
         due(town, TODAY)

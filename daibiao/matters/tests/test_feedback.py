@@ -1,4 +1,4 @@
-"""Not satisfied: handled anew with a clock of its own, while the book keeps the first result."""
+"""Dissatisfied feedback starts a rework with its own deadline; the first result stays."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_township, an_account, some_opinions
 from daibiao.matters.feedback import (
     Feedback,
     StepRefused,
@@ -23,6 +22,7 @@ from daibiao.places.limits import limits_of
 from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.registers.actions import save
 from daibiao.registers.due import Due, Urgency
+from tests.support.builders import OPERATOR, a_township, an_account, some_opinions
 
 pytestmark = pytest.mark.django_db
 MAY, TWENTIETH, JUNE = date(2025, 5, 1), date(2025, 5, 20), date(2025, 6, 1)
@@ -37,12 +37,12 @@ def row() -> Opinion:
     return opinion
 
 
-def waits(row: Opinion, today: date) -> list[Due]:
+def rework_dues(row: Opinion, today: date) -> list[Due]:
     tasks = due(row.township, today, limits_of(row.township, today))
     return [task for task in tasks if task.kind.startswith("opinion.anew")]
 
 
-def test_who_is_satisfied_starts_nothing(row: Opinion) -> None:
+def test_satisfied_feedback_starts_no_rework(row: Opinion) -> None:
     assert (
         record_feedback(
             opinion=row, feedback=Feedback(on=MAY, satisfaction="satisfied"), by=OPERATOR
@@ -53,19 +53,19 @@ def test_who_is_satisfied_starts_nothing(row: Opinion) -> None:
     assert (row.told_on, row.told_by, row.satisfaction) == (MAY, "slip", "satisfied")
 
 
-def test_who_is_not_says_why_and_has_a_clock(row: Opinion) -> None:
+def test_dissatisfied_feedback_needs_a_reason_and_starts_a_deadline(row: Opinion) -> None:
     with pytest.raises(StepRefused, match="哪里不满意"):
         record_feedback(
             opinion=row, feedback=Feedback(on=MAY, satisfaction="dissatisfied"), by=OPERATOR
         )
     word = Feedback(on=MAY, satisfaction="dissatisfied", why="又坏了")
-    anew = record_feedback(opinion=row, feedback=word, by=OPERATOR)
-    assert anew is not None
-    assert anew.due_on == date(2025, 5, 16)
-    assert [task.urgency(TWENTIETH) for task in waits(row, TWENTIETH)] == [Urgency.LATE]
+    rework = record_feedback(opinion=row, feedback=word, by=OPERATOR)
+    assert rework is not None
+    assert rework.due_on == date(2025, 5, 16)
+    assert [task.urgency(TWENTIETH) for task in rework_dues(row, TWENTIETH)] == [Urgency.LATE]
 
 
-def test_the_unit_is_told_that_it_is_asked_again(row: Opinion) -> None:
+def test_reopening_an_opinion_notifies_the_unit(row: Opinion) -> None:
     account = an_account(Role.UNIT, row.township)
     row.unit = account.identities.get().unit
     save(row=row, township=row.township_id, by=OPERATOR)
@@ -83,16 +83,16 @@ def test_the_office_sets_its_own_number_of_days(row: Opinion) -> None:
     )
 
 
-def test_the_second_result_is_told_too(row: Opinion) -> None:
-    anew = reopen_opinion(opinion=row, why="又坏了", on=MAY, by=OPERATOR)
+def test_rework_result_gets_its_own_feedback(row: Opinion) -> None:
+    rework = reopen_opinion(opinion=row, why="又坏了", on=MAY, by=OPERATOR)
     with pytest.raises(StepRefused, match="还没有结果"):
         reopen_opinion(opinion=row, why="怎么还不来", on=TWENTIETH, by=OPERATOR)
-    finish_rework(rework=anew, result=Result.CLOSED, answer="换了新的", on=TWENTIETH, by=OPERATOR)
+    finish_rework(rework=rework, result=Result.CLOSED, answer="换了新的", on=TWENTIETH, by=OPERATOR)
     with pytest.raises(StepRefused, match="已经登记"):
-        finish_rework(rework=anew, result=Result.CLOSED, answer="换了新的", on=JUNE, by=OPERATOR)
-    assert [task.verb for task in waits(row, JUNE)] == ["反馈本人"]
+        finish_rework(rework=rework, result=Result.CLOSED, answer="换了新的", on=JUNE, by=OPERATOR)
+    assert [task.verb for task in rework_dues(row, JUNE)] == ["反馈本人"]
     record_feedback(opinion=row, feedback=Feedback(on=JUNE, satisfaction="basically"), by=OPERATOR)
-    assert waits(row, JUNE) == []
+    assert rework_dues(row, JUNE) == []
     assert Rework.objects.get().satisfaction == "basically"
     row.refresh_from_db()
     assert (row.resulted_on, row.satisfaction) == (MAY, "")

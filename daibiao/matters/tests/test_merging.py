@@ -1,4 +1,4 @@
-"""Several people with one matter: handled once, each counted, each told."""
+"""Merged opinions are handled once but counted and answered individually."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_township, some_opinions
 from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.merging import NotMerged, merge, unmerge
 from daibiao.matters.models import Opinion
@@ -16,6 +15,7 @@ from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.standing import Standing
+from tests.support.builders import OPERATOR, a_township, some_opinions
 
 pytestmark = pytest.mark.django_db
 MARCH, APRIL = date(2025, 3, 10), date(2025, 4, 10)
@@ -37,7 +37,7 @@ def state(row: Opinion) -> OpinionState:
     return state_of_opinion(row)
 
 
-def test_whoever_is_merged_goes_the_way_of_the_main_one(town: Township) -> None:
+def test_merged_opinion_follows_the_main_opinions_result(town: Township) -> None:
     main, other = some_opinions(town, 2)
     merge(opinion=other, into=main, on=MARCH, by=OPERATOR)
     assert state(other) is OpinionState.MERGED
@@ -47,7 +47,7 @@ def test_whoever_is_merged_goes_the_way_of_the_main_one(town: Township) -> None:
     assert (other.resulted_on, other.answer) == (APRIL, "灯换好了")
 
 
-def test_each_of_them_is_told_alone(town: Township) -> None:
+def test_merged_opinions_each_need_their_own_feedback(town: Township) -> None:
     main, other = some_opinions(town, 2)
     merge(opinion=other, into=main, on=MARCH, by=OPERATOR)
     write(main, handed_over_on=MARCH, result=Result.CLOSED, resulted_on=APRIL)
@@ -56,7 +56,7 @@ def test_each_of_them_is_told_alone(town: Township) -> None:
     assert [task.row for task in due(town, APRIL) if task.kind == "opinion.tell_back"] == [other.pk]
 
 
-def test_only_the_main_one_is_asked_for_a_result(town: Township) -> None:
+def test_only_the_main_opinion_is_due_for_a_result(town: Township) -> None:
     main, other = some_opinions(town, 2)
     for opinion in (main, other):
         write(opinion, route=Route.TOWNSHIP)
@@ -64,7 +64,7 @@ def test_only_the_main_one_is_asked_for_a_result(town: Township) -> None:
     assert [task.row for task in due(town, APRIL)] == [main.pk]
 
 
-def test_those_merged_before_come_along(town: Township) -> None:
+def test_previously_merged_opinions_move_with_their_main_opinion(town: Township) -> None:
     first, second, third = some_opinions(town, 3)
     merge(opinion=first, into=second, on=MARCH, by=OPERATOR)
     merge(opinion=second, into=third, on=MARCH, by=OPERATOR)
@@ -73,13 +73,13 @@ def test_those_merged_before_come_along(town: Township) -> None:
     }
 
 
-def test_into_one_that_is_merged_itself_means_into_its_main_one(town: Township) -> None:
+def test_merging_into_a_merged_opinion_targets_its_main_opinion(town: Township) -> None:
     first, second, third = some_opinions(town, 3)
     merge(opinion=second, into=first, on=MARCH, by=OPERATOR)
     assert merge(opinion=third, into=second, on=MARCH, by=OPERATOR) == first
 
 
-def test_where_the_main_one_is_thrown_out_the_others_stand_alone(town: Township) -> None:
+def test_voiding_the_main_opinion_unmerges_the_others(town: Township) -> None:
     main, other = some_opinions(town, 2)
     merge(opinion=other, into=main, on=MARCH, by=OPERATOR)
     write(main, standing=Standing.VOID)
@@ -87,21 +87,21 @@ def test_where_the_main_one_is_thrown_out_the_others_stand_alone(town: Township)
     assert other.merged_into is None
 
 
-def test_an_answer_on_the_spot_is_an_answer_to_one(town: Township) -> None:
+def test_on_the_spot_answer_does_not_close_merged_opinions(town: Township) -> None:
     main, other = some_opinions(town, 2)
     merge(opinion=other, into=main, on=MARCH, by=OPERATOR)
     write(main, route=Route.ON_SPOT, result=Result.ANSWERED, resulted_on=MARCH)
     assert (state(main), state(other)) == (OpinionState.ANSWERED, OpinionState.ROUTED)
 
 
-def test_it_can_be_taken_apart_again(town: Township) -> None:
+def test_merge_can_be_undone(town: Township) -> None:
     main, other = some_opinions(town, 2)
     merge(opinion=other, into=main, on=MARCH, by=OPERATOR)
     unmerge(opinion=other, by=OPERATOR)
     assert state(other) is OpinionState.ROUTED
 
 
-def test_what_is_not_one_matter_is_refused(town: Township) -> None:
+def test_invalid_merges_are_refused(town: Township) -> None:
     first, other, closed = some_opinions(town, 3)
     write(closed, result=Result.CLOSED, resulted_on=MARCH)
     far = some_opinions(a_township("linzhen", "邻镇"), 1)[0]
@@ -113,7 +113,7 @@ def test_what_is_not_one_matter_is_refused(town: Township) -> None:
         merge(opinion=first, into=other, on=MARCH, by=OPERATOR)
 
 
-def test_a_stranger_merges_nothing(town: Township) -> None:
+def test_outsider_cannot_merge(town: Township) -> None:
     first, other = some_opinions(town, 2)
     with pytest.raises(NotAllowed):
         merge(opinion=first, into=other, by=Author(name="邻镇干事", townships=frozenset()))

@@ -6,7 +6,6 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.events.models import Event, EventKind
 from daibiao.matters.models import Suggestion
 from daibiao.matters.numbering import next_number
@@ -14,6 +13,7 @@ from daibiao.people.actions import begin_term
 from daibiao.people.models import Term
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_township
 
 pytestmark = pytest.mark.django_db
 DECEMBER, JANUARY = date(2026, 12, 20), date(2027, 1, 4)
@@ -52,7 +52,9 @@ def store(town: Township, numbers: str, day: date | None = DECEMBER) -> None:
         ("", "18-1-01", "18-1-01"),
     ],
 )
-def test_the_style_goes_on(town: Township, stored: str, in_december: str, in_january: str) -> None:
+def test_next_number_continues_the_existing_style(
+    town: Township, stored: str, in_december: str, in_january: str
+) -> None:
     store(town, stored)
     assert next_number(Suggestion, town, DECEMBER) == in_december
     assert next_number(Suggestion, town, JANUARY) == in_january

@@ -7,7 +7,6 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_township, some_opinions
 from daibiao.matters.assignments import RequestDetails
 from daibiao.matters.extensions import grant_extension
 from daibiao.matters.models import Opinion
@@ -17,6 +16,7 @@ from daibiao.matters.steps.step import StepUnavailable
 from daibiao.people.models import HandlingUnit
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
+from tests.support.builders import OPERATOR, a_township, some_opinions
 
 pytestmark = pytest.mark.django_db
 
@@ -44,23 +44,21 @@ def ask(opinion: Opinion, until: date | None = None) -> None:
     submit_request(opinion=opinion, unit=opinion.unit, asked=asked, by=OPERATOR)
 
 
-def waits(town: Township) -> dict[str, tuple[str, date | None]]:
+def due_steps(town: Township) -> dict[str, tuple[str, date | None]]:
     return {task.kind: (task.step, task.ends) for task in due(town, TODAY) if task.row}
 
 
-def test_more_time_moves_the_clock_only_when_it_is_granted(
-    town: Township, opinion: Opinion
-) -> None:
-    assert waits(town)["opinion.result"] == ("close", DUE)
+def test_extension_moves_the_deadline_only_when_granted(town: Township, opinion: Opinion) -> None:
+    assert due_steps(town)["opinion.result"] == ("close", DUE)
     ask(opinion, LATER)
-    assert waits(town)["opinion.result"] == ("close", DUE)
-    assert waits(town)["opinion.request"] == ("extend", None)
+    assert due_steps(town)["opinion.result"] == ("close", DUE)
+    assert due_steps(town)["opinion.request"] == ("extend", None)
     assert grant_extension(matter=opinion, on=TODAY, by=OPERATOR) == LATER
-    assert "opinion.request" not in waits(town)
+    assert "opinion.request" not in due_steps(town)
     assert Opinion.objects.get(pk=opinion.pk).due_on == LATER
 
 
-def test_another_unit_takes_over_and_the_clock_goes_on(town: Township, opinion: Opinion) -> None:
+def test_reassigning_to_another_unit_keeps_the_deadline(town: Township, opinion: Opinion) -> None:
     ask(opinion)
     other = HandlingUnit(township=town, name="村镇建设办")
     moved = reassign(opinion=opinion, unit=other, on=TODAY, by=OPERATOR)
@@ -82,6 +80,6 @@ def test_only_the_presidium_gives_more_time(town: Township, opinion: Opinion) ->
         extend(opinion=opinion, until=LATER, on=TODAY, by=clerk)
 
 
-def test_more_time_is_later_than_the_clock(opinion: Opinion) -> None:
+def test_extension_must_be_later_than_the_current_deadline(opinion: Opinion) -> None:
     with pytest.raises(ValidationError, match="要晚于现在的办理期限"):
         ask(opinion, DUE)

@@ -7,7 +7,6 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township
 from daibiao.matters.assignments import assign_units
 from daibiao.matters.models import Rating, Suggestion
 from daibiao.matters.queries import due
@@ -23,7 +22,8 @@ from daibiao.matters.replies import (
 from daibiao.matters.selectors import load_rounds, promises_of
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.registers.row_creation import record
-from tests.support.step_inputs import DISSATISFIED, SATISFIED, hands
+from tests.support.builders import OPERATOR, a_county, a_deputy, a_township
+from tests.support.step_inputs import DISSATISFIED, SATISFIED, assignment_to
 
 pytestmark = pytest.mark.django_db
 HANDED, REPLIED, RATED = date(2025, 8, 20), date(2025, 10, 10), date(2025, 10, 20)
@@ -36,7 +36,7 @@ def paper() -> Suggestion:
         township=town, title="修西沟桥", lead=a_deputy(town), received_on=date(2025, 8, 1)
     )
     record(row=row, by=OPERATOR)
-    return assign_units(paper=row, hands=hands(row), on=HANDED, by=OPERATOR)
+    return assign_units(paper=row, hands=assignment_to(row), on=HANDED, by=OPERATOR)
 
 
 def answered(paper: Suggestion, on: date = REPLIED, letter: str = "A") -> Suggestion:
@@ -61,7 +61,7 @@ def test_dissatisfied_needs_a_reason(paper: Suggestion) -> None:
     assert not Rating.objects.exists()
 
 
-def test_handled_anew_it_has_its_own_clock_and_the_first_reply_stays(paper: Suggestion) -> None:
+def test_rework_has_its_own_deadline_and_keeps_the_first_reply(paper: Suggestion) -> None:
     paper = answered(paper, letter="D")
     rate_reply(paper=paper, marks=DISSATISFIED, on=RATED, by=OPERATOR)
     (task,) = due(paper.township, RATED)
@@ -86,7 +86,7 @@ def test_handled_anew_it_has_its_own_clock_and_the_first_reply_stays(paper: Sugg
     assert turns == [(1, "2025-10-10答复", "dissatisfied"), (2, "2025-11-20答复", "satisfied")]
 
 
-def test_the_later_word_on_one_reply_holds(paper: Suggestion) -> None:
+def test_later_rating_of_a_reply_replaces_the_earlier(paper: Suggestion) -> None:
     paper = answered(paper)
     rate_reply(paper=paper, marks=DISSATISFIED, on=RATED, by=OPERATOR)
     rate_reply(paper=paper, marks=SATISFIED, on=RATED, by=OPERATOR)

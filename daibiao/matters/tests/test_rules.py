@@ -15,7 +15,7 @@ TODAY = date(2025, 11, 20)
     ("kind", "deputies", "needed"),
     [("bill", 65, 5), ("questioning", 65, 10), ("recall", 65, 13), ("recall", 61, 13)],
 )
-def test_the_law_says_how_many_sign(kind: str, deputies: int, needed: int) -> None:
+def test_required_signers_follow_the_law(kind: str, deputies: int, needed: int) -> None:
     assert signers_needed(kind, deputies) == needed
     assert warn_of_few_signers(kind, needed, deputies, TODAY) == ""
     assert f"不到{needed}位（地方组织法" in warn_of_few_signers(kind, needed - 1, deputies, TODAY)
@@ -29,7 +29,7 @@ def test_the_law_says_how_many_sign(kind: str, deputies: int, needed: int) -> No
         "还有一件事，卫生室漏雨。",
     ],
 )
-def test_a_second_matter_is_noticed(text: str) -> None:
+def test_second_topic_in_a_suggestion_is_detected(text: str) -> None:
     assert "一件建议只说一件事" in warn_of_several_matters("关于修桥的建议", text)
 
 

@@ -1,4 +1,4 @@
-"""What others said of the same matter is found; another village's is not, nor what is void."""
+"""Similar opinions and suggestions, excluding other villages and void rows."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township, a_village, some_opinions
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.similarity import find_duplicates, find_similar, query_for
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_deputy, a_township, a_village, some_opinions
 
 pytestmark = pytest.mark.django_db
 
@@ -39,7 +39,7 @@ def alike_rows(row: Opinion | Suggestion) -> list[tuple[str, int]]:
     return [(like.register, like.row) for like in find_similar(query_for(row))]
 
 
-def test_the_same_lamp_is_found_in_other_words(town: Township) -> None:
+def test_reworded_opinion_is_found_as_similar(town: Township) -> None:
     first = an_opinion(town, "村口路灯坏了，晚上走黑路")
     an_opinion(town, "旧灌渠淤了，浇地要等到半夜")
     assert alike_rows(an_opinion(town, "灯不亮，学生放学摸黑")) == [("opinions", first.pk)]
@@ -50,7 +50,7 @@ def test_the_same_words_of_another_village_are_another_matter(town: Township) ->
     assert alike_rows(an_opinion(town, "村口路灯坏了，晚上走黑路")) == []
 
 
-def test_what_is_void_is_like_nothing(town: Township) -> None:
+def test_void_opinion_is_not_offered_as_similar(town: Township) -> None:
     an_opinion(town, "村口路灯坏了", standing="void")
     assert alike_rows(an_opinion(town, "村口路灯坏了")) == []
 
@@ -66,13 +66,13 @@ def test_a_suggestion_finds_its_like_of_an_earlier_year_and_of_its_own_village(
     assert (new.row, old.row) == (now.pk, before.pk)
 
 
-def test_the_list_of_opinions_leaves_out_what_is_done(town: Township) -> None:
+def test_similar_opinions_list_omits_closed_ones(town: Township) -> None:
     an_opinion(town, "村口路灯坏了，晚上走黑路", result="closed")
     an_opinion(town, "村口路灯坏了，走黑路")
     assert find_duplicates(town, "opinions") == []
 
 
-def test_it_takes_as_many_queries_among_a_thousand_as_among_ten(town: Township) -> None:
+def test_similarity_query_count_is_independent_of_row_count(town: Township) -> None:
     opinion = an_opinion(town, "村口路灯坏了，晚上走黑路")
     counts = []
     for rows in (10, 990):

@@ -1,4 +1,4 @@
-"""Tables of steps: no dead end, nothing out of reach, nothing written that no column has."""
+"""Step tables have no dead ends, unreachable states or unknown fields."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def states(course: Workflow) -> set[str]:
 
 
 @pytest.mark.parametrize(("slug", "course"), ALL)
-def test_every_state_is_reached_from_the_first(slug: str, course: Workflow) -> None:
+def test_every_state_is_reachable_from_the_first(slug: str, course: Workflow) -> None:
     reached, waiting = {course.initial_state}, [course.initial_state]
     while waiting:
         state = waiting.pop()
@@ -40,26 +40,26 @@ def test_every_state_is_reached_from_the_first(slug: str, course: Workflow) -> N
 
 
 @pytest.mark.parametrize(("slug", "course"), ALL)
-def test_every_state_ends_or_goes_on(slug: str, course: Workflow) -> None:
+def test_every_state_is_final_or_has_a_next_step(slug: str, course: Workflow) -> None:
     goes_on = {state for step in course.steps for state in step.sources}
     assert goes_on | course.final_states == states(course), slug
     assert not goes_on & course.final_states, slug
 
 
 @pytest.mark.parametrize(("slug", "course"), ALL)
-def test_no_two_steps_are_called_alike(slug: str, course: Workflow) -> None:
+def test_step_names_are_unique(slug: str, course: Workflow) -> None:
     assert len({step.verb for step in course.steps}) == len(course.steps)
     assert len({step.name for step in course.steps}) == len(course.steps)
     assert all(step_of(slug, step.verb) is step for step in course.steps)
 
 
 @pytest.mark.parametrize(("slug", "step"), STEPS)
-def test_a_step_writes_only_what_the_book_has(slug: str, step: Step) -> None:
-    blanks = {blank.name: blank for blank in get_form_fields(slug)}
-    assert {*step.fields, *step.sets} <= blanks.keys()
+def test_step_writes_only_fields_of_its_register(slug: str, step: Step) -> None:
+    form_fields = {form_field.name: form_field for form_field in get_form_fields(slug)}
+    assert {*step.fields, *step.sets} <= form_fields.keys()
     assert not set(step.fields) & set(step.sets)
     for name, code in step.sets.items():
-        choices = blanks[name].column.choices
+        choices = form_fields[name].column.choices
         assert choices is not None
         assert code in choices.values
 
@@ -71,7 +71,7 @@ def test_no_step_needs_personal_data(slug: str, step: Step) -> None:
     assert not restricted & set(step.required_fields)
 
 
-def test_a_step_that_there_is_not_is_none() -> None:
+def test_unknown_step_gives_none() -> None:
     assert step_of("opinions", "burn") is None
     assert step_of("funds", "answer") is None
 

@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.matters.deadlines import STANDARD
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.status import DeadlineContext
@@ -24,6 +23,7 @@ from daibiao.places.queries import calendar
 from daibiao.registers.due import Due, Limit, Limits, Urgency
 from daibiao.registers.row_creation import record
 from daibiao.reminders.worklists import open_in_town
+from tests.support.builders import OPERATOR, a_deputy, a_township
 
 pytestmark = pytest.mark.django_db
 
@@ -48,7 +48,7 @@ def a_paper(town: Township, **fields: Any) -> Suggestion:
     return record(row=paper, by=OPERATOR)
 
 
-def test_nothing_waits_where_the_place_has_set_no_number(town: Township) -> None:
+def test_no_workday_deadline_without_a_local_limit(town: Township) -> None:
     a_paper(town)
     assert waiting(town, date(2025, 12, 1), {}) == []
 
@@ -70,7 +70,7 @@ def test_a_deadline_in_a_year_without_a_notice_is_provisional(town: Township) ->
     assert task.urgency(date(2027, 1, 9)) is Urgency.LATE
 
 
-def test_a_reply_waits_for_the_deputys_word_and_no_longer_for_a_talk(town: Township) -> None:
+def test_replied_suggestion_waits_for_the_deputys_rating(town: Township) -> None:
     paper = a_paper(town, replied_on=date(2025, 10, 10))
     (task,) = waiting(town, date(2025, 10, 20), LIMITS)
     assert (task.kind, task.ends) == ("suggestion.feedback", date(2025, 10, 23))
@@ -79,13 +79,13 @@ def test_a_reply_waits_for_the_deputys_word_and_no_longer_for_a_talk(town: Towns
     assert next_workday_deadline(paper, LIMITS) is None
 
 
-def test_only_the_clock_that_is_set_runs(town: Township) -> None:
+def test_only_configured_deadlines_run(town: Township) -> None:
     a_paper(town)
     only_feedback = {FEEDBACK: LIMITS[FEEDBACK]}
     assert waiting(town, date(2025, 12, 1), only_feedback) == []
 
 
-def test_an_opinion_waits_until_somebody_says_who_handles_it(town: Township) -> None:
+def test_opinion_is_due_until_it_is_routed(town: Township) -> None:
     received = date(2025, 10, 9)
     opinion = Opinion(township=town, received_on=received, content="井坏了")
     record(row=opinion, by=OPERATOR)

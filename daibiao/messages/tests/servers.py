@@ -128,8 +128,8 @@ def post(*, refuses: bool = False) -> Iterator[Post]:
                     return
                 self._say("550 no such user" if word == "RCPT" and refuses else "250 ok")
 
-        def _say(self, words: str) -> None:
-            self.wfile.write(f"{words}\r\n".encode())
+        def _say(self, reply: str) -> None:
+            self.wfile.write(f"{reply}\r\n".encode())
 
         def _letter(self) -> bytes:
             lines = iter(self.rfile.readline, b".\r\n")

@@ -1,4 +1,4 @@
-"""A channel leads out of the office, unless its operator allows a machine inside."""
+"""Channels may not target internal addresses unless the operator allows it."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from pytest_django import Settings
 from daibiao.messages.actions import save_channel
 from daibiao.messages.models import Channel, Means, State
 from daibiao.messages.tests.servers import KEY, Robots
-from daibiao.messages.tests.test_sending import a_channel, noon, sent, service, town
+from daibiao.messages.tests.test_senders import a_channel, noon, sent, service, town
 from daibiao.ops.checks import channels
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -30,24 +30,24 @@ class TestInside:
         ["127.0.0.1", "10.1.2.3", "192.168.1.1", "169.254.169.254", "100.64.0.1",
          "::1", "fe80::1%eth0", "fd00::1", "::ffff:10.0.0.1", "64:ff9b::a00:1", "2002:a00:1::"],
     )  # fmt: skip
-    def test_a_clerk_leads_no_channel_inside(
+    def test_clerk_cannot_point_a_channel_at_an_internal_address(
         self, town: Township, settings: Settings, address: str
     ) -> None:
         settings.CONFIGURATION = replace(settings.CONFIGURATION, inner_channels=())
         channel = Channel(township=town, means=Means.WECOM, name="群", address="https://a.cn/")
         clerk = Author(user=None, townships=frozenset({town.pk}))
 
-        def keep(leads_to: str) -> Channel:
+        def store_channel(leads_to: str) -> Channel:
             return save_channel(channel=channel, by=clerk, resolver=lambda host: [leads_to])
 
         with pytest.raises(ValidationError, match="在单位内部"):
-            keep(address)
-        assert keep("203.208.40.1").must_be_outside
+            store_channel(address)
+        assert store_channel("203.208.40.1").must_be_outside
         channel.address = "https://b.cn/"
         with pytest.raises(ValidationError, match="在单位内部"):
-            keep(address)
+            store_channel(address)
 
-    def test_a_stored_one_goes_on_and_doctor_names_it(
+    def test_stored_internal_address_still_works_and_doctor_reports_it(
         self, town: Township, service: Robots, settings: Settings
     ) -> None:
         a_channel(town, Means.WECOM, f"{service.address}/wecom?key={KEY}")
@@ -58,7 +58,7 @@ class TestInside:
         settings.CONFIGURATION = replace(settings.CONFIGURATION, inner_channels=LOOPBACK)
         assert list(channels.check_channels()) == []
 
-    def test_a_name_that_leads_inside_later_is_not_followed(
+    def test_host_that_later_resolves_internally_is_not_contacted(
         self, town: Township, service: Robots, settings: Settings
     ) -> None:
         channel = a_channel(town, Means.WECOM, f"{service.address}/wecom?key={KEY}")

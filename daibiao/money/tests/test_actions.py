@@ -6,11 +6,11 @@ from decimal import Decimal
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.money.models import FundEntry, Subsidy
 from daibiao.registers.row_creation import record, record_all
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
+from tests.support.builders import OPERATOR, a_deputy, a_township
 
 pytestmark = pytest.mark.django_db
 
@@ -28,7 +28,7 @@ def test_the_amount_is_days_times_rate() -> None:
     assert Subsidy.objects.get().amount == 200
 
 
-def test_what_came_back_stays_in_the_book() -> None:
+def test_returned_payment_stays_in_the_register_as_cancelled() -> None:
     payment = a_payment()
     record_all(rows=[payment], township=payment.township_id, by=OPERATOR)
     move = StandingChange(Standing.CANCELLED, "return", "卡号有误")

@@ -5,11 +5,11 @@ import json
 import pytest
 from django.test import Client
 
-from daibiao.demo.builders import a_county, a_township
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands import account
 from daibiao.ops.parser import Parser
 from daibiao.people.models import Identity, Role, User
+from tests.support.builders import a_county, a_township
 
 pytestmark = pytest.mark.django_db
 Capture = pytest.CaptureFixture[str]
@@ -27,7 +27,7 @@ def opened(capsys: Capture, *words: str) -> dict[str, str]:
     return account
 
 
-def test_the_first_clerk_gets_in_with_the_password_of_the_screen(capsys: Capture) -> None:
+def test_first_clerk_logs_in_with_the_printed_password(capsys: Capture) -> None:
     a_township()
     account = opened(capsys, "maxiaoyun", "--town", "qingshan", "--name", "马晓芸")
     assert account["role"] == "clerk"
@@ -38,7 +38,7 @@ def test_the_first_clerk_gets_in_with_the_password_of_the_screen(capsys: Capture
     assert client.get("/").headers["Location"] == "/account/password/"
 
 
-def test_the_password_of_the_screen_opens_only_the_page_that_changes_it(capsys: Capture) -> None:
+def test_printed_password_opens_only_the_change_password_page(capsys: Capture) -> None:
     a_township()
     account = opened(capsys, "maxiaoyun", "--town", "qingshan")
     client, own = Client(), "Wo-ziji-de-mima-7"
@@ -49,7 +49,7 @@ def test_the_password_of_the_screen_opens_only_the_page_that_changes_it(capsys: 
     assert client.get("/registers/opinions/").status_code == 200
 
 
-def test_the_password_is_told_once_and_is_another_each_time(capsys: Capture) -> None:
+def test_each_account_gets_a_different_generated_password(capsys: Capture) -> None:
     a_township()
     first = opened(capsys, "jia", "--town", "qingshan")["password"]
     assert opened(capsys, "yi", "--town", "qingshan")["password"] != first
@@ -64,14 +64,14 @@ def test_the_password_is_told_once_and_is_another_each_time(capsys: Capture) -> 
         (["不 行", "--town", "qingshan"], "不能用"),
     ],
 )
-def test_what_cannot_be_made_is_said(words: list[str], expected: str) -> None:
+def test_invalid_account_arguments_are_refused(words: list[str], expected: str) -> None:
     a_township()
     with pytest.raises(Refused, match=expected):
         run(*words)
     assert not User.objects.exists()
 
 
-def test_an_empty_office_is_told_to_make_the_town_first() -> None:
+def test_account_command_without_a_town_points_to_town_command() -> None:
     with pytest.raises(Refused, match="请先运行 daibiao town"):
         run("jia", "--town", "qingshan")
 

@@ -1,4 +1,4 @@
-"""The file of a backup is whole, or it is known not to be."""
+"""Backup files round-trip, and corruption is detected."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def contents(path: Path) -> dict[str, bytes]:
         return {name: backup.zip.read(name) for name in backup.zip.namelist()}
 
 
-def test_what_was_written_is_read_and_nobody_else_may_read_it(tmp_path: Path) -> None:
+def test_backup_round_trips_and_is_owner_readable_only(tmp_path: Path) -> None:
     path = a_backup(tmp_path)
     assert contents(path)["uploads/a.txt"].decode() == "路灯"
     assert contents(path)["tables/opinions.jsonl"].splitlines()[1:] == [b"[1]", b"[2]"]

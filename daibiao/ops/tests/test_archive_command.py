@@ -11,12 +11,12 @@ from zipfile import ZipFile
 import pytest
 from pytest_django import Settings
 
-from daibiao.demo.builders import OPERATOR, a_township, some_opinions
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.tests.samples import a_photo
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands import archive
 from daibiao.ops.parser import Parser
+from tests.support.builders import OPERATOR, a_township, some_opinions
 
 pytestmark = pytest.mark.django_db
 PHOTO = "照片和附件/群众意见登记簿/"
@@ -38,7 +38,7 @@ def office(settings: Settings, tmp_path: Path) -> None:
     attach(row=first, township=town.pk, file=IncomingFile("灯.jpg", a_photo()), by=OPERATOR)
 
 
-def test_what_is_in_it_is_what_its_list_says(tmp_path: Path) -> None:
+def test_archive_contents_match_its_manifest(tmp_path: Path) -> None:
     out = tmp_path / "存档.zip"
     assert run("--files", "-o", str(out)) == 0
     assert stat.S_IMODE(out.stat().st_mode) == 0o600
@@ -52,7 +52,7 @@ def test_what_is_in_it_is_what_its_list_says(tmp_path: Path) -> None:
     assert [name for name in there if name.startswith(PHOTO) and name.endswith("灯.jpg")]
 
 
-def test_without_files_there_are_the_books_of_the_years_alone(tmp_path: Path) -> None:
+def test_archive_without_files_holds_only_the_selected_years_registers(tmp_path: Path) -> None:
     out = tmp_path / "存档.zip"
     run("--from", "2025", "-o", str(out))
     with ZipFile(out) as whole:
@@ -68,7 +68,7 @@ def test_without_files_there_are_the_books_of_the_years_alone(tmp_path: Path) ->
         (("--to", "1999", "-o", "存档.zip"), "现有台账的年度：2024、2025"),
     ],
 )
-def test_what_cannot_be_written_leaves_nothing(
+def test_refused_archive_leaves_no_file(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, words: tuple[str, ...], why: str
 ) -> None:
     monkeypatch.chdir(tmp_path)

@@ -20,7 +20,7 @@ from django.db import connection
 from daibiao.ops.backup.archive import read_manifest
 from daibiao.ops.backup.restore_marker import MARK
 from tests.support.corrected_figures import CORRECTED
-from tests.support.data_folders import empty_office, told_office
+from tests.support.data_folders import demo_office, empty_office
 from tests.support.shared_samples import SAMPLES
 
 pytestmark = pytest.mark.slow
@@ -93,7 +93,7 @@ def test_a_restored_office_is_the_same_office(
 ) -> None:
     """On PostgreSQL the first of them is itself restored from an office on SQLite."""
     office, other = offices
-    told_office(office.data)
+    demo_office(office.data)
     if connection.vendor == "postgresql":
         Installation(office.data).run("backup", str(tmp_path / "sqlite.backup"))
         shutil.rmtree(office.data)
@@ -174,7 +174,7 @@ def test_the_nightly_work_is_done_once_a_day(tmp_path: Path) -> None:
     assert len(list((office.data / "backups").iterdir())) == 1
 
 
-def test_a_restore_that_was_killed_is_begun_anew(tmp_path: Path) -> None:
+def test_killed_restore_starts_again(tmp_path: Path) -> None:
     office, other = Installation(empty_office(tmp_path / "from")), Installation(tmp_path / "to")
     office.run("town", "青山镇", "--code", "qingshan")
     path = tmp_path / "one.backup"

@@ -13,7 +13,7 @@ DAY = st.dates(min_value=date(2020, 1, 1), max_value=date(2030, 12, 31))
 
 
 @given(days=st.sets(DAY, max_size=200))
-def test_the_last_seven_stay_and_never_more_than_the_shelf_holds(days: set[date]) -> None:
+def test_rotation_keeps_the_last_seven_within_the_total_limit(days: set[date]) -> None:
     stay = retained_days(days)
     assert set(sorted(days)[-DAYS:]) <= stay <= days
     assert len(stay) <= DAYS + WEEKS + MONTHS

@@ -6,22 +6,22 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.demo.builders import a_home, a_township
 from daibiao.homes.models import BoardPrint
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands import board
 from daibiao.ops.parser import Parser
+from tests.support.builders import a_home, a_township
 
 pytestmark = pytest.mark.django_db
 
 
-def run(*words: str) -> int:
+def run(*argv: str) -> int:
     parser = Parser("daibiao", "")
     board.add_arguments(parser)
-    return board.run(parser.parse_args(words))
+    return board.run(parser.parse_args(argv))
 
 
-def test_it_writes_the_board_and_says_which_edition(
+def test_board_command_writes_the_file_and_prints_the_edition(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     a_home(a_township())
@@ -42,7 +42,9 @@ def test_it_writes_the_board_and_says_which_edition(
         ("柳湾村", "nix/a.pdf", "文件夹"),
     ],
 )
-def test_what_cannot_be_written_is_not_noted(tmp_path: Path, home: str, out: str, why: str) -> None:
+def test_refused_board_command_records_no_edition(
+    tmp_path: Path, home: str, out: str, why: str
+) -> None:
     a_home(a_township())
     with pytest.raises(Refused, match=why):
         run(home, "--town", "qingshan", "-o", str(tmp_path / out))

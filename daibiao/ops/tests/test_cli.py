@@ -47,7 +47,7 @@ def test_help_lists_every_command(word: str, capsys: pytest.CaptureFixture[str])
         (["serve", "--port", "八千"], "1 到 65535"),
     ],
 )
-def test_a_wrong_line_is_answered_with_one_sentence(
+def test_invalid_arguments_give_a_one_line_error(
     argv: list[str], expected: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert cli.main(argv) == 2
@@ -57,7 +57,7 @@ def test_a_wrong_line_is_answered_with_one_sentence(
     assert len(err.splitlines()) == 1
 
 
-def test_an_empty_line_shows_the_commands_and_is_not_done(
+def test_no_arguments_prints_the_commands_and_fails(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     assert cli.main([]) == 2
@@ -87,11 +87,11 @@ def test_an_error_becomes_a_sentence(error: Exception, expected: str) -> None:
         ("something new", "命令写法不对（something new）"),
     ],
 )
-def test_complaints_are_chinese(english: str, chinese: str) -> None:
+def test_usage_errors_are_in_chinese(english: str, chinese: str) -> None:
     assert translate_error(english) == chinese
 
 
-def test_a_line_that_holds_only_with_an_option_goes_first(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_command_variant_is_selected_by_its_option(monkeypatch: pytest.MonkeyPatch) -> None:
     plain = commands.Command("read", "", commands.Needs.NOTHING)
     with_town = commands.Command(
         "read", "", commands.Needs.DATABASE, module="read_town", only_with="--town"

@@ -11,7 +11,6 @@ from pytest_django import Settings
 
 from daibiao.audit.models import Entry
 from daibiao.configuration import Configuration
-from daibiao.demo.builders import OPERATOR, a_county, a_township, some_opinions
 from daibiao.exchange.tests.test_overwritten import an_overwritten_opinion
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.store import path_of
@@ -23,6 +22,7 @@ from daibiao.ops.tests.test_archive import a_backup
 from daibiao.places.models import Township
 from daibiao.registers import wordtable
 from tests.support import desk
+from tests.support.builders import OPERATOR, a_county, a_township, some_opinions
 
 pytestmark = pytest.mark.django_db
 
@@ -47,7 +47,7 @@ def unsound(capsys: pytest.CaptureFixture[str], *options: str) -> list[str]:
     return [check["code"] for check in report["checks"] if not check["ok"]]
 
 
-def test_a_sound_office_is_sound(capsys: pytest.CaptureFixture[str]) -> None:
+def test_doctor_passes_a_healthy_installation(capsys: pytest.CaptureFixture[str]) -> None:
     assert unsound(capsys) == []
 
 
@@ -72,13 +72,13 @@ def test_a_folder_that_others_may_enter_is_found(
     assert unsound(capsys) == ["files"]
 
 
-def test_a_lost_index_is_found_and_mended(capsys: pytest.CaptureFixture[str]) -> None:
+def test_missing_index_is_found_and_repaired(capsys: pytest.CaptureFixture[str]) -> None:
     wordtable.empty(connection)
     assert unsound(capsys) == ["search"]
     assert unsound(capsys, "--mend") == []
 
 
-def test_a_lost_column_is_found(capsys: pytest.CaptureFixture[str]) -> None:
+def test_missing_column_is_found(capsys: pytest.CaptureFixture[str]) -> None:
     with connection.cursor() as cursor:
         cursor.execute("ALTER TABLE matters_opinion RENAME COLUMN remark TO remarks")
     try:
@@ -88,7 +88,7 @@ def test_a_lost_column_is_found(capsys: pytest.CaptureFixture[str]) -> None:
             cursor.execute("ALTER TABLE matters_opinion RENAME COLUMN remarks TO remark")
 
 
-def test_a_lost_photo_is_said(capsys: pytest.CaptureFixture[str]) -> None:
+def test_missing_photo_is_reported(capsys: pytest.CaptureFixture[str]) -> None:
     row = Opinion.objects.latest("pk")
     file = IncomingFile("会场.pdf", b"%PDF-1.7")
     attachment = attach(row=row, township=row.township_id, file=file, by=OPERATOR)
@@ -101,11 +101,11 @@ def test_a_newest_backup_that_is_cut_off_is_found(
     capsys: pytest.CaptureFixture[str], office: Path
 ) -> None:
     """Only the newest is read: a whole older one does not help who restores by habit."""
-    shelved = office / "backups"
-    shelved.mkdir(mode=0o700)
-    older, newest = (shelved / f"daibiao-2026-12-0{day}.backup" for day in (1, 2))
+    backup_folder = office / "backups"
+    backup_folder.mkdir(mode=0o700)
+    older, newest = (backup_folder / f"daibiao-2026-12-0{day}.backup" for day in (1, 2))
     for path in (older, newest):
-        a_backup(shelved).rename(path)
+        a_backup(backup_folder).rename(path)
     assert unsound(capsys) == []
     newest.write_bytes(newest.read_bytes()[:-100])
     assert unsound(capsys) == ["newest_backup"]

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.demo.builders import a_township, a_training
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands import draft
 from daibiao.ops.parser import Parser
+from tests.support.builders import a_township, a_training
 
 pytestmark = pytest.mark.django_db
 
@@ -52,7 +52,7 @@ def test_each_sentence_lists_its_figures_and_rows(
         "bulletin --record funds:1",
     ],
 )
-def test_what_cannot_be_drafted_is_refused(tmp_path: Path, words: str) -> None:
+def test_invalid_draft_arguments_are_refused(tmp_path: Path, words: str) -> None:
     a_township()
     with pytest.raises(Refused):
         run(tmp_path / "out.txt", *words.split())

@@ -19,7 +19,7 @@ from daibiao.ops.commands import figures, rows
 from daibiao.ops.parser import Parser, UsageError
 from daibiao.places.models import ReportYear
 
-Says = pytest.CaptureFixture[str]
+Capture = pytest.CaptureFixture[str]
 TOWN = ("--town", "qinghe", "--year", "2023")
 PROMISED = {"code", "name", "unit", "kind", "value", "numerator", "denominator", "rows", "rule"}
 
@@ -45,12 +45,12 @@ def run(module: Any, *argv: str) -> int:
     return int(module.run(options(module, *argv)))
 
 
-def printed_json(capsys: Says) -> dict[str, Any]:
+def printed_json(capsys: Capture) -> dict[str, Any]:
     document: dict[str, Any] = json.loads(capsys.readouterr().out)
     return document
 
 
-def test_every_figure_comes_with_the_promised_keys(office: Office, capsys: Says) -> None:
+def test_every_figure_comes_with_the_promised_keys(office: Office, capsys: Capture) -> None:
     assert run(figures, *TOWN, "--json") == 0
     document = printed_json(capsys)
     assert (document["town"], document["year"]) == ("qinghe", 2023)
@@ -58,20 +58,20 @@ def test_every_figure_comes_with_the_promised_keys(office: Office, capsys: Says)
     assert [set(figure) for figure in document["figures"]] == [PROMISED] * len(FIGURES)
 
 
-def test_a_0_from_an_empty_column_is_named(office: Office, capsys: Says) -> None:
+def test_a_0_from_an_empty_column_is_named(office: Office, capsys: Capture) -> None:
     run(figures, *TOWN, "--json")
     unfilled = printed_json(capsys)["unfilled"]
     assert unfilled["opinions.closed"] == "群众意见登记簿的“办结时间”每一行都空着"
     assert "opinions.received" not in unfilled
 
 
-def test_a_rate_keeps_its_two_parts(office: Office, capsys: Says) -> None:
+def test_a_rate_keeps_its_two_parts(office: Office, capsys: Capture) -> None:
     run(figures, *TOWN, "--code", "opinions.conclusion_rate", "--json")
     (rate,) = printed_json(capsys)["figures"]
     assert (rate["value"], rate["numerator"], rate["denominator"]) == (33.3, 1, 3)
 
 
-def test_a_rate_without_a_base_is_null(office: Office, capsys: Says) -> None:
+def test_a_rate_without_a_base_is_null(office: Office, capsys: Capture) -> None:
     run(figures, *TOWN, "--code", "plan.completion_rate", "--json")
     (rate,) = printed_json(capsys)["figures"]
     assert (rate["value"], rate["numerator"], rate["denominator"]) == (None, 0, 0)
@@ -83,7 +83,7 @@ def test_codes_may_be_named_in_one_option_or_in_several(office: Office) -> None:
     assert together == apart == ["homes.built", "homes.new"]
 
 
-def test_as_of_is_the_cut_off_day(office: Office, capsys: Says) -> None:
+def test_as_of_is_the_cut_off_day(office: Office, capsys: Capture) -> None:
     asked = ("--code", "training.sessions", "--json")
     ReportYear.objects.create(
         township=office.township, year=2023, first=date(2023, 1, 1), cut_off=date(2023, 11, 20)
@@ -96,7 +96,7 @@ def test_as_of_is_the_cut_off_day(office: Office, capsys: Says) -> None:
     assert document["figures"][0]["value"] == 1
 
 
-def test_the_plain_text_names_the_period_and_every_figure(office: Office, capsys: Says) -> None:
+def test_the_plain_text_names_the_period_and_every_figure(office: Office, capsys: Capture) -> None:
     assert run(figures, *TOWN) == 0
     lines = capsys.readouterr().out.splitlines()
     assert lines[0] == "qinghe镇  2023-01-01 至 2023-12-31"
@@ -126,9 +126,7 @@ def test_a_wrong_town_year_or_day_is_refused(office: Office, wrong: tuple[str, .
         run(figures, *wrong)
 
 
-def test_rows_come_with_the_line_of_the_book_they_were_read_from(
-    office: Office, capsys: Says
-) -> None:
+def test_rows_include_their_source_file_and_line(office: Office, capsys: Capture) -> None:
     first, second, third = Opinion.objects.order_by("pk")
     batch = ImportBatch.objects.create(township=office.township, year=2023)
     undone = ImportBatch.objects.create(
@@ -165,7 +163,7 @@ def test_rows_come_with_the_line_of_the_book_they_were_read_from(
     assert third.pk == document["rows"][2]["id"]
 
 
-def test_a_happening_noted_on_its_event_has_its_source(office: Office, capsys: Says) -> None:
+def test_row_source_is_found_through_its_event(office: Office, capsys: Capture) -> None:
     event = Training.objects.get().event
     batch = ImportBatch.objects.create(township=office.township, year=2023)
     ImportedRow.objects.create(
@@ -176,7 +174,7 @@ def test_a_happening_noted_on_its_event_has_its_source(office: Office, capsys: S
     assert (row["source"]["row"], row["counts"], row["title"]) == (4, 7, "苹果")
 
 
-def test_a_rate_shows_the_rows_of_its_numerator(office: Office, capsys: Says) -> None:
+def test_a_rate_shows_the_rows_of_its_numerator(office: Office, capsys: Capture) -> None:
     run(rows, "opinions.conclusion_rate", *TOWN, "--json")
     document = printed_json(capsys)
     assert len(document["rows"]) == 1
@@ -187,7 +185,7 @@ def test_a_rate_shows_the_rows_of_its_numerator(office: Office, capsys: Says) ->
     assert "收集群众意见建议 3" in shown
 
 
-def test_the_rows_of_every_figure_can_be_shown_and_add_up(office: Office, capsys: Says) -> None:
+def test_the_rows_of_every_figure_can_be_shown_and_add_up(office: Office, capsys: Capture) -> None:
     for figure in FIGURES:
         assert run(rows, figure.code, *TOWN, "--json") == 0
         assert printed_json(capsys)["adds_up"] is True
@@ -195,7 +193,7 @@ def test_the_rows_of_every_figure_can_be_shown_and_add_up(office: Office, capsys
         assert figure.name in capsys.readouterr().out
 
 
-def test_there_is_no_warning_when_no_row_is_waiting(office: Office, capsys: Says) -> None:
+def test_there_is_no_warning_when_no_row_is_waiting(office: Office, capsys: Capture) -> None:
     run(figures, *TOWN, "--code", "opinions.received", "--json")
     assert printed_json(capsys)["unwritten"] == {"rows": 0, "sheets": 0, "files": []}
     run(figures, *TOWN, "--code", "opinions.received")

@@ -1,4 +1,4 @@
-"""Identity numbers lie sealed, are found as a whole, and open elsewhere by the code on paper."""
+"""Identity numbers are encrypted, searchable in full, and recoverable by the recovery code."""
 
 from __future__ import annotations
 
@@ -15,7 +15,6 @@ from django.test import Client
 from pytest_django import Settings
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_county, a_township, an_account
 from daibiao.exchange.models import BookBytes, ImportBatch, ImportedRow
 from daibiao.lib.recovery_code import format_code
 from daibiao.money.actions import save_card
@@ -31,6 +30,7 @@ from daibiao.registers.actions import save, save_new
 from daibiao.registers.id_keys import get_key_ring
 from daibiao.registers.resealing import for_migration
 from daibiao.registers.sealed import ENCRYPTED_LABEL
+from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 pytestmark = pytest.mark.django_db(transaction=True)
 NUMBER = "622701197805120019"
@@ -62,7 +62,7 @@ def stored(table: str, column: str) -> str:
         return repr([bytes(v) if isinstance(v, memoryview) else v for (v,) in cursor.fetchall()])
 
 
-def test_no_number_stands_in_the_database_or_in_the_log(town: Township) -> None:
+def test_id_number_is_not_stored_or_logged_in_plain_text(town: Township) -> None:
     person = a_person(town)
     save_new(
         rows=[Person(township=town, name="李四", id_number="62270119790101001X")],
@@ -96,7 +96,7 @@ def test_no_number_stands_in_the_database_or_in_the_log(town: Township) -> None:
     assert "622701" not in stored("people_person", "id_number")
 
 
-def test_elsewhere_all_else_works_and_the_code_opens_the_numbers(
+def test_recovery_code_unlocks_id_numbers_on_another_machine(
     town: Township, here: Path, client: Client
 ) -> None:
     person = a_person(town)
@@ -127,7 +127,7 @@ def test_elsewhere_all_else_works_and_the_code_opens_the_numbers(
     assert (person.id_number, person.post, key_state().closed) == (NUMBER, "支部书记", 0)
 
 
-def test_who_lost_the_sheet_goes_on_with_a_new_key(town: Township, here: Path) -> None:
+def test_lost_key_can_be_replaced_by_discarding_id_numbers(town: Township, here: Path) -> None:
     person = a_person(town)
     here.unlink()
     select_key()
@@ -162,7 +162,7 @@ def test_a_backup_with_open_card_numbers_is_sealed_under_the_sheets_key(
     assert BankCard.objects.get().number == card
 
 
-def test_a_card_that_nobody_can_open_goes_with_its_key(town: Township, here: Path) -> None:
+def test_replacing_a_lost_key_discards_bank_cards(town: Township, here: Path) -> None:
     save_card(person=a_person(town), number="6" * 19, by=OPERATOR)
     here.unlink()
     select_key()

@@ -22,15 +22,15 @@ GOOD = ("2025.3.4", "王春生", "孙一", "东坡村", "渠道淤堵", "镇级�
 UNCLEAR = ("2025.3.4", "王春生", "孙二", "河村", "渠道淤堵", "镇级交办", "正在办理")
 
 
-def run(command: Any, *words: str) -> int:
+def run(command: Any, *argv: str) -> int:
     parser = Parser("x", "")
     command.add_arguments(parser)
-    code: int = command.run(parser.parse_args(list(words)))
+    code: int = command.run(parser.parse_args(list(argv)))
     return code
 
 
-def importing(*words: Path | str) -> int:
-    return run(import_, *map(str, words), "--town", "qingshan", "--year", "2025")
+def importing(*argv: Path | str) -> int:
+    return run(import_, *map(str, argv), "--town", "qingshan", "--year", "2025")
 
 
 def printed_json(capsys: pytest.CaptureFixture[str]) -> dict[str, Any]:
@@ -38,15 +38,15 @@ def printed_json(capsys: pytest.CaptureFixture[str]) -> dict[str, Any]:
     return document
 
 
-def book(tmp_path: Path, *rows: Sequence[str]) -> Path:
+def opinions_workbook(tmp_path: Path, *rows: Sequence[str]) -> Path:
     desk.office()
     return desk.opinions(tmp_path / "a.xlsx", *rows)
 
 
-def test_a_preview_answers_0_and_writes_nothing(
+def test_preview_exits_0_and_writes_nothing(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert importing(book(tmp_path, GOOD), "--json") == 0
+    assert importing(opinions_workbook(tmp_path, GOOD), "--json") == 0
     answer = printed_json(capsys)
     assert (answer["committed"], answer["batch"]) == (False, None)
     sheet = answer["files"][0]["sheets"][0]
@@ -56,10 +56,10 @@ def test_a_preview_answers_0_and_writes_nothing(
     assert not Opinion.objects.exists()
 
 
-def test_a_doubtful_row_answers_1_and_says_all_about_it(
+def test_doubtful_row_exits_1_with_details(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert importing(book(tmp_path, GOOD, UNCLEAR), "--commit", "--json") == 1
+    assert importing(opinions_workbook(tmp_path, GOOD, UNCLEAR), "--commit", "--json") == 1
     answer = printed_json(capsys)
     problem = answer["files"][0]["sheets"][0]["problems"][0]
     assert (problem["row"], problem["column"], problem["cell"]) == (4, "所在村", "D4")
@@ -78,10 +78,10 @@ def test_a_path_inside_a_folder_is_relative_to_it(
     assert printed_json(capsys)["files"][0]["path"] == "spring/a.xlsx"
 
 
-def test_without_json_it_speaks_to_a_person(
+def test_import_without_json_prints_readable_text(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    importing(book(tmp_path, GOOD, UNCLEAR))
+    importing(opinions_workbook(tmp_path, GOOD, UNCLEAR))
     printed = capsys.readouterr().out
     assert "存疑1" in printed
     assert "只是预览，没有写入" in printed
@@ -90,7 +90,7 @@ def test_without_json_it_speaks_to_a_person(
 def test_questions_and_answers_go_through_files(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    file = book(tmp_path, UNCLEAR)
+    file = opinions_workbook(tmp_path, UNCLEAR)
     questions = tmp_path / "q.xlsx"
     assert importing(file, "--problems", questions) == 1
     assert questions.exists()
@@ -106,7 +106,7 @@ def test_a_path_that_is_not_there_is_refused(tmp_path: Path, missing: str) -> No
 
 
 def test_a_damaged_file_is_refused_and_nothing_is_written(tmp_path: Path) -> None:
-    file = book(tmp_path, GOOD)
+    file = opinions_workbook(tmp_path, GOOD)
     file.write_bytes(file.read_bytes()[:500])
     with pytest.raises(Refused):
         importing(file, "--commit")
@@ -116,7 +116,7 @@ def test_a_damaged_file_is_refused_and_nothing_is_written(tmp_path: Path) -> Non
 def test_an_import_is_undone_by_its_number(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    importing(book(tmp_path, GOOD), "--commit", "--json")
+    importing(opinions_workbook(tmp_path, GOOD), "--commit", "--json")
     assert run(undo_import, str(printed_json(capsys)["batch"])) == 0
     assert not Opinion.objects.exists()
 
@@ -172,6 +172,6 @@ def test_a_code_is_used_once() -> None:
 
 
 @pytest.mark.parametrize("code", ["青山", "a b", "x" * 41])
-def test_a_code_has_only_plain_letters(code: str) -> None:
+def test_town_code_allows_only_plain_letters(code: str) -> None:
     with pytest.raises(Refused, match="代码"):
         run(town, "青山镇", "--code", code)

@@ -23,7 +23,7 @@ def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return folder
 
 
-def test_it_tells_how_to_install_it_and_fetches_nothing(
+def test_missing_model_prints_install_advice_without_downloading(
     data: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert cli.main(["second-look"]) == 0
@@ -31,7 +31,7 @@ def test_it_tells_how_to_install_it_and_fetches_nothing(
     assert list(data.iterdir()) == []
 
 
-def test_a_model_on_a_stick_is_installed_handed_on_and_removed(
+def test_model_file_is_installed_exported_and_removed(
     data: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     publish(tmp_path / "stick")
@@ -44,7 +44,7 @@ def test_a_model_on_a_stick_is_installed_handed_on_and_removed(
     assert not (data / MODEL_FILE).exists()
 
 
-def test_a_damaged_model_leaves_the_first_look(
+def test_damaged_model_still_allows_rule_based_proofreading(
     data: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     (data / MODEL_FILE).write_bytes(b"x" * 99)

@@ -15,7 +15,6 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from pytest_django import Settings
 
-from daibiao.demo.builders import a_township
 from daibiao.ops.backup.tables import reset_sequences
 from daibiao.ops.checks import database
 from daibiao.ops.idle import Activity
@@ -26,6 +25,7 @@ from daibiao.ops.tests.test_windows import is_alive
 from daibiao.ops.tests.test_worker import until
 from daibiao.places.models import Township
 from daibiao.proofreading.language_model.proofreader import ModelProofreader
+from tests.support.builders import a_township
 
 pytestmark = pytest.mark.slow
 __all__ = ["environ"]
@@ -89,7 +89,7 @@ def test_a_lock_has_one_holder() -> None:
     assert entered.is_set()
 
 
-def test_only_a_used_process_without_work_retires() -> None:
+def test_only_an_idle_used_process_retires() -> None:
     activity = Activity()
     assert not activity.retire_if_idle(0)
     activity.touch()

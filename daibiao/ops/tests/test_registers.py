@@ -22,16 +22,23 @@ KEYS = {"field", "heading", "kind", "unit", "also", "required", "restricted", "c
 def test_json_names_every_register_with_its_columns(capsys: pytest.CaptureFixture[str]) -> None:
     assert registers.run(argparse.Namespace(json=True)) == 0
     described = json.loads(capsys.readouterr().out)["registers"]
-    assert [book["slug"] for book in described] == [register.slug for register in REGISTERS]
-    for book, register in zip(described, REGISTERS, strict=True):
-        assert book["name"] == register.name
-        assert [c["field"] for c in book["columns"]] == [c.field for c in register.columns]
-        assert all(column.keys() == KEYS for column in book["columns"])
+    assert [described_register["slug"] for described_register in described] == [
+        register.slug for register in REGISTERS
+    ]
+    for described_register, register in zip(described, REGISTERS, strict=True):
+        assert described_register["name"] == register.name
+        assert [c["field"] for c in described_register["columns"]] == [
+            c.field for c in register.columns
+        ]
+        assert all(column.keys() == KEYS for column in described_register["columns"])
 
 
 def test_choices_are_named_as_people_write_them(capsys: pytest.CaptureFixture[str]) -> None:
     registers.run(argparse.Namespace(json=True))
-    described = {book["slug"]: book for book in json.loads(capsys.readouterr().out)["registers"]}
+    described = {
+        described_register["slug"]: described_register
+        for described_register in json.loads(capsys.readouterr().out)["registers"]
+    }
     columns = {column["field"]: column for column in described["opinions"]["columns"]}
     assert {"value": "scan", "label": "扫码"} in columns["channel"]["choices"]
     assert columns["phone"]["restricted"]
@@ -75,7 +82,7 @@ class TestExport:
             ({"out": Path("意见")}, "只能写成 .xlsx"),
         ],
     )
-    def test_what_cannot_be_done_is_refused_and_nothing_written(
+    def test_invalid_export_is_refused_and_writes_nothing(
         self,
         change: dict[str, object],
         expected: str,
@@ -88,14 +95,14 @@ class TestExport:
             export.run(args)
         assert list(tmp_path.iterdir()) == []
 
-    def test_what_leaves_the_office_is_noted(self, tmp_path: Path) -> None:
+    def test_export_is_audited(self, tmp_path: Path) -> None:
         export.run(asked(tmp_path / "a.xlsx"))
         entry = Entry.objects.get(verb="export")
         here = Township.objects.get(code="qingshan")
         assert (entry.actor_name, entry.township) == ("本机操作员", here.pk)
         assert entry.change == {"register": "opinions", "year": 2025, "rows": 1}
 
-    def test_a_second_export_says_the_same(self, tmp_path: Path) -> None:
+    def test_repeated_export_gives_the_same_content(self, tmp_path: Path) -> None:
         cells = []
         for _ in range(2):
             export.run(asked(tmp_path / "a.xlsx"))

@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.demo.builders import a_home, a_township
 from daibiao.ops.commands import report
 from daibiao.ops.parser import Parser
+from tests.support.builders import a_home, a_township
 
 pytestmark = pytest.mark.django_db
 
 
-def test_it_says_what_was_tidied_and_counts_places_in_the_file(
+def test_report_command_lists_tidying_with_original_offsets(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     a_home(a_township())
@@ -23,10 +23,10 @@ def test_it_says_what_was_tidied_and_counts_places_in_the_file(
     past.write_text(typed, encoding="utf-8")
     parser = Parser("daibiao", "")
     report.add_arguments(parser)
-    words = (str(past), "--town", "qingshan", "--year", "2025", "-o", str(out), "--json")
-    report.run(parser.parse_args(words))
-    told = json.loads(capsys.readouterr().out)
-    places = [typed[one["start"] : one["end"]] for one in (*told["bound"], *told["open"])]
+    argv = (str(past), "--town", "qingshan", "--year", "2025", "-o", str(out), "--json")
+    report.run(parser.parse_args(argv))
+    output = json.loads(capsys.readouterr().out)
+    places = [typed[one["start"] : one["end"]] for one in (*output["bound"], *output["open"])]
     assert places == ["９ 个", "300 棵"]
-    assert "全角数字改为半角1处" in told["tidied"]
+    assert "全角数字改为半角1处" in output["tidied"]
     assert "代表之家1个，植树300棵【待核】" in out.read_text(encoding="utf-8")

@@ -8,9 +8,9 @@ from pathlib import Path
 import docx
 import pytest
 
-from daibiao.demo.builders import a_township
 from daibiao.ops.commands import report
 from daibiao.reports.tests.word_files import TITLE, add_table, document_of
+from tests.support.builders import a_township
 
 
 @pytest.mark.django_db

@@ -14,7 +14,6 @@ import pytest
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.lib.encryption import Key
 from daibiao.lib.recovery_code import format_code
 from daibiao.lib.refusal import Refused
@@ -26,6 +25,7 @@ from daibiao.ops.id_key import key_for_printing, select_key
 from daibiao.ops.nightly import duties
 from daibiao.ops.state_files import write_state
 from daibiao.people.models import Role
+from tests.support.builders import OPERATOR, a_township, an_account
 
 
 @pytest.fixture
@@ -53,7 +53,7 @@ def test_cut_reordered_or_altered_chunks_do_not_open(monkeypatch: pytest.MonkeyP
             list(decrypt(BytesIO(header + body), key))
 
 
-def test_elsewhere_only_the_sheet_opens_the_copy(stick: Path, settings: Settings) -> None:
+def test_copy_opens_elsewhere_only_with_the_recovery_sheet(stick: Path, settings: Settings) -> None:
     (copy,), (original,) = stick.glob("*/*"), manual.folder().iterdir()
     code = format_code(key_for_printing(by=OPERATOR).secret)
     settings.CONFIGURATION.id_key_file.unlink()
@@ -66,7 +66,7 @@ def test_elsewhere_only_the_sheet_opens_the_copy(stick: Path, settings: Settings
     assert not plain.exists()
 
 
-def test_an_absent_stick_is_caught_up_under_another_drive_letter(
+def test_absent_usb_drive_is_caught_up_under_another_letter(
     stick: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     before, elsewhere = second_copy.load().made_at, stick.rename(stick.with_name("F"))
@@ -94,7 +94,7 @@ def test_a_copy_that_reads_back_wrong_does_not_count(
 
 
 @pytest.mark.usefixtures("stick")
-def test_only_a_copy_on_another_disk_has_an_age() -> None:
+def test_only_a_copy_on_another_disk_reports_an_age() -> None:
     assert second_copy.off_disk_age() is None
     old = (timezone.now() - timedelta(days=9)).isoformat()
     write_state(second_copy.STATE_FILE, replace(second_copy.load(), same_disk=False, made_at=old))
@@ -114,7 +114,7 @@ def test_old_copies_are_thinned_and_other_files_stay(stick: Path) -> None:
     assert foreign.exists()
 
 
-def test_an_unusable_place_leaves_the_former(stick: Path) -> None:
+def test_unusable_location_is_refused_and_the_old_one_stays(stick: Path) -> None:
     before = second_copy.load()
     for place in (Path("relative"), stick / "missing", manual.folder()):
         with pytest.raises(Refused):

@@ -24,8 +24,8 @@ SILENT = ("DATABASE_URL", "DAIBIAO_SECRET_KEY", "DAIBIAO_ALLOWED_HOSTS", "DAIBIA
 
 @pytest.fixture
 def environ(tmp_path: Path) -> dict[str, str]:
-    kept = {name: value for name, value in os.environ.items() if name not in SILENT}
-    return {**kept, "DAIBIAO_DATA": str(tmp_path / "data"), "PYTHONPATH": str(PROJECT)}
+    inherited = {name: value for name, value in os.environ.items() if name not in SILENT}
+    return {**inherited, "DAIBIAO_DATA": str(tmp_path / "data"), "PYTHONPATH": str(PROJECT)}
 
 
 def daibiao(environ: dict[str, str], *argv: str) -> subprocess.CompletedProcess[str]:
@@ -57,24 +57,28 @@ def status(port: int, path: str, host: str) -> int:
 
 
 class TestInit:
-    def test_it_makes_a_folder_that_only_its_owner_can_read(
+    def test_init_creates_an_owner_only_data_folder(
         self, environ: dict[str, str], tmp_path: Path
     ) -> None:
         assert daibiao(environ, "init").returncode == 0
         assert stat.S_IMODE((tmp_path / "data").stat().st_mode) == 0o700
         assert stat.S_IMODE((tmp_path / "data/secret_key").stat().st_mode) == 0o600
 
-    def test_a_second_time_it_keeps_the_key(self, environ: dict[str, str], tmp_path: Path) -> None:
+    def test_second_init_keeps_the_secret_key(
+        self, environ: dict[str, str], tmp_path: Path
+    ) -> None:
         daibiao(environ, "init")
         key = (tmp_path / "data/secret_key").read_text()
         assert daibiao(environ, "init").returncode == 0
         assert (tmp_path / "data/secret_key").read_text() == key
 
-    def test_with_a_said_key_none_is_kept(self, environ: dict[str, str], tmp_path: Path) -> None:
+    def test_secret_key_from_the_environment_is_not_stored(
+        self, environ: dict[str, str], tmp_path: Path
+    ) -> None:
         assert daibiao({**environ, "DAIBIAO_SECRET_KEY": "k" * 50}, "init").returncode == 0
         assert not (tmp_path / "data/secret_key").exists()
 
-    def test_a_wrong_setting_stops_it_with_a_sentence(
+    def test_invalid_setting_stops_startup_with_a_message(
         self, environ: dict[str, str], tmp_path: Path
     ) -> None:
         done = daibiao({**environ, "DATABASE_URL": "mysql://db/x"}, "init")

@@ -1,4 +1,4 @@
-"""The nightly duties: one that fails costs no other; a queue that was used is no hindrance."""
+"""Nightly duties: one failure does not stop the others."""
 
 from __future__ import annotations
 
@@ -14,7 +14,6 @@ from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 from pytest_django import Settings
 
-from daibiao.demo.builders import a_township, an_account
 from daibiao.exchange.tasks import look
 from daibiao.ops import nightly
 from daibiao.ops.backup.archive import read_manifest
@@ -22,6 +21,7 @@ from daibiao.ops.backup.create import LAST, create_backup
 from daibiao.ops.commands import tick
 from daibiao.ops.commands.tick import run
 from daibiao.people.models import Role
+from tests.support.builders import a_township, an_account
 
 QUEUE = {"default": {"BACKEND": "django_tasks_db.DatabaseBackend"}}
 

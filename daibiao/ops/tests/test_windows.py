@@ -1,4 +1,4 @@
-"""What Windows does otherwise, as far as another system can tell."""
+"""Windows-specific behaviour, as far as it can be tested elsewhere."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from daibiao.ops.worker_supervisor import _exit_on_request
 pytestmark = pytest.mark.slow
 
 
-def test_a_taken_port_is_asked_for_alone(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_port_probe_uses_the_exclusive_address_option(monkeypatch: pytest.MonkeyPatch) -> None:
     """There SO_REUSEADDR takes a port that somebody serves at; another option does not."""
     asked: list[int] = []
 
@@ -37,7 +37,7 @@ def test_a_taken_port_is_asked_for_alone(monkeypatch: pytest.MonkeyPatch) -> Non
     assert asked == [-5]
 
 
-def test_bits_that_say_nothing_are_not_judged(
+def test_file_modes_are_ignored_where_unsupported(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     tmp_path.chmod(0o755)
@@ -56,7 +56,7 @@ def test_data_lie_with_the_user_wherever_the_program_is_started(tmp_path: Path) 
     assert user_data_folder(local, home, "win32") == home / "Local/daibiao"
 
 
-def test_what_was_left_half_written_goes_where_nothing_is_locked(
+def test_unfinished_files_are_removed_without_locking(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """There the system itself keeps a file that somebody writes."""
@@ -67,7 +67,7 @@ def test_what_was_left_half_written_goes_where_nothing_is_locked(
     assert [path.name for path in tmp_path.iterdir()] == ["whole"]
 
 
-def test_a_file_that_a_scanner_looks_at_is_waited_for(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_file_locked_by_a_scanner_is_retried(monkeypatch: pytest.MonkeyPatch) -> None:
     refusals = [PermissionError(13, "in use"), PermissionError(13, "in use")]
 
     def remove() -> None:
@@ -81,7 +81,7 @@ def test_a_file_that_a_scanner_looks_at_is_waited_for(monkeypatch: pytest.Monkey
     assert not refusals
 
 
-def test_a_second_click_waits_for_the_first(tmp_path: Path) -> None:
+def test_second_launch_waits_for_the_first(tmp_path: Path) -> None:
     with (
         exclusive_lock(tmp_path / "starting", 0) as first,
         exclusive_lock(tmp_path / "starting", 0) as second,
@@ -130,7 +130,7 @@ def is_alive(process: int) -> bool:
     return Path(f"/proc/{process}/stat").read_text().split()[2] != "Z"
 
 
-def test_the_worker_hears_that_it_should_end_without_a_signal() -> None:
+def test_worker_stops_on_request_without_a_signal() -> None:
     heard: list[int] = []
     before = signal.signal(signal.SIGTERM, lambda number, _: heard.append(number))
     try:

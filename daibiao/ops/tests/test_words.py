@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
-from daibiao.demo.builders import an_account
 from daibiao.exchange.actions import confirm
 from daibiao.exchange.models import CountyWord
 from daibiao.exchange.resolve.question_keys import question_of
@@ -19,6 +18,7 @@ from daibiao.ops.parser import Parser
 from daibiao.people.models import Role
 from daibiao.places.models import County, Township
 from tests.support import desk
+from tests.support.builders import an_account
 
 pytestmark = pytest.mark.django_db
 HEARD = ("日期", "反映人", "所在村", "反映内容", "处理方式", "办理结果")
@@ -33,10 +33,10 @@ def file(tmp_path: Path) -> Path:
     Township.objects.filter(pk=here.pk).update(county=county)
     here.refresh_from_db()
     Township.objects.create(code="other", name="邻镇", county=county)
-    workbook = desk.book(tmp_path / "a.xlsx", "群众意见", HEARD, ROW)
+    workbook = desk.write_workbook(tmp_path / "a.xlsx", "群众意见", HEARD, ROW)
     (asked,) = desk.problems(desk.previewed(here, workbook))
     answers = {("", "", 0, question_of("G13", asked.problem)): "办结"}
-    confirm(wish=replace(desk.wish(here, workbook), answers=answers), by=desk.BY)
+    confirm(wish=replace(desk.import_request(here, workbook), answers=answers), by=desk.BY)
     return workbook
 
 
@@ -50,7 +50,9 @@ def doubts(file: Path) -> int:
     return desk.previewed(Township.objects.get(code="other"), file).counts["doubtful"]
 
 
-def test_a_town_hands_down_by_the_command(file: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_words_command_shares_a_towns_answers(
+    file: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     assert doubts(file) == 1
     assert run("--town", "qingshan", "--hand-down", "--json") == 0
     answer = json.loads(capsys.readouterr().out)
@@ -59,13 +61,13 @@ def test_a_town_hands_down_by_the_command(file: Path, capsys: pytest.CaptureFixt
     assert doubts(file) == 0
 
 
-def test_a_town_that_has_answered_nothing_hands_down_nothing() -> None:
+def test_town_without_answers_shares_nothing() -> None:
     desk.office()
     with pytest.raises(Refused):
         run("--town", "qingshan", "--hand-down")
 
 
-def test_the_county_chooses_on_its_page_and_takes_back(file: Path) -> None:
+def test_county_page_shares_and_withdraws_learned_words(file: Path) -> None:
     officer = Client()
     officer.force_login(an_account(Role.COUNTY, Township.objects.get(code="qingshan")))
     page = officer.get("/county/rules/words/").content.decode()

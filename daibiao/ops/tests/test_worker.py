@@ -1,4 +1,4 @@
-"""The worker beside the pages: it does the work, dies, comes back; nothing is half written."""
+"""The background worker restarts after a crash and leaves nothing half written."""
 
 from __future__ import annotations
 
@@ -65,9 +65,9 @@ os.kill(int((settings.CONFIGURATION.data / "worker.pid").read_text()), signal.SI
 
 @pytest.fixture
 def environ(tmp_path: Path) -> dict[str, str]:
-    kept = {name: value for name, value in os.environ.items() if name not in SILENT}
+    inherited = {name: value for name, value in os.environ.items() if name not in SILENT}
     own = {"DAIBIAO_DATA": str(tmp_path / "data"), "PYTHONPATH": str(PROJECT)}
-    return {**kept, **own, "DJANGO_SETTINGS_MODULE": "daibiao.settings"}
+    return {**inherited, **own, "DJANGO_SETTINGS_MODULE": "daibiao.settings"}
 
 
 def act(environ: dict[str, str], script: str) -> None:
@@ -78,8 +78,8 @@ def act(environ: dict[str, str], script: str) -> None:
 
 def asked(data: Path) -> tuple[str, int, int, str]:
     """State, opinions, tries and folder of the import: without a process that loads the program."""
-    with closing(sqlite3.connect(data / "daibiao.sqlite3", timeout=20)) as books:
-        ((state, rows, tries, folder),) = books.execute(ASK)
+    with closing(sqlite3.connect(data / "daibiao.sqlite3", timeout=20)) as database:
+        ((state, rows, tries, folder),) = database.execute(ASK)
     return state, rows, tries, folder
 
 
@@ -90,7 +90,7 @@ def until(true: Callable[[], bool], seconds: float = 60) -> None:
         time.sleep(0.1)
 
 
-def test_it_answers_this_machine_until_it_is_stopped_and_the_next_start_is_as_good(
+def test_server_stops_and_restarts_cleanly_and_survives_a_killed_worker(
     environ: dict[str, str], tmp_path: Path
 ) -> None:
     """At the next start the worker is killed while it writes: nothing is half written."""

@@ -5,12 +5,12 @@ from django.contrib.auth.models import AnonymousUser
 from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, PASSWORD, a_county, a_township, an_account
 from daibiao.people.account_permissions import accounts_of, get_account_manager
 from daibiao.people.actions import close_account, grant, open_account, revoke
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import author_of, scope_of
 from daibiao.registers.author import Author, NotAllowed
+from tests.support.builders import OPERATOR, PASSWORD, a_county, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -29,7 +29,7 @@ def test_the_county_reads_its_towns_and_writes_none() -> None:
     assert not scope.writes
 
 
-def test_the_systems_keeper_reads_all_and_writes_none() -> None:
+def test_system_admin_reads_all_towns_and_writes_none() -> None:
     towns = {a_township().pk, a_township("shuiyuan", "水源镇").pk}
     scope = scope_of(an_account(Role.SYSTEM))
     assert scope.reads == towns
@@ -37,13 +37,13 @@ def test_the_systems_keeper_reads_all_and_writes_none() -> None:
 
 
 @pytest.mark.parametrize("role", [Role.DEPUTY, Role.UNIT])
-def test_deputies_and_units_have_no_books(role: Role) -> None:
+def test_deputies_and_units_have_no_register_access(role: Role) -> None:
     scope = scope_of(an_account(role, a_township()))
     assert not scope.reads
     assert not scope.writes
 
 
-def test_nobody_and_a_closed_account_have_nothing() -> None:
+def test_anonymous_and_closed_accounts_have_no_access() -> None:
     user = close_account(user=an_account(Role.CLERK, a_township()), by=OPERATOR)
     assert scope_of(user) == scope_of(AnonymousUser())
     assert not scope_of(user).reads
@@ -61,7 +61,7 @@ def test_one_account_may_hold_two_identities() -> None:
     assert author_of(user).townships == frozenset({second.pk})
 
 
-def test_the_first_identity_with_books_is_the_one_to_begin_with() -> None:
+def test_default_identity_is_the_first_with_register_access() -> None:
     town = a_township()
     user = an_account(Role.DEPUTY, town)
     grant(identity=Identity(user=user, role=Role.CLERK, township=town), by=OPERATOR)
@@ -70,7 +70,7 @@ def test_the_first_identity_with_books_is_the_one_to_begin_with() -> None:
     assert not scope_of(user).reads
 
 
-def test_an_identity_that_is_not_theirs_is_never_active() -> None:
+def test_identity_of_another_account_is_never_active() -> None:
     town = a_township()
     clerk, deputy = an_account(Role.CLERK, town), an_account(Role.DEPUTY, town)
     for wrong in (clerk.identities.get().pk, None, 0, -1):
@@ -84,14 +84,14 @@ def test_an_identity_taken_away_opens_nothing_any_more() -> None:
     assert not scope_of(user).reads
 
 
-def test_accounts_without_a_town_are_opened_by_the_keeper_and_the_operator() -> None:
+def test_system_admin_and_operator_create_accounts_without_a_town() -> None:
     town = a_township()
-    clerk, keeper = an_account(Role.CLERK, town), an_account(Role.SYSTEM)
+    clerk, manager = an_account(Role.CLERK, town), an_account(Role.SYSTEM)
     with pytest.raises(NotAllowed):
         open_account(login="new", password=PASSWORD, name="新人", by=author_of(clerk))
     with pytest.raises(NotAllowed):
         open_account(login="new", password=PASSWORD, name="新人", by=Author())
-    assert open_account(login="new", password=PASSWORD, name="新人", by=author_of(keeper)).pk
+    assert open_account(login="new", password=PASSWORD, name="新人", by=author_of(manager)).pk
 
 
 def test_a_weak_password_is_refused() -> None:
@@ -100,7 +100,7 @@ def test_a_weak_password_is_refused() -> None:
     assert not User.objects.exists()
 
 
-def test_a_login_is_taken_once() -> None:
+def test_login_names_are_unique() -> None:
     an_account(Role.SYSTEM, login="guanli")
     with pytest.raises(ValidationError):
         an_account(Role.SYSTEM, login="guanli")
@@ -131,8 +131,8 @@ def test_an_account_with_two_identities_is_shown_once() -> None:
     clerk = an_account(Role.CLERK, town)
     chair = an_account(Role.PRESIDIUM, town)
     grant(identity=Identity(user=chair, role=Role.CLERK, township=town), by=OPERATOR)
-    keeper = get_account_manager(author_of(clerk))
-    assert keeper
-    shown = [user.pk for user in accounts_of(keeper)]
+    manager = get_account_manager(author_of(clerk))
+    assert manager
+    shown = [user.pk for user in accounts_of(manager)]
     assert sorted(shown) == sorted({*shown})
     assert chair.pk in shown

@@ -10,12 +10,12 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township, an_account
 from daibiao.people.actions import close_account, grant, issue_code, issue_codes, use_code
 from daibiao.people.entry_codes import account_of
 from daibiao.people.models import EntryCode, Identity, Role, User
 from daibiao.people.queries import author_of
 from daibiao.registers.author import NotAllowed
+from tests.support.builders import OPERATOR, a_deputy, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -35,14 +35,14 @@ def test_a_code_opens_once(deputy: User) -> None:
     assert use(code) is None
 
 
-def test_a_wrong_code_opens_nothing_and_uses_nothing_up(deputy: User) -> None:
+def test_wrong_code_is_refused_without_consuming_the_valid_one(deputy: User) -> None:
     code = issue_code(user=deputy, by=OPERATOR)
     assert use("0" * 12) is None
     assert use("") is None
     assert use(code) == deputy
 
 
-def test_it_is_good_through_the_third_day_after(deputy: User) -> None:
+def test_code_is_valid_through_the_third_day(deputy: User) -> None:
     with time_machine.travel("2026-03-02T09:00:00+08:00", tick=False):
         first = issue_code(user=deputy, by=OPERATOR)
     with time_machine.travel("2026-03-06T00:00:00+08:00", tick=False):
@@ -60,11 +60,13 @@ def test_a_new_code_ends_the_one_before(deputy: User) -> None:
 
 def test_only_the_digest_is_kept(deputy: User) -> None:
     code = issue_code(user=deputy, by=OPERATOR)
-    kept = str(EntryCode.objects.values_list().get()) + str(list(Entry.objects.values_list()))
-    assert code not in kept
+    stored_text = str(EntryCode.objects.values_list().get()) + str(
+        list(Entry.objects.values_list())
+    )
+    assert code not in stored_text
 
 
-def test_who_also_keeps_the_books_needs_a_password(deputy: User) -> None:
+def test_account_with_a_clerk_role_cannot_use_an_entry_code(deputy: User) -> None:
     code = issue_code(user=deputy, by=OPERATOR)
     town = deputy.identities.get().township
     grant(identity=Identity(user=deputy, role=Role.CLERK, township=town), by=OPERATOR)
@@ -79,7 +81,7 @@ def test_a_closed_account_stays_closed(deputy: User) -> None:
     assert use(code) is None
 
 
-def test_all_get_one_and_who_had_no_account_gets_an_account() -> None:
+def test_bulk_issue_creates_missing_accounts() -> None:
     town = a_township()
     clerk, known = an_account(Role.CLERK, town), an_account(Role.DEPUTY, town)
     known_as = known.identities.get().person
@@ -94,7 +96,7 @@ def test_all_get_one_and_who_had_no_account_gets_an_account() -> None:
     assert [use(code) for _, code in again] == [opened]
 
 
-def test_the_clerk_of_others_gives_none(deputy: User) -> None:
+def test_clerk_of_another_town_cannot_issue_codes(deputy: User) -> None:
     other = an_account(Role.CLERK, a_township("shuiyuan", "水源镇"))
     person = deputy.identities.get().person
     assert person is not None

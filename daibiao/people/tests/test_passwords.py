@@ -1,4 +1,4 @@
-"""A password that the product draws is one that the product takes."""
+"""Password generation, hashing and validation."""
 
 from __future__ import annotations
 
@@ -10,20 +10,20 @@ from django.test import Client
 from pytest_django import Settings
 
 from daibiao import settings as product
-from daibiao.demo.builders import PASSWORD, a_township, an_account
 from daibiao.people.models import Role, User
 from daibiao.people.passwords import Argon2, generate_password
+from tests.support.builders import PASSWORD, a_township, an_account
 
 DRAWINGS = 2_000
 
 
-def test_every_password_that_is_drawn_keeps_the_rules() -> None:
+def test_generated_passwords_pass_validation() -> None:
     user = User(username="jia", name="马小云")
     for _ in range(DRAWINGS):
         validate_password(generate_password(), user)
 
 
-def test_no_two_drawn_passwords_are_the_same() -> None:
+def test_generated_passwords_are_distinct() -> None:
     assert len({generate_password() for _ in range(DRAWINGS)}) == DRAWINGS
 
 
@@ -40,7 +40,7 @@ def work(hasher: Argon2PasswordHasher) -> int:
 
 @pytest.mark.usefixtures("slow")
 @pytest.mark.django_db
-def test_a_wrong_password_costs_one_digest_of_half_the_usual_work(
+def test_wrong_password_costs_one_hash_at_half_the_default_work(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """Of an unknown account too: how long it takes tells nobody which accounts there are."""
@@ -61,7 +61,7 @@ def test_a_wrong_password_costs_one_digest_of_half_the_usual_work(
 
 @pytest.mark.usefixtures("slow")
 @pytest.mark.django_db
-def test_a_digest_of_an_earlier_version_opens_and_is_made_anew_at_the_login() -> None:
+def test_old_password_hash_is_accepted_and_upgraded_at_login() -> None:
     user = an_account(Role.CLERK, a_township(), login="maxiaoyun")
     user.password = Argon2PasswordHasher().encode(PASSWORD, Argon2().salt())
     user.save()
@@ -72,7 +72,7 @@ def test_a_digest_of_an_earlier_version_opens_and_is_made_anew_at_the_login() ->
         assert f"$m={Argon2.memory_cost},t={Argon2.time_cost},p=1$" in user.password
 
 
-def test_what_is_wrong_with_a_password_is_said_in_chinese() -> None:
+def test_password_validation_messages_are_in_chinese() -> None:
     with pytest.raises(ValidationError) as refused:
         validate_password("x1")
     assert refused.value.messages[0] == "密码太短，至少要有10个字符。"

@@ -5,7 +5,6 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_home, a_township, a_village
 from daibiao.places.actions import (
     close_home,
     found_township,
@@ -14,6 +13,7 @@ from daibiao.places.actions import (
 from daibiao.places.models import District, Home, HomeState, ReportYear, Township
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_home, a_township, a_village
 
 pytestmark = pytest.mark.django_db
 
@@ -43,7 +43,7 @@ def test_a_district_elects_one_to_three(seats: int, *, fits: bool) -> None:
         record(row=district, villages=(), by=OPERATOR)
 
 
-def test_a_closed_home_stays() -> None:
+def test_closed_home_is_not_deleted() -> None:
     home = close_home(home=a_home(a_township()), by=OPERATOR)
     assert Home.objects.get(pk=home.pk).state == HomeState.CLOSED
 

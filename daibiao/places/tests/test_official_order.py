@@ -6,10 +6,10 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_county, a_township
 from daibiao.places.models import County, Township
 from daibiao.places.place_edits import order_townships
 from daibiao.registers.author import Author, NotAllowed
+from tests.support.builders import OPERATOR, a_county, a_township
 
 pytestmark = pytest.mark.django_db
 
@@ -54,7 +54,9 @@ def test_a_town_left_out_or_of_another_county_is_refused(
             order_townships(county=county, towns=wrong, by=OPERATOR)
 
 
-def test_a_clerk_or_another_county_may_not(county: County, towns: list[Township]) -> None:
+def test_clerk_or_another_county_cannot_set_the_order(
+    county: County, towns: list[Township]
+) -> None:
     for by in (Author(townships=frozenset({towns[0].pk})), Author(counties=frozenset({0}))):
         with pytest.raises(NotAllowed, match="全县"):
             order_townships(county=county, towns=towns, by=by)

@@ -8,20 +8,20 @@ from django.core.exceptions import ValidationError
 from pytest_django import DjangoAssertNumQueries
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_county, a_township
 from daibiao.places.models import LocalValue, Township
 from daibiao.places.parameter_values import ParameterInput, set_parameter, withdraw_parameter
 from daibiao.places.parameters import BY_CODE, PARAMETERS, Basis, Parameter, Unit
 from daibiao.places.queries import parameter, parameters
 from daibiao.registers.author import Author, NotAllowed
+from tests.support.builders import OPERATOR, a_county, a_township
 
 pytestmark = pytest.mark.django_db
-TOLD, REPLY = "opinion.told_back_days", "suggestion.reply_months"
+FEEDBACK_DAYS, REPLY = "opinion.told_back_days", "suggestion.reply_months"
 NEW_YEAR, MAY, JUNE = date(2025, 1, 1), date(2025, 5, 1), date(2025, 6, 1)
 
 
 def wanted(
-    value: int, since: date = NEW_YEAR, code: str = TOLD, source: str = ""
+    value: int, since: date = NEW_YEAR, code: str = FEEDBACK_DAYS, source: str = ""
 ) -> ParameterInput:
     return ParameterInput(code=code, value=value, source=source or "青人发〔2025〕1号", since=since)
 
@@ -35,7 +35,7 @@ def test_no_two_parameters_share_a_code() -> None:
 
 
 @pytest.mark.parametrize("declared", PARAMETERS, ids=lambda p: p.code)
-def test_a_number_without_a_source_has_no_default(declared: Parameter) -> None:
+def test_parameter_without_a_source_has_no_default(declared: Parameter) -> None:
     assert (declared.default is None) == (declared.basis is Basis.OPEN)
     assert declared.default is None or declared.source
 
@@ -45,61 +45,65 @@ def test_a_default_without_a_source_cannot_even_be_declared() -> None:
         Parameter(code="x", subject="", name="", unit=Unit.DAYS, help="", default=3)
 
 
-def test_the_law_speaks_where_nobody_else_does() -> None:
+def test_legal_default_applies_without_a_local_value() -> None:
     reply = parameter(REPLY, a_township(), MAY)
     assert (reply.value, reply.source) == (3, "代表法第五十一条第二款")
     assert not reply.is_local
 
 
-def test_what_nobody_has_set_is_open_and_not_nought() -> None:
-    setting = parameter(TOLD, a_township(), MAY)
+def test_unset_parameter_is_none_rather_than_zero() -> None:
+    setting = parameter(FEEDBACK_DAYS, a_township(), MAY)
     assert setting.value is None
     assert setting.words == "还没有设定"
 
 
-def test_the_county_speaks_before_the_law_and_the_town_before_the_county() -> None:
+def test_town_value_overrides_county_value_overrides_law() -> None:
     town = a_town_of_a_county()
     assert town.county
     set_parameter(place=town.county, wanted=wanted(7), by=OPERATOR)
-    assert parameter(TOLD, town, MAY).of_county
+    assert parameter(FEEDBACK_DAYS, town, MAY).of_county
     set_parameter(place=town, wanted=wanted(5), by=OPERATOR)
-    assert parameter(TOLD, town, MAY).value == 5
+    assert parameter(FEEDBACK_DAYS, town, MAY).value == 5
     set_parameter(place=town.county, wanted=wanted(9, MAY), by=OPERATOR)
-    assert parameter(TOLD, town, JUNE).value == 5, "a later word of the county changes no town's"
+    assert parameter(FEEDBACK_DAYS, town, JUNE).value == 5, (
+        "a later word of the county changes no town's"
+    )
 
 
-def test_what_the_county_has_fixed_no_town_sets_otherwise() -> None:
+def test_town_cannot_override_a_fixed_county_value() -> None:
     town = a_town_of_a_county()
     assert town.county
     set_parameter(place=town, wanted=wanted(5), by=OPERATOR)
     fixed = set_parameter(
         place=town.county, wanted=replace(wanted(7, MAY), is_fixed=True), by=OPERATOR
     )
-    assert parameter(TOLD, town, NEW_YEAR).value == 5, "until that day the town's own holds"
-    held = parameter(TOLD, town, JUNE)
+    assert parameter(FEEDBACK_DAYS, town, NEW_YEAR).value == 5, (
+        "until that day the town's own holds"
+    )
+    held = parameter(FEEDBACK_DAYS, town, JUNE)
     assert (held.value, held.is_fixed) == (7, True)
     with pytest.raises(ValidationError, match="这一项由全县统一规定（7 天，青人发〔2025〕1号）"):
         set_parameter(place=town, wanted=wanted(9, JUNE), by=OPERATOR)
     withdraw_parameter(row=fixed, by=OPERATOR)
-    assert parameter(TOLD, town, JUNE).value == 5
+    assert parameter(FEEDBACK_DAYS, town, JUNE).value == 5
 
 
-def test_a_town_cannot_fix_what_is_its_own() -> None:
+def test_fixed_flag_is_ignored_for_a_town_value() -> None:
     town = a_township()
     row = set_parameter(place=town, wanted=replace(wanted(5), is_fixed=True), by=OPERATOR)
     assert not row.is_fixed
 
 
-def test_a_number_holds_from_its_day_on() -> None:
+def test_value_applies_from_its_start_date() -> None:
     town = a_township()
     set_parameter(place=town, wanted=wanted(7, NEW_YEAR), by=OPERATOR)
     set_parameter(place=town, wanted=wanted(5, JUNE), by=OPERATOR)
-    assert parameter(TOLD, town, MAY).value == 7
-    assert parameter(TOLD, town, JUNE).value == 5
-    assert parameter(TOLD, town, date(2024, 12, 31)).value is None
+    assert parameter(FEEDBACK_DAYS, town, MAY).value == 7
+    assert parameter(FEEDBACK_DAYS, town, JUNE).value == 5
+    assert parameter(FEEDBACK_DAYS, town, date(2024, 12, 31)).value is None
 
 
-def test_the_same_day_again_corrects() -> None:
+def test_setting_the_same_date_again_corrects_the_value() -> None:
     town = a_township()
     set_parameter(place=town, wanted=wanted(7), by=OPERATOR)
     set_parameter(place=town, wanted=wanted(8), by=OPERATOR)
@@ -107,34 +111,34 @@ def test_the_same_day_again_corrects() -> None:
     assert [entry.verb for entry in Entry.objects.filter(table="places.LocalValue")] == ["set"] * 2
 
 
-def test_a_number_taken_back_holds_no_more_and_stays_in_the_history() -> None:
+def test_withdrawn_value_stops_applying_and_stays_in_history() -> None:
     town = a_township()
     row = set_parameter(place=town, wanted=wanted(7), by=OPERATOR)
     withdraw_parameter(row=row, by=OPERATOR)
-    assert parameter(TOLD, town, MAY).value is None
+    assert parameter(FEEDBACK_DAYS, town, MAY).value is None
     assert LocalValue.objects.exists()
     with pytest.raises(ValidationError, match="已经撤回"):
         withdraw_parameter(row=row, by=OPERATOR)
 
 
 @pytest.mark.parametrize("months", [0, 4])
-def test_nobody_grants_more_time_than_the_law(months: int) -> None:
+def test_value_above_the_legal_limit_is_refused(months: int) -> None:
     with pytest.raises(ValidationError, match="法律规定三个月内答复"):
         set_parameter(place=a_township(), wanted=wanted(months, code=REPLY), by=OPERATOR)
     assert not LocalValue.objects.exists()
 
 
-def test_a_number_needs_its_document() -> None:
+def test_value_needs_a_source_document() -> None:
     with pytest.raises(ValidationError, match="请写明依据哪份文件"):
         set_parameter(place=a_township(), wanted=wanted(7, source="  "), by=OPERATOR)
 
 
-def test_an_unknown_number_is_refused() -> None:
+def test_unknown_parameter_is_refused() -> None:
     with pytest.raises(ValidationError, match="没有“nix”这个参数"):
         set_parameter(place=a_township(), wanted=wanted(7, code="nix"), by=OPERATOR)
 
 
-def test_a_clerk_sets_their_own_towns_numbers_and_nobody_elses() -> None:
+def test_clerk_sets_parameters_only_for_their_town() -> None:
     town, other = a_town_of_a_county(), a_township("bieshan", "别山镇")
     clerk = Author(user=1, townships=frozenset({town.pk}))
     set_parameter(place=town, wanted=wanted(7), by=clerk)
@@ -145,7 +149,7 @@ def test_a_clerk_sets_their_own_towns_numbers_and_nobody_elses() -> None:
         set_parameter(place=town.county, wanted=wanted(7), by=clerk)
     county = Author(user=2, townships=frozenset(), counties=frozenset({town.county.pk}))
     set_parameter(place=town.county, wanted=wanted(6), by=county)
-    assert parameter(TOLD, other, MAY).value is None
+    assert parameter(FEEDBACK_DAYS, other, MAY).value is None
 
 
 def test_all_settings_are_one_query(django_assert_num_queries: DjangoAssertNumQueries) -> None:

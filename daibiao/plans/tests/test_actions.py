@@ -5,15 +5,15 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_township, a_training
 from daibiao.plans.actions import complete, plan_year
 from daibiao.plans.kinds.plan_items import PlanState
 from daibiao.plans.models import PlanItem
+from tests.support.builders import OPERATOR, a_township, a_training
 
 pytestmark = pytest.mark.django_db
 
 
-def test_an_item_is_done_by_the_happening_that_fulfilled_it() -> None:
+def test_completed_plan_item_links_to_its_event() -> None:
     town = a_township()
     item = PlanItem(township=town, year=2025, content="举办培训")
     plan_year(items=[item], township=town.pk, by=OPERATOR)

@@ -4,12 +4,12 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.places.models import Township
 from daibiao.plans.actions import plan_year
 from daibiao.plans.models import PlanItem
 from daibiao.plans.queries import Progress, due, year_plan
 from daibiao.registers.due import Urgency
+from tests.support.builders import OPERATOR, a_township
 
 pytestmark = pytest.mark.django_db
 
@@ -39,14 +39,14 @@ def test_items_overdue_of_this_week_and_of_next_are_due(town: Township) -> None:
     }
 
 
-def test_what_is_done_or_dropped_is_not_due(town: Township) -> None:
+def test_done_or_cancelled_plan_item_is_not_due(town: Township) -> None:
     planned(town, "10月", "done", date(2025, 10, 30))
     planned(town, "10月", "cancelled")
     assert due(town, TODAY) == []
     assert [entry.progress for entry in year_plan(town, TODAY)] == [Progress.DONE]
 
 
-def test_what_will_be_done_tomorrow_is_still_late_today(town: Township) -> None:
+def test_item_completed_tomorrow_is_still_late_today(town: Township) -> None:
     planned(town, "10月", "done", date(2025, 11, 21))
     assert [entry.progress for entry in year_plan(town, TODAY)] == [Progress.LATE]
 

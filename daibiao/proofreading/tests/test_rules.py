@@ -32,28 +32,28 @@ def _apply_fix(page: Page, found: Finding, words: str) -> Page:
 
 @pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.code)
 class TestRule:
-    def test_it_finds_every_bad_example(self, rule: Rule) -> None:
+    def test_rule_finds_every_bad_example(self, rule: Rule) -> None:
         missed = [bad for bad in rule.bad if not any(rule.findings(_page(bad)))]
         assert missed == []
 
-    def test_it_is_silent_on_every_good_example(self, rule: Rule) -> None:
+    def test_rule_is_silent_on_every_good_example(self, rule: Rule) -> None:
         wrong = [(good, *rule.findings(_page(good))) for good in rule.good]
         assert [found for found in wrong if len(found) > 1] == []
 
-    def test_it_carries_examples_and_reasons(self, rule: Rule) -> None:
+    def test_rule_has_examples_and_reasons(self, rule: Rule) -> None:
         assert rule.bad
         assert rule.good
         assert rule.why
         assert rule.authority
 
-    def test_its_findings_lie_inside_the_text(self, rule: Rule) -> None:
+    def test_rule_findings_lie_inside_the_text(self, rule: Rule) -> None:
         for bad in rule.bad:
             page = _page(bad)
             for found in rule.findings(page):
                 assert 0 <= found.start < found.end <= len(page.text)
                 assert found.quote == page.text[found.start : found.end]
 
-    def test_its_replacements_leave_it_nothing_to_say_there(self, rule: Rule) -> None:
+    def test_applying_a_replacement_clears_the_finding(self, rule: Rule) -> None:
         for page in map(_page, rule.bad):
             for found in rule.findings(page):
                 if (words := found.replacement) is not None:

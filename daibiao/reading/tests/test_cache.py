@@ -22,7 +22,7 @@ def test_a_corrupt_or_stale_cache_file_is_rebuilt(
     assert load_or_build("some", "2", lambda: {"新": 3}) == {"新": 3}
 
 
-def test_a_folder_that_cannot_be_written_costs_only_time(
+def test_unwritable_cache_folder_is_tolerated(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "file").touch()

@@ -14,7 +14,7 @@ def test_the_clerk_of_a_town_writes_there_and_nowhere_else() -> None:
         clerk.must_write(6)
 
 
-def test_nobody_writes_nowhere() -> None:
+def test_author_without_townships_cannot_write() -> None:
     with pytest.raises(NotAllowed):
         Author().must_write(5)
     with pytest.raises(NotAllowed):

@@ -27,7 +27,7 @@ def town(db: None) -> Any:
     return a_town()
 
 
-def test_they_are_gone_and_the_log_still_knows_them(town: Any) -> None:
+def test_deleted_rows_remain_in_the_audit_log(town: Any) -> None:
     rows = [an_opinion(town, content=content) for content in ("甲", "乙", "丙")]
     save_new(rows=rows, township=town.pk, by=OPERATOR)
     delete(rows=rows[:2], township=town.pk, by=OPERATOR)
@@ -38,7 +38,7 @@ def test_they_are_gone_and_the_log_still_knows_them(town: Any) -> None:
     assert first_broken() is None
 
 
-def test_an_outsider_may_not(town: Any) -> None:
+def test_outsider_cannot_delete(town: Any) -> None:
     row = an_opinion(town)
     save(row=row, township=town.pk, by=OPERATOR)
     for outsider in (Author(), clerk_of(a_town("linzhen"))):
@@ -48,7 +48,7 @@ def test_an_outsider_may_not(town: Any) -> None:
     assert not Entry.objects.filter(verb="undo").exists()
 
 
-def test_a_row_that_others_stand_on_stays_and_so_does_the_log(town: Any) -> None:
+def test_referenced_row_is_not_deleted_or_logged(town: Any) -> None:
     home = table("places.Home")(township=town, name="镇代表之家")
     save(row=home, township=town.pk, by=OPERATOR)
     save(row=an_opinion(town, home=home), township=town.pk, by=OPERATOR)
@@ -59,6 +59,6 @@ def test_a_row_that_others_stand_on_stays_and_so_does_the_log(town: Any) -> None
     assert Entry.objects.count() == before
 
 
-def test_nothing_to_delete_is_nothing_done(town: Any) -> None:
+def test_deleting_no_rows_adds_no_audit_entry(town: Any) -> None:
     delete(rows=[], township=town.pk, by=OPERATOR)
     assert Entry.objects.count() == 0

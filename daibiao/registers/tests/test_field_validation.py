@@ -88,13 +88,13 @@ def test_one_wrong_row_among_many_stops_them_all() -> None:
 
 
 @pytest.mark.django_db
-def test_nobody_writes_many_rows_for_another_township() -> None:
+def test_bulk_save_for_another_township_is_refused() -> None:
     here = Township.objects.create(code="here", name="青山镇")
     with pytest.raises(NotAllowed):
         save_new(rows=[Village(township=here, name="东坡村")], township=here.pk, by=Author())
 
 
-def test_every_constraint_can_say_what_is_wrong() -> None:
+def test_every_constraint_has_an_error_message() -> None:
     """Django fills a message in with %: 100% in it ended an import instead of refusing a row."""
     constraints = [one for table in apps.get_models() for one in table._meta.constraints]
     assert all(constraint.get_violation_error_message() for constraint in constraints)

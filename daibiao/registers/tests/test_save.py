@@ -20,21 +20,21 @@ def town(db: None) -> Any:
 
 
 class TestPermission:
-    def test_the_towns_own_clerk_may(self, town: Any) -> None:
+    def test_own_town_clerk_can_save(self, town: Any) -> None:
         save(row=an_opinion(town), township=town.pk, by=clerk_of(town))
         assert opinions() == 1
 
-    def test_another_towns_clerk_may_not(self, town: Any) -> None:
+    def test_other_town_clerk_cannot_save(self, town: Any) -> None:
         with pytest.raises(NotAllowed):
             save(row=an_opinion(town), township=town.pk, by=clerk_of(a_town("linzhen")))
         assert opinions() == Entry.objects.count() == 0
 
-    def test_nobody_may_not(self, town: Any) -> None:
+    def test_anonymous_author_cannot_save(self, town: Any) -> None:
         with pytest.raises(NotAllowed):
             save(row=an_opinion(town), township=town.pk, by=Author())
         assert opinions() == Entry.objects.count() == 0
 
-    def test_it_is_asked_before_the_row_is_looked_at(self, town: Any) -> None:
+    def test_permission_is_checked_before_validation(self, town: Any) -> None:
         with pytest.raises(NotAllowed):
             save(row=an_opinion(town, content=""), township=town.pk, by=Author())
 
@@ -71,7 +71,7 @@ class TestChecks:
 
 
 class TestTheNote:
-    def test_a_new_row_is_noted_with_who_and_what(self, town: Any) -> None:
+    def test_new_row_is_audited_with_author_and_values(self, town: Any) -> None:
         row = an_opinion(town)
         save(row=row, township=town.pk, by=clerk_of(town))
         entry = Entry.objects.get()
@@ -89,11 +89,11 @@ class TestTheNote:
         assert newest.verb == "change"
         assert newest.change == {"content": "路灯修好了", "speaker": "张三"}
 
-    def test_a_verb_can_be_said(self, town: Any) -> None:
+    def test_save_records_a_custom_audit_verb(self, town: Any) -> None:
         save(row=an_opinion(town), township=town.pk, by=OPERATOR, verb="scan")
         assert Entry.objects.get().verb == "scan"
 
-    def test_every_write_makes_the_chain_longer_and_keeps_it_whole(self, town: Any) -> None:
+    def test_every_write_extends_a_valid_audit_chain(self, town: Any) -> None:
         row = an_opinion(town)
         for content in ("一", "二", "三"):
             row.content = content

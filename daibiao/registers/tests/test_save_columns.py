@@ -29,7 +29,7 @@ def some(town: Any, count: int, **more: Any) -> list[Any]:
 
 
 @pytest.mark.parametrize("count", [1, 2, 450])
-def test_both_ways_store_and_note_the_same(town: Any, count: int) -> None:
+def test_save_columns_and_save_new_store_and_audit_alike(town: Any, count: int) -> None:
     rows = some(town, count)
     save_new(rows=rows, township=town.pk, by=OPERATOR)
     keys = save_columns(new=NewRows.of(some(town, count)), township=town.pk, by=OPERATOR)
@@ -53,12 +53,12 @@ def test_one_wrong_row_among_many_stops_all(town: Any, wrong: dict[str, Any]) ->
     assert opinions() == Entry.objects.count() == 0
 
 
-def test_only_a_row_that_stands_must_be_possible(town: Any) -> None:
+def test_planned_rows_skip_consistency_checks(town: Any) -> None:
     planned = some(town, 2, resulted_on=date(2025, 2, 1), standing="planned")
     save_columns(new=NewRows.of(planned), township=town.pk, by=OPERATOR)
     assert opinions() == 2
 
 
-def test_an_outsider_may_not(town: Any) -> None:
+def test_outsider_cannot_save_columns(town: Any) -> None:
     with pytest.raises(NotAllowed):
         save_columns(new=NewRows.of(some(town, 2)), township=town.pk, by=Author())

@@ -25,13 +25,13 @@ def some(town: Any, count: int) -> list[Any]:
     return [an_opinion(town, content=f"第{number}条") for number in range(count)]
 
 
-def test_no_rows_write_nothing_and_ask_nobody(db: None) -> None:
+def test_empty_batch_writes_nothing_and_skips_the_permission_check(db: None) -> None:
     save_new(rows=[], township=0, by=Author())
     assert Entry.objects.count() == 0
 
 
 @pytest.mark.parametrize("count", [1, DELETE_BATCH_SIZE, DELETE_BATCH_SIZE + 1])
-def test_every_row_has_its_key_and_its_note(town: Any, count: int) -> None:
+def test_every_row_gets_a_key_and_an_audit_entry(town: Any, count: int) -> None:
     rows = some(town, count)
     save_new(rows=rows, township=town.pk, by=clerk_of(town))
     assert opinions() == count
@@ -43,7 +43,7 @@ def test_every_row_has_its_key_and_its_note(town: Any, count: int) -> None:
 
 
 @pytest.mark.parametrize("by", [Author(), Author(user=1, townships=frozenset({-1}))])
-def test_an_outsider_may_not(town: Any, by: Author) -> None:
+def test_outsider_cannot_bulk_save(town: Any, by: Author) -> None:
     with pytest.raises(NotAllowed):
         save_new(rows=some(town, 2), township=town.pk, by=by)
     assert opinions() == Entry.objects.count() == 0
@@ -56,7 +56,7 @@ def test_one_wrong_row_among_many_stops_all(town: Any) -> None:
     assert opinions() == Entry.objects.count() == 0
 
 
-def test_what_all_rows_have_in_common_is_stored_as_it_is(town: Any) -> None:
+def test_values_shared_by_all_rows_are_stored_unchanged(town: Any) -> None:
     opinion_values: dict[str, Any] = {
         "received_on": date(2025, 3, 5),
         "month_only": True,
@@ -71,7 +71,7 @@ def test_what_all_rows_have_in_common_is_stored_as_it_is(town: Any) -> None:
     assert [*map(values_of, stored)] == [*map(values_of, rows)]
 
 
-def test_only_a_row_that_stands_must_be_possible(town: Any) -> None:
+def test_planned_rows_skip_consistency_checks(town: Any) -> None:
     opinion_values = {
         "received_on": date(2025, 3, 5),
         "resulted_on": date(2025, 2, 1),

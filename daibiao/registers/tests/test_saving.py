@@ -7,12 +7,12 @@ from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
 from daibiao.audit.queries import first_broken, head_matches, split_bulk_entries
-from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township, some_opinions
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Mandate
 from daibiao.places.models import Township, Village
 from daibiao.registers.actions import save, save_new
 from daibiao.registers.author import Author, NotAllowed
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, some_opinions
 
 pytestmark = [pytest.mark.django_db, pytest.mark.everyday_on_postgresql]
 
@@ -21,7 +21,7 @@ def opinion(town: Township, **more: object) -> Opinion:
     return Opinion(township=town, received_on=date(2025, 3, 5), content="路灯不亮", **more)
 
 
-def test_a_row_may_not_speak_of_another_towns_home() -> None:
+def test_row_cannot_reference_another_towns_home() -> None:
     town, other = a_township(), a_township("shuiyuan", "水源镇")
     row = opinion(town, home=a_home(other))
     with pytest.raises(ValidationError, match="代表之家属于另一个乡镇"):
@@ -49,7 +49,7 @@ def test_a_linked_row_that_is_not_there_is_named() -> None:
         save_new(rows=[row], township=town.pk, by=OPERATOR)
 
 
-def test_a_link_that_must_be_there_is_missed() -> None:
+def test_missing_required_link_is_refused() -> None:
     town = a_township()
     with pytest.raises(ValidationError, match="代表不能为空"):
         save_new(rows=[Mandate(level="township")], township=town.pk, by=OPERATOR)
@@ -63,7 +63,7 @@ def test_many_rows_are_written_whole_or_not_at_all() -> None:
     assert not Opinion.objects.exists()
 
 
-def test_a_rule_of_the_table_is_said_in_words_for_many_rows_too() -> None:
+def test_constraint_violation_in_a_batch_has_a_readable_message() -> None:
     town = a_township()
     mandate = Mandate(
         person=a_deputy(town),
@@ -75,7 +75,7 @@ def test_a_rule_of_the_table_is_said_in_words_for_many_rows_too() -> None:
         save_new(rows=[mandate], township=town.pk, by=OPERATOR)
 
 
-def test_a_name_known_already_is_said_in_words() -> None:
+def test_duplicate_name_has_a_readable_message() -> None:
     town = a_township()
     with pytest.raises(ValidationError, match="本乡镇已有同名的村"):
         save_new(rows=[Village(township=town, name="柳湾村")], township=town.pk, by=OPERATOR)
@@ -89,7 +89,7 @@ def test_two_same_rows_in_one_batch_are_refused() -> None:
     assert not Village.objects.filter(name="新村").exists()
 
 
-def test_nothing_is_nothing() -> None:
+def test_saving_an_empty_batch_succeeds() -> None:
     save_new(rows=[], township=0, by=Author())
 
 

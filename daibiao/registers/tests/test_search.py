@@ -15,7 +15,7 @@ from daibiao.registers.search_schema import indexed_fields, number_of
 from daibiao.registers.tests.office import OPERATOR, a_town, an_opinion, table
 
 pytestmark = pytest.mark.everyday_on_postgresql
-WORDS = st.text(st.sampled_from("路灯桥江水aB1， %_'\"*"), min_size=1, max_size=6)
+QUERIES = st.text(st.sampled_from("路灯桥江水aB1， %_'\"*"), min_size=1, max_size=6)
 
 
 @pytest.fixture
@@ -23,9 +23,9 @@ def town(db: None) -> Any:
     return a_town()
 
 
-def contents_with(town: Any, *words: str, most: int = 10) -> list[str]:
+def contents_with(town: Any, *terms: str, most: int = 10) -> list[str]:
     opinion = table("matters.Opinion")
-    keys = find_candidates(opinion, town.pk, words, most)
+    keys = find_candidates(opinion, town.pk, terms, most)
     assert keys is not None
     return sorted(opinion.objects.filter(pk__in=keys).values_list("content", flat=True))
 
@@ -56,7 +56,7 @@ def test_a_row_saved_alone_is_found_and_found_by_its_new_words_only(town: Any) -
     assert compare().is_true
 
 
-def test_a_row_that_is_taken_back_is_found_no_more(town: Any) -> None:
+def test_deleted_row_is_no_longer_found(town: Any) -> None:
     rows = written(town, "路灯不亮", "路灯太亮")
     rows[0].content = "something that was never stored"
     delete(rows=rows[:1], township=town.pk, by=OPERATOR)
@@ -71,7 +71,7 @@ def test_a_failed_write_leaves_no_trace(town: Any) -> None:
     assert compare().is_true
 
 
-def test_another_town_and_another_table_are_not_looked_at(town: Any) -> None:
+def test_search_is_limited_to_its_town_and_table(town: Any) -> None:
     written(a_town("linzhen"), "路灯不亮")
     home = table("places.Home")(township=town, name="路灯之家")
     save(row=home, township=town.pk, by=OPERATOR)
@@ -106,7 +106,7 @@ def test_the_newest_rows_come_first_and_no_more_than_asked(town: Any) -> None:
     assert len(find_candidates(opinion, town.pk, ["路灯"], 2) or []) == 2
 
 
-def test_words_without_a_character_are_no_question(town: Any) -> None:
+def test_punctuation_only_query_finds_nothing(town: Any) -> None:
     opinion = table("matters.Opinion")
     assert find_candidates(opinion, town.pk, ["，"], 5) is None
     assert find_newest([opinion], town.pk, ["，"], 5) == {opinion: []}
@@ -123,7 +123,7 @@ def test_rows_from_before_the_index_are_put_into_it(town: Any) -> None:
     assert build() == 1
 
 
-def test_a_row_cut_off_by_hand_is_noticed(town: Any) -> None:
+def test_row_removed_outside_the_index_is_detected(town: Any) -> None:
     written(town, "路灯不亮", "水管冻裂")
     table("matters.Opinion").objects.filter(content="水管冻裂").delete()
     assert compare().surplus > 0
@@ -137,10 +137,8 @@ class Recall(TestCase):
     """Every text that holds a word is found, whatever stands around it."""
 
     @settings(settings.get_profile("database"))
-    @given(st.lists(WORDS, min_size=1, max_size=8), WORDS)
-    def test_nothing_that_plain_comparison_finds_is_missed(
-        self, texts: list[str], word: str
-    ) -> None:
+    @given(st.lists(QUERIES, min_size=1, max_size=8), QUERIES)
+    def test_index_finds_every_substring_match(self, texts: list[str], word: str) -> None:
         town = a_town()
         contents = [f"{number}。{text}。" for number, text in enumerate(texts)]
         written(town, *contents)

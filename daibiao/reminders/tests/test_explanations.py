@@ -1,4 +1,4 @@
-"""How a last day was found can be read by whoever doubts it."""
+"""Explanations of how a deadline was computed."""
 
 from __future__ import annotations
 
@@ -38,14 +38,14 @@ def test_a_term_in_working_days_names_the_days_that_it_stepped_over() -> None:
     assert how.days_skipped == 10
 
 
-def test_a_term_in_months_skips_nothing_and_says_the_working_day_before_a_day_off() -> None:
+def test_month_deadline_suggests_the_workday_before_a_day_off() -> None:
     how = explain_deadline(
         a_due(began=date(2025, 8, 22), ends=date(2025, 11, 22)), DAYS, date(2025, 9, 1)
     )
     assert (how.skipped, how.better_by) == ([], date(2025, 11, 21))
 
 
-def test_a_last_day_that_is_worked_needs_no_better_one() -> None:
+def test_deadline_on_a_workday_suggests_no_earlier_date() -> None:
     how = explain_deadline(
         a_due(began=date(2025, 8, 20), ends=date(2025, 11, 20)), DAYS, date(2025, 9, 1)
     )

@@ -1,4 +1,4 @@
-"""What is due is told once a working day, without a name, and to the unit when somebody says so."""
+"""The daily digest of due items, and notifications to deputies."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from typing import Any
 import pytest
 import time_machine
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township, an_account
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.messages.actions import save_channel
 from daibiao.messages.models import Channel, Means, Notice
@@ -20,6 +19,7 @@ from daibiao.places.holiday_table import fill_known_holidays
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
 from daibiao.reminders.notifications import send_daily_digests
+from tests.support.builders import OPERATOR, a_deputy, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -48,7 +48,7 @@ def noon() -> Iterator[Any]:
         yield clock
 
 
-def test_the_office_finds_the_day_in_its_inbox_once(town: Township) -> None:
+def test_daily_digest_reaches_the_inbox_once(town: Township) -> None:
     clerk = an_account(Role.CLERK, town)
     assert send_daily_digests(THURSDAY) == 1
     assert send_daily_digests(THURSDAY) == 0
@@ -56,12 +56,12 @@ def test_the_office_finds_the_day_in_its_inbox_once(town: Township) -> None:
     assert "第2026-12号建议还有3天到期" in notice.words
 
 
-def test_a_day_off_is_left_in_peace(town: Township) -> None:
+def test_no_digest_is_sent_on_a_day_off(town: Township) -> None:
     an_account(Role.CLERK, town)
     assert send_daily_digests(SATURDAY) == 0
 
 
-def test_the_same_words_leave_by_the_channels_and_name_nobody(town: Township) -> None:
+def test_digest_goes_to_channels_without_names(town: Township) -> None:
     with robots() as service:
         address = f"{service.address}/wecom?key={KEY}"
         channel = Channel(
@@ -74,14 +74,14 @@ def test_the_same_words_leave_by_the_channels_and_name_nobody(town: Township) ->
     assert "王建国" not in message
 
 
-def test_a_town_without_anything_due_is_told_nothing(town: Township) -> None:
+def test_no_digest_is_sent_when_nothing_is_due(town: Township) -> None:
     other = a_township("shuyuan", "书院镇")
     an_account(Role.CLERK, other)
     send_daily_digests(THURSDAY)
     assert not Notice.objects.filter(township=other).exists()
 
 
-def test_the_deputy_hears_once_that_his_matter_is_late(town: Township) -> None:
+def test_deputy_is_notified_once_of_a_late_matter(town: Township) -> None:
     deputy = an_account(Role.DEPUTY, town)
     person = Identity.objects.get(user=deputy).person
     Suggestion.objects.update(lead=person)

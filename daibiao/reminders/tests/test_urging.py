@@ -1,4 +1,4 @@
-"""After somebody acted a thing stays due, and is to be urged again after a while."""
+"""An urged item stays due and comes up again after its pause."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.matters.models import Suggestion
 from daibiao.people.models import HandlingUnit
 from daibiao.places.models import Township
@@ -19,6 +18,7 @@ from daibiao.reminders.digest import MAX_PRINTED_ITEMS, build_message, build_she
 from daibiao.reminders.models import Urging, Way
 from daibiao.reminders.parties import index_parties
 from daibiao.reminders.queries import clock_of, dues_on, urged_lately
+from tests.support.builders import OPERATOR, a_deputy, a_township
 
 pytestmark = pytest.mark.django_db
 
@@ -74,23 +74,23 @@ def test_an_urged_paper_stays_due_and_is_to_be_urged_again_on_its_day(town: Town
     assert kinds(town, TODAY + timedelta(days=7)) == ["suggestion.reply"]
 
 
-def test_who_urged_is_kept_and_noted(town: Township) -> None:
+def test_urging_records_its_author_and_is_audited(town: Township) -> None:
     urging = urge(urging=an_urging(a_late_paper(town)), by=OPERATOR)
     assert urging.urged_by == OPERATOR.name
     assert Entry.objects.filter(table="reminders.Urging", row=urging.pk).exists()
 
 
-def test_only_the_office_itself_may_put_a_thing_to_rest(town: Township) -> None:
+def test_only_the_towns_office_can_snooze_an_item(town: Township) -> None:
     with pytest.raises(NotAllowed):
         urge(urging=an_urging(a_late_paper(town)), by=NOBODY)
 
 
-def test_a_thing_cannot_rest_for_no_time_at_all(town: Township) -> None:
+def test_zero_length_snooze_is_refused(town: Township) -> None:
     with pytest.raises(ValidationError, match="晚于催办日期"):
         urge(urging=an_urging(a_late_paper(town), days=0), by=OPERATOR)
 
 
-def test_a_due_thing_is_its_units_and_its_deputys(town: Township) -> None:
+def test_due_item_is_indexed_by_unit_and_deputy(town: Township) -> None:
     paper = a_late_paper(town)
     dues = [due for due in dues_on(town, TODAY) if due.register == "suggestions"]
     named = index_parties(dues)
@@ -100,7 +100,7 @@ def test_a_due_thing_is_its_units_and_its_deputys(town: Township) -> None:
     assert not named.is_of(dues[0], [("unit", 0)])
 
 
-def test_what_leaves_the_office_names_a_number_and_no_person(town: Township) -> None:
+def test_outgoing_digest_has_matter_numbers_but_no_names(town: Township) -> None:
     a_late_paper(town)
     text = build_message(town, TODAY, dues_on(town, TODAY))
     assert "第2025-12号建议已逾期10天" in text
@@ -111,9 +111,9 @@ def test_a_day_without_anything_due_sends_nothing(town: Township) -> None:
     assert build_message(town, TODAY, []) == ""
 
 
-def test_the_sheet_of_the_day_says_how_much_is_not_on_it(town: Township) -> None:
+def test_daily_sheet_states_how_many_items_are_omitted(town: Township) -> None:
     a_late_paper(town)
     (due,) = [due for due in dues_on(town, TODAY) if due.kind == "suggestion.reply"]
-    book = build_sheet(town, TODAY, [due] * (MAX_PRINTED_ITEMS + 3))
-    assert len(book.rows) == MAX_PRINTED_ITEMS
-    assert "其余3件在系统里看" in book.lines[1]
+    daily_sheet = build_sheet(town, TODAY, [due] * (MAX_PRINTED_ITEMS + 3))
+    assert len(daily_sheet.rows) == MAX_PRINTED_ITEMS
+    assert "其余3件在系统里看" in daily_sheet.lines[1]

@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
-from daibiao.demo.builders import OPERATOR, a_deputy
 from daibiao.events.models import Event, EventKind
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Suggestion
@@ -19,6 +18,7 @@ from daibiao.reports.models import Report
 from daibiao.reports.paragraph_edits import Decision, decide
 from daibiao.reports.queries import draft_of_report
 from daibiao.supervision.models import Inspection
+from tests.support.builders import OPERATOR, a_deputy
 
 LAST_YEARS_SPEECH = """\
 青山镇2024年人大工作报告

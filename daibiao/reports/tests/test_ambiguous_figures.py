@@ -41,13 +41,13 @@ def test_duty_courses_stay_open_if_there_are_others(words: str) -> None:
     assert report.open
 
 
-def test_other_courses_in_the_sentence_are_not_on_duties() -> None:
+def test_other_courses_in_a_duty_sentence_get_the_total() -> None:
     words = "为提高代表履职能力，举办培训3期。"
     assert "培训5期。" in compose(TITLE + words, counting({COURSES: 5, COURSES + DUTIES: 2})).text
 
 
 @pytest.mark.parametrize(("typed", "is_wrong"), [(5, False), (2, False), (3, True)])
-def test_a_typed_number_is_right_by_either_figure(typed: int, *, is_wrong: bool) -> None:
+def test_typed_number_may_match_either_figure(typed: int, *, is_wrong: bool) -> None:
     text, some = f"举办履职培训班{typed}期。", counting({COURSES: 5, COURSES + DUTIES: 2})
     of_a_file = proofread(text, facts_of(text, some))
     of_a_draft = [
@@ -57,6 +57,6 @@ def test_a_typed_number_is_right_by_either_figure(typed: int, *, is_wrong: bool)
         assert any(finding.code == "N101" for finding in findings) is is_wrong
 
 
-def test_a_row_that_only_names_the_homes_says_how_many_there_are() -> None:
+def test_row_naming_only_homes_gets_the_built_count() -> None:
     table = "一、情况\n项目\t数量\n代表之家\t3个"
     assert compose(TITLE + table, counting({"homes.built": 4, "homes.new": 1})).text.endswith("4个")

@@ -50,7 +50,7 @@ def test_no_placeholder_and_no_marker_is_left(report: Composed) -> None:
     assert report.open == ()
 
 
-def test_what_was_mended_is_listed(report: Composed) -> None:
+def test_automatic_fixes_are_listed_as_findings(report: Composed) -> None:
     kinds = [finding.kind for finding in report.findings]
     assert kinds.count("paywall_marker") == 2
     assert "mixed_separator" in kinds
@@ -72,7 +72,7 @@ def test_no_sentence_is_invented(report: Composed) -> None:
     assert added < 60
 
 
-def test_the_pieces_are_the_whole_text(report: Composed) -> None:
+def test_pieces_join_to_the_whole_text(report: Composed) -> None:
     assert all(a.end == b.start for a, b in pairwise(report.edited.pieces))
 
 

@@ -46,7 +46,7 @@ def counting(code: str, value: int) -> ReportContext:
     return replace(wanted(), values={code: counted})
 
 
-def test_a_month_does_not_reach_over_a_sentence_that_has_gone_on() -> None:
+def test_month_scope_ends_when_the_sentence_moves_on() -> None:
     assert "presidium.meetings" not in {b.figure for b in bind_original(TITLE + GONE_ON)}
     report = compose(TITLE + GONE_ON, counting("presidium.meetings", 8))
     assert "碰头开会8次，" in report.text
@@ -124,7 +124,7 @@ def test_weights_name_only_existing_figures_and_measures() -> None:
     )
 
 
-def test_a_typed_number_that_it_doubts_is_still_held_against_the_register() -> None:
+def test_doubted_typed_number_is_still_checked_against_the_register() -> None:
     assert read(OF_SOME)[-1].doubt
     draft = Draft(tuple(Paragraph("body", (line,)) for line in (TITLE + OF_SOME).splitlines()))
     remarks = review(draft, counting("training.practical", 4)).remarks
@@ -136,13 +136,13 @@ SMALL = (
 )
 
 
-def test_a_small_number_is_filled_in_a_town_that_counts_as_few() -> None:
+def test_small_number_is_filled_when_the_towns_count_is_similar() -> None:
     report = compose(SMALL + "。", counting("reception.visitors", 52))
     assert "接待选民52人次。" in report.text
     assert not report.open
 
 
-def test_a_small_number_is_asked_about_in_a_town_that_counts_more() -> None:
+def test_small_number_stays_open_when_the_towns_count_is_far_larger() -> None:
     report = compose(SMALL + "。", counting("reception.visitors", 296))
     assert [(place.text, place.why) for place in report.open] == [
         ("45人次", decision.UNUSUAL_SIZE.message)
@@ -166,7 +166,7 @@ def test_a_heading_that_is_a_bare_label_reaches_every_number(heading: str, named
         "四、代表风采\n代表何春梅开着小卖部，她把柜台当成了接待台。全年走访群众88户次。",
     ],
 )
-def test_a_sentence_without_a_doer_belongs_to_those_around_it(words: str) -> None:
+def test_sentence_without_a_subject_inherits_its_context(words: str) -> None:
     assert not [binding for binding in read(words) if binding.figure and not binding.doubt]
 
 

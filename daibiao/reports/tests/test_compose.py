@@ -47,7 +47,7 @@ def test_last_years_number_is_replaced_by_this_years() -> None:
     assert written("全年召开主席团会议4次。").text == "全年召开主席团会议6次。"
 
 
-def test_a_number_that_nobody_counts_stays_and_is_marked() -> None:
+def test_number_without_a_figure_stays_and_is_marked() -> None:
     report = written("全镇新增车位410个。")
     assert report.text == f"全镇新增车位410个{UNCHECKED}。"
     assert [o.text for o in report.open] == ["410个"]
@@ -59,7 +59,7 @@ def test_empty_register_does_not_fill_in_zero() -> None:
     assert "还没有登记" in report.open[0].why
 
 
-def test_a_placeholder_that_nobody_counts_stays_open_and_is_listed() -> None:
+def test_placeholder_without_a_figure_stays_open_and_is_listed() -> None:
     report = written("争取项目XX个。")
     assert report.text == "争取项目XX个。"
     assert [o.why for o in report.open] == ["没有自动对上台账里的数"]
@@ -84,7 +84,7 @@ def test_a_rate_without_base_stays_open() -> None:
     assert "分母为零" in report.open[0].why
 
 
-def test_what_is_planned_is_no_figure_of_the_year() -> None:
+def test_planned_number_is_not_bound_to_a_figure() -> None:
     report = written("二、下一步工作打算\n召开主席团会议4次。")
     assert report.bound == ()
     assert "计划数" in report.open[0].why
@@ -94,12 +94,12 @@ def test_number_about_last_year_is_not_bound_to_this_year() -> None:
     assert written("去年召开主席团会议4次。").bound == ()
 
 
-def test_found_alone_is_not_settled() -> None:
+def test_found_count_is_not_bound_to_settled() -> None:
     assert written("排查矛盾纠纷X起。").text == "排查矛盾纠纷41起。"
     assert written("成功调处矛盾纠纷X起。").text == "成功调处矛盾纠纷37起。"
 
 
-def test_what_is_not_concluded_is_not_bound_to_what_is() -> None:
+def test_negated_count_is_not_bound() -> None:
     assert written("未召开主席团会议X次。").bound == ()
 
 
@@ -127,7 +127,7 @@ def test_session_and_intersession_suggestions_are_distinguished() -> None:
     ]
 
 
-def test_one_post_is_not_all_who_were_elected() -> None:
+def test_count_for_one_post_is_not_bound_to_all_elected() -> None:
     assert written("补选副镇长X名。").bound == ()
 
 

@@ -7,7 +7,6 @@ from datetime import date
 import pytest
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_township, a_training
 from daibiao.demo.reports import ASKED, build_county_workbook
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import Sheet, read_bytes
@@ -22,6 +21,7 @@ from daibiao.reports.county_tables.workbooks import (
     fill_workbook,
 )
 from daibiao.reports.models import CountyTable
+from tests.support.builders import OPERATOR, a_township, a_training
 
 YEAR = Period(date(2025, 1, 1), date(2025, 12, 31))
 
@@ -63,7 +63,7 @@ def test_all_headings_of_a_cell_are_one_claim() -> None:
     }
 
 
-def test_nothing_is_suggested_where_nothing_of_ours_is_asked() -> None:
+def test_unrelated_table_rows_get_no_suggestions() -> None:
     assert (
         suggestions([["项目", "单位", "数量"], ["栽树", "棵", ""], ["县里培训", "场次", ""]]) == {}
     )
@@ -120,7 +120,7 @@ def test_binding_a_cell_needs_write_permission(table: CountyTable) -> None:
 
 
 @pytest.mark.django_db
-def test_what_cannot_be_filled_is_not_kept(town: Township) -> None:
+def test_non_workbook_table_is_refused(town: Township) -> None:
     with pytest.raises(NotATable, match="另存为"):
         create_table(township=town, name="旧表", data="项目,数量\n培训,\n".encode(), by=OPERATOR)
     assert not CountyTable.objects.exists()

@@ -51,19 +51,19 @@ def chips(draft: Draft) -> list[Chip]:
 
 
 @given(PIECES)
-def test_a_line_reads_back_from_its_tokens(pieces: tuple[str | Chip, ...]) -> None:
+def test_line_round_trips_through_tokens(pieces: tuple[str | Chip, ...]) -> None:
     clean = read_line(Paragraph("body", pieces).tokens)
     assert clean == read_line(Paragraph("body", clean).tokens)
     assert [p for p in clean if isinstance(p, Chip)] == [p for p in pieces if isinstance(p, Chip)]
 
 
 @given(DRAFTS)
-def test_a_draft_comes_back_out_of_the_store(draft: Draft) -> None:
+def test_draft_round_trips_through_storage(draft: Draft) -> None:
     assert from_stored(json.loads(json.dumps(as_stored(draft)))) == draft
 
 
 @given(DRAFTS)
-def test_a_draft_comes_back_from_the_page(draft: Draft) -> None:
+def test_draft_round_trips_through_the_editor(draft: Draft) -> None:
     """But for blanks at the ends of a line and lines without a word."""
     once = from_page(json.dumps([[p.kind, p.tokens] for p in draft.paragraphs]))
     again = from_page(json.dumps([[p.kind, p.tokens] for p in once.paragraphs]))
@@ -111,22 +111,22 @@ def test_a_paragraph_that_becomes_empty_goes() -> None:
     assert draft.changed(0, 2, ()).text == "三"
 
 
-def test_marks_of_a_token_inside_a_name_do_no_harm() -> None:
+def test_token_delimiters_inside_a_name_are_harmless() -> None:
     named = chip("homes.names", "甲【一】#村、乙 村")
     assert named.text == "甲一村、乙村"
     assert read_line(named.token) == (named,)
 
 
-def test_brackets_without_a_code_are_words() -> None:
+def test_brackets_without_a_figure_code_are_plain_text() -> None:
     assert read_line("15场【待核】，见【注#1】") == ("15场【待核】，见【注#1】",)
 
 
-def test_html_from_the_page_is_only_words() -> None:
+def test_html_from_the_editor_is_treated_as_text() -> None:
     sent = json.dumps([["body", "<script>alert(1)</script>【14#training.sessions】场"]])
     assert from_page(sent).text == "<script>alert(1)</script>14场"
 
 
-def test_a_kind_that_nobody_knows_is_plain_text() -> None:
+def test_unknown_paragraph_kind_becomes_plain_text() -> None:
     assert from_page(json.dumps([["style", "字"]])).paragraphs[0].kind == "body"
 
 
@@ -156,5 +156,5 @@ def test_lines_keep_their_kind_and_new_ones_are_classified_by_numbering() -> Non
     assert [p.kind for p in read.paragraphs] == ["title", "body", "heading1"]
 
 
-def test_an_empty_cell_at_the_end_of_a_row_is_no_blank_to_cut() -> None:
+def test_trailing_empty_cell_is_preserved() -> None:
     assert from_page(json.dumps([["row", "\t甲\t"]])).paragraphs[0].text == "\t甲\t"

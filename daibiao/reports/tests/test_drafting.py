@@ -8,16 +8,6 @@ from datetime import date
 import pytest
 
 from daibiao.congress.models import ElectionResult, FiscalLine, Inquiry
-from daibiao.demo.builders import (
-    OPERATOR,
-    a_county,
-    a_deputy,
-    a_home,
-    a_session,
-    a_township,
-    a_training,
-    some_opinions,
-)
 from daibiao.events.models import Event
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Suggestion
@@ -53,6 +43,16 @@ from daibiao.reports.tests.drafting import (
 )
 from daibiao.reports.text_suggestions import last_years_words
 from daibiao.supervision.models import Appraisal, Inspection, LivelihoodProject
+from tests.support.builders import (
+    OPERATOR,
+    a_county,
+    a_deputy,
+    a_home,
+    a_session,
+    a_township,
+    a_training,
+    some_opinions,
+)
 
 pytestmark = pytest.mark.django_db
 TOPICS = ("农村饮水工程", "校园食品安全", "河道治理", "养老服务", "苹果产业")
@@ -83,13 +83,13 @@ def refreshed(report: Report) -> str:
     return text_of(report)
 
 
-def star(town: Township, book: str, row: int, outcome: str = "") -> None:
+def star(town: Township, slug: str, row: int, outcome: str = "") -> None:
     save_note(
-        note=RecordNote(township=town, book=book, row=row, year=2025, outcome=outcome), by=OPERATOR
+        note=RecordNote(township=town, book=slug, row=row, year=2025, outcome=outcome), by=OPERATOR
     )
 
 
-def test_a_thin_year_gives_a_short_paper_of_what_is_recorded(town: Township) -> None:
+def test_sparse_year_gives_a_short_report_of_recorded_facts(town: Township) -> None:
     text = text_of(drafted(town))
     assert "3月，组织18名代表到柳湾村视察农村饮水工程情况，提出意见9条。" in text
     assert "周林代表提出的硬化柳湾村产业路的建议，所提问题已经解决。" in text
@@ -186,7 +186,7 @@ def test_a_corrected_record_flags_its_words_and_a_refresh_follows(town: Township
     assert review_of(report).changed == ()
 
 
-def test_her_words_survive_a_refresh_and_every_decision(town: Township) -> None:
+def test_user_edits_survive_refresh_and_paragraph_actions(town: Township) -> None:
     report = drafted(town)
     retype(report, "监督既要听汇报，更要到现场看实情。", OWN_WORDS)
     retype(report, "名代表深入", "名代表冒雨深入")
@@ -251,7 +251,7 @@ def test_a_subject_recorded_later_is_added_under_its_heading(town: Township) -> 
     assert steer(report, "add_subjects", "", "trainings") == text_of(drafted(town, "briefing"))
 
 
-def test_next_year_has_new_cases_and_her_old_words(town: Township) -> None:
+def test_next_years_draft_has_new_cases_and_carries_user_text(town: Township) -> None:
     old = drafted(town)
     retype(old, "看实情。", f"看实情。{OWN_WORDS}")
     an_inspection(town, "视察冷库建设", date(2026, 6, 1))
@@ -307,14 +307,14 @@ def test_last_years_paragraphs_are_replaced_in_one_press_and_back(town: Township
     assert "城建站" not in text_of(report)
 
 
-def test_last_years_shortcomings_are_marked_whole_and_its_resolve_is_not(town: Township) -> None:
+def test_last_years_shortcomings_are_marked_but_resolutions_are_not(town: Township) -> None:
     words = "青山镇2024年总结\n一、存在不足\n一是活动偏少。二是记录雷同。\n明年将缩小差距。"
     report = drafted(town, "", words=words)
     assert offers(report) == [("shortcomings",)]
     assert steer(report, "cut").endswith("不足\n明年将缩小差距。")
 
 
-def test_she_chooses_another_subject(town: Township) -> None:
+def test_user_can_choose_another_subject(town: Township) -> None:
     a_training(town)
     report = drafted(town, "", words=LAST_YEARS_SPEECH)
     steer(report, "subjects", "小流域", "trainings")
@@ -331,7 +331,7 @@ def test_a_mark_stays_until_its_own_words_change(town: Township) -> None:
     assert text_of(report).count(MARK) == marks - 1
 
 
-def test_a_kept_name_is_checked_against_the_records(town: Township) -> None:
+def test_retained_name_is_checked_against_the_records(town: Township) -> None:
     record(row=Appraisal(township=town, unit="水利站", held_on=date(2025, 10, 9)), by=OPERATOR)
     report = drafted(town, "", words=LAST_YEARS_SPEECH)
     steer(report, "keep", "城建站")
@@ -339,7 +339,7 @@ def test_a_kept_name_is_checked_against_the_records(town: Township) -> None:
     assert [(finding.quote, finding.level) for finding in findings] == [("镇城建站", "error")]
 
 
-def test_a_starred_case_and_her_line_stay_or_go_together(town: Township) -> None:
+def test_starred_case_and_its_note_are_added_or_removed_together(town: Township) -> None:
     row = Inspection.objects.earliest("pk")
     star(town, "inspections", row.pk, "水压正常了")
     report = drafted(town)
@@ -349,7 +349,7 @@ def test_a_starred_case_and_her_line_stay_or_go_together(town: Township) -> None
     )
 
 
-def test_a_line_on_a_record_without_a_sentence_is_set_apart(town: Township) -> None:
+def test_note_on_a_record_without_a_sentence_gets_its_own(town: Township) -> None:
     star(town, "homes", a_home(town).pk, "翻修了屋顶")
     assert "代表之家方面，另有一事：翻修了屋顶。" in text_of(drafted(town))
 

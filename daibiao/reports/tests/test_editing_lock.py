@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from daibiao.demo.builders import a_report, a_township
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.reports.editing_lock import LOCK_TIMEOUT, acquire_lock, holder_of, release_lock
 from daibiao.reports.models import Report
+from tests.support.builders import a_report, a_township
 
 pytestmark = pytest.mark.django_db
 

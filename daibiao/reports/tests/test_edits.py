@@ -16,13 +16,13 @@ def test_a_blank_is_filled_and_its_place_is_remembered() -> None:
     assert edited.back(2, 5) == (2, 5)
 
 
-def test_a_place_after_a_longer_filling_is_told_in_the_old_text() -> None:
+def test_position_after_a_longer_replacement_maps_to_the_original() -> None:
     edited = apply_edits("XX镇共X人。", [Edit(start=0, end=3, text="石磨川镇")])
     start = edited.text.index("共")
     assert edited.back(start, start + 1) == (3, 4)
 
 
-def test_what_is_cut_out_leaves_no_trace() -> None:
+def test_empty_replacement_removes_the_text() -> None:
     assert apply_edits("人大##x##代表", [Edit(start=2, end=7, text="")]).text == "人大代表"
 
 

@@ -14,7 +14,6 @@ from django.db.models import Manager
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from daibiao.demo.builders import OPERATOR
 from daibiao.events.models import Event
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
@@ -35,6 +34,7 @@ from daibiao.reports.paragraph_edits import Decision, NothingToDo, decide
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.tests.drafting import drafted
 from daibiao.supervision.models import Inspection
+from tests.support.builders import OPERATOR
 
 RESIDENT = "赵金锁"
 DAMAGE = (

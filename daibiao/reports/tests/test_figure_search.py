@@ -49,14 +49,14 @@ def test_a_part_of_the_year_is_asked_for_by_its_name(words: str, code: str) -> N
     assert search_figures(words)[0].code == code
 
 
-def test_where_nothing_has_names_the_numbers_are_offered() -> None:
+def test_search_offers_counts_when_no_name_list_exists() -> None:
     codes = [figure.code for figure in search_figures("化解了哪些纠纷")]
     assert codes[0] == "disputes.settled"
     assert not any("@" in code for code in codes)
 
 
 @pytest.mark.parametrize("words", ["", "  ", "天气", "x", "？？？", "\n", "名单", "哪天"])
-def test_words_that_say_nothing_find_nothing(words: str) -> None:
+def test_meaningless_query_finds_nothing(words: str) -> None:
     assert search_figures(words) == []
 
 

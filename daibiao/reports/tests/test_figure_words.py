@@ -30,7 +30,7 @@ def test_every_figure_has_words_or_stands_in_the_list_of_those_without() -> None
     }
 
 
-def test_every_line_names_a_figure_and_what_is_offered_is_another() -> None:
+def test_every_wording_names_a_figure_and_offers_other_ones() -> None:
     assert [wording.code for wording in WORDINGS if figure_of(wording.code) is None] == []
     assert [
         code for code, others in RELATED_FIGURES.items() if code not in BY_CODE or code in others
@@ -46,7 +46,7 @@ def test_the_figures_own_measure_word_fits() -> None:
     assert [code for code in codes if (code, BY_CODE[code].unit) not in known] == []
 
 
-def test_every_word_is_one_that_a_sentence_can_say() -> None:
+def test_every_wording_term_is_in_the_claim_vocabulary() -> None:
     """A word that is no first word of its line would never be found."""
     files = ("things", "acts", "bodies", "town", "idle")
     known = {word for file in files for word in families(f"claims/{file}").values()}

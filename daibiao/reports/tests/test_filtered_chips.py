@@ -6,7 +6,6 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_report, a_township, a_village
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Kind as Holds
@@ -18,6 +17,7 @@ from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.renewing.binding.search import search_figures
 from daibiao.reports.signing.editions import find_drifts, frozen_figures_of, rows_since
 from daibiao.reports.signing.sign_off import SignOff, sign_off
+from tests.support.builders import OPERATOR, a_report, a_township, a_village
 
 HEARD = "opinions.received"
 PART = f"{HEARD}@village=柳湾村"
@@ -27,11 +27,11 @@ PART = f"{HEARD}@village=柳湾村"
 def town(db: None) -> Township:
     town = a_township()
     for village in (a_village(town, "柳湾村"), a_village(town, "上堡村"), None):
-        heard(town, village)
+        add_opinion(town, village)
     return town
 
 
-def heard(town: Township, village: Village | None) -> Opinion:
+def add_opinion(town: Township, village: Village | None) -> Opinion:
     values = {"content": "修路", "received_on": date(2025, 5, 6), "topic": "roads"}
     return Opinion.objects.create(township=town, village=village, **values)
 
@@ -53,9 +53,9 @@ def text(report: Report) -> str:
 
 def test_filtered_chip_is_stored_and_refreshed(report: Report, town: Township) -> None:
     assert "意见建议1条" in text(report)
-    heard(town, None)
+    add_opinion(town, None)
     assert not review_of(report).changed
-    heard(town, Village.objects.get(name="柳湾村"))
+    add_opinion(town, Village.objects.get(name="柳湾村"))
     (changed,) = review_of(report).changed
     assert (changed.placed.chip.text, changed.now) == ("1", "2")
     assert refresh(report=report, version=report.version, by=OPERATOR) == 1
@@ -68,9 +68,9 @@ def test_filtered_chip_is_frozen_with_its_rows(report: Report, town: Township) -
     (frozen,) = [figure for figure in frozen_figures_of(edition) if figure.code == PART]
     assert (frozen.name, frozen.value) == ("收集群众意见建议（柳湾村）", "1")
     assert frozen.keys == {Opinion.objects.get(village__name="柳湾村").pk}
-    heard(town, None)
+    add_opinion(town, None)
     assert not find_drifts(edition)
-    new = heard(town, Village.objects.get(name="柳湾村"))
+    new = add_opinion(town, Village.objects.get(name="柳湾村"))
     assert [(drift.figure.code, drift.now) for drift in find_drifts(edition)] == [(PART, "2")]
     assert rows_since(edition, frozen).come == {new.pk}
 

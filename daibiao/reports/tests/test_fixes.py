@@ -1,4 +1,4 @@
-"""One press mends a fault and leaves all that stood beside it."""
+"""A one-click fix changes only the faulty text."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.reports.drafts.draft import Draft, Paragraph
 from daibiao.reports.drafts.fixes import apply_fix
 
 
-def pressed(text: str, code: str) -> str | None:
+def text_after_fix(text: str, code: str) -> str | None:
     finding = next(finding for finding in proofread(text) if finding.code == code)
     after = apply_fix(Draft((Paragraph("body", (text,)),)), finding)
     return after.text if after else None
@@ -41,8 +41,8 @@ def pressed(text: str, code: str) -> str | None:
         ("R102", "及时向乡里作了反映,及时向乡里作了反映,很快补好了。", "及时向乡里作了反映,", ""),
     ],
 )
-def test_only_what_is_wrong_changes(code: str, text: str, wrong: str, right: str) -> None:
-    assert pressed(text, code) == text.replace(wrong, right, 1)
+def test_fix_changes_only_the_faulty_text(code: str, text: str, wrong: str, right: str) -> None:
+    assert text_after_fix(text, code) == text.replace(wrong, right, 1)
 
 
 @pytest.mark.parametrize(
@@ -57,5 +57,5 @@ def test_only_what_is_wrong_changes(code: str, text: str, wrong: str, right: str
         ("D104", "听取汇报，闀囦汉澶т唬琛ㄨ瀵熴。"),
     ],
 )
-def test_no_press_is_offered_where_the_answer_is_not_whole(code: str, text: str) -> None:
-    assert pressed(text, code) is None
+def test_no_fix_is_offered_without_a_complete_replacement(code: str, text: str) -> None:
+    assert text_after_fix(text, code) is None

@@ -82,7 +82,7 @@ def test_an_unbalanced_pattern_is_refused(pattern: str) -> None:
 
 
 @pytest.mark.parametrize("form", FORMS, ids=lambda form: form.slug)
-def test_a_paper_has_its_parts_and_leaves_nothing_to_mend(form: ReportForm, scope: Scope) -> None:
+def test_built_in_paper_has_its_parts_and_no_findings(form: ReportForm, scope: Scope) -> None:
     paper = draft_paper(form, scope_for(form, scope))
     reviewed = review(paper.draft, wanted_for_draft(paper.draft, Facts(paper.facts.scope), 2025))
     assert not BROKEN.search(paper.draft.text)
@@ -117,7 +117,7 @@ def test_the_speech_tells_of_concrete_matters_at_three_lengths(scope: Scope) -> 
         r.address for c in citations if c.key is not None for r in usual.facts.cited_records(c)
     }
     assert len(cited) >= 12
-    assert len({book for book, _ in cited}) >= 6
+    assert len({cited_register for cited_register, _ in cited}) >= 6
     assert "换届选举" in usual.draft.text
     assert usual.draft.paragraphs[1].text == "——在青山镇第十九届人民代表大会第一次会议上"
     assert "主要集中在" in usual.draft.text
@@ -129,7 +129,7 @@ def test_the_briefing_has_five_parts(scope: Scope) -> None:
     assert [p.text[0] for p in draft.paragraphs if p.level == 1] == [*"一二三四五"]
 
 
-def test_half_a_year_is_called_so_and_tells_of_no_later_day(scope: Scope) -> None:
+def test_half_year_report_is_titled_so_and_omits_later_dates(scope: Scope) -> None:
     half = draft_paper(BY_SLUG["half-year"], scope)
     done, _, ahead = half.draft.text.partition("下半年工作打算")
     assert half.draft.title == "青山镇2025年上半年人大工作总结"

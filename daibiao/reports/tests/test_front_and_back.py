@@ -45,14 +45,14 @@ HEAD = ("青山镇人大主席团文件", "青人〔2024〕12号")
         ((TITLE, "建议办理情况的说明"), "title body"),
     ],
 )
-def test_the_title_is_found_below_what_stands_above_it(
+def test_title_is_found_below_the_letterhead(
     lines: tuple[str, ...], kinds: str, *, as_text: bool
 ) -> None:
     source = "\n".join((*lines, TEXT)) if as_text else document_of(*lines, TEXT)
     assert [p.kind for p in drafted(source).paragraphs] == [*kinds.split(), "body"]
 
 
-def test_the_red_head_is_set_as_one_and_its_number_is_asked_for() -> None:
+def test_red_letterhead_is_set_and_its_number_is_asked_for() -> None:
     draft = drafted(document_of(*HEAD, TITLE, TEXT))
     paper = paper_of(draft)
     assert paper.title_text == draft.title == "青山镇2025年人大工作总结"
@@ -86,7 +86,7 @@ def test_an_attachment_begins_a_page_behind_the_signature() -> None:
     assert html.write(paper).count('<section class="annex">') == 2
 
 
-def test_a_table_of_who_gets_copies_is_the_foot_of_the_paper() -> None:
+def test_distribution_table_becomes_the_imprint() -> None:
     document = document_of(TITLE, TEXT, *SIGNED)
     add_table(document, "抄送：县人大常委会。|\n青山镇人大办公室|2024年12月21日印发", (0, 0, 0, 1))
     paper = renewed(document)
@@ -116,7 +116,7 @@ def test_a_table_of_who_gets_copies_is_the_foot_of_the_paper() -> None:
         ("附件另发。\n特此报告。", "body body"),
     ],
 )
-def test_what_stands_behind_the_text(text: str, kinds: str) -> None:
+def test_lines_after_the_body_are_classified(text: str, kinds: str) -> None:
     lines = [TITLE, TEXT, *text.format("\n".join(SIGNED)).split("\n")]
     assert classify_lines(lines)[2:] == kinds.split()
 

@@ -31,7 +31,7 @@ def figures(passage: str, names: Names = NO_NAMES) -> list[str | None]:
         ("三、考核标准", None),
     ],
 )
-def test_a_heading_says_when_whose_and_whether_done(heading: str, wanted: str | None) -> None:
+def test_heading_sets_time_owner_and_status_of_numbers(heading: str, wanted: str | None) -> None:
     assert figures(f"{heading}\n\n组织视察4次。") == [wanted]
 
 
@@ -44,11 +44,11 @@ def test_a_heading_says_when_whose_and_whether_done(heading: str, wanted: str | 
         ("上半年收集意见：90条\n办结：70条", None),
     ],
 )
-def test_a_row_is_of_what_the_row_above_counts(rows: str, wanted: str | None) -> None:
+def test_table_row_inherits_the_subject_of_the_row_above(rows: str, wanted: str | None) -> None:
     assert figures(rows)[-1] == wanted
 
 
-def test_what_a_session_began_is_not_done_in_its_month() -> None:
+def test_session_month_does_not_limit_later_outcomes() -> None:
     names = {"年初人代会": (Named(SESSION, "1"),)}
     chosen = figures("年初人代会票决民生实事7件，目前6件已办成。", names)
     assert chosen == ["livelihood.chosen", "livelihood.completed"]

@@ -11,7 +11,7 @@ from daibiao.reports.renewing.tables.numbers import with_cells
 from daibiao.reports.tests.test_word_tables import NAMES, TITLE
 
 
-def put_in(passage: str) -> list[str | None]:
+def bound_figures(passage: str) -> list[str | None]:
     """The figure of each number, in the order of the text."""
     text = TITLE + passage
     slots = find_slots(text)
@@ -78,15 +78,15 @@ def put_in(passage: str) -> list[str | None]:
         ),
     ],
 )
-def test_the_last_number_is_asked_about_and_its_look_alike_is_not(
+def test_scoped_number_stays_open_while_its_lookalike_is_filled(
     asked: str, alike: str, figure: str
 ) -> None:
-    assert (put_in(f"{asked}。")[-1], put_in(f"{alike}。")[-1]) == (None, figure)
+    assert (bound_figures(f"{asked}。")[-1], bound_figures(f"{alike}。")[-1]) == (None, figure)
 
 
-def test_those_at_courses_for_deputies_are_deputies() -> None:
-    assert put_in("举办代表培训班2期，参训110人次。")[-1] == "training.attendances_deputies"
-    assert put_in("举办培训班2期，参训110人次。")[-1] == "training.attendances"
+def test_attendance_at_deputy_courses_counts_deputies() -> None:
+    assert bound_figures("举办代表培训班2期，参训110人次。")[-1] == "training.attendances_deputies"
+    assert bound_figures("举办培训班2期，参训110人次。")[-1] == "training.attendances"
 
 
 @pytest.mark.parametrize(
@@ -102,8 +102,8 @@ def test_those_at_courses_for_deputies_are_deputies() -> None:
         "序号\t时间\t活动内容\t参加人数\n1\t3月\t代表培训\t50",
     ],
 )
-def test_a_table_that_speaks_against_the_reading_stays_open(table: str) -> None:
-    assert set(put_in(table)) == {None}
+def test_table_contradicting_the_binding_stays_open(table: str) -> None:
+    assert set(bound_figures(table)) == {None}
 
 
 @pytest.mark.parametrize(
@@ -121,11 +121,11 @@ def test_a_table_that_speaks_against_the_reading_stays_open(table: str) -> None:
     ],
 )  # fmt: skip
 def test_a_cell_with_its_measure_word_is_read_by_its_column(table: str, figures: str) -> None:
-    assert " ".join(map(str, put_in(table))) == figures
+    assert " ".join(map(str, bound_figures(table))) == figures
 
 
-def test_people_beside_party_members_are_no_voters() -> None:
-    assert put_in("项目\t党员\t群众\n镇人大代表\t35\t20") == [
+def test_masses_column_beside_party_members_is_not_bound() -> None:
+    assert bound_figures("项目\t党员\t群众\n镇人大代表\t35\t20") == [
         "deputies.township_party_members",
         None,
     ]
@@ -133,20 +133,22 @@ def test_people_beside_party_members_are_no_voters() -> None:
 
 def test_a_remark_that_limits_nothing_and_a_cell_over_several_rows() -> None:
     remarks = "项目\t单位\t数量\t备注\n接待选民\t人次\t120\t\n视察\t次\t2\t—"
-    assert put_in(remarks) == ["reception.visitors", "inspections.tours"]
+    assert bound_figures(remarks) == ["reception.visitors", "inspections.tours"]
     spanning = "类别\t项目\t数量\n代表建议\t收到\t32\n\t办结\t28\n群众意见\t收集\t60\n\t办结\t50"
-    assert put_in(spanning)[1::2] == ["suggestions.concluded", "opinions.concluded"]
+    assert bound_figures(spanning)[1::2] == ["suggestions.concluded", "opinions.concluded"]
 
 
 def test_last_years_change_does_not_stay_in_a_table_unasked() -> None:
     table = "项目\t数量\t同比\n接待选民\t120\t+20%\n代表建议\t32\t持平"
-    assert put_in(table) == ["reception.visitors", None, "suggestions.received", None]
+    assert bound_figures(table) == ["reception.visitors", None, "suggestions.received", None]
 
 
-def test_women_behind_a_list_of_levels_are_of_all_deputies() -> None:
+def test_women_after_a_list_of_levels_counts_all_deputies() -> None:
     levels = "现有各级人大代表68名，其中县人大代表8名、镇人大代表60名"
-    assert put_in(f"{levels}，女代表20名。")[-1] == "deputies.women"
-    assert put_in("镇人大代表60名，女代表20名。")[-1] == "deputies.township@person__sex=female"
+    assert bound_figures(f"{levels}，女代表20名。")[-1] == "deputies.women"
+    assert (
+        bound_figures("镇人大代表60名，女代表20名。")[-1] == "deputies.township@person__sex=female"
+    )
 
 
 @pytest.mark.parametrize(
@@ -162,18 +164,16 @@ def test_women_behind_a_list_of_levels_are_of_all_deputies() -> None:
         ("年初有镇人大代表57名", None),
     ],
 )
-def test_a_word_of_time_or_plan_holds_no_longer_than_it_is_meant(
-    passage: str, figure: str | None
-) -> None:
-    assert put_in(f"{passage}。")[-1] == figure
+def test_time_or_plan_word_has_limited_scope(passage: str, figure: str | None) -> None:
+    assert bound_figures(f"{passage}。")[-1] == figure
 
 
-def test_a_sum_is_the_years_only_behind_all_its_months() -> None:
+def test_total_is_annual_only_if_its_columns_cover_the_year() -> None:
     row = "\t合计\n接待选民（人次）\t50\t70\t120"
-    assert put_in(f"项目\t上半年\t下半年{row}")[-1] == "reception.visitors"
-    assert put_in(f"项目\t一季度\t二季度{row}")[-1] is None
+    assert bound_figures(f"项目\t上半年\t下半年{row}")[-1] == "reception.visitors"
+    assert bound_figures(f"项目\t一季度\t二季度{row}")[-1] is None
 
 
-def test_what_was_done_stands_beside_what_is_planned() -> None:
+def test_done_column_is_filled_and_planned_column_is_not() -> None:
     table = "项目\t2024年完成\t2025年计划\n视察（次）\t3\t4"
-    assert put_in(table) == ["inspections.tours", None]
+    assert bound_figures(table) == ["inspections.tours", None]

@@ -65,7 +65,7 @@ def test_each_sentence_that_only_last_year_had_is_marked() -> None:
     assert any(run.is_open and MARK in run.text for b in report.paper.blocks for run in b.runs)
 
 
-def test_what_is_planned_is_held_against_the_coming_year() -> None:
+def test_one_off_plan_for_the_coming_year_is_marked() -> None:
     """A change of term that this year has had is not planned for the next one."""
     plans = "一、下一步打算\n2025年完成换届选举。\n"
     in_2026 = replace(wanted(), year=2026, cut_off=date(2026, 12, 20))
@@ -77,12 +77,12 @@ def test_standing_sentences_are_not_marked() -> None:
     assert matters(compose(TITLE + EVERY_YEAR, wanted())) == []
 
 
-def test_a_month_whose_number_is_counted_anew_is_no_question() -> None:
+def test_sentence_with_a_recounted_number_is_not_marked() -> None:
     report = compose(f"{TITLE}代表周明远参加培训，全年组织培训12场次。", wanted())
     assert matters(report) == []
 
 
-def test_a_village_stays_only_where_its_number_was_counted_anew() -> None:
+def test_village_name_stays_only_where_its_number_was_recounted() -> None:
     names = {"柳湾村": (Named("village", "柳湾村"),), "上堡村": (Named("village", "上堡村"),)}
     sentences = "为柳湾村装了路灯。\n全年收集意见9条，解决了上堡村吃水难的问题。\n代表们进村走访。"
     report = compose(TITLE + sentences, replace(wanted(), names=names))
@@ -93,12 +93,12 @@ def test_a_report_of_the_same_year_has_no_last_year() -> None:
     assert matters(compose("青山镇2025年人大工作总结\n" + ONLY_LAST_YEAR, wanted())) == []
 
 
-def test_a_neighbours_report_names_our_town() -> None:
+def test_neighbours_report_is_renamed_to_our_town() -> None:
     report = compose("红川镇2024年人大工作总结\n红川镇党委高度重视。", wanted())
     assert report.text == "青山镇2025年人大工作总结\n青山镇党委高度重视。"
 
 
-def test_a_neighbour_is_known_by_who_signs_and_the_speaker_is_asked_about() -> None:
+def test_neighbour_is_detected_by_signature_and_speaker_is_asked_about() -> None:
     past = (
         "2024年工作报告\n红川镇人大主席　陈国栋\n各位代表：\n组织培训XX场次。\n"
         "红川镇人民代表大会主席团\n2025年1月8日\n"
@@ -138,7 +138,7 @@ def test_open_blank_is_reported_once() -> None:
     assert [r for r in looked_at.remarks if r.finding.kind == "leftover_placeholder"] == []
 
 
-def test_a_number_typed_by_hand_is_no_finding_too() -> None:
+def test_hand_typed_number_is_listed_without_a_finding() -> None:
     """It is listed beside the sheet, and the sign-off asks where it comes from."""
     looked_at = review(Draft((Paragraph("body", ("联系农户300户。",)),)), wanted())
     assert [place.text for place in looked_at.loose] == ["300户"]

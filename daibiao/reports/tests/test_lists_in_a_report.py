@@ -7,7 +7,6 @@ from datetime import date
 import pytest
 
 from daibiao.activities.models import Training
-from daibiao.demo.builders import OPERATOR, a_report, a_township, a_training
 from daibiao.places.models import Township
 from daibiao.reports.actions import refresh, save_text
 from daibiao.reports.drafts.draft import Chip, Draft, Paragraph
@@ -17,6 +16,7 @@ from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.renewing.prior_bindings import NONE_LISTED
 from daibiao.reports.signing.editions import find_drifts, frozen_figures_of, rows_since
 from daibiao.reports.signing.sign_off import SignOff, sign_off
+from tests.support.builders import OPERATOR, a_report, a_township, a_training
 
 NAMES, DAYS = "training.sessions@as=names", "training.sessions@as=days"
 

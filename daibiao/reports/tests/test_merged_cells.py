@@ -105,7 +105,7 @@ def test_a_tab_in_a_cell_and_a_row_that_begins_late_move_nothing() -> None:
     assert cells_of(renewed(document)) == ["甲|乙|丙", "子 丑|寅|卯", "|辰|巳"]
 
 
-def test_borders_that_miss_each_other_by_a_hair_make_no_column() -> None:
+def test_slightly_misaligned_borders_add_no_column() -> None:
     document = document_of(TITLE)
     table = add_table(document, "甲||乙\n子|丑|", (0, 0, 0, 1), (1, 1, 1, 2))
     table.columns[1].width = Twips(15)

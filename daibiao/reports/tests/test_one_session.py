@@ -82,7 +82,7 @@ def test_named_session_gets_its_own_number(last_year: str, this_year: str) -> No
         "在四次会议上通过决议4项。",
     ],
 )
-def test_where_the_session_is_unknown_or_has_none_the_clerk_is_asked(words: str) -> None:
+def test_number_of_an_unknown_session_stays_open(words: str) -> None:
     report = written(words)
     assert not report.bound
     assert WHICH_SESSION.message in {place.why for place in report.open}
@@ -101,7 +101,7 @@ def test_two_sessions_that_cannot_both_be_moved_are_marked(named: str) -> None:
     assert f"{named}{UNCHECKED}" in report.text or f"{named}{MARK}" in report.text
 
 
-def test_nothing_more_is_counted_in_a_year_of_one_session() -> None:
+def test_single_session_year_has_no_per_session_figures() -> None:
     codes = ("sessions.resolutions", "sessions.held", "training.sessions")
     assert [*parts_by_session(codes, (2,))] == []
     assert [*parts_by_session(codes, (2, 8))] == [f"{codes[0]}@in=2", f"{codes[0]}@in=8"]

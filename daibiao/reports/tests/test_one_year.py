@@ -19,7 +19,7 @@ from tests.support.dated_sentences import is_marked_when_counted, marked_in
         ("部分代表履职能力还不够强，监督实效有待提高。", False),
     ],
 )
-def test_a_story_needs_no_day_and_no_number(sentence: str, *, is_marked: bool) -> None:
+def test_anecdote_is_marked_without_a_date_or_number(sentence: str, *, is_marked: bool) -> None:
     assert bool(marked_in(f"镇人大2024年工作总结\n{sentence}\n")) is is_marked
 
 
@@ -40,7 +40,7 @@ def test_a_new_number_confirms_only_the_words_that_narrow_it(
     assert is_marked_when_counted(sentence, figure) is is_marked
 
 
-def test_a_story_is_marked_from_what_leads_up_to_it_to_its_end() -> None:
+def test_anecdote_is_marked_from_lead_in_to_end() -> None:
     story = [
         "代表之家原先设在办公楼顶楼，就是少有人来。",
         "6月12日那晚，石春梅代表发现后坡冒浑水，把群众转移到村委会。",
@@ -51,5 +51,5 @@ def test_a_story_is_marked_from_what_leads_up_to_it_to_its_end() -> None:
     assert not marked_in(f"镇人大2024年工作总结\n{story[0]}{usual}\n")
 
 
-def test_rules_are_not_revised_every_year() -> None:
+def test_rule_revision_is_marked_as_year_specific() -> None:
     assert marked_in("镇人大2024年工作总结\n修订主席团议事规则，坚持会前调研、会后跟踪落实。\n")

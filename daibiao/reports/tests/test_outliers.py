@@ -44,7 +44,7 @@ def left_open(report: Composed) -> list[str]:
     return [place.text for place in report.open]
 
 
-def test_a_number_of_one_place_does_not_become_the_towns() -> None:
+def test_number_of_one_place_is_not_replaced_by_the_town_total() -> None:
     report = compose(OWN + "接待选民45人次，收集意见31条。\n收到代表建议22件。", asked())
     assert left_open(report) == ["45人次", "31条"]
     assert "45人次" in report.open[0].why
@@ -73,7 +73,7 @@ def test_outcome_of_an_outlier_stays_open() -> None:
     assert left_open(report) == ["90件", "19件"]
 
 
-def test_small_numbers_change_by_chance() -> None:
+def test_small_numbers_are_not_flagged_as_outliers() -> None:
     assert not compose(OWN + "全年组织视察2次。", asked()).open
 
 

@@ -94,7 +94,7 @@ def test_a_reason_quotes_no_fragments() -> None:
     assert place.why == "不能确定台账里有没有这个数，请核对"
 
 
-def test_a_way_of_working_has_no_numbers() -> None:
+def test_description_of_a_mechanism_binds_no_figures() -> None:
     assert codes("建立一个项目、一个小组跟踪监督的机制。") == []
 
 

@@ -24,7 +24,7 @@ from tests.support.passages import names, passages
 from tests.support.system_packages import require
 
 TITLE = "青山镇人大2024年工作总结\n"
-FEWEST_FILLED = 50
+MIN_FILLED = 50
 
 
 def wrapped(text: str) -> str:
@@ -69,7 +69,7 @@ def report() -> tuple[str, Names]:
 def test_each_number_gets_the_same_figure(way: str, report: tuple[str, Names]) -> None:
     text, known = report
     figures = [binding.figure for binding in bind_original(text, known)]
-    assert len([*filter(None, figures)]) >= FEWEST_FILLED
+    assert len([*filter(None, figures)]) >= MIN_FILLED
     assert [binding.figure for binding in bind_original(WAYS[way](text), known)] == figures
 
 

@@ -25,12 +25,12 @@ def figures(text: str) -> list[str | None]:
         "安排年度计划事项XX项，完成计划事项XX项。",
     ],
 )
-def test_the_first_blank_is_what_was_planned_and_the_second_what_was_done(text: str) -> None:
+def test_first_blank_is_planned_and_second_is_done(text: str) -> None:
     assert figures(text) == [PLANNED, DONE]
 
 
 @pytest.mark.parametrize("text", ["已完成年度计划XX项。", "按计划完成事项XX项。"])
-def test_one_blank_after_the_verb_is_what_was_done(text: str) -> None:
+def test_single_blank_after_the_verb_is_done(text: str) -> None:
     assert figures(text) == [DONE]
 
 
@@ -43,5 +43,5 @@ def test_a_blank_that_may_be_either_stays_open(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["完成年度计划XX项中的XX项。", "计划事项XX项，未完成XX项。"])
-def test_what_was_planned_is_never_given_the_number_of_what_was_done(text: str) -> None:
+def test_planned_number_is_not_bound_to_the_done_figure(text: str) -> None:
     assert DONE not in figures(text)

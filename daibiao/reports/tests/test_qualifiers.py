@@ -57,7 +57,7 @@ from daibiao.reports.renewing.binding.binder import bind
         "（本报告中的数据均为本届累计数）\n一、联系群众\n接待选民296人次。",
     ],
 )
-def test_it_stays_open_and_the_words_are_shown(sentence: str) -> None:
+def test_qualified_count_stays_open_with_a_reason(sentence: str) -> None:
     (binding,) = bind(sentence, find_slots(sentence))
     assert binding.figure is None
     assert "未必是这个口径" in binding.why
@@ -93,12 +93,12 @@ def test_it_stays_open_and_the_words_are_shown(sentence: str) -> None:
         "全年接待选民296人次。\n群众的事有人管了。\n（以上数据截至12月底）",
     ],
 )
-def test_the_same_words_may_leave_nothing_out(sentence: str) -> None:
+def test_non_limiting_qualifier_still_binds(sentence: str) -> None:
     (binding,) = bind(sentence, find_slots(sentence))
     assert binding.figure is not None
 
 
-def test_a_note_on_a_line_of_its_own_reaches_back_to_its_heading() -> None:
+def test_standalone_note_applies_back_to_its_heading() -> None:
     text = (
         "一、联系群众\n全年接待选民296人次。\n"
         "二、办理建议\n收到代表建议48件。\n件件有人盯。\n注：以上数据截至6月底。\n"
@@ -108,18 +108,18 @@ def test_a_note_on_a_line_of_its_own_reaches_back_to_its_heading() -> None:
     assert is_open == [False, True, False]
 
 
-def test_those_of_an_earlier_year_are_not_this_years() -> None:
+def test_carried_over_count_is_not_bound() -> None:
     text = "化解矛盾纠纷85起，有5起是从去年带过来的。"
     figures = [binding.figure for binding in bind(text, find_slots(text))]
     assert figures == ["disputes.settled", None]
 
 
-def test_what_deputies_settled_with_an_office_may_be_a_part() -> None:
+def test_joint_mediation_count_stays_open() -> None:
     text = "发挥代表人熟、地熟、情况熟的优势，会同司法所调处土地、赡养等纠纷37起，调解成功34起。"
     settled = bind(text, find_slots(text))[-1]
     assert (settled.figure, settled.why) == (None, "没有说清是代表参与的，还是全镇的")
 
 
-def test_another_office_is_not_called_by_a_third_ones_name() -> None:
+def test_reason_names_the_other_office_generically() -> None:
     text = "会同司法所调处纠纷37起，调解成功34起。"
     assert ["政法单位" in binding.why for binding in bind(text, find_slots(text))] == [True, True]

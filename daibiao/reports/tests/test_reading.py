@@ -10,8 +10,8 @@ from tests.support.passages import bind_passages
 
 @pytest.mark.slow
 def test_no_number_is_put_in_that_the_sentence_does_not_ask_for() -> None:
-    _, astray = bind_passages()
-    assert astray == []
+    _, misbound = bind_passages()
+    assert misbound == []
 
 
 def test_a_plan_takes_no_counts() -> None:

@@ -96,6 +96,6 @@ def test_years_move_and_last_years_claims_are_marked(past: str, renewed: str) ->
     assert "Y102" not in {finding.code for finding in report.findings}
 
 
-def test_a_bygone_congress_is_reported() -> None:
+def test_outdated_congress_is_reported() -> None:
     report = compose(TITLE + "镇人大以党的十九大精神为指导，依法履行职责。", WANTED)
     assert any("十九大" in finding.quote for finding in report.findings)

@@ -31,14 +31,14 @@ def test_the_year_and_the_town_move_with_the_numbers(was: str, now: str) -> None
     assert written(was + WAS).text == now + NOW
 
 
-def test_a_plan_or_a_look_far_back_does_not_tell_the_year() -> None:
+def test_plan_or_distant_year_does_not_set_the_report_year() -> None:
     assert "2025年，我们将" in written(f"人大工作总结\n{WAS}2025年，我们将再接再厉。").text
     report = written(f"人大工作总结\n2021年，建起代表之家。\n2024年，{WAS}")
     assert report.text.startswith("人大工作总结\n2021年，")
     assert report.text.endswith(f"2025年，{NOW}")
 
 
-def test_the_heading_of_the_outlook_tells_the_year_before() -> None:
+def test_outlook_heading_implies_the_report_year() -> None:
     report = written(f"人大主席团工作报告\n{WAS}\n二、2025年的主要任务\n抓好学习。")
     assert f"{NOW}\n二、2026年的主要任务" in report.text
 
@@ -78,7 +78,7 @@ def test_last_years_number_and_day_of_a_paper_are_asked_for() -> None:
         "柳泉镇人大工作总结（2024）",
     ],
 )
-def test_titles_of_all_shapes_stand_over_an_account(title: str) -> None:
+def test_titles_of_any_form_are_renewed(title: str) -> None:
     report = written(f"{title}\n2024年，{WAS}")
     renewed = title.replace("2024", "2025").replace("柳泉", "青山")
     assert report.text == f"{renewed}\n2025年，{NOW}"
@@ -86,7 +86,7 @@ def test_titles_of_all_shapes_stand_over_an_account(title: str) -> None:
 
 
 @pytest.mark.parametrize("plans", ["展望2025", "改进措施", "后续安排", "接下来的工作", "工作建议"])
-def test_headings_of_all_shapes_stand_over_plans(plans: str) -> None:
+def test_numbers_under_any_plan_heading_stay_open(plans: str) -> None:
     report = written(f"{TITLE}一、主要工作\n{WAS}\n二、{plans}\n召开主席团会议4次。")
     assert [place.text for place in report.open] == ["4次"]
 
@@ -137,7 +137,7 @@ def test_one_off_events_are_marked(passage: str) -> None:
         "2024年镇人大代表述职报告\n李明",
     ],
 )
-def test_under_a_part_of_the_work_the_whole_is_not_put_in(above: str) -> None:
+def test_total_is_not_filled_under_a_narrower_heading(above: str) -> None:
     assert "收到代表建议22件【待核】" in written(f"{above}\n收到代表建议22件。").text
 
 
@@ -162,7 +162,7 @@ def test_a_number_behind_its_label_is_read_like_a_cell() -> None:
     assert report.text.endswith("主席团会议次数：6\n代表人数：55【待核】\n电话：5550\n")
 
 
-def test_all_that_were_done_are_not_fewer_than_came_in() -> None:
+def test_all_done_count_is_flagged_when_more_were_received() -> None:
     assert "32件【待核】" in written(f"{TITLE}32件代表建议已全部办结。").text
 
 

@@ -6,7 +6,6 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_township, a_training
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
@@ -18,6 +17,7 @@ from daibiao.reports.drafts.serialization import NoDraft
 from daibiao.reports.models import KeptFinding, Report
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.storage import Conflict
+from tests.support.builders import OPERATOR, a_township, a_training
 
 pytestmark = pytest.mark.django_db
 
@@ -60,7 +60,7 @@ def test_a_past_report_becomes_this_years(report: Report) -> None:
     assert (entry.verb, entry.township) == ("add", report.township_id)
 
 
-def test_who_may_not_write_for_the_town_writes_nothing(report: Report) -> None:
+def test_report_actions_need_write_permission(report: Report) -> None:
     draft, by = draft_of_report(report), STRANGER
     here = place(report, "XX期")
     for write in (
@@ -110,7 +110,7 @@ def test_a_number_that_was_typed_into_a_chip_is_not_believed(report: Report) -> 
     assert text(report) == "培训1场"
 
 
-def test_one_press_mends_and_one_takes_it_back(report: Report) -> None:
+def test_one_click_fix_can_be_applied_and_undone(report: Report) -> None:
     remark = next(r for r in review_of(report).remarks if r.finding.quote == "布署")
     actions.mend(report=report, version=1, identity=remark.identity, by=OPERATOR)
     assert "部署学习" in text(report)
@@ -122,7 +122,7 @@ def test_one_press_mends_and_one_takes_it_back(report: Report) -> None:
         actions.take_back(report=fresh(report), version=3, by=OPERATOR)
 
 
-def test_a_press_on_an_old_page_changes_nothing(report: Report) -> None:
+def test_fix_from_a_stale_page_changes_nothing(report: Report) -> None:
     remark = next(r for r in review_of(report).remarks if r.finding.quote == "布署")
     actions.save_text(report=report, version=1, draft=draft_of_report(report), by=OPERATOR)
     with pytest.raises(Conflict):

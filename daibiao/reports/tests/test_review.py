@@ -70,7 +70,7 @@ def test_every_counted_number_of_a_past_report_becomes_a_chip() -> None:
     assert "活动经费6.4万元" in draft.text
 
 
-def test_lines_are_what_they_were_on_the_paper() -> None:
+def test_draft_lines_keep_their_paper_roles() -> None:
     kinds = [paragraph.kind for paragraph in written().paragraphs]
     assert kinds == [
         *("title", "subtitle", "addressee", "heading1", "body", "heading1", "body"),
@@ -99,7 +99,7 @@ def test_a_lead_and_its_paragraph_are_set_apart() -> None:
     assert [run.figure for run in block.tail] == [None, "training.sessions", None]
 
 
-def test_what_nobody_can_count_is_open_and_says_why() -> None:
+def test_uncountable_blanks_stay_open_with_reasons() -> None:
     looked_at = review(
         written("青山镇2025年工作报告\n编发工作简报XX期。今年开展了XX次。\n"), wanted()
     )
@@ -145,13 +145,13 @@ def test_stale_chip_is_flagged_and_refreshed() -> None:
     assert refresh_chips(again, wanted(15))[1] == ()
 
 
-def test_a_chip_of_which_nothing_is_known_stays_as_it_is() -> None:
+def test_chip_without_a_current_value_is_unchanged() -> None:
     draft = written()
     assert "培训14场次" in refresh_chips(draft, wanted(None))[0].text
     assert not review(draft, wanted(None)).changed
 
 
-def test_a_fault_with_one_right_answer_is_mended_and_chips_stay() -> None:
+def test_unambiguous_fault_is_fixed_and_chips_stay() -> None:
     draft = body("布署培训", Chip("training.sessions", "14"), "场次，植树植树造林。")
     looked_at = review(draft, wanted())
     remark = next(r for r in looked_at.remarks if r.finding.quote == "布署")
@@ -169,7 +169,7 @@ def test_duplicate_paragraph_has_a_one_click_fix() -> None:
     assert apply_fix(remark.mended, remark.finding) is None or remark.mended.text == line
 
 
-def test_a_kept_finding_is_known_again_when_other_paragraphs_move_it() -> None:
+def test_dismissed_finding_is_recognised_after_paragraphs_move() -> None:
     draft = body("布署全年工作。")
     remark = review(draft, wanted()).remarks[0]
     moved = Draft((Paragraph("body", ("新的一段。",)), *draft.paragraphs))
@@ -179,7 +179,7 @@ def test_a_kept_finding_is_known_again_when_other_paragraphs_move_it() -> None:
     assert not changed.kept
 
 
-def test_a_number_that_the_page_made_up_is_counted_again() -> None:
+def test_number_forged_by_the_editor_is_recounted() -> None:
     known = written()
     sent = body(
         "培训", Chip("training.sessions", "99"), "场，再培训", Chip("training.sessions", "14")
@@ -194,7 +194,7 @@ def test_a_number_and_its_measure_word_are_set_apart() -> None:
     assert chip_and_unit("x", "无") == ("无",)
 
 
-def test_an_empty_draft_has_nothing_to_look_at() -> None:
+def test_empty_draft_has_no_review_items() -> None:
     looked_at = review(Draft(()), wanted())
     assert (looked_at.open, looked_at.loose, looked_at.remarks) == ((), (), ())
     assert paper_of(Draft(())).blocks == ()

@@ -105,7 +105,7 @@ def test_any_edit_arrives_word_for_word_and_only_once(edits: list[tuple[int, int
     assert returned(text, draft)[1] == []
 
 
-def test_her_sentence_follows_his_move_and_clashes_with_his_deletion() -> None:
+def test_user_sentence_follows_a_move_and_conflicts_with_a_deletion() -> None:
     first, second, third, last = lines_of(DRAFT.text)
     hers, _ = returned(DRAFT.text.replace("水厂。", "水厂。水很清。"))
     his = f"{first}\n{third}\n{last}\n{second}"

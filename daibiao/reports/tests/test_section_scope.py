@@ -41,7 +41,9 @@ BELOW = ["一、加强监督。", "（一）加强监督\n", "加强监督\n", "
         ("便桥尚未完工。下一步，我们将继续跟踪。", TOURS),
     ],
 )
-def test_an_opening_holds_under_any_heading(opening: str, below: str, figure: str | None) -> None:
+def test_opening_sentence_sets_scope_under_any_heading(
+    opening: str, below: str, figure: str | None
+) -> None:
     assert figures(f"{opening}\n{below}组织视察4次。") == [figure]
 
 
@@ -84,7 +86,7 @@ def test_all_done_is_filled_only_if_true(replied: int, number: str) -> None:
     assert all("已答复18件，请改写" in place.why for place in report.open)
 
 
-def test_what_is_done_so_far_in_a_half_year_is_not_the_years() -> None:
+def test_half_year_report_does_not_use_annual_figures() -> None:
     passage = "2024年上半年工作总结\n今年以来，组织视察4次。\n目前已答复代表建议28件。"
     assert figures(passage) == [f"{TOURS}@in=1-6", None]
 

@@ -52,7 +52,7 @@ def test_without_last_years_registers_the_next_in_number_is_taken_once_the_year_
     assert "第四次" in written(text, twice).text
 
 
-def test_a_sitting_older_than_the_registers_moves_as_the_others_did() -> None:
+def test_session_older_than_the_registers_shifts_like_later_ones() -> None:
     days = (date(2024, 7, 1), date(2025, 1, 8), date(2025, 7, 2))
     held = tuple(
         (f"青山镇第十九届人民代表大会第{n}次会议", day)
@@ -61,7 +61,7 @@ def test_a_sitting_older_than_the_registers_moves_as_the_others_did() -> None:
     assert "第五次" in written("镇第十九届人民代表大会第三次会议以来，", held).text
 
 
-def test_what_the_registers_do_not_know_stays_and_is_asked() -> None:
+def test_unknown_session_reference_is_unchanged_and_flagged() -> None:
     for text in (
         "镇第十九届人民代表大会第五次会议以来，",
         "县第十九届人民代表大会第四次会议以来，",

@@ -6,7 +6,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.demo.builders import OPERATOR, a_report, a_township, a_training
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.places.parameter_values import ParameterInput, set_parameter
@@ -39,6 +38,7 @@ from daibiao.reports.signing.sign_off import (
     sign_off,
 )
 from daibiao.reports.storage import Conflict
+from tests.support.builders import OPERATOR, a_report, a_township, a_training
 
 WORDS = "青山镇2025年人大工作报告\n组织培训XX场次，现场观摩7次。"
 
@@ -59,12 +59,14 @@ def report(town: Township) -> Report:
     return report
 
 
-def sign(report: Report, by: Author = OPERATOR, **wish_fields: str) -> Edition:
+def sign(report: Report, by: Author = OPERATOR, **request_fields: str) -> Edition:
     report.refresh_from_db()
-    wish = SignOff(
-        version=report.version, source=wish_fields.pop("source", "镇农技站的记录"), **wish_fields
+    sign_off_request = SignOff(
+        version=report.version,
+        source=request_fields.pop("source", "镇农技站的记录"),
+        **request_fields,
     )
-    return sign_off(report=report, wish=wish, by=by)
+    return sign_off(report=report, wish=sign_off_request, by=by)
 
 
 def rewrite(report: Report, old: str, new: str) -> None:
@@ -82,7 +84,7 @@ def test_an_edition_holds_the_figures_with_their_rows(report: Report, town: Town
     assert not find_drifts(edition)
 
 
-def test_who_changes_the_stored_text_breaks_the_seal(report: Report) -> None:
+def test_tampering_with_an_edition_breaks_its_seal(report: Report) -> None:
     edition = sign(report)
     edition.paragraphs[1]["pieces"][0] = "组织培训很多"
     assert not is_seal_intact(edition)
@@ -102,9 +104,7 @@ def test_a_row_that_comes_later_shows_as_drift_and_changes_nothing(
     assert not find_drifts(edition)
 
 
-def test_a_corrected_report_is_the_next_edition_and_says_what_changed(
-    report: Report, town: Township
-) -> None:
+def test_corrected_report_is_a_new_edition_with_a_diff(report: Report, town: Township) -> None:
     first = sign(report)
     with pytest.raises(AlreadySigned):
         sign(report)
@@ -118,7 +118,7 @@ def test_a_corrected_report_is_the_next_edition_and_says_what_changed(
     assert (second.number, [change[2:] for change in changes]) == (2, [("2", "3")])
 
 
-def test_what_is_not_settled_stops_the_sign_off(town: Township) -> None:
+def test_open_or_stale_numbers_block_sign_off(town: Township) -> None:
     with pytest.raises(NotReady, match="1 处还没有数"):
         sign(a_report(town, "青山镇2025年工作报告\n编发简报XX期。"))
     changed = a_report(town, "青山镇2025年工作报告\n组织培训XX场次。")
@@ -128,7 +128,7 @@ def test_what_is_not_settled_stops_the_sign_off(town: Township) -> None:
     assert not Edition.objects.exists()
 
 
-def test_a_typed_number_needs_a_word_of_where_it_comes_from(report: Report) -> None:
+def test_typed_number_needs_a_source(report: Report) -> None:
     with pytest.raises(NoReason, match="7次"):
         sign(report, source=" ")
     assert sign(report).typed == [
@@ -136,7 +136,9 @@ def test_a_typed_number_needs_a_word_of_where_it_comes_from(report: Report) -> N
     ]
 
 
-def test_where_two_must_sign_the_last_editor_cannot(report: Report, town: Township) -> None:
+def test_last_editor_cannot_sign_when_two_signers_are_required(
+    report: Report, town: Township
+) -> None:
     two = ParameterInput(code=SIGNERS_LIMIT, value=2, source="主席团决定", since=date(2025, 1, 1))
     set_parameter(place=town, wanted=two, by=OPERATOR)
     rewrite(report, "现场观摩7次", "现场观摩8次")
@@ -153,7 +155,7 @@ def test_a_text_that_changed_meanwhile_is_not_signed_unseen(report: Report) -> N
         sign_off(report=report, wish=SignOff(version=seen, source="记录"), by=OPERATOR)
 
 
-def test_who_may_not_write_cannot_sign(report: Report) -> None:
+def test_signing_needs_write_permission(report: Report) -> None:
     with pytest.raises(NotAllowed):
         sign(report, by=Author(name="外人"))
 

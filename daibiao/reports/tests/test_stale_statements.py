@@ -10,7 +10,7 @@ from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.years import NO_YEAR
 from daibiao.reports.tests.test_compose import wanted
-from daibiao.reports.tests.test_inherited_scope import put_in
+from daibiao.reports.tests.test_inherited_scope import bound_figures
 
 TITLE = "青山镇2024年人大工作总结\n"
 
@@ -60,7 +60,7 @@ def test_the_day_of_a_speech_or_a_form_is_asked_for(line: str) -> None:
         ("喜迎党的二十大，开展主题宣讲。", "贯彻党的二十大精神。"),
     ],
 )
-def test_what_was_true_of_all_last_year_is_marked(passage: str, intended: str) -> None:
+def test_claim_about_all_of_last_year_is_marked(passage: str, intended: str) -> None:
     assert MARK in renewed(passage)
     assert MARK not in renewed(intended)
 
@@ -73,7 +73,7 @@ def test_a_row_with_a_day_is_last_years_but_the_day_of_a_founding_stays() -> Non
 
 def test_merged_heading_applies_to_both_columns() -> None:
     heads = "项目\t上年\t\t本年\t\n" + "\t收到代表建议（件）\t化解纠纷（起）" * 2
-    figures = put_in(f"{heads}\n全镇\t10\t30\t12\t33")
+    figures = bound_figures(f"{heads}\n全镇\t10\t30\t12\t33")
     assert [(figure or "").partition("@")[0] for figure in figures] == [
         "suggestions.received",
         "disputes.settled",
@@ -81,12 +81,12 @@ def test_merged_heading_applies_to_both_columns() -> None:
     assert ["@" in (figure or "") for figure in figures] == [True, True, False, False]
 
 
-def test_none_is_a_number_where_its_column_has_a_figure() -> None:
+def test_none_in_a_figure_column_is_treated_as_a_number() -> None:
     table = "收到代表建议（件）\t逾期未答复建议（件）\t备注\n14\t无\t无"
-    assert put_in(table) == ["suggestions.received", "suggestions.overdue"]
+    assert bound_figures(table) == ["suggestions.received", "suggestions.overdue"]
 
 
-def test_a_standing_rule_is_left_alone_and_its_keeping_is_asked_about() -> None:
+def test_standing_rule_is_unchanged_but_compliance_claim_is_flagged() -> None:
     rule = "每组设组长1名、副组长1至2名，每季度至少活动1次。"
     assert renewed(rule).endswith(rule)
     for counted in (
@@ -121,7 +121,7 @@ def test_a_standing_rule_is_left_alone_and_its_keeping_is_asked_about() -> None:
     ],
 )
 def test_passing_mention_narrows_nothing(passage: str, figure: str | None) -> None:
-    assert put_in(passage)[-1] == figure
+    assert bound_figures(passage)[-1] == figure
 
 
 @pytest.mark.parametrize(
@@ -133,7 +133,7 @@ def test_passing_mention_narrows_nothing(passage: str, figure: str | None) -> No
     ],
 )
 def test_forms_with_a_label_before_each_number_are_filled(table: str, figures: list[str]) -> None:
-    assert put_in(table) == figures
+    assert bound_figures(table) == figures
 
 
 def test_the_presidiums_sitting_in_a_subtitle_is_asked_about() -> None:
@@ -141,7 +141,7 @@ def test_the_presidiums_sitting_in_a_subtitle_is_asked_about() -> None:
     assert f"主席团第六次会议{UNCHECKED}上" in report
 
 
-def test_a_table_drawn_with_strokes_keeps_its_headings() -> None:
+def test_table_drawn_with_line_characters_keeps_its_headings() -> None:
     assert "\n收到建议|已答复|已办结\n" in renewed("收到建议|已答复|已办结\n40|38|30")
 
 
@@ -154,7 +154,7 @@ def test_a_table_drawn_with_strokes_keeps_its_headings() -> None:
         ("类别\t办理情况\t件数\n代表建议\t已办结\t12", 0),
     ],
 )
-def test_rows_that_say_how_a_matter_stood_are_last_years(table: str, marks: int) -> None:
+def test_status_rows_are_marked_as_last_years(table: str, marks: int) -> None:
     assert renewed(table).count(MARK) == marks
 
 

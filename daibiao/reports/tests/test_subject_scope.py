@@ -1,4 +1,4 @@
-"""What leads in to a number decides whether it counts all, or only some."""
+"""Whether a number's subject is the whole or a subset, from the passages in `led_in.tsv`."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def bound(passage: str) -> tuple[Binding, ...]:
         ("（二）对镇卫生院的评议\n评议组事先暗访门诊。测评现场发出测评票52张。", "镇卫生院"),
     ],
 )
-def test_the_subject_is_shown_and_the_whole_figure_offered(passage: str, words: str) -> None:
+def test_subset_subject_is_shown_and_the_total_offered(passage: str, words: str) -> None:
     (binding,) = bound(passage)
     assert binding.figure is None
     assert f"“{words}”" in binding.why
@@ -48,7 +48,7 @@ def test_the_subject_is_shown_and_the_whole_figure_offered(passage: str, words: 
         "三、关爱留守儿童\n全镇代表走访群众72户次。",
     ],
 )
-def test_a_subject_outlasts_a_stop_and_a_sweeping_word(passage: str) -> None:
+def test_subject_scope_continues_past_a_full_stop(passage: str) -> None:
     assert [binding.figure for binding in bound(passage) if binding.figure] == []
 
 
@@ -69,7 +69,7 @@ def test_a_subject_outlasts_a_stop_and_a_sweeping_word(passage: str) -> None:
         "开通了热线。全镇共收集意见120条。",
     ],
 )
-def test_rhetoric_examples_and_what_has_ended_narrow_nothing(passage: str) -> None:
+def test_rhetoric_examples_and_ended_subjects_do_not_narrow_scope(passage: str) -> None:
     assert all(binding.figure for binding in bound(passage))
 
 

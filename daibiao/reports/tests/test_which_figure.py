@@ -35,7 +35,7 @@ def test_lines_under_an_announcement_are_of_its_time() -> None:
     assert figures == ["reception.visitors@in=1-6", "reception.visitors"]
 
 
-def test_a_list_of_labels_and_a_chronicle_are_read_by_what_stands_above() -> None:
+def test_label_lists_and_chronicles_take_their_headings_scope() -> None:
     for passage, wanted in (
         ("柳湾村代表之家\n位置：村委会\n接待选民：52人次", "@event__home=柳湾村代表之家"),
         ("大事记\n9日　视察。\n20日　报送年度工作要点，列出重点工作16项。", None),
@@ -45,7 +45,7 @@ def test_a_list_of_labels_and_a_chronicle_are_read_by_what_stands_above() -> Non
         assert binding.figure == (f"reception.visitors{wanted}" if wanted else None)
 
 
-def test_the_words_of_a_column_sort_its_register() -> None:
+def test_column_values_become_figure_filters() -> None:
     """A name of a column is tried only where the plain words say nothing."""
     names = {**NAMES, **dict(_of_columns())}
     text = "联系户57户，缺劳力的22户。律师讲了4场次。全镇代表58名，大专以上文化程度的16名。"
@@ -65,7 +65,7 @@ def _of_columns() -> Iterator[tuple[str, tuple[Named, ...]]]:
         yield from ((name, (named,)) for name, named in value_aliases(kind, values))
 
 
-def test_a_word_that_two_values_share_names_none() -> None:
+def test_alias_shared_by_two_values_is_dropped() -> None:
     meanings = dict(value_aliases("wish", ["希望改造房屋", "想学果树修剪", "想养牛", "希望养牛"]))
     assert meanings["房屋改造"].value == "希望改造房屋"
     assert meanings["果树修剪"].value == "想学果树修剪"
@@ -92,5 +92,5 @@ def test_a_count_is_of_the_year_that_the_whole_paper_tells_of(
 
 @pytest.mark.parametrize("day", ["2024年12月20日", "（2024年12月）", "（2024年12月20日）"])
 @pytest.mark.parametrize("other", ["2023年的底子很薄。", "2025年将多下村。"])
-def test_the_year_of_the_title_holds_whatever_follows_its_day(day: str, other: str) -> None:
+def test_title_year_applies_regardless_of_later_dates(day: str, other: str) -> None:
     assert parse(f"青山镇人大2024年工作总结\n{day}\n{other}").reported_year(Basis.MENTIONED) == 2024

@@ -35,7 +35,7 @@ def paper_with(*tables: str, imprint: bool = False) -> Paper:
     return renewed(document)
 
 
-def lying(file: Path) -> list[bool]:
+def landscape_pages(file: Path) -> list[bool]:
     """Of each page as it is looked at."""
     boxes = run(program("pdftotext"), "-bbox", file, "-")
     sizes = re.findall(r'<page width="([\d.]+)" height="([\d.]+)"', boxes)
@@ -59,7 +59,7 @@ def test_only_the_wide_attachment_is_turned(
         own = tmp_path / f"{name}.pdf"
         own.write_bytes(pdf.write(papers[name]))
         for file in (by_word, own):
-            assert lying(file) == wanted[name], file
+            assert landscape_pages(file) == wanted[name], file
             pages = run(program("pdftotext"), "-layout", file, "-").split("\f")[:-1]
             assert all(re.search(rf"—\s*{n}\s*—", page) for n, page in enumerate(pages, 1))
             assert "欧阳明远" in pages[wanted[name].index(True)]

@@ -50,7 +50,7 @@ def test_row_and_heading_are_read_together() -> None:
         assert figures(table) == wanted, table
 
 
-def test_what_stands_over_a_table_and_its_last_row_are_read_with_it() -> None:
+def test_table_caption_and_total_row_determine_figures() -> None:
     homes = [f"opinions.received@home={home}" for home in (HOME, OTHER_HOME)]
     table_text = "代表之家\t收集意见（条）\n上滩村\t4\n下滩村\t2\n"
     assert figures(f"{table_text}合计\t6") == [*homes, "+".join(homes)]
@@ -76,7 +76,7 @@ def test_no_number_of_last_year_stays_without_a_mark() -> None:
     assert written(TITLE + kept).text.endswith(kept)
 
 
-def test_bars_part_columns_as_tabs_do() -> None:
+def test_bars_separate_columns_like_tabs() -> None:
     table = "主要工作（上年｜本年）\n接待选民（人次）｜198｜221\n收集意见（条）｜164｜187"
     this_year = [figure for figure in figures(table) if figure and "@" not in figure]
     assert this_year == ["reception.visitors", "opinions.received"]

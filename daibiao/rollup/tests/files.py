@@ -6,7 +6,6 @@ import io
 import zipfile
 from datetime import date
 
-from daibiao.demo.builders import OPERATOR
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
 from daibiao.rollup.actions import (
@@ -16,13 +15,14 @@ from daibiao.rollup.actions import (
     receive_submission,
 )
 from daibiao.rollup.models import HandedUp, TakenIn
+from tests.support.builders import OPERATOR
 
 YEAR = Period(date(2025, 1, 1), date(2025, 12, 31))
 
 
 def a_handed_up(town: Township, *, with_rows: bool = True) -> HandedUp:
-    wish = SubmissionRequest(year=2025, period=YEAR, with_rows=with_rows)
-    return create_submission(township=town, wish=wish, by=OPERATOR)
+    submission = SubmissionRequest(year=2025, period=YEAR, with_rows=with_rows)
+    return create_submission(township=town, wish=submission, by=OPERATOR)
 
 
 def taken(county: County, file: HandedUp) -> TakenIn:

@@ -1,4 +1,4 @@
-"""The county tells its towns; each says once that it has read; the others are reminded."""
+"""County circulars: sending, read receipts and reminders."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ import time_machine
 from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_county, a_township, an_account
 from daibiao.messages.queries import inbox
 from daibiao.people.accounts import close_account
 from daibiao.people.models import Role
@@ -19,6 +18,7 @@ from daibiao.registers.author import NotAllowed
 from daibiao.rollup.circulars import confirm_read, record_offline_receipt, remind, send_circular
 from daibiao.rollup.models import Circular, Receipt
 from daibiao.rollup.queries import can_read_here, circulars_of, circulars_to, unread_by
+from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -41,7 +41,7 @@ def sent(county: County, towns: list[Township], title: str = "核对数字") -> 
     return send_circular(circular=circular, towns=towns, by=OPERATOR)
 
 
-def of(town: Township) -> Receipt:
+def receipt_of(town: Township) -> Receipt:
     return circulars_to(town).get()
 
 
@@ -53,20 +53,20 @@ def test_a_notice_waits_in_the_inbox_until_the_town_has_read_it(
     assert [(message.words, message.link) for message in inbox(clerk)] == [
         ("县人大发来通知：核对数字", f"/above/notices/{Circular.objects.get().pk}/")
     ]
-    assert list(unread_by(towns[0])) == [of(towns[0])]
-    confirm_read(receipt=of(towns[0]), by=author_of(clerk))
-    assert of(towns[0]).reader == str(clerk)
+    assert list(unread_by(towns[0])) == [receipt_of(towns[0])]
+    confirm_read(receipt=receipt_of(towns[0]), by=author_of(clerk))
+    assert receipt_of(towns[0]).reader == str(clerk)
     assert not unread_by(towns[0])
     (counted,) = circulars_of(county)
     assert (counted.towns, counted.read) == (2, 1)  # type: ignore[attr-defined]
 
 
-def test_who_read_first_stays(county: County, towns: list[Township]) -> None:
+def test_first_reader_stays_on_the_receipt(county: County, towns: list[Township]) -> None:
     sent(county, towns)
     first, second = (an_account(Role.CLERK, towns[0], login) for login in ("first", "second"))
     for clerk in (first, second):
-        confirm_read(receipt=of(towns[0]), by=author_of(clerk))
-    assert of(towns[0]).reader == str(first)
+        confirm_read(receipt=receipt_of(towns[0]), by=author_of(clerk))
+    assert receipt_of(towns[0]).reader == str(first)
     assert Entry.objects.filter(verb="read_circular").count() == 1
 
 
@@ -76,16 +76,16 @@ def test_only_the_town_says_that_it_has_read_and_only_the_county_sends(
     circular = sent(county, towns)
     officer, clerk = (an_account(role, towns[0], role) for role in (Role.COUNTY, Role.PRESIDIUM))
     with pytest.raises(NotAllowed):
-        confirm_read(receipt=of(towns[0]), by=author_of(officer))
+        confirm_read(receipt=receipt_of(towns[0]), by=author_of(officer))
     with pytest.raises(NotAllowed):
-        record_offline_receipt(receipt=of(towns[0]), heard="马晓芸", by=author_of(clerk))
+        record_offline_receipt(receipt=receipt_of(towns[0]), heard="马晓芸", by=author_of(clerk))
     with pytest.raises(NotAllowed):
         remind(circular=circular, by=author_of(clerk))
     with pytest.raises(NotAllowed):
         send_circular(circular=Circular(county=county), towns=towns, by=author_of(clerk))
 
 
-def test_a_reminder_goes_once_a_day_to_who_can_read_and_has_not(
+def test_reminder_goes_once_a_day_to_unread_towns_with_accounts(
     county: County, towns: list[Township]
 ) -> None:
     clerk = an_account(Role.CLERK, towns[0], "another")
@@ -93,7 +93,7 @@ def test_a_reminder_goes_once_a_day_to_who_can_read_and_has_not(
     an_account(Role.CLERK, known)
     with time_machine.travel("2026-03-02 10:00+08:00", tick=False):
         circular = sent(county, [*towns, known])
-        confirm_read(receipt=of(known), by=OPERATOR)
+        confirm_read(receipt=receipt_of(known), by=OPERATOR)
         assert remind(circular=circular, by=OPERATOR) == [towns[0]]
         assert remind(circular=circular, by=OPERATOR) == []
     with time_machine.travel("2026-03-03 08:00+08:00", tick=False):
@@ -115,15 +115,15 @@ def test_a_town_whose_only_account_was_closed_cannot_read_here(
     assert can_read_here(county) == {towns[0].pk}
 
 
-def test_what_was_told_on_the_telephone_names_who_heard_it(
-    county: County, towns: list[Township]
-) -> None:
+def test_phone_notification_records_its_recipient(county: County, towns: list[Township]) -> None:
     sent(county, towns)
     with pytest.raises(ValidationError, match="请填写告知对象"):
-        record_offline_receipt(receipt=of(towns[1]), heard=" ", by=OPERATOR)
+        record_offline_receipt(receipt=receipt_of(towns[1]), heard=" ", by=OPERATOR)
     with pytest.raises(ValidationError, match="60个字以内"):
-        record_offline_receipt(receipt=of(towns[1]), heard="长" * 61, by=OPERATOR)
-    receipt = record_offline_receipt(receipt=of(towns[1]), heard="赵主席（电话）", by=OPERATOR)
+        record_offline_receipt(receipt=receipt_of(towns[1]), heard="长" * 61, by=OPERATOR)
+    receipt = record_offline_receipt(
+        receipt=receipt_of(towns[1]), heard="赵主席（电话）", by=OPERATOR
+    )
     assert (receipt.reader, receipt.noted_by) == ("赵主席（电话）", OPERATOR.name)
 
 

@@ -6,15 +6,15 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.an_election import a_first_round, an_election, counted, declared
-from daibiao.demo.builders import a_county, a_township
 from daibiao.places.models import Township
 from daibiao.rollup.elections import elections_in, total_of
+from tests.support.builders import a_county, a_township
+from tests.support.election import a_first_round, an_election, counted, declared
 
 pytestmark = pytest.mark.django_db
 
 
-def test_each_town_stands_where_its_own_rows_say() -> None:
+def test_each_towns_election_status_comes_from_its_rows() -> None:
     county = a_county()
     towns = [a_township(name, f"{name}镇", county) for name in ("jia", "yi")]
     poll = a_first_round(an_election(towns[0]).contests.get(number=2))

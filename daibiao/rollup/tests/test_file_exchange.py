@@ -10,14 +10,6 @@ from django.core.exceptions import ValidationError
 
 from daibiao.activities.kinds.trainings import REGISTER as TRAININGS
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import (
-    OPERATOR,
-    a_county,
-    a_township,
-    a_training,
-    an_account,
-    some_opinions,
-)
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
@@ -36,6 +28,14 @@ from daibiao.rollup.submission_diff import compare_figures, compare_rows
 from daibiao.rollup.submission_file import SubmissionRejected
 from daibiao.rollup.submitted_figures import load_submitted_figures
 from daibiao.rollup.tests.files import YEAR, a_handed_up, members_of, taken, trusted
+from tests.support.builders import (
+    OPERATOR,
+    a_county,
+    a_township,
+    a_training,
+    an_account,
+    some_opinions,
+)
 
 pytestmark = pytest.mark.django_db
 
@@ -50,7 +50,7 @@ def town(county: County) -> Township:
     return a_township(county=county)
 
 
-def test_the_file_says_the_same_numbers_as_the_town(county: County, town: Township) -> None:
+def test_submission_file_carries_the_towns_figures(county: County, town: Township) -> None:
     some_opinions(town, 3)
     a_training(town)
     counted = count(Township.objects.filter(pk=town.pk), YEAR)
@@ -74,13 +74,13 @@ def test_no_telephone_and_no_name_of_a_villager_goes_along(town: Township) -> No
     assert "赵金锁" not in rows
 
 
-def test_rows_stay_at_home_where_the_town_says_so(county: County, town: Township) -> None:
+def test_rows_are_omitted_when_the_town_opts_out(county: County, town: Township) -> None:
     some_opinions(town, 1)
     file = a_handed_up(town, with_rows=False)
     assert content_of(taken(county, file)).books is None
 
 
-def test_a_file_counts_once_its_fingerprint_was_read_out(county: County, town: Township) -> None:
+def test_file_counts_once_its_fingerprint_is_confirmed(county: County, town: Township) -> None:
     taken_in = taken(county, a_handed_up(town))
     assert newest_of(county, 2025) == {}
     with pytest.raises(ValidationError, match="不一样"):
@@ -109,7 +109,7 @@ def test_an_older_file_is_refused(county: County, town: Township) -> None:
         taken(county, old)
 
 
-def test_a_town_restored_from_a_backup_counts_anew(county: County, town: Township) -> None:
+def test_town_restored_from_a_backup_restarts_its_sequence(county: County, town: Township) -> None:
     """Its number begins again, its clock goes on."""
     a_handed_up(town)
     trusted(county, a_handed_up(town))
@@ -145,11 +145,13 @@ def test_a_file_of_another_county_is_refused(town: Township) -> None:
     assert not Sender.objects.exists()
 
 
-def test_what_changed_since_the_last_file(county: County, town: Township) -> None:
-    kept, gone = a_training(town), a_training(town, date(2025, 5, 6), "防汛演练")
+def test_diff_lists_rows_added_changed_and_removed_since_last_file(
+    county: County, town: Township
+) -> None:
+    edited, gone = a_training(town), a_training(town, date(2025, 5, 6), "防汛演练")
     trusted(county, a_handed_up(town))
-    kept.event.title = "果树修剪和施肥"
-    kept.event.save()
+    edited.event.title = "果树修剪和施肥"
+    edited.event.save()
     void_all(register=TRAININGS, keys=[gone.pk], reason="重复", township=town.pk, by=OPERATOR)
     a_training(town, date(2025, 6, 1), "代表法学习")
     a_training(town, date(2025, 6, 2), "惠农政策")
@@ -162,15 +164,19 @@ def test_what_changed_since_the_last_file(county: County, town: Township) -> Non
     assert sessions.before is not None
     assert (sessions.before.value, sessions.now.value, sessions.differs) == (2, 3, True)
     assert not figures["opinions.received"].differs
-    books = compare_rows(now, then)
-    assert books is not None
-    book = next(book for book in books if book.name == "学习培训登记簿")
-    assert [len(part) for part in (book.added, book.changed, book.gone)] == [2, 1, 1]
-    heading, was, is_now = book.changed[0].cells[0]
+    register_diffs = compare_rows(now, then)
+    assert register_diffs is not None
+    register_diff = next(
+        register_diff for register_diff in register_diffs if register_diff.name == "学习培训登记簿"
+    )
+    assert [
+        len(part) for part in (register_diff.added, register_diff.changed, register_diff.gone)
+    ] == [2, 1, 1]
+    heading, was, is_now = register_diff.changed[0].cells[0]
     assert (was, is_now) == ("果树修剪", "果树修剪和施肥"), heading
 
 
-def test_the_county_sends_it_back_and_the_town_reads_why(county: County, town: Township) -> None:
+def test_returned_file_shows_the_countys_reason_to_the_town(county: County, town: Township) -> None:
     file = a_handed_up(town)
     taken_in = trusted(county, file)
     with pytest.raises(ValidationError):
@@ -181,7 +187,7 @@ def test_the_county_sends_it_back_and_the_town_reads_why(county: County, town: T
     assert answer.remarks == "培训少了两场，请核对。"
 
 
-def test_only_the_town_signs_and_only_the_county_takes(county: County, town: Township) -> None:
+def test_only_the_town_signs_and_only_the_county_accepts(county: County, town: Township) -> None:
     clerk, officer = (author_of(an_account(role, town)) for role in (Role.CLERK, Role.COUNTY))
     file = a_handed_up(town)
     with pytest.raises(NotAllowed):
@@ -208,7 +214,7 @@ def test_files_of_other_years_do_not_meet(county: County, town: Township) -> Non
     assert newest_of(county, 2024) == {}
 
 
-def test_a_town_without_an_account_here_is_told_by_its_file(county: County, town: Township) -> None:
+def test_town_without_accounts_is_counted_from_its_file(county: County, town: Township) -> None:
     some_opinions(town, 3)
     file = trusted(county, a_handed_up(town))
     Opinion.objects.all().delete()  # its books are on its own computer
@@ -221,17 +227,17 @@ def test_a_town_without_an_account_here_is_told_by_its_file(county: County, town
     assert (table.totals[0].value, table.totals[0].towns) == (3, 1)
 
 
-def test_a_file_speaks_only_of_its_own_days(county: County, town: Township) -> None:
+def test_file_applies_only_to_its_own_period(county: County, town: Township) -> None:
     trusted(county, a_handed_up(town))
     assert load_submitted_figures(county, Period(YEAR.first, YEAR.last - timedelta(days=1))) == {}
 
 
-def test_a_file_whose_key_nobody_compared_does_not_count(county: County, town: Township) -> None:
+def test_file_with_an_unverified_key_is_not_counted(county: County, town: Township) -> None:
     taken(county, a_handed_up(town))
     assert load_submitted_figures(county, YEAR) == {}
 
 
-def test_who_works_here_is_counted_from_the_books(county: County, town: Township) -> None:
+def test_town_with_accounts_is_counted_from_its_registers(county: County, town: Township) -> None:
     trusted(county, a_handed_up(town))
     assert set(load_submitted_figures(county, YEAR)) == {town.pk}
     an_account(Role.CLERK, town)

@@ -7,11 +7,6 @@ from typing import Any
 
 import pytest
 
-from daibiao.demo.builders import (
-    OPERATOR,
-    a_county,
-    a_township,
-)
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.rollup.circulars import send_circular
@@ -22,6 +17,7 @@ from daibiao.rollup.table_requests import (
     send_back,
     sum_returned_tables,
 )
+from tests.support.builders import OPERATOR, a_county, a_township
 
 pytestmark = pytest.mark.django_db
 Rows = list[list[Any]]
@@ -70,7 +66,7 @@ def test_a_row_for_each_town_and_a_total(foot: Rows) -> None:
     assert added.left_out == ()
 
 
-def test_what_cannot_be_added_is_listed() -> None:
+def test_unsummable_cells_are_listed_as_left_out() -> None:
     head = ["乡镇", "经费", "意见", "满意率"]
     rows, added = add(
         [head],
@@ -78,7 +74,9 @@ def test_what_cannot_be_added_is_listed() -> None:
         [head[::-1], ["", 4, 100, "水源镇"], ["", 2, 50, "水源镇"], ["", 6, 150, "合计"]],
     )
     assert rows[-1] == ["合计", 150, 11]
-    assert all(words in "".join(added.left_out) for words in ("3万", "另有2条", "满意率", "“150”"))
+    assert all(
+        fragment in "".join(added.left_out) for fragment in ("3万", "另有2条", "满意率", "“150”")
+    )
 
 
 def test_items_are_matched_by_label_and_keep_the_forms_layout() -> None:

@@ -30,7 +30,6 @@ from daibiao.congress.models import AgendaItem, Session
 from daibiao.congress.preparation import save_candidate, save_item
 from daibiao.congress.queries import office_holders
 from daibiao.congress.results import result_of
-from daibiao.demo.builders import OPERATOR, a_session, a_township
 from daibiao.entries.meeting_results import (
     rename_project,
     updating_meeting_results,
@@ -40,6 +39,7 @@ from daibiao.session_papers.decisions import build_announcement
 from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.session_papers.minutes import generated_minutes
 from daibiao.supervision.models import LivelihoodProject
+from tests.support.builders import OPERATOR, a_session, a_township
 
 AT = datetime.fromisoformat("2026-01-20T09:00:00+08:00")
 THERE = Headcount(deputies=9, present=9)

@@ -6,16 +6,16 @@ from daibiao.ops.tests.test_serving import environ, free_port
 from tests.support.crowd import FOUND, Crowd, daibiao
 
 __all__ = ["environ"]
-WORDS = 60
+SUBMISSION_COUNT = 60
 
 
-def test_every_acknowledged_word_is_there_once(environ: dict[str, str]) -> None:
+def test_every_acknowledged_submission_is_stored_once(environ: dict[str, str]) -> None:
     daibiao(environ, "init")
     crowd = Crowd(free_port(), environ)
     crowd.ask(FOUND)
-    crowd.run(words=WORDS, clients=20, kills=1)
-    kept, opinions, photos, rows = crowd.kept()
-    assert kept == {slip: words for words, slip in crowd.acknowledged.items()}
-    assert (len(kept), opinions) == (WORDS, WORDS)
-    assert photos == rows == WORDS // 10
+    crowd.run(words=SUBMISSION_COUNT, clients=20, kills=1)
+    stored, opinions, photos, rows = crowd.kept()
+    assert stored == {slip: text for text, slip in crowd.acknowledged.items()}
+    assert (len(stored), opinions) == (SUBMISSION_COUNT, SUBMISSION_COUNT)
+    assert photos == rows == SUBMISSION_COUNT // 10
     assert crowd.kills == 1

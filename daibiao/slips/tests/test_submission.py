@@ -1,4 +1,4 @@
-"""Words from a wall: each sending is kept once, whole, and nobody floods the desk."""
+"""Public submissions are stored once and whole, and are rate limited."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 from pytest_django import Settings
 
-from daibiao.demo.builders import a_home, a_township
 from daibiao.files.actions import IncomingFile
 from daibiao.files.queries import files_of
 from daibiao.files.rules import FileRejected
@@ -27,6 +26,7 @@ from daibiao.slips.actions import (
 )
 from daibiao.slips.models import Slip
 from daibiao.slips.rules import RateLimit
+from tests.support.builders import a_home, a_township
 
 pytestmark = pytest.mark.django_db
 NOW = datetime(2026, 12, 17, 6, 0, tzinfo=UTC)
@@ -44,7 +44,7 @@ def sent(form: str = "", address: str = VILLAGE, **fields: object) -> RequestInf
     return RequestInfo(**({"at": NOW, "form": form, "address": address} | fields))  # type: ignore[arg-type]
 
 
-def test_words_are_a_row_of_the_book_at_once(home: Home) -> None:
+def test_submission_creates_an_opinion_row_at_once(home: Home) -> None:
     slip = store_submission(home=home, word=LAMP, sending=sent())
     opinion = Opinion.objects.get()
     assert slip.opinion == opinion
@@ -60,9 +60,7 @@ def test_words_are_a_row_of_the_book_at_once(home: Home) -> None:
         ("虚岭县", date(2023, 12, 31), date(2027, 1, 5)),  # an office began with old books
     ],
 )
-def test_words_bear_the_day_on_which_they_came(
-    home: Home, county: str, cut_off: date, day: date
-) -> None:
+def test_submission_is_dated_on_receipt(home: Home, county: str, cut_off: date, day: date) -> None:
     town, first = home.township, date(cut_off.year, 1, 1)
     Township.objects.update(county=County.objects.create(name=county))
     ReportYear.objects.create(township=town, year=cut_off.year, first=first, cut_off=cut_off)
@@ -86,21 +84,21 @@ def test_a_program_that_sends_again_gives_the_same_slip(home: Home) -> None:
     assert store_submission(home=home, word=LAMP, sending=later) == first
 
 
-def test_two_people_who_say_the_same_are_two(home: Home) -> None:
+def test_same_text_from_two_people_gives_two_opinions(home: Home) -> None:
     store_submission(home=home, word=LAMP, sending=sent("one"))
     store_submission(home=home, word=LAMP, sending=sent("two"))
     store_submission(home=home, word=LAMP, sending=sent(address="198.51.100.2"))
     assert Opinion.objects.count() == 3
 
 
-def test_other_words_from_the_same_form_are_not_lost(home: Home) -> None:
+def test_different_text_from_the_same_form_is_stored(home: Home) -> None:
     """The page before is still open: its form has the number of what was sent."""
     store_submission(home=home, word=LAMP, sending=sent("one"))
     store_submission(home=home, word=Submission(words="桥也坏了"), sending=sent("one"))
     assert Opinion.objects.count() == 2
 
 
-def test_photo_and_voice_hang_on_the_row_once(home: Home) -> None:
+def test_photo_and_voice_are_attached_once(home: Home) -> None:
     files = (IncomingFile("路灯.jpg", a_photo()), IncomingFile("说话.m4a", A_VOICE))
     word = Submission(words="", files=files)
     for _ in range(2):
@@ -109,7 +107,7 @@ def test_photo_and_voice_hang_on_the_row_once(home: Home) -> None:
     assert "听录音" in slip.opinion.content
 
 
-def test_what_cannot_be_kept_leaves_nothing_behind(home: Home) -> None:
+def test_refused_submission_stores_nothing(home: Home) -> None:
     broken = IncomingFile("坏的.jpg", a_photo(900, 900)[:2000])
     for word, why in (
         (Submission(words=""), InvalidSubmission),
@@ -122,7 +120,9 @@ def test_what_cannot_be_kept_leaves_nothing_behind(home: Home) -> None:
     assert not Opinion.objects.exists()
 
 
-def test_one_address_does_not_fill_the_desk(home: Home, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_submissions_are_rate_limited_per_address(
+    home: Home, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=2, town=4, with_files=1))
     for number in range(2):
         store_submission(home=home, word=Submission(words=f"第{number}句"), sending=sent())
@@ -134,7 +134,7 @@ def test_one_address_does_not_fill_the_desk(home: Home, monkeypatch: pytest.Monk
         store_submission(home=home, word=LAMP, sending=sent(address="198.51.100.3"))
 
 
-def test_who_calculated_is_heard_when_a_flood_is_not(
+def test_proof_of_work_bypasses_the_rate_limit_once(
     home: Home, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=0, town=0, with_files=0))
@@ -143,7 +143,7 @@ def test_who_calculated_is_heard_when_a_flood_is_not(
         store_submission(home=home, word=Submission(words="再来一句"), sending=sent(proof="solved"))
 
 
-def test_behind_a_proxy_of_this_machine_nobody_is_taken_for_another(
+def test_senders_behind_a_local_proxy_are_distinguished(
     home: Home, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=1, town=9, with_files=1))
@@ -154,7 +154,7 @@ def test_behind_a_proxy_of_this_machine_nobody_is_taken_for_another(
     assert Slip.objects.filter(origin="").count() == 3
 
 
-def test_too_many_pictures_leave_room_for_words(
+def test_photo_limit_still_allows_text_submissions(
     home: Home, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=9, town=9, with_files=0))

@@ -3,9 +3,9 @@ from __future__ import annotations
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.registers.row_creation import record_all
 from daibiao.supervision.models import Appraisal, LivelihoodProject
+from tests.support.builders import OPERATOR, a_township
 
 pytestmark = pytest.mark.django_db
 

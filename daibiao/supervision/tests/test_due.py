@@ -4,13 +4,13 @@ from datetime import date, timedelta
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.events.models import Event, EventKind
 from daibiao.places.models import Township
 from daibiao.registers.due import Limit
 from daibiao.registers.row_creation import record, record_all
 from daibiao.supervision.models import Finding, Inspection, SpecialReport
 from daibiao.supervision.queries import FEEDBACK_DAYS, due
+from tests.support.builders import OPERATOR, a_township
 
 pytestmark = pytest.mark.django_db
 
@@ -24,7 +24,7 @@ def town() -> Township:
 
 
 @pytest.mark.parametrize(("days", "number"), [(-1, 1), (0, 1), (7, 1), (8, 0)])
-def test_a_report_on_follow_up_is_due_by_the_day_in_the_book(
+def test_follow_up_report_is_due_on_its_recorded_date(
     town: Township, days: int, number: int
 ) -> None:
     ends = TODAY + timedelta(days=days)

@@ -8,7 +8,6 @@ from decimal import Decimal
 import pytest
 from django.core.exceptions import ValidationError
 
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.events.models import Event, EventKind
 from daibiao.registers.row_creation import record
 from daibiao.supervision.actions import (
@@ -20,6 +19,7 @@ from daibiao.supervision.actions import (
     set_route,
 )
 from daibiao.supervision.models import Inspection, SpecialReport, Stop
+from tests.support.builders import OPERATOR, a_township
 
 pytestmark = pytest.mark.django_db
 HEARD, OUT, DONE = date(2026, 1, 20), date(2026, 1, 25), date(2026, 3, 2)

@@ -1,4 +1,4 @@
-"""A board says what the books say, nothing private, and is found when it no longer does."""
+"""Wall boards match the registers, show nothing private, and are flagged when stale."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township, a_village, an_end
 from daibiao.documents.boards import Board
 from daibiao.homes.actions import hang_board
 from daibiao.homes.models import BoardPrint, HouseRule, WallBoard
@@ -20,6 +19,7 @@ from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.row_creation import record_all
 from daibiao.walls.actions import print_board
 from daibiao.walls.queries import UnknownHome, boards_of, home_named, stale_boards
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, a_village, an_end
 
 pytestmark = pytest.mark.django_db
 DAY, SITE = date(2025, 11, 20), "https://jia.example.cn"
@@ -53,7 +53,7 @@ def test_a_deputy_stands_there_with_mandate_area_and_duty(home: Home) -> None:
     assert (deputy.area, deputy.duty) == ("联系柳湾村1户", "12月15日")
 
 
-def test_nothing_private_is_on_it(home: Home) -> None:
+def test_board_shows_no_private_data(home: Home) -> None:
     home.phone = "138 0000 5678"
     text = str(shown(home))
     assert "赵金锁" not in text
@@ -70,7 +70,7 @@ def test_unchanged_contents_keep_their_edition(home: Home) -> None:
     assert (WallBoard.objects.count(), Door.objects.count()) == (1, 1)
 
 
-def test_a_deputy_who_left_makes_it_stale_and_the_code_survives(home: Home) -> None:
+def test_departed_deputy_makes_the_board_stale_but_keeps_its_code(home: Home) -> None:
     before = print_board(home=home, on=DAY, site=SITE, by=OPERATOR)
     assert changes(home) == []
     mandate = Mandate.objects.get(person__name="王建国")
@@ -128,7 +128,7 @@ def test_ten_homes_cost_as_many_queries_as_one(home: Home) -> None:
     assert len(ten) == len(for_one)
 
 
-def test_a_home_is_found_by_a_part_of_its_name(home: Home) -> None:
+def test_home_is_found_by_partial_name(home: Home) -> None:
     Home.objects.create(township=home.township, name="柳湾村联络站")
     assert home_named(home.township, "代表之家") == home
     with pytest.raises(UnknownHome, match="有2个"):

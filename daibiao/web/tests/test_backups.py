@@ -1,4 +1,4 @@
-"""A clerk makes a backup by a button, and the office becomes what it was by another."""
+"""Creating and restoring a backup from the settings page."""
 
 from __future__ import annotations
 
@@ -12,18 +12,18 @@ from django.conf import settings as ours
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.demo.builders import OPERATOR, a_county, a_township, an_account
 from daibiao.matters.models import Opinion
 from daibiao.ops.backup import manual
 from daibiao.ops.id_key import select_key
 from daibiao.people.models import Person, Role
 from daibiao.registers.row_creation import record
 from daibiao.web.account.sessions import STAMP
+from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-def test_what_was_typed_since_is_gone_and_lies_in_a_backup_of_its_own(
+def test_restore_discards_later_data_after_backing_it_up(
     client: Client, settings: Settings, tmp_path: Path
 ) -> None:
     there = replace(ours.CONFIGURATION, data=tmp_path, backups=tmp_path / "shelf", id_key=None)
@@ -36,17 +36,19 @@ def test_what_was_typed_since_is_gone_and_lies_in_a_backup_of_its_own(
     record(row=person, by=OPERATOR)
     client.post("/settings/backups/")
     there.id_key_file.unlink()  # as on another machine
-    (kept,) = manual.list_backups()
-    assert kept.name in client.get("/settings/backups/").content.decode()
+    (backup,) = manual.list_backups()
+    assert backup.name in client.get("/settings/backups/").content.decode()
     record(row=Opinion(township=town, received_on=date(2025, 5, 1), content="新"), by=OPERATOR)
 
-    page = client.post("/settings/backups/restore/", {"name": kept.name, "said": "不"}, follow=True)
+    page = client.post(
+        "/settings/backups/restore/", {"name": backup.name, "said": "不"}, follow=True
+    )
     assert "没有恢复" in page.content.decode()
     assert Opinion.objects.count() == 2
     session = client.session  # idle for two minutes: the request will want to save it
     session[STAMP] = [int(time()) - 120, int(time()) - 120, 0]
     session.save()
-    page = client.post("/settings/backups/restore/", {"name": kept.name, "said": "恢复"})
+    page = client.post("/settings/backups/restore/", {"name": backup.name, "said": "恢复"})
     assert page.status_code == 200
     assert "1个身份证号、银行卡号还打不开" in page.content.decode()
     assert [opinion.content for opinion in Opinion.objects.all()] == ["旧"]
@@ -54,7 +56,7 @@ def test_what_was_typed_since_is_gone_and_lies_in_a_backup_of_its_own(
     assert len(manual.list_backups()) == 2
 
 
-def test_a_clerk_beside_another_town_is_refused(client: Client) -> None:
+def test_clerk_on_a_shared_installation_is_refused(client: Client) -> None:
     county = a_county()
     town = a_township(county=county)
     a_township(county=county, name="下河镇", code="xiahe")

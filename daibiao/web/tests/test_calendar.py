@@ -8,13 +8,13 @@ from django.test import Client
 from django.utils import timezone
 
 from daibiao.activities.models import Activity
-from daibiao.demo.builders import OPERATOR, a_township, a_training, an_account
 from daibiao.events.models import Event, EventKind
 from daibiao.people.actions import close_account
 from daibiao.people.models import Role, User
 from daibiao.places.models import Township
 from daibiao.plans.models import CalendarLink
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_township, a_training, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -79,7 +79,7 @@ def test_a_guessed_address_is_not_there() -> None:
     assert Client().get("/calendar/feed/guessed/").status_code == 404
 
 
-def test_the_month_shows_what_is_on_its_days(town: Township, clerk: User) -> None:
+def test_month_view_shows_each_days_items(town: Township, clerk: User) -> None:
     a_training(town, date(2025, 4, 9), "果树修剪")
     client = Client()
     client.force_login(clerk)

@@ -6,7 +6,6 @@ import pytest
 from django.test import Client
 
 from daibiao.activities.models import Campaign
-from daibiao.demo.builders import a_deputy, a_township, a_training, an_account
 from daibiao.events.models import Attendance, Event
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import count
@@ -14,6 +13,7 @@ from daibiao.lib.periods import Period
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.web.desk.report.evidence import build_filters
+from tests.support.builders import a_deputy, a_township, a_training, an_account
 
 
 @pytest.mark.django_db

@@ -12,7 +12,14 @@ from django.test import Client
 
 from daibiao.activities.models import Training
 from daibiao.congress.models import FiscalLine, Session
-from daibiao.demo.builders import (
+from daibiao.events.models import Attendance, Event
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.count import count
+from daibiao.lib.periods import Period
+from daibiao.people.models import Mandate, Person, Role
+from daibiao.places.models import Home, Township
+from daibiao.supervision.models import LivelihoodProject
+from tests.support.builders import (
     a_deputy,
     a_home,
     a_session,
@@ -21,13 +28,6 @@ from daibiao.demo.builders import (
     an_account,
     some_opinions,
 )
-from daibiao.events.models import Attendance, Event
-from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.count import count
-from daibiao.lib.periods import Period
-from daibiao.people.models import Mandate, Person, Role
-from daibiao.places.models import Home, Township
-from daibiao.supervision.models import LivelihoodProject
 
 pytestmark = pytest.mark.django_db
 

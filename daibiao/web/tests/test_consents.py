@@ -1,4 +1,4 @@
-"""What shows a person shows with their consent, and is gone when they take it back."""
+"""Personal data is shown only while consent stands."""
 
 from __future__ import annotations
 
@@ -10,7 +10,6 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township, an_account
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.tests.samples import a_photo
 from daibiao.households.models import IncomeSurvey
@@ -20,6 +19,7 @@ from daibiao.places.actions import create_wall_code
 from daibiao.places.models import Township, Village
 from daibiao.registers.actions import save
 from daibiao.slips.models import Slip
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 PHONE = "13800001234"
@@ -44,9 +44,7 @@ def wall() -> str:
     return Client().get("/d/wall/").content.decode()
 
 
-def test_a_deputys_face_and_number_hang_out_as_long_as_they_agree(
-    town: Township, clerk: Client
-) -> None:
+def test_deputy_photo_and_phone_are_public_only_with_consent(town: Township, clerk: Client) -> None:
     person = a_deputy(town)
     person.phone = PHONE
     save(row=person, township=town.pk, by=OPERATOR)

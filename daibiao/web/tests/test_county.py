@@ -1,4 +1,4 @@
-"""The county's door: who comes in, and to which townships."""
+"""County pages: access and the townships they show."""
 
 from __future__ import annotations
 
@@ -10,7 +10,14 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.demo.builders import (
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.lib.sheets import read_bytes
+from daibiao.matters.models import Opinion
+from daibiao.people.models import Role
+from daibiao.places.actions import set_report_year
+from daibiao.places.models import ReportYear, Township
+from daibiao.registers.row_creation import record
+from tests.support.builders import (
     OPERATOR,
     PASSWORD,
     a_county,
@@ -19,13 +26,6 @@ from daibiao.demo.builders import (
     some_opinions,
     some_visits,
 )
-from daibiao.figures.catalogue import BY_CODE
-from daibiao.lib.sheets import read_bytes
-from daibiao.matters.models import Opinion
-from daibiao.people.models import Role
-from daibiao.places.actions import set_report_year
-from daibiao.places.models import ReportYear, Township
-from daibiao.registers.row_creation import record
 from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
@@ -43,7 +43,7 @@ def officer(town: Township) -> Client:
     return client
 
 
-def test_a_county_officer_comes_to_the_countys_door(town: Township) -> None:
+def test_county_officer_lands_on_the_county_page(town: Township) -> None:
     user = an_account(Role.COUNTY, town)
     form = {"username": user.username, "password": PASSWORD}
     assert Client().post("/login/", form).headers["Location"] == "/county/"
@@ -56,19 +56,19 @@ def test_the_county_sees_its_townships_and_no_others(officer: Client, town: Town
     assert "别山镇" not in page
 
 
-def test_no_page_tells_the_county_a_mobile_number(officer: Client, town: Township) -> None:
+def test_county_pages_show_no_mobile_numbers(officer: Client, town: Township) -> None:
     """Whole in a list, cut off in a title."""
-    words = "路灯坏了，有事打13912345678找老李"
+    opinion_text = "路灯坏了，有事打13912345678找老李"
     today = timezone.localdate()
     days = {"received_on": today, "handed_over_on": today, "due_on": today}
-    row = record(row=Opinion(township=town, content=words, **days), by=OPERATOR)
+    row = record(row=Opinion(township=town, content=opinion_text, **days), by=OPERATOR)
     for page in ("", "calendar/", f"registers/opinions/{row.pk}/same/"):
         shown = officer.get(f"/{page}?town={town.code}").content.decode()
         assert "打139****" in shown, page
         assert "打1391" not in shown, page
 
 
-def test_a_clerk_is_told_that_this_is_the_countys_place(town: Township) -> None:
+def test_clerk_gets_403_on_county_pages(town: Township) -> None:
     client = Client()
     client.force_login(an_account(Role.CLERK, town))
     answer = client.get("/county/")
@@ -76,7 +76,7 @@ def test_a_clerk_is_told_that_this_is_the_countys_place(town: Township) -> None:
     assert "县人大看各乡镇" in answer.content.decode()
 
 
-def test_the_way_back_from_a_townships_desk(officer: Client, town: Township) -> None:
+def test_township_desk_links_back_to_the_county(officer: Client, town: Township) -> None:
     assert 'href="/county/"' in officer.get("/", {"town": town.code}).content.decode()
 
 
@@ -115,7 +115,7 @@ def test_names_of_residents_stay_masked_for_the_county(officer: Client, town: To
     assert "赵金锁" not in rows
 
 
-def test_what_a_town_has_not_told_is_a_word(
+def test_unreported_figure_is_labelled_as_such(
     officer: Client, town: Township, neighbour: Township
 ) -> None:
     some_opinions(town, 2, timezone.localdate())
@@ -160,9 +160,9 @@ def test_the_workbook_has_every_figure_and_every_town(
     officer: Client, town: Township, neighbour: Township
 ) -> None:
     some_opinions(town, 2, timezone.localdate())
-    book = read_bytes(officer.get("/county/export/").getvalue(), name="sheet").sheets[0].rows
-    head = next(row for row in book if "名称" in row)
-    line = next(row for row in book if "收集群众意见建议" in row)
+    sheet_rows = read_bytes(officer.get("/county/export/").getvalue(), name="sheet").sheets[0].rows
+    head = next(row for row in sheet_rows if "名称" in row)
+    line = next(row for row in sheet_rows if "收集群众意见建议" in row)
     by_heading = dict(zip(head, line, strict=False))
     assert (
         by_heading["青山镇"],
@@ -170,10 +170,10 @@ def test_the_workbook_has_every_figure_and_every_town(
         by_heading["全县"],
         by_heading["已报乡镇"],
     ) == (2, "未报", 2, 1)
-    assert len(book) > 200
+    assert len(sheet_rows) > 200
 
 
-def test_a_town_that_wrote_nothing_is_told_from_one_with_empty_books(
+def test_missing_page_distinguishes_a_town_with_no_rows_at_all(
     officer: Client, town: Township, neighbour: Township
 ) -> None:
     some_opinions(town, 1, timezone.localdate())
@@ -198,9 +198,7 @@ def test_the_county_sets_the_order_of_its_towns(
     assert page.index("水源镇") < page.index("青山镇")
 
 
-def test_an_order_that_is_no_number_is_given_back(
-    officer: Client, town: Township, neighbour: Township
-) -> None:
+def test_non_numeric_order_is_refused(officer: Client, town: Township, neighbour: Township) -> None:
     answer = officer.post("/county/order/", {f"at-{town.pk}": "头", f"at-{neighbour.pk}": "1"})
     assert answer.status_code == 422
     assert "青山镇的序号“头”不是数字" in answer.content.decode()

@@ -4,24 +4,24 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.demo.builders import a_township, an_account
 from daibiao.demo.reports import build_county_workbook
 from daibiao.files.models import Attachment
 from daibiao.lib.sheets import read_bytes
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.reports.models import CountyTable
+from tests.support.builders import a_township, an_account
 
 pytestmark = pytest.mark.django_db
 
 
-def brought(clerk: Client, name: str, data: bytes) -> str:
+def upload_table(clerk: Client, name: str, data: bytes) -> str:
     sent = {"file": SimpleUploadedFile(name, data)}
     return clerk.post("/report/tables/", sent, follow=True).content.decode()
 
 
-def test_a_table_is_put_in_bound_and_taken_out_filled(clerk: Client) -> None:
-    assert "已经自动连上 11 格" in brought(clerk, "县统计表.xlsx", build_county_workbook())
+def test_county_table_is_uploaded_bound_and_downloaded_filled(clerk: Client) -> None:
+    assert "已经自动连上 11 格" in upload_table(clerk, "县统计表.xlsx", build_county_workbook())
     table = CountyTable.objects.get()
     at = f"/report/tables/{table.pk}/"
     page = clerk.get(at, {"span": "q2", "cell": "附表1!E4"}).content.decode()
@@ -43,13 +43,15 @@ def test_the_rows_behind_a_cell_are_those_of_its_time(clerk: Client) -> None:
     ("name", "data", "why"),
     [("旧表.csv", "项目,数量\n".encode(), "另存为 .xlsx"), ("a.xlsx", b"PK\x03\x04", "损坏")],
 )
-def test_what_cannot_be_kept_says_why(clerk: Client, name: str, data: bytes, why: str) -> None:
-    assert why in brought(clerk, name, data)
+def test_invalid_table_upload_shows_the_reason(
+    clerk: Client, name: str, data: bytes, why: str
+) -> None:
+    assert why in upload_table(clerk, name, data)
     assert not CountyTable.objects.exists()
 
 
-def test_who_only_reads_takes_it_filled_and_binds_nothing(clerk: Client, town: Township) -> None:
-    brought(clerk, "县统计表.xlsx", build_county_workbook())
+def test_reader_can_download_a_table_but_not_bind_cells(clerk: Client, town: Township) -> None:
+    upload_table(clerk, "县统计表.xlsx", build_county_workbook())
     county = Client()
     county.force_login(an_account(Role.COUNTY, town))
     at = f"/report/tables/{CountyTable.objects.get().pk}/"
@@ -59,15 +61,15 @@ def test_who_only_reads_takes_it_filled_and_binds_nothing(clerk: Client, town: T
 
 
 def test_another_towns_table_is_not_there(clerk: Client) -> None:
-    brought(clerk, "县统计表.xlsx", build_county_workbook())
+    upload_table(clerk, "县统计表.xlsx", build_county_workbook())
     other = Client()
     other.force_login(an_account(Role.CLERK, a_township("bieshan", "别山镇")))
     assert other.get(f"/report/tables/{CountyTable.objects.get().pk}/").status_code == 404
 
 
-def test_a_table_is_called_otherwise(clerk: Client) -> None:
+def test_table_can_be_renamed(clerk: Client) -> None:
     for name in ("县统计表", "市统计表"):
-        brought(clerk, f"{name}.xlsx", build_county_workbook())
+        upload_table(clerk, f"{name}.xlsx", build_county_workbook())
     at = f"/report/tables/{CountyTable.objects.get(name='县统计表').pk}/name/"
     page = clerk.post(at, {"name": " 2025年 县统计表 "}, follow=True).content.decode()
     assert "现在叫“2025年 县统计表”" in page
@@ -77,18 +79,18 @@ def test_a_table_is_called_otherwise(clerk: Client) -> None:
 
 
 def test_a_table_that_is_deleted_makes_room_for_another(clerk: Client) -> None:
-    brought(clerk, "县统计表.xlsx", build_county_workbook())
+    upload_table(clerk, "县统计表.xlsx", build_county_workbook())
     at = f"/report/tables/{CountyTable.objects.get().pk}/"
     page = clerk.post(f"{at}delete/", follow=True).content.decode()
     assert "“县统计表”已删去" in page
     assert not Attachment.objects.exists()
     assert clerk.get(at).status_code == 404
     assert clerk.post(f"{at}delete/").status_code == 404
-    assert "已经自动连上 11 格" in brought(clerk, "县统计表.xlsx", build_county_workbook())
+    assert "已经自动连上 11 格" in upload_table(clerk, "县统计表.xlsx", build_county_workbook())
 
 
 def test_only_a_writer_of_the_town_renames_and_deletes(clerk: Client, town: Township) -> None:
-    brought(clerk, "县统计表.xlsx", build_county_workbook())
+    upload_table(clerk, "县统计表.xlsx", build_county_workbook())
     at = f"/report/tables/{CountyTable.objects.get().pk}/"
     county, other = Client(), Client()
     county.force_login(an_account(Role.COUNTY, town))

@@ -10,12 +10,12 @@ from django.test import Client
 
 from daibiao.congress.delegations import load_delegations
 from daibiao.congress.models import PresidiumMeeting, PresidiumTopic
-from daibiao.demo.builders import OPERATOR, a_deputy, a_session, a_township, an_account
 from daibiao.events.models import Event, EventKind, Invitation
 from daibiao.people.models import Person, Role
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
 from daibiao.supervision.models import FollowUp
+from tests.support.builders import OPERATOR, a_deputy, a_session, a_township, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 NOON = datetime.fromisoformat("2026-03-20T09:00:00+08:00")
@@ -64,7 +64,7 @@ def test_a_session_is_called_delegation_by_delegation(town: Township, clerk: Cli
     assert "东片代表团：王建国（团长）、李玉梅" in page(clerk, f"/meetings/{later.pk}/called/")
 
 
-def test_names_that_cannot_be_placed_are_said_at_once(town: Township, clerk: Client) -> None:
+def test_unmatched_names_are_reported_at_once(town: Township, clerk: Client) -> None:
     event = a_session(town).event
     text = "东片：王建国、李玉海、马占林\n西片：马占林"
     answer = clerk.post(f"/meetings/{event.pk}/called/", {"names": text})
@@ -85,9 +85,7 @@ def a_presidium_meeting(town: Township) -> Event:
     return event
 
 
-def test_a_presidium_meeting_from_its_members_to_what_follows(
-    town: Township, clerk: Client
-) -> None:
+def test_presidium_meeting_from_roll_call_to_follow_up(town: Township, clerk: Client) -> None:
     event = a_presidium_meeting(town)
     here = f"/meetings/{event.pk}/"
     with time_machine.travel(NOON, tick=False):
@@ -139,9 +137,7 @@ def follow(clerk: Client, address: str) -> None:
     assert FollowUp.objects.get().closed_on == NOON.date()
 
 
-def test_topics_typed_in_the_book_outlive_a_meeting_without_an_agenda(
-    town: Township, clerk: Client
-) -> None:
+def test_register_topics_survive_a_meeting_without_an_agenda(town: Township, clerk: Client) -> None:
     event = a_presidium_meeting(town)
     clerk.post(f"/meetings/{event.pk}/after/books/")
     assert PresidiumTopic.objects.count() == 2

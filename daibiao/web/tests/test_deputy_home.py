@@ -1,4 +1,4 @@
-"""The deputy's first page: what is next, leave in one tap, facts with a word against them."""
+"""The deputy's home page: next duty, leave requests and objections."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.demo.builders import OPERATOR, a_home, a_township, a_training, an_account
 from daibiao.dossier.models import Objection
 from daibiao.entries.upcoming_events import leaves_to_approve, upcoming_for
 from daibiao.events.actions import Mark, call_roll
@@ -18,6 +17,7 @@ from daibiao.matters.models import Opinion
 from daibiao.people.models import Person, Role, User
 from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
+from tests.support.builders import OPERATOR, a_home, a_township, a_training, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -61,7 +61,7 @@ def page(client: Client, address: str = "/m/") -> str:
     return str(client.get(address).content.decode())
 
 
-def test_the_next_duty_stands_first(deputy: User, phone: Client) -> None:
+def test_next_duty_is_listed_first(deputy: User, phone: Client) -> None:
     a_training(person_of(deputy).township, in_days(5), "果树修剪")
     a_duty(person_of(deputy), in_days(1))
     text = page(phone)
@@ -71,14 +71,14 @@ def test_the_next_duty_stands_first(deputy: User, phone: Client) -> None:
     assert f'action="/m/leave/{later.pk}/"' in text  # nobody waits until it is the next one
 
 
-def test_what_became_of_a_villagers_words_stands_there_too(deputy: User, phone: Client) -> None:
+def test_deputy_home_lists_opinions_they_relayed(deputy: User, phone: Client) -> None:
     person = person_of(deputy)
-    words = {"content": "桥头的灯不亮", "received_on": in_days(0), "deputy": person}
-    record(row=Opinion(township=person.township, **words), by=OPERATOR)
+    opinion_fields = {"content": "桥头的灯不亮", "received_on": in_days(0), "deputy": person}
+    record(row=Opinion(township=person.township, **opinion_fields), by=OPERATOR)
     assert "桥头的灯不亮" in page(phone)
 
 
-def test_the_duty_of_others_and_what_is_over_are_not_theirs(deputy: User, phone: Client) -> None:
+def test_other_deputies_and_past_duties_are_not_listed(deputy: User, phone: Client) -> None:
     other = an_account(Role.DEPUTY, person_of(deputy).township, "other")
     a_duty(person_of(other), in_days(1))
     a_training(person_of(deputy).township, in_days(-1), "昨天的培训")
@@ -94,7 +94,7 @@ def test_one_tap_asks_for_leave_and_twice_is_once(deputy: User, phone: Client) -
     assert (line.presence, line.reason, line.approver) == (Presence.PRIVATE, "农忙", "")
 
 
-def test_the_office_is_told_until_it_approves(deputy: User, phone: Client) -> None:
+def test_leave_request_is_due_until_approved(deputy: User, phone: Client) -> None:
     person = person_of(deputy)
     event = a_duty(person, in_days(1))
     phone.post(f"/m/leave/{event.pk}/", {"why": "sick"})
@@ -116,7 +116,7 @@ def test_a_leave_is_taken_back(deputy: User, phone: Client) -> None:
     assert leaves_to_approve(person_of(deputy).township, in_days(0)) == []
 
 
-def test_no_leave_from_what_is_over_or_another_towns(deputy: User, phone: Client) -> None:
+def test_leave_is_refused_for_past_or_other_towns_events(deputy: User, phone: Client) -> None:
     past = a_training(person_of(deputy).township, in_days(-1)).event
     assert (
         "活动已经开过"
@@ -127,7 +127,7 @@ def test_no_leave_from_what_is_over_or_another_towns(deputy: User, phone: Client
     assert not Attendance.objects.exists()
 
 
-def test_a_word_against_a_fact_stands_beside_it(deputy: User, phone: Client) -> None:
+def test_deputy_objection_is_shown_beside_its_record(deputy: User, phone: Client) -> None:
     person = person_of(deputy)
     event = a_training(person.township, in_days(0)).event
     call_roll(event=event, marks={person.pk: Mark(presence=Presence.PRESENT)}, by=OPERATOR)
@@ -142,6 +142,6 @@ def test_a_word_against_a_fact_stands_beside_it(deputy: User, phone: Client) -> 
     assert Objection.objects.get().taken_by == ""
 
 
-def test_nobody_objects_to_the_facts_of_others(deputy: User, phone: Client) -> None:
+def test_deputy_cannot_object_to_anothers_record(deputy: User, phone: Client) -> None:
     event = a_training(person_of(deputy).township, in_days(0)).event
     assert phone.get(f"/m/me/trainings/{event.training.pk}/").status_code == 404

@@ -1,4 +1,4 @@
-"""The deputies' door: one's own word, and nobody else's."""
+"""Deputies write, sign and rate only their own suggestions."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from daibiao.matters.assignments import assign_units
 from daibiao.matters.drafts import save_draft
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.replies import Reply, record_reply
 from daibiao.people.models import Person, Role
 from daibiao.places.models import Township
-from tests.support.step_inputs import hands
+from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
+from tests.support.step_inputs import assignment_to
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 DAY, LAST = date(2026, 11, 2), date(2099, 1, 1)
@@ -68,7 +68,7 @@ def test_a_deputy_signs_with_another_and_takes_it_back(town: Township, deputy: C
     assert not paper.cosponsors.exists()
 
 
-def test_nobody_signs_or_rates_for_another(town: Township, deputy: Client) -> None:
+def test_deputy_cannot_act_on_anothers_suggestion(town: Township, deputy: Client) -> None:
     paper = a_draft(town, a_deputy(town, "李二梅"))
     here = f"/m/suggestions/{paper.pk}/"
     for verb in ("submit", "rate", "edit", "hand-over", "conclude"):
@@ -77,16 +77,16 @@ def test_nobody_signs_or_rates_for_another(town: Township, deputy: Client) -> No
     assert paper.standing == "planned"
 
 
-def test_what_others_gave_in_is_not_shown(town: Township, deputy: Client) -> None:
+def test_deputy_cannot_see_anothers_suggestion(town: Township, deputy: Client) -> None:
     other = a_deputy(town, "李二梅")
     paper = Suggestion.objects.create(township=town, title="清淤", lead=other, received_on=DAY)
     assert "清淤" not in deputy.get("/m/papers/").content.decode()
     assert deputy.get(f"/m/suggestions/{paper.pk}/").status_code == 404
 
 
-def test_a_deputy_rates_the_answer_past_the_unit(town: Township, deputy: Client) -> None:
+def test_deputy_rates_the_reply_directly(town: Township, deputy: Client) -> None:
     paper = Suggestion.objects.create(township=town, title="清淤", lead=me(town), received_on=DAY)
-    assign_units(paper=paper, hands=hands(paper), on=DAY, by=OPERATOR)
+    assign_units(paper=paper, hands=assignment_to(paper), on=DAY, by=OPERATOR)
     letter = Reply(on=DAY, met_on=DAY, result_class="D", text="今年没有钱")
     record_reply(paper=paper, reply=letter, by=OPERATOR)
     assert "有 1 件待您办理" in deputy.get("/m/papers/").content.decode()
@@ -97,7 +97,7 @@ def test_a_deputy_rates_the_answer_past_the_unit(town: Township, deputy: Client)
     assert "代表不满意，待重新办理" in page.content.decode()
 
 
-def test_a_deputy_hands_on_what_a_resident_said(town: Township, deputy: Client) -> None:
+def test_deputy_relays_a_residents_opinion(town: Township, deputy: Client) -> None:
     form = {"content": "水渠堵了", "speaker": "赵金锁", "phone": "09005550123", "secret": "on"}
     assert deputy.post("/m/opinions/new/", form | {"end": "yes"}).status_code == 302
     page = deputy.get("/m/papers/").content.decode()

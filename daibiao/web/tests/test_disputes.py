@@ -11,12 +11,12 @@ import pytest
 from django.test import Client
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_township, a_village, an_account
 from daibiao.documents.reader import read
 from daibiao.matters.models import Dispute
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_township, a_village, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -51,14 +51,14 @@ def paper(client: Client, case: Dispute, kind: str) -> Any:
 
 
 @pytest.mark.parametrize("page", ["/registers/disputes/", "/registers/disputes/{}/", "/due/"])
-def test_the_parties_are_masked_for_who_does_not_handle_it(town: Township, page: str) -> None:
+def test_dispute_parties_are_masked_for_non_handlers(town: Township, page: str) -> None:
     case = a_case(town)
     page_text = client_of(Role.SYSTEM, town).get(page.format(case.pk)).content.decode()
     assert "孙一平" not in page_text
     assert "李二柱" not in page_text
 
 
-def test_a_written_agreement_has_what_its_law_names(town: Township) -> None:
+def test_written_agreement_has_the_legally_required_parts(town: Township) -> None:
     settled = date(2025, 11, 1)
     case = a_case(town, outcome="written", settled_on=settled, agreement=AGREEMENT)
     text = read(paper(client_of(Role.CLERK, town), case, "agreement").getvalue())
@@ -74,7 +74,9 @@ def test_a_written_agreement_has_what_its_law_names(town: Township) -> None:
         ("failed", "ended", "人民调解法第二十六条"),
     ],
 )
-def test_each_end_has_its_paper(town: Township, outcome: str, kind: str, title: str) -> None:
+def test_each_dispute_outcome_has_its_document(
+    town: Township, outcome: str, kind: str, title: str
+) -> None:
     settled = date(2025, 11, 1) if outcome == "oral" else None
     case = a_case(town, outcome=outcome, settled_on=settled)
     client = client_of(Role.CLERK, town)
@@ -83,13 +85,13 @@ def test_each_end_has_its_paper(town: Township, outcome: str, kind: str, title: 
     assert all(paper(client, case, other).status_code == 404 for other in others)
 
 
-def test_taking_a_paper_is_noted_like_every_look_at_the_parties(town: Township) -> None:
+def test_downloading_a_dispute_document_is_audited(town: Township) -> None:
     case = a_case(town)
     paper(client_of(Role.CLERK, town), case, "agreement")
     assert Entry.objects.filter(table="matters.Dispute", row=case.pk, verb="show").exists()
 
 
-def test_who_only_reads_gets_no_paper_and_no_card(town: Township) -> None:
+def test_reader_cannot_access_dispute_documents(town: Township) -> None:
     case, client = a_case(town), client_of(Role.SYSTEM, town)
     assert paper(client, case, "agreement").status_code == 403
     page = client.get(f"/registers/disputes/{case.pk}/").content.decode()
@@ -107,7 +109,7 @@ def agree(clerk: Client, case: Dispute, **fields: str) -> str:
     return page
 
 
-def test_the_step_takes_the_words_of_the_agreement_and_shows_none(town: Township) -> None:
+def test_step_stores_the_agreement_text_without_showing_it(town: Township) -> None:
     clerk = client_of(Role.CLERK, town)
     known, new = a_case(town, agreement=AGREEMENT), a_case(town)
     assert AGREEMENT not in agree(clerk, known, agreement="")

@@ -6,7 +6,6 @@ from io import BytesIO
 import pytest
 from django.test import Client
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township, a_training, an_account
 from daibiao.dossier.models import Objection
 from daibiao.events.models import Attendance, Presence
 from daibiao.people.models import Person, Role
@@ -15,6 +14,7 @@ from daibiao.places.models import ReportYear, Township
 from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.plans.models import PlanItem
 from daibiao.registers.row_creation import record_all
+from tests.support.builders import OPERATOR, a_deputy, a_township, a_training, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -50,12 +50,14 @@ def text(client: Client, address: str) -> str:
     return answer.content.decode()
 
 
-def test_an_empty_office_is_told_where_to_begin(clerk: Client) -> None:
+def test_empty_dossier_and_plan_pages_show_a_first_step(clerk: Client) -> None:
     assert "登记一名代表" in text(clerk, "/dossier/")
     assert "加入法定事项" in text(clerk, "/plans/")
 
 
-def test_the_list_finds_who_did_nothing(clerk: Client, town: Township, deputy: Person) -> None:
+def test_dossier_list_finds_inactive_deputies(
+    clerk: Client, town: Township, deputy: Person
+) -> None:
     a_deputy(town, "李二梅")
     idle = text(clerk, "/dossier/?lack=idle")
     assert "李二梅" in idle
@@ -63,7 +65,7 @@ def test_the_list_finds_who_did_nothing(clerk: Client, town: Township, deputy: P
     assert deputy.name in text(clerk, "/dossier/?q=王建")
 
 
-def test_a_deed_leads_to_its_row(clerk: Client, deputy: Person) -> None:
+def test_dossier_entry_links_to_its_row(clerk: Client, deputy: Person) -> None:
     row = deputy.attendances.get().event.training.pk
     assert f'href="/registers/trainings/{row}/"' in text(clerk, f"/dossier/{deputy.pk}/")
 
@@ -85,7 +87,7 @@ def test_an_objection_and_its_answer_stand_beside_the_row(clerk: Client, deputy:
     assert "已从签到表里去掉" in text(clerk, f"/dossier/{deputy.pk}/")
 
 
-def test_nobody_objects_to_a_row_that_is_not_theirs(clerk: Client, deputy: Person) -> None:
+def test_objection_to_an_unrelated_row_gets_404(clerk: Client, deputy: Person) -> None:
     other = a_training(deputy.township, date(2025, 5, 1)).pk
     assert clerk.get(f"/dossier/{deputy.pk}/trainings/{other}/object/").status_code == 404
 
@@ -96,7 +98,7 @@ def test_the_dossier_is_a_file(clerk: Client, deputy: Person, ending: str, begin
     assert BytesIO(data).read(len(begins)) == begins
 
 
-def test_nothing_speaks_of_points_until_the_presidium_wants_them(
+def test_scoring_pages_are_hidden_until_enabled(
     clerk: Client, town: Township, deputy: Person
 ) -> None:
     pages = ("/dossier/", f"/dossier/{deputy.pk}/")
@@ -149,12 +151,12 @@ def test_an_item_is_typed_for_a_group(clerk: Client, town: Township) -> None:
     assert (item.owner, item.year) == ("主席团", 2025)
 
 
-def test_a_month_of_the_plan_is_shown_as_people_say_it(clerk: Client) -> None:
+def test_plan_month_is_displayed_in_common_wording(clerk: Client) -> None:
     clerk.post("/plans/new/?of=2025", {"content": "果树培训", "due": "2025-01", "owner": ""})
     item = PlanItem.objects.get()
     address = f"/plans/{item.pk}/"
     assert 'value="1月"' in text(clerk, address)
-    for typed, kept in (("1月", "2025-01"), ("2月", "2月")):
+    for typed, stored in (("1月", "2025-01"), ("2月", "2月")):
         clerk.post(address, {"content": "养牛培训", "due": typed, "owner": ""})
         item.refresh_from_db()
-        assert (item.content, item.due) == ("养牛培训", kept)
+        assert (item.content, item.due) == ("养牛培训", stored)

@@ -1,4 +1,4 @@
-"""到期提醒: one list over all books, narrowed, explained, put to rest."""
+"""到期提醒: the due list across registers, with filters, explanations and snoozing."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ import pytest
 import time_machine
 from django.test import Client
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township, an_account
 from daibiao.matters.models import Suggestion
 from daibiao.people.models import HandlingUnit, Role
 from daibiao.people.queries import WRITERS
@@ -18,6 +17,7 @@ from daibiao.places.holiday_table import fill_known_holidays
 from daibiao.places.models import ReportYear, Township
 from daibiao.registers.row_creation import record, record_all
 from daibiao.reminders.models import Urging
+from tests.support.builders import OPERATOR, a_deputy, a_township, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("today")]
 
@@ -88,7 +88,7 @@ def test_an_urged_matter_stays_late_and_everywhere_counts_alike(town: Township) 
     assert client.get("/late/").json() == before
 
 
-def test_whoever_only_reads_cannot_put_a_thing_to_rest(town: Township) -> None:
+def test_reader_cannot_record_an_urging(town: Township) -> None:
     paper = a_paper(town, "修桥", "派出所")
     client = client_of(Role.SYSTEM, town)
     assert "记录催办" not in client.get("/due/").content.decode()

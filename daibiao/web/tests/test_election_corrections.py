@@ -10,8 +10,6 @@ import pytest
 from django.test import Client
 
 from daibiao.congress.models import ElectionResult
-from daibiao.demo.an_election import DAY, a_first_round, an_election, counted, declared
-from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.election_papers.forms_voting import build_count_sheets
 from daibiao.election_papers.template import PaperContext
 from daibiao.elections.models import Candidate, Election, Poll, Voter
@@ -22,6 +20,8 @@ from daibiao.elections.tests.test_an_election import all_confirmed, voted
 from daibiao.elections.voter_list import add_voters, remove_voter
 from daibiao.events.models import Event
 from daibiao.people.models import Person, Role
+from tests.support.builders import OPERATOR, a_township, an_account
+from tests.support.election import DAY, a_first_round, an_election, counted, declared
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2027-02-02")]
 WITHDRAWAL = {"reason": "票数录反", "decided_by": "高志远"}
@@ -92,7 +92,7 @@ def test_an_agreed_sheet_is_replaced_and_the_tie_voted_on(clerk: Clerk) -> None:
     )
 
 
-def test_a_withdrawn_declaration_flags_what_rests_on_it(clerk: Clerk) -> None:
+def test_withdrawn_declaration_flags_dependent_records(clerk: Clerk) -> None:
     voted(clerk.election)
     all_confirmed(clerk.election)
     clerk.post("notices/result/", on="2027-01-24")
@@ -124,7 +124,7 @@ def test_a_round_that_no_longer_follows_is_cancelled(clerk: Clerk) -> None:
     assert clerk.book.completed_on == DAY
 
 
-def test_what_a_declaration_rests_on_cannot_be_voided(clerk: Clerk) -> None:
+def test_rows_behind_a_declaration_cannot_be_voided(clerk: Clerk) -> None:
     voted(clerk.election)
     contest = clerk.book.contests[1]
     rows = {

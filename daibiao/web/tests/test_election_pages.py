@@ -13,8 +13,6 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.demo.an_election import a_first_round, an_election
-from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.election_papers.candidate_import import build_candidate_template
 from daibiao.elections.models import Candidate, Election, Tally
 from daibiao.exchange.models import ImportJob, JobState
@@ -25,6 +23,8 @@ from daibiao.lib.sheets.table import SheetRow, write
 from daibiao.people.models import Role
 from daibiao.places.models import District
 from daibiao.registers.actions import save
+from tests.support.builders import OPERATOR, a_township, an_account
+from tests.support.election import a_first_round, an_election
 
 pytestmark = pytest.mark.django_db
 
@@ -34,7 +34,7 @@ def uploads(settings: Settings, tmp_path: Path) -> None:
     settings.MEDIA_ROOT = tmp_path
 
 
-def test_the_import_of_books_hands_a_list_of_candidates_over() -> None:
+def test_register_import_forwards_a_candidate_list_to_the_election() -> None:
     town = a_township()
     election, client = an_election(town), Client()
     client.force_login(an_account(Role.CLERK, town))
@@ -54,7 +54,7 @@ def test_the_import_of_books_hands_a_list_of_candidates_over() -> None:
     assert client.get(f"{here}?job={job.pk}&file=7").status_code == 404
 
 
-def test_the_last_map_is_drawn_again_and_its_numbers_are_typed_on_one_page() -> None:
+def test_previous_districts_are_copied_and_edited_on_one_page() -> None:
     town = a_township()
     old = District(township=town, number=1, seats=2, population=3000)
     save(row=old, township=town.pk, by=OPERATOR)
@@ -80,7 +80,7 @@ def word(client: Client, address: str) -> str:
     return "\n".join(paragraph.text for paragraph in document.paragraphs)
 
 
-def test_words_are_changed_and_a_photo_hangs_on_the_count() -> None:
+def test_notice_can_be_reworded_and_a_count_photo_attached() -> None:
     town = a_township()
     election, client = an_election(town), Client()
     client.force_login(an_account(Role.CLERK, town))

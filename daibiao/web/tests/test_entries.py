@@ -9,20 +9,20 @@ import pytest
 from django.test import Client
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_township, an_account, some_opinions
 from daibiao.figures.count import Counts, count
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Mandate, Person, Role
 from daibiao.places.models import Township, Village
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_township, an_account, some_opinions
 from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
 NEW = "/registers/opinions/new/"
 EVERY_PAGE = ("new/", "{pk}/", "{pk}/edit/", "{pk}/void/", "{pk}/show/", "counts/")
 YEAR = Period.year(2025)
-SAID = {
+FORM_DATA = {
     "received_on": "2025-11-18",
     "content": "村口路灯不亮",
     "channel": "visit",
@@ -74,7 +74,7 @@ def edit_of(client: Client, pk: int) -> dict[str, str]:
 
 
 def recorded(client: Client, **typed: str) -> Opinion:
-    answer = client.post(NEW, SAID | typed)
+    answer = client.post(NEW, FORM_DATA | typed)
     assert answer.status_code == 302
     return Opinion.objects.latest("pk")
 
@@ -109,10 +109,10 @@ def test_a_day_is_written_in_any_way(clerk: Client, typed: str, day: str) -> Non
         ("content", "", "请填“反映内容”", ""),
     ],
 )
-def test_what_is_wrong_is_said_at_the_blank_and_nothing_is_lost(
+def test_invalid_entry_shows_field_errors_and_keeps_input(
     clerk: Client, name: str, typed: str, words: str, button: str
 ) -> None:
-    answer = clerk.post(NEW, SAID | {"speaker": "赵大娘", name: typed})
+    answer = clerk.post(NEW, FORM_DATA | {"speaker": "赵大娘", name: typed})
     page = answer.content.decode()
     assert answer.status_code == 422
     assert words in page
@@ -121,9 +121,9 @@ def test_what_is_wrong_is_said_at_the_blank_and_nothing_is_lost(
     assert not Opinion.objects.exists()
 
 
-def test_a_suggestion_pressed_takes_the_place_of_the_text(clerk: Client) -> None:
+def test_clicked_suggestion_replaces_the_field_text(clerk: Client) -> None:
     page = unindented(
-        clerk.post(NEW, SAID | {"deputy": "王春升", "use": "deputy=王春生"}).content.decode()
+        clerk.post(NEW, FORM_DATA | {"deputy": "王春升", "use": "deputy=王春生"}).content.decode()
     )
     assert 'name="deputy" class="form-control" value="王春生"' in page
     assert not Opinion.objects.exists()
@@ -131,22 +131,22 @@ def test_a_suggestion_pressed_takes_the_place_of_the_text(clerk: Client) -> None
 
 def test_a_form_sent_twice_is_written_once(clerk: Client) -> None:
     ticket = hidden(opened(clerk, NEW), "ticket")
-    first = clerk.post(NEW, SAID | {"ticket": ticket})
-    again = clerk.post(NEW, SAID | {"ticket": ticket})
+    first = clerk.post(NEW, FORM_DATA | {"ticket": ticket})
+    again = clerk.post(NEW, FORM_DATA | {"ticket": ticket})
     assert again.status_code == first.status_code == 302
     assert again["Location"] == first["Location"]
     assert Opinion.objects.count() == 1
 
 
 def test_many_are_recorded_in_a_row(clerk: Client) -> None:
-    answer = clerk.post(NEW, SAID | {"again": "1"})
+    answer = clerk.post(NEW, FORM_DATA | {"again": "1"})
     page = opened(clerk, answer["Location"])
     assert 'value="2025年11月18日"' in page
     assert "村口路灯不亮</textarea>" not in page
 
 
-def test_the_figures_move_exactly_as_the_side_note_said(clerk: Client, town: Township) -> None:
-    page = unindented(clerk.post("/registers/opinions/counts/", SAID).content.decode())
+def test_figures_change_exactly_as_previewed(clerk: Client, town: Township) -> None:
+    page = unindented(clerk.post("/registers/opinions/counts/", FORM_DATA).content.decode())
     assert not Opinion.objects.exists()
     announced = dict(re.findall(r"<span>([^<]+)</span><span class=\"to\">\S+ → (\S+) ", page))
     before = counted(town)
@@ -160,14 +160,14 @@ def test_the_figures_move_exactly_as_the_side_note_said(clerk: Client, town: Tow
     assert f"计入 {len(moved)} 项统计" in page
 
 
-def test_without_a_script_the_side_note_is_asked_for(clerk: Client) -> None:
-    page = clerk.post(NEW, SAID | {"look": "1"}).content.decode()
+def test_save_preview_is_available_without_javascript(clerk: Client) -> None:
+    page = clerk.post(NEW, FORM_DATA | {"look": "1"}).content.decode()
     assert re.search(r"这一条将计入 \d+ 项统计", page)
     assert "村口路灯不亮</textarea>" in page
     assert not Opinion.objects.exists()
 
 
-def test_a_change_stands_in_the_history_with_who_and_from_what(clerk: Client) -> None:
+def test_history_shows_author_and_old_value(clerk: Client) -> None:
     row = recorded(clerk)
     form = edit_of(clerk, row.pk) | {"content": "路灯", "answer": "已经修好"}
     clerk.post(f"/registers/opinions/{row.pk}/edit/", form)
@@ -178,9 +178,7 @@ def test_a_change_stands_in_the_history_with_who_and_from_what(clerk: Client) ->
     assert page.index("<ins>路灯</ins>") < page.index("<ins>已经修好</ins>")
 
 
-def test_the_second_of_two_clerks_sees_the_difference_and_chooses(
-    clerk: Client, town: Township
-) -> None:
+def test_concurrent_edit_shows_the_difference_and_asks(clerk: Client, town: Township) -> None:
     row = recorded(clerk)
     address = f"/registers/opinions/{row.pk}/edit/"
     other = client_of(town, Role.PRESIDIUM)
@@ -224,7 +222,7 @@ def test_a_void_row_leaves_the_figures_and_comes_back(clerk: Client, town: Towns
     assert {c: v.value for c, v in counted(town).items()} == {c: v.value for c, v in full.items()}
 
 
-def test_personal_data_is_opened_by_who_may_and_the_viewing_is_noted(clerk: Client) -> None:
+def test_viewing_personal_data_needs_permission_and_is_audited(clerk: Client) -> None:
     row = recorded(clerk, speaker="赵大娘", phone="13800001234")
     address = f"/registers/opinions/{row.pk}/"
     assert "13800001234" not in opened(clerk, address)
@@ -264,17 +262,17 @@ def test_a_row_of_another_town_is_not_there(clerk: Client, what: str) -> None:
     pk = Opinion.objects.get(township=other).pk
     assert clerk.get(f"/registers/opinions/{pk}/{what}").status_code == 404
     for address in (f"/registers/opinions/{pk}/edit/", f"/registers/opinions/{pk}/show/"):
-        assert clerk.post(address, SAID).status_code == 404
+        assert clerk.post(address, FORM_DATA).status_code == 404
 
 
-def test_who_only_reads_is_told_so(town: Township, clerk: Client) -> None:
+def test_reader_gets_403_on_entry_forms(town: Township, clerk: Client) -> None:
     row = recorded(clerk, phone="13800001234")
-    keeper = Client()
-    keeper.force_login(an_account(Role.SYSTEM))
+    system_admin = Client()
+    system_admin.force_login(an_account(Role.SYSTEM))
     address = f"/registers/opinions/{row.pk}/"
-    assert "修改</a>" not in unindented(opened(keeper, address))
+    assert "修改</a>" not in unindented(opened(system_admin, address))
     for page in (NEW, f"{address}edit/", f"{address}void/"):
-        assert keeper.get(page).status_code == 403
-        assert keeper.post(page, SAID).status_code == 403
-    assert keeper.post(f"{address}show/").status_code == 403
+        assert system_admin.get(page).status_code == 403
+        assert system_admin.post(page, FORM_DATA).status_code == 403
+    assert system_admin.post(f"{address}show/").status_code == 403
     assert Opinion.objects.count() == 1

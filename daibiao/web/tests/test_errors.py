@@ -9,8 +9,8 @@ from django.db import OperationalError
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.demo.builders import a_township, an_account
 from daibiao.people.models import Role
+from tests.support.builders import a_township, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -22,7 +22,7 @@ def clerk() -> Client:
     return client
 
 
-def test_more_than_one_form_holds_is_said_with_its_limit(clerk: Client) -> None:
+def test_oversized_request_shows_the_limit(clerk: Client) -> None:
     answer = clerk.post(reverse("chain"), {"chain": "话" * 2_000_000})
     page = answer.content.decode()
     assert answer.status_code == 413
@@ -30,13 +30,13 @@ def test_more_than_one_form_holds_is_said_with_its_limit(clerk: Client) -> None:
     assert "25 万字" in page
 
 
-def test_more_blanks_than_a_form_has_are_too_many(clerk: Client) -> None:
+def test_too_many_form_fields_are_refused(clerk: Client) -> None:
     answer = clerk.post(reverse("chain"), {f"blank{number}": "" for number in range(1001)})
     assert answer.status_code == 413
     assert "没有保存" in answer.content.decode()
 
 
-def test_after_an_error_the_form_stands_in_the_page(
+def test_error_page_keeps_the_submitted_form(
     clerk: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def breaks(*given: object) -> None:

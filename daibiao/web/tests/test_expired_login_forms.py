@@ -14,11 +14,11 @@ from django.test import Client
 from django.urls import include, path
 from pytest_django import Settings
 
-from daibiao.demo.builders import PASSWORD, a_township, an_account
 from daibiao.people.models import Role, User
 from daibiao.web import saved_input
 from daibiao.web.desk.access import get_desk
 from daibiao.web.saved_input import pop_saved_input
+from tests.support.builders import PASSWORD, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 SAVED: list[dict[str, list[str]]] = []
@@ -59,7 +59,7 @@ def clerk() -> User:
     return an_account(Role.CLERK, a_township(), login="maxiaoyun")
 
 
-def inside(login: str = "maxiaoyun", client: Client | None = None) -> Client:
+def logged_in_client(login: str = "maxiaoyun", client: Client | None = None) -> Client:
     client = client or Client()
     answer = client.post("/login/", {"username": login, "password": PASSWORD})
     assert answer.status_code == 302
@@ -78,18 +78,18 @@ def expired(client: Client, words: dict[str, Any], address: str = "/form/", **mo
     return client.post(address, words, **more)
 
 
-def again(client: Client, answer: Any, login: str = "maxiaoyun", **more: str) -> Any:
+def log_in_again(client: Client, answer: Any, login: str = "maxiaoyun", **more: str) -> Any:
     words = {"username": login, "password": PASSWORD, "kept": hidden(answer), **more}
     return client.post("/login/", words)
 
 
 @pytest.mark.usefixtures("clerk")
-def test_nothing_typed_is_lost() -> None:
-    client = inside()
+def test_form_input_is_restored_after_logging_in_again() -> None:
+    client = logged_in_client()
     answer = expired(client, TYPED)
     assert answer.status_code == 403
     assert "刚才填的还没有保存" in answer.content.decode()
-    assert again(client, answer)["Location"] == "/form/"
+    assert log_in_again(client, answer)["Location"] == "/form/"
     assert client.get("/form/").json() == {
         "before": {
             "content": [TYPED["content"]],
@@ -101,58 +101,58 @@ def test_nothing_typed_is_lost() -> None:
 
 
 @pytest.mark.usefixtures("clerk")
-def test_it_is_told_once() -> None:
-    client = inside()
-    again(client, expired(client, TYPED))
+def test_saved_input_is_restored_only_once() -> None:
+    client = logged_in_client()
+    log_in_again(client, expired(client, TYPED))
     client.get("/form/")
     assert client.get("/form/").json() == {"before": None}
 
 
 @pytest.mark.usefixtures("clerk")
 def test_a_wrong_password_in_between_loses_nothing() -> None:
-    client = inside()
+    client = logged_in_client()
     answer = expired(client, TYPED)
     words = {"username": "maxiaoyun", "password": "falsch", "kept": hidden(answer)}
     answer = client.post("/login/", words)
-    assert again(client, answer)["Location"] == "/form/"
+    assert log_in_again(client, answer)["Location"] == "/form/"
 
 
 @pytest.mark.usefixtures("clerk")
-def test_it_comes_back_on_the_page_where_the_form_stood() -> None:
-    client = inside()
+def test_saved_input_returns_to_the_forms_page() -> None:
+    client = logged_in_client()
     stood = "http://testserver/form/7/?all=1"
     answer = expired(client, {"reason": "重复"}, "/form/7/void/", headers={"Referer": stood})
-    assert again(client, answer)["Location"] == "/form/7/?all=1"
+    assert log_in_again(client, answer)["Location"] == "/form/7/?all=1"
     assert client.get("/form/7/?all=1").json() == {"before": {"reason": ["重复"]}}
 
 
 @pytest.mark.usefixtures("clerk")
-def test_a_page_of_another_site_is_not_gone_to() -> None:
-    client = inside()
+def test_external_next_url_is_ignored() -> None:
+    client = logged_in_client()
     answer = expired(client, TYPED, headers={"Referer": "https://example.com/form/"})
-    assert again(client, answer)["Location"] == "/form/"
+    assert log_in_again(client, answer)["Location"] == "/form/"
 
 
-def test_somebody_else_does_not_see_it(clerk: User) -> None:
+def test_saved_input_is_not_shown_to_another_user(clerk: User) -> None:
     an_account(Role.PRESIDIUM, clerk.identities.get().township, login="zhuxi")
-    client = inside()
-    answer = again(client, expired(client, TYPED), login="zhuxi")
+    client = logged_in_client()
+    answer = log_in_again(client, expired(client, TYPED), login="zhuxi")
     assert answer["Location"] == "/"
     assert client.get("/form/").json() == {"before": None}
 
 
 @pytest.mark.usefixtures("clerk")
-def test_a_browser_that_nobody_used_carries_nothing_over() -> None:
+def test_unused_browser_carries_no_saved_input() -> None:
     client = Client()
     answer = client.post("/form/", TYPED)
-    assert again(client, answer)["Location"] == "/"
+    assert log_in_again(client, answer)["Location"] == "/"
     assert client.get("/form/").json() == {"before": None}
 
 
 @pytest.mark.usefixtures("clerk")
 @pytest.mark.parametrize("bad", ["nix", "a:b:c", "." * 40])
-def test_what_was_not_signed_here_is_not_believed(bad: str) -> None:
-    client = inside()
+def test_unsigned_saved_input_is_ignored(bad: str) -> None:
+    client = logged_in_client()
     words = {"username": "maxiaoyun", "password": PASSWORD, "kept": bad, "next": "/form/"}
     assert client.post("/login/", words)["Location"] == "/form/"
     assert client.get("/form/").json() == {"before": None}
@@ -160,29 +160,29 @@ def test_what_was_not_signed_here_is_not_believed(bad: str) -> None:
 
 @pytest.mark.usefixtures("clerk")
 def test_passwords_are_not_carried_and_files_are_to_be_chosen_again() -> None:
-    client = inside()
+    client = logged_in_client()
     paper = SimpleUploadedFile("通知.docx", b"x")
     answer = expired(client, {"name": "王", "new_password": "geheim", "paper": paper})
-    again(client, answer)
+    log_in_again(client, answer)
     notices = [str(message) for message in get_messages(client.get("/form/").wsgi_request)]
     assert any("通知.docx" in words for words in notices)
-    client = inside()
-    again(client, expired(client, {"name": "王", "new_password": "geheim"}))
+    client = logged_in_client()
+    log_in_again(client, expired(client, {"name": "王", "new_password": "geheim"}))
     assert client.get("/form/").json() == {"before": {"name": ["王"]}}
 
 
 @pytest.mark.usefixtures("clerk")
-def test_what_is_too_long_is_said_to_be_too_long(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_oversized_input_is_reported_and_not_saved(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(saved_input, "MAX_SIGNED_LENGTH", 10)
-    answer = expired(inside(), TYPED)
+    answer = expired(logged_in_client(), TYPED)
     assert "太长" in answer.content.decode()
     assert 'name="kept"' not in answer.content.decode()
 
 
 @pytest.mark.usefixtures("clerk")
 @pytest.mark.parametrize("header", [{"HX-Request": "true"}, {"Sec-Fetch-Mode": "cors"}])
-def test_a_part_of_a_page_is_answered_in_words(header: dict[str, str]) -> None:
-    answer = expired(inside(), TYPED, headers=header)
+def test_expired_partial_request_gets_401_with_a_message(header: dict[str, str]) -> None:
+    answer = expired(logged_in_client(), TYPED, headers=header)
     assert answer.status_code == 401
     assert "您填的还在这一页上" in answer.content.decode()
 
@@ -194,7 +194,7 @@ def stale(client: Client, **origin: str) -> Any:
 
 @pytest.mark.usefixtures("clerk")
 def test_a_form_from_before_the_last_login_is_given_back() -> None:
-    client = inside(client=Client(enforce_csrf_checks=False))
+    client = logged_in_client(client=Client(enforce_csrf_checks=False))
     client.handler.enforce_csrf_checks = True
     answer = stale(client)
     assert answer.status_code == 403
@@ -206,14 +206,14 @@ def test_a_form_from_before_the_last_login_is_given_back() -> None:
 
 @pytest.mark.usefixtures("clerk")
 def test_a_form_that_another_site_sent_is_not_given_back() -> None:
-    client = inside()
+    client = logged_in_client()
     client.handler.enforce_csrf_checks = True
     assert "kept" not in stale(client, Origin="https://example.com").content.decode()
 
 
-def test_a_form_of_whoever_used_the_browser_before_is_not_given_to_the_next(clerk: User) -> None:
+def test_previous_users_form_is_not_restored_for_the_next(clerk: User) -> None:
     an_account(Role.PRESIDIUM, clerk.identities.get().township, login="zhuxi")
-    client = inside("zhuxi", inside())
+    client = logged_in_client("zhuxi", logged_in_client())
     client.handler.enforce_csrf_checks = True
     answer = stale(client)
     client.handler.enforce_csrf_checks = False
@@ -221,8 +221,8 @@ def test_a_form_of_whoever_used_the_browser_before_is_not_given_to_the_next(cler
 
 
 @pytest.mark.usefixtures("clerk")
-def test_the_page_that_carries_it_is_kept_in_no_store() -> None:
-    assert "no-store" in expired(inside(), TYPED)["Cache-Control"]
+def test_page_with_saved_input_is_not_cached() -> None:
+    assert "no-store" in expired(logged_in_client(), TYPED)["Cache-Control"]
 
 
 FORMS = (
@@ -242,7 +242,7 @@ FORMS = (
 
 @pytest.mark.parametrize(("address", "name"), FORMS)
 @pytest.mark.usefixtures("clerk")
-def test_every_form_of_the_desk_takes_back_what_was_typed(address: str, name: str) -> None:
-    client = inside()
-    again(client, expired(client, {name: "刚才写的"}, address))
+def test_every_desk_form_restores_saved_input(address: str, name: str) -> None:
+    client = logged_in_client()
+    log_in_again(client, expired(client, {name: "刚才写的"}, address))
     assert "刚才写的" in client.get(address).content.decode()

@@ -1,4 +1,4 @@
-"""Photographs and papers on the page of a row: who sees them, how they are handed over."""
+"""Attachments on a row's page: access and download."""
 
 from __future__ import annotations
 
@@ -8,7 +8,11 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.demo.builders import (
+from daibiao.files.models import Attachment
+from daibiao.files.tests.samples import A_PDF, a_photo
+from daibiao.people.models import Role
+from daibiao.places.models import Township
+from tests.support.builders import (
     a_county,
     a_township,
     a_training,
@@ -16,10 +20,6 @@ from daibiao.demo.builders import (
     some_opinions,
     some_visits,
 )
-from daibiao.files.models import Attachment
-from daibiao.files.tests.samples import A_PDF, a_photo
-from daibiao.people.models import Role
-from daibiao.places.models import Township
 from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
@@ -42,7 +42,7 @@ def send(client: Client, address: str, **files: bytes) -> str:
     return client.post(f"{address}files/", {"files": sent}, follow=True).content.decode()
 
 
-def test_good_files_are_kept_and_each_other_one_is_told_why_not(town: Township) -> None:
+def test_valid_uploads_are_stored_and_each_refusal_has_a_reason(town: Township) -> None:
     row = some_opinions(town, 1)[0]
     client, address = client_of(town), f"/registers/opinions/{row.pk}/"
     page = send(client, address, 会场_jpg=a_photo(), 坏_jpg=b"MZ\x90\0", 空_pdf=b"", 纪要_pdf=A_PDF)
@@ -55,7 +55,7 @@ def test_good_files_are_kept_and_each_other_one_is_told_why_not(town: Township) 
     assert "个照片或附件" in client.get("/registers/opinions/?all=1").content.decode()
 
 
-def test_a_picture_is_shown_and_everything_else_is_only_handed_over(town: Township) -> None:
+def test_images_are_shown_inline_and_other_files_downloaded(town: Township) -> None:
     row = some_opinions(town, 1)[0]
     client, address = client_of(town), f"/registers/opinions/{row.pk}/"
     send(client, address, 会场_jpg=a_photo(), 纪要_pdf=A_PDF)
@@ -101,7 +101,7 @@ def test_photos_of_a_household_are_covered_until_its_data_is_opened(town: Townsh
     assert county.get(f"{file}content/").status_code == 403
 
 
-def test_a_happening_has_its_photos_in_every_book(town: Township) -> None:
+def test_photo_is_attached_to_the_event_behind_a_row(town: Township) -> None:
     training = a_training(town)
     client = client_of(town)
     send(client, f"/registers/trainings/{training.pk}/", 课堂_jpg=a_photo())

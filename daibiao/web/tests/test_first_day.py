@@ -4,12 +4,12 @@ import pytest
 from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township, an_account, some_opinions
 from daibiao.exchange.models import ImportBatch
 from daibiao.people.actions import begin_term
 from daibiao.people.models import Role, Term
 from daibiao.places.models import Township, Village
 from daibiao.web.desk.onboarding import STEPS, get_progress
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account, some_opinions
 
 pytestmark = pytest.mark.django_db
 
@@ -32,7 +32,7 @@ def test_a_new_office_begins_with_its_town() -> None:
     assert now.step.code == "town"
 
 
-def test_each_step_is_seen_from_the_data() -> None:
+def test_onboarding_steps_are_derived_from_data() -> None:
     town = a_township()
     begin_term(term=Term(township=town, number=19), by=OPERATOR)
     assert states(town)[0] == "d"
@@ -45,7 +45,7 @@ def test_each_step_is_seen_from_the_data() -> None:
     assert get_progress(town).done == 4
 
 
-def test_what_is_done_out_of_turn_counts() -> None:
+def test_onboarding_step_done_out_of_order_counts() -> None:
     town = a_township()
     a_home(town)
     stages = get_progress(town).stages
@@ -58,7 +58,9 @@ def test_another_towns_rows_count_for_nothing() -> None:
     assert get_progress(town).done == 0
 
 
-def test_it_is_one_query(django_assert_num_queries: DjangoAssertNumQueries) -> None:
+def test_onboarding_progress_takes_one_query(
+    django_assert_num_queries: DjangoAssertNumQueries,
+) -> None:
     town = a_township()
     with django_assert_num_queries(1):
         get_progress(town)
@@ -69,7 +71,7 @@ def test_each_step_says_two_sentences() -> None:
         assert step.description.count("。") == 2
 
 
-def test_the_note_is_put_away_and_brought_back() -> None:
+def test_onboarding_note_can_be_dismissed_and_restored() -> None:
     client = clerk_of(a_township())
     assert "起步 0／5" in client.get("/").content.decode()
     client.post("/first-day/")
@@ -78,7 +80,7 @@ def test_the_note_is_put_away_and_brought_back() -> None:
     assert "起步 0／5" in client.get("/").content.decode()
 
 
-def test_the_keeper_of_an_empty_system_is_told_the_same() -> None:
+def test_system_admin_without_a_town_is_pointed_to_town_command() -> None:
     client = Client()
     client.force_login(an_account(Role.SYSTEM))
     Village.objects.all().delete()
@@ -87,7 +89,7 @@ def test_the_keeper_of_an_empty_system_is_told_the_same() -> None:
     assert "daibiao town" in answer.content.decode()
 
 
-def test_a_page_of_the_manual_that_is_not_there_is_no_page() -> None:
+def test_unknown_manual_page_gets_404() -> None:
     client = clerk_of(a_township())
     assert client.get("/help/").status_code == 200
     assert client.get("/help/first-day/").status_code == 200

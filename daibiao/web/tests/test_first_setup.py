@@ -14,7 +14,6 @@ from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.demo.builders import a_home, an_account
 from daibiao.figures.count import count
 from daibiao.homes.models import Equipment
 from daibiao.lib.periods import Period
@@ -23,10 +22,11 @@ from daibiao.people.models import Role, Term, User
 from daibiao.places.models import ReportYear, Township, Village
 from daibiao.registers.author import Author
 from daibiao.reports.creation import Start, start_report
+from tests.support.builders import a_home, an_account
 
 pytestmark = pytest.mark.django_db
 OWN = "Liuwan-hebian-2025"
-SAID = {
+FORM_DATA = {
     "county": "云川县",
     "town": "青山镇",
     "villages": "1.柳湾村、上堡村，下滩村 三里村\n（二）石桥村\n柳湾村；城关社区",
@@ -50,11 +50,11 @@ def test_one_page_founds_the_office_and_leads_to_the_import(data: Path) -> None:
     assert issue_url(OneTimePage.BEGIN) == address  # after a restart it is still the same
     assert stat.S_IMODE((data / "begin.code").stat().st_mode) == 0o600
     assert client.get("/begin/guessed/").status_code == 404
-    assert client.post("/begin/guessed/", SAID).status_code == 404
+    assert client.post("/begin/guessed/", FORM_DATA).status_code == 404
     assert "还没有开通" in client.get("/login/").content.decode()
     assert client.get(address).status_code == 200
 
-    answer = client.post(address, SAID)
+    answer = client.post(address, FORM_DATA)
     assert answer.headers["Location"] == "/import/"
     town = Township.objects.get()
     assert (town.code, str(town.county)) == ("qingshan", "云川县")
@@ -70,10 +70,12 @@ def test_one_page_founds_the_office_and_leads_to_the_import(data: Path) -> None:
     assert "还没有开通" not in Client().get("/login/").content.decode()
 
 
-def test_whatever_is_wrong_on_the_first_page_is_said_at_once() -> None:
+def test_setup_form_shows_all_errors_at_once() -> None:
     wrong = {"password": "aaaaaaaaaaaa", "term": "去年", "villages": "柳湾村上堡村下滩村"}
-    page = Client().post(issue_url(OneTimePage.BEGIN), {**SAID, **wrong}).content.decode()
-    assert [words in page for words in ("至少3种", "请填写数字", "几个村连在一起")] == [True] * 3
+    page = Client().post(issue_url(OneTimePage.BEGIN), {**FORM_DATA, **wrong}).content.decode()
+    assert [message in page for message in ("至少3种", "请填写数字", "几个村连在一起")] == [
+        True
+    ] * 3
     assert not Township.objects.exists()
 
 
@@ -102,9 +104,9 @@ def test_a_forgotten_password_is_replaced_once_and_within_the_hour(data: Path) -
     assert client.get(late).status_code == 404
 
 
-def test_what_was_wrong_on_the_first_page_is_corrected_in_the_settings() -> None:
+def test_setup_values_can_be_corrected_in_settings() -> None:
     client = Client()
-    client.post(issue_url(OneTimePage.BEGIN), SAID)
+    client.post(issue_url(OneTimePage.BEGIN), FORM_DATA)
     town = Township.objects.get()
     form = {"name": "青山镇", "kind": "town", "seen": "0"}
 
@@ -124,9 +126,9 @@ def test_what_was_wrong_on_the_first_page_is_corrected_in_the_settings() -> None
     assert Village.objects.filter(name__in=("东沟村", "西沟村", "南沟村")).count() == 3
 
 
-def test_what_all_homes_have_is_proposed_as_the_standard() -> None:
+def test_equipment_common_to_all_homes_is_proposed_as_the_standard() -> None:
     client = Client()
-    client.post(issue_url(OneTimePage.BEGIN), SAID)
+    client.post(issue_url(OneTimePage.BEGIN), FORM_DATA)
     town = Township.objects.get()
     assert "就按这些算" not in client.get("/report/new/").content.decode()
     homes = [a_home(town, name=f"{name}代表之家") for name in ("柳湾村", "上堡村", "下滩村")]
@@ -146,7 +148,7 @@ def test_in_january_the_report_of_last_year_is_offered() -> None:
     whole, offered = Period.year(2026), "2026年的工作报告"
     with time_machine.travel("2027-01-08 09:00+08:00"):
         client = Client()
-        client.post(issue_url(OneTimePage.BEGIN), SAID)
+        client.post(issue_url(OneTimePage.BEGIN), FORM_DATA)
         town = Township.objects.get()
         assert offered not in client.get("/").content.decode()
         ReportYear.objects.create(township=town, year=2026, first=whole.first, cut_off=whole.last)

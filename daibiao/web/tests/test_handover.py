@@ -13,14 +13,6 @@ from django.test import Client
 from pytest_django import Settings
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import (
-    OPERATOR,
-    a_county,
-    a_deputy,
-    a_township,
-    an_account,
-    some_opinions,
-)
 from daibiao.documents.reader import read
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.queries import content_of
@@ -28,6 +20,14 @@ from daibiao.files.tests.samples import a_photo
 from daibiao.ops.packing import archive_status, pack
 from daibiao.people.models import Mandate, Role, Term
 from daibiao.places.models import Township
+from tests.support.builders import (
+    OPERATOR,
+    a_county,
+    a_deputy,
+    a_township,
+    an_account,
+    some_opinions,
+)
 
 pytestmark = pytest.mark.django_db
 
@@ -48,14 +48,12 @@ def sent(answer: object) -> bytes:
     return b"".join(answer.streaming_content)  # type: ignore[attr-defined]
 
 
-def test_a_new_clerk_reads_where_the_books_are_and_who_may_log_in(
-    clerk: Client, town: Township
-) -> None:
+def test_handover_page_lists_registers_and_accounts(clerk: Client, town: Township) -> None:
     some_opinions(town, 3)
-    words = clerk.get("/handover/").content.decode()
-    assert "群众意见登记簿" in words
-    assert "2025年3月5日" in words
-    assert "系统账号" in words
+    html = clerk.get("/handover/").content.decode()
+    assert "群众意见登记簿" in html
+    assert "2025年3月5日" in html
+    assert "系统账号" in html
 
 
 def test_an_empty_office_can_be_handed_over(clerk: Client) -> None:
@@ -72,7 +70,7 @@ def test_the_list_is_a_paper_to_sign(clerk: Client, town: Township) -> None:
     assert "移交人" in text
 
 
-def test_the_archive_holds_each_book_of_the_years_and_its_taking_is_noted(
+def test_archive_holds_the_selected_years_registers_and_is_audited(
     clerk: Client, town: Township
 ) -> None:
     some_opinions(town, 2, date(2024, 5, 6))
@@ -109,8 +107,8 @@ def test_all_is_packed_in_the_background_and_can_be_stopped(
     page = clerk.post("/handover/pack/", {"files": "yes"}, follow=True).content.decode()
     assert "装好了" in page
     archive = ZipFile(io.BytesIO(sent(clerk.get("/handover/pack/file/"))))
-    words = archive.read("目录.html").decode()
-    assert f'href="{quote("2025年/群众意见登记簿.xlsx")}"' in words
+    html = archive.read("目录.html").decode()
+    assert f'href="{quote("2025年/群众意见登记簿.xlsx")}"' in html
     clerk.post("/handover/pack/end/")
     assert clerk.get("/handover/pack/file/").status_code == 404
 
@@ -122,37 +120,35 @@ def test_all_is_packed_in_the_background_and_can_be_stopped(
     assert archive_status(town) is None
 
 
-def test_years_without_books_are_said(clerk: Client, town: Township) -> None:
+def test_archive_for_years_without_data_is_refused(clerk: Client, town: Township) -> None:
     some_opinions(town, 1)
     answer = clerk.post("/handover/archive/", {"first": "1999", "last": "2000"})
     assert answer.status_code == 422
     assert "有台账的是 2025 年到 2025 年" in answer.content.decode()
 
 
-def turned(client: Client, **more: str) -> object:
+def post_next_term(client: Client, **more: str) -> object:
     return client.post(
         "/settings/term/next/", {"number": "19", "began_on": "2026-12-10", **more}, follow=True
     )
 
 
-def test_the_wizard_shows_who_stays_before_anything_is_written(
-    clerk: Client, town: Township
-) -> None:
+def test_term_wizard_previews_who_stays_before_writing(clerk: Client, town: Township) -> None:
     a_deputy(town, "王建国")
     a_deputy(town, "李玉梅")
     stays = Mandate.objects.get(person__name="王建国").pk
-    words = turned(clerk, again=str(stays)).content.decode()  # type: ignore[attr-defined]
-    assert "连任 1 名" in words
-    assert "任期届满 1 名" in words
+    html = post_next_term(clerk, again=str(stays)).content.decode()  # type: ignore[attr-defined]
+    assert "连任 1 名" in html
+    assert "任期届满 1 名" in html
     assert not Term.objects.exists()
 
-    words = turned(clerk, again=str(stays), sure="1").content.decode()  # type: ignore[attr-defined]
-    assert "第19届开始了" in words
+    html = post_next_term(clerk, again=str(stays), sure="1").content.decode()  # type: ignore[attr-defined]
+    assert "第19届开始了" in html
     assert Mandate.objects.filter(ended_on__isnull=True).count() == 1
 
 
 def test_a_term_that_is_there_is_not_begun_again(clerk: Client) -> None:
-    turned(clerk, sure="1")
-    words = turned(clerk, sure="1").content.decode()  # type: ignore[attr-defined]
-    assert "第19届已经登记，新的一届应当是第20届" in words
+    post_next_term(clerk, sure="1")
+    html = post_next_term(clerk, sure="1").content.decode()  # type: ignore[attr-defined]
+    assert "第19届已经登记，新的一届应当是第20届" in html
     assert Term.objects.count() == 1

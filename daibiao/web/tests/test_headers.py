@@ -6,10 +6,10 @@ import pytest
 from django.test import Client, RequestFactory
 from pytest_django import Settings
 
-from daibiao.demo.builders import a_township, an_account
 from daibiao.people.models import Role
 from daibiao.web.headers import CONTENT_SECURITY_POLICY
 from daibiao.web.log_format import RequestLogFormatter
+from tests.support.builders import a_township, an_account
 
 
 def test_every_answer_forbids_scripts_and_styles_inside_a_page(client: Client) -> None:
@@ -26,7 +26,9 @@ def test_every_answer_forbids_scripts_and_styles_inside_a_page(client: Client) -
         ("Referrer-Policy", "same-origin"),
     ],
 )
-def test_every_answer_is_strict(client: Client, header: str, value: str) -> None:
+def test_every_response_has_strict_security_headers(
+    client: Client, header: str, value: str
+) -> None:
     assert client.get("/no/such/page/").headers[header] == value
 
 
@@ -39,12 +41,12 @@ def test_back_shows_nothing_after_logging_out(client: Client) -> None:
 
 
 @pytest.mark.django_db
-def test_an_address_that_no_database_can_be_asked_for_is_none(client: Client) -> None:
+def test_url_with_a_nul_byte_gets_404(client: Client) -> None:
     for address in ("/d/a%00b/", "/slip/a%00b/", "/login/?next=%00"):
         assert client.get(address).status_code == 404, address
 
 
-def test_an_error_leaves_a_line_with_its_address_and_who_asked() -> None:
+def test_error_is_logged_with_its_url_and_user() -> None:
     """Without what was asked: it may name people."""
     request = RequestFactory(REMOTE_ADDR="10.0.0.7").post("/rows/?q=赵金锁")
     record = logging.LogRecord("django.request", logging.ERROR, "", 0, "failed", None, None)
@@ -54,7 +56,7 @@ def test_an_error_leaves_a_line_with_its_address_and_who_asked() -> None:
     assert line[:2] == "20"
 
 
-def test_errors_are_written_where_no_page_shows_them(settings: Settings) -> None:
+def test_error_log_is_not_served(settings: Settings) -> None:
     logged = logging.getLogger("django.request")
     assert settings.LOGGING["root"]["handlers"] == ["stderr"]
     assert logged.isEnabledFor(logging.ERROR)

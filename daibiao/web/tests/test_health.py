@@ -10,7 +10,7 @@ from pytest_django import Settings
 pytestmark = pytest.mark.django_db
 
 
-def test_all_is_well(settings: Settings, tmp_path: Path) -> None:
+def test_health_check_passes(settings: Settings, tmp_path: Path) -> None:
     settings.MEDIA_ROOT = tmp_path
     answer = Client().get("/healthz")
     assert (answer.status_code, answer.content) == (200, b'{"ok":true}')

@@ -9,16 +9,16 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_township, an_account
 from daibiao.homes.actions import demand_equipment
 from daibiao.homes.models import BoardPrint, HomeCheck, Reception, StandardItem
 from daibiao.homes.queries import coming_days
 from daibiao.people.models import Role
 from daibiao.places.models import Door, Home
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 NEXT_YEAR = 2026
-WISH = f"?begin={NEXT_YEAR}-01&months=1&rule=0&number=15&weekday=4&each=2&hours=9:00"
+ROTA_QUERY = f"?begin={NEXT_YEAR}-01&months=1&rule=0&number=15&weekday=4&each=2&hours=9:00"
 
 
 @pytest.fixture
@@ -42,7 +42,7 @@ def read(client: Client, path: str) -> str:
     return answer.content.decode()
 
 
-def test_an_empty_office_is_told_what_to_do(clerk: Client, home: Home) -> None:
+def test_homes_page_without_homes_shows_an_empty_state(clerk: Client, home: Home) -> None:
     home.delete()
     assert "还没有代表之家" in read(clerk, "/homes/")
 
@@ -70,7 +70,7 @@ def test_a_check_is_written_whole_or_not_at_all(clerk: Client, home: Home) -> No
 
 
 def test_days_are_proposed_corrected_and_written_once(clerk: Client, home: Home) -> None:
-    path = f"/homes/{home.pk}/rota/{WISH}"
+    path = f"/homes/{home.pk}/rota/{ROTA_QUERY}"
     assert f"{NEXT_YEAR}年1月15日" in read(clerk, path)
     first, other = home.township.person_set.order_by("pk").values_list("pk", flat=True)
     form = {"day-0": f"{NEXT_YEAR}-01-16", "who-0-0": first, "who-0-1": first}
@@ -87,7 +87,7 @@ def test_the_notice_is_a_pdf_and_needs_a_day(clerk: Client, home: Home) -> None:
     assert "还没有排接待日" in read(clerk, f"/homes/{home.pk}/rota/notice/")
     person = home.township.person_set.earliest("pk").pk
     form = {"day-0": f"{NEXT_YEAR}-01-15", "who-0-0": person}
-    clerk.post(f"/homes/{home.pk}/rota/{WISH}", form)
+    clerk.post(f"/homes/{home.pk}/rota/{ROTA_QUERY}", form)
     answer = clerk.get(f"/homes/{home.pk}/rota/notice/")
     assert answer.getvalue().startswith(b"%PDF")
 

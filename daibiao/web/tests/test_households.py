@@ -6,7 +6,6 @@ import pytest
 from django.test import Client
 
 from daibiao.audit.queries import history_of
-from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from daibiao.documents.reader import read
 from daibiao.households.models import (
     AssistancePlan,
@@ -19,6 +18,7 @@ from daibiao.households.models import (
 from daibiao.people.models import Role
 from daibiao.registers.actions import save
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 INCOME = {
@@ -43,7 +43,7 @@ def client_of(household: Household, role: Role = Role.CLERK) -> Client:
     return client
 
 
-def test_only_the_clerk_opens_who_it_is_and_the_log_says_so(household: Household) -> None:
+def test_only_the_clerk_reveals_a_household_and_it_is_audited(household: Household) -> None:
     page, show = f"/households/{household.pk}/", f"/registers/households/{household.pk}/show/"
     for role in (Role.PRESIDIUM, Role.COUNTY):
         client = client_of(household, role)
@@ -74,7 +74,7 @@ def test_a_visit_is_written_without_naming_the_household_again(household: Househ
     assert [*visit.companions.all()] == [second], "who leads is not counted again"
 
 
-def test_what_is_wrong_is_said_beside_it_and_what_was_typed_stays(household: Household) -> None:
+def test_invalid_visit_shows_errors_and_keeps_input(household: Household) -> None:
     address = f"/households/{household.pk}/visit/"
     form = {"visit-visited_on": "哪天来着", "visit-matter": "看望老人"}
     answer = client_of(household).post(address, form)
@@ -102,8 +102,8 @@ def test_a_household_is_passed_on_and_a_measure_done(household: Household) -> No
     page = client.post(f"/households/{household.pk}/pairing/", form, follow=True)
     assert "改由李秀英联系" in page.content.decode()
     third = a_deputy(town, "马福来")
-    beside = Pairing(household=household, deputy=third, beside=True)
-    save(row=beside, township=town.pk, by=OPERATOR)
+    second_pairing = Pairing(household=household, deputy=third, beside=True)
+    save(row=second_pairing, township=town.pk, by=OPERATOR)
     assert "李秀英、马福来联系" in client.get(f"/households/{household.pk}/").content.decode()
     form = {"pairing-deputy": a_deputy(town, "白云").pk, "pairing-since": "2025-06-02"}
     form["pairing-instead_of"] = third.pk
@@ -117,7 +117,7 @@ def test_a_household_is_passed_on_and_a_measure_done(household: Household) -> No
     assert AssistancePlan.objects.get().measures_done == 1
 
 
-def test_a_household_gets_its_copy_and_is_forgotten(household: Household) -> None:
+def test_household_data_can_be_exported_and_erased(household: Household) -> None:
     client, address = client_of(household), f"/households/{household.pk}/"
     assert "赵金锁：" in read(client.post(f"{address}copy/").content)
     assert "请写明提出人和日期" in client.post(f"{address}forget/").content.decode()

@@ -12,12 +12,12 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.demo.builders import a_township, an_account
 from daibiao.exchange.jobs import lifecycle
 from daibiao.exchange.models import ImportJob, JobState
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Role
 from tests.support import desk
+from tests.support.builders import a_township, an_account
 
 pytestmark = pytest.mark.django_db
 GOOD = ("2025.3.4", "", "孙一", "柳湾村", "渠道淤堵，浇不上水", "镇级交办", "正在办理")
@@ -76,23 +76,23 @@ def send(client: Client, *files: tuple[str, bytes]) -> str:
 def test_a_bad_file_is_named_with_its_reason_and_the_good_one_goes_on(
     kind: str, clerk: Client, good: bytes
 ) -> None:
-    name, content, words = bad(kind, good)
+    name, content, message = bad(kind, good)
     page = send(clerk, (name, content), ("意见.xlsx", good))
     assert name in page
-    assert words in page
+    assert message in page
     assert "写入 1 行" in page
     clerk.post(f"/import/{ImportJob.objects.get().pk}/write/")
     assert Opinion.objects.get().speaker == "孙一"
 
 
-def test_all_of_them_at_once_are_all_named(clerk: Client, good: bytes) -> None:
+def test_every_bad_file_in_one_upload_is_named(clerk: Client, good: bytes) -> None:
     each = [bad(kind, good)[:2] for kind in ("encrypted", "empty", "half", "letter")]
     page = send(clerk, *each, ("意见.xlsx", good))
     assert all(name in page for name, _ in each)
     assert "写入 1 行" in page
 
 
-def test_where_nothing_is_good_nothing_can_be_written(clerk: Client, good: bytes) -> None:
+def test_job_with_only_bad_files_cannot_be_written(clerk: Client, good: bytes) -> None:
     page = send(clerk, bad("encrypted", good)[:2])
     assert "密码" in page
     clerk.post(f"/import/{ImportJob.objects.get().pk}/write/")

@@ -20,7 +20,7 @@ FEW = "“接待人次”写的是“未统计”，不是数字"
     ],
 )
 def test_one_column_has_one_name(heading: str, message: str, words: str) -> None:
-    told = {"field": "visitors", "message": message}
+    problem = {"field": "visitors", "message": message}
     register = BY_SLUG["receptions"].code
-    question = JobQuestion(register=register, heading=heading, told=told)
+    question = JobQuestion(register=register, heading=heading, told=problem)
     assert format_question(question) == words

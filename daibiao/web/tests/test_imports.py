@@ -16,7 +16,6 @@ from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.demo.builders import a_report, a_township, an_account
 from daibiao.exchange import tasks
 from daibiao.exchange.models import ImportBatch, ImportJob, ImportSource, JobRow, JobState
 from daibiao.exchange.tests.test_overwritten import an_overwritten_opinion
@@ -25,6 +24,7 @@ from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Role
 from daibiao.places.models import ReportYear, Township
 from tests.support import desk
+from tests.support.builders import a_report, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 GOOD = ("2025.3.4", "", "孙一", "柳湾村", "渠道淤堵，浇不上水", "镇级交办", "正在办理")
@@ -77,7 +77,7 @@ def test_from_upload_to_undo(clerk: Client, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("more", [(), (NEW,)])
-def test_what_nobody_answered_is_asked_again(
+def test_unanswered_questions_are_asked_again_on_reimport(
     clerk: Client, town: Township, tmp_path: Path, more: tuple[tuple[str, ...], ...]
 ) -> None:
     """The same folder again, or a newer copy of it."""
@@ -95,7 +95,7 @@ def test_what_nobody_answered_is_asked_again(
     assert left_in(town, 2025).rows == 2
 
 
-def test_after_seven_days_it_is_said_why_not(clerk: Client, tmp_path: Path) -> None:
+def test_undo_after_seven_days_is_refused_with_a_reason(clerk: Client, tmp_path: Path) -> None:
     job = upload(clerk, tmp_path, GOOD)
     clerk.post(f"/import/{job.pk}/write/")
     ImportBatch.objects.update(made_at=timezone.now() - timedelta(days=7, minutes=1))
@@ -115,16 +115,14 @@ def test_wrong_rows_need_no_second_press(clerk: Client, tmp_path: Path, press: s
     assert (stored.state, stored.set_aside) == (JobState.DONE, 1)
 
 
-def test_the_first_books_say_themselves_of_which_year_they_are(
-    clerk: Client, tmp_path: Path
-) -> None:
+def test_first_import_takes_its_year_from_the_workbook(clerk: Client, tmp_path: Path) -> None:
     """The page of an empty office can only propose the present year."""
     job = upload(clerk, tmp_path, GOOD, year=2026)
     assert (job.year, job.likely_year, job.state) == (2025, None, JobState.READY)
     assert "2025年 · " in clerk.get(f"/import/{job.pk}/").content.decode()
 
 
-def test_books_of_another_year_are_read_as_of_that_year(
+def test_workbook_of_another_year_can_be_imported_for_that_year(
     clerk: Client, town: Township, tmp_path: Path
 ) -> None:
     ReportYear.objects.create(
@@ -146,7 +144,7 @@ def test_the_questions_go_out_as_a_sheet_and_come_back(clerk: Client, tmp_path: 
     row = JobRow.objects.select_related("sheet").get(job=job, state="doubtful")
     heading = ("文件", "工作表", "行", "单元格", "答复")
     place = (row.sheet.file, row.sheet.sheet, str(row.line), row.problems[0]["cell"])
-    filled = desk.book(tmp_path / "q.xlsx", "疑问", heading, (*place, "2025年9月30日"))
+    filled = desk.write_workbook(tmp_path / "q.xlsx", "疑问", heading, (*place, "2025年9月30日"))
     sent = SimpleUploadedFile("q.xlsx", filled.read_bytes())
     clerk.post(f"/import/{job.pk}/answers/", {"answers": sent})
     assert JobRow.objects.filter(job=job, round=ImportJob.objects.get().round, state="new").count()
@@ -164,14 +162,12 @@ def test_a_session_that_ended_while_uploading_asks_for_the_files_again() -> None
 
 
 @pytest.mark.parametrize("year", ["", "二五", "20255", "1900"])
-def test_a_year_that_is_none_is_refused(clerk: Client, year: str) -> None:
+def test_invalid_year_is_refused(clerk: Client, year: str) -> None:
     answer = clerk.post("/import/", {"year": year}, follow=True)
     assert "年度要写四位数字" in answer.content.decode()
 
 
-def test_only_who_writes_in_the_town_sees_an_import(
-    clerk: Client, town: Township, tmp_path: Path
-) -> None:
+def test_only_town_writers_see_an_import(clerk: Client, town: Township, tmp_path: Path) -> None:
     job = upload(clerk, tmp_path, GOOD)
     other = Client()
     other.force_login(an_account(Role.CLERK, a_township("bieshan", "别山镇")))
@@ -219,7 +215,7 @@ def queries(client: Client, job: ImportJob) -> int:
     return len(seen)
 
 
-def test_what_was_not_written_stays_a_task_until_there_is_none(
+def test_unwritten_rows_stay_a_task_until_resolved(
     clerk: Client, town: Township, tmp_path: Path
 ) -> None:
     worse = ("2025.9.31", "", "孙三", "柳湾村", "水管冻裂", "镇级交办", "正在办理")
@@ -242,7 +238,7 @@ def test_what_was_not_written_stays_a_task_until_there_is_none(
     assert notice not in clerk.get("/").content.decode()
 
 
-def test_an_answer_finds_its_row_after_another_look(clerk: Client, tmp_path: Path) -> None:
+def test_answer_finds_its_row_after_a_new_preview(clerk: Client, tmp_path: Path) -> None:
     """The page may be older than the newest look at the files: no press leads to a missing page."""
     job = upload(clerk, tmp_path, GOOD, BAD)
     row = JobRow.objects.select_related("sheet").get(job=job, state="doubtful")
@@ -273,9 +269,7 @@ def test_an_answer_finds_its_row_after_another_look(clerk: Client, tmp_path: Pat
         ("代表之家", "代表之家名称,建成时间,面积\n柳湾村代表之家,2023年1月5日,40"),
     ],
 )
-def test_a_standing_register_keeps_the_year_in_the_box(
-    town: Township, name: str, text: str
-) -> None:
+def test_permanent_register_keeps_the_selected_year(town: Township, name: str, text: str) -> None:
     clerk = Client()
     clerk.force_login(an_account(Role.CLERK, town))
     file = SimpleUploadedFile(f"{name}.csv", text.encode())
@@ -369,7 +363,7 @@ def test_yes_and_no_alone_preselect_no_field(clerk: Client, tmp_path: Path) -> N
         ("2025.3.4", "王一", f"关于修{thing}的建议", word)
         for thing, word in zip("路桥渠井", "是否是否", strict=True)
     ]
-    file = desk.book(
+    file = desk.write_workbook(
         tmp_path / "建议.xlsx", "代表建议", ("提出日期", "领衔代表", "建议标题", "上报否"), *rows
     )
     files = [SimpleUploadedFile(file.name, file.read_bytes())]

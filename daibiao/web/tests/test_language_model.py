@@ -1,4 +1,4 @@
-"""The second look in the browser: its page in the settings, its findings beside a report."""
+"""The language model's settings page and its findings beside a report."""
 
 from __future__ import annotations
 
@@ -11,7 +11,6 @@ from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.demo.builders import a_report, an_account
 from daibiao.ops.model_proofreading import process_batch
 from daibiao.people.models import Role
 from daibiao.places.models import Township
@@ -19,6 +18,7 @@ from daibiao.proofreading.language_model import proofreader
 from daibiao.proofreading.language_model.corrections import Typo
 from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 from daibiao.reports.queries import review_of
+from tests.support.builders import a_report, an_account
 
 pytestmark = pytest.mark.django_db
 PAGE = "/settings/second-look/"
@@ -33,7 +33,7 @@ def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
 
 
 @pytest.fixture
-def keeper(town: Township) -> Client:
+def system_admin(town: Township) -> Client:
     client = Client()
     client.force_login(an_account(Role.SYSTEM, town))
     return client
@@ -45,29 +45,29 @@ def shown(client: Client, address: str) -> str:
     return answer.content.decode()
 
 
-def test_the_page_tells_what_it_costs_before_anything_is_fetched(
-    data: Path, keeper: Client
-) -> None:
-    page = shown(keeper, PAGE)
+def test_model_page_shows_its_cost_before_downloading(data: Path, system_admin: Client) -> None:
+    page = shown(system_admin, PAGE)
     assert "1.1 GB" in page
     assert "下载并安装" in page
     assert list(data.iterdir()) == []
 
 
-def test_a_file_that_is_no_model_is_refused(data: Path, keeper: Client) -> None:
-    answer = keeper.post(PAGE, {"file": SimpleUploadedFile("a.model", b"x" * 99)}, follow=True)
+def test_a_file_that_is_no_model_is_refused(data: Path, system_admin: Client) -> None:
+    answer = system_admin.post(
+        PAGE, {"file": SimpleUploadedFile("a.model", b"x" * 99)}, follow=True
+    )
     assert "没有安装。" in answer.content.decode()
     assert not (data / MODEL_FILE).exists()
 
 
-def test_only_who_keeps_the_backups_may_install_it(data: Path, town: Township) -> None:
+def test_only_backup_managers_can_install_the_model(data: Path, town: Township) -> None:
     reader = Client()
     reader.force_login(an_account(Role.PRESIDIUM, town))
     assert reader.get(PAGE).status_code == 403
     assert reader.get(f"{PAGE}file/").status_code == 403
 
 
-def test_what_the_worker_has_read_stands_beside_the_report(
+def test_model_findings_appear_in_the_report_sidebar(
     data: Path, clerk: Client, town: Township, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     report = a_report(town, f"情况报告\n{LINE}")

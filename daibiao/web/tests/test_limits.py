@@ -9,7 +9,6 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client, RequestFactory
 
-from daibiao.demo.builders import a_home, a_township, an_account, some_opinions
 from daibiao.documents.reader import MAX_TEXT_CHARS, UnreadableDocument, read
 from daibiao.files import pictures
 from daibiao.files.actions import IncomingFile, store_file
@@ -26,46 +25,62 @@ from daibiao.slips.tests.test_submission import sent
 from daibiao.web.desk.registers import bulk_actions, printing
 from daibiao.web.limits_docs import build_limits_page
 from daibiao.web.phone import entries
+from tests.support.builders import a_home, a_township, an_account, some_opinions
 
 PROJECT = Path(__file__).parents[3]
 HERE = "daibiao/web/tests/test_limits.py"
 UPLOADS = "daibiao/exchange/tests/test_jobs.py"
-MESSAGES = "daibiao/messages/tests/test_sending.py"
+MESSAGES = "daibiao/messages/tests/test_senders.py"
 PICTURES = "daibiao/files/tests/test_file_types.py"
-ACCOUNT = "daibiao/web/tests/test_account.py"
+ACCOUNT = "daibiao/web/tests/test_login.py"
 TRIED = {
-    "一张表单里的文字": ("daibiao/web/tests/test_errors.py", "more_than_one_form_holds"),
-    "一张表单里的格子和勾": ("daibiao/web/tests/test_errors.py", "more_blanks_than_a_form_has"),
-    "一次导入": (UPLOADS, "too_many_too_large_and_nothing"),
-    "导入的一个文件": (UPLOADS, "too_many_too_large_and_nothing"),
-    "一张工作表的栏": ("daibiao/lib/sheets/tests/test_reading.py", "what_nobody_keeps_by_hand"),
+    "一张表单里的文字": ("daibiao/web/tests/test_errors.py", "oversized_request_shows_the_limit"),
+    "一张表单里的格子和勾": (
+        "daibiao/web/tests/test_errors.py",
+        "too_many_form_fields_are_refused",
+    ),
+    "一次导入": (UPLOADS, "too_many_oversized_or_no_files_are_refused"),
+    "导入的一个文件": (UPLOADS, "too_many_oversized_or_no_files_are_refused"),
+    "一张工作表的栏": (
+        "daibiao/lib/sheets/tests/test_reading.py",
+        "oversized_text_table_is_refused_before_parsing",
+    ),
     "一本工作簿的格": (HERE, "a_workbook_of_too_many_cells"),
-    "一份文稿": (HERE, "a_text_of_a_whole_shelf"),
+    "一份文稿": (HERE, "overlong_text_is_refused"),
     "一个附件": (HERE, "a_file_that_is_too_large"),
-    "一条登记的照片和附件": ("daibiao/files/tests/test_attaching.py", "one_too_many"),
-    "手机、相机直接拍的 JPG": (HERE, "a_camera_has_a_limit_too"),
+    "一条登记的照片和附件": (
+        "daibiao/files/tests/test_attaching.py",
+        "empty_file_and_too_many_files_are_refused",
+    ),
+    "手机、相机直接拍的 JPG": (HERE, "camera_photo_above_the_pixel_limit_is_refused"),
     "其他图片（PNG、WebP、渐进式 JPG）": (
         "daibiao/files/tests/test_file_types.py",
-        "judged_by_its_head",
+        "pixel_limit_is_checked_from_the_image_header",
     ),
-    "一次打印": (HERE, "more_rows_than_anybody_reads"),
-    "一次作废": (HERE, "more_rows_than_anybody_reads"),
-    "扫码说的一句话": (HERE, "more_than_one_sentence"),
-    "扫码说的录音": (HERE, "more_than_one_sentence"),
+    "一次打印": (HERE, "row_limits_apply_to_printing_and_bulk_voiding"),
+    "一次作废": (HERE, "row_limits_apply_to_printing_and_bulk_voiding"),
+    "扫码说的一句话": (HERE, "overlong_public_text_or_voice_is_refused"),
+    "扫码说的录音": (HERE, "overlong_public_text_or_voice_is_refused"),
     "同一地址一小时的扫码留言": (
         "daibiao/slips/tests/test_submission.py",
-        "one_address_does_not_fill",
+        "submissions_are_rate_limited_per_address",
     ),
-    "手机上记一件的照片": (HERE, "a_fourth_photo"),
+    "手机上记一件的照片": (HERE, "fourth_photo_is_left_out"),
     "一条短信": (MESSAGES, "a_long_text_counts_for_all_its_parts"),
-    "发消息": (MESSAGES, "it_is_tried_three_times"),
-    "同一地址输错密码": (ACCOUNT, "one_line_of_ipv6_is_one_guesser"),
-    "同一地址输错登录码": ("daibiao/web/tests/test_login_by_code.py", "guessing_ends_soon"),
-    "各处一天输错同一账号": (ACCOUNT, "guessed_from_everywhere"),
+    "发消息": (MESSAGES, "delivery_is_tried_three_times_and_can_be_retried_manually"),
+    "同一地址输错密码": (ACCOUNT, "lockout_groups_ipv6_addresses_by_prefix"),
+    "同一地址输错登录码": (
+        "daibiao/web/tests/test_login_by_code.py",
+        "code_guessing_is_locked_out_temporarily",
+    ),
+    "各处一天输错同一账号": (
+        ACCOUNT,
+        "distributed_guessing_is_throttled_except_from_known_addresses",
+    ),
 }
 
 
-def test_every_line_of_the_table_is_tried() -> None:
+def test_every_documented_limit_has_a_test() -> None:
     lines = [line.split("|")[1].strip() for line in build_limits_page().splitlines()[2:]]
     assert lines == list(TRIED)
     for path, name in TRIED.values():
@@ -86,7 +101,7 @@ def test_a_workbook_of_too_many_cells_is_refused(monkeypatch: pytest.MonkeyPatch
         read_bytes(whole)
 
 
-def test_a_text_of_a_whole_shelf_is_refused() -> None:
+def test_overlong_text_is_refused() -> None:
     with pytest.raises(UnreadableDocument, match="最多100000个"):
         read(("话" * (MAX_TEXT_CHARS + 1)).encode())
 
@@ -96,14 +111,14 @@ def test_a_file_that_is_too_large_is_refused() -> None:
         store_file(IncomingFile("纪要.pdf", b"%PDF" + bytes(MAX_ATTACHMENT_BYTES)))
 
 
-def test_a_camera_has_a_limit_too(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_camera_photo_above_the_pixel_limit_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(pictures, "MAX_CAMERA_PIXELS", 800 * 600 - 1)
     with pytest.raises(FileRejected, match="有 800×600 点，太大"):
         pictures.normalize_picture(a_photo(800, 600))
 
 
 @pytest.mark.django_db
-def test_more_than_one_sentence_is_said_in_several() -> None:
+def test_overlong_public_text_or_voice_is_refused() -> None:
     with pytest.raises(InvalidSubmission, match="写了 2001 个字，最多 2000 个"):
         store_submission(
             home=a_home(a_township()),
@@ -118,7 +133,7 @@ def test_more_than_one_sentence_is_said_in_several() -> None:
 
 
 @pytest.mark.django_db
-def test_more_rows_than_anybody_reads_are_neither_printed_nor_taken_back(
+def test_row_limits_apply_to_printing_and_bulk_voiding(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     town, client = a_township(), Client()
@@ -134,7 +149,7 @@ def test_more_rows_than_anybody_reads_are_neither_printed_nor_taken_back(
     assert not Opinion.objects.filter(standing="void").exists()
 
 
-def test_a_fourth_photo_is_left_out() -> None:
+def test_fourth_photo_is_left_out() -> None:
     files = [SimpleUploadedFile(f"{number}.jpg", b"1") for number in range(5)]
     taken = entries._files(RequestFactory().post("/", {"photo": files}))
     assert [photo.name for photo in taken] == ["0.jpg", "1.jpg", "2.jpg"]

@@ -11,7 +11,6 @@ from django.test import Client
 
 from daibiao.audit.models import Entry
 from daibiao.catalogue import REGISTERS
-from daibiao.demo.builders import a_deputy, a_home, a_township, an_account, some_opinions
 from daibiao.exchange.actions import ImportRequest, preview
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role
@@ -21,6 +20,7 @@ from daibiao.registers.author import Author
 from daibiao.web.desk.registers import listing
 from daibiao.web.desk.registers.facets import build_facets
 from daibiao.web.desk.registers.list_query import RESERVED_PARAMS
+from tests.support.builders import a_deputy, a_home, a_township, an_account, some_opinions
 from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
@@ -77,7 +77,7 @@ def test_chips_narrow_and_say_how_many_rows_they_would_leave(clerk: Client, town
     assert "乙</a>" not in both
 
 
-def test_what_no_register_knows_is_left_out(clerk: Client, town: Township) -> None:
+def test_unknown_filter_values_are_ignored(clerk: Client, town: Township) -> None:
     opinion(town, "甲")
     for name, value in (("topic", "nix"), ("month", "13"), ("sort", "phone"), ("village", "x")):
         assert '<b class="num">1</b> 条' in page(clerk, **{name: value})
@@ -136,24 +136,24 @@ def test_the_found_rows_are_exported_and_import_as_the_same(
     opinion(town, "不导出的", topic="water", received_on=date(2025, 6, 1))
     assert "导出 4 条" in page(clerk, f"{LIST}export/", month="3")
     answer = clerk.post(f"{LIST}export/?month=3")
-    book = tmp_path / "b.xlsx"
-    book.write_bytes(answer.getvalue())
-    wish = ImportRequest(township=town, year=2025, files=[("b.xlsx", book)])
-    verdict = preview(wish=wish)
+    workbook_file = tmp_path / "b.xlsx"
+    workbook_file.write_bytes(answer.getvalue())
+    import_request = ImportRequest(township=town, year=2025, files=[("b.xlsx", workbook_file)])
+    verdict = preview(wish=import_request)
     assert verdict.counts["same"] == 4
     assert not verdict.to_look_at
     noted = Entry.objects.get(verb="export")
     assert noted.change == {"register": "opinions", "year": 2025, "rows": 4}
 
 
-def test_who_may_only_read_gets_no_private_columns(town: Township, tmp_path: Path) -> None:
+def test_reader_export_omits_private_columns(town: Township, tmp_path: Path) -> None:
     opinion(town, "甲", speaker="赵金锁")
     reader = Client()
     reader.force_login(an_account(Role.SYSTEM, None))
     answer = reader.post(f"{LIST}export/?town={town.code}")
-    book = tmp_path / "b.xlsx"
-    book.write_bytes(b"".join(answer.streaming_content))  # type: ignore[attr-defined]
-    shared = ZipFile(book).read("xl/worksheets/sheet1.xml").decode()
+    workbook_file = tmp_path / "b.xlsx"
+    workbook_file.write_bytes(b"".join(answer.streaming_content))  # type: ignore[attr-defined]
+    shared = ZipFile(workbook_file).read("xl/worksheets/sheet1.xml").decode()
     assert "反映内容" in shared
     assert "赵金锁" not in shared
     assert reader.post(f"{LIST}bulk/?town={town.code}", {"do": "void"}).status_code == 403
@@ -180,11 +180,11 @@ def test_ticked_rows_are_made_void_with_a_reason(clerk: Client, town: Township) 
     assert (row.standing, row.remark) == (other.standing, "")
 
 
-def test_nothing_ticked_says_what_to_do(clerk: Client) -> None:
+def test_bulk_action_without_selection_shows_a_hint(clerk: Client) -> None:
     assert "还没有选中记录" in page(clerk, f"{LIST}bulk/")
 
 
-def test_no_facet_has_a_name_that_an_address_uses_otherwise() -> None:
+def test_facet_names_do_not_clash_with_url_parameters() -> None:
     taken = {*RESERVED_PARAMS, "page", "town", "year"}
     for register in REGISTERS:
         names = [facet.name for facet in build_facets(register)]

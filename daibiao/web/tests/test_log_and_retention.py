@@ -7,19 +7,19 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township, an_end, some_opinions
 from daibiao.households.models import Household, Pairing
 from daibiao.matters.models import Opinion
 from daibiao.money.actions import save_card
 from daibiao.money.models import BankCard
 from daibiao.places.models import Township
 from daibiao.places.parameter_values import ParameterInput, set_parameter
+from tests.support.builders import OPERATOR, a_deputy, a_township, an_end, some_opinions
 
 pytestmark = pytest.mark.django_db
 RETENTION = "/settings/retention/"
 
 
-def keep_for_two_years(town: Township, kind: str) -> None:
+def set_two_year_retention(town: Township, kind: str) -> None:
     wanted = ParameterInput(
         code=f"retention.{kind}_years", value=2, source="保管期限表", since=date(2025, 1, 1)
     )
@@ -31,14 +31,14 @@ def erase(clerk: Client, kind: str, keys: list[int], reason: str = "主席11月2
     return clerk.post(RETENTION, form, follow=True).text
 
 
-def test_only_what_is_due_and_selected_is_erased(clerk: Client, town: Township) -> None:
+def test_only_expired_and_selected_data_is_erased(clerk: Client, town: Township) -> None:
     due, unselected, recent, still_open = (r.pk for r in some_opinions(town, 4, date(2022, 3, 1)))
     closed = Opinion.objects.exclude(pk=still_open)
     closed.update(result="closed", resulted_on=date(2022, 12, 31))
     closed.filter(pk=recent).update(resulted_on=date(2023, 1, 1))
     assert "没有删除" in erase(clerk, "speakers", [due])
-    keep_for_two_years(town, "speakers")
-    keep_for_two_years(town, "voters")
+    set_two_year_retention(town, "speakers")
+    set_two_year_retention(town, "voters")
     assert "到期2条" in clerk.get(RETENTION).text
     assert "没有删除" in erase(clerk, "speakers", [due], reason=" ")
     assert "到期1条" in erase(clerk, "speakers", [due, recent, still_open])
@@ -51,7 +51,7 @@ def test_the_card_of_a_deputy_in_office_is_never_due(clerk: Client, town: Townsh
     former, serving = a_deputy(town), a_deputy(town, "李二梅")
     an_end(former.mandates.get(), date(2022, 6, 1))
     cards = [save_card(person=p, number="6" * 19, by=OPERATOR).pk for p in (former, serving)]
-    keep_for_two_years(town, "cards")
+    set_two_year_retention(town, "cards")
     erase(clerk, "cards", cards)
     assert BankCard.objects.get().person == serving
 
@@ -62,7 +62,7 @@ def test_a_household_that_is_still_paired_is_never_due(clerk: Client, town: Town
     for household in (former, paired):
         Pairing.objects.create(household=household, deputy=deputy, until=date(2022, 6, 1))
     Pairing.objects.create(household=paired, deputy=deputy, since=date(2022, 6, 1))
-    keep_for_two_years(town, "households")
+    set_two_year_retention(town, "households")
     erase(clerk, "households", [former.pk, paired.pk])
     assert {row.head for row in Household.objects.all()} == {f"匿名{former.pk}号", "周五"}
 

@@ -11,10 +11,10 @@ import time_machine
 from django.test import Client
 from django.utils import timezone
 
-from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.people.actions import grant, issue_code, require_password_change
 from daibiao.people.models import Identity, Login, Role, User
 from daibiao.people.rules import WRONG_CODES
+from tests.support.builders import OPERATOR, a_township, an_account
 from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
@@ -39,7 +39,7 @@ def text_of(answer: Any) -> str:
     return str(answer.content.decode())
 
 
-def test_a_preview_in_a_chat_uses_nothing_up(deputy: User) -> None:
+def test_opening_the_code_link_does_not_consume_it(deputy: User) -> None:
     code = issue_code(user=deputy, by=OPERATOR)
     for _ in range(3):
         assert "点一下就进去" in text_of(Client().get(f"/in/{code}/"))
@@ -47,7 +47,7 @@ def test_a_preview_in_a_chat_uses_nothing_up(deputy: User) -> None:
     assert enter(Client(), code).status_code == 302
 
 
-def test_the_page_tells_nobody_whether_a_code_is_good(deputy: User) -> None:
+def test_code_page_does_not_reveal_validity(deputy: User) -> None:
     code = issue_code(user=deputy, by=OPERATOR)
     masked = [
         re.sub(r'value="[^"]*"|登录码 [\d ]+', "", text_of(Client().get(f"/in/{tried}/")))
@@ -62,7 +62,7 @@ def test_copied_with_spaces_and_wide_digits(deputy: User) -> None:
     assert enter(Client(), f"{wide}-{code[8:]}").status_code == 302
 
 
-def test_the_second_slip_of_a_used_code_says_what_to_do(deputy: User) -> None:
+def test_used_code_page_shows_advice(deputy: User) -> None:
     code = issue_code(user=deputy, by=OPERATOR)
     phone = Client()
     enter(phone, code)
@@ -72,7 +72,7 @@ def test_the_second_slip_of_a_used_code_says_what_to_do(deputy: User) -> None:
     assert enter(phone, code).url == "/m/"  # pressed twice
 
 
-def test_the_phone_stays_in_for_months_and_not_for_ever(deputy: User) -> None:
+def test_code_login_lasts_months_and_then_expires(deputy: User) -> None:
     phone, now = phone_of(deputy), timezone.now()
     for days in (150, 300):
         with time_machine.travel(now + timedelta(days=days)):
@@ -81,7 +81,7 @@ def test_the_phone_stays_in_for_months_and_not_for_ever(deputy: User) -> None:
         assert phone.get("/m/").headers["Location"] == "/login/?next=%2Fm%2F"
 
 
-def test_no_password_is_asked_of_who_never_had_one(deputy: User) -> None:
+def test_code_only_account_is_never_asked_for_a_password(deputy: User) -> None:
     require_password_change(user=deputy, by=OPERATOR)
     deputy.set_unusable_password()
     deputy.save()
@@ -91,7 +91,7 @@ def test_no_password_is_asked_of_who_never_had_one(deputy: User) -> None:
     assert "再给一张登录小条才能进来" in phone.get("/m/me/").content.decode()
 
 
-def test_guessing_ends_soon_and_begins_anew_after_a_while(deputy: User) -> None:
+def test_code_guessing_is_locked_out_temporarily(deputy: User) -> None:
     code, client = issue_code(user=deputy, by=OPERATOR), Client()
     for _ in range(WRONG_CODES):
         assert enter(client, "1" * 12).status_code == 422
@@ -122,7 +122,7 @@ def test_the_deputy_ends_the_other_phone(deputy: User) -> None:
     assert new.get("/m/").status_code == 200
 
 
-def test_who_becomes_a_clerk_is_no_longer_in_by_the_slip(deputy: User) -> None:
+def test_code_login_ends_when_the_deputy_becomes_a_clerk(deputy: User) -> None:
     phone, town = phone_of(deputy), deputy.identities.get().township
     grant(identity=Identity(user=deputy, role=Role.CLERK, township=town), by=OPERATOR)
     assert phone.get("/").status_code != 200
@@ -143,7 +143,7 @@ def test_the_clerk_prints_a_sheet_for_all(deputy: User) -> None:
     assert "手机已登录" in unindented(text_of(clerk.get("/settings/accounts/codes/")))
 
 
-def test_nobody_chosen_is_said(deputy: User) -> None:
+def test_issuing_codes_without_a_selection_shows_a_hint(deputy: User) -> None:
     clerk = Client()
     clerk.force_login(an_account(Role.CLERK, deputy.identities.get().township))
     answer = clerk.post("/settings/accounts/codes/", {}, follow=True)

@@ -15,7 +15,6 @@ from django.test import Client
 
 from daibiao.congress.models import AgendaItem, Candidate, Session, Sitting, Voices, Vote
 from daibiao.congress.results import result_of
-from daibiao.demo.builders import OPERATOR, a_session, a_township, an_account
 from daibiao.entries.roll import presences
 from daibiao.entries.roll_call import SubmittedRoll, save_roll
 from daibiao.events.actions import Mark
@@ -31,6 +30,7 @@ from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.registers.row_creation import record
 from daibiao.session_papers.output import meetings_held
 from daibiao.supervision.models import LivelihoodProject
+from tests.support.builders import OPERATOR, a_session, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 MORNING = datetime.fromisoformat("2026-01-20T08:30:00+08:00")
@@ -135,7 +135,7 @@ def test_a_session_from_the_first_name_to_the_list_for_the_bank(day: Day) -> Non
     assert Outing.objects.filter(back_at=None).count() == 1
     must_be_elected(day, election)
     assert day.say("close/", 120) == ""
-    must_stand_in_the_books(day)
+    assert_registers_updated(day)
     must_be_counted(day)
     assert Bill.objects.get().result == "adopted"
     assert AgendaItem.objects.get(pk=budget.pk).number == "〔2026〕1号"
@@ -157,7 +157,7 @@ def must_be_elected(day: Day, election: AgendaItem) -> None:
     assert "已经选满" in day.vote(election, issued=1, returned=1)
 
 
-def must_stand_in_the_books(day: Day) -> None:
+def assert_registers_updated(day: Day) -> None:
     session = Session.objects.get(pk=day.session.pk)
     assert (session.due, session.present) == (65, 58)
     assert [str(resolution) for resolution in session.resolutions.all()] == ["关于预算的决议"]
@@ -193,17 +193,17 @@ def must_lie_in_the_folder(day: Day) -> None:
     assert "实到58人" in after
     assert "2026年2月9日前公开" in after
     folder = day.client.get(f"/meetings/{day.event.pk}/after/folder/")
-    names = " ".join(ZipFile(BytesIO(whole(folder))).namelist())
+    names = " ".join(ZipFile(BytesIO(response_bytes(folder))).namelist())
     assert "会议记录" in names
     assert "关于预算的决议" in names
     assert list(meetings_held(day.town, 2026)) == [day.event]  # the archive has them too
 
 
-def whole(answer: object) -> bytes:
+def response_bytes(answer: object) -> bytes:
     return b"".join(answer.streaming_content)  # type: ignore[attr-defined]
 
 
-def test_who_came_without_a_wage_is_paid_once(day: Day) -> None:
+def test_attendee_without_a_fixed_wage_is_paid_once(day: Day) -> None:
     since = MORNING.date().replace(month=1, day=1)
     wanted = ParameterInput(
         code="subsidy.per_day", value=80, source="主席团〔2025〕2号", since=since
@@ -233,8 +233,8 @@ def test_who_came_without_a_wage_is_paid_once(day: Day) -> None:
     standings = Subsidy.objects.filter(deputy=day.persons[0]).order_by("pk")
     assert [row.standing for row in standings] == ["cancelled", "planned"]
     bank = day.client.post(f"{address}bank/", {"anyway": "1"})
-    assert whole(bank).startswith(b"PK")
-    assert whole(day.client.get(f"{address}sign/")).startswith(b"%PDF")
+    assert response_bytes(bank).startswith(b"PK")
+    assert response_bytes(day.client.get(f"{address}sign/")).startswith(b"%PDF")
     assert "6228480000000000017" not in day.client.get(address).content.decode()
 
 
@@ -273,7 +273,7 @@ def test_a_later_round_that_does_not_follow_is_refused(day: Day) -> None:
     assert result_of(AgendaItem.objects.get(pk=item.pk)).next.turn == "tie"  # equal again
 
 
-def test_projects_chosen_by_ballot_come_back_to_their_book(day: Day) -> None:
+def test_ballot_results_are_written_to_the_project_register(day: Day) -> None:
     for name in ("修路", "路灯", "水渠"):
         LivelihoodProject.objects.create(township=day.town, name=name, candidate=True)
     form = {

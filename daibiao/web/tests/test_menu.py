@@ -9,9 +9,9 @@ import pytest
 from django.core.cache import cache
 from django.test import Client
 
-from daibiao.demo.builders import a_township, an_account
 from daibiao.people.models import Role
 from daibiao.web.desk.menu import MENU
+from tests.support.builders import a_township, an_account
 
 pytestmark = pytest.mark.django_db
 EIGHT = ["今天", "台账", "办理", "会议", "代表", "代表之家", "计划", "报告"]
@@ -28,7 +28,7 @@ STANDS_UNDER = {
 }
 
 
-def words(elements: list[Any]) -> list[str]:
+def labels(elements: list[Any]) -> list[str]:
     return ["".join(element.itertext()).strip() for element in elements]
 
 
@@ -39,17 +39,17 @@ def test_each_page_stands_under_its_entry_and_the_entry_is_open() -> None:
     for address, (entry, part) in STANDS_UNDER.items():
         page = html5lib.parse(client.get(address).content, namespaceHTMLElements=False)
         side = next(nav for nav in page.iter("nav") if "side" in nav.get("class", "").split())
-        assert words(side.findall("details/summary")) == EIGHT
-        opened = words(side.findall("details[@open]/summary"))
-        current = words(side.findall(".//*[@aria-current]"))
+        assert labels(side.findall("details/summary")) == EIGHT
+        opened = labels(side.findall("details[@open]/summary"))
+        current = labels(side.findall(".//*[@aria-current]"))
         assert (opened, current) == ([entry] * bool(entry), [part] * bool(part)), address
 
 
-def test_every_line_has_an_address() -> None:
+def test_every_menu_item_has_a_url() -> None:
     assert [part.label for entry in MENU for part in entry.parts if not part.address] == []
 
 
-def test_the_beginning_leaves_the_menu_when_it_is_done(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_onboarding_leaves_the_menu_when_finished(monkeypatch: pytest.MonkeyPatch) -> None:
     town = a_township()
     client = Client()
     client.force_login(an_account(Role.CLERK, town))

@@ -11,7 +11,6 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_township, an_account
 from daibiao.matters.models import Suggestion
 from daibiao.messages import addresses
 from daibiao.messages.actions import notify_users
@@ -21,6 +20,7 @@ from daibiao.people.models import HandlingUnit, Role
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record, record_all
 from daibiao.reminders.models import Urging
+from tests.support.builders import OPERATOR, a_deputy, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -37,7 +37,7 @@ FORM = {
 
 
 @pytest.fixture(autouse=True)
-def leads(settings: Settings, monkeypatch: pytest.MonkeyPatch) -> None:
+def allow_loopback_channels(settings: Settings, monkeypatch: pytest.MonkeyPatch) -> None:
     """The operator allows this machine's own servers; any other name is asked of nobody."""
     inner = (ip_network("127.0.0.0/8"),)
     settings.CONFIGURATION = replace(settings.CONFIGURATION, inner_channels=inner)
@@ -57,7 +57,7 @@ def clerk(town: Township) -> Client:
     return client
 
 
-def test_what_is_not_chosen_yet_is_said_in_words(clerk: Client) -> None:
+def test_empty_select_shows_a_chinese_prompt(clerk: Client) -> None:
     page = clerk.get(f"{HERE}new/").content.decode()
     assert "请选择</option>" in page
     assert "---" not in page
@@ -73,7 +73,7 @@ def test_a_channel_is_set_up_tried_and_its_result_stands_below(clerk: Client) ->
     assert "试发" in service.taken[0]
 
 
-def test_what_was_not_sent_says_why_and_can_be_sent_again(clerk: Client) -> None:
+def test_failed_delivery_shows_its_reason_and_a_retry_button(clerk: Client) -> None:
     with robots() as service:
         clerk.post(f"{HERE}new/", FORM | {"address": f"{service.address}/wecom?key=wrong"})
         page = clerk.post(f"{HERE}{Channel.objects.get().pk}/try/", follow=True).content.decode()
@@ -91,7 +91,7 @@ def test_the_secret_address_is_never_shown_and_stays_when_left_empty(clerk: Clie
     assert (channel.name, channel.address) == ("镇工作群", "https://example.cn/?key=zhima-kaimen")
 
 
-def test_mail_needs_somebody_who_receives_it(clerk: Client) -> None:
+def test_mail_channel_needs_a_recipient(clerk: Client) -> None:
     form = FORM | {"means": "mail", "address": "smtp.example.cn:465"}
     assert "写上接收人" in clerk.post(f"{HERE}new/", form).content.decode()
     assert not Channel.objects.exists()
@@ -107,7 +107,7 @@ def test_news_are_counted_in_the_menu_until_they_are_read(town: Township) -> Non
     assert "/account/notices/" not in client.get("/late/").json()
 
 
-def test_a_unit_without_an_account_cannot_be_told_and_the_thing_stays_due(
+def test_urging_a_unit_without_an_account_by_message_is_refused(
     town: Township, clerk: Client
 ) -> None:
     unit = HandlingUnit(township=town, name="派出所")

@@ -12,7 +12,6 @@ import pytest
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.demo.builders import OPERATOR, a_deputy, a_home, a_training
 from daibiao.documents.pdf import NoChineseFont
 from daibiao.ops import network
 from daibiao.ops.address_change import pending_papers
@@ -21,6 +20,7 @@ from daibiao.places.queries import period_of
 from daibiao.walls.actions import print_board
 from daibiao.walls.annual_poster import build_poster
 from daibiao.walls.queries import stale_boards
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_training
 
 pytestmark = pytest.mark.django_db
 PAGE = "/settings/network/"
@@ -126,7 +126,7 @@ def test_a_new_address_lists_the_papers_to_reprint(clerk: Client, town: Township
     assert "要重印" not in clerk.get(PAGE).text
 
 
-def test_what_cannot_work_is_not_saved(clerk: Client) -> None:
+def test_invalid_network_settings_are_not_saved(clerk: Client) -> None:
     for ip in ("", "127.0.0.1", "192.168.1.9", "[办公室"):
         assert choose(clerk, "office", ip=ip).status_code == 422
     for address in ("", "http://jia.example.cn", "https://10.0.0.8", f"{PUBLIC}/jia"):

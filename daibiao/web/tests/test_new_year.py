@@ -13,8 +13,6 @@ from django.test import Client
 from daibiao.api.actions import issue
 from daibiao.api.models import Scope
 from daibiao.catalogue import BY_SLUG, REGISTERS
-from daibiao.demo import builders
-from daibiao.demo.builders import OPERATOR, an_account, some_opinions
 from daibiao.entries.form_fields import InputType, get_form_fields
 from daibiao.entries.form_parser import parse_form
 from daibiao.entries.lookups import TownLookups
@@ -31,6 +29,8 @@ from daibiao.plans.models import PlanItem
 from daibiao.registers.row_creation import record
 from daibiao.rollup.models import Circular
 from daibiao.supervision.models import SpecialReport
+from tests.support import builders
+from tests.support.builders import OPERATOR, an_account, some_opinions
 from tests.support.html import unindented
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2027-01-04")]
@@ -120,7 +120,7 @@ def test_the_date_understood_is_stored_and_shown(clerk: Client, typed: str, day:
     assert Opinion.objects.get().received_on == day
 
 
-def test_in_last_years_books_the_form_asks(clerk: Client) -> None:
+def test_ambiguous_date_is_asked_about_when_last_year_is_selected(clerk: Client) -> None:
     clerk.get("/?year=2026")
     page = clerk.post(NEW_OPINION, {"received_on": "1月4日", "content": "路灯不亮"}).text
     assert re.findall('value="received_on=([^"]*)"', page) == ["2026年1月4日", "2027年1月4日"]
@@ -129,11 +129,20 @@ def test_in_last_years_books_the_form_asks(clerk: Client) -> None:
 
 def test_every_register_reads_its_own_date_by_the_same_rule(town: Township) -> None:
     known = TownLookups(town, 2027)
-    for book in (book for book in REGISTERS if book.day and not book.is_roll):
+    for each_register in (
+        each_register
+        for each_register in REGISTERS
+        if each_register.day and not each_register.is_roll
+    ):
         for text, day in (("1月4日", TODAY), ("12月30日", date(2026, 12, 30))):
-            assert parse_form(book.slug, {book.day: text}, known, TODAY).values[book.day] == day
-        ahead = parse_form(book.slug, {book.day: "2027-06-02"}, known, TODAY)
-        assert ahead.is_right == bool(book.event_kind), book.slug
+            assert (
+                parse_form(each_register.slug, {each_register.day: text}, known, TODAY).values[
+                    each_register.day
+                ]
+                == day
+            )
+        ahead = parse_form(each_register.slug, {each_register.day: "2027-06-02"}, known, TODAY)
+        assert ahead.is_right == bool(each_register.event_kind), each_register.slug
 
 
 def test_every_deadline_column_takes_the_next_such_day(town: Township) -> None:

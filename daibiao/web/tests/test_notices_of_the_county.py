@@ -7,11 +7,11 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from daibiao.demo.builders import OPERATOR, a_county, a_township, an_account
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.rollup.circulars import send_circular
 from daibiao.rollup.models import Circular, Receipt
+from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -27,13 +27,13 @@ def client_of(role: Role, town: Township) -> Client:
     return client
 
 
-def test_what_is_missing_is_said_at_its_place(town: Township) -> None:
+def test_invalid_notice_shows_field_errors(town: Township) -> None:
     officer = client_of(Role.COUNTY, town)
     answer = officer.post("/county/notices/new/", {"title": "", "words": "", "due_on": "2月30日"})
     assert answer.status_code == 422
     page = answer.content.decode()
-    for words in ("请写标题", "请写要告诉乡镇什么", "没有“2月30日”这一天", "请选要发给哪些乡镇"):
-        assert words in page
+    for message in ("请写标题", "请写要告诉乡镇什么", "没有“2月30日”这一天", "请选要发给哪些乡镇"):
+        assert message in page
     passed = {"title": "通知", "words": "请看。", "due_on": "2020-01-01", "towns": [town.pk]}
     assert "这一天已经过了" in officer.post("/county/notices/new/", passed).content.decode()
     assert not Circular.objects.exists()

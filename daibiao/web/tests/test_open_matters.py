@@ -17,14 +17,6 @@ from django.utils.html import strip_tags
 from daibiao.congress.models import DeputyReport, IssuedPaper
 from daibiao.consents.actions import grant_consent
 from daibiao.consents.models import Consent
-from daibiao.demo.builders import (
-    OPERATOR,
-    a_home,
-    a_session,
-    a_village,
-    an_end,
-    some_opinions,
-)
 from daibiao.demo.photos import PICTURES
 from daibiao.documents.reader import read as read_document
 from daibiao.dossier.models import Acknowledgement, Announcement, Handout
@@ -46,6 +38,7 @@ from daibiao.reminders.worklists import open_in_town
 from daibiao.session_papers.actions import issue_paper
 from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.supervision.models import LivelihoodProject, SpecialReport
+from tests.support.builders import OPERATOR, a_home, a_session, a_village, an_end, some_opinions
 from tests.support.five_roles import Roles, read, submit
 from tests.support.html import unindented
 
@@ -67,14 +60,14 @@ def inbox(client: Client) -> str:
     return read(client, "/account/notices/")
 
 
-def door(roles: Roles) -> str:
+def public_path(roles: Roles) -> str:
     return Door.objects.get_or_create(home=a_home(roles.town), defaults={"token": "abcdefgh"})[
         0
     ].path
 
 
 def test_a_new_opinion_heads_the_lists_with_its_own_village(roles: Roles) -> None:
-    form = f"{door(roles)}say/"
+    form = f"{public_path(roles)}say/"
     assert "<option selected>柳湾村" in read(roles.villager, form)
     roles.suggestion(received_on=MARCH, handed_over_on=MARCH)
     submit(roles.villager, form, words="水渠塌了。", village="上堡村")
@@ -139,7 +132,7 @@ def test_the_villager_sees_the_work_and_may_object_by_voice(roles: Roles) -> Non
     assert "<audio" in read(roles.unit, units)
 
 
-def test_lateness_and_urging_are_said_in_words(roles: Roles) -> None:
+def test_lateness_and_urging_are_shown_as_text(roles: Roles) -> None:
     handed = date(2025, 8, 8)
     paper = roles.suggestion(received_on=handed, handed_over_on=handed, lead_unit=roles.handler)
     roles.clerk.post(
@@ -153,12 +146,12 @@ def test_lateness_and_urging_are_said_in_words(roles: Roles) -> None:
         },
     )
     page = read(roles.unit, "/unit/")
-    assert all(words in page for words in ("逾期 12 天", "已催办", "1 条未读"))
+    assert all(expected in page for expected in ("逾期 12 天", "已催办", "1 条未读"))
     assert paper.title in inbox(roles.unit)
     assert "逾期 12 天" in read(roles.deputy, "/m/")
 
 
-def test_the_backlog_is_silent_and_settling_it_leaves_past_figures(roles: Roles) -> None:
+def test_bulk_settling_the_backlog_keeps_past_figures(roles: Roles) -> None:
     old = some_opinions(roles.town, 3, date(2024, 12, 5))
     Opinion.objects.update(deputy=roles.person)
     figures = [figure for code, figure in BY_CODE.items() if code.startswith("opinions.")]
@@ -318,7 +311,7 @@ def test_contacts_and_the_fields_of_a_reply_reach_the_deputy(roles: Roles) -> No
         obstacle="属于县道",
     )
     page = read(roles.deputy, f"/m/suggestions/{paper.pk}/")
-    assert all(words in page for words in ("到桥头看过", "现场督办", "青建函3号", "属于县道"))
+    assert all(expected in page for expected in ("到桥头看过", "现场督办", "青建函3号", "属于县道"))
     assert "青建函3号" in read_document(b"".join(roles.unit.get(f"{units}letter/")))
     assert paper.title in inbox(roles.deputy)
 
@@ -343,7 +336,7 @@ def test_the_public_page_names_referrals_and_published_letters(roles: Roles) -> 
         row=opinion,
         by=OPERATOR,
     )
-    page = read(roles.villager, door(roles))
+    page = read(roles.villager, public_path(roles))
     assert "已转出 <b>1</b>" in page
     assert "答复、说明" not in page
     assert opinion.content in page
@@ -361,7 +354,7 @@ def test_an_ended_mandate_shows_its_ground(roles: Roles) -> None:
     assert "代表法第六十二条" in read(roles.clerk, f"/registers/mandate-changes/{change.pk}/")
 
 
-def test_the_share_of_reporting_deputies_starts_anew_with_a_term(roles: Roles) -> None:
+def test_share_of_reporting_deputies_resets_with_a_term(roles: Roles) -> None:
     event = Event(township=roles.town, kind="deputy_report", title="述职", held_on=MARCH)
     record(row=DeputyReport(event=event, deputy=roles.person), by=OPERATOR)
     Term.objects.create(township=roles.town, level="township", number=19, began_on=TODAY)

@@ -19,9 +19,6 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from daibiao.demo.builders import (
-    OPERATOR,
-)
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
@@ -33,6 +30,7 @@ from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
 from daibiao.registers.status import Party, Status
 from daibiao.reminders.worklists import open_in_town
+from tests.support.builders import OPERATOR
 from tests.support.counted_states import COUNTED_STATES
 from tests.support.five_roles import Roles, read, submit
 
@@ -202,7 +200,7 @@ class Handling(RuleBasedStateMachine):
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("book", ["opinions", "suggestions", "disputes"])
-def test_an_open_matter_is_never_unseen(book: str) -> None:
+def test_open_matter_is_always_on_its_holders_list(book: str) -> None:
     roles = Roles()
     limits = settings(
         settings.get_profile("slow"),

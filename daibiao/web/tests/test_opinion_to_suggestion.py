@@ -7,12 +7,12 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.demo.builders import OPERATOR
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
 from daibiao.web.public.receipt import build_progress
+from tests.support.builders import OPERATOR
 
 pytestmark = pytest.mark.django_db
 

@@ -1,4 +1,4 @@
-"""Beside the steps of an opinion: merged, handled anew, told together, kept secret."""
+"""Opinion pages: merging, rework, bulk feedback and confidentiality."""
 
 from __future__ import annotations
 
@@ -8,13 +8,13 @@ import pytest
 from django.test import Client
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_township, an_account, some_opinions
 from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.models import Opinion, Rework
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
 from daibiao.slips.models import Slip
+from tests.support.builders import OPERATOR, a_township, an_account, some_opinions
 
 pytestmark = pytest.mark.django_db
 DAY = date(2025, 3, 20)
@@ -27,16 +27,16 @@ def town() -> Township:
 
 @pytest.fixture
 def clerk(town: Township) -> Client:
-    return of(Role.CLERK, town)
+    return client_for(Role.CLERK, town)
 
 
-def of(role: Role, town: Township) -> Client:
+def client_for(role: Role, town: Township) -> Client:
     client = Client()
     client.force_login(an_account(role, town))
     return client
 
 
-def resulted(town: Township, count: int = 1, **fields: object) -> list[Opinion]:
+def opinions_with_result(town: Township, count: int = 1, **fields: object) -> list[Opinion]:
     rows = some_opinions(town, count)
     values = {"result": Result.CLOSED, "resulted_on": DAY, "handed_over_on": DAY} | fields
     for row in rows:
@@ -64,8 +64,8 @@ def test_one_is_merged_into_the_other_and_taken_out_again(clerk: Client, town: T
     assert other.merged_into is None
 
 
-def test_what_was_not_done_well_is_done_again_and_again(clerk: Client, town: Township) -> None:
-    (row,) = resulted(town)
+def test_opinion_can_be_reworked_repeatedly(clerk: Client, town: Township) -> None:
+    (row,) = opinions_with_result(town)
     here = f"/opinions/{row.pk}/anew/"
     clerk.post(here, {"why": "又坏了", "on": "2025-04-01"})
     first = Rework.objects.get()
@@ -82,10 +82,10 @@ def test_what_was_not_done_well_is_done_again_and_again(clerk: Client, town: Tow
     assert (row.result, row.resulted_on) == (Result.CLOSED, DAY)
 
 
-def test_who_has_a_telephone_is_called_the_village_hears_the_rest(
+def test_feedback_page_lists_phone_calls_and_village_announcements(
     clerk: Client, town: Township
 ) -> None:
-    called, heard = resulted(town, 2)
+    called, heard = opinions_with_result(town, 2)
     heard.phone, heard.answer = "", "灯都亮了"
     record(row=heard, by=OPERATOR)
     text = page(clerk, "/opinions/telling/")
@@ -98,9 +98,9 @@ def test_who_has_a_telephone_is_called_the_village_hears_the_rest(
     assert (heard.told_by, called.told_by) == ("wall", "")
 
 
-def test_who_asked_for_secrecy_is_known_to_the_clerk_alone(clerk: Client, town: Township) -> None:
-    (row,) = resulted(town, secret=True)
-    presidium, here = of(Role.PRESIDIUM, town), f"/registers/opinions/{row.pk}/"
+def test_confidential_speaker_is_visible_to_the_clerk_only(clerk: Client, town: Township) -> None:
+    (row,) = opinions_with_result(town, secret=True)
+    presidium, here = client_for(Role.PRESIDIUM, town), f"/registers/opinions/{row.pk}/"
     for client in (clerk, presidium):
         for path in ("/registers/opinions/", here, f"{here}edit/"):
             assert "赵" not in page(client, path)
@@ -114,15 +114,15 @@ def test_who_asked_for_secrecy_is_known_to_the_clerk_alone(clerk: Client, town: 
     assert Entry.objects.filter(verb="show", row=row.pk).exists()
 
 
-def test_who_no_longer_asks_for_secrecy_is_named_again(town: Township) -> None:
-    (row,) = resulted(town, secret=True)
+def test_clearing_confidentiality_restores_the_speaker(town: Township) -> None:
+    (row,) = opinions_with_result(town, secret=True)
     row.secret = False
     record(row=row, by=OPERATOR)
     assert (row.speaker, row.phone, row.hidden_speaker) == ("赵金锁", "13800001234", "")
 
 
 def test_a_lost_slip_is_replaced_and_the_old_number_dies(clerk: Client, town: Township) -> None:
-    (row,) = resulted(town)
+    (row,) = opinions_with_result(town)
     first = clerk.post(f"/opinions/{row.pk}/slip/")["Location"]
     second = clerk.post(f"/opinions/{row.pk}/slip/")["Location"]
     assert Slip.objects.count() == 1

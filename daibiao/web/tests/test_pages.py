@@ -8,7 +8,15 @@ import pytest
 from django.test import Client
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.demo.builders import (
+from daibiao.exchange.models import Did, ImportBatch, ImportedRow
+from daibiao.matters.kinds.disputes import Dispute, DisputeKind
+from daibiao.matters.models import Suggestion
+from daibiao.people.models import Role
+from daibiao.places.actions import set_report_year
+from daibiao.places.models import ReportYear, Township
+from daibiao.registers.row_creation import record
+from daibiao.registers.standing import Standing
+from tests.support.builders import (
     OPERATOR,
     a_county,
     a_deputy,
@@ -19,14 +27,6 @@ from daibiao.demo.builders import (
     some_opinions,
     some_visits,
 )
-from daibiao.exchange.models import Did, ImportBatch, ImportedRow
-from daibiao.matters.kinds.disputes import Dispute, DisputeKind
-from daibiao.matters.models import Suggestion
-from daibiao.people.models import Role
-from daibiao.places.actions import set_report_year
-from daibiao.places.models import ReportYear, Township
-from daibiao.registers.row_creation import record
-from daibiao.registers.standing import Standing
 
 pytestmark = pytest.mark.django_db
 
@@ -62,7 +62,7 @@ def test_an_empty_office_has_pages_too(clerk: Client) -> None:
 
 
 @pytest.mark.parametrize("address", ["/", "/due/"])
-def test_who_only_reads_is_led_to_no_closed_door(address: str) -> None:
+def test_reader_sees_no_links_to_forbidden_pages(address: str) -> None:
     town = a_township(county=a_county())
     for day in (date(2025, 3, 4), date(2025, 11, 18)):
         paper = Suggestion(township=town, title=f"修桥{day}", received_on=day)
@@ -107,7 +107,9 @@ def test_a_rate_shows_its_two_parts(clerk: Client) -> None:
     assert 'href="/figures/villages.total/"' in shown
 
 
-def test_long_lists_have_pages_and_no_page_is_outside(clerk: Client, town: Township) -> None:
+def test_long_lists_are_paginated_and_page_numbers_stay_in_range(
+    clerk: Client, town: Township
+) -> None:
     some_opinions(town, 51)
     assert "第 1–50 条，共 51 条" in page(clerk, "/registers/opinions/")
     for asked in ("2", "3", "99999999999999"):
@@ -134,7 +136,7 @@ def test_a_search_finds_words_and_linked_names_but_no_residents(
     assert "共 0 条" in page(clerk, "/registers/opinions/", q="13800001234")
 
 
-def test_what_is_typed_is_never_run(clerk: Client) -> None:
+def test_search_input_is_escaped(clerk: Client) -> None:
     assert "<script>alert" not in page(clerk, "/registers/opinions/", q="<script>alert(1)</script>")
 
 
@@ -158,7 +160,7 @@ def test_residents_are_masked_everywhere(clerk: Client, town: Township) -> None:
     assert "13800001234" not in shown
 
 
-def test_a_dispute_is_told_by_village_and_kind_and_not_by_its_facts(
+def test_dispute_is_listed_by_village_and_kind_without_its_facts(
     clerk: Client, town: Township
 ) -> None:
     village = a_village(town)
@@ -188,7 +190,7 @@ def test_rows_of_other_years_are_a_click_away(clerk: Client, town: Township) -> 
 
 
 @pytest.mark.parametrize("address", ["/figures/nix/", "/registers/nix/", "/nix"])
-def test_what_is_not_there_is_said_in_words(clerk: Client, address: str) -> None:
+def test_unknown_page_gets_a_readable_404(clerk: Client, address: str) -> None:
     answer = clerk.get(address)
     assert answer.status_code == 404
     assert "没有这一页" in answer.content.decode()
@@ -209,7 +211,7 @@ def test_a_page_has_no_style_and_no_script_inside(clerk: Client, town: Township)
         assert "<script>" not in shown
 
 
-def test_what_breaks_is_said_in_words_and_shows_nothing_inside(
+def test_server_error_page_hides_exception_details(
     clerk: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def broken(*_: object) -> None:
@@ -223,12 +225,12 @@ def test_what_breaks_is_said_in_words_and_shows_nothing_inside(
     assert "geheim" not in answer.content.decode()
 
 
-def test_a_form_that_waited_too_long_is_explained() -> None:
+def test_expired_form_is_explained() -> None:
     answer = Client(enforce_csrf_checks=True).post("/login/", {"username": "x", "password": "y"})
     assert answer.status_code == 403
     assert "页面放得太久" in answer.content.decode()
 
 
-def test_a_year_that_nobody_keeps_is_not_opened(clerk: Client) -> None:
+def test_year_without_data_is_not_opened(clerk: Client) -> None:
     for asked in ("1999", "二〇二五", "99999999", ""):
         assert "2025年" in page(clerk, "/", year=asked)

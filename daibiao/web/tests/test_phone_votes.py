@@ -14,10 +14,10 @@ from daibiao.congress.actions import WrongMeetingState
 from daibiao.congress.models import Candidate, PhonePoll, PollTotal, PollVoter, Vote
 from daibiao.congress.preparation import delete_item, save_item
 from daibiao.congress.results import result_of
-from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.people.models import Identity, Role, User
 from daibiao.web.saved_input import capture_input
 from daibiao.web.tests.test_meeting import MORNING, Day
+from tests.support.builders import OPERATOR, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -157,7 +157,7 @@ def test_projects_are_chosen_by_the_merged_count(hall: Hall) -> None:
     assert Vote.objects.get().present == 60
 
 
-def test_nobody_is_elected_by_phone(hall: Hall) -> None:
+def test_phone_voting_is_refused_for_elections_and_named_votes(hall: Hall) -> None:
     slate = hall.item(title="选举主席团", deciding="question", way="hands", topic="presidium")
     for item in (hall.election(), slate, hall.item(title="记名", deciding="question", way="named")):
         hall.motion = item

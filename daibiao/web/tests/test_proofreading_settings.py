@@ -6,13 +6,13 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.builders import a_county, a_township
 from daibiao.lib.periods import Period
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.proofreading.run import proofread
 from daibiao.reports.queries import wanted
 from daibiao.web.tests.test_settings import logged_in, seen_in, text_of
+from tests.support.builders import a_county, a_township
 from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db

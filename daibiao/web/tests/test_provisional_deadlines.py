@@ -9,7 +9,6 @@ import pytest
 import time_machine
 from django.test import Client
 
-from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.matters.models import Opinion
 from daibiao.matters.workday_deadlines import SCREEN
 from daibiao.messages.models import Notice
@@ -20,6 +19,7 @@ from daibiao.registers.row_creation import record
 from daibiao.reminders.digest import build_message, build_sheet
 from daibiao.reminders.notifications import notify_deputies
 from daibiao.reminders.queries import dues_on
+from tests.support.builders import OPERATOR, a_township, an_account
 
 TODAY = date(2027, 2, 20)
 
@@ -49,7 +49,7 @@ def opinion(db: None, client: Client) -> Iterator[Opinion]:
         ("/calendar/?month=2027-01", "到期：（暂定）水渠漏水", "到期：水渠漏水"),
     ],
 )
-def test_it_is_overdue_and_marked_and_then_follows_the_notice(
+def test_provisional_deadline_is_marked_and_updated_by_the_notice(
     client: Client, opinion: Opinion, address: str, provisional: str, final: str
 ) -> None:
     assert provisional in client.get(address.format(opinion.pk)).text

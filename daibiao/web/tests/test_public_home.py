@@ -1,4 +1,4 @@
-"""The page behind the code: what came of people's words and reports, and nobody's name in it."""
+"""A home's public page shows outcomes and reports without names."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from django.test import Client
 from django.utils import timezone
 
 from daibiao.consents.queries import shown_in
-from daibiao.demo.builders import OPERATOR, a_home, a_township, a_village, an_account
 from daibiao.matters.kinds.opinion_choices import Result, Route, Topic
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role
@@ -17,6 +16,7 @@ from daibiao.places.models import Door, Township
 from daibiao.registers.row_creation import record
 from daibiao.reports.models import Publication
 from daibiao.web.public.views import summarize_opinions
+from tests.support.builders import OPERATOR, a_home, a_township, a_village, an_account
 from tests.support.url_examples import an_edition
 
 pytestmark = pytest.mark.django_db
@@ -53,7 +53,7 @@ def page(address: str = HERE) -> str:
     return str(Client().get(address).content.decode())
 
 
-def test_what_came_of_words_without_the_words(town: Township) -> None:
+def test_public_page_shows_outcomes_without_opinion_text(town: Township) -> None:
     record_opinion(town)
     record_opinion(town, done=False)
     text = page()
@@ -62,7 +62,7 @@ def test_what_came_of_words_without_the_words(town: Township) -> None:
     assert "赵金锁" not in text
 
 
-def test_secret_words_are_counted_and_not_shown(town: Township) -> None:
+def test_confidential_opinions_are_counted_but_not_listed(town: Township) -> None:
     record_opinion(town, secret=True)
     outcome = summarize_opinions(town, timezone.localdate(), shown_in(town))
     assert (outcome.received, outcome.done, outcome.latest) == (1, 1, ())
@@ -84,7 +84,7 @@ def test_a_report_is_read_by_all_once_the_office_says_so(town: Township) -> None
     assert edition.name not in page()
 
 
-def test_the_report_of_another_town_is_not_behind_this_code(town: Township) -> None:
+def test_another_towns_report_is_not_served_by_this_code(town: Township) -> None:
     other = a_township("shuiyuan", "水源镇")
     shown = Publication.objects.create(edition=an_edition(other), published_on=timezone.localdate())
     assert Client().get(f"{HERE}reports/{shown.pk}/").status_code == 404

@@ -12,7 +12,6 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.demo.builders import OPERATOR, a_home, a_township, a_unit
 from daibiao.figures.count import count
 from daibiao.files.tests.samples import A_PDF, A_VOICE, a_photo
 from daibiao.lib.periods import Period
@@ -25,12 +24,13 @@ from daibiao.registers.standing import Standing
 from daibiao.slips import queries
 from daibiao.slips.models import Slip
 from daibiao.slips.rules import LIMIT_WITHOUT_PROOF
+from tests.support.builders import OPERATOR, a_home, a_township, a_unit
 from tests.support.url_examples import a_suggestion
 
 pytestmark = pytest.mark.django_db
-SAY = "/d/liuwan/say/"
+SUBMIT_URL = "/d/liuwan/say/"
 JSON = {"Accept": "application/json"}
-WORDS = "2社到学校的路灯有四盏不亮，找赵金锁，电话 09005550123"
+OPINION_TEXT = "2社到学校的路灯有四盏不亮，找赵金锁，电话 09005550123"
 
 
 @pytest.fixture
@@ -40,8 +40,8 @@ def villager(settings: Settings, tmp_path: Path) -> Client:
     return Client(enforce_csrf_checks=True)
 
 
-def say(villager: Client, **typed: object) -> Slip:
-    answer = villager.post(SAY, {"words": WORDS, "phone": "09005550123"} | typed)
+def submit_opinion(villager: Client, **typed: object) -> Slip:
+    answer = villager.post(SUBMIT_URL, {"words": OPINION_TEXT, "phone": "09005550123"} | typed)
     assert answer.status_code == 302
     return Slip.objects.get(code=answer["Location"].strip("/").rpartition("/")[2])
 
@@ -70,16 +70,16 @@ def counted(slip: Slip, *figures: str) -> list[object]:
 
 
 def test_a_program_gets_the_slip_as_json(villager: Client) -> None:
-    answer = villager.post(SAY, {"words": WORDS}, headers=JSON)
+    answer = villager.post(SUBMIT_URL, {"words": OPINION_TEXT}, headers=JSON)
     slip = Slip.objects.get()
     assert answer.json() == {"slip": slip.code, "follow": f"/slip/{slip.code}/"}
     assert villager.get(answer.json()["follow"]).status_code == 200
-    assert villager.post(SAY, {"words": WORDS}, headers=JSON).json() == answer.json()
+    assert villager.post(SUBMIT_URL, {"words": OPINION_TEXT}, headers=JSON).json() == answer.json()
 
 
-def test_nobody_is_followed_by_a_cookie(villager: Client) -> None:
-    slip = say(villager)
-    for page in ("/d/liuwan/", SAY, f"/slip/{slip.code}/", "/slip/"):
+def test_public_pages_set_no_cookies(villager: Client) -> None:
+    slip = submit_opinion(villager)
+    for page in ("/d/liuwan/", SUBMIT_URL, f"/slip/{slip.code}/", "/slip/"):
         assert not villager.get(page).cookies
     assert not villager.cookies
 
@@ -87,46 +87,48 @@ def test_nobody_is_followed_by_a_cookie(villager: Client) -> None:
 def test_photo_and_voice_come_along(villager: Client) -> None:
     photo = SimpleUploadedFile("灯.jpg", a_photo(), "image/jpeg")
     voice = SimpleUploadedFile("a.m4a", A_VOICE, "audio/mp4")
-    answer = villager.post(SAY, {"words": "", "photo": photo, "voice": voice}, headers=JSON)
+    answer = villager.post(SUBMIT_URL, {"words": "", "photo": photo, "voice": voice}, headers=JSON)
     assert answer.status_code == 200
 
 
-def test_what_is_wrong_is_said_and_the_words_stay(villager: Client) -> None:
+def test_invalid_submission_shows_errors_and_keeps_its_text(villager: Client) -> None:
     paper = SimpleUploadedFile("a.pdf", A_PDF, "application/pdf")
-    form = {"words": WORDS, "form": "kept-number", "photo": paper}
-    answer = villager.post(SAY, form)
+    form = {"words": OPINION_TEXT, "form": "kept-number", "photo": paper}
+    answer = villager.post(SUBMIT_URL, form)
     page = answer.content.decode()
     assert answer.status_code == 422
     assert "不是照片或录音" in page
-    assert WORDS in page
+    assert OPINION_TEXT in page
     assert 'value="kept-number"' in page
-    assert "请写一句话" in villager.post(SAY, {"words": " "}, headers=JSON).json()["error"]
+    assert "请写一句话" in villager.post(SUBMIT_URL, {"words": " "}, headers=JSON).json()["error"]
     assert not Opinion.objects.exists()
 
 
-def test_a_heap_of_bytes_is_refused_unread(villager: Client) -> None:
-    answer = villager.post(SAY, {"words": WORDS}, headers=JSON, CONTENT_LENGTH="99000000")
+def test_oversized_request_is_refused_unread(villager: Client) -> None:
+    answer = villager.post(
+        SUBMIT_URL, {"words": OPINION_TEXT}, headers=JSON, CONTENT_LENGTH="99000000"
+    )
     assert answer.status_code == 413
 
 
-def test_a_closed_home_hears_nothing_more(villager: Client) -> None:
+def test_closed_home_refuses_submissions(villager: Client) -> None:
     home = Door.objects.get().home
     home.state = HomeState.CLOSED
     home.save()
-    assert villager.get(SAY)["Location"] == "/d/liuwan/"
-    assert villager.post(SAY, {"words": WORDS}, headers=JSON).status_code == 410
+    assert villager.get(SUBMIT_URL)["Location"] == "/d/liuwan/"
+    assert villager.post(SUBMIT_URL, {"words": OPINION_TEXT}, headers=JSON).status_code == 410
     assert villager.get("/d/nix/say/").status_code == 404
 
 
-def test_until_the_office_has_looked_no_word_is_shown(villager: Client) -> None:
-    slip = say(villager)
+def test_submission_text_is_hidden_until_reviewed(villager: Client) -> None:
+    slip = submit_opinion(villager)
     assert "路灯" not in shown(villager, slip)
     write(slip, route=Route.VILLAGE)
     assert "路灯" in shown(villager, slip)
 
 
-def test_the_slip_tells_no_name_and_no_number(villager: Client) -> None:
-    slip = say(villager, name="赵金锁")
+def test_receipt_shows_no_name_or_phone_number(villager: Client) -> None:
+    slip = submit_opinion(villager, name="赵金锁")
     assert slip.opinion.speaker == "赵金锁"
     write(slip, route=Route.VILLAGE)
     page = shown(villager, slip)
@@ -136,8 +138,8 @@ def test_the_slip_tells_no_name_and_no_number(villager: Client) -> None:
     assert "路灯" not in shown(villager, slip)
 
 
-def test_the_number_is_found_as_it_was_copied_from_paper(villager: Client) -> None:
-    slip = say(villager)
+def test_receipt_number_is_found_as_copied_from_paper(villager: Client) -> None:
+    slip = submit_opinion(villager)
     copied = str(slip).translate(str.maketrans("0123456789", "０１２３４５６７８９"))
     assert villager.get("/slip/", {"code": copied})["Location"] == f"/slip/{slip.code}/"
     wrong = villager.get("/slip/0000000000000000/")
@@ -145,35 +147,35 @@ def test_the_number_is_found_as_it_was_copied_from_paper(villager: Client) -> No
     assert "没有这个回执号" in wrong.content.decode()
 
 
-def test_a_lawsuit_is_kept_and_told_where_to_go(villager: Client) -> None:
-    slip = say(villager, words="法院判决了三年还没执行")
+def test_lawsuit_submission_is_stored_and_shown_a_referral(villager: Client) -> None:
+    slip = submit_opinion(villager, words="法院判决了三年还没执行")
     assert "12348" in shown(villager, slip)
 
 
-def test_the_villager_rates_and_it_is_handled_anew(villager: Client) -> None:
-    slip = say(villager)
+def test_dissatisfied_villager_rating_starts_a_rework(villager: Client) -> None:
+    slip = submit_opinion(villager)
     here = f"/slip/{slip.code}/"
     assert villager.post(here, {"rating": "satisfied"}).status_code == 422  # nothing to rate yet
     close(slip)
     assert "灯泡都换了" in shown(villager, slip)
     assert villager.post(here, {"rating": "dissatisfied"}).status_code == 422  # why?
     villager.post(here, {"rating": "dissatisfied", "why": "还有一盏不亮"})
-    opinion, anew = Opinion.objects.get(), Rework.objects.get()
+    opinion, rework = Opinion.objects.get(), Rework.objects.get()
     assert (opinion.satisfaction, opinion.told_by, opinion.result) == (
         "dissatisfied",
         "slip",
         "closed",
     )
     assert "还有一盏不亮" in shown(villager, slip)
-    finish_rework(rework=anew, result="closed", answer="都亮了", on=anew.asked_on, by=OPERATOR)
+    finish_rework(rework=rework, result="closed", answer="都亮了", on=rework.asked_on, by=OPERATOR)
     villager.post(here, {"rating": "satisfied"})
-    anew.refresh_from_db()
-    assert anew.satisfaction == "satisfied"
+    rework.refresh_from_db()
+    assert rework.satisfaction == "satisfied"
     assert villager.post(here, {"rating": "satisfied"}).status_code == 422
 
 
 def test_an_answer_on_the_spot_is_rated_and_counted_as_the_others(villager: Client) -> None:
-    slip = say(villager)
+    slip = submit_opinion(villager)
     write(slip, route=Route.ON_SPOT, result=Result.ANSWERED, answer="明天就换")
     assert "您对办理结果满意吗" in shown(villager, slip)
     villager.post(f"/slip/{slip.code}/", {"rating": "basically"})
@@ -184,7 +186,7 @@ def test_an_answer_on_the_spot_is_rated_and_counted_as_the_others(villager: Clie
 
 
 def test_the_villager_adds_and_withdraws_until_somebody_works_on_it(villager: Client) -> None:
-    slip = say(villager)
+    slip = submit_opinion(villager)
     here = f"/slip/{slip.code}/"
     villager.post(here, {"act": "add", "words": "桥头那盏也不亮"})
     assert "本人补充：桥头那盏也不亮" in Opinion.objects.get().remark
@@ -194,8 +196,8 @@ def test_the_villager_adds_and_withdraws_until_somebody_works_on_it(villager: Cl
     assert villager.post(here, {"act": "add", "words": "x"}).status_code == 422
 
 
-def test_what_is_being_handled_is_not_withdrawn_by_a_click(villager: Client) -> None:
-    slip = say(villager)
+def test_opinion_in_progress_cannot_be_withdrawn(villager: Client) -> None:
+    slip = submit_opinion(villager)
     today = str(timezone.localdate())
     write(slip, route=Route.TOWNSHIP, unit=a_unit(slip.township), handed_over_on=today)
     assert villager.post(f"/slip/{slip.code}/", {"act": "withdraw"}).status_code == 422
@@ -222,7 +224,7 @@ def test_behind_our_own_proxy_each_sender_has_a_limit_of_their_own(
     def status(address: str, number: int) -> int:
         """As nginx passes it on; what the sender wrote down stands before it."""
         headers = JSON | {"X-Forwarded-For": f"1.1.1.{number}, {address}"}
-        return villager.post(SAY, {"words": f"第{number}件\0"}, headers=headers).status_code
+        return villager.post(SUBMIT_URL, {"words": f"第{number}件\0"}, headers=headers).status_code
 
     answers = [status("10.0.0.7", number) for number in range(3)]
     assert answers == [200, 200, 429]

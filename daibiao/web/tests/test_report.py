@@ -8,17 +8,12 @@ import pytest
 from django.test import Client
 
 from daibiao.activities.models import Training
-from daibiao.demo.builders import (
-    a_report,
-    a_township,
-    a_training,
-    an_account,
-)
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.reports.models import KeptFinding, Report
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.web.tests.reporting import PAST, TIMES
+from tests.support.builders import a_report, a_township, a_training, an_account
 from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
@@ -52,7 +47,7 @@ def text(report: Report) -> str:
     return draft_of_report(Report.objects.get(pk=report.pk)).text
 
 
-def test_the_list_of_a_year_without_reports_says_what_to_do(clerk: Client) -> None:
+def test_report_list_without_reports_shows_a_first_step(clerk: Client) -> None:
     page = shown(clerk, "/report/")
     assert "还没有报告" in page
     assert 'name="source" value="presidium"' in page
@@ -66,7 +61,7 @@ def test_reports_of_other_years_stand_below(clerk: Client, report: Report) -> No
     assert report.name in page
 
 
-def test_who_only_reads_starts_and_presses_nothing(town: Township, report: Report) -> None:
+def test_reader_cannot_create_or_edit_reports(town: Township, report: Report) -> None:
     county = Client()
     county.force_login(an_account(Role.COUNTY, town))
     asked = {"town": town.code}
@@ -100,7 +95,9 @@ def test_findings_jump_to_their_place(clerk: Client, report: Report) -> None:
     assert "编发简报" in page
 
 
-def test_the_lists_come_alone_when_a_script_asks(clerk: Client, report: Report) -> None:
+def test_sidebar_lists_are_returned_alone_for_script_requests(
+    clerk: Client, report: Report
+) -> None:
     answer = clerk.get(at(report, "side/"), headers={"HX-Request": "true"})
     assert "<html" not in answer.content.decode()
     assert "<html" in shown(clerk, at(report, "side/"))
@@ -112,14 +109,14 @@ def save(clerk: Client, version: int, lines: list[list[str]], report: Report) ->
     return answer.status_code, answer.json()
 
 
-def test_the_editor_saves_and_is_told_the_new_version(clerk: Client, report: Report) -> None:
+def test_autosave_returns_the_new_version(clerk: Client, report: Report) -> None:
     lines = [["title", "青山镇报告"], ["body", "培训【1#training.sessions】场次。"]]
     status, reply = save(clerk, 1, lines, report)
     assert (status, reply["version"], reply["said"]) == (200, 2, ["1"])  # type: ignore[index]
     assert text(report) == "青山镇报告\n培训1场次。"
 
 
-def test_the_second_writer_is_told_and_sees_both(clerk: Client, report: Report) -> None:
+def test_conflicting_save_shows_both_texts(clerk: Client, report: Report) -> None:
     save(clerk, 1, [["body", "甲写的。"]], report)
     status, reply = save(clerk, 1, [["body", "乙写的。"]], report)
     assert status == 409
@@ -144,7 +141,7 @@ def test_a_text_that_cannot_be_stored_is_given_back(clerk: Client, report: Repor
     assert answer.status_code == 409
 
 
-def test_one_press_mends_and_one_takes_it_back(clerk: Client, report: Report) -> None:
+def test_one_click_fix_can_be_applied_and_undone(clerk: Client, report: Report) -> None:
     remark = next(r for r in review_of(report).remarks if r.finding.quote == "布署")
     assert "改好" in press(clerk, report, "mend", identity=remark.identity)
     assert "部署学习" in text(report)
@@ -153,7 +150,7 @@ def test_one_press_mends_and_one_takes_it_back(clerk: Client, report: Report) ->
     assert "不在正文里" in press(clerk, report, "mend", identity="nix")
 
 
-def test_a_finding_is_kept_and_looked_at_again(clerk: Client, report: Report) -> None:
+def test_finding_can_be_dismissed_and_reopened(clerk: Client, report: Report) -> None:
     remark = next(r for r in review_of(report).remarks if r.finding.quote == "布署")
     assert "不能为空" in press(clerk, report, "keep", identity=remark.identity, reason=" ")
     press(clerk, report, "keep", identity=remark.identity, reason="引文原样")
@@ -173,7 +170,7 @@ def test_numbers_are_counted_again_and_shown_old_and_new(
     assert '<td class="n was">1场次</td><td class="n now">2场次</td>' in page
 
 
-def test_the_drawer_shows_how_a_number_comes_about(clerk: Client, report: Report) -> None:
+def test_drawer_shows_how_a_number_is_computed(clerk: Client, report: Report) -> None:
     start = text(report).index("1场次")
     asked = {"report": str(report.pk), "start": str(start)}
     page = shown(clerk, "/evidence/training.sessions/", **asked)
@@ -206,7 +203,7 @@ def test_another_figure_or_none_takes_the_place(clerk: Client, report: Report) -
     assert clerk.get(at(report, "place/"), {"start": "1"}).status_code == 404
 
 
-def test_what_is_typed_stands_in_an_open_place(clerk: Client, town: Township) -> None:
+def test_typed_text_fills_an_open_blank(clerk: Client, town: Township) -> None:
     report = a_report(town, "青山镇2024年工作总结\n专题学习3次。\n村\t修路（米）\n柳湾村\t300")
     here = f"/report/{report.pk}/"
     fields = re.findall(
@@ -244,7 +241,7 @@ def test_a_part_of_a_figure_is_chosen_in_the_drawer(
     assert "举办培训 2" in press(clerk, report, "bind", **sent)
 
 
-def test_what_another_town_of_the_county_chose_is_offered_and_says_so(
+def test_figure_chosen_by_another_town_is_offered_and_labelled(
     clerk: Client, report: Report, town: Township
 ) -> None:
     neighbour = a_township("bieshan", "别山镇", town.county)
@@ -271,7 +268,7 @@ def test_a_village_in_the_question_is_found(clerk: Client, report: Report) -> No
     assert (first["code"], first["said"]) == ("opinions.received@village=柳湾村", "0")
 
 
-def test_a_report_of_another_town_is_not_there_for_strangers(report: Report) -> None:
+def test_report_of_another_town_is_not_found(report: Report) -> None:
     other = a_township("bieshan", "别山镇")
     stranger = Client()
     stranger.force_login(an_account(Role.CLERK, other, "linzhen"))
@@ -282,5 +279,5 @@ def test_a_report_of_another_town_is_not_there_for_strangers(report: Report) -> 
     assert stranger.post(at(report, "text/"), {"version": 1, "text": "空"}).status_code == 403
 
 
-def test_a_report_that_is_not_there_is_said_in_words(clerk: Client) -> None:
+def test_unknown_report_gets_a_readable_404(clerk: Client) -> None:
     assert clerk.get("/report/999999/").status_code == 404

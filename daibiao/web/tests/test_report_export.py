@@ -8,16 +8,13 @@ import pytest
 from django.test import Client
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import (
-    OPERATOR,
-    a_report,
-)
 from daibiao.documents.reader import read
 from daibiao.places.models import Township
 from daibiao.reports.actions import VersionedSpan, bind_place
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
 from daibiao.web.tests.reporting import PAST
+from tests.support.builders import OPERATOR, a_report
 
 pytestmark = pytest.mark.django_db
 
@@ -41,7 +38,7 @@ def text(report: Report) -> str:
     return draft_of_report(Report.objects.get(pk=report.pk)).text
 
 
-def test_what_is_open_is_listed_before_an_export(clerk: Client, report: Report) -> None:
+def test_export_warns_about_open_blanks(clerk: Client, report: Report) -> None:
     page = shown(clerk, at(report, "export/docx/"))
     assert "还有 1 处没有数，仍要导出吗" in page
     assert "XX期" in page
@@ -50,7 +47,7 @@ def test_what_is_open_is_listed_before_an_export(clerk: Client, report: Report) 
 
 
 @pytest.mark.parametrize("ending", ["docx", "txt", "html", "pdf"])
-def test_the_file_says_what_the_sheet_says(clerk: Client, report: Report, ending: str) -> None:
+def test_exported_file_matches_the_editor_text(clerk: Client, report: Report, ending: str) -> None:
     answer = clerk.get(at(report, f"export/{ending}/"), {"anyway": "1"})
     assert "%E9%9D%92%E5%B1%B1%E9%95%872025" in answer["Content-Disposition"]
     assert Entry.objects.get(verb="export").change["file"].endswith(f".{ending}")

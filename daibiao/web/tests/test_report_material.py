@@ -10,7 +10,6 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from daibiao.activities.models import Training
-from daibiao.demo.builders import some_opinions
 from daibiao.documents import docx
 from daibiao.documents.text_to_paper import paper_from_text
 from daibiao.places.models import Township
@@ -19,6 +18,7 @@ from daibiao.reports.queries import draft_of_report
 from daibiao.reports.tests.drafting import a_suggestion, an_inspection, drafted, index_of, text_of
 from daibiao.reports.uploads.bulletins import propose_event
 from daibiao.supervision.models import Inspection
+from tests.support.builders import some_opinions
 
 pytestmark = pytest.mark.django_db
 BULLETIN = """\
@@ -35,14 +35,12 @@ def resident(town: Township) -> None:
     some_opinions(town, 1)  # said by 赵金锁
 
 
-def evidence(clerk: Client, report: Report, words: str) -> str:
-    code = next(p.chip.code for p in draft_of_report(report).chips if p.chip.text == words)
+def evidence(clerk: Client, report: Report, quote: str) -> str:
+    code = next(p.chip.code for p in draft_of_report(report).chips if p.chip.text == quote)
     return clerk.get(f"/evidence/{code}/", {"report": report.pk}).text
 
 
-def test_stated_facts_are_written_shown_as_hers_and_taken_back(
-    clerk: Client, town: Township
-) -> None:
+def test_stated_facts_are_saved_attributed_and_removable(clerk: Client, town: Township) -> None:
     report = drafted(town, "summary")
     page = f"/report/material/?report={report.pk}"
     assert "台账里没有人代会、主席团会议" in clerk.get(f"/report/{report.pk}/").text

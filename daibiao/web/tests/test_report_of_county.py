@@ -1,4 +1,4 @@
-"""The county's report is written in the room of a town's, over the books of all towns."""
+"""The county's report uses the town report pages, over all towns' registers."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.demo.builders import a_county, a_township, an_account, some_opinions
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.reports.models import Report, Template
@@ -17,6 +16,7 @@ from daibiao.reports.pictures import pictures_of
 from daibiao.reports.queries import draft_of_report
 from daibiao.web.tests.reporting import TIMES
 from daibiao.web.tests.test_report_pictures import last_years
+from tests.support.builders import a_county, a_township, an_account, some_opinions
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 
@@ -33,14 +33,14 @@ def town() -> Township:
     return here
 
 
-def door(role: Role, town: Township) -> Client:
+def client_for(role: Role, town: Township) -> Client:
     client = Client()
     client.force_login(an_account(role, town))
     return client
 
 
 def test_an_officer_writes_opens_and_signs_it(town: Township) -> None:
-    officer = door(Role.COUNTY, town)
+    officer = client_for(Role.COUNTY, town)
     past = "云川县人大常委会2025年工作报告\n全县收集群众意见建议XX条。"
     sent = {**DAYS, "file": SimpleUploadedFile("去年.txt", past.encode())}
     page = officer.post("/county/report/", sent, follow=True).content.decode()
@@ -57,15 +57,15 @@ def test_an_officer_writes_opens_and_signs_it(town: Township) -> None:
 
 
 def test_a_town_neither_reads_nor_writes_it(town: Township) -> None:
-    door(Role.COUNTY, town).post("/county/report/", {**DAYS, "source": "blank"})
-    clerk, report = door(Role.CLERK, town), Report.objects.get()
+    client_for(Role.COUNTY, town).post("/county/report/", {**DAYS, "source": "blank"})
+    clerk, report = client_for(Role.CLERK, town), Report.objects.get()
     assert clerk.get(f"/report/{report.pk}/").status_code == 403
     assert clerk.post(f"/report/{report.pk}/refresh/", {"version": 1}).status_code == 403
     assert report.name not in clerk.get("/report/").content.decode()
 
 
 def test_next_year_begins_from_this_one(town: Township) -> None:
-    officer = door(Role.COUNTY, town)
+    officer = client_for(Role.COUNTY, town)
     officer.post("/county/report/", {**DAYS, "source": "usual"})
     past = Report.objects.get()
     Report.objects.update(year=2025)
@@ -75,18 +75,18 @@ def test_next_year_begins_from_this_one(town: Township) -> None:
     assert "收集群众意见建议5条" in draft_of_report(again).text
 
 
-def test_days_in_the_wrong_order_are_said(town: Township) -> None:
+def test_reversed_date_range_is_refused(town: Township) -> None:
     form = {"first": "2026-6-30", "last": "2026-1-1", "source": "usual"}
-    answer = door(Role.COUNTY, town).post("/county/report/", form)
+    answer = client_for(Role.COUNTY, town).post("/county/report/", form)
     assert answer.status_code == 422
     assert "截止日早于期初" in answer.content.decode()
 
 
-def test_its_pictures_come_along_and_go_on_to_the_next_one(
+def test_county_report_pictures_carry_over_to_the_next_report(
     town: Township, settings: Settings, tmp_path: Path
 ) -> None:
     settings.MEDIA_ROOT = tmp_path
-    officer = door(Role.COUNTY, town)
+    officer = client_for(Role.COUNTY, town)
     sent = {**DAYS, "file": SimpleUploadedFile("去年.docx", last_years())}
     assert "没有带过来" not in officer.post("/county/report/", sent, follow=True).content.decode()
     first = Report.objects.get()
@@ -95,7 +95,7 @@ def test_its_pictures_come_along_and_go_on_to_the_next_one(
         keys = draft_of_report(report).pictures
         assert len(keys) == len(pictures_of(report, draft_of_report(report))) == 3
         assert officer.get(f"/report/{report.pk}/pictures/{min(keys)}/").status_code == 200
-    clerk = door(Role.CLERK, town)
+    clerk = client_for(Role.CLERK, town)
     assert clerk.get(f"/report/{first.pk}/pictures/{min(keys)}/").status_code == 403
 
 
@@ -104,8 +104,8 @@ def test_a_town_gets_the_pictures_of_the_countys_template(
 ) -> None:
     settings.MEDIA_ROOT = tmp_path
     file = SimpleUploadedFile("模板.docx", last_years())
-    door(Role.COUNTY, town).post("/county/rules/", {"file": file})
-    clerk = door(Role.CLERK, town)
+    client_for(Role.COUNTY, town).post("/county/rules/", {"file": file})
+    clerk = client_for(Role.CLERK, town)
     clerk.post("/report/new/", {"source": Template.objects.get().pk, **TIMES})
     report = Report.objects.get()
     assert len(pictures_of(report, draft_of_report(report))) == 3
@@ -114,6 +114,6 @@ def test_a_town_gets_the_pictures_of_the_countys_template(
 def test_web_residue_cut_from_an_upload_is_named(town: Township) -> None:
     past = "人大工作总结\n依法开展监督。\n【打印本页】【关闭窗口】\n密切联系群众。"
     sent = {**DAYS, "file": SimpleUploadedFile("去年.txt", past.encode())}
-    page = door(Role.COUNTY, town).post("/county/report/", sent, follow=True).content.decode()
+    page = client_for(Role.COUNTY, town).post("/county/report/", sent, follow=True).content.decode()
     assert "网页残留和杂物：“【打印本页】【关闭窗口】”" in page
     assert "打印本页" not in draft_of_report(Report.objects.get()).text

@@ -9,15 +9,15 @@ import pytest
 from django.test import Client
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import a_county, a_report, a_township, a_training, an_account
 from daibiao.documents.reader import read
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
+from tests.support.builders import a_county, a_report, a_township, a_training, an_account
 
 pytestmark = pytest.mark.django_db
-WORDS = "XXX镇2024年人大工作报告\n一、学习\n组织培训XX场次。\n二、建设\n再接再厉。\n"
+REPORT_TEXT = "XXX镇2024年人大工作报告\n一、学习\n组织培训XX场次。\n二、建设\n再接再厉。\n"
 
 
 @pytest.fixture
@@ -29,7 +29,7 @@ def town() -> Township:
 
 @pytest.fixture
 def report(town: Township) -> Report:
-    return a_report(town, WORDS)
+    return a_report(town, REPORT_TEXT)
 
 
 @pytest.fixture
@@ -39,25 +39,27 @@ def clerk(town: Township) -> Client:
     return client
 
 
-def words(clerk: Client, report: Report, asked: str = "") -> str:
+def exported_text(clerk: Client, report: Report, asked: str = "") -> str:
     return read(clerk.get(f"/report/{report.pk}/export/docx/{asked}").content)
 
 
 def test_head_and_foot_stand_on_the_paper_once_they_are_filled(
     clerk: Client, report: Report
 ) -> None:
-    assert "文件" not in words(clerk, report)
+    assert "文件" not in exported_text(clerk, report)
     sent = {"mark": "青山镇人民代表大会文件", "number": "青人〔2025〕3号", "printed_by": "镇人大办"}
     answer = clerk.post(f"/report/{report.pk}/dress/", sent, follow=True)
     assert "版头和版记已存" in answer.content.decode()
-    text = words(clerk, report)
+    text = exported_text(clerk, report)
     assert text.startswith("青山镇人民代表大会文件")
     assert "青人〔2025〕3号" in text
     assert "镇人大办" in text
     assert Entry.objects.filter(table="reports.Report", verb="change").exists()
 
 
-def test_a_number_without_a_mark_is_refused_at_its_place(clerk: Client, report: Report) -> None:
+def test_document_number_without_a_mark_is_refused_at_its_field(
+    clerk: Client, report: Report
+) -> None:
     answer = clerk.post(f"/report/{report.pk}/dress/", {"number": "青人〔2025〕3号", "mark": ""})
     assert answer.status_code == 422
     assert "有发文字号就要有发文机关标志" in answer.content.decode()
@@ -80,7 +82,7 @@ def test_a_chart_stands_at_the_end_of_its_section_and_is_native_in_word(
     assert any(name.startswith("word/embeddings/") for name in file.namelist())
 
 
-def test_a_chart_of_nothing_says_so(clerk: Client, report: Report) -> None:
+def test_chart_without_data_shows_a_message(clerk: Client, report: Report) -> None:
     sent = {"version": report.version, "chart": "suggestions", "after": 1}
     answer = clerk.post(f"/report/{report.pk}/chart/", sent)
     assert answer.status_code == 422

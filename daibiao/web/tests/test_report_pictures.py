@@ -14,7 +14,6 @@ from django.test import Client
 from PIL import Image
 from pytest_django import Settings
 
-from daibiao.demo.builders import a_township, an_account
 from daibiao.documents.docx import write as as_word
 from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, line
 from daibiao.documents.reader import parse_document
@@ -25,6 +24,7 @@ from daibiao.registers.author import Author
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
 from daibiao.web.tests.reporting import TIMES
+from tests.support.builders import a_township, an_account
 from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
@@ -76,9 +76,7 @@ def kinds(report: Report) -> Iterator[tuple[str, str]]:
     )
 
 
-def test_they_stay_where_they_stood_and_notes_are_read_like_other_words(
-    clerk: Client, report: Report
-) -> None:
+def test_pictures_keep_their_position_and_footnotes_are_read(clerk: Client, report: Report) -> None:
     assert list(kinds(report)) == [
         ("title", "青山镇2025年人大工作报告"),
         ("body", "组织培训1场次。"),
@@ -94,7 +92,7 @@ def test_they_stay_where_they_stood_and_notes_are_read_like_other_words(
     assert written.text.splitlines()[2] == "组织培训1场次。"
 
 
-def test_whoever_sees_the_report_sees_them_and_nobody_else(
+def test_pictures_are_served_only_to_report_readers(
     clerk: Client, town: Township, report: Report
 ) -> None:
     (_, address), *others = pictures_in(clerk, report)
@@ -114,7 +112,7 @@ def test_whoever_sees_the_report_sees_them_and_nobody_else(
         assert sum(name.startswith("word/media/") for name in parts.namelist()) == 3
 
 
-def test_somebody_says_of_each_whether_it_stays(clerk: Client, report: Report) -> None:
+def test_each_picture_can_be_kept_or_removed(clerk: Client, report: Report) -> None:
     def press(**more: str) -> None:
         page = unindented(clerk.get(f"/report/{report.pk}/").content.decode())
         identity = re.findall(r">图片</a>.*?name=\"identity\" value=\"(\w+)\"", page, re.DOTALL)[0]
@@ -137,7 +135,7 @@ def test_a_picture_of_another_report_is_not_taken_in(clerk: Client, report: Repo
     answer = clerk.post(f"/report/{report.pk}/text/", sent)
     assert "不在这份报告里" in answer.content.decode()
     clerk.post(f"/report/{report.pk}/text/", sent | {"text": f"青山镇2025年报告\n{token}"})
-    assert [kept for kept, _ in pictures_in(clerk, report)] == [token]
+    assert [picture_token for picture_token, _ in pictures_in(clerk, report)] == [token]
 
 
 def test_this_years_photograph_takes_the_place_of_last_years(clerk: Client, report: Report) -> None:

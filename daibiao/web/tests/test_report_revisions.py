@@ -17,7 +17,6 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from daibiao.configuration import PolishService
-from daibiao.demo.builders import OPERATOR, some_opinions
 from daibiao.places.models import Township
 from daibiao.reports.actions import add_chart
 from daibiao.reports.models import Report, Template
@@ -25,6 +24,7 @@ from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.revisions import model_rewrite
 from daibiao.reports.tests.drafting import an_inspection, drafted, index_of, retype, text_of
 from daibiao.reports.tests.word_files import edited_in_word
+from tests.support.builders import OPERATOR, some_opinions
 
 pytestmark = pytest.mark.django_db
 
@@ -63,7 +63,9 @@ def test_an_untouched_file_gives_no_change(clerk: Client, town: Township, form: 
         report.word_exports.all().delete()
 
 
-def test_only_his_changes_are_shown_and_links_stay(clerk: Client, report: Report) -> None:
+def test_returned_file_shows_only_its_changes_and_keeps_links(
+    clerk: Client, report: Report
+) -> None:
     file = edited_in_word(
         exported(clerk, report),
         {"扎实工作": "埋头苦干", "组织18名": "组织20名", "工作报告": "工作情况报告"},
@@ -74,7 +76,7 @@ def test_only_his_changes_are_shown_and_links_stay(clerk: Client, report: Report
     assert len(preview.context["revisions"]) == 3
     assert "“18”被改成了“20”" in preview.text
     accept(clerk, report, preview)
-    assert all(words in text_of(report) for words in ("埋头苦干", "察实情", "组织20名"))
+    assert all(expected in text_of(report) for expected in ("埋头苦干", "察实情", "组织20名"))
     assert report.name == "青山镇人民代表大会主席团工作情况报告"
     assert [placed.chip.code for placed in draft_of_report(report).chips] == codes
     assert [(s.placed.chip.text, s.now) for s in review_of(report).changed] == [("20", "18")]
@@ -158,7 +160,7 @@ def test_polishing_is_off_by_default(clerk: Client, report: Report) -> None:
     assert "没有开通" in polisher(clerk, report)().text
 
 
-def test_what_is_sent_is_shown_first_and_holds_no_fact(
+def test_polish_request_is_previewed_and_contains_no_facts(
     clerk: Client, report: Report, model: Any
 ) -> None:
     retype(report, "看实情。", "看实情。上堡村赵金锁等35户受益。")

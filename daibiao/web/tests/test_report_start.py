@@ -8,7 +8,6 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.documents.docx import write as as_word
 from daibiao.documents.paper import Block, Kind, Paper, line
 from daibiao.lib.periods import Period
@@ -18,6 +17,7 @@ from daibiao.reports.models import Report, Template
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.web.tests.reporting import PAST, TIMES
+from tests.support.builders import OPERATOR, a_township
 from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
@@ -50,8 +50,8 @@ def test_last_years_file_becomes_this_years_report_and_is_kept(clerk: Client) ->
 
 
 def test_a_kept_report_and_the_built_in_form_are_starts_too(clerk: Client, town: Township) -> None:
-    kept = Template.objects.create(township=town, name="往年", text=PAST)
-    for source in (kept.pk, "summary", "blank"):
+    template = Template.objects.create(township=town, name="往年", text=PAST)
+    for source in (template.pk, "summary", "blank"):
         clerk.post("/report/new/", {"source": source, **TIMES})
     names = list(Report.objects.order_by("pk").values_list("name", flat=True))
     assert names == ["青山镇2025年人大工作报告", "青山镇2025年人大工作总结", "青山镇2025年报告"]
@@ -122,7 +122,7 @@ def test_headings_and_tables_of_a_word_file_stay(clerk: Client) -> None:
         ({"source": "99999"}, ""),
     ],
 )
-def test_what_cannot_be_started_from_says_why(
+def test_invalid_report_source_is_refused_with_a_reason(
     clerk: Client, sent: dict[str, object], why: str
 ) -> None:
     if isinstance(sent.get("file"), tuple):

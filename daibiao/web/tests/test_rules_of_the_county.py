@@ -6,17 +6,17 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.demo.builders import a_county, a_township, an_account
 from daibiao.homes.models import HomeStandard
 from daibiao.people.models import Role
 from daibiao.places.models import LocalValue, Township
 from daibiao.reports.models import Report, Template
 from daibiao.web.tests.reporting import TIMES
+from tests.support.builders import a_county, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 HERE = "/county/rules/numbers/opinion.told_back_days/"
 THERE = "/settings/parameters/opinion.told_back_days/"
-SAID = {"value": "7", "since": "2025-01-01", "source": "云人发〔2025〕3号"}
+FORM_DATA = {"value": "7", "since": "2025-01-01", "source": "云人发〔2025〕3号"}
 
 
 @pytest.fixture
@@ -47,11 +47,11 @@ def seen() -> str:
 
 
 def test_a_fixed_number_cannot_be_set_by_the_town(officer: Client, clerk: Client) -> None:
-    officer.post(HERE, {**SAID, "may": "fixed"})
+    officer.post(HERE, {**FORM_DATA, "may": "fixed"})
     page = clerk.get(THERE).content.decode()
     assert "全县规定，乡镇不能改" in page
     assert 'name="value"' not in page
-    own = {**SAID, "value": "9", "place": "town", "seen": seen()}
+    own = {**FORM_DATA, "value": "9", "place": "town", "seen": seen()}
     assert "这一项由全县统一规定" in clerk.post(THERE, own).content.decode()
     assert LocalValue.objects.get().value == 7
 
@@ -59,24 +59,24 @@ def test_a_fixed_number_cannot_be_set_by_the_town(officer: Client, clerk: Client
 def test_an_open_number_can_be_set_otherwise_and_the_county_sees_it(
     officer: Client, clerk: Client
 ) -> None:
-    officer.post(HERE, {**SAID, "may": "open"})
+    officer.post(HERE, {**FORM_DATA, "may": "open"})
     assert "全县规定，本乡镇可以另定" in clerk.get(THERE).content.decode()
-    own = {**SAID, "value": "9", "place": "town", "seen": seen()}
+    own = {**FORM_DATA, "value": "9", "place": "town", "seen": seen()}
     clerk.post(THERE, own)
     assert "乡镇自己定的" in officer.get(HERE).content.decode()
     officer.post(HERE, {"withdraw": str(LocalValue.objects.get(value=7).pk)})
     assert LocalValue.objects.get(withdrawn=False).value == 9
 
 
-def test_what_is_wrong_with_a_number_is_said_at_its_place(officer: Client) -> None:
-    answer = officer.post(HERE, {**SAID, "value": "900", "may": "fixed"})
+def test_invalid_county_value_is_refused(officer: Client) -> None:
+    answer = officer.post(HERE, {**FORM_DATA, "value": "900", "may": "fixed"})
     assert answer.status_code == 422
     assert "900" in answer.content.decode()
     assert not LocalValue.objects.exists()
 
 
 def test_the_county_takes_back_only_its_own(officer: Client, clerk: Client) -> None:
-    clerk.post(THERE, {**SAID, "place": "town", "seen": ""})
+    clerk.post(THERE, {**FORM_DATA, "place": "town", "seen": ""})
     officer.post(HERE, {"withdraw": str(LocalValue.objects.get().pk)})
     assert not LocalValue.objects.get().withdrawn
 

@@ -1,4 +1,4 @@
-"""One box finds people, places, matters, happenings and files of the town."""
+"""One search box finds the town's people, places, matters, events and files."""
 
 from __future__ import annotations
 
@@ -7,14 +7,6 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.demo.builders import (
-    a_deputy,
-    a_township,
-    a_training,
-    an_account,
-    some_opinions,
-    some_visits,
-)
 from daibiao.events.models import Event
 from daibiao.files.actions import IncomingFile, attach, describe
 from daibiao.files.tests.samples import A_PDF, a_photo
@@ -23,6 +15,14 @@ from daibiao.people.models import Mandate, Role
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
+from tests.support.builders import (
+    a_deputy,
+    a_township,
+    a_training,
+    an_account,
+    some_opinions,
+    some_visits,
+)
 
 pytestmark = pytest.mark.django_db
 BY = Author.operator()
@@ -40,8 +40,8 @@ def clerk(town: Township) -> Client:
     return client
 
 
-def search_page(client: Client, words: str) -> str:
-    answer = client.get("/search/", {"q": words})
+def search_page(client: Client, query: str) -> str:
+    answer = client.get("/search/", {"q": query})
     assert answer.status_code == 200
     return answer.content.decode()
 
@@ -73,7 +73,7 @@ def test_a_file_leads_to_the_row_on_which_it_hangs(clerk: Client, town: Township
     assert "没有找到" in search_page(elsewhere, "塌方")
 
 
-def test_a_file_is_found_by_what_was_said_of_it(clerk: Client, town: Township) -> None:
+def test_file_is_found_by_its_description(clerk: Client, town: Township) -> None:
     row = some_opinions(town, 1)[0]
     photo = attach(row=row, township=town.pk, file=IncomingFile("IMG_0042.jpg", a_photo()), by=BY)
     describe(attachment=photo, words="修好的护栏", by=BY)
@@ -81,7 +81,7 @@ def test_a_file_is_found_by_what_was_said_of_it(clerk: Client, town: Township) -
     assert "修好的护栏" in search_page(clerk, "img_0042")
 
 
-def test_a_file_of_a_masked_household_is_not_told(clerk: Client, town: Township) -> None:
+def test_search_hides_files_of_masked_households(clerk: Client, town: Township) -> None:
     row = some_visits(town, 1)[0]
     attach(row=row, township=town.pk, file=IncomingFile("赵金锁身份证.jpg", a_photo()), by=BY)
     assert "没有找到" in search_page(clerk, "金锁")

@@ -1,4 +1,4 @@
-"""What a session was given goes back into its books: suggestions, bills that became some."""
+"""A session's suggestions and bills are written back to their registers."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ import pytest
 from django.test import Client
 
 from daibiao.congress.models import AgendaItem
-from daibiao.demo.builders import OPERATOR, a_deputy, a_session, a_township, a_unit, an_account
 from daibiao.entries.meeting_results import write_meeting_results
 from daibiao.events.models import Event
 from daibiao.matters.drafts import save_draft, submit
@@ -18,6 +17,7 @@ from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
 from daibiao.web.desk.meeting.day import FILES
+from tests.support.builders import OPERATOR, a_deputy, a_session, a_township, a_unit, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 DAY = date(2026, 1, 20)

@@ -6,7 +6,6 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from daibiao.demo.builders import OPERATOR, a_county, a_township, an_account
 from daibiao.homes.kinds.standards import HomeStandard
 from daibiao.people.models import HandlingUnit, Role, Term
 from daibiao.places.holiday_table import fill_known_holidays
@@ -14,9 +13,10 @@ from daibiao.places.models import District, Holiday, LocalValue, ReportYear, Tow
 from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.places.queries import parameter
 from daibiao.web.desk.settings.sections import SECTIONS
+from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 pytestmark = pytest.mark.django_db
-TOLD = "/settings/parameters/opinion.told_back_days/"
+FEEDBACK_DAYS_URL = "/settings/parameters/opinion.told_back_days/"
 NOTICE = (
     "一、元旦：1月1日（周五）至3日（周日）放假，共3天。\n"
     "七、国庆节：10月1日（周五）至7日（周四）放假调休，共7天。10月9日（周六）上班。"
@@ -47,17 +47,17 @@ def text_of(answer: object) -> str:
     return answer.content.decode()  # type: ignore[attr-defined,no-any-return]
 
 
-def test_the_overview_says_what_is_still_to_be_filled_in(clerk: Client) -> None:
-    words = text_of(clerk.get("/settings/"))
-    assert "还没有填" in words
-    assert "节假日" in words
+def test_settings_overview_lists_missing_values(clerk: Client) -> None:
+    page_text = text_of(clerk.get("/settings/"))
+    assert "还没有填" in page_text
+    assert "节假日" in page_text
 
 
 @pytest.mark.parametrize("section", SECTIONS, ids=lambda s: s.slug)
-def test_an_empty_list_says_what_to_do(section: object, clerk: Client) -> None:
+def test_empty_settings_list_shows_a_first_step(section: object, clerk: Client) -> None:
     Village.objects.all().delete()
-    words = text_of(clerk.get(f"/settings/{section.slug}/"))  # type: ignore[attr-defined]
-    assert section.blank in words  # type: ignore[attr-defined]
+    page_text = text_of(clerk.get(f"/settings/{section.slug}/"))  # type: ignore[attr-defined]
+    assert section.blank in page_text  # type: ignore[attr-defined]
 
 
 def test_a_village_is_added_renamed_and_merged_away(clerk: Client, town: Township) -> None:
@@ -91,7 +91,7 @@ def test_the_same_name_twice_is_refused_in_words(clerk: Client) -> None:
     assert "本乡镇已有同名的村" in text_of(answer)
 
 
-def test_of_two_who_change_one_row_the_second_is_told(clerk: Client, town: Township) -> None:
+def test_concurrent_settings_edit_shows_a_conflict(clerk: Client, town: Township) -> None:
     here = f"/settings/villages/{Village.objects.first().pk}/"  # type: ignore[union-attr]
     seen = seen_in(clerk, here)
     other = logged_in(Role.PRESIDIUM, town)
@@ -103,7 +103,7 @@ def test_of_two_who_change_one_row_the_second_is_told(clerk: Client, town: Towns
 
 
 @pytest.mark.parametrize("day", ["13月40日", "随便"])
-def test_a_day_that_is_none_is_refused_with_an_example(day: str, clerk: Client) -> None:
+def test_invalid_date_is_refused_with_an_example(day: str, clerk: Client) -> None:
     answer = clerk.post("/settings/villages/new/", {"name": "甲村", "retired_on": day})
     assert answer.status_code == 200
     assert not Village.objects.filter(name="甲村").exists()
@@ -139,15 +139,15 @@ def test_a_row_of_another_town_is_not_found(clerk: Client) -> None:
     assert clerk.get(f"/settings/villages/{row.pk}/").status_code == 404
 
 
-def test_the_towns_own_words(clerk: Client, town: Township) -> None:
-    said_now = {"name": "青山镇", "kind": "town", "population": "31500"}
-    clerk.post("/settings/town/", {**said_now, "seen": seen_in(clerk, "/settings/town/")})
+def test_town_details_are_saved(clerk: Client, town: Township) -> None:
+    form_data = {"name": "青山镇", "kind": "town", "population": "31500"}
+    clerk.post("/settings/town/", {**form_data, "seen": seen_in(clerk, "/settings/town/")})
     town.refresh_from_db()
     assert town.population == 31_500
     assert "66 名" in text_of(clerk.get("/settings/town/"))
 
 
-def test_who_only_reads_changes_nothing(town: Township) -> None:
+def test_reader_cannot_change_settings(town: Township) -> None:
     county = logged_in(Role.COUNTY, town)
     assert county.get("/settings/villages/").status_code == 200
     assert county.get("/settings/villages/new/").status_code == 403
@@ -158,7 +158,7 @@ def test_who_only_reads_changes_nothing(town: Township) -> None:
 
 def test_a_number_is_set_with_its_document(clerk: Client, town: Township) -> None:
     form = {"value": "7", "source": "青人发〔2025〕1号", "since": "2025-01-01", "place": "town"}
-    answer = clerk.post(TOLD, {**form, "seen": ""}, follow=True)
+    answer = clerk.post(FEEDBACK_DAYS_URL, {**form, "seen": ""}, follow=True)
     assert "自2025年1月1日起 7 天" in text_of(answer)
     assert parameter("opinion.told_back_days", town, date(2025, 5, 1)).value == 7
     assert "先后怎么定的" in text_of(answer)
@@ -171,30 +171,30 @@ def test_a_number_out_of_range_is_refused_with_the_reason(clerk: Client) -> None
     assert not LocalValue.objects.exists()
 
 
-def test_a_number_set_by_somebody_else_meanwhile_is_shown_first(
-    clerk: Client, town: Township
-) -> None:
+def test_concurrent_parameter_change_is_shown_first(clerk: Client, town: Township) -> None:
     wanted = ParameterInput(
         code="opinion.told_back_days", value=5, source="另一份", since=date(2025, 1, 1)
     )
     set_parameter(place=town, wanted=wanted, by=OPERATOR)
     form = {"value": "7", "source": "文件", "since": "2025-01-01", "place": "town", "seen": ""}
-    assert "别人刚改过这一项" in text_of(clerk.post(TOLD, form))
+    assert "别人刚改过这一项" in text_of(clerk.post(FEEDBACK_DAYS_URL, form))
     assert LocalValue.objects.get().value == 5
 
 
-def test_a_number_is_taken_back(clerk: Client, town: Township) -> None:
+def test_parameter_value_can_be_withdrawn(clerk: Client, town: Township) -> None:
     wanted = ParameterInput(
         code="opinion.told_back_days", value=5, source="文", since=date(2025, 1, 1)
     )
     row = set_parameter(place=town, wanted=wanted, by=OPERATOR)
-    clerk.post(TOLD, {"withdraw": str(row.pk), "seen": seen_in(clerk, TOLD)})
+    clerk.post(
+        FEEDBACK_DAYS_URL, {"withdraw": str(row.pk), "seen": seen_in(clerk, FEEDBACK_DAYS_URL)}
+    )
     row.refresh_from_db()
     assert row.withdrawn
-    assert "撤回" in text_of(clerk.get(TOLD))
+    assert "撤回" in text_of(clerk.get(FEEDBACK_DAYS_URL))
 
 
-def test_an_unknown_number_is_no_page(clerk: Client) -> None:
+def test_unknown_parameter_gets_404(clerk: Client) -> None:
     assert clerk.get("/settings/parameters/nix/").status_code == 404
 
 
@@ -225,11 +225,11 @@ def test_one_day_is_changed_and_made_ordinary_again(clerk: Client) -> None:
 
 
 @pytest.mark.parametrize("day", ["2027-02-30", "nix", "1900-01-01"])
-def test_a_day_that_is_none_is_no_page(day: str, clerk: Client) -> None:
+def test_invalid_calendar_day_gets_404(day: str, clerk: Client) -> None:
     assert clerk.get(f"/settings/holidays/{day}/").status_code == 404
 
 
-def test_a_standard_begins_from_another_places(clerk: Client, town: Township) -> None:
+def test_standard_can_start_from_a_template(clerk: Client, town: Township) -> None:
     page = clerk.get("/settings/standards/new/", {"from": "八有七簿八上墙"})
     items = page.context["form"]["items"].value()
     assert len(items.splitlines()) == 23
@@ -248,12 +248,14 @@ def test_an_item_without_its_evidence_is_refused(clerk: Client) -> None:
 
 
 def test_about_names_the_licence(clerk: Client) -> None:
-    words = text_of(clerk.get(reverse("settings-about")))
-    assert "木兰宽松许可证" in words
+    page_text = text_of(clerk.get(reverse("settings-about")))
+    assert "木兰宽松许可证" in page_text
 
 
 @pytest.mark.parametrize(("role", "keeps"), [(Role.CLERK, True), (Role.PRESIDIUM, False)])
-def test_only_who_keeps_accounts_is_led_to_them(town: Township, role: Role, *, keeps: bool) -> None:
+def test_only_account_managers_see_the_accounts_link(
+    town: Township, role: Role, *, keeps: bool
+) -> None:
     client = Client()
     client.force_login(an_account(role, town))
     for address in ("/settings/", "/handover/"):

@@ -1,4 +1,4 @@
-"""The pages by which a matter goes on."""
+"""The pages of workflow steps."""
 
 from __future__ import annotations
 
@@ -9,13 +9,13 @@ import pytest
 from django.test import Client
 
 from daibiao.audit.models import Entry
-from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 from daibiao.documents.reader import read
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.actions import save_unit
 from daibiao.people.models import HandlingUnit, Role
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 
@@ -54,9 +54,7 @@ def seal_on(page: str) -> str:
     return match[1].replace("&quot;", '"')
 
 
-def test_the_page_of_a_matter_says_where_it_stands_and_what_may_come_next(
-    clerk: Client, paper: Suggestion
-) -> None:
+def test_matter_page_shows_its_state_and_next_steps(clerk: Client, paper: Suggestion) -> None:
     page = clerk.get(address(paper), {"year": 2025}).content.decode()
     assert "办理中" in page
     assert "代表法" in page  # the rule of its clock
@@ -64,7 +62,7 @@ def test_the_page_of_a_matter_says_where_it_stands_and_what_may_come_next(
     assert f'{address(paper, "hand-over")}"' not in page
 
 
-def test_one_page_asks_what_the_step_needs_and_writes_it(clerk: Client, paper: Suggestion) -> None:
+def test_step_page_asks_for_its_fields_and_saves_them(clerk: Client, paper: Suggestion) -> None:
     page = clerk.get(address(paper, "reply")).content.decode()
     assert 'name="result_class"' in page
     assert 'name="title"' not in page
@@ -77,9 +75,7 @@ def test_one_page_asks_what_the_step_needs_and_writes_it(clerk: Client, paper: S
     assert (paper.replied_on, paper.result_class) == (date(2025, 11, 18), "A")
 
 
-def test_what_is_missing_is_said_beside_it_and_the_rest_stays(
-    clerk: Client, paper: Suggestion
-) -> None:
+def test_incomplete_step_shows_errors_and_keeps_input(clerk: Client, paper: Suggestion) -> None:
     answer = clerk.post(address(paper, "reply"), {"on": "11月18日"})
     page = answer.content.decode()
     assert answer.status_code == 422
@@ -89,20 +85,20 @@ def test_what_is_missing_is_said_beside_it_and_the_rest_stays(
     assert paper.replied_on is None
 
 
-def test_a_plain_step_asks_blanks_of_the_book(clerk: Client, paper: Suggestion) -> None:
+def test_simple_step_saves_register_fields(clerk: Client, paper: Suggestion) -> None:
     seen = seal_on(clerk.get(address(paper, "withdraw")).content.decode())
     form = {"seen": seen, "remark": "代表书面撤回"}
     answer = clerk.post(address(paper, "withdraw"), form, follow=True)
     assert "代表已撤回" in answer.content.decode()
 
 
-def test_a_step_that_was_taken_leads_back_to_the_matter(clerk: Client, paper: Suggestion) -> None:
+def test_completed_step_redirects_to_the_matter(clerk: Client, paper: Suggestion) -> None:
     answer = clerk.get(address(paper, "submit"), follow=True)
     assert answer.redirect_chain == [(address(paper), 302)]
     assert "这一步已经有人登记过了" in answer.content.decode()
 
 
-def test_the_clerk_reads_who_hands_over_and_types_no_hand_over(
+def test_clerk_cannot_enter_a_handover_reserved_for_the_presidium(
     clerk: Client, town: Township
 ) -> None:
     row = Suggestion(township=town, title="修桥", lead=a_deputy(town), received_on=date(2025, 8, 1))
@@ -149,16 +145,16 @@ def letter(clerk: Client, paper: Suggestion, kind: str) -> str:
 
 
 def test_an_urging_letter_says_since_when_and_until_when(clerk: Client, paper: Suggestion) -> None:
-    words = letter(clerk, paper, "urge")
-    assert "已于2025年8月20日交你单位办理，应于2025年11月20日前答复代表" in words
-    assert "代表法第五十一条第二款" in words
-    assert "【承办单位】" in words  # nobody has written down which
+    letter_text = letter(clerk, paper, "urge")
+    assert "已于2025年8月20日交你单位办理，应于2025年11月20日前答复代表" in letter_text
+    assert "代表法第五十一条第二款" in letter_text
+    assert "【承办单位】" in letter_text  # nobody has written down which
 
 
 def test_the_answer_itself_is_left_to_the_unit(clerk: Client, paper: Suggestion) -> None:
-    words = letter(clerk, paper, "reply")
-    assert "您提出的《硬化西沟产业路》收悉" in words
-    assert "【办了什么" in words
+    letter_text = letter(clerk, paper, "reply")
+    assert "您提出的《硬化西沟产业路》收悉" in letter_text
+    assert "【办了什么" in letter_text
 
 
 def test_no_letter_is_offered_that_the_matter_does_not_need(
@@ -170,7 +166,7 @@ def test_no_letter_is_offered_that_the_matter_does_not_need(
     assert "letter/reply/" in clerk.get(address(paper)).content.decode()
 
 
-def test_there_are_no_other_steps(clerk: Client, paper: Suggestion) -> None:
+def test_unknown_step_is_not_found(clerk: Client, paper: Suggestion) -> None:
     assert clerk.get(address(paper, "burn")).status_code == 404
 
 

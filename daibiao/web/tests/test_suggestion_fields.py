@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
-from daibiao.demo.builders import a_township, an_account
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Suggestion
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.reports.renewal import renew_text
-from tests.support.desk import book, imported
+from tests.support.builders import a_township, an_account
+from tests.support.desk import imported, write_workbook
 
 pytestmark = pytest.mark.django_db
 PAGE = "/registers/suggestions/fields/"
@@ -67,5 +67,7 @@ def test_another_towns_suggestion_is_left_alone(client: Client, town: Township) 
 def test_an_import_takes_written_fields_and_guesses_none(town: Township, tmp_path: Path) -> None:
     rows = [("2025.3.1", "关于清淤灌渠的建议", "水利类"), ("2025.3.2", "关于硬化村道的建议", "")]
     headings = ("收到时间", "建议标题", "所属领域")
-    imported(town, book(tmp_path / "a.xlsx", "代表建议办理台账", headings, *rows), accept=True)
+    imported(
+        town, write_workbook(tmp_path / "a.xlsx", "代表建议办理台账", headings, *rows), accept=True
+    )
     assert topics() == ["water", ""]

@@ -6,13 +6,13 @@ from datetime import date
 
 import pytest
 
-from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.lib.periods import Period
 from daibiao.plans.actions import plan_year
 from daibiao.plans.models import PlanItem
 from daibiao.registers.actions import save
 from daibiao.supervision.models import Finding
 from daibiao.web.desk.figures.term_review import count_term
+from tests.support.builders import OPERATOR, a_township
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 TERM = Period(date(2022, 1, 10), date(2026, 12, 20))

@@ -1,4 +1,4 @@
-"""The door of a unit: its own matters, and nothing else."""
+"""The unit portal shows only the unit's own matters."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from datetime import date
 import pytest
 from django.test import Client
 
-from daibiao.demo.builders import OPERATOR, PASSWORD, a_county, a_deputy, a_township, an_account
 from daibiao.documents.reader import read
 from daibiao.matters.assignments import Assignment, assign_units
 from daibiao.matters.feedback import reopen_opinion
@@ -15,6 +14,7 @@ from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.models import HandlingUnit, Role
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, PASSWORD, a_county, a_deputy, a_township, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 HANDED = date(2026, 11, 20)
@@ -54,18 +54,18 @@ def a_paper(town: Township, lead: HandlingUnit, *assisting: HandlingUnit) -> Sug
     return assign_units(paper=paper, hands=hands, on=HANDED, by=OPERATOR)
 
 
-def test_a_unit_comes_to_its_own_door(town: Township) -> None:
+def test_unit_lands_on_the_unit_portal(town: Township) -> None:
     user = an_account(Role.UNIT, town)
     form = {"username": user.username, "password": PASSWORD}
     assert Client().post("/login/", form).headers["Location"] == "/unit/"
 
 
-def test_the_first_address_leads_a_unit_to_its_own_door(unit: Client) -> None:
+def test_root_url_redirects_a_unit_to_its_portal(unit: Client) -> None:
     assert unit.get("/").headers["Location"] == "/unit/"
     assert unit.get("/registers/").status_code == 403
 
 
-def test_it_sees_what_was_handed_to_it_and_nothing_of_others(town: Township, unit: Client) -> None:
+def test_unit_sees_only_its_own_matters(town: Township, unit: Client) -> None:
     mine = a_paper(town, own(town))
     other = HandlingUnit.objects.create(township=town, name="水利站")
     theirs = Suggestion.objects.create(
@@ -79,16 +79,16 @@ def test_it_sees_what_was_handed_to_it_and_nothing_of_others(town: Township, uni
         assert unit.get(f"/unit/suggestions/{theirs.pk}/{address}").status_code == 404
 
 
-def test_it_answers_and_prints_its_letter(town: Township, unit: Client) -> None:
+def test_unit_replies_and_prints_its_letter(town: Township, unit: Client) -> None:
     here = f"/unit/suggestions/{a_paper(town, own(town)).pk}/"
     answer = unit.post(f"{here}reply/", LETTER, follow=True)
     assert "已答复，待代表评价" in answer.content.decode()
-    words = read(b"".join(unit.get(f"{here}letter/").streaming_content))  # type: ignore[attr-defined]
+    letter_text = read(b"".join(unit.get(f"{here}letter/").streaming_content))  # type: ignore[attr-defined]
     for expected in ("桥面已经修好。", "周勇", "000-1234567", "2026年12月3日"):
-        assert expected in words
+        assert expected in letter_text
 
 
-def test_it_cannot_answer_before_it_met_the_deputy(town: Township, unit: Client) -> None:
+def test_unit_cannot_reply_before_meeting_the_deputy(town: Township, unit: Client) -> None:
     paper = a_paper(town, own(town))
     form = {**LETTER, "met_on": ""}
     assert unit.post(f"/unit/suggestions/{paper.pk}/reply/", form).status_code == 422
@@ -96,14 +96,14 @@ def test_it_cannot_answer_before_it_met_the_deputy(town: Township, unit: Client)
     assert paper.replied_on is None
 
 
-def test_what_is_solved_later_is_promised_with_a_day(town: Township, unit: Client) -> None:
+def test_deferred_reply_needs_a_promise_and_a_date(town: Township, unit: Client) -> None:
     here = f"/unit/suggestions/{a_paper(town, own(town)).pk}/reply/"
     assert unit.post(here, {**LETTER, "result_class": "B"}).status_code == 422
     form = {**LETTER, "result_class": "B", "promise": "桥面重铺", "promise_due": "2027-05-31"}
     assert unit.post(here, form).status_code == 302
 
 
-def test_a_beginning_of_a_letter_is_no_letter(town: Township, unit: Client) -> None:
+def test_letter_with_unfilled_placeholders_is_refused(town: Township, unit: Client) -> None:
     here = f"/unit/suggestions/{a_paper(town, own(town)).pk}/reply/"
     assert "您反映的问题已解决" in unit.get(here, {"like": "A"}).content.decode()
     form = {**LETTER, "words": "我们于【哪天】办好。"}
@@ -121,7 +121,7 @@ def test_a_unit_never_rates_itself(town: Township, unit: Client) -> None:
     assert (paper.satisfaction, paper.concluded_on) == ("", None)
 
 
-def test_who_assists_tells_the_lead_and_answers_no_deputy(town: Township, unit: Client) -> None:
+def test_assisting_unit_reports_to_the_lead_and_cannot_reply(town: Township, unit: Client) -> None:
     lead = HandlingUnit(township=town, name="水利站")
     here = f"/unit/suggestions/{a_paper(town, lead, own(town)).pk}/"
     unit.post(f"{here}reply/", LETTER)
@@ -130,7 +130,7 @@ def test_who_assists_tells_the_lead_and_answers_no_deputy(town: Township, unit: 
     assert "涵管由我办提供" in unit.post(f"{here}assist/", form, follow=True).content.decode()
 
 
-def test_an_opinion_is_shown_without_who_said_it(town: Township, unit: Client) -> None:
+def test_unit_sees_an_opinion_without_its_speaker(town: Township, unit: Client) -> None:
     opinion = Opinion(
         township=town, received_on=date(2026, 11, 2), speaker="赵金锁", phone="13800001234",
         content="路灯不亮", route="township", unit=own(town), handed_over_on=HANDED,
@@ -149,7 +149,7 @@ def test_an_opinion_is_shown_without_who_said_it(town: Township, unit: Client) -
         assert unit.post(f"{here}{verb}/", form).status_code == 404
 
 
-def test_who_was_not_satisfied_is_on_the_list_again(town: Township, unit: Client) -> None:
+def test_reopened_opinion_returns_to_the_units_list(town: Township, unit: Client) -> None:
     opinion = Opinion(
         township=town, received_on=date(2026, 11, 2), content="路灯不亮", route="township",
         unit=own(town), handed_over_on=HANDED, result="closed", resulted_on=date(2026, 11, 25),

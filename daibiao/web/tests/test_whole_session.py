@@ -28,8 +28,6 @@ from daibiao.congress.models import (
 )
 from daibiao.congress.queries import office_holders
 from daibiao.congress.timetable import Timetable
-from daibiao.demo.builders import OPERATOR
-from daibiao.demo.first_session import hold_session, prepare_session
 from daibiao.entries.meeting_subsidies import days_attended
 from daibiao.lib.sheets import read_bytes
 from daibiao.matters.models import Bill
@@ -37,7 +35,9 @@ from daibiao.money.actions import create_payment_list
 from daibiao.money.models import Subsidy
 from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.supervision.models import LivelihoodProject
-from daibiao.web.tests.test_meeting import MORNING, Day, whole
+from daibiao.web.tests.test_meeting import MORNING, Day, response_bytes
+from tests.support.builders import OPERATOR
+from tests.support.first_session import hold_session, prepare_session
 
 pytestmark = pytest.mark.django_db
 FIRST = date(2026, 1, 20)
@@ -171,7 +171,7 @@ def test_a_later_round_is_voided_only_when_asked(clerk: Clerk) -> None:
     assert valid.count() == 1
 
 
-def test_nobody_absent_votes_by_name(clerk: Clerk) -> None:
+def test_absent_deputy_cannot_cast_a_named_vote(clerk: Clerk) -> None:
     item = clerk.item(title="审议", deciding="question", way="named")
     clerk.begin(50)
     assert "代表65当时不在场" in clerk.vote(item, voter=["代表65"], choice=["yes"])
@@ -277,7 +277,7 @@ def test_papers_and_registers_carry_the_day_of_the_vote(two_days: Clerk) -> None
     )
     names = " ".join(
         ZipFile(
-            BytesIO(whole(clerk.client.get(f"/meetings/{clerk.event.pk}/after/folder/")))
+            BytesIO(response_bytes(clerk.client.get(f"/meetings/{clerk.event.pk}/after/folder/")))
         ).namelist()
     )
     wanted = "日程 选举办法 提名表 选票 票决票 计票单 结果报告单 议案审查 当选证书 出席 补贴 汇编"
@@ -404,7 +404,7 @@ def test_the_bank_list_names_missing_and_shared_cards(clerk: Clerk) -> None:
     assert "到会但不发的 1 人" in page
     assert "同一天已有“县人大视察”补贴" in page
     rows = (
-        read_bytes(whole(clerk.client.post(f"/meetings/{clerk.event.pk}/money/bank/")))
+        read_bytes(response_bytes(clerk.client.post(f"/meetings/{clerk.event.pk}/money/bank/")))
         .sheets[0]
         .rows
     )

@@ -62,8 +62,8 @@ def _guesses() -> Share:
 
 def _questions(name: str) -> Iterator[Share]:
     verdict = towns.imported(truth.made(name), name, towns.files_of(name))
-    asked = towns.said(verdict, Severity.DOUBTFUL).keys()
-    entries = list(towns.of_list(name, "ask"))
+    asked = towns.problems_by_place(verdict, Severity.DOUBTFUL).keys()
+    entries = list(towns.truth_entries(name, "ask"))
     missed = [entry for entry in entries if asked.isdisjoint(towns.places(entry))]
     yield Share(
         f"{name}, doubtful rows not asked", len(missed), len(entries), at_most=0.03, details=missed

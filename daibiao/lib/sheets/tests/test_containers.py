@@ -40,7 +40,7 @@ def test_a_word_table_keeps_its_title_and_merged_cells(tmp_path: Path) -> None:
     assert sheet.merged == [(1, 0, 2, 0), (1, 1, 1, 2)]
 
 
-def test_an_old_word_file_that_mentions_a_book_is_still_word() -> None:
+def test_doc_file_with_an_xls_stream_marker_in_its_text_is_still_word() -> None:
     with pytest.raises(NotAWorkbook, match="Word"):
         read_bytes(OLE + "WordDocument\0Book Antiqua".encode("utf-16-le"))
 

@@ -1,4 +1,4 @@
-"""Words that were read off a picture stand in their cells; what is not sure is marked."""
+"""OCR text is placed in cells, and uncertain cells are marked."""
 
 from __future__ import annotations
 
@@ -27,37 +27,37 @@ ROWS = [
 WORDS = [TITLE, *(cell for row in ROWS for cell in row)]
 
 
-def test_between_ruled_lines_a_cell_holds_all_its_lines() -> None:
+def test_ruled_cell_holds_all_its_text_lines() -> None:
     second = word(250, 112, "，浇不上水")
     across, down = [0, 120, 240, 400], [40, 80, 135, 165, 200]
     sheet = build_sheet([*WORDS[:7], second], across, down, "照片")
     assert sheet.rows[2] == ["3月4日", "孙四", "渠道淤堵，浇不上水"]
 
 
-def test_without_lines_the_gaps_part_the_columns() -> None:
+def test_gaps_separate_columns_without_ruled_lines() -> None:
     sheet = build_sheet(WORDS, (), (), "照片")
     assert sheet.rows[1:] == [[cell.text for cell in row] for row in ROWS]
     assert sheet.unclear == set()
 
 
-def test_what_is_not_sure_is_marked_for_a_person() -> None:
+def test_low_confidence_cell_is_marked_unclear() -> None:
     faint = word(130, 130, "赵玉", sure=0.4)
     words = [faint if cell.text == "赵五" else cell for cell in WORDS]
     assert build_sheet(words, (), (), "照片").unclear == {(3, 1)}
 
 
-def test_two_cells_read_as_one_fall_apart_at_their_space() -> None:
+def test_two_cells_read_as_one_are_split_at_the_space() -> None:
     both = word(10, 130, "4月9日 赵五", width=200)
     words = [cell for cell in WORDS if cell.text not in {"4月9日", "赵五"}]
     assert build_sheet([*words, both], (), (), "照片").rows[3][:2] == ["4月9日", "赵五"]
 
 
-def test_without_the_extra_a_picture_says_how_to_get_it() -> None:
+def test_missing_ocr_extra_gives_install_advice() -> None:
     with pytest.raises(NotAWorkbook, match="照片"):
         read_bytes(b"\x89PNG\r\n\x1a\n" + b"0" * 100)
 
 
-def test_the_sides_of_each_cell_are_known() -> None:
+def test_cell_bounds_are_recorded() -> None:
     cuts = build_sheet(
         WORDS[1:], [0, 120, 240, 400], [40, 80, 120, 160, 200], "照片", (420, 210)
     ).cuts
@@ -65,7 +65,7 @@ def test_the_sides_of_each_cell_are_known() -> None:
     assert (cuts.across, cuts.down[:3]) == ((0, 120, 240, 400, 420), (0, 40, 80))
 
 
-def test_who_signed_stands_beside_ink() -> None:
+def test_signature_is_detected_from_ink_beside_the_name() -> None:
     rows = [
         ["姓 名", "签 到", "姓名", "签到"],
         ["第一代表小组 2人", "", "", ""],

@@ -17,9 +17,9 @@ TABLE = "序号,姓名,备注\n1,李椿,无\n2,杜松,\n"
 
 def workbook(path: Path) -> Path:
     """A book with every mark that a cell, a row, a sheet can carry."""
-    with xlsxwriter.Workbook(str(path)) as book:
-        struck = book.add_format({"font_strikeout": True})
-        sheet = book.add_worksheet("意见登记")
+    with xlsxwriter.Workbook(str(path)) as writer:
+        struck = writer.add_format({"font_strikeout": True})
+        sheet = writer.add_worksheet("意见登记")
         sheet.write_row(0, 0, ["序号", "姓名", "人数"])
         sheet.write_row(1, 0, [1, "李椿", 3], struck)
         sheet.write_row(2, 0, [2, "杜松", 4])
@@ -29,7 +29,7 @@ def workbook(path: Path) -> Path:
         sheet.write_comment(2, 2, "签到表实到6人")
         sheet.set_row(2, options={"hidden": True})
         sheet.merge_range(5, 0, 7, 0, "松坪村")
-        book.add_worksheet("旧表").hide()
+        writer.add_worksheet("旧表").hide()
     return path
 
 
@@ -48,9 +48,9 @@ def test_a_formula_without_result_is_worked_out(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("lines", [2, 11_000])
-def test_a_table_stands_where_it_was_written_however_long(tmp_path: Path, lines: int) -> None:
-    with xlsxwriter.Workbook(str(tmp_path / "a.xlsx")) as book:
-        sheet = book.add_worksheet()
+def test_table_keeps_its_position_at_any_length(tmp_path: Path, lines: int) -> None:
+    with xlsxwriter.Workbook(str(tmp_path / "a.xlsx")) as writer:
+        sheet = writer.add_worksheet()
         for at in range(lines):
             sheet.write_row(at + 1, 2, [at, "李椿"])
     rows = read(tmp_path / "a.xlsx").sheets[0].rows
@@ -58,7 +58,7 @@ def test_a_table_stands_where_it_was_written_however_long(tmp_path: Path, lines:
     assert len(rows) == lines + 1
 
 
-def test_the_ending_of_the_name_means_nothing(tmp_path: Path) -> None:
+def test_file_extension_is_ignored(tmp_path: Path) -> None:
     renamed = workbook(tmp_path / "a.xlsx").rename(tmp_path / "a.csv")
     assert read(renamed).sheets[0].rows[1][1] == "李椿"
 
@@ -93,13 +93,13 @@ def test_cells_that_span_rows_and_columns_keep_the_others_in_their_places() -> N
     assert (0, 0, 1, 0) in sheet.merged
 
 
-def test_what_a_cell_shows_is_noted_where_it_holds_something_else(tmp_path: Path) -> None:
+def test_displayed_text_is_recorded_where_it_differs_from_the_value(tmp_path: Path) -> None:
     path = tmp_path / "a.xlsx"
-    with xlsxwriter.Workbook(str(path)) as book:
-        sheet = book.add_worksheet()
-        two = book.add_format({"num_format": "0.00"})
-        bare = book.add_format({"num_format": 'm"月"d"日"'})
-        whole = book.add_format({"num_format": "yyyy-mm-dd"})
+    with xlsxwriter.Workbook(str(path)) as writer:
+        sheet = writer.add_worksheet()
+        two = writer.add_format({"num_format": "0.00"})
+        bare = writer.add_format({"num_format": 'm"月"d"日"'})
+        whole = writer.add_format({"num_format": "yyyy-mm-dd"})
         sheet.write(0, 0, 1975.1, two)
         sheet.write(0, 1, 200 / 3, two)
         sheet.write_datetime(0, 2, dt.date(2024, 3, 5), bare)
@@ -113,8 +113,8 @@ def test_what_a_cell_shows_is_noted_where_it_holds_something_else(tmp_path: Path
 
 def test_endless_lines_and_thousands_of_columns_are_refused() -> None:
     target = io.BytesIO()
-    with xlsxwriter.Workbook(target) as book:
-        book.add_worksheet().write_row(0, 0, range(3000))
+    with xlsxwriter.Workbook(target) as writer:
+        writer.add_worksheet().write_row(0, 0, range(3000))
     for data in (b"a," * 600_000, b'a,b\n"' + b"x,y\n" * 100_000, target.getvalue()):
         with pytest.raises(UnreadableFile):
             read_bytes(data)
@@ -147,7 +147,7 @@ REFUSED = {
 
 
 @pytest.mark.parametrize("word", REFUSED)
-def test_what_is_no_workbook_is_refused_in_one_sentence(word: str) -> None:
+def test_non_workbook_is_refused_with_a_message(word: str) -> None:
     with pytest.raises(UnreadableFile) as refusal:
         read_bytes(REFUSED[word])
     assert str(refusal.value).endswith("。")
@@ -160,12 +160,12 @@ def test_a_truncated_workbook_is_damaged(tmp_path: Path) -> None:
             read_bytes(data[:length])
 
 
-def test_a_missing_file_is_said() -> None:
+def test_missing_file_is_reported() -> None:
     with pytest.raises(UnreadableFile):
         read("nowhere.xlsx")
 
 
-def test_what_nobody_keeps_by_hand_is_refused_before_it_is_worked_on() -> None:
+def test_oversized_text_table_is_refused_before_parsing() -> None:
     wide = "\n".join(",".join(f"栏{n}" for n in range(16_000)) for _ in range(2))
     with pytest.raises(UnreadableFile, match="有 16000 栏，最多 500 栏"):
         read_bytes(wide.encode())
@@ -174,10 +174,10 @@ def test_what_nobody_keeps_by_hand_is_refused_before_it_is_worked_on() -> None:
             read_bytes(endless.encode())
 
 
-def test_a_damaged_mark_of_encryption_is_said_in_a_sentence() -> None:
+def test_damaged_encryption_marker_is_reported() -> None:
     written = io.BytesIO()
-    with xlsxwriter.Workbook(written) as book:
-        book.add_worksheet().write(0, 0, "姓名")
+    with xlsxwriter.Workbook(written) as writer:
+        writer.add_worksheet().write(0, 0, "姓名")
     flags = 8  # bytes after the beginning of each entry of the zip's list
     raw = bytearray(written.getvalue())
     at = raw.find(b"PK\x01\x02")

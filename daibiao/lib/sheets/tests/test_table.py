@@ -71,7 +71,7 @@ def test_title_lines_header_rows() -> None:
         (None, None),
     ],
 )
-def test_a_cell_says_what_was_given(value: Cell, read_back: object) -> None:
+def test_cell_holds_the_given_value(value: Cell, read_back: object) -> None:
     assert read(table([value]))[-1] == [read_back]
 
 
@@ -129,14 +129,14 @@ def test_a_row_may_be_crossed_out_and_carry_a_note() -> None:
 
 
 class TestWholeFile:
-    def test_it_replaces_what_stood_there(self, tmp_path: Path) -> None:
+    def test_write_replaces_an_existing_file(self, tmp_path: Path) -> None:
         file = tmp_path / "a.xlsx"
         for content in (b"old", b"new"):
             write_atomically(file, content)
         assert file.read_bytes() == b"new"
         assert [path.name for path in tmp_path.iterdir()] == ["a.xlsx"]
 
-    def test_a_failure_leaves_what_stood_there(
+    def test_failed_write_leaves_the_existing_file(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         def full(self: Path, mode: int) -> None:

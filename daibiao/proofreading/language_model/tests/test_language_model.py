@@ -50,8 +50,8 @@ def test_padding_does_not_change_a_rows_states(model: Model) -> None:
     import numpy as np  # noqa: PLC0415
 
     short, long = [0, 4, 7, 2], [0, 4, 7, 8, 9, 2]
-    alone, beside = model.network.read([short])[0], model.network.read([short, long])[0]
-    assert np.allclose(alone, beside[: len(short)], atol=1e-4)
+    alone, padded = model.network.read([short])[0], model.network.read([short, long])[0]
+    assert np.allclose(alone, padded[: len(short)], atol=1e-4)
     assert np.allclose(np.exp(model.network.predict(alone)).sum(-1), 1, atol=1e-4)
 
 

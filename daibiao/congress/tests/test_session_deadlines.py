@@ -1,0 +1,21 @@
+"""Deadlines that law and local rules set around a session."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from daibiao.congress.session_deadlines import list_session_deadlines
+from daibiao.events.models import Event
+from daibiao.registers.due import Limit
+
+
+def test_session_deadlines_use_local_limits_where_set() -> None:
+    notice = {"session.notice_days": Limit(10, "省条例")}
+    notice_deadline, papers, money = list_session_deadlines(
+        Event(held_on=date(2027, 1, 12)), notice
+    )
+    assert (notice_deadline.on, notice_deadline.why) == (date(2027, 1, 2), "提前10天（省条例）")
+    assert papers.on is None
+    assert "按本省规定填写" in papers.why
+    assert money.on == date(2027, 2, 1)
+    assert list_session_deadlines(Event(), notice) == []

@@ -1,0 +1,126 @@
+"""The demo town's figures are counted from its registers like any other town's."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from daibiao.audit.queries import first_broken, head_matches
+from daibiao.catalogue import REGISTERS
+from daibiao.demo.deputies import make_fake_id_number
+from daibiao.figures.count import Value, count
+from daibiao.matters.models import Letter, Opinion
+from daibiao.people.models import Person
+from daibiao.places.models import Home, Township
+from daibiao.places.queries import period_of
+from daibiao.registers.register import Register
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("story")]
+
+SCENARIO = {
+    "villages.total": 12,
+    "homes.built": 7,
+    "homes.equipped": 6,
+    "groups.count": 8,
+    "groups.leaders": 8,
+    "groups.vice_leaders": 9,
+    "deputies.township": 65,
+    "deputies.county": 9,
+    "deputies.city": 2,
+    "deputies.persons": 71,
+    "training.sessions": 14,
+    "training.homes": 5,
+    "training.practical": 9,
+    "training.policy": 2,
+    "training.home_rules": 1,
+    "training.seed_sentence": 12,
+    "opinions.on_spot": 69,
+    "opinions.to_villages": 63,
+    "opinions.to_township": 58,
+    "disputes.found": 41,
+    "disputes.settled": 37,
+    "visits.household_visits": 862,
+}
+
+
+def values(code: str, year: int = 2025, as_of: date | None = None) -> dict[str, Value]:
+    towns = Township.objects.filter(code=code)
+    period = period_of(towns.get(), year, as_of=as_of)
+    return {counted.figure.code: counted.value for counted in count(towns, period).values()}
+
+
+@pytest.mark.parametrize("as_of", [None, date(2025, 12, 31)])
+def test_the_minimum_scenario_is_counted(as_of: date | None) -> None:
+    counted = values("qingshan", as_of=as_of)
+    assert {code: counted[code] for code in SCENARIO} == SCENARIO
+
+
+def test_no_demo_figure_is_empty_or_zero() -> None:
+    empty = [code for code, value in values("qingshan").items() if value in (None, 0, "", [])]
+    assert empty == []
+
+
+def test_demo_also_generates_the_previous_year() -> None:
+    counted = values("qingshan", 2024)
+    empty = {code for code, value in counted.items() if value in (None, 0, "", [])}
+    # the deputies of that year were elected before it
+    assert {code for code in empty if not code.startswith("elections.")} == {"homes.new"}
+    assert counted["deputies.persons"] == 71
+
+
+def test_neighbour_town_has_smaller_nonzero_figures() -> None:
+    big, small = values("qingshan"), values("shuiyuan")
+    for code in ("opinions.received", "visits.household_visits", "disputes.settled"):
+        here, there = small[code], big[code]
+        assert isinstance(here, int | Decimal)
+        assert isinstance(there, int | Decimal)
+        assert 0 < here < there
+
+
+@pytest.mark.parametrize("register", REGISTERS, ids=lambda r: r.slug)
+def test_every_register_has_rows(register: Register) -> None:
+    rows = register.model._default_manager.filter(**{f"{register.township}__code": "qingshan"})
+    assert rows.exists()
+
+
+def test_reception_items_equal_opinions_heard_at_receptions() -> None:
+    counted = values("qingshan")
+    assert counted["reception.items"] == counted["opinions.at_reception"]
+
+
+def test_demo_phone_and_id_numbers_are_fictitious() -> None:
+    for person in Person.objects.all():
+        assert person.phone.startswith("138000")
+        assert person.id_number.startswith("000000")
+        assert person.id_number[-1] != right_digit(person.id_number)
+    assert all(
+        phone.startswith("000-") for phone in Home.objects.values_list("phone", flat=True) if phone
+    )
+
+
+def right_digit(number: str) -> str:
+    weights = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
+    total = sum(int(digit) * weight for digit, weight in zip(number, weights, strict=False))
+    return "10X98765432"[total % 11]
+
+
+def test_generated_id_number_always_has_a_wrong_check_digit() -> None:
+    for day in range(1, 29):
+        number = make_fake_id_number(f"199001{day:02d}{day:03d}")
+        assert len(number) == 18
+        assert number[-1] != right_digit(number)
+
+
+def test_demo_audit_chain_verifies() -> None:
+    assert first_broken() is None
+    assert head_matches()
+
+
+def test_answers_and_units_fit_their_matters() -> None:
+    replies = Letter.objects.filter(suggestion__title__contains="卫生室")
+    assert {"卫生室" in reply.words for reply in replies} == {True}
+    permits = Opinion.objects.filter(content__contains="残疾证").exclude(unit=None)
+    assert {str(opinion.unit) for opinion in permits} == {"民政办"}
+    assert not Opinion.objects.filter(content__contains="村村").exists()

@@ -1,0 +1,32 @@
+"""Profiles of the neighbouring demo towns."""
+
+from __future__ import annotations
+
+from random import Random
+
+from daibiao.demo.town_profiles import RECORD_KEEPING, RecordKeeping, scale_of, size_of
+from daibiao.demo.vocabulary import TOWNS
+
+MOST_SEATS = 3  # of a district; a village has two
+
+
+def seeded_random(seed: int) -> Random:
+    return Random(seed)  # noqa: S311 - a story, not a secret
+
+
+def test_no_district_of_any_neighbour_elects_more_than_three() -> None:
+    sizes = [size_of(seeded_random(seed)) for seed in range(200)]
+    assert max(size.township_seats / size.villages / 2 for size in sizes) <= MOST_SEATS
+    assert all(size.homes < size.villages for size in sizes)
+    assert len({size.township_seats for size in sizes}) > 5
+    assert len({scale_of(seeded_random(seed)).visits for seed in range(9)}) > 5
+
+
+def test_demo_town_covers_at_least_one_year() -> None:
+    assert RecordKeeping(is_new=True).years(range(2024, 2026)) == range(2025, 2026)
+    assert RecordKeeping(is_behind=True).years(range(2024, 2026)) == range(2024, 2025)
+    assert RecordKeeping(is_behind=True).years(range(2025, 2026)) == range(2025, 2026)
+
+
+def test_habits_refer_to_existing_demo_towns() -> None:
+    assert set(RECORD_KEEPING) < {code for _, code in TOWNS}

@@ -1,0 +1,88 @@
+"""Names in a pasted sign-up chain (接龙) are matched or asked about, never guessed."""
+
+from __future__ import annotations
+
+import pytest
+
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.sign_up_chains import MatchedChain, match_chain
+from tests.support.desk import office
+
+pytestmark = pytest.mark.django_db
+
+
+def read(text: str) -> tuple[MatchedChain, TownLookups]:
+    known = TownLookups(office(), 2025)
+    return match_chain(text, known), known
+
+
+def meant(text: str) -> dict[str, str]:
+    chain, known = read(text)
+    assert chain.asked == ()
+    return {known.called(answer.person): answer.presence for answer in chain.meant}
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "王春生",
+        "王春生👌",
+        "王 春 生",
+        "王春生到",
+        "王春生代表",
+        "东坡村王春生",
+        "平安是福 王春生",
+        "A东坡-王春生",
+        "王春生（收到）",
+        "王春生+1",
+    ],
+)
+def test_deputy_is_matched_despite_name_decorations(line: str) -> None:
+    assert meant(f"1. {line}") == {"王春生": "present"}
+
+
+def test_leave_comes_with_its_reason() -> None:
+    chain, _ = read("1. 王春生\n2. 李二梅 病假，住院")
+    assert [(m.presence, m.reason) for m in chain.meant] == [("present", ""), ("sick", "住院")]
+
+
+def test_namesakes_are_resolved_by_village() -> None:
+    assert meant("1. 下河村陈小满") == {"陈小满（下河村）": "present"}
+
+
+def test_two_of_one_name_without_a_village_are_asked_for() -> None:
+    chain, known = read("1. 陈小满\n2. 王春生")
+    assert [m.person.name for m in chain.meant] == ["王春生"]
+    (asked,) = chain.asked
+    assert [known.called(m.person) for m in asked.may_be] == [
+        "陈小满（东坡村）",
+        "陈小满（下河村）",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("line", "offered"),
+    [
+        ("王春先", ["王春生"]),  # one sign off
+        ("吉祥如意王春生", ["王春生"]),  # perhaps 王春生, perhaps somebody's family
+        ("王春生 代 李二梅", ["王春生", "李二梅"]),
+        ("王春生代李二梅", ["王春生", "李二梅"]),
+        ("李二梅 来不了", ["李二梅"]),
+        ("天道酬勤", []),
+    ],
+)
+def test_uncertain_line_is_asked_about_with_candidates(line: str, offered: list[str]) -> None:
+    chain, _ = read(f"1. {line}")
+    assert chain.meant == ()
+    assert [a.line for a in chain.asked] == [line]
+    assert [m.person.name for m in chain.asked[0].may_be] == offered
+
+
+def test_repeated_reply_counts_once_and_a_conflict_is_asked_about() -> None:
+    chain, _ = read("1. 王春生\n2. 王春生\n3. 李二梅\n4. 李二梅 请假")
+    assert [m.person.name for m in chain.meant] == ["王春生", "李二梅"]
+    assert [a.line for a in chain.asked] == ["李二梅 请假"]
+
+
+def test_an_empty_chain_asks_nothing() -> None:
+    assert read("#接龙\n")[0] == MatchedChain((), ())

@@ -1,0 +1,226 @@
+"""Workflow steps: transitions, repeats, conflicts and permissions."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+
+from daibiao.entries.actions import (
+    EditConflict,
+    InvalidForm,
+    SubmittedForm,
+    change_row,
+    register_row,
+)
+from daibiao.entries.edit_conflicts import digest_fields
+from daibiao.entries.form_fields import InputType, get_form_field
+from daibiao.entries.form_texts import build_form_texts
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.register_row import RegisterRow
+from daibiao.entries.workflow_steps import apply_step
+from daibiao.matters.steps import WORKFLOWS, step_of
+from daibiao.matters.steps.step import Step, StepUnavailable
+from daibiao.matters.steps.suggestions import SuggestionState
+from daibiao.registers.author import Author, NotAllowed
+from tests.support.builders import a_county, a_deputy, a_township
+from tests.support.step_inputs import ACTS, OF_AN_OPINION, WAYS
+
+pytestmark = pytest.mark.django_db
+TODAY = date(2025, 11, 20)
+BY = Author.operator()
+BEGUN = {
+    "opinions": {"received_on": "2025-11-01", "content": "井坏了"},
+    "suggestions": {"received_on": "2025-11-01", "title": "硬化西沟路", "lead": "王建国"},
+    "bills": {
+        "received_on": "2025-11-01",
+        "title": "关于保护水源的议案",
+        "grounds": "水源地边上还有散养的牲畜",
+        "proposal": "请大会划定保护范围",
+        "lead": "王建国",
+        "cosponsors": "代表甲、代表乙、代表丙、代表丁",
+    },
+    "disputes": {"found_on": "2025-11-01", "kind": "neighbour"},
+}
+FIELD_TEXTS = {InputType.UNIT: "农业农村办"}
+
+
+@pytest.fixture
+def known() -> TownLookups:
+    town = a_township(county=a_county())
+    for name in ("王建国", *(f"代表{n}" for n in "甲乙丙丁")):
+        a_deputy(town, name)
+    return TownLookups(town, 2025)
+
+
+def a_matter(slug: str, known: TownLookups, *, is_draft: bool = False) -> RegisterRow:
+    form = SubmittedForm(slug=slug, texts=BEGUN[slug], today=TODAY, is_draft=is_draft)
+    return register_row(form=form, known=known, by=BY)
+
+
+def answers(slug: str, step: Step, on: date = TODAY) -> dict[str, str]:
+    """What somebody fills in who fills in only what must be."""
+    field_texts, filled = FIELD_TEXTS | {InputType.DAY: on.isoformat()}, {}
+    for name in step.required_fields:
+        form_field = get_form_field(slug, name)
+        choices = form_field.column.choices
+        filled[name] = (
+            str(choices.values[0]) if choices else field_texts.get(form_field.how, "见附件")
+        )
+    return filled
+
+
+def run_step(
+    entry: RegisterRow, step: Step, known: TownLookups, on: date = TODAY, **changed: str
+) -> None:
+    if entry.slug == "opinions" and step.verb in OF_AN_OPINION:
+        OF_AN_OPINION[step.verb](entry.row, on)
+        entry.row.refresh_from_db()
+        return
+    texts = answers(entry.slug, step, on) | changed
+    seen = digest_fields(build_form_texts(entry, known))
+    form = SubmittedForm(slug=entry.slug, texts=texts, today=on, seen=seen)
+    apply_step(entry=entry, step=step, form=form, known=known, by=BY)
+    entry.row.refresh_from_db()
+
+
+def state(entry: RegisterRow) -> str:
+    return WORKFLOWS[entry.slug].state_of(entry.row)
+
+
+def way_to(slug: str, wanted: Step) -> list[Step]:
+    """The shortest way from a new row to where the step may be taken."""
+    course = WORKFLOWS[slug]
+    ways: list[tuple[str, list[Step]]] = [(course.initial_state, [])]
+    for at, way in ways:
+        if at in wanted.sources:
+            return way
+        ways += [(step.targets[0], [*way, step]) for step in course.steps if at in step.sources]
+    raise AssertionError(wanted)
+
+
+@pytest.mark.parametrize(
+    ("slug", "step"),
+    [
+        pytest.param(slug, step, id=f"{slug}-{step.verb}")
+        for slug, course in WORKFLOWS.items()
+        for step in course.steps
+        if slug != "suggestions" and (slug, step.verb) != ("bills", "answer")
+    ],
+)
+def test_step_moves_a_matter_to_its_declared_state(
+    slug: str, step: Step, known: TownLookups
+) -> None:
+    entry = a_matter(slug, known)
+    assert state(entry) == WORKFLOWS[slug].initial_state
+    for before in way_to(slug, step):
+        run_step(entry, before, known)
+    run_step(entry, step, known)
+    assert state(entry) in step.targets
+
+
+@pytest.mark.parametrize(
+    ("step", "at"),
+    [
+        pytest.param(step, at, id=f"{step.verb}-{at.name}")
+        for step in WORKFLOWS["suggestions"].steps
+        for at in step.sources
+    ],
+)
+def test_step_moves_a_suggestion_to_its_declared_state(
+    step: Step, at: SuggestionState, known: TownLookups
+) -> None:
+    entry = a_matter("suggestions", known, is_draft=at is SuggestionState.DRAFT)
+    for verb in WAYS.get(at, ()):
+        _go_by(entry, verb, known)
+    assert state(entry) == at
+    _go_by(entry, step.verb, known)
+    assert state(entry) in step.targets
+
+
+def _go_by(entry: RegisterRow, verb: str, known: TownLookups) -> None:
+    if verb in ACTS:
+        ACTS[verb](entry.row)
+        entry.row.refresh_from_db()
+    else:
+        run_step(entry, a_step("suggestions", verb), known)
+
+
+def a_step(slug: str, verb: str) -> Step:
+    step = step_of(slug, verb)
+    assert step is not None
+    return step
+
+
+def test_repeating_a_step_raises_step_gone(known: TownLookups) -> None:
+    entry = a_matter("suggestions", known)
+    review = a_step("suggestions", "review")
+    run_step(entry, review, known)
+    with pytest.raises(StepUnavailable):
+        run_step(entry, review, known, reviewed_on="2025-11-21")
+    entry.row.refresh_from_db()
+    assert entry.row.reviewed_on == TODAY
+
+
+def test_a_bill_is_listed_when_enough_deputies_have_signed(known: TownLookups) -> None:
+    texts = BEGUN["bills"] | {"cosponsors": "代表甲、代表乙、代表丙"}
+    entry = register_row(
+        form=SubmittedForm(slug="bills", texts=texts, today=TODAY), known=known, by=BY
+    )
+    with pytest.raises(InvalidForm) as raised:
+        run_step(entry, a_step("bills", "list"), known)
+    assert "共4位在任代表联名，不到5位" in raised.value.typed.wrong[""].message
+    run_step(entry, a_step("bills", "convert"), known)
+    assert state(entry) == "转为代表建议"
+
+
+def test_a_questioning_is_answered_and_not_voted_on(known: TownLookups) -> None:
+    for number in range(5):
+        a_deputy(known.township, f"代表第{number}")
+    known = TownLookups(known.township, 2025)
+    names = "、".join(p.name for p in known.persons if p.name != "王建国")
+    texts = BEGUN["bills"] | {"kind": "questioning", "proposal": "", "cosponsors": names}
+    entry = register_row(
+        form=SubmittedForm(slug="bills", texts=texts, today=TODAY), known=known, by=BY
+    )
+    run_step(entry, a_step("bills", "list"), known)
+    assert state(entry) == "已交受质询机关，待答复"
+    with pytest.raises(StepUnavailable):
+        run_step(entry, a_step("bills", "adopt"), known)
+    run_step(entry, a_step("bills", "answer"), known)
+    assert state(entry) == "受质询机关已答复"
+
+
+def test_step_with_a_missing_field_writes_nothing(known: TownLookups) -> None:
+    entry = a_matter("opinions", known)
+    with pytest.raises(InvalidForm) as raised:
+        run_step(entry, a_step("opinions", "to-unit"), known, unit=" ")
+    assert raised.value.typed.wrong["unit"].message == "请填“办理单位”"
+    entry.row.refresh_from_db()
+    assert (entry.row.route, entry.row.handed_over_on) == ("", None)
+
+
+def test_step_does_not_overwrite_a_concurrent_edit(known: TownLookups) -> None:
+    entry = a_matter("suggestions", known)
+    seen = digest_fields(build_form_texts(entry, known))
+    theirs = SubmittedForm(
+        slug="suggestions", texts={"remark": "请代表补充地点"}, today=TODAY, seen=seen
+    )
+    change_row(entry=entry, form=theirs, known=known, by=BY)
+    step = a_step("suggestions", "decline")
+    mine = SubmittedForm(
+        slug="suggestions", texts=answers("suggestions", step), today=TODAY, seen=seen
+    )
+    with pytest.raises(EditConflict):
+        apply_step(entry=entry, step=step, form=mine, known=known, by=BY)
+    entry.row.refresh_from_db()
+    assert entry.row.remark == "请代表补充地点"
+
+
+def test_step_needs_write_permission_for_the_town(known: TownLookups) -> None:
+    entry = a_matter("bills", known)
+    step = a_step("bills", "list")
+    form = SubmittedForm(slug="bills", texts=answers("bills", step), today=TODAY)
+    stranger = Author(user=None, name="别镇", townships=frozenset())
+    with pytest.raises(NotAllowed):
+        apply_step(entry=entry, step=step, form=form, known=known, by=stranger)

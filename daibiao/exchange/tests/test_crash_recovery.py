@@ -1,0 +1,79 @@
+"""Interrupted jobs are resumed, and abandoned ones removed."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+from django.utils import timezone
+
+from daibiao.exchange import tasks
+from daibiao.exchange.jobs import crash_recovery, lifecycle
+from daibiao.exchange.models import ImportJob, JobState
+from daibiao.exchange.tests.test_jobs import (
+    GOOD,
+    clerk,
+    fresh,
+    opinions_workbook,
+    started,
+    town,
+    uploads,
+)
+from daibiao.exchange.write import job_files
+from daibiao.exchange.write.job_files import Ending, Interrupted
+from daibiao.matters.kinds.opinions import Opinion
+from daibiao.places.models import Township
+from daibiao.registers.author import Author
+
+__all__ = ["clerk", "town", "uploads"]  # fixtures
+pytestmark = pytest.mark.django_db
+
+
+def test_a_job_that_was_cut_off_is_taken_up_again(
+    town: Township, clerk: Author, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
+    ImportJob.objects.filter(pk=job.pk).update(state=JobState.WRITING, confirmed_by=clerk.user)
+    monkeypatch.setattr(Ending, "now", True)
+    with pytest.raises(Interrupted):
+        tasks.write.call(job.pk)
+    assert (fresh(job).state, Opinion.objects.count()) == (JobState.WRITING, 0)
+    monkeypatch.setattr(Ending, "now", False)
+    assert crash_recovery.resume() == 1
+    assert (fresh(job).state, Opinion.objects.count()) == (JobState.DONE, 1)
+
+
+@pytest.mark.today(None)
+def test_a_job_killed_after_a_stop_request_is_not_resumed(
+    town: Township, clerk: Author, tmp_path: Path
+) -> None:
+    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
+    ImportJob.objects.filter(pk=job.pk).update(state=JobState.WRITING, confirmed_by=clerk.user or 0)
+    lifecycle.stop(job=fresh(job), by=clerk)
+    assert job_files.stop_is_overdue(0, -1)
+    assert crash_recovery.resume() == 0
+    assert (fresh(job).state, Opinion.objects.count()) == (JobState.READY, 0)
+
+
+def test_a_job_that_keeps_being_interrupted_fails(
+    town: Township, clerk: Author, tmp_path: Path
+) -> None:
+    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
+    ImportJob.objects.filter(pk=job.pk).update(
+        state=JobState.READING, tries=crash_recovery.MAX_TRIES
+    )
+    assert crash_recovery.resume() == 0
+    assert fresh(job).state == JobState.FAILED
+
+
+def test_stale_job_is_cancelled_and_its_uploads_removed(
+    town: Township, clerk: Author, tmp_path: Path, uploads: Path
+) -> None:
+    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
+    assert crash_recovery.sweep() == 0
+    old = timezone.now() - timedelta(days=crash_recovery.RETENTION_DAYS + 1)
+    ImportJob.objects.filter(pk=job.pk).update(made_at=old, changed_at=old)
+    assert crash_recovery.sweep() == 1
+    assert fresh(job).state == JobState.CANCELLED
+    assert not list((uploads / "imports").iterdir())

@@ -1,0 +1,38 @@
+"""Start and end dates of group memberships."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+from django.core.exceptions import ValidationError
+
+from daibiao.people.group_memberships import members_of, save_membership_dates
+from daibiao.people.models import Group, GroupRole
+from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_deputy, a_township
+
+pytestmark = pytest.mark.django_db
+CAME, LEFT = date(2022, 3, 1), date(2024, 5, 6)
+
+
+def test_group_membership_dates_are_recorded_and_validated() -> None:
+    town = a_township()
+    persons = [a_deputy(town, name) for name in ("王建国", "李秀英")]
+    group = Group(township=town, name="第一小组")
+    record(
+        row=group,
+        roles=[GroupRole(group=group, person=p, part="member") for p in persons],
+        by=OPERATOR,
+    )
+    first, second = (role.pk for role in members_of(group))
+    save_membership_dates(group=group, days={first: (CAME, LEFT)}, by=OPERATOR)
+    assert [(r.pk, r.left, r.until) for r in members_of(group)] == [
+        (second, False, None),
+        (first, True, LEFT),
+    ]
+    with pytest.raises(ValidationError, match="不能早于"):
+        save_membership_dates(group=group, days={first: (LEFT, CAME)}, by=OPERATOR)
+    GroupRole.objects.create(group=group, person=persons[0], part="leader")
+    with pytest.raises(ValidationError, match="王建国现在就在组内"):
+        save_membership_dates(group=group, days={first: (CAME, None)}, by=OPERATOR)

@@ -1,0 +1,94 @@
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+from django.core.exceptions import ValidationError
+
+from daibiao.audit.queries import first_broken
+from daibiao.places.holiday_table import (
+    apply_holiday_notice,
+    delete_holiday,
+    fill_known_holidays,
+    set_holiday,
+)
+from daibiao.places.models import Holiday
+from daibiao.places.queries import calendar, year_without_holidays
+from daibiao.registers.author import Author, NotAllowed
+from tests.support.builders import OPERATOR, a_township
+
+pytestmark = pytest.mark.django_db
+SATURDAY, MONDAY = date(2027, 1, 9), date(2027, 1, 11)
+NOBODY = Author(user=9)
+
+
+def a_day(day: date, *, is_off: bool) -> Holiday:
+    return Holiday(day=day, name="元旦", is_off=is_off, source="国办发明电〔2026〕9号")
+
+
+def test_an_empty_table_knows_no_year() -> None:
+    assert not calendar().knows(MONDAY.year)
+
+
+def test_the_known_years_are_filled_once() -> None:
+    assert fill_known_holidays(by=OPERATOR) > 700
+    assert fill_known_holidays(by=OPERATOR) == 0
+    assert calendar().knows(2026)
+    assert not calendar().knows(2027)
+    assert first_broken() is None
+
+
+def test_filling_known_holidays_keeps_manual_entries() -> None:
+    set_holiday(holiday=a_day(date(2026, 1, 5), is_off=True), by=OPERATOR)
+    fill_known_holidays(by=OPERATOR)
+    assert not calendar().is_workday(date(2026, 1, 5))
+
+
+def test_marking_an_ordinary_weekday_as_a_workday_is_refused() -> None:
+    with pytest.raises(ValidationError, match="本来就上班"):
+        set_holiday(holiday=a_day(MONDAY, is_off=False), by=OPERATOR)
+    set_holiday(holiday=a_day(SATURDAY, is_off=False), by=OPERATOR)
+
+
+def test_removed_holiday_becomes_an_ordinary_day() -> None:
+    row = set_holiday(holiday=a_day(MONDAY, is_off=True), by=OPERATOR)
+    delete_holiday(holiday=row, by=OPERATOR)
+    assert not Holiday.objects.exists()
+
+
+def test_reapplying_a_notice_changes_only_differences() -> None:
+    days = [(date(2027, 10, 1), "国庆节", True), (SATURDAY, "元旦", False)]
+    assert apply_holiday_notice(days=days, source="通知", by=OPERATOR) == 2
+    assert apply_holiday_notice(days=days, source="通知", by=OPERATOR) == 0
+    assert apply_holiday_notice(days=[(SATURDAY, "元旦", True)], source="更正", by=OPERATOR) == 1
+    assert Holiday.objects.get(day=SATURDAY).source == "更正"
+
+
+def test_a_notice_needs_its_name() -> None:
+    with pytest.raises(ValidationError, match="哪份通知"):
+        apply_holiday_notice(days=[], source=" ", by=OPERATOR)
+
+
+def test_editing_holidays_needs_write_permission() -> None:
+    with pytest.raises(NotAllowed):
+        set_holiday(holiday=a_day(MONDAY, is_off=True), by=NOBODY)
+    with pytest.raises(NotAllowed):
+        fill_known_holidays(by=NOBODY)
+    clerk = Author(user=1, townships=frozenset({a_township().pk}))
+    set_holiday(holiday=a_day(MONDAY, is_off=True), by=clerk)
+
+
+def test_at_each_start_only_missing_years_are_added() -> None:
+    fill_known_holidays(by=OPERATOR)
+    delete_holiday(holiday=Holiday.objects.get(day=date(2026, 1, 2)), by=OPERATOR)
+    Holiday.objects.filter(day__year=2025).delete()
+    assert fill_known_holidays(by=OPERATOR) > 20
+    assert calendar().knows(2025)
+    assert not Holiday.objects.filter(day=date(2026, 1, 2)).exists()
+
+
+def test_in_december_the_next_years_notice_is_asked_for() -> None:
+    fill_known_holidays(by=OPERATOR)
+    assert year_without_holidays(date(2026, 11, 30)) is None
+    assert year_without_holidays(date(2026, 12, 1)) == 2027
+    assert year_without_holidays(date(2027, 1, 4)) == 2027

@@ -1,0 +1,82 @@
+"""The hall screen shows true numbers, no ranking and no opinion text."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+import time_machine
+from django.test import Client
+
+from daibiao.matters.models import Opinion
+from daibiao.places.actions import create_wall_code
+from daibiao.places.models import Home, Township, Village
+from daibiao.registers.actions import save_new
+from daibiao.registers.row_creation import record
+from tests.support.builders import OPERATOR, a_home, a_township
+
+pytestmark = pytest.mark.django_db
+CODE = "k7f3"
+OPINION_TEXT = "老孙家的墙倒了"
+DAY = date(2026, 1, 5)
+
+
+@pytest.fixture
+def home() -> Home:
+    return a_home(a_township())
+
+
+def shown(home: Home) -> str:
+    create_wall_code(home=home, token=CODE, by=OPERATOR)
+    with time_machine.travel("2026-06-30 09:00+08:00", tick=False):
+        answer = Client().get(f"/d/{CODE}/screen/")
+    assert answer.status_code == 200
+    return str(answer.content.decode())
+
+
+def villages(town: Township, *names: str) -> list[Village]:
+    rows = [Village(township=town, name=name) for name in names]
+    save_new(rows=rows, township=town.pk, by=OPERATOR)
+    return rows
+
+
+def add_opinion(village: Village) -> None:
+    row = Opinion(
+        township=village.township,
+        village=village,
+        received_on=DAY,
+        content=OPINION_TEXT,
+        route="village",
+    )
+    record(row=row, by=OPERATOR)
+
+
+def test_an_empty_office_has_a_screen_too(home: Home) -> None:
+    page = shown(home)
+    assert "代表建议都有答复了" in page
+    assert "去年同期" not in page
+
+
+def test_screen_lists_villages_in_order_without_opinion_text(home: Home) -> None:
+    first, second = Village.objects.filter(township=home.township)
+    for village in (second, second, first):
+        add_opinion(village)
+    page = shown(home)
+    assert page.index(first.name) < page.index(second.name)
+    assert "0＋2＝2" in page
+    assert OPINION_TEXT not in page
+
+
+def test_of_many_villages_the_last_share_a_line(home: Home) -> None:
+    rows = villages(home.township, *(f"第{n}村" for n in range(1, 16)))
+    for village in rows[-2:]:
+        add_opinion(village)
+    page = shown(home)
+    assert "第9村" in page
+    assert "第10村" not in page
+    assert "其余6个村" in page
+    assert "0＋2＝2" in page
+
+
+def test_invalid_code_has_no_screen() -> None:
+    assert Client().get("/d/nobody/screen/").status_code == 404
