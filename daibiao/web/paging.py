@@ -1,60 +1,47 @@
-"""Pagination of long lists."""
+"""Django's pagination, with links that keep a list's filters."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
+from django.core import paginator
 from django.http import HttpRequest
 
+MAX_DIGITS = 9  # checked before the parameter is converted to int
 
-@dataclass(frozen=True)
-class Page:
-    """`number` counts from 1 and is never outside the list."""
 
-    number: int
-    total: int
-    size: int
-    query: str = ""  # the other parameters of the address, to be kept
+class Page(paginator.Page):
+    """A page of row positions. The view loads its own rows with `rows[page.bounds]`."""
 
-    @classmethod
-    def asked(cls, request: HttpRequest, total: int, size: int) -> Page:
-        """Return the page named by `?page=`, clamped to the list."""
-        page = request.GET.get("page", "1")
-        # Limit the length before converting to int.
-        number = int(page) if page.isdecimal() and len(page) < 10 else 1  # noqa: PLR2004
-        last = max(1, -(-total // size))
-        others = request.GET.copy()
-        for name in ("page", "town", "year"):
-            others.pop(name, None)
-        return cls(min(max(number, 1), last), total, size, others.urlencode())
+    query = ""  # the other parameters of the address, to be kept
 
     @property
-    def last(self) -> int:
-        return max(1, -(-self.total // self.size))
+    def bounds(self) -> slice:
+        start = (self.number - 1) * self.paginator.per_page
+        return slice(start, start + self.paginator.per_page)
 
     @property
-    def start(self) -> int:
-        return (self.number - 1) * self.size
+    def previous_url(self) -> str:
+        return self._url(self.previous_page_number()) if self.has_previous() else ""
 
     @property
-    def stretch(self) -> slice:
-        return slice(self.start, self.start + self.size)
+    def next_url(self) -> str:
+        return self._url(self.next_page_number()) if self.has_next() else ""
 
-    @property
-    def first_row(self) -> int:
-        return self.start + 1 if self.total else 0
-
-    @property
-    def last_row(self) -> int:
-        return min(self.start + self.size, self.total)
-
-    @property
-    def before(self) -> str:
-        return self._address(self.number - 1) if self.number > 1 else ""
-
-    @property
-    def after(self) -> str:
-        return self._address(self.number + 1) if self.number < self.last else ""
-
-    def _address(self, number: int) -> str:
+    def _url(self, number: int) -> str:
         return f"?{self.query}&page={number}" if self.query else f"?page={number}"
+
+
+def get_page(number: int, total: int, size: int) -> Page:
+    """Return that page of `total` rows, or the nearest one that exists."""
+    page = paginator.Paginator(range(total), size).get_page(max(number, 1))
+    return Page(page.object_list, page.number, page.paginator)
+
+
+def requested_page(request: HttpRequest, total: int, size: int) -> Page:
+    """Return the page that `?page=` names; the first if it names none."""
+    text = request.GET.get("page", "")
+    page = get_page(int(text) if text.isdecimal() and len(text) <= MAX_DIGITS else 1, total, size)
+    others = request.GET.copy()
+    for name in ("page", "town", "year"):
+        others.pop(name, None)
+    page.query = others.urlencode()
+    return page

@@ -19,7 +19,7 @@ from daibiao.registers.status import Party
 from daibiao.rollup.escalated_opinions import Reply, answer, escalated_to, with_status
 from daibiao.web.county.access import get_county_context
 from daibiao.web.date_fields import DayField
-from daibiao.web.paging import Page
+from daibiao.web.paging import requested_page
 from daibiao.web.saved_input import posted_or_saved
 
 PAGE_SIZE = 30
@@ -41,8 +41,8 @@ class AnswerForm(forms.Form):
 def list_escalated(request: HttpRequest) -> HttpResponse:
     office = get_county_context(request)
     escalated = escalated_to(office.county)
-    page = Page.asked(request, escalated.count(), PAGE_SIZE)
-    lines = with_status(escalated[page.stretch])
+    page = requested_page(request, escalated.count(), PAGE_SIZE)
+    lines = with_status(escalated[page.bounds])
     context = {"here": office, "matters": lines, "page": page}
     return render(request, "county/matters/list.html", context)
 

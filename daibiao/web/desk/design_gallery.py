@@ -14,7 +14,7 @@ from daibiao.demo.description import is_demo_installed
 from daibiao.web.chart_geometry import Lane
 from daibiao.web.desk.access import get_desk
 from daibiao.web.icons import icon_names
-from daibiao.web.paging import Page
+from daibiao.web.paging import get_page
 from daibiao.web.states import STATES
 
 TODAY = date(2025, 11, 20)
@@ -93,7 +93,7 @@ def sample_context() -> dict[str, Any]:
         "marks": ((33, "33", "过半数"), (44, "44", "三分之二")),
         "groups": sample_roll(),
         "form": SampleForm(sent),
-        "page": Page(number=2, total=190, size=50),
+        "page": get_page(number=2, total=190, size=50),
     }
 
 

@@ -31,7 +31,7 @@ from daibiao.rollup.submission_diff import (
 from daibiao.rollup.submission_file import HUGE, MAX_FILE_BYTES, SubmissionRejected
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.downloads import download_response
-from daibiao.web.paging import Page
+from daibiao.web.paging import requested_page
 from daibiao.web.saved_input import posted_or_saved
 
 OTHER_REGISTER = "其他"
@@ -216,12 +216,12 @@ def list_sent_rows(request: HttpRequest, pk: int, slug: str) -> HttpResponse:
     register = next((register for register in registers if register.slug == slug), None)
     if register is None:
         raise Http404
-    page = Page.asked(request, len(register.rows), ROWS_A_PAGE)
+    page = requested_page(request, len(register.rows), ROWS_A_PAGE)
     context = {
         "here": office,
         "taken": received,
         "book": register,
-        "rows": list(register.rows.values())[page.stretch],
+        "rows": list(register.rows.values())[page.bounds],
         "page": page,
     }
     return render(request, "county/files/rows.html", context)

@@ -30,7 +30,7 @@ from daibiao.rollup.table_requests import (
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField
 from daibiao.web.downloads import download_response
-from daibiao.web.paging import Page
+from daibiao.web.paging import requested_page
 from daibiao.web.saved_input import posted_or_saved
 
 NOTICES_A_PAGE = 30
@@ -99,8 +99,8 @@ class NoticeForm(forms.ModelForm[Circular]):
 def list_notices(request: HttpRequest) -> HttpResponse:
     office = get_county_context(request)
     circulars = circulars_of(office.county)
-    page = Page.asked(request, circulars.count(), NOTICES_A_PAGE)
-    context = {"here": office, "notices": circulars[page.stretch], "page": page}
+    page = requested_page(request, circulars.count(), NOTICES_A_PAGE)
+    context = {"here": office, "notices": circulars[page.bounds], "page": page}
     return render(request, "county/notices/list.html", context)
 
 

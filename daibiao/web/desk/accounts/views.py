@@ -27,7 +27,7 @@ from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.access import get_managed_account, require_account_manager
 from daibiao.web.desk.accounts.forms import AccountForm, IdentityForm
-from daibiao.web.paging import Page
+from daibiao.web.paging import requested_page
 from daibiao.web.saved_input import pop_saved_input
 
 STATES = (("", "全部"), ("open", "在用"), ("locked", "已锁定"), ("closed", "已停用"))
@@ -100,10 +100,10 @@ def list_accounts(request: HttpRequest) -> HttpResponse:
     search = request.GET.get("q", "").strip()[:40]
     state = request.GET.get("state", "")
     shown = filter_accounts(accounts_of(manager), search, state)
-    page = Page.asked(request, shown.count(), ROWS_A_PAGE)
+    page = requested_page(request, shown.count(), ROWS_A_PAGE)
     context = {
         "desk": desk,
-        "lines": build_account_rows(shown, page.stretch),
+        "lines": build_account_rows(shown, page.bounds),
         "page": page,
         "words": search,
         "state": state,

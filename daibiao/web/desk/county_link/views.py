@@ -29,7 +29,7 @@ from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.list_views import must_write
 from daibiao.web.downloads import download_response
-from daibiao.web.paging import Page
+from daibiao.web.paging import requested_page
 from daibiao.web.saved_input import posted_or_saved
 
 MAX_ANSWER_FILE_BYTES = 10_000_000
@@ -136,8 +136,8 @@ def upload_answers(request: HttpRequest) -> HttpResponse:
 def list_notices(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     circulars = circulars_to(desk.town)
-    page = Page.asked(request, circulars.count(), NOTICES_A_PAGE)
-    context = {"desk": desk, "circulars": circulars[page.stretch], "page": page}
+    page = requested_page(request, circulars.count(), NOTICES_A_PAGE)
+    context = {"desk": desk, "circulars": circulars[page.bounds], "page": page}
     return render(request, "desk/above/notices.html", context)
 
 

@@ -41,7 +41,7 @@ from daibiao.web.desk.elections.access import ElectionAccess, get_writable_elect
 from daibiao.web.desk.elections.forms import build_form, layout_fields, limit_choices
 from daibiao.web.desk.settings.form_saving import save_if_unchanged
 from daibiao.web.desk.settings.history import version_of
-from daibiao.web.paging import Page
+from daibiao.web.paging import requested_page
 from daibiao.web.saved_input import posted_or_saved
 
 PAGE_SIZE = 50
@@ -129,14 +129,14 @@ def list_voters(request: HttpRequest, election: int) -> HttpResponse:
     rows = rows.filter(FILTERS[only][1]) if only in FILTERS else rows
     if search := request.GET.get("q", "").strip():
         rows = rows.filter(Q(name__contains=search) | Q(id_number=search.upper()))
-    page = Page.asked(request, rows.count(), PAGE_SIZE)
+    page = requested_page(request, rows.count(), PAGE_SIZE)
     shown = rows.select_related("contest", "village").order_by("contest__number", "number", "pk")
     context = {
         "desk": access.desk,
         "election": access.election,
         "form": form,
         "problems": problems,
-        "voters": [(voter, mask_number(voter.id_number)) for voter in shown[page.stretch]],
+        "voters": [(voter, mask_number(voter.id_number)) for voter in shown[page.bounds]],
         "page": page,
         "q": search,
         "pairs": find_possible_duplicates(access.election),

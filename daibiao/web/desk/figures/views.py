@@ -43,7 +43,7 @@ from daibiao.web.desk.figures.comparison import (
 from daibiao.web.desk.figures.evidence import page_of_rows
 from daibiao.web.figure_subjects import KIND_LABELS, subject_of
 from daibiao.web.fragment_cache import render_cached
-from daibiao.web.paging import Page
+from daibiao.web.paging import requested_page
 
 PERIOD_PARAMS = ("from", "until")
 
@@ -140,7 +140,7 @@ def list_figure_rows(request: HttpRequest, code: str) -> HttpResponse:
     towns = Township.objects.filter(pk=desk.town.pk)
     before = desk.period_last_year
     line = compare_figures(desk.town, desk.period, before, [figure])[0]
-    page = Page.asked(request, line.now.rows, ROWS_A_PAGE)
+    page = requested_page(request, line.now.rows, ROWS_A_PAGE)
     shown = counted_by(figure)
     context = {
         "desk": desk,
@@ -153,7 +153,7 @@ def list_figure_rows(request: HttpRequest, code: str) -> HttpResponse:
         "months": monthly_breakdown(figure, towns, desk.period),
         "parted": column_breakdowns(figure, towns, desk.period),
         "page": page,
-        "rows": page_of_rows(figure, towns, desk.period, page.stretch),
+        "rows": page_of_rows(figure, towns, desk.period, page.bounds),
         "days": period_query(request.GET),
         "has_days": bool(shown.source.day),
         "parts": [require_figure(part) for part in (figure.numerator, figure.denominator) if part],

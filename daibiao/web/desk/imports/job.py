@@ -145,7 +145,7 @@ def _preview_context(request: HttpRequest, job: ImportJob) -> dict[str, object]:
         "tally": count_states(job),
         "state": state,
         "page": page,
-        "tables": build_tables(rows[page.stretch], sheets, job),
+        "tables": build_tables(rows[page.bounds], sheets, job),
         **_cards(sheets.values()),
         "records": sum(sheet.records for sheet in recognised),
         "uncounted": [sheet for sheet in recognised if sheet.uncounted],

@@ -29,7 +29,7 @@ from daibiao.lib.sheets.formulas import column_of
 from daibiao.web.desk.imports.access import get_job
 from daibiao.web.desk.imports.preview import STATE_LABELS
 from daibiao.web.desk.imports.question_text import add_question_texts
-from daibiao.web.paging import Page
+from daibiao.web.paging import Page, requested_page
 
 LAYOUTS = {
     "table": "一行一条记录",
@@ -160,7 +160,7 @@ def edit_plan(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
         messages.error(request, str(error))
         return redirect("import-job", pk=pk)
     table = min(table, len(reading.plan.tables) - 1)
-    page = Page.asked(request, len(reading.original.rows), ROWS_A_PAGE)
+    page = requested_page(request, len(reading.original.rows), ROWS_A_PAGE)
     if request.method == "POST":
         try:
             table = change_plan(
@@ -185,7 +185,7 @@ def _context(job: ImportJob, overlay: Overlay, table: int, page: Page) -> dict[s
     results = list(
         job.sheets.filter(round=job.round, file=sheet.file, sheet=sheet.sheet, table=table)
     )
-    rows = list(overlay.rows(page.stretch))
+    rows = list(overlay.rows(page.bounds))
     _add_results(job, results, rows, by_row=not overlay.sideways)
     return {
         "job": job,

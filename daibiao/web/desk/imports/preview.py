@@ -16,7 +16,7 @@ from daibiao.exchange.jobs.answers import collect_answers
 from daibiao.exchange.models import ImportJob, JobRow, JobSheet
 from daibiao.exchange.resolve.decisions import WHOLE_ROW, all_rows_place
 from daibiao.web.desk.imports.photo_crops import PhotoCrop, find_crop
-from daibiao.web.paging import Page
+from daibiao.web.paging import Page, requested_page
 
 AnswerLabels = dict[tuple[Any, ...], str]
 ROWS_A_PAGE = 40
@@ -125,7 +125,7 @@ def select_rows(
         rows = rows.filter(state=state)
     elif state != "all":
         rows, state = rows.filter(state__in=SHOWN_FIRST), ""
-    return rows.order_by("rank", "pk"), state, Page.asked(request, rows.count(), ROWS_A_PAGE)
+    return rows.order_by("rank", "pk"), state, requested_page(request, rows.count(), ROWS_A_PAGE)
 
 
 def build_tables(

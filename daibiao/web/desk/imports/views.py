@@ -33,7 +33,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.places.models import Township
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.imports.access import get_batch, get_writable_desk
-from daibiao.web.paging import Page
+from daibiao.web.paging import requested_page
 from daibiao.web.saved_input import pop_saved_input
 
 UNDO_DAYS = 7
@@ -115,7 +115,7 @@ def list_imports(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         return _upload(request)
     batches = ImportBatch.objects.filter(township=desk.town, going_since=None)
-    page = Page.asked(request, batches.count(), BATCHES_A_PAGE)
+    page = requested_page(request, batches.count(), BATCHES_A_PAGE)
     overwrites = find_overwrites(desk.town.pk) if desk.may_write else ()
     overwritten = list(islice(overwrites, OVERWRITTEN_SHOWN + 1))
     incomplete = incomplete_batches().filter(township=desk.town)
@@ -135,7 +135,7 @@ def list_imports(request: HttpRequest) -> HttpResponse:
         "unsettled": open_jobs(desk.town) if desk.may_write else [],
         "lefts": left_by_year(desk.town),
         "given_up": abandoned_jobs(desk.town) if desk.may_write else [],
-        "batches": [summarise_batch(batch) for batch in batches[page.stretch]],
+        "batches": [summarise_batch(batch) for batch in batches[page.bounds]],
         "page": page,
     }
     return render(request, "desk/imports/list.html", context)
@@ -239,11 +239,11 @@ def list_sources(request: HttpRequest) -> HttpResponse:
         messages.success(request, "已删除，下次导入不再采用。已写入的记录不变。")
     if request.method == "POST":
         return redirect("import-sources")
-    page = Page.asked(request, current.count(), SOURCES_A_PAGE)
+    page = requested_page(request, current.count(), SOURCES_A_PAGE)
     context = {
         "desk": desk,
         "page": page,
-        "sources": current.defer("plans", "batch__answers")[page.stretch],
+        "sources": current.defer("plans", "batch__answers")[page.bounds],
         "remembered": list(list_remembered(desk.town)),
     }
     return render(request, "desk/imports/sources.html", context)

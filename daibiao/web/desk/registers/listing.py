@@ -45,7 +45,7 @@ from daibiao.web.desk.registers.facets import (
 )
 from daibiao.web.desk.registers.list_query import ListQuery
 from daibiao.web.desk.registers.search import MANY, SearchResult, search_paths, search_rows
-from daibiao.web.paging import Page
+from daibiao.web.paging import Page, requested_page
 
 Rows = QuerySet[Model]
 Values = tuple[Any, ...]
@@ -102,8 +102,8 @@ def query_page(
     with prefer_index_order() if limit == MAX_SCAN_MATCHES else nullcontext():
         values = _facet_values(register, rows.order_by(*_order(register, wanted, few=few)), limit)
     if len(values) > limit:
-        page = Page.asked(request, limit, wanted.size)
-        keys = [row[0] for row in values[page.stretch]]
+        page = requested_page(request, limit, wanted.size)
+        keys = [row[0] for row in values[page.bounds]]
         return _listing_without_counts(register, keys, page, wanted, names)
     if wanted.sort and not few:
         values = _facet_values(register, rows.order_by(*_order(register, wanted, few=True)), limit)
@@ -197,9 +197,9 @@ def _listing_with_counts(
 ) -> ListedRows:
     facets = build_facets(register)
     matching, counted = counts(facets, values, wanted.picked)
-    page = Page.asked(request, len(matching), wanted.size)
+    page = requested_page(request, len(matching), wanted.size)
     return ListedRows(
-        keys=[row[0] for row in matching[page.stretch]],
+        keys=[row[0] for row in matching[page.bounds]],
         page=page,
         total=len(matching),
         is_many=False,
@@ -218,7 +218,7 @@ def _unfiltered_listing(
 ) -> ListedRows:
     """Return a page in default order, for a register too large to count by facet."""
     limit = _count_limit(register)
-    page = Page.asked(request, min(total, limit), wanted.size)
+    page = requested_page(request, min(total, limit), wanted.size)
     keys = _page_keys(register, rows, page, is_total_exact=total <= limit)
     return replace(
         _listing_without_counts(register, keys, page, wanted, names), is_many=total > limit
@@ -232,7 +232,7 @@ def _listing_without_counts(
     return ListedRows(
         keys=keys,
         page=page,
-        total=page.total,
+        total=page.paginator.count,
         is_many=True,
         options={f.name: _options(f, None, wanted, names) for f in facets},
         facets=facets,
@@ -242,11 +242,11 @@ def _listing_without_counts(
 def _page_keys(register: Register, rows: Rows, page: Page, *, is_total_exact: bool) -> list[int]:
     """Return a page's keys; if the total is exact, late pages are read from the end."""
     keys = rows.values_list("pk", flat=True)
-    if page.start <= page.total // 2 or not is_total_exact:
-        return list(keys.order_by(*_default_order(register))[page.stretch])
+    if page.bounds.start <= page.paginator.count // 2 or not is_total_exact:
+        return list(keys.order_by(*_default_order(register))[page.bounds])
     backwards = [_reverse_ordering(name) for name in _default_order(register)]
-    before_end = page.total - page.last_row
-    page_keys = keys.order_by(*backwards)[before_end : before_end + page.last_row - page.start]
+    before_end = page.paginator.count - page.end_index()
+    page_keys = keys.order_by(*backwards)[before_end : before_end + len(page)]
     return list(reversed(page_keys))
 
 

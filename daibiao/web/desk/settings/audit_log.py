@@ -24,7 +24,7 @@ from daibiao.people.models import FailedLogin, Login
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, may_manage_backups
 from daibiao.web.desk.accounts.access import require_account_manager
-from daibiao.web.paging import Page
+from daibiao.web.paging import requested_page
 
 PAGE_SIZE = 50
 KINDS = (
@@ -94,8 +94,8 @@ def list_operations(request: HttpRequest) -> HttpResponse:
     desk, manager = require_account_manager(request)
     form = LogFilter(request.GET)
     rows = _select(desk, manager, form.cleaned_data) if form.is_valid() else Entry.objects.none()
-    page = Page.asked(request, rows.count(), PAGE_SIZE)
-    lines = [_describe(row) for row in rows[page.stretch]]
+    page = requested_page(request, rows.count(), PAGE_SIZE)
+    lines = [_describe(row) for row in rows[page.bounds]]
     context = {"desk": desk, "form": form, "page": page, "lines": lines}
     return render(request, "desk/settings/log.html", context)
 
