@@ -11,12 +11,10 @@ import json
 import os
 import re
 import shutil
-import socket
 import subprocess
 import sys
-import time
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing
 from dataclasses import dataclass
 from http.client import HTTPConnection
 from pathlib import Path
@@ -28,75 +26,14 @@ from openpyxl import load_workbook
 
 from daibiao.documents.reader import read
 from daibiao.ops.commands import COMMANDS
+from tests.support.command_line import TIMEOUT, Installation, clean_environment
 from tests.support.data_folders import demo_office, empty_office
 
 pytestmark = pytest.mark.slow
 PROJECT = Path(__file__).parent.parent
-PROGRAM = (sys.executable, "-m", "daibiao")
 TOWN = ("--town", "qingsui")
 TOWN_YEAR = (*TOWN, "--year", "2023")
-TIMEOUT = 300
 UNWRITTEN = "导入的台账还有 1 行 没有写入（《代表建议办理台账.xls》），数字可能少了"
-
-
-def clean_environment() -> dict[str, str]:
-    """The environment without the settings of the test process."""
-    ours = ("DAIBIAO_", "DJANGO_", "DATABASE_URL")
-    return {name: value for name, value in os.environ.items() if not name.startswith(ours)}
-
-
-@dataclass(frozen=True)
-class Installation:
-    """A data folder, used through the command line."""
-
-    data: Path
-
-    @property
-    def environment(self) -> dict[str, str]:
-        return clean_environment() | {"DAIBIAO_DATA": str(self.data)}
-
-    def run(self, *arguments: str | Path, code: int = 0) -> str:
-        """Run a command, check its exit code and return its standard output."""
-        result = subprocess.run(  # noqa: S603 - our own program
-            [*PROGRAM, *arguments],
-            env=self.environment,
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
-            timeout=TIMEOUT,
-            check=False,
-        )
-        assert result.returncode == code, result.stdout + result.stderr
-        return result.stdout
-
-    def json(self, *arguments: str | Path, code: int = 0) -> Any:
-        return json.loads(self.run(*arguments, "--json", code=code))
-
-    @contextmanager
-    def serving(self, *options: str) -> Iterator[int]:
-        """Run `serve` and yield its port once it reports that it answers."""
-        with socket.socket() as probe:
-            probe.bind(("127.0.0.1", 0))
-            port = probe.getsockname()[1]
-        log = self.data.parent / "serve.log"
-        with log.open("wb") as output:
-            server = subprocess.Popen(  # noqa: S603 - our own program
-                [*PROGRAM, "serve", "--port", str(port), *options],
-                env=self.environment,
-                stdout=output,
-                stderr=output,
-            )
-        try:
-            deadline = time.monotonic() + TIMEOUT
-            while "正在运行".encode() not in log.read_bytes():
-                assert server.poll() is None, log.read_text(encoding="utf-8")
-                assert time.monotonic() < deadline
-                time.sleep(0.1)
-            yield port
-        finally:
-            server.terminate()
-            server.wait(TIMEOUT)
-        assert server.returncode == 0
 
 
 @dataclass(frozen=True)

@@ -142,8 +142,8 @@ class TestAllowedHosts:
 class TestHttps:
     @pytest.mark.parametrize(("switch", "meant"), [("1", True), ("ON", True), ("0", False)])
     def test_https_setting_is_parsed_as_a_boolean(
-        self, tmp_path: Path, switch: str, meant: bool
-    ) -> None:  # noqa: FBT001
+        self, tmp_path: Path, switch: str, *, meant: bool
+    ) -> None:
         assert read(tmp_path, DAIBIAO_HTTPS=switch).https is meant
 
     def test_invalid_https_value_is_refused(self, tmp_path: Path) -> None:

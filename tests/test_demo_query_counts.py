@@ -10,7 +10,7 @@ from django.test import Client
 
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.people.models import User
-from tests.test_query_counts import BUDGET, FILE, GROWING, queries
+from tests.support.query_budget import BUDGET, FILE, GROWING, count_queries
 
 pytestmark = pytest.mark.django_db
 
@@ -38,7 +38,7 @@ def test_the_pages_of_one_row_keep_to_their_budget(clerk: Client) -> None:
         )
         for page in ("<pk>/", "<pk>/edit/", "new/"):
             address = f"/registers/{slug}/{page}"
-            counts[address] = queries(clerk, address.replace("<pk>", str(pk)))
+            counts[address] = count_queries(clerk, address.replace("<pk>", str(pk)))
     assert {address: n for address, n in counts.items() if n > BUDGET[address]} == {}
     assert max(BUDGET[address] for address in counts) <= LIMIT
 
@@ -60,7 +60,7 @@ def test_the_pages_of_one_home_household_deputy_keep_to_their_budget(clerk: Clie
         row = BY_SLUG[slug].model._default_manager.earliest("pk") if slug else None
         pk = getattr(row, "person_id", row.pk if row else None)
         clerk.get(address.replace("<pk>", str(pk)))
-        counts[address] = queries(clerk, address.replace("<pk>", str(pk)))
+        counts[address] = count_queries(clerk, address.replace("<pk>", str(pk)))
     assert {address: n for address, n in counts.items() if n > BUDGET[address]} == {}
 
 
@@ -68,10 +68,10 @@ def test_every_register_of_the_story_keeps_to_its_budget(clerk: Client) -> None:
     counts = {}
     for register in REGISTERS:
         address = f"/registers/{register.slug}/"
-        counts[address] = queries(clerk, address)
+        counts[address] = count_queries(clerk, address)
     # write the file anew with: DAIBIAO_COUNT_QUERIES=1 pytest tests/test_demo_query_counts.py
     if os.environ.get("DAIBIAO_COUNT_QUERIES"):
-        counts |= {address: queries(clerk, address) for address in GROWING}
+        counts |= {address: count_queries(clerk, address) for address in GROWING}
         text = json.dumps(BUDGET | counts, indent=2, sort_keys=True)
         FILE.write_text(f"{text}\n", encoding="utf-8")
         return

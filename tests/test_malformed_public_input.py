@@ -11,7 +11,7 @@ from django.test import Client
 from daibiao.people.models import Role
 from daibiao.places.models import Door
 from daibiao.slips.actions import Submission, store_submission
-from daibiao.slips.tests.test_submission import sent
+from daibiao.slips.tests.submissions import request_info
 from tests.permissions.interfaces import BEHIND_CODES, COME_IN
 from tests.support.builders import a_home, a_township, a_training, an_account
 
@@ -33,7 +33,9 @@ def valid_url_values() -> dict[str, str]:
     a_training(home.township)
     return {
         "token": "liuwan",
-        "code": store_submission(home=home, word=Submission(words="灯"), sending=sent()).code,
+        "code": store_submission(
+            home=home, word=Submission(words="灯"), sending=request_info()
+        ).code,
     }
 
 

@@ -24,7 +24,7 @@ from daibiao.entries.lookups import TownLookups
 from daibiao.entries.prefill import SEVERAL, build_prefill
 from daibiao.entries.queries import format_field_text
 from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.tests.test_form_round_trip import retyped_row
+from daibiao.entries.tests.form_rows import retyped_row
 from daibiao.events.models import Event
 from daibiao.exports.sheet import sheet_of
 from daibiao.figures.count import count

@@ -2,14 +2,10 @@
 
 from __future__ import annotations
 
-import json
 from datetime import date
-from pathlib import Path
 
 import pytest
-from django.db import connection
 from django.test import Client
-from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
 from daibiao.exchange.models import ImportBatch, ImportJob
@@ -27,36 +23,9 @@ from tests.support.builders import (
     some_opinions,
     some_visits,
 )
+from tests.support.query_budget import BUDGET, GROWING, count_queries
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-FILE = Path(__file__).with_name("query_counts.json")
-BUDGET: dict[str, int] = json.loads(FILE.read_text(encoding="utf-8"))
-GROWING = (
-    "/",
-    "/due/",
-    "/figures/",
-    "/figures/opinions.received/",
-    "/figures/visits.household_visits/",
-    "/charts/",
-    "/homes/",
-    "/import/",
-    "/registers/",
-    "/registers/opinions/",
-    "/registers/visits/",
-    "/report/",
-    "/dossier/",
-    "/plans/",
-    "/calendar/",
-)
-
-
-def queries(client: Client, address: str) -> int:
-    with CaptureQueriesContext(
-        connection,
-    ) as seen:
-        assert client.get(address).status_code == 200
-    return len(seen)
 
 
 def test_a_page_takes_as_many_queries_at_a_thousand_rows_as_at_ten() -> None:
@@ -81,7 +50,7 @@ def counted_after(rows: int, town: Township, client: Client) -> dict[str, int]:
     for address in GROWING:
         some_opinions(town, 1)
         some_visits(town, 1)
-        counts[address] = queries(client, address)
+        counts[address] = count_queries(client, address)
     return counts
 
 
@@ -96,9 +65,9 @@ def test_report_query_count_is_independent_of_row_count() -> None:
     some_opinions(town, 10)
     client.get(paths[0])  # what was counted before a write is asked for again, both times
     some_opinions(town, 1)
-    at_ten = [queries(client, path) for path in paths]
+    at_ten = [count_queries(client, path) for path in paths]
     some_opinions(town, 990, date(2025, 6, 1))
-    assert [queries(client, path) for path in paths] == at_ten
+    assert [count_queries(client, path) for path in paths] == at_ten
     assert at_ten <= [BUDGET["/report/<pk>/"], BUDGET["/evidence/"], BUDGET["/report/export/"]]
 
 
@@ -108,9 +77,9 @@ def test_the_list_of_imports_takes_as_many_queries_with_a_hundred_as_with_one() 
     client.force_login(an_account(Role.CLERK, town))
     some_imports(town, 1)
     client.get("/import/")
-    at_one = queries(client, "/import/")
+    at_one = count_queries(client, "/import/")
     some_imports(town, 100)
-    assert queries(client, "/import/") == at_one
+    assert count_queries(client, "/import/") == at_one
     assert at_one <= BUDGET["/import/"]
 
 
@@ -136,7 +105,7 @@ def test_a_deputys_page_takes_as_many_queries_after_a_busy_year(address: str) ->
             a_training(person.township, today, f"第{number}次培训")
             visit = Visit(township=person.township, deputy=person, visited_on=today, head="赵金锁")
             record(row=visit, by=OPERATOR)
-        return queries(client, address)
+        return count_queries(client, address)
 
     at_two = busy(2)
     assert busy(20) == at_two
@@ -156,10 +125,10 @@ def test_a_countys_page_takes_as_many_queries_for_six_towns_as_for_one(address: 
     county = a_county()
     client = Client()
     client.force_login(an_account(Role.COUNTY, a_township(county=county)))
-    at_one = queries(client, address)
+    at_one = count_queries(client, address)
     for number in range(5):
         some_opinions(a_township(f"town-{number}", f"{number}镇", county), 10)
-    assert queries(client, address) == at_one
+    assert count_queries(client, address) == at_one
     assert at_one <= BUDGET[address]
 
 
@@ -170,6 +139,6 @@ def test_the_page_of_an_opinion_takes_as_many_queries_at_a_thousand_rows_as_at_t
     pk = some_opinions(town, 10)[0].pk
     pages = [f"/registers/opinions/{page}" for page in (f"{pk}/", f"{pk}/edit/", "new/")]
     client.get(pages[0])  # what every page of a desk keeps for a while
-    at_ten = [queries(client, page) for page in pages]
+    at_ten = [count_queries(client, page) for page in pages]
     some_opinions(town, 990, date(2025, 6, 1))
-    assert [queries(client, page) for page in pages] == at_ten
+    assert [count_queries(client, page) for page in pages] == at_ten

@@ -22,8 +22,8 @@ import requests
 
 from daibiao.configuration import POOL_SIZE
 from daibiao.ops.server_process import answers
-from daibiao.ops.tests.test_serving import PROJECT, SILENT, daibiao
-from daibiao.ops.tests.test_worker import act, until
+from daibiao.ops.tests.server_process import PROJECT, SILENT, daibiao
+from daibiao.ops.tests.worker_helpers import run_script, wait_until
 from daibiao.people.rules import MAX_FAILURES
 from daibiao.slips.rules import LIMIT_WITHOUT_PROOF
 from tests.support import desk
@@ -68,7 +68,9 @@ class County:
                 env={**self.environ, "PGAPPNAME": f"server-{port}"},
                 start_new_session=True,
             )
-        until(lambda: all(answers(f"http://127.0.0.1:{port}") for port in self.ports), PATIENCE)
+        wait_until(
+            lambda: all(answers(f"http://127.0.0.1:{port}") for port in self.ports), PATIENCE
+        )
 
     def kill(self, *ports: int) -> None:
         for port in ports or list(self.servers):
@@ -85,7 +87,7 @@ class County:
 
     def wait_for_import(self, job: int, state: str) -> None:
         query = "SELECT state FROM exchange_importjob WHERE id = %s"
-        until(lambda: self.column(query, job) == [state], PATIENCE)
+        wait_until(lambda: self.column(query, job) == [state], PATIENCE)
 
 
 @dataclass
@@ -160,7 +162,7 @@ def county() -> Iterator[County]:
         county = County(folder, environ, ports, stack.enter_context(nginx(folder, ports))[0])
         stack.callback(county.kill)
         county.start()
-        act(environ, OFFICE)
+        run_script(environ, OFFICE)
         yield county
 
 
@@ -213,7 +215,7 @@ def test_the_survivor_finishes_an_import(county: County, clerk: Visitor) -> None
     with county.connect() as database:  # holds the worker in the middle of its transaction
         database.execute("LOCK exchange_importedrow IN SHARE MODE")
         assert clerk.send(county.proxy, f"/import/{job}/write/", {}).is_redirect
-        until(lambda: bool(county.column(blocked)), PATIENCE)
+        wait_until(lambda: bool(county.column(blocked)), PATIENCE)
         county.kill(int(county.column(blocked)[0].removeprefix("server-")))
     county.wait_for_import(job, "done")
     assert county.column("SELECT tries FROM exchange_importjob WHERE id = %s", job) == [1]
@@ -226,14 +228,14 @@ def test_killing_one_loses_nothing_acknowledged(county: County) -> None:
     acknowledged: list[str] = []
 
     def speak(opinion_text: str) -> None:
-        until(lambda: Visitor(county).speak(county.proxy, opinion_text).ok)
+        wait_until(lambda: Visitor(county).speak(county.proxy, opinion_text).ok)
         acknowledged.append(opinion_text)
 
     with ThreadPoolExecutor(8) as crowd:
         sent = crowd.map(
             speak, [f"第{n}盏路灯不亮" for n in range(LIMIT_WITHOUT_PROOF.address - 1)]
         )
-        until(lambda: bool(acknowledged))
+        wait_until(lambda: bool(acknowledged))
         county.kill(county.ports[0])
         list(sent)
     stored = county.column("SELECT content FROM matters_opinion WHERE content ~ '路灯'")
@@ -269,5 +271,5 @@ def test_both_go_on_after_the_database_dropped_them(county: County, clerk: Visit
     county.column(
         "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name ~ '^server'"
     )
-    until(lambda: all(clerk.send(port, "/healthz").ok for port in county.ports))
+    wait_until(lambda: all(clerk.send(port, "/healthz").ok for port in county.ports))
     assert clerk.upload(county.proxy, 2023, 3)

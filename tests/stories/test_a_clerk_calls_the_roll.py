@@ -13,7 +13,7 @@ from daibiao.people.models import Person
 from daibiao.registers.standing import Standing
 from tests.stories import visual_checks
 from tests.stories.conftest import Desk
-from tests.stories.test_every_page import visit
+from tests.stories.page_walk import visit
 
 MOST_TOUCHES, MANY = 10, 40
 A_TRAINING = "/registers/trainings/new/"

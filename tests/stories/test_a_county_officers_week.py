@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 from daibiao.lib.sheets import read_bytes
 from tests.stories import visual_checks
 from tests.stories.conftest import Desk
-from tests.stories.test_every_page import visit
+from tests.stories.page_walk import visit
 
 PAGES = (
     "/county/",

@@ -6,9 +6,9 @@ from playwright.sync_api import expect
 
 from daibiao.homes.models import HomeStandard
 from tests.stories import visual_checks
+from tests.stories.accounts import switch_user
 from tests.stories.conftest import Desk
-from tests.stories.test_every_page import visit
-from tests.stories.test_offline_submission import switch_user
+from tests.stories.page_walk import visit
 
 
 def number_set(desk: Desk) -> None:

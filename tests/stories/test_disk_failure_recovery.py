@@ -18,8 +18,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.stories.conftest import Desk
+from tests.support.command_line import PROGRAM, TIMEOUT, Installation
 from tests.support.data_folders import demo_office
-from tests.test_commands import PROGRAM, TIMEOUT, Installation
 
 FIGURES = ("figures", "--town", "qingshan", "--year", "2026")
 # Logging in and restoring write to these.

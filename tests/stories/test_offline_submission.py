@@ -9,8 +9,9 @@ from playwright.sync_api import expect
 from daibiao.places.models import Township
 from daibiao.rollup.models import HandedUp, Sender, TakenIn
 from tests.stories import visual_checks
+from tests.stories.accounts import switch_user
 from tests.stories.conftest import Desk
-from tests.stories.test_every_page import visit
+from tests.stories.page_walk import visit
 from tests.support.builders import a_training
 
 
@@ -28,12 +29,6 @@ def upload_submission(desk: Desk, file: Path) -> None:
     desk.open("/county/files/")
     desk.page.get_by_label("选镇里送来的文件").set_input_files(file)
     desk.page.get_by_role("button", name="收下").click()
-
-
-def switch_user(desk: Desk, login: str) -> None:
-    desk.forget_login()
-    desk.open("/login/")
-    desk.log_in(login)
 
 
 def test_a_file_goes_up_is_trusted_and_comes_back(desk: Desk, tmp_path: Path) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 import pytest
 from django.utils import timezone
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Page, expect
 
 from daibiao.congress.models import AgendaItem, Session, Sitting, Vote
 from daibiao.events.models import Invitation, Outing
@@ -17,6 +17,12 @@ from daibiao.registers.standing import Standing
 from daibiao.supervision.models import LivelihoodProject
 from tests.stories import visual_checks
 from tests.stories.conftest import Desk
+from tests.stories.session_steps import (
+    agenda_item,
+    call_the_roll,
+    enter_ballot,
+    enter_show_of_hands,
+)
 from tests.stories.wire import Wire
 from tests.support.builders import OPERATOR, a_session
 
@@ -30,10 +36,6 @@ def announced() -> Session:
     projects = [LivelihoodProject(township=town, name=name, candidate=True) for name in names]
     record_all(rows=projects, township=town.pk, by=OPERATOR)
     return a_session(town, timezone.localdate())
-
-
-def item(page: Page, title: str) -> Locator:
-    return page.locator("article", has_text=title)
 
 
 def prepare(desk: Desk, here: str) -> None:
@@ -55,39 +57,19 @@ def prepare(desk: Desk, here: str) -> None:
     expect(page.locator(".told").first).to_be_visible()
 
 
-def call_the_roll(desk: Desk, session: Session) -> None:
-    """Everybody with one press but seven."""
-    page = desk.page
-    desk.open(f"/registers/sessions/{session.pk}/roll/")
-    page.get_by_role("button", name="全部到").click()
-    for number in range(7):
-        page.locator(".names label").nth(number * 9).click()
-    for reason in page.locator("select[name^=presence-]:visible").all():
-        reason.select_option("leave")
-    page.get_by_role("button", name="登记到会").click()
-    expect(page.locator("#main .note").first).to_contain_text("实到58人")
-
-
-def by_hands(page: Page, title: str, against: str) -> Locator:
-    """Two numbers and a tick."""
-    row = item(page, title)
-    row.get_by_label("反对", exact=True).fill(against)
-    row.get_by_label("其余都赞成").check()
-    row.get_by_role("button", name="记录结果").click()
-    return row
-
-
 def open_it(desk: Desk, here: str) -> None:
     page = desk.page
     desk.open(here)
     page.get_by_role("button", name="宣布开会").click()
     expect(page.locator("#seats")).to_contain_text("已开会")
     page.get_by_role("tab", name="议程和表决").click()
-    agenda = item(page, "通过会议议程")
+    agenda = agenda_item(page, "通过会议议程")
     agenda.get_by_label("赞成", exact=True).fill("59")
     expect(agenda.locator(".err")).to_contain_text("59 票，多于在场的 58 人")
     expect(agenda.get_by_role("button", name="记录结果")).to_be_disabled()
-    expect(by_hands(page, "通过会议议程", "0").locator(".item-end")).to_contain_text("通过")
+    expect(enter_show_of_hands(page, "通过会议议程", "0").locator(".item-end")).to_contain_text(
+        "通过"
+    )
 
 
 CACHED_PAGES = """async pages => {
@@ -116,9 +98,13 @@ def open_again(page: Page) -> None:
     second.goto(page.url)
     for window in (page, second):
         expect(window.locator("#seats [data-here]")).to_have_text("56")
-        offline_note = item(window, "人民政府工作报告的决议").locator(".vote-form [data-kept]")
+        offline_note = agenda_item(window, "人民政府工作报告的决议").locator(
+            ".vote-form [data-kept]"
+        )
         expect(offline_note).to_contain_text("赞成 55 票，需要 33 票，通过")
-        expect(item(window, "选举副镇长").locator(".counted").last).to_contain_text("30 票 当选")
+        expect(agenda_item(window, "选举副镇长").locator(".counted").last).to_contain_text(
+            "30 票 当选"
+        )
     second.close()
 
 
@@ -136,7 +122,7 @@ def go_on_without_a_network(desk: Desk, wire: Wire) -> None:
         page.locator(".seat.in").first.click()
     expect(page.locator("#seats [data-here]")).to_have_text("56")
     page.get_by_role("tab", name="议程和表决").click()
-    report = by_hands(page, "人民政府工作报告的决议", "1")
+    report = enter_show_of_hands(page, "人民政府工作报告的决议", "1")
     expect(report.locator(".vote-form [data-kept]")).to_contain_text("赞成 55 票，需要 33 票，通过")
     elect(page)
     expect(bar).to_contain_text("5 条存在这台设备上")
@@ -146,27 +132,16 @@ def go_on_without_a_network(desk: Desk, wire: Wire) -> None:
     wire.down = False
     page.context.set_offline(False)
     expect(report.locator(".item-end")).to_contain_text("通过")
-    expect(item(page, "选举副镇长").locator(".item-end")).to_contain_text("选出 3")
+    expect(agenda_item(page, "选举副镇长").locator(".item-end")).to_contain_text("选出 3")
     vote = Vote.objects.get(item__title__contains="人民政府工作报告的决议")
     assert (vote.yes, vote.present, Outing.objects.count()) == (55, 56, 2)
 
 
-def ballot(page: Page, title: str, *votes: int) -> None:
-    """56 given out, 56 back."""
-    form = item(page, title).locator("form[data-vote]")
-    form.get_by_label("收回", exact=True).fill("56")
-    for place, number in zip(
-        form.locator("tbody tr td:nth-child(2) input").all(), votes, strict=False
-    ):
-        place.fill(str(number))
-    form.get_by_role("button", name="记录结果").click()
-
-
 def elect(page: Page) -> None:
     """Two are equal at the last place: the page asks for the vote between them."""
-    ballot(page, "选举副镇长", 55, 40, 36, 36)
-    expect(item(page, "选举副镇长")).to_contain_text("丙秀英、丁永福得票相等")
-    ballot(page, "选举副镇长", 30, 26)
+    enter_ballot(page, "选举副镇长", 55, 40, 36, 36)
+    expect(agenda_item(page, "选举副镇长")).to_contain_text("丙秀英、丁永福得票相等")
+    enter_ballot(page, "选举副镇长", 30, 26)
 
 
 def write_up(desk: Desk, here: str) -> None:
@@ -214,12 +189,14 @@ def test_a_session_from_its_notice_to_the_list_for_the_bank(desk: Desk, wire: Wi
     call_the_roll(desk, session)
     open_it(desk, here)
     go_on_without_a_network(desk, wire)
-    expect(by_hands(page, "年预算的决议", "3").locator(".item-end")).to_contain_text("通过")
-    by_hands(page, "主席团工作报告的决议", "2")
-    ballot(page, "年民生实事项目", 50, 49, 48, 47, 46, 10)
-    expect(item(page, "年民生实事项目").locator(".item-end")).to_contain_text("选出 5")
+    expect(enter_show_of_hands(page, "年预算的决议", "3").locator(".item-end")).to_contain_text(
+        "通过"
+    )
+    enter_show_of_hands(page, "主席团工作报告的决议", "2")
+    enter_ballot(page, "年民生实事项目", 50, 49, 48, 47, 46, 10)
+    expect(agenda_item(page, "年民生实事项目").locator(".item-end")).to_contain_text("选出 5")
     for title in ("选举大会主席团", "监票人名单"):
-        expect(by_hands(page, title, "0").locator(".item-end")).to_contain_text("通过")
+        expect(enter_show_of_hands(page, title, "0").locator(".item-end")).to_contain_text("通过")
     the_hall_sees_it(desk, here)
     desk.open(f"{here}?pane=votes")
     write_up(desk, here)

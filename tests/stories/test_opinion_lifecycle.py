@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page, expect
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Door
 from tests.stories.conftest import Desk
-from tests.stories.test_suggestion_lifecycle import UNIT, Hands
+from tests.stories.suggestion_roles import UNIT, RoleBrowsers
 
 PHONE = {"width": 390, "height": 844}
 OPINION_TEXT = "3社到卫生室的路塌了一段，下雨天老人走不过去"
@@ -93,7 +93,7 @@ def test_opinion_from_submission_to_rating(desk: Desk, browser: Browser, village
     expect(villager.get_by_role("heading", level=1)).to_have_text("正在办")
     expect(villager.locator("main")).to_contain_text(OPINION_TEXT)
 
-    unit = Hands(browser, desk.address).of("jianshe")
+    unit = RoleBrowsers(browser, desk.address).of("jianshe")
     answer(unit, opinion)
     announce_to_village(desk, opinion)
 

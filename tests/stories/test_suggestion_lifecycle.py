@@ -7,32 +7,10 @@ from playwright.sync_api import Browser
 
 from daibiao.matters.models import Suggestion
 from tests.stories.conftest import Desk
+from tests.stories.suggestion_roles import UNIT, RoleBrowsers, follow
 
 TITLE = "关于修复柳湾村西沟桥的建议"
 SUGGESTION_TEXT = "桥面塌了一块，孩子上学要绕路。建议汛期以前修好。"
-UNIT = "村镇建设办"
-
-
-class Hands:
-    """Who works on the paper, each at a window of their own."""
-
-    def __init__(self, browser: Browser, address: str) -> None:
-        self.browser, self.address = browser, address
-        self.known: dict[str, Desk] = {}
-
-    def of(self, login: str) -> Desk:
-        if login not in self.known:
-            context = self.browser.new_context(viewport={"width": 390, "height": 844})
-            desk = Desk(context.new_page(), self.address)
-            desk.open("/")
-            desk.log_in(login)
-            self.known[login] = desk
-        return self.known[login]
-
-
-def follow(desk: Desk, name: str) -> None:
-    with desk.page.expect_navigation(wait_until="domcontentloaded"):
-        desk.page.get_by_role("link", name=name, exact=True).first.click()
 
 
 def pick(desk: Desk, group: str, name: str) -> None:
@@ -91,7 +69,7 @@ def handed_over(chair: Desk) -> None:
 
 @pytest.mark.everyday
 def test_suggestion_from_draft_to_improved_reply(desk: Desk, browser: Browser) -> None:
-    hands = Hands(browser, desk.address)
+    hands = RoleBrowsers(browser, desk.address)
     here = f"/registers/suggestions/{dictated(desk).pk}/"
     chair, unit = hands.of("zhuxi"), hands.of("jianshe")
     chair.open(here)

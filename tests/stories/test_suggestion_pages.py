@@ -11,7 +11,7 @@ from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggesti
 from daibiao.people.models import HandlingUnit, Identity
 from tests.stories import visual_checks
 from tests.stories.conftest import Desk
-from tests.stories.test_every_page import visit
+from tests.stories.page_walk import visit
 from tests.support.url_examples import a_draft_of
 
 AT = {

@@ -18,7 +18,12 @@ from daibiao.places.models import Township
 from daibiao.reports.queries import wanted
 from daibiao.reports.renewing.compose import compose
 from tests.stories.conftest import Desk
-from tests.stories.test_one_session import ballot, by_hands, call_the_roll, item
+from tests.stories.session_steps import (
+    agenda_item,
+    call_the_roll,
+    enter_ballot,
+    enter_show_of_hands,
+)
 from tests.support.builders import a_session
 
 FIRST = date(2025, 11, 20)
@@ -51,12 +56,14 @@ def prepare(desk: Desk, here: str) -> None:
 
 def adopt(desk: Desk, *titles: str) -> None:
     for title in titles:
-        expect(by_hands(desk.page, title, "0").locator(".item-end .is-done")).to_be_visible()
+        expect(
+            enter_show_of_hands(desk.page, title, "0").locator(".item-end .is-done")
+        ).to_be_visible()
 
 
 def correct(desk: Desk, here: str, title: str, reason: str, **numbers: int) -> None:
     desk.open(f"{here}?pane=votes")
-    item(desk.page, title).get_by_role("link", name="登记有误").click()
+    agenda_item(desk.page, title).get_by_role("link", name="登记有误").click()
     desk.page.get_by_label("更正原因").fill(reason)
     for label, number in numbers.items():
         desk.page.get_by_label(label, exact=True).fill(str(number))
@@ -87,10 +94,10 @@ def second_day(desk: Desk, here: str, away: list[int]) -> None:
     desk.submit("登记到会")
     desk.reads("出席56人")
     adopt(desk, "监票人名单", WORK)
-    expect(by_hands(page, ACCOUNTS, "30").locator(".item-end")).to_contain_text("未通过")
+    expect(enter_show_of_hands(page, ACCOUNTS, "30").locator(".item-end")).to_contain_text("未通过")
     correct(desk, here, ACCOUNTS, "3票录成30票", 赞成=53, 反对=3)
-    ballot(page, ELECTION, 24, 32)
-    expect(item(page, ELECTION).locator(".item-end")).to_contain_text("还缺 1")
+    enter_ballot(page, ELECTION, 24, 32)
+    expect(agenda_item(page, ELECTION).locator(".item-end")).to_contain_text("还缺 1")
     correct(desk, here, ELECTION, "重新计票", 何志明赞成票=22, 魏东升赞成票=34)
 
 

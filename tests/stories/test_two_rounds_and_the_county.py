@@ -6,12 +6,12 @@ from playwright.sync_api import Browser, expect
 
 from daibiao.people.models import DeputyDoor
 from tests.stories.conftest import Desk
-from tests.stories.test_suggestion_lifecycle import Hands, follow
+from tests.stories.suggestion_roles import RoleBrowsers, follow
 
 OPINION_TEXT = "县道过村的桥栏杆断了"
 
 
-def pick_up(hands: Hands, login: str) -> Desk:
+def pick_up(hands: RoleBrowsers, login: str) -> Desk:
     """Log in and follow the matter's link, which must be in view without scrolling."""
     if earlier := hands.known.pop(login, None):
         earlier.page.context.close()
@@ -25,7 +25,7 @@ def pick_up(hands: Hands, login: str) -> Desk:
 
 
 def test_a_letter_goes_through_two_rounds_and_the_county(desk: Desk, browser: Browser) -> None:
-    hands, villager = Hands(browser, desk.address), desk.page
+    hands, villager = RoleBrowsers(browser, desk.address), desk.page
     villager.set_viewport_size({"width": 390, "height": 844})
     code = DeputyDoor.objects.get(person__name="王建国", person__township__code="qingshan")
     desk.open(f"/d/{code.token}/")

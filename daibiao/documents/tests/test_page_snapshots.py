@@ -1,8 +1,9 @@
 """Rendered pages are compared with approved snapshots.
 
-After a wanted change: `APPROVE=1 pytest daibiao/documents/tests/test_page_snapshots.py`, look at the new
-pictures under `approved/`, and commit them with the change. Fonts may differ a little between
-machines, so pages are compared small and blurred: a line that moved shows, a thinner stroke not.
+After a wanted change: `APPROVE=1 pytest daibiao/documents/tests/test_page_snapshots.py`, look at
+the new pictures under `approved/`, and commit them with the change. Fonts may differ a little
+between machines, so pages are compared small and blurred: a line that moved shows, a thinner stroke
+not.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from daibiao.documents.paper import Block, Header, Imprint, Kind, Paper, line
 from daibiao.documents.posters import write_poster
 from daibiao.documents.tests.conftest import Papers, Printed, program, run
 from daibiao.documents.tests.sample import NUMBER, SAMPLE
-from daibiao.documents.tests.test_posters import POSTER
+from daibiao.documents.tests.sample_poster import POSTER
 from daibiao.documents.text_to_paper import paper_from_text
 from tests.support.browser import BROWSER
 

@@ -6,17 +6,8 @@ from io import BytesIO
 import pytest
 from PIL import Image
 
-from daibiao.documents.posters import Poster, PosterSize, Tile, preview_poster, write_poster
-
-POSTER = Poster(
-    town="青石镇",
-    when="2025年",
-    stretch="从1月1日数到11月20日",
-    tiles=tuple(Tile(words=f"事情{n}", number=str(n * 7), unit="件") for n in range(1, 9)),
-    ways=("看门口的接待日，来了就说",),
-    address="https://rd.example.cn/d/abcdefgh/",
-    issuer="青石镇人民代表大会主席团",
-)
+from daibiao.documents.posters import PosterSize, preview_poster, write_poster
+from daibiao.documents.tests.sample_poster import POSTER
 
 
 @pytest.mark.parametrize("size", PosterSize)

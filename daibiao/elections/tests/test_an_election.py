@@ -15,8 +15,7 @@ from daibiao.audit.models import Entry
 from daibiao.catalogue import REGISTERS
 from daibiao.elections import models as tables
 from daibiao.elections.actions import Published, delete_step_done, publish
-from daibiao.elections.kinds.candidates import Opinion
-from daibiao.elections.models import Candidate, Contest, Credential, Election, Poll, Tally, Voter
+from daibiao.elections.models import Candidate, Credential, Poll, Tally, Voter
 from daibiao.elections.queries import StepState, days_of, lines_of, moves
 from daibiao.elections.records import ElectionRecords
 from daibiao.elections.rules.ballots import CountSheet
@@ -24,14 +23,17 @@ from daibiao.elections.rules.counting import Round
 from daibiao.elections.seating import (
     SeatingRequest,
     delete_voter_list,
-    save_credential,
     seat_after_by_election,
     seat_winners,
+)
+from daibiao.elections.tests.election_steps import (
+    confirm_all_elected,
+    contest_of_district,
+    hold_votes,
 )
 from daibiao.elections.voting import (
     Declaration,
     SheetEntry,
-    begin_round,
     declare_result,
     enter_sheet,
     next_round,
@@ -51,10 +53,6 @@ from tests.support.election import DAY, a_first_round, an_election, counted, dec
 
 pytestmark = pytest.mark.django_db
 FIRST_SESSION = date(2027, 3, 1)
-
-
-def of_district(election: Election, number: int) -> Contest:
-    return election.contests.get(number=number)
 
 
 def test_late_notice_is_refused_with_the_earliest_lawful_election_day() -> None:
@@ -81,7 +79,7 @@ def test_late_notice_is_refused_with_the_earliest_lawful_election_day() -> None:
 
 def test_wrong_seat_or_candidate_counts_block_publishing() -> None:
     election = an_election(a_township())
-    contest = of_district(election, 1)
+    contest = contest_of_district(election, 1)
     contest.seats = 3
     save(row=contest, township=election.township_id, by=OPERATOR)
     notice = Published(notice="districts", on=date(2026, 12, 1), words=[])
@@ -93,7 +91,7 @@ def test_wrong_seat_or_candidate_counts_block_publishing() -> None:
 
 def test_count_sheets_are_entered_twice_and_a_third_entry_settles_it() -> None:
     election = an_election(a_township())
-    contest = of_district(election, 2)
+    contest = contest_of_district(election, 2)
     poll = a_first_round(contest)
     station, (first, second) = contest.stations.get(), poll.candidates.all()
     sheet = CountSheet(in_person=600, returned=600, votes={str(first.pk): 320, str(second.pk): 250})
@@ -112,7 +110,7 @@ def test_count_sheets_are_entered_twice_and_a_third_entry_settles_it() -> None:
 
 
 def test_impossible_count_sheet_is_refused() -> None:
-    poll = a_first_round(of_district(an_election(a_township()), 3))
+    poll = a_first_round(contest_of_district(an_election(a_township()), 3))
     key, station = str(poll.candidates.all()[0].pk), poll.contest.stations.get()
     sheet = CountSheet(in_person=600, returned=600, votes={key: 601})
     with pytest.raises(ValidationError, match="多于有效票"):
@@ -120,7 +118,7 @@ def test_impossible_count_sheet_is_refused() -> None:
 
 
 def test_more_ballots_than_voters_need_a_reason() -> None:
-    poll = a_first_round(of_district(an_election(a_township()), 3))
+    poll = a_first_round(contest_of_district(an_election(a_township()), 3))
     counted(poll, (801, 0, 801, 0), {"陈小满": 500, "马得胜": 180})
     with pytest.raises(ValidationError, match="发出选票801张，多于选民800人"):
         declared(poll)
@@ -128,34 +126,11 @@ def test_more_ballots_than_voters_need_a_reason() -> None:
 
 def test_overriding_the_computed_outcome_needs_a_reason() -> None:
     election = an_election(a_township())
-    poll = a_first_round(of_district(election, 2))
+    poll = a_first_round(contest_of_district(election, 2))
     counted(poll, (600, 0, 600, 0), {"赵铁柱": 320, "孙桂花": 250})
     with pytest.raises(ValidationError, match="请写明理由"):
         declared(poll, ["孙桂花"])
     assert not Poll.objects.get(pk=poll.pk).declared_on
-
-
-def voted(election: Election) -> None:
-    """A1 in the first district with a further election, and two plain ones."""
-    poll = a_first_round(of_district(election, 1))
-    counted(poll, (1012, 88, 1096, 0), {"丁大山": 702, "王建国": 548, "李春梅": 533, "方小兰": 21})
-    declared(poll)
-    further = next_round(ElectionRecords(election).results[poll.contest_id])
-    assert further
-    assert (further.round, further.seats) == (Round.FURTHER, 1)
-    again = begin_round(
-        contest=poll.contest,
-        wanted=further,
-        keys=further.slate.certain,
-        held_on=date(2027, 1, 24),
-        by=OPERATOR,
-    )
-    counted(again, (905, 0, 897, 0), {"王建国": 460, "李春梅": 421})
-    declared(again)
-    for number, votes in ((2, {"赵铁柱": 320, "孙桂花": 250}), (3, {"陈小满": 310, "马得胜": 180})):
-        poll = a_first_round(of_district(election, number))
-        counted(poll, (600, 0, 600, 0), votes)
-        declared(poll)
 
 
 def an_old_term(town: Township) -> tuple[District, list[Person]]:
@@ -172,30 +147,17 @@ def an_old_term(town: Township) -> tuple[District, list[Person]]:
     return district, people
 
 
-def all_confirmed(election: Election) -> None:
-    for _, candidate in ElectionRecords(election).every_elected:
-        credential = Credential(
-            candidate=candidate,
-            is_qualified=True,
-            is_lawful=True,
-            is_clean=True,
-            opinion=Opinion.VALID,
-            confirmed_on=date(2027, 2, 1),
-        )
-        save_credential(credential=credential, by=OPERATOR)
-
-
 def test_the_elected_become_the_deputies_of_the_new_term() -> None:
     """P21 and P22."""
     town = a_township()
     old_map, (stays, _) = an_old_term(town)
     election = an_election(town)
-    voted(election)
+    hold_votes(election)
     records = ElectionRecords(election)
     names = [candidate.name for _, candidate in records.every_elected]
     assert records.completed_on == date(2027, 1, 24)
     assert names == ["丁大山", "王建国", "赵铁柱", "陈小满"]
-    all_confirmed(election)
+    confirm_all_elected(election)
     again = Candidate.objects.get(name="丁大山")
     here, last_year = Township.objects.filter(pk=town.pk), Period.year(2026)
     figures = {code: counted.value for code, counted in count(here, last_year).items()}
@@ -233,8 +195,8 @@ def test_a_by_election_has_the_days_of_its_province_and_seats_for_the_rest_of_th
     days = {due.step.code: due.last for due in days_of(ElectionRecords(election))}
     assert days["list"] == date(2027, 1, 8)
     assert "committee" not in days
-    voted(election)
-    all_confirmed(election)
+    hold_votes(election)
+    confirm_all_elected(election)
     seats = SeatingRequest(began_on=FIRST_SESSION, known={})
     assert seat_after_by_election(records=ElectionRecords(election), seats=seats, by=OPERATOR) == 4
     new = Mandate.objects.filter(by_election=True).select_related("term", "district")
@@ -273,7 +235,7 @@ def test_the_log_holds_no_identity_number_and_no_reason() -> None:
     election = an_election(town)
     voter = Voter(
         election=election,
-        contest=of_district(election, 1),
+        contest=contest_of_district(election, 1),
         name="王五",
         id_number="622701197805120011",
         phone="13800001234",
@@ -290,7 +252,7 @@ def test_the_log_holds_no_identity_number_and_no_reason() -> None:
 
 def test_too_few_voters_vote_again_with_the_same_candidates() -> None:
     election = an_election(a_township())
-    contest = of_district(election, 3)
+    contest = contest_of_district(election, 3)
     poll = a_first_round(contest)
     counted(poll, (400, 0, 400, 0), {"陈小满": 300})
     result = ElectionRecords(election).results[contest.pk][0]
@@ -303,7 +265,7 @@ def test_too_few_voters_vote_again_with_the_same_candidates() -> None:
 
 def test_an_elected_write_in_does_not_stand_for_the_remaining_seat() -> None:
     election = an_election(a_township())
-    poll = a_first_round(of_district(election, 1))
+    poll = a_first_round(contest_of_district(election, 1))
     counted(poll, (1012, 88, 1096, 0), {"方小兰": 702, "王建国": 500, "李春梅": 400, "丁大山": 21})
     declared(poll)
     assert poll.elected.get().state == "written_in"
@@ -317,8 +279,8 @@ def test_a_county_deputy_gets_no_township_district_in_a_by_election() -> None:
     an_old_term(town)
     District.objects.get_or_create(township=town, number=1)
     election = an_election(town, term=18)
-    voted(election)
-    all_confirmed(election)
+    hold_votes(election)
+    confirm_all_elected(election)
     election.kind, election.level = "by_election", "county"
     seats = SeatingRequest(began_on=FIRST_SESSION, known={})
     seat_after_by_election(records=ElectionRecords(election), seats=seats, by=OPERATOR)

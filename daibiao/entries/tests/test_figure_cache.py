@@ -11,7 +11,7 @@ from daibiao.catalogue import REGISTERS
 from daibiao.entries.actions import SubmittedForm, load, register_row
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
-from daibiao.entries.tests.test_form_round_trip import BY, TODAY, retyped_row, rows
+from daibiao.entries.tests.form_rows import BY, TODAY, retyped_row, sample_keys
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count_periods
 from daibiao.lib.periods import Period
@@ -28,7 +28,7 @@ def test_new_row_in_any_register_invalidates_cached_figures(story: None) -> None
     for slug in (register.slug for register in REGISTERS):
         known = TownLookups(town, 2025)
         before = count_periods(here, [YEAR], FIGURES, versions())
-        (pk, *_) = rows(slug, known, 1)
+        (pk, *_) = sample_keys(slug, known, 1)
         texts = retyped_row(slug, build_form_texts(load(slug, pk, known), known), pk, known)
         register_row(form=SubmittedForm(slug=slug, texts=texts, today=TODAY), known=known, by=BY)
         after = count_periods(here, [YEAR], FIGURES, versions())

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 import pytest
 
 from daibiao.audit.models import Entry
@@ -14,12 +12,10 @@ from daibiao.entries.form_fields import get_form_fields
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.prefill import build_prefill, follow_up_registers
+from daibiao.entries.tests.form_rows import BY, TODAY, retyped_row, sample_keys
 from daibiao.places.models import Township
-from daibiao.registers.author import Author
 
 pytestmark = pytest.mark.django_db
-TODAY = date(2025, 11, 20)
-BY = Author.operator()
 SLUGS = [register.slug for register in REGISTERS]
 
 
@@ -28,15 +24,9 @@ def known(story: None) -> TownLookups:
     return TownLookups(Township.objects.get(), 2025)
 
 
-def rows(slug: str, known: TownLookups, most: int = 25) -> list[int]:
-    register = next(r for r in REGISTERS if r.slug == slug)
-    mine = register.model._default_manager.filter(**{register.township: known.township})
-    return list(mine.order_by("pk").values_list("pk", flat=True)[:most])
-
-
 @pytest.mark.parametrize("slug", SLUGS)
 def test_a_form_opened_and_saved_changes_nothing(slug: str, known: TownLookups) -> None:
-    pks = rows(slug, known)
+    pks = sample_keys(slug, known)
     assert pks
     newest = Entry.objects.order_by("-pk").first()
     for pk in pks:
@@ -50,7 +40,7 @@ def test_a_form_opened_and_saved_changes_nothing(slug: str, known: TownLookups) 
 @pytest.mark.parametrize("slug", SLUGS)
 def test_row_retyped_into_a_new_form_has_the_same_values(slug: str, known: TownLookups) -> None:
     """Every text is read again: 陈小满（东坡村） is that person, 11月18日 that day."""
-    for pk in rows(slug, known, 5):
+    for pk in sample_keys(slug, known, 5):
         stored = build_form_texts(load(slug, pk, known), known)
         texts = retyped_row(slug, stored, pk, TownLookups(known.township, 2025))
         form = SubmittedForm(slug=slug, texts=texts, today=TODAY)
@@ -63,29 +53,11 @@ def test_row_retyped_into_a_new_form_has_the_same_values(slug: str, known: TownL
 
 # a month gets its year, a paper's number loses what stands before it: as an import reads them
 NORMALIZED_FIELDS = {"plan-items": {"due"}, "suggestions": {"number"}}
-UNIQUE = {"homes": "name", "groups": "name", "deputies": "person__name"}
-
-
-def retyped_row(slug: str, stored: dict[str, str], pk: int, known: TownLookups) -> dict[str, str]:
-    """What a book holds only once is told apart; a telephone is kept without its dash."""
-    texts = stored | {
-        name: stored[name].replace("-", "") for name in stored if name.endswith("phone")
-    }
-    if slug == "attendance":
-        event = known.event(stored["event"])
-        there = set(event.attendances.values_list("person", flat=True))
-        free = [person for person in known.persons if person.pk not in there]
-        return texts | {"person": known.called(free[0])}
-    if slug == "districts":
-        return texts | {"number": str(900 + pk), "elected": ""}
-    if slug == "deputies":
-        texts["person__id_number"] = ""
-    return texts | {name: f"新{stored[name]}{pk}" for name in [UNIQUE.get(slug, "")] if name}
 
 
 @pytest.mark.parametrize("slug", [r.slug for r in REGISTERS if r.followed_by])
 def test_follow_up_form_is_prefilled_from_its_source_row(slug: str, known: TownLookups) -> None:
-    entry = load(slug, rows(slug, known, 1)[0], known)
+    entry = load(slug, sample_keys(slug, known, 1)[0], known)
     assert [
         next_register.slug
         for next_register in follow_up_registers(slug)

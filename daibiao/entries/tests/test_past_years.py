@@ -10,14 +10,14 @@ from django.db import transaction
 from daibiao.entries.actions import SubmittedForm, register_row
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.tests.test_workflow_steps import (
+from daibiao.entries.tests.workflow_paths import (
     BEGUN,
     BY,
     TODAY,
     a_matter,
     a_step,
     run_step,
-    way_to,
+    steps_leading_to,
 )
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import Value, count
@@ -64,7 +64,7 @@ def test_workflow_step_in_the_new_year_keeps_last_years_figures(
     for step in WORKFLOWS[slug].steps:
         with transaction.atomic():
             entry = a_matter(slug, known)
-            for before in way_to(slug, step):
+            for before in steps_leading_to(slug, step):
                 run_step(entry, before, known)
             assert_step_keeps_figures(entry, step.verb, known)
             transaction.set_rollback(True)

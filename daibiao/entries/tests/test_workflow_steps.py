@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 import pytest
 
 from daibiao.entries.actions import (
@@ -14,35 +12,28 @@ from daibiao.entries.actions import (
     register_row,
 )
 from daibiao.entries.edit_conflicts import digest_fields
-from daibiao.entries.form_fields import InputType, get_form_field
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
+from daibiao.entries.tests.workflow_paths import (
+    BEGUN,
+    BY,
+    TODAY,
+    a_matter,
+    a_step,
+    required_answers,
+    run_step,
+    steps_leading_to,
+)
 from daibiao.entries.workflow_steps import apply_step
-from daibiao.matters.steps import WORKFLOWS, step_of
+from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.step import Step, StepUnavailable
 from daibiao.matters.steps.suggestions import SuggestionState
 from daibiao.registers.author import Author, NotAllowed
 from tests.support.builders import a_county, a_deputy, a_township
-from tests.support.step_inputs import ACTS, OF_AN_OPINION, WAYS
+from tests.support.step_inputs import ACTS, WAYS
 
 pytestmark = pytest.mark.django_db
-TODAY = date(2025, 11, 20)
-BY = Author.operator()
-BEGUN = {
-    "opinions": {"received_on": "2025-11-01", "content": "井坏了"},
-    "suggestions": {"received_on": "2025-11-01", "title": "硬化西沟路", "lead": "王建国"},
-    "bills": {
-        "received_on": "2025-11-01",
-        "title": "关于保护水源的议案",
-        "grounds": "水源地边上还有散养的牲畜",
-        "proposal": "请大会划定保护范围",
-        "lead": "王建国",
-        "cosponsors": "代表甲、代表乙、代表丙、代表丁",
-    },
-    "disputes": {"found_on": "2025-11-01", "kind": "neighbour"},
-}
-FIELD_TEXTS = {InputType.UNIT: "农业农村办"}
 
 
 @pytest.fixture
@@ -53,50 +44,8 @@ def known() -> TownLookups:
     return TownLookups(town, 2025)
 
 
-def a_matter(slug: str, known: TownLookups, *, is_draft: bool = False) -> RegisterRow:
-    form = SubmittedForm(slug=slug, texts=BEGUN[slug], today=TODAY, is_draft=is_draft)
-    return register_row(form=form, known=known, by=BY)
-
-
-def answers(slug: str, step: Step, on: date = TODAY) -> dict[str, str]:
-    """What somebody fills in who fills in only what must be."""
-    field_texts, filled = FIELD_TEXTS | {InputType.DAY: on.isoformat()}, {}
-    for name in step.required_fields:
-        form_field = get_form_field(slug, name)
-        choices = form_field.column.choices
-        filled[name] = (
-            str(choices.values[0]) if choices else field_texts.get(form_field.how, "见附件")
-        )
-    return filled
-
-
-def run_step(
-    entry: RegisterRow, step: Step, known: TownLookups, on: date = TODAY, **changed: str
-) -> None:
-    if entry.slug == "opinions" and step.verb in OF_AN_OPINION:
-        OF_AN_OPINION[step.verb](entry.row, on)
-        entry.row.refresh_from_db()
-        return
-    texts = answers(entry.slug, step, on) | changed
-    seen = digest_fields(build_form_texts(entry, known))
-    form = SubmittedForm(slug=entry.slug, texts=texts, today=on, seen=seen)
-    apply_step(entry=entry, step=step, form=form, known=known, by=BY)
-    entry.row.refresh_from_db()
-
-
 def state(entry: RegisterRow) -> str:
     return WORKFLOWS[entry.slug].state_of(entry.row)
-
-
-def way_to(slug: str, wanted: Step) -> list[Step]:
-    """The shortest way from a new row to where the step may be taken."""
-    course = WORKFLOWS[slug]
-    ways: list[tuple[str, list[Step]]] = [(course.initial_state, [])]
-    for at, way in ways:
-        if at in wanted.sources:
-            return way
-        ways += [(step.targets[0], [*way, step]) for step in course.steps if at in step.sources]
-    raise AssertionError(wanted)
 
 
 @pytest.mark.parametrize(
@@ -113,7 +62,7 @@ def test_step_moves_a_matter_to_its_declared_state(
 ) -> None:
     entry = a_matter(slug, known)
     assert state(entry) == WORKFLOWS[slug].initial_state
-    for before in way_to(slug, step):
+    for before in steps_leading_to(slug, step):
         run_step(entry, before, known)
     run_step(entry, step, known)
     assert state(entry) in step.targets
@@ -144,12 +93,6 @@ def _go_by(entry: RegisterRow, verb: str, known: TownLookups) -> None:
         entry.row.refresh_from_db()
     else:
         run_step(entry, a_step("suggestions", verb), known)
-
-
-def a_step(slug: str, verb: str) -> Step:
-    step = step_of(slug, verb)
-    assert step is not None
-    return step
 
 
 def test_repeating_a_step_raises_step_gone(known: TownLookups) -> None:
@@ -209,7 +152,7 @@ def test_step_does_not_overwrite_a_concurrent_edit(known: TownLookups) -> None:
     change_row(entry=entry, form=theirs, known=known, by=BY)
     step = a_step("suggestions", "decline")
     mine = SubmittedForm(
-        slug="suggestions", texts=answers("suggestions", step), today=TODAY, seen=seen
+        slug="suggestions", texts=required_answers("suggestions", step), today=TODAY, seen=seen
     )
     with pytest.raises(EditConflict):
         apply_step(entry=entry, step=step, form=mine, known=known, by=BY)
@@ -220,7 +163,7 @@ def test_step_does_not_overwrite_a_concurrent_edit(known: TownLookups) -> None:
 def test_step_needs_write_permission_for_the_town(known: TownLookups) -> None:
     entry = a_matter("bills", known)
     step = a_step("bills", "list")
-    form = SubmittedForm(slug="bills", texts=answers("bills", step), today=TODAY)
+    form = SubmittedForm(slug="bills", texts=required_answers("bills", step), today=TODAY)
     stranger = Author(user=None, name="别镇", townships=frozenset())
     with pytest.raises(NotAllowed):
         apply_step(entry=entry, step=step, form=form, known=known, by=stranger)

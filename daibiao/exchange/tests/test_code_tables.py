@@ -7,9 +7,9 @@ from typing import Any
 
 from daibiao.exchange.layouts.legends.code_tables import EXPLAINED
 from daibiao.exchange.pipeline import pages
+from daibiao.exchange.tests.informal_sheets import read_sheet
 from daibiao.exchange.tests.samples import CONTEXT
-from daibiao.exchange.tests.test_informal_layouts import read
-from daibiao.exchange.tests.test_unusual_tables import values
+from daibiao.exchange.tests.small_tables import field_values
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.codes import Codes
 from daibiao.reading.lines import Line, Page
@@ -41,8 +41,8 @@ def test_a_sheet_of_codes_explains_those_of_the_other_sheets() -> None:
         ],
     )
     assert (explained.register, explained.why) == (None, EXPLAINED)
-    assert values(lines, "village") == ["松坪村", "上滩村"]
-    assert [as_text(name) for name in values(lines, "deputy")] == ["许蒿", "杜松"]
+    assert field_values(lines, "village") == ["松坪村", "上滩村"]
+    assert [as_text(name) for name in field_values(lines, "deputy")] == ["许蒿", "杜松"]
 
 
 def test_the_code_of_a_namesake_says_from_which_village() -> None:
@@ -55,7 +55,7 @@ def test_the_code_of_a_namesake_says_from_which_village() -> None:
             ["3月5日", "视察", "D04", 100],
         ],
     )
-    assert [as_text(name) for name in values(lines, "deputy")] == ["李椿（上滩村）", "杜松"]
+    assert [as_text(name) for name in field_values(lines, "deputy")] == ["李椿（上滩村）", "杜松"]
 
 
 def test_a_line_below_a_table_explains_the_codes_of_a_column() -> None:
@@ -68,22 +68,22 @@ def test_a_line_below_a_table_explains_the_codes_of_a_column() -> None:
             ["性别码：1男，2女"],
         ]
     )
-    assert values(lines, "person__sex") == ["male", "female"]
+    assert field_values(lines, "person__sex") == ["male", "female"]
 
 
 def test_a_heading_explains_the_letters_of_its_own_column() -> None:
-    lines = read(
+    lines = read_sheet(
         ["矛盾纠纷排查登记"],
         ["排查时间", "当事人", "纠纷内容", "调处结果（①签订协议书②口头协议）"],
         ["3月5日", "王一、王二", "地界", "①"],
         ["3月6日", "王三、王四", "水渠", "②"],
         ["3月7日", "王五、王六", "果树", "②"],
     )["G22"]
-    assert values(lines, "outcome") == ["written", "oral", "oral"]
+    assert field_values(lines, "outcome") == ["written", "oral", "oral"]
 
 
 def test_a_line_above_a_table_explains_its_letters() -> None:
-    lines = read(
+    lines = read_sheet(
         ["代表联系选民登记"],
         ["联系形式：A上门走访；B电话联系；C座谈会"],
         ["走访时间", "代表姓名", "户主", "联系形式"],
@@ -91,4 +91,4 @@ def test_a_line_above_a_table_explains_its_letters() -> None:
         ["3月6日", "许蒿", "王二", "B"],
         ["3月7日", "马杏", "王三", "C"],
     )["G23"]
-    assert values(lines, "form") == ["home", "phone", "forum"]
+    assert field_values(lines, "form") == ["home", "phone", "forum"]

@@ -6,15 +6,15 @@ import pytest
 
 from daibiao.exchange.detect.scoring.matching import match_as, measure_contradiction
 from daibiao.exchange.layouts.tables.column_fit import sample_column
-from daibiao.exchange.tests.test_informal_layouts import read
-from daibiao.exchange.tests.test_unusual_tables import values
+from daibiao.exchange.tests.informal_sheets import read_sheet
+from daibiao.exchange.tests.small_tables import field_values
 from daibiao.reading.headings import Heading
 from daibiao.reading.schemas import schemas_by_code
 
 
 @pytest.mark.parametrize(("other", "meant"), [("看病", "environment"), ("修路", "health")])
 def test_hygiene_means_sanitation_when_the_column_also_has_health(other: str, meant: str) -> None:
-    first, _ = read(
+    first, _ = read_sheet(
         ["群众意见登记"],
         ["反映时间", "反映人", "反映内容", "类别"],
         ["3月5日", "王一", "垃圾没人收", "卫生"],
@@ -26,15 +26,15 @@ def test_hygiene_means_sanitation_when_the_column_also_has_health(other: str, me
 def test_a_title_tells_the_place_where_no_column_does() -> None:
     title = "在东沟村代表之家教果树剪枝"
     rows = [["3月5日", title, 12], ["3月6日", "看产业路", 9]]
-    activities = read(["代表活动登记簿"], ["活动时间", "活动内容", "参加人数"], *rows)["G15"]
-    assert values(activities, "event__place") == ["东沟村代表之家", None]
+    activities = read_sheet(["代表活动登记簿"], ["活动时间", "活动内容", "参加人数"], *rows)["G15"]
+    assert field_values(activities, "event__place") == ["东沟村代表之家", None]
     assert activities[0].values["event__title"] == title
-    placed = read(
+    placed = read_sheet(
         ["代表活动登记簿"],
         ["活动时间", "活动内容", "参加人数", "活动地点"],
         *([*row, place] for row, place in zip(rows, ("", "西沟村"), strict=True)),
     )["G15"]
-    assert values(placed, "event__place") == [None, "西沟村"]
+    assert field_values(placed, "event__place") == [None, "西沟村"]
 
 
 @pytest.mark.parametrize(
@@ -53,4 +53,4 @@ def test_table_of_visits_and_talks_is_read_as_activities() -> None:
         [f"3月{day}日", f"到第{day}组", ("走访慰问", "座谈")[day % 2], "东沟村", 10 + day, "李椿"]
         for day in range(1, 9)
     ]
-    assert [*read(["时间", "主题", "类型", "地点", "参加人数", "负责人"], *rows)] == ["G15"]
+    assert [*read_sheet(["时间", "主题", "类型", "地点", "参加人数", "负责人"], *rows)] == ["G15"]

@@ -6,7 +6,7 @@ import datetime as dt
 from typing import Any
 
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
+from daibiao.exchange.tests.informal_sheets import CONTEXT, read_sheet
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.lines import Line, Standing
@@ -17,7 +17,7 @@ def column_of(lines: list[Line], name: str) -> list[Any]:
 
 
 def test_mutually_exclusive_columns_become_one_field() -> None:
-    lines = read(
+    lines = read_sheet(
         ["哪天", "村", "谁说的", "说了什么", "还没办", "在办", "办好了", "办不了"],
         ["1.5", "东沟村", "李桂英", "路灯不亮", "", "", "1.9换好", ""],
         ["2.6", "西沟村", "王大山", "垃圾没人拉", "", "√", "", ""],
@@ -30,7 +30,7 @@ def test_mutually_exclusive_columns_become_one_field() -> None:
 
 
 def test_a_number_in_parts_and_its_own_total() -> None:
-    lines = read(
+    lines = read_sheet(
         ["接待日期", "接待地点", "接待代表", "来访选民", "", "收到意见"],
         ["", "", "", "上午", "下午", ""],
         ["2025-01-15", "东沟村联络站", "秦风", 3, 2, 4],
@@ -44,7 +44,7 @@ def test_a_number_in_parts_and_its_own_total() -> None:
 
 
 def test_several_facts_in_one_cell() -> None:
-    lines = read(
+    lines = read_sheet(
         ["2025年代表建议办理情况", "", "", "", "", ""],
         ["序号", "提建议人", "建议内容", "承办单位", "交办日期", "答复情况"],
         [1, "秦风", "修河堤", "水利站", "3.12", "5.20书面答复，已解决（A类）"],
@@ -60,7 +60,7 @@ def test_several_facts_in_one_cell() -> None:
 
 
 def test_a_payment_column_per_event() -> None:
-    lines = read(
+    lines = read_sheet(
         ["2025年代表误工补贴汇总表", "", "", "", ""],
         ["序号", "姓名", "1月7日 人代会", "3月6日 视察", "合计"],
         [1, "秦风", 200, 100, 300],
@@ -79,7 +79,7 @@ def test_letters_and_colours_mean_what_the_table_says() -> None:
         ["秦风", "孙小梅", "西沟村", "B", 4],
         ["类型：A一般户；B脱贫户；C监测户。", "", "", "", ""],
     ]
-    assert column_of(read(*rows)["G24"], "status") == ["general", "monitored", "lifted"]
+    assert column_of(read_sheet(*rows)["G24"], "status") == ["general", "monitored", "lifted"]
     coloured_rows = [
         ["日期", "村", "反映人", "反映的问题"],
         ["2025-01-15", "东沟村", "李桂英", "路灯不亮"],
@@ -93,7 +93,7 @@ def test_letters_and_colours_mean_what_the_table_says() -> None:
 
 
 def test_two_column_diary_is_identified_by_its_title() -> None:
-    lines = read(
+    lines = read_sheet(
         ["2025年党委重视人大工作情况", ""],
         ["时间", "什么事"],
         ["1月10日", "人大主席列席镇党委会，研究防火"],
@@ -105,7 +105,7 @@ def test_two_column_diary_is_identified_by_its_title() -> None:
 
 
 def test_unknown_vote_headings_are_inferred_from_sums() -> None:
-    lines = read(
+    lines = read_sheet(
         ["站所", "投票日期", "分发", "收取", "计入", "作废", "满意", "尚可", "不满"],
         ["水利站", "2025年3月5日", 46, 45, 44, 1, 31, 11, 2],
         ["卫生院", "2025年3月5日", 46, 44, 44, 0, 38, 4, 2],
@@ -117,7 +117,7 @@ def test_unknown_vote_headings_are_inferred_from_sums() -> None:
 
 
 def test_the_column_with_more_kinds_is_preferred() -> None:
-    lines = read(
+    lines = read_sheet(
         ["党委支持人大工作"],
         ["开会日期", "会议性质", "涉及人大事项", "议定意见"],
         ["2025-01-14", "镇党委会", "人大主席列席党委会议", "同意"],

@@ -9,7 +9,7 @@ from pytest_django import Settings
 
 from daibiao.exchange.jobs import lifecycle
 from daibiao.exchange.models import JobState
-from daibiao.exchange.tests.test_jobs import GOOD, UNCLEAR, opinions_workbook, started
+from daibiao.exchange.tests.job_helpers import GOOD, UNCLEAR, opinions_workbook, start_job
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import author_of, scope_of
@@ -30,9 +30,9 @@ def test_the_worker_writes_under_the_identity_that_confirmed(
     second = Identity.objects.create(user=user, role=Role.CLERK, township=town)
     user.acting_as = second.pk
     by = author_of(user)
-    job = lifecycle.write(job=started(town, by, opinions_workbook(tmp_path, GOOD)), by=by)
+    job = lifecycle.write(job=start_job(town, by, opinions_workbook(tmp_path, GOOD)), by=by)
     assert (job.state, job.done, job.confirmed_as) == (JobState.DONE, 1, second.pk)
-    lost = started(
+    lost = start_job(
         town, by, opinions_workbook(tmp_path, (*UNCLEAR[:3], "东坡村", *UNCLEAR[4:])), ticket="t2"
     )
     second.delete()

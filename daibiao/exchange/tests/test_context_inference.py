@@ -9,7 +9,7 @@ import pytest
 from daibiao.exchange.layouts.tables import outcomes
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.tests.samples import CONTEXT, page
-from daibiao.exchange.tests.test_unusual_tables import read, values
+from daibiao.exchange.tests.small_tables import field_values, read_table
 from daibiao.lib.sheets import Sheet
 from daibiao.places.models import Home, HomeLevel, Village
 from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
@@ -19,7 +19,7 @@ from daibiao.reading.lookups.villages import Villages
 
 
 def test_a_running_balance_tells_which_column_is_which() -> None:
-    read_page, _ = read(
+    read_page, _ = read_table(
         ["日子", "干什么", "进", "出", "剩"],
         ["1月5日", "县里拨", 20000, "", 23200],
         ["3月8日", "买学习资料", "", 680.5, 22519.5],
@@ -32,7 +32,7 @@ def test_a_running_balance_tells_which_column_is_which() -> None:
 
 
 def test_an_entry_and_its_reversal_are_both_void() -> None:
-    _, lines = read(
+    _, lines = read_table(
         ["日期", "凭证号", "摘要", "支出"],
         ["3月1日", "记1", "松坪村代表之家打印机", 1499],
         ["3月2日", "记2", "槐崖村代表之家打印机", 1499],
@@ -43,7 +43,7 @@ def test_an_entry_and_its_reversal_are_both_void() -> None:
 
 
 def test_a_table_explains_its_own_signs() -> None:
-    _, lines = read(
+    _, lines = read_table(
         ["姓名", "选区", "3月1日人代会", "6月1日学习"],
         ["李椿", "松坪村", "√", "○"],
         ["王春生", "松坪村", "×", "√"],
@@ -71,7 +71,7 @@ def test_combined_supervision_list_is_split_by_register() -> None:
 
 
 def test_cells_that_name_their_parts_are_several_columns() -> None:
-    read_page, lines = read(
+    read_page, lines = read_table(
         ["小组", "活动范围", "组成人员"],
         ["第一小组", "松坪村", "组长：刘朝忠；副组长：何群英；组员：唐大明、蒋秀碧"],
         ["第二小组", "槐崖村", "组长：罗大伦；副组长：郑小莉；组员：雷昌明、郑家富"],
@@ -82,14 +82,14 @@ def test_cells_that_name_their_parts_are_several_columns() -> None:
 
 
 def test_result_is_inferred_from_the_reply_and_remark() -> None:
-    _, lines = read(
+    _, lines = read_table(
         ["日期", "反映人", "反映内容", "答复", "备注"],
         ["3月1日", "李一", "撂荒地谁来种", "合作社流转了", ""],
         ["3月2日", "王二", "护栏被撞", "已报交通所", "4月已修复"],
         ["3月3日", "孙三", "没有热水", "热水器已报采购", ""],
         name="群众意见",
     )
-    assert values(lines, "result") == ["closed", "closed", "referred"]
+    assert field_values(lines, "result") == ["closed", "closed", "referred"]
 
 
 @pytest.mark.parametrize(
@@ -126,7 +126,7 @@ def test_homes_known_by_name_alone_are_never_taken_for_one_another() -> None:
 
 def test_a_withdrawn_event_without_attendees_was_not_held() -> None:
     rows = [[f"3月{n}日", "松坪村联络站", 5, 3, "已归档"] for n in range(1, 8)]
-    _, lines = read(
+    _, lines = read_table(
         ["接待日期", "站点名称", "接待人次", "收集意见数", "状态"],
         *rows,
         ["3月9日", "松坪村联络站", 0, 0, "已作废处理"],

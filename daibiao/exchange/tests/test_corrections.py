@@ -9,6 +9,14 @@ import pytest
 import time_machine
 
 from daibiao.exchange.review.recovery.detection import find_overwrites
+from daibiao.exchange.tests.correction_samples import (
+    OPINIONS,
+    THREE,
+    TRAININGS,
+    VISITS,
+    import_sheet,
+    visits,
+)
 from daibiao.exchange.write import import_run
 from daibiao.households.models import Visit
 from daibiao.matters.models import Opinion
@@ -17,16 +25,8 @@ from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 
-OPINIONS = "群众意见:日期,反映人,所在村,反映内容"
-VISITS = "走访记录:走访日期,走访代表,户主,所在村"
-TRAININGS = "培训台账:培训时间,培训内容,培训地点,代表人数"
 SUGGESTIONS = "代表建议:序号,提出日期,建议标题,领衔代表,建议内容"
 ROSTER = "代表名册:姓名,性别,出生年月,所在村,代表级别"
-THREE = (
-    "2025.12.1,高田,东坡村,水窖漏水",
-    "2025.12.2,何苗,东坡村,路灯",
-    "2025.12.3,林谷,上河村,渠道",
-)
 FIXED = (
     "2025.12.2,何苗,东坡村,路等",
     "2025.12.4,林谷,上河村,渠道",
@@ -40,26 +40,13 @@ def office() -> Iterator[Township]:
         yield desk.office()
 
 
-def load(folder: Path, sheet: str, *rows: str) -> dict[str, int]:
-    """Import rows under `sheet` ("name:headings") and return the counts that are not zero."""
-    name, headings = sheet.split(":")
-    file = folder / f"{name}.csv"
-    file.write_text("\n".join((headings, *rows)), encoding="utf-8")
-    counts = desk.imported(Township.objects.get(code="qingshan"), file).counts
-    return {state: count for state, count in counts.items() if count and state != "ignored"}
-
-
-def visits(month: int) -> list[str]:
-    return [f"2025.{month}.5,王春生,{head},东坡村" for head in ("高田", "何苗", "林谷")]
-
-
 @pytest.mark.parametrize("chunk", [1, 4000])
 def test_moved_rows_correct_their_own_records(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, chunk: int
 ) -> None:
     monkeypatch.setattr(import_run, "CHUNK", chunk)
-    load(tmp_path, OPINIONS, *THREE)
-    assert load(tmp_path, OPINIONS, *FIXED) == {"changed": 3}
+    import_sheet(tmp_path, OPINIONS, *THREE)
+    assert import_sheet(tmp_path, OPINIONS, *FIXED) == {"changed": 3}
     stored = Opinion.objects.order_by("pk").values_list("received_on__day", "speaker", "content")
     assert list(stored) == [(1, "高天", "水窖漏水"), (2, "何苗", "路等"), (4, "林谷", "渠道")]
     assert not list(find_overwrites())
@@ -86,10 +73,10 @@ def test_moved_rows_correct_their_own_records(
 def test_other_records_are_added(
     tmp_path: Path, sheet: str, first: list[str], second: list[str]
 ) -> None:
-    assert load(tmp_path, sheet, *first) == {"new": len(first)}
-    assert load(tmp_path, sheet, *second) == {"new": len(second)}
-    assert load(tmp_path, sheet, *first) == {"same": len(first)}
-    assert load(tmp_path, sheet, *second) == {"same": len(second)}
+    assert import_sheet(tmp_path, sheet, *first) == {"new": len(first)}
+    assert import_sheet(tmp_path, sheet, *second) == {"new": len(second)}
+    assert import_sheet(tmp_path, sheet, *first) == {"same": len(first)}
+    assert import_sheet(tmp_path, sheet, *second) == {"same": len(second)}
 
 
 @pytest.mark.parametrize(
@@ -114,12 +101,15 @@ def test_other_records_are_added(
 def test_one_corrected_cell_is_a_change(
     tmp_path: Path, sheet: str, first: list[str], fixed: str
 ) -> None:
-    load(tmp_path, sheet, *first)
-    assert load(tmp_path, sheet, *first[1:], fixed) == {"changed": 1, "same": len(first) - 1}
+    import_sheet(tmp_path, sheet, *first)
+    assert import_sheet(tmp_path, sheet, *first[1:], fixed) == {
+        "changed": 1,
+        "same": len(first) - 1,
+    }
     # Visits wait for their households, so the uncorrected file is read again with later imports.
-    load(tmp_path, "联系户台账:户主,所在村,家庭人口,联系代表", "高田,东坡村,4,王春生")
+    import_sheet(tmp_path, "联系户台账:户主,所在村,家庭人口,联系代表", "高田,东坡村,4,王春生")
     assert Visit.objects.count() == (3 if sheet == VISITS else 0)
-    assert load(tmp_path, sheet, fixed, *first[1:]) == {"same": len(first)}
+    assert import_sheet(tmp_path, sheet, fixed, *first[1:]) == {"same": len(first)}
     assert not list(find_overwrites())
 
 
@@ -127,28 +117,31 @@ def test_a_record_further_down_is_not_missing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(import_run, "CHUNK", 1)
-    load(tmp_path, OPINIONS, *THREE)
-    assert load(tmp_path, OPINIONS, FIXED[2], *THREE) == {"new": 1, "same": 3}
+    import_sheet(tmp_path, OPINIONS, *THREE)
+    assert import_sheet(tmp_path, OPINIONS, FIXED[2], *THREE) == {"new": 1, "same": 3}
 
 
 def test_another_speaker_in_a_sheet_of_one_row_is_a_question(tmp_path: Path) -> None:
-    load(tmp_path, OPINIONS, THREE[0])
-    assert load(tmp_path, OPINIONS, "2025.12.1,马兰,东坡村,水窖漏水") == {"doubtful": 1}
+    import_sheet(tmp_path, OPINIONS, THREE[0])
+    assert import_sheet(tmp_path, OPINIONS, "2025.12.1,马兰,东坡村,水窖漏水") == {"doubtful": 1}
 
 
 def test_two_candidates_for_one_record_are_both_questions(tmp_path: Path) -> None:
-    load(tmp_path, OPINIONS, *THREE)
+    import_sheet(tmp_path, OPINIONS, *THREE)
     rival = "2025.12.5,高田,东坡村,水窖漏水"
-    assert load(tmp_path, OPINIONS, FIXED[2], rival, *THREE[1:]) == {"doubtful": 2, "same": 2}
+    assert import_sheet(tmp_path, OPINIONS, FIXED[2], rival, *THREE[1:]) == {
+        "doubtful": 2,
+        "same": 2,
+    }
 
 
 def test_a_sheet_of_the_last_two_months_keeps_the_month_before(tmp_path: Path) -> None:
-    load(tmp_path, VISITS, *visits(1), *visits(2))
-    assert load(tmp_path, VISITS, *visits(2), *visits(3)) == {"new": 3, "same": 3}
+    import_sheet(tmp_path, VISITS, *visits(1), *visits(2))
+    assert import_sheet(tmp_path, VISITS, *visits(2), *visits(3)) == {"new": 3, "same": 3}
 
 
 def test_a_reused_district_number_is_refused(tmp_path: Path) -> None:
     sheet = "选区划分:选区编号,选区范围,人口数,选民数,代表名额"
-    load(tmp_path, sheet, "1,东坡村,900,700,2")
-    assert load(tmp_path, sheet, "1,上河村,500,400,1") == {"wrong": 1}
+    import_sheet(tmp_path, sheet, "1,东坡村,900,700,2")
+    assert import_sheet(tmp_path, sheet, "1,上河村,500,400,1") == {"wrong": 1}
     assert District.objects.get().population == 900

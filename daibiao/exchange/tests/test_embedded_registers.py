@@ -4,30 +4,33 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
-from daibiao.exchange.tests.test_unusual_tables import values
+from daibiao.exchange.tests.informal_sheets import CONTEXT, read_sheet
+from daibiao.exchange.tests.small_tables import field_values
 from daibiao.reading.values import as_text
 
 
 def test_a_roster_with_group_roles_also_feeds_groups() -> None:
-    by_register = read(
+    by_register = read_sheet(
         ["代表名册"],
         ["姓名", "性别", "所在小组", "组内分工"],
         ["李椿", "男", "第一小组", "组长"],
         ["许蒿", "女", "第一小组", "组员"],
         ["马杏", "女", "", ""],
     )
-    assert [as_text(name) for name in values(by_register["G01"], "person__name")] == [
+    assert [as_text(name) for name in field_values(by_register["G01"], "person__name")] == [
         "李椿",
         "许蒿",
         "马杏",
     ]
-    assert [as_text(name) for name in values(by_register["G06"], "member")] == ["李椿", "许蒿"]
-    assert values(by_register["G06"], "part") == ["leader", "member"]
+    assert [as_text(name) for name in field_values(by_register["G06"], "member")] == [
+        "李椿",
+        "许蒿",
+    ]
+    assert field_values(by_register["G06"], "part") == ["leader", "member"]
 
 
 def test_a_roster_without_group_roles_does_not_feed_groups() -> None:
-    by_register = read(
+    by_register = read_sheet(
         ["代表名册"],
         ["姓名", "性别", "所在小组"],
         ["李椿", "男", "第一小组"],
@@ -40,21 +43,21 @@ ACTIVITIES = ["活动时间", "活动主题", "活动类型", "活动地点"]
 
 
 def test_activities_with_inspection_details_also_feed_inspections() -> None:
-    by_register = read(
+    by_register = read_sheet(
         ["代表活动登记簿"],
         [*ACTIVITIES, "部门回复日期"],
         ["3月5日", "看产业路", "视察", "东沟村", "4月2日"],
         ["4月5日", "学习监督法", "学习", "镇会议室", ""],
         ["5月6日", "看望老人", "走访", "西沟村", ""],
     )
-    assert values(by_register["G15"], "kind") == ["inspection", "training", "visit"]
+    assert field_values(by_register["G15"], "kind") == ["inspection", "training", "visit"]
     (inspection,) = by_register["G17"]
     assert inspection.values["event__title"] == "看产业路"
     assert inspection.values["fed_back_on"] == dt.date(CONTEXT.year, 4, 2)
 
 
 def test_inspections_without_details_stay_activities() -> None:
-    by_register = read(
+    by_register = read_sheet(
         ["代表活动登记簿"],
         ACTIVITIES,
         ["3月5日", "看产业路", "视察", "东沟村"],
@@ -64,7 +67,7 @@ def test_inspections_without_details_stay_activities() -> None:
 
 
 def test_birthday_is_not_read_as_a_group_leaving_date() -> None:
-    by_register = read(
+    by_register = read_sheet(
         ["代表名册"],
         ["姓名", "性别", "出生年月", "所在小组", "组内分工"],
         ["李椿", "男", "1970.1", "第一小组", "组长"],

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.tests.test_unusual_tables import YEAR, read, values
+from daibiao.exchange.tests.small_tables import YEAR, field_values, read_table
 
 
 def test_the_kind_before_a_colon_is_a_column() -> None:
-    page, lines = read(
+    page, lines = read_table(
         ["镇人大代表活动记录"],
         ["序号", "日期", "活动内容", "地点", "参加代表人数"],
         [1, "2月5日", "走访慰问：给困难户送米", "溪口村", 12],
@@ -18,13 +18,13 @@ def test_the_kind_before_a_colon_is_a_column() -> None:
         [5, "5月6日", "志愿服务：帮老人插秧", "河边村", 9],
     )
     assert page.register == "G15"
-    assert values(lines, "kind") == ["visit", "service", "policy_talk", "forum", "service"]
-    assert values(lines, "event__title")[0] == "给困难户送米"
+    assert field_values(lines, "kind") == ["visit", "service", "policy_talk", "forum", "service"]
+    assert field_values(lines, "event__title")[0] == "给困难户送米"
     assert lines[0].cell("kind") == lines[0].cell("event__title") == "C3"
 
 
 def test_lost_wage_payments_are_read_as_subsidies() -> None:
-    page, lines = read(
+    page, lines = read_table(
         ["镇二届人大六次会议无固定工资代表误工补贴"],
         ["发放日期：1月22日"],
         ["序号", "姓名", "村", "到会天数", "每天（元）", "补贴（元）", "签名"],
@@ -32,7 +32,7 @@ def test_lost_wage_payments_are_read_as_subsidies() -> None:
         [2, "陈立新", "河边村", 2, 80, 160, ""],
         name="1月人代会",
     )
-    assert (page.register, values(lines, "amount")) == ("G33", [160, 160])
+    assert (page.register, field_values(lines, "amount")) == ("G33", [160, 160])
 
 
 def test_outcome_and_dates_in_one_cell() -> None:
@@ -48,16 +48,18 @@ def test_outcome_and_dates_in_one_cell() -> None:
         for n, end in enumerate(ends, start=1)
     ]
     heads = ["编号", "日子", "在哪里收的", "哪个代表", "反映人", "村"]
-    page, lines = read(["群众意见登记"], [*heads, "说了什么事", "交给哪里", "后来怎么样"], *rows)
+    page, lines = read_table(
+        ["群众意见登记"], [*heads, "说了什么事", "交给哪里", "后来怎么样"], *rows
+    )
     assert page.register == "G13"
-    assert values(lines, "result") == ["closed", "cannot", "closed", "open", "closed"]
+    assert field_values(lines, "result") == ["closed", "cannot", "closed", "open", "closed"]
     feedback_dates = [dt.date(YEAR, 1, 27), dt.date(YEAR, 2, 8), None, None, dt.date(YEAR, 4, 28)]
-    assert values(lines, "told_on") == feedback_dates
-    assert values(lines, "channel") == ["visit"] * len(ends)
+    assert field_values(lines, "told_on") == feedback_dates
+    assert field_values(lines, "channel") == ["visit"] * len(ends)
 
 
 def test_meeting_name_decides_the_support_kind() -> None:
-    _, lines = read(
+    _, lines = read_table(
         ["镇党委支持人大工作记录"],
         ["日子", "什么会", "内容"],
         ["1月8日", "党委会专题研究人大工作", "研究人代会筹备"],
@@ -65,11 +67,11 @@ def test_meeting_name_decides_the_support_kind() -> None:
         ["2月20日", "人大主席列席党政联席会", "研究春耕资金"],
         ["7月8日", "党委会听取人大工作汇报", "上半年工作"],
     )
-    assert values(lines, "kind") == ["special", "committee", "joint", "hearing"]
+    assert field_values(lines, "kind") == ["special", "committee", "joint", "hearing"]
 
 
 def test_a_session_that_is_being_prepared_has_its_own_year() -> None:
-    _, lines = read(
+    _, lines = read_table(
         ["开人代会情况"],
         ["哪次会", "日子", "应到", "实到"],
         ["镇二届人大六次会议", f"{YEAR}年1月17日", 63, 56],

@@ -7,7 +7,7 @@ import datetime as dt
 from daibiao.exchange.layouts.legends.glossaries import expand_glossaries, parse_glossary
 from daibiao.exchange.layouts.legends.short_forms import fill_corner_heading
 from daibiao.exchange.pipeline import pages
-from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
+from daibiao.exchange.tests.informal_sheets import CONTEXT, read_sheet
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import Line
 
@@ -86,7 +86,7 @@ def test_days_under_months_are_visits() -> None:
 
 
 def test_count_in_a_section_line_applies_to_each_row() -> None:
-    lines = read(
+    lines = read_sheet(
         ["站所", "收回", "废票", "有效", "满意", "基本满意", "不满意"],
         ["8月20日，每个站所各发票49张", "", "", "", "", "", ""],
         ["派出所", 49, 1, 48, 42, 3, 3],

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from daibiao.exchange.layouts.sheets.group_cards import read_group_cards
-from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
+from daibiao.exchange.tests.informal_sheets import CONTEXT, read_sheet
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.values import as_text
 
 
 def test_a_label_holds_for_the_names_behind_and_below_it() -> None:
-    first, second = read(
+    first, second = read_sheet(
         ["代表小组名单"],
         ["第一小组", "组长", "李椿"],
         ["组员", "许蒿", "马杏"],
@@ -26,7 +26,7 @@ def test_a_label_holds_for_the_names_behind_and_below_it() -> None:
 
 
 def test_one_group_alone_has_its_name() -> None:
-    (group,) = read(["第一小组", "组长", "李椿"], ["组员", "许蒿", "马杏"])["G06"]
+    (group,) = read_sheet(["第一小组", "组长", "李椿"], ["组员", "许蒿", "马杏"])["G06"]
     assert group.values["name"] == "第一小组"
 
 

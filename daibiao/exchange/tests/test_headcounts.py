@@ -9,7 +9,7 @@ import pytest
 from daibiao.catalogue import BY_SLUG
 from daibiao.events.actions import Mark, call_roll
 from daibiao.events.models import Event, Presence
-from daibiao.exchange.tests.test_informal_layouts import read
+from daibiao.exchange.tests.informal_sheets import read_sheet
 from daibiao.exports.sheet import export
 from daibiao.figures.count import count
 from daibiao.people.models import Person
@@ -73,7 +73,7 @@ def test_naming_an_attendee_later_reduces_the_anonymous_headcount(tmp_path: Path
 
 
 def test_absentees_and_reasons_are_read_from_one_cell() -> None:
-    lines = read([TITLE], [*NARRATIVE_ROWS[0]], [*NARRATIVE_ROWS[1]])["G10"]
+    lines = read_sheet([TITLE], [*NARRATIVE_ROWS[0]], [*NARRATIVE_ROWS[1]])["G10"]
     assert [lines[0].values[name] for name in WHAT] == [61, 56, 3, 2]
     named = [line.values["presence"] for line in lines[1:]]
     assert named == [Presence.LEAVE] * 3 + [Presence.ABSENT] * 2

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
-from daibiao.exchange.tests.test_unusual_tables import values
+from daibiao.exchange.tests.informal_sheets import CONTEXT, read_sheet
+from daibiao.exchange.tests.small_tables import field_values
 from daibiao.lib.sheets import Sheet
 
 STANDARD = ("桌椅", "书柜", "电脑")
@@ -37,18 +37,18 @@ def test_item_under_a_lacking_heading_is_read_as_missing() -> None:
 
 
 def test_item_columns_give_quantity_and_condition() -> None:
-    lines = read(
+    lines = read_sheet(
         ["代表之家登记"],
         ["代表之家名称", "挂牌日期", "桌椅", "电脑"],
         ["东沟村代表之家", "2020年5月", "√", "订了1台，还没到"],
         ["西沟村代表之家", "2021年5月", "6套", "坏了"],
     )["G05"]
-    assert values(lines, "quantity") == [1, 1, 6, 1]
-    assert values(lines, "condition") == ["good", "ordered", "good", "broken"]
+    assert field_values(lines, "quantity") == [1, 1, 6, 1]
+    assert field_values(lines, "condition") == ["good", "ordered", "good", "broken"]
 
 
 def test_a_home_in_use_with_a_day_of_acceptance_was_accepted() -> None:
-    lines = read(
+    lines = read_sheet(
         ["代表之家登记"],
         ["代表之家名称", "挂牌日期", "建设情况", "县里验收"],
         ["东沟村代表之家", "2020年5月", "正常使用", "2021年6月3日"],
@@ -57,14 +57,14 @@ def test_a_home_in_use_with_a_day_of_acceptance_was_accepted() -> None:
         ["北坪村代表之家", "2020年5月", "正常使用", ""],
         ["中坪村代表之家", "2020年5月", "停用", "2021年6月3日"],
     )["G04"]
-    assert values(lines, "state") == ["accepted", "accepted", "built", "built", "closed"]
+    assert field_values(lines, "state") == ["accepted", "accepted", "built", "built", "closed"]
 
 
 def test_list_with_two_known_columns_and_one_unknown_is_read() -> None:
-    by_register = read(
+    by_register = read_sheet(
         ["代表之家名称", "建设情况", "县里验收"],
         ["东坡村代表之家", "已建成", "已通过"],
         ["西坡村代表之家", "已建成", "已通过"],
         ["南坡村代表之家", "已建成", "已通过"],
     )
-    assert values(by_register["G04"], "state") == ["accepted"] * 3
+    assert field_values(by_register["G04"], "state") == ["accepted"] * 3

@@ -2,26 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from daibiao.exchange.pipeline import sheet_pages
+from daibiao.exchange.tests.informal_sheets import CONTEXT, read_sheet
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.lines import Line, Standing, WorkbookContext
-
-CONTEXT = WorkbookContext(town="云台镇", year=2025, villages=("东沟村", "西沟村"))
-
-
-def read(
-    *rows: list[Any], merged: list[tuple[int, int, int, int]] | None = None
-) -> dict[str, list[Line]]:
-    width = max(map(len, rows))
-    filled = [[*row, *[""] * (width - len(row))] for row in rows]
-    pages = sheet_pages(Sheet("Sheet1", filled, merged=merged or []), CONTEXT)
-    return {str(page.register): list(page.lines) for page in pages}
+from daibiao.reading.lines import Standing
 
 
 def test_questions_as_headings_and_stages_as_states() -> None:
-    lines = read(
+    lines = read_sheet(
         ["哪天说的", "您怎么称呼？", "您是哪个村的？", "您想说点什么？", "当前环节"],
         ["3.5", "李桂英", "东沟村", "路灯不亮", "已转办，办好了"],
         ["3.6", "王大山", "西沟村", "垃圾没人拉", "处理中"],
@@ -34,7 +22,7 @@ def test_questions_as_headings_and_stages_as_states() -> None:
 
 
 def test_one_report_with_an_opinion_in_each_line() -> None:
-    lines = read(
+    lines = read_sheet(
         ["序号", "专项报告", "报告单位", "听取日期", "审议意见", "落实情况"],
         [1, "关于污水治理工作情况的报告", "镇环保所", "2025.3.12", "明确牵头部门", "已落实"],
         ["", "", "", "", "按季度公布进度", ""],
@@ -46,7 +34,7 @@ def test_one_report_with_an_opinion_in_each_line() -> None:
 
 
 def test_a_visitor_log_feeds_two_registers() -> None:
-    by_register = read(
+    by_register = read_sheet(
         ["接待日期", "联络站", "进站代表", "来访选民", "同来人数", "反映事项", "结果"],
         ["2025-01-15", "东沟村联络站", "秦风、朱来荣", "胡有芳", "", "机耕路塌了", "在办"],
         ["", "", "", "郝桂贵", 2, "地租拖着不给", "办结"],
@@ -59,7 +47,7 @@ def test_a_visitor_log_feeds_two_registers() -> None:
 
 
 def test_deputies_marked_among_the_mediators() -> None:
-    line, *_ = read(
+    line, *_ = read_sheet(
         ["排查时间", "村", "类型", "简要情况", "调解人员（人大代表加*）", "调处结果", "调成时间"],
         ["2025.1.8", "东沟村", "邻里纠纷", "争界", "夏新琴、孟明珍*", "写了协议", "2025.1.20"],
         ["2025.1.9", "东沟村", "邻里纠纷", "争水", "夏新琴", "写了协议", "2025.1.21"],

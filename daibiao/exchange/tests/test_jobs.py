@@ -3,62 +3,38 @@
 from __future__ import annotations
 
 import stat
-from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
-from pytest_django import Settings
 
 from daibiao.exchange import tasks
 from daibiao.exchange.jobs import lifecycle
 from daibiao.exchange.jobs.answers import NotUnderstood, answer
 from daibiao.exchange.jobs.lifecycle import NotNow, NotUploaded, Upload
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobState
+from daibiao.exchange.tests.job_helpers import (
+    GOOD,
+    UNCLEAR,
+    clerk,
+    opinions_workbook,
+    reload_job,
+    start_job,
+    town,
+    uploads,
+)
 from daibiao.exchange.write import job_files
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Suggestion
-from daibiao.people.models import Identity, Role, User
-from daibiao.people.queries import author_of
+from daibiao.people.models import Identity
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
 from tests.support import desk
 
+__all__ = ["clerk", "town", "uploads"]  # fixtures
+
 pytestmark = pytest.mark.django_db
-GOOD = ("2025.3.4", "王春生", "孙一", "东坡村", "渠道淤堵，浇不上水", "镇级交办", "正在办理")
-UNCLEAR = ("2025.3.5", "王春生", "孙二", "河村", "路灯不亮", "镇级交办", "正在办理")
 ALIKE = ("2025.3.9", "李二梅", "孙三", "河村", "井盖丢了", "镇级交办", "正在办理")
 PAPERS = ("建议号", "领衔代表", "标题", "提出时间", "承办单位")
-
-
-@pytest.fixture(autouse=True)
-def uploads(settings: Settings, tmp_path: Path) -> Path:
-    settings.MEDIA_ROOT = tmp_path / "uploads"
-    return tmp_path / "uploads"
-
-
-@pytest.fixture
-def town() -> Township:
-    return desk.office()
-
-
-@pytest.fixture
-def clerk(town: Township) -> Author:
-    user = User.objects.create(username="ma", name="马晓芸")
-    Identity.objects.create(user=user, role=Role.CLERK, township=town)
-    return author_of(user)
-
-
-def sent(path: Path) -> Upload:
-    return Upload(path.name, path.stat().st_size, lambda: [path.read_bytes()])
-
-
-def started(town: Township, by: Author, *files: Path, ticket: str = "t1") -> ImportJob:
-    uploads = [sent(file) for file in files]
-    return lifecycle.start(township=town, year=2025, uploads=uploads, ticket=ticket, by=by)
-
-
-def opinions_workbook(folder: Path, *rows: Sequence[str]) -> Path:
-    return desk.opinions(folder / "意见.xlsx", *rows)
 
 
 def rows_of(job: ImportJob, state: str) -> list[JobRow]:
@@ -66,14 +42,10 @@ def rows_of(job: ImportJob, state: str) -> list[JobRow]:
     return list(rows.select_related("sheet", "job"))
 
 
-def fresh(job: ImportJob) -> ImportJob:
-    return ImportJob.objects.get(pk=job.pk)
-
-
 def test_files_are_kept_under_random_names_for_their_owner_only(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
-    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
+    job = start_job(town, clerk, opinions_workbook(tmp_path, GOOD))
     (name, stored, _), place = job.files[0], job_files.folder(job.folder)
     assert name == "意见.xlsx"
     assert stat.S_IMODE((place / stored).stat().st_mode) == 0o600
@@ -82,7 +54,7 @@ def test_files_are_kept_under_random_names_for_their_owner_only(
 
 
 def test_a_preview_reports_without_writing(town: Township, clerk: Author, tmp_path: Path) -> None:
-    job = started(town, clerk, opinions_workbook(tmp_path, GOOD, UNCLEAR))
+    job = start_job(town, clerk, opinions_workbook(tmp_path, GOOD, UNCLEAR))
     assert job.state == JobState.READY
     new, asked = rows_of(job, "new"), rows_of(job, "doubtful")
     assert [cell[0] for cell in new[0].cells][:2] == ["2025年3月4日", "王春生"]
@@ -93,10 +65,10 @@ def test_a_preview_reports_without_writing(town: Township, clerk: Author, tmp_pa
 def test_job_answer_is_applied_and_attributed_to_the_confirming_user(
     town: Township, clerk: Author, tmp_path: Path, uploads: Path
 ) -> None:
-    job = started(town, clerk, opinions_workbook(tmp_path, GOOD, UNCLEAR))
+    job = start_job(town, clerk, opinions_workbook(tmp_path, GOOD, UNCLEAR))
     row = rows_of(job, "doubtful")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="上河村", alike=False, by=clerk)
-    assert fresh(job).is_stale
+    assert reload_job(job).is_stale
     job = lifecycle.refresh_preview(job=job, by=clerk)
     assert (len(rows_of(job, "new")), job.is_stale) == (2, False)
     job = lifecycle.write(job=job, by=clerk)
@@ -111,18 +83,18 @@ def test_an_answer_given_once_is_remembered_for_the_next_import(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
     file = opinions_workbook(tmp_path, UNCLEAR)
-    job = started(town, clerk, file)
+    job = start_job(town, clerk, file)
     row = rows_of(job, "doubtful")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="上河村", alike=False, by=clerk)
     lifecycle.write(job=lifecycle.refresh_preview(job=job, by=clerk), by=clerk)
-    again = started(town, clerk, file, ticket="t2")
+    again = start_job(town, clerk, file, ticket="t2")
     assert (len(rows_of(again, "same")), len(rows_of(again, "doubtful"))) == (1, 0)
 
 
 def test_one_answer_applies_to_all_identical_questions(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
-    job = started(town, clerk, opinions_workbook(tmp_path, UNCLEAR, GOOD, ALIKE))
+    job = start_job(town, clerk, opinions_workbook(tmp_path, UNCLEAR, GOOD, ALIKE))
     row = rows_of(job, "doubtful")[0]
     assert answer(row=row, cell=row.problems[0]["cell"], reply="下河村", alike=True, by=clerk) == 2
     job = lifecycle.refresh_preview(job=job, by=clerk)
@@ -131,7 +103,7 @@ def test_one_answer_applies_to_all_identical_questions(
 
 def test_wrong_cell_is_corrected_in_place(town: Township, clerk: Author, tmp_path: Path) -> None:
     papers = [("1", "钱外人", "修路的建议", "2025.3.4", "交通站")]
-    job = started(
+    job = start_job(
         town, clerk, desk.write_workbook(tmp_path / "a.xlsx", "代表建议办理台账", PAPERS, *papers)
     )
     row = rows_of(job, "wrong")[0]
@@ -144,15 +116,15 @@ def test_wrong_cell_is_corrected_in_place(town: Township, clerk: Author, tmp_pat
 def test_corrected_cell_is_remembered(town: Township, clerk: Author, tmp_path: Path) -> None:
     papers = [("1", "钱外人", "修路的建议", "2025.3.4", "交通站")]
     file = desk.write_workbook(tmp_path / "a.xlsx", "代表建议办理台账", PAPERS, *papers)
-    job = started(town, clerk, file)
+    job = start_job(town, clerk, file)
     row = rows_of(job, "wrong")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="王春生", alike=False, by=clerk)
     lifecycle.write(job=lifecycle.refresh_preview(job=job, by=clerk), by=clerk)
-    assert len(rows_of(started(town, clerk, file, ticket="t2"), "same")) == 1
+    assert len(rows_of(start_job(town, clerk, file, ticket="t2"), "same")) == 1
 
 
 def test_a_row_may_be_left_out(town: Township, clerk: Author, tmp_path: Path) -> None:
-    job = started(town, clerk, opinions_workbook(tmp_path, GOOD, UNCLEAR))
+    job = start_job(town, clerk, opinions_workbook(tmp_path, GOOD, UNCLEAR))
     answer(row=rows_of(job, "new")[0], cell="", reply="不登记", alike=False, by=clerk)
     job = lifecycle.refresh_preview(job=job, by=clerk)
     assert (len(rows_of(job, "ignored")), len(rows_of(job, "new"))) == (1, 0)
@@ -163,7 +135,7 @@ def test_invalid_answer_for_a_cell_is_refused(
     town: Township, clerk: Author, tmp_path: Path, reply: str
 ) -> None:
     bad = ("2025.9.31", *GOOD[1:])
-    job = started(town, clerk, opinions_workbook(tmp_path, bad))
+    job = start_job(town, clerk, opinions_workbook(tmp_path, bad))
     row = rows_of(job, "doubtful")[0]
     with pytest.raises(NotUnderstood):
         answer(row=row, cell=row.problems[0]["cell"], reply=reply, alike=False, by=clerk)
@@ -175,7 +147,7 @@ def test_a_second_press_neither_uploads_nor_writes_twice(
     town: Township, clerk: Author, tmp_path: Path, uploads: Path
 ) -> None:
     file = opinions_workbook(tmp_path, GOOD)
-    first, second = started(town, clerk, file), started(town, clerk, file)
+    first, second = start_job(town, clerk, file), start_job(town, clerk, file)
     assert first.pk == second.pk
     assert len(list((uploads / "imports").iterdir())) == 1
     lifecycle.write(job=first, by=clerk)
@@ -187,7 +159,7 @@ def test_two_jobs_for_one_workbook_write_it_once(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
     file = opinions_workbook(tmp_path, GOOD)
-    first, second = started(town, clerk, file), started(town, clerk, file, ticket="t2")
+    first, second = start_job(town, clerk, file), start_job(town, clerk, file, ticket="t2")
     lifecycle.write(job=first, by=clerk)
     assert lifecycle.write(job=second, by=clerk).done == 0
     assert Opinion.objects.count() == 1
@@ -196,9 +168,9 @@ def test_two_jobs_for_one_workbook_write_it_once(
 def test_too_many_oversized_or_no_files_are_refused(town: Township, clerk: Author) -> None:
     small = Upload("a.xlsx", 1, lambda: [b"x"])
     large = Upload("b.xlsx", lifecycle.MAX_FILE_BYTES + 1, list)
-    for uploads in ([], [small] * (lifecycle.MAX_FILES + 1), [small, large]):
+    for files in ([], [small] * (lifecycle.MAX_FILES + 1), [small, large]):
         with pytest.raises(NotUploaded):
-            lifecycle.start(township=town, year=2025, uploads=uploads, ticket="t", by=clerk)
+            lifecycle.start(township=town, year=2025, uploads=files, ticket="t", by=clerk)
     assert not ImportJob.objects.exists()
 
 
@@ -207,8 +179,8 @@ def test_a_stranger_may_not_upload_answer_write_or_stop(
 ) -> None:
     stranger = Author(name="邻镇", townships=frozenset({town.pk + 1}))
     with pytest.raises(NotAllowed):
-        started(town, stranger, opinions_workbook(tmp_path, GOOD))
-    job = started(town, clerk, opinions_workbook(tmp_path, UNCLEAR))
+        start_job(town, stranger, opinions_workbook(tmp_path, GOOD))
+    job = start_job(town, clerk, opinions_workbook(tmp_path, UNCLEAR))
     row = rows_of(job, "doubtful")[0]
     with pytest.raises(NotAllowed):
         answer(row=row, cell=row.problems[0]["cell"], reply="上河村", alike=False, by=stranger)
@@ -220,7 +192,7 @@ def test_a_stranger_may_not_upload_answer_write_or_stop(
 def test_job_fails_if_its_user_lost_write_permission(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
-    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
+    job = start_job(town, clerk, opinions_workbook(tmp_path, GOOD))
     Identity.objects.all().delete()
     job = lifecycle.write(job=job, by=clerk)
     assert (job.state, Opinion.objects.count()) == (JobState.FAILED, 0)
@@ -229,7 +201,7 @@ def test_job_fails_if_its_user_lost_write_permission(
 def test_cancelled_job_removes_its_uploads(
     town: Township, clerk: Author, tmp_path: Path, uploads: Path
 ) -> None:
-    job = lifecycle.stop(job=started(town, clerk, opinions_workbook(tmp_path, GOOD)), by=clerk)
+    job = lifecycle.stop(job=start_job(town, clerk, opinions_workbook(tmp_path, GOOD)), by=clerk)
     assert job.state == JobState.CANCELLED
     assert not list((uploads / "imports").iterdir())
     with pytest.raises(NotNow):
@@ -237,29 +209,29 @@ def test_cancelled_job_removes_its_uploads(
 
 
 def test_a_preview_stops_when_asked_to(town: Township, clerk: Author, tmp_path: Path) -> None:
-    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
+    job = start_job(town, clerk, opinions_workbook(tmp_path, GOOD))
     ImportJob.objects.filter(pk=job.pk).update(state=JobState.READING)
-    lifecycle.stop(job=fresh(job), by=clerk)
+    lifecycle.stop(job=reload_job(job), by=clerk)
     tasks.look.call(job.pk)
-    assert fresh(job).state == JobState.CANCELLED
+    assert reload_job(job).state == JobState.CANCELLED
 
 
 def test_writing_stops_when_asked_to_and_leaves_nothing(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
-    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
+    job = start_job(town, clerk, opinions_workbook(tmp_path, GOOD))
     ImportJob.objects.filter(pk=job.pk).update(state=JobState.WRITING, confirmed_by=clerk.user or 0)
-    lifecycle.stop(job=fresh(job), by=clerk)
+    lifecycle.stop(job=reload_job(job), by=clerk)
     tasks.write.call(job.pk)
-    assert (fresh(job).state, Opinion.objects.count()) == (JobState.READY, 0)
-    assert lifecycle.write(job=fresh(job), by=clerk).state == JobState.DONE
+    assert (reload_job(job).state, Opinion.objects.count()) == (JobState.READY, 0)
+    assert lifecycle.write(job=reload_job(job), by=clerk).state == JobState.DONE
 
 
 def test_a_refused_change_of_year_changes_nothing(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
-    job = started(town, clerk, opinions_workbook(tmp_path, GOOD))
+    job = start_job(town, clerk, opinions_workbook(tmp_path, GOOD))
     ImportJob.objects.update(state=JobState.WAITING)
     with pytest.raises(NotNow):
         lifecycle.change_year(job=job, year=2024, by=clerk)
-    assert fresh(job).year == 2025
+    assert reload_job(job).year == 2025

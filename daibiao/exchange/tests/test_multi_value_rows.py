@@ -11,7 +11,7 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.exchange.layouts.parsers.item_results import ITEM_STATES
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.tests.samples import CONTEXT
-from daibiao.exchange.tests.test_unusual_tables import read, values
+from daibiao.exchange.tests.small_tables import field_values, read_table
 from daibiao.exports.sheet import export
 from daibiao.figures.count import count
 from daibiao.homes.kinds.boards import WallBoard
@@ -29,7 +29,7 @@ YEAR = CONTEXT.year
 
 
 def test_a_second_state_column_fills_gaps_in_the_first() -> None:
-    page, lines = read(
+    page, lines = read_table(
         ["上报时间", "纠纷类型", "涉及金额", "处置状态", "化解方式", "化解时间"],
         ["3月1日", "邻里纠纷", 0, "已化解", "书面协议", "3月9日"],
         ["3月2日", "邻里纠纷", 0, "已化解", "口头协议", "3月8日"],
@@ -39,12 +39,12 @@ def test_a_second_state_column_fills_gaps_in_the_first() -> None:
         name="矛盾纠纷",
     )
     assert page.register == "G22"
-    assert values(lines, "outcome") == ["written", "oral", "transferred", "failed", "open"]
+    assert field_values(lines, "outcome") == ["written", "oral", "transferred", "failed", "open"]
     assert {line.standing for line in lines} == {Standing.CONFIRMED}
 
 
 def test_each_numbered_opinion_gets_its_own_outcome() -> None:
-    _, (line, *_) = read(
+    _, (line, *_) = read_table(
         ["日期", "地点", "群众提的意见", "办得怎么样", "接待代表"],
         [
             "2月23日",
@@ -60,7 +60,7 @@ def test_each_numbered_opinion_gets_its_own_outcome() -> None:
 
 
 def test_household_names_are_read_after_hamlet_labels() -> None:
-    _, lines = read(
+    _, lines = read_table(
         ["日期", "代表", "联系方式", "哪几户", "说了些什么"],
         ["1月9日", "莫顺昌", "上门", "毛坳组：贾松林、邹胜利；磨石组：何家旺", "想找事做"],
         ["2月1日", "贺国庆", "上门", "老屋组：肖宝山", "没有困难"],
@@ -82,7 +82,7 @@ def test_household_list_also_gives_visits() -> None:
     households, visits = sheet_pages(Sheet("包联", [list(row) for row in rows]), CONTEXT)
     lines = list(visits.lines)
     assert (households.register, visits.register, len(lines)) == ("G24", "G23", 7)
-    assert values(lines, "form").count("phone") == 2
+    assert field_values(lines, "form").count("phone") == 2
     assert lines[0].values["visited_on"] == dt.date(YEAR, 2, 8)
     assert (lines[2].row, lines[2].cell("visited_on")) == (3, "E3")
 
@@ -99,14 +99,14 @@ def test_an_inspection_and_its_opinions_one_by_one_are_one_inspection() -> None:
         ["专题调研", "资产出租", "6月12日", 12, "合同到期前公示", "经管站", "已整改"],
         ["", "", "", "", "历史欠租逐户清理", "经管站", "整改中"],
     ]
-    page, lines = read(*rows, name="视察意见交办单")
+    page, lines = read_table(*rows, name="视察意见交办单")
     assert page.register == "G17"
-    assert values(lines, "kind") == ["tour", "study", "tour", "study"]
-    assert values(lines, "opinions") == [3, 2, 1, 2]
+    assert field_values(lines, "kind") == ["tour", "study", "tour", "study"]
+    assert field_values(lines, "opinions") == [3, 2, 1, 2]
 
 
 def test_members_below_one_another_belong_to_the_label_beside_the_first() -> None:
-    page, lines = read(
+    page, lines = read_table(
         ["代表小组名单"],
         ["小组", "松坪组", "槐崖组", "上滩组"],
         ["组长", "陆红梅", "邱宝山", "王德发"],
@@ -119,7 +119,7 @@ def test_members_below_one_another_belong_to_the_label_beside_the_first() -> Non
 
 
 def test_section_rows_fill_a_field() -> None:
-    _, lines = read(
+    _, lines = read_table(
         ["民生实事项目"],
         ["序号", "项目", "投资", "得票", "进展"],
         ["一、票决通过（1项）"],
@@ -129,12 +129,12 @@ def test_section_rows_fill_a_field() -> None:
         ["三、征集到但没有列为候选（1项）"],
         [3, "村口屏幕", "", "", ""],
     )
-    assert values(lines, "chosen") == [True, False, None]
-    assert values(lines, "candidate") == [True, True, False]
+    assert field_values(lines, "chosen") == [True, False, None]
+    assert field_values(lines, "candidate") == [True, True, False]
 
 
 def test_monthly_totals_are_not_records() -> None:
-    page, _ = read(
+    page, _ = read_table(
         ["各联络站接待情况"],
         ["联络站", "1月", "2月", "3月", "4月"],
         ["松坪村联络站", 1, 6, 1, 2],

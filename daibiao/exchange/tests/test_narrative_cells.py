@@ -6,13 +6,13 @@ import datetime as dt
 
 from daibiao.exchange.detect.unknown_sheets import LETTER
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
+from daibiao.exchange.tests.informal_sheets import CONTEXT, read_sheet
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Standing
 
 
 def test_all_came_resolves_to_the_deputies_on_duty() -> None:
-    lines = read(
+    lines = read_sheet(
         ["日期", "在哪儿", "排的谁", "来的谁", "来了几个群众", "记了几条意见"],
         ["1月20日", "东沟村代表之家", "田丰年、罗雪莲", "都来了", 2, 1],
         ["2月20日", "东沟村代表之家", "田丰年、杨全德（西沟）", "都来了", 2, 1],
@@ -25,7 +25,7 @@ def test_all_came_resolves_to_the_deputies_on_duty() -> None:
 
 
 def test_seat_held_since_the_general_election_has_no_start_date() -> None:
-    lines = read(
+    lines = read_sheet(
         ["姓名", "男女", "村", "哪级代表", "啥时候当选"],
         ["田兰香", "女", "东沟村", "乡", "2021年换届"],
         ["罗万宝", "男", "西沟村", "乡", "2024年6月26日补选"],
@@ -36,7 +36,7 @@ def test_seat_held_since_the_general_election_has_no_start_date() -> None:
 
 
 def test_one_row_pays_each_person_named() -> None:
-    lines = read(
+    lines = read_sheet(
         ["日期", "啥事", "领钱的代表", "每人几天", "一天多少钱", "一共发了", "说明"],
         ["3月5日", "七次会议", "马守信、李得林", "2天", "100元", "400元", ""],
         [
@@ -63,7 +63,7 @@ def test_one_row_pays_each_person_named() -> None:
 
 def test_votes_in_a_sentence() -> None:
     sentence = "发票46张，收回45张，其中有效票{}张、废票{}张。满意34票，基本满意8票，不满意2票。"
-    lines = read(
+    lines = read_sheet(
         ["日期", "评谁", "投票结果"],
         ["11月12日", "乡卫生院", sentence.format(44, 1)],
         ["11月12日", "乡水利站", sentence.format(44, 1)],
@@ -74,7 +74,7 @@ def test_votes_in_a_sentence() -> None:
 
 
 def test_absentees_and_reasons_are_read_around_a_colon() -> None:
-    lines = read(
+    lines = read_sheet(
         ["代表到会请假登记", "", "", "", "", ""],
         ["日期", "啥会、啥活动", "应到", "实到", "请假的（为啥）", "没请假没来的"],
         ["1月14日", "乡人大第八次会议", 47, 44, "白淑珍：住院、张克俭：出差", "苏成虎"],
@@ -90,7 +90,7 @@ def test_absentees_and_reasons_are_read_around_a_colon() -> None:
 
 
 def test_all_boards_of_a_home_in_one_cell() -> None:
-    lines = read(
+    lines = read_sheet(
         ["代表之家", "挂上去的日子", "挂的啥", "几块", "后来换过没有"],
         ["东沟村代表之家", "2019年6月20日", "代表职责、学习制度、接待制度", 3, "没换"],
         [
@@ -115,7 +115,7 @@ def test_all_boards_of_a_home_in_one_cell() -> None:
 
 
 def test_chosen_projects_and_one_of_last_year() -> None:
-    lines = read(
+    lines = read_sheet(
         ["2025年人代会票决的民生实事项目", "", "", "", ""],
         ["项目", "得了几票", "花多少钱", "干完了没有", "说明"],
         ["东沟村装路灯", 41, "16.5万元", "11月20日完工", ""],
@@ -128,7 +128,7 @@ def test_chosen_projects_and_one_of_last_year() -> None:
 
 
 def test_a_meeting_whose_numbers_stand_in_one_sentence() -> None:
-    line, *_ = read(
+    line, *_ = read_sheet(
         ["会议名称", "青山乡第十九届人民代表大会第八次会议"],
         ["开会时间", "2025年1月14日至15日"],
         ["到会情况", "应到代表47人，实到42人，请假3人，没请假也没来的2人。"],
@@ -145,7 +145,7 @@ def test_handover_note_is_not_read_as_a_register() -> None:
 
 
 def test_an_export_repeats_the_meeting_beside_each_topic() -> None:
-    lines = read(
+    lines = read_sheet(
         ["主席团会议议题"],
         ["会议编号", "会议日期", "议题序号", "议题", "主持人"],
         ["ZXT-01", "2025-01-03", 1, "审议人代会筹备方案", "庄文娟"],

@@ -5,23 +5,31 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date
 from pathlib import Path
-from unittest.mock import MagicMock, patch
 
 import pytest
 import time_machine
-from django.db.models import Model
 from pytest_django import Settings
 
 from daibiao.activities.models import Training
 from daibiao.audit.models import Entry
 from daibiao.events.models import Attendance, Event
 from daibiao.exchange.actions import undo
-from daibiao.exchange.drafts.context import ImportContext
 from daibiao.exchange.models import ImportBatch
-from daibiao.exchange.review.recovery.detection import find_overwrites
 from daibiao.exchange.review.recovery.restore import Outcome, dismiss, restore
-from daibiao.exchange.tests.test_corrections import OPINIONS, THREE, TRAININGS, VISITS, load, visits
-from daibiao.exchange.write import import_run
+from daibiao.exchange.tests.correction_samples import (
+    OPINIONS,
+    THREE,
+    TRAININGS,
+    VISITS,
+    import_sheet,
+    visits,
+)
+from daibiao.exchange.tests.overwritten_records import (
+    OTHER,
+    an_overwritten_opinion,
+    numbers,
+    overwrite,
+)
 from daibiao.exchange.write.undo import LaterEdits
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.models import Attachment
@@ -34,7 +42,6 @@ from daibiao.registers.author import Author, NotAllowed
 from tests.support import desk
 
 pytestmark = pytest.mark.django_db
-OTHER = "2025.12.8,马兰,东坡村,垃圾乱倒"
 
 
 @pytest.fixture(autouse=True)
@@ -42,30 +49,6 @@ def office(settings: Settings, tmp_path: Path) -> Iterator[Township]:
     settings.MEDIA_ROOT = tmp_path / "uploads"
     with time_machine.travel("2025-12-29 10:00+08:00"):
         yield desk.office()
-
-
-def overwrite(row: Model, folder: Path, sheet: str, line: str) -> None:
-    """Import `line` over `row`, as the releases that paired rows by position did."""
-    pairs = MagicMock(get=lambda key, default=None: row.pk if key[0] is type(row) else default)
-
-    def by_position(_: object, context: ImportContext, __: object) -> None:
-        context.corrections = pairs
-
-    with patch.object(import_run, "settle_pairings", by_position):
-        assert load(folder, sheet, line) == {"changed": 1}
-    row.refresh_from_db()
-
-
-def an_overwritten_opinion(folder: Path) -> int:
-    """Overwrite 高田's opinion with 马兰's and return the number of the finding."""
-    load(folder, OPINIONS, THREE[0])
-    overwrite(Opinion.objects.get(speaker="高田"), folder, OPINIONS, OTHER)
-    (number,) = numbers()
-    return number
-
-
-def numbers() -> list[int]:
-    return [found.note.pk for found in find_overwrites()]
 
 
 def add_file(row: Opinion, name: str) -> None:
@@ -88,11 +71,11 @@ def test_restoring_keeps_both_records_and_happens_once(tmp_path: Path) -> None:
     assert "所在村可能沿用自原记录" in Entry.objects.latest("pk").change["why"]
     with pytest.raises(LaterEdits, match="已经恢复"):
         undo(batch=ImportBatch.objects.latest("pk").pk, by=desk.BY)
-    assert load(tmp_path, OPINIONS, THREE[0], OTHER) == {"same": 2}
+    assert import_sheet(tmp_path, OPINIONS, THREE[0], OTHER) == {"same": 2}
 
 
 def test_edits_and_files_go_to_the_record_they_were_meant_for(tmp_path: Path) -> None:
-    load(tmp_path, OPINIONS, THREE[0])
+    import_sheet(tmp_path, OPINIONS, THREE[0])
     row = Opinion.objects.get()
     row.answer, row.result, row.resulted_on = "已修好", "closed", date(2025, 12, 10)
     save(row=row, township=row.township_id, by=desk.BY)
@@ -111,7 +94,7 @@ def test_edits_and_files_go_to_the_record_they_were_meant_for(tmp_path: Path) ->
 
 @pytest.mark.parametrize("order", [1, -1])
 def test_a_row_overwritten_twice(tmp_path: Path, order: int) -> None:
-    load(tmp_path, OPINIONS, THREE[0])
+    import_sheet(tmp_path, OPINIONS, THREE[0])
     row = Opinion.objects.get()
     for name, line in (("a.pdf", THREE[1]), ("b.pdf", THREE[2])):
         add_file(row, name)
@@ -119,11 +102,11 @@ def test_a_row_overwritten_twice(tmp_path: Path, order: int) -> None:
     for number in numbers()[::order]:
         assert restore(numbers=[number], by=desk.BY) == Outcome(1)
     assert owners() == {"a.pdf": "高田", "b.pdf": "何苗"}
-    assert load(tmp_path, OPINIONS, *THREE) == {"same": 3}
+    assert import_sheet(tmp_path, OPINIONS, *THREE) == {"same": 3}
 
 
 def test_a_training_returns_with_its_attendance(tmp_path: Path, office: Township) -> None:
-    load(tmp_path, TRAININGS, "2025.3.4,代表法,镇政府,30")
+    import_sheet(tmp_path, TRAININGS, "2025.3.4,代表法,镇政府,30")
     event, person = Event.objects.get(), Person.objects.get(name="王春生")
     save(
         row=Attendance(event=event, person=person, presence="present"),
@@ -141,7 +124,7 @@ def test_a_training_returns_with_its_attendance(tmp_path: Path, office: Township
 
 def test_a_suggestion_returns_with_its_cosponsors(tmp_path: Path) -> None:
     sheet = "代表建议:编号,提出日期,建议标题,领衔代表,附议代表"
-    load(tmp_path, sheet, "1,2025.3.4,硬化村道,王春生,李二梅")
+    import_sheet(tmp_path, sheet, "1,2025.3.4,硬化村道,王春生,李二梅")
     overwrite(Suggestion.objects.get(), tmp_path, sheet, "1,2025.3.4,增设路灯,王春生,赵铁柱")
     assert restore(numbers=numbers(), by=desk.BY) == Outcome(1)
     assert set(Suggestion.objects.values_list("title", "cosponsors__name")) == {
@@ -151,7 +134,7 @@ def test_a_suggestion_returns_with_its_cosponsors(tmp_path: Path) -> None:
 
 
 def test_last_months_visit_is_found(tmp_path: Path) -> None:
-    load(tmp_path, VISITS, visits(3)[0])
+    import_sheet(tmp_path, VISITS, visits(3)[0])
     overwrite(Visit.objects.get(), tmp_path, VISITS, visits(4)[0])
     assert restore(numbers=numbers(), by=desk.BY) == Outcome(1)
     assert sorted(Visit.objects.values_list("visited_on__month", flat=True)) == [3, 4]
@@ -163,7 +146,7 @@ def test_a_settled_overwrite_is_not_reported(tmp_path: Path, office: Township, h
     if how == "dismissed":
         assert dismiss(numbers=[number], by=desk.BY) == 1
     elif how == "imported again":
-        load(tmp_path, OPINIONS, THREE[0])
+        import_sheet(tmp_path, OPINIONS, THREE[0])
     elif how == "undone":
         undo(batch=ImportBatch.objects.latest("pk").pk, by=desk.BY)
     else:

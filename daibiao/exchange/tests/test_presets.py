@@ -6,7 +6,7 @@ from typing import Any
 
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.tests.samples import CONTEXT
-from daibiao.exchange.tests.test_unusual_tables import read
+from daibiao.exchange.tests.small_tables import read_table
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Line
 
@@ -32,7 +32,7 @@ def test_suggestion_on_two_rows_is_one_record() -> None:
 
 
 def test_latest_month_column_gives_the_status() -> None:
-    _, plan_lines = read(
+    _, plan_lines = read_table(
         ["序号", "存在问题", "责任人", "4月", "5月", "6月"],
         [1, "牌子褪色", "佟主席", "启动", "推进", "完成"],
         [2, "没有签到", "佟主席", "启动", "完成", ""],
@@ -46,7 +46,7 @@ def test_latest_month_column_gives_the_status() -> None:
 
 
 def test_monthly_rota_is_not_read_as_status() -> None:
-    page, _ = read(
+    page, _ = read_table(
         ["序号", "代表之家", "负责人", "4月", "5月", "6月"],
         [1, "松坪村代表之家", "李椿", "王春生", "陈立新", "李椿"],
         [2, "槐崖村代表之家", "李椿", "陈立新", "李椿", "王春生"],

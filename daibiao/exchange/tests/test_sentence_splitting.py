@@ -4,27 +4,27 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
-from daibiao.exchange.tests.test_unusual_tables import values
+from daibiao.exchange.tests.informal_sheets import CONTEXT, read_sheet
+from daibiao.exchange.tests.small_tables import field_values
 from daibiao.reading.values import as_text
 
 
 def test_due_and_present_are_read_from_one_cell() -> None:
-    lines = read(
+    lines = read_sheet(
         ["主席团会议登记"],
         ["会议时间", "会议名称", "到会情况"],
         ["3月5日", "第一次主席团会议", "应到7人，实到6人"],
         ["4月5日", "第二次主席团会议", "应到7人，实到7人"],
         ["5月6日", "第三次主席团会议", "应到7人，实到5人，会后看了水库"],
     )["G09"]
-    assert values(lines, "due") == [7, 7, 7]
-    assert values(lines, "present") == [6, 7, 5]
+    assert field_values(lines, "due") == [7, 7, 7]
+    assert field_values(lines, "present") == [6, 7, 5]
     # what answers nothing is kept as a remark
-    assert values(lines, "event__remark") == [None, None, "会后看了水库"]
+    assert field_values(lines, "event__remark") == [None, None, "会后看了水库"]
 
 
 def test_proposer_and_handling_unit_are_read_from_clauses() -> None:
-    first, second, third = read(
+    first, second, third = read_sheet(
         ["代表建议登记"],
         ["编号", "建议内容", "提出情况", "办理情况"],
         [1, "修村道", "李椿领头，许蒿、马杏附议", "4月2日交办，转给镇农业办"],
@@ -40,12 +40,12 @@ def test_proposer_and_handling_unit_are_read_from_clauses() -> None:
 
 
 def test_a_label_before_names_says_how_they_were_visited() -> None:
-    lines = read(
+    lines = read_sheet(
         ["代表联系选民登记"],
         ["走访时间", "代表", "选民"],
         ["3月5日", "李椿", "上门：王一"],
         ["3月6日", "许蒿", "电话：王二"],
         ["3月7日", "许蒿", "电话：王三、王四"],
     )["G23"]
-    assert values(lines, "form") == ["home", "phone", "phone"]
-    assert [as_text(head) for head in values(lines, "head")] == ["王一", "王二", "王三、王四"]
+    assert field_values(lines, "form") == ["home", "phone", "phone"]
+    assert [as_text(head) for head in field_values(lines, "head")] == ["王一", "王二", "王三、王四"]

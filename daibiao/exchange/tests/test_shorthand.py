@@ -7,13 +7,13 @@ import datetime as dt
 from daibiao.exchange.layouts.legends.short_forms import expand_abbreviations
 from daibiao.exchange.layouts.splitters.furnishings import parse_equipment
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
+from daibiao.exchange.tests.informal_sheets import CONTEXT, read_sheet
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.choice_matching import match_choice_codes
 
 
 def test_an_equipment_list_in_a_cell_feeds_the_equipment_register() -> None:
-    by_register = read(
+    by_register = read_sheet(
         ["名称", "挂牌日期", "负责人", "里面有什么", "状态"],
         ["东沟村代表之家", "2020.5.1", "李桂英", "桌椅8套、书柜2个、电脑坏了，还没修", "已验收"],
         ["西沟村代表之家", "2021.6.1", "王大山", "桌椅6套、书柜1个、电脑1台", "已验收"],
@@ -59,7 +59,7 @@ def test_a_short_name_that_the_workbook_explains_is_written_out() -> None:
 
 
 def test_date_inside_an_answer_becomes_the_row_date() -> None:
-    papers = read(
+    papers = read_sheet(
         ["序号", "领衔代表", "建议内容", "什么时候提的", "交办日期"],
         ["1", "李桂英", "修桥", "五次人代会", "2025-03-06"],
         ["2", "王大山", "装路灯", "闭会期间 4月14日", "2025-04-20"],
@@ -70,7 +70,7 @@ def test_date_inside_an_answer_becomes_the_row_date() -> None:
 
 
 def test_a_blank_among_ticks_means_no() -> None:
-    deputies = read(
+    deputies = read_sheet(
         ["姓名", "性别", "选区", "领工资", "层级"],
         *(
             [f"{name}有田", "男", "东沟村", paid, "镇"]

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.tests.test_informal_layouts import CONTEXT, read
-from daibiao.exchange.tests.test_unusual_tables import values
+from daibiao.exchange.tests.informal_sheets import CONTEXT, read_sheet
+from daibiao.exchange.tests.small_tables import field_values
 from daibiao.reading.lines import Standing
 from daibiao.reading.values import as_text
 
 
 def test_each_payee_in_one_cell_gets_a_payment() -> None:
-    lines = read(
+    lines = read_sheet(
         ["误工补贴发放表"],
         ["发放时间", "事由", "领款代表", "标准（元/天）", "金额（元）"],
         ["3月5日", "视察产业路", "李椿、许蒿、马杏", 100, 300],
@@ -28,7 +28,7 @@ def test_each_payee_in_one_cell_gets_a_payment() -> None:
 
 
 def test_total_that_does_not_match_the_rate_is_not_split() -> None:
-    *_, odd = read(
+    *_, odd = read_sheet(
         ["误工补贴发放表"],
         ["发放时间", "事由", "领款代表", "标准（元/天）", "金额（元）"],
         ["3月5日", "视察产业路", "李椿、许蒿", 100, 200],
@@ -41,7 +41,7 @@ CHANGES = ["姓名", "变动时间", "变动原因", "备注"]
 
 
 def test_a_by_election_row_gives_the_successor() -> None:
-    lines = read(
+    lines = read_sheet(
         ["代表变动登记"],
         CHANGES,
         ["李椿", "3月5日", "调离", ""],
@@ -49,14 +49,14 @@ def test_a_by_election_row_gives_the_successor() -> None:
         ["马杏", "6月6日", "补选", "补许蒿缺额"],
         ["杜松", "6月7日", "补选", ""],
     )["G03"]
-    assert [as_text(person) for person in values(lines, "deputy")] == ["李椿", "许蒿"]
+    assert [as_text(person) for person in field_values(lines, "deputy")] == ["李椿", "许蒿"]
     # 马杏 has the seat that is named, 杜松 the one that is left
-    assert [as_text(person) for person in values(lines, "successor")] == ["杜松", "马杏"]
-    assert values(lines, "elected_on") == [dt.date(CONTEXT.year, 6, day) for day in (7, 6)]
+    assert [as_text(person) for person in field_values(lines, "successor")] == ["杜松", "马杏"]
+    assert field_values(lines, "elected_on") == [dt.date(CONTEXT.year, 6, day) for day in (7, 6)]
 
 
 def test_a_by_election_without_a_predecessor_is_void_with_a_notice() -> None:
-    _, alone = read(
+    _, alone = read_sheet(
         ["代表变动登记"],
         CHANGES,
         ["李椿", "3月5日", "调离", "已由马杏接任"],

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import Any
 
-from daibiao.exchange.tests.test_informal_layouts import read
-from daibiao.exchange.tests.test_unusual_tables import values
+from daibiao.exchange.tests.informal_sheets import read_sheet
+from daibiao.exchange.tests.small_tables import field_values
 from daibiao.reading.lines import Line
 
 
 def visits(*marks: list[Any]) -> list[Line]:
     """Three visits with these cells under 上门, 电话 and 其他."""
     who = [["3月5日", "李椿", "王一"], ["3月6日", "许蒿", "王二"], ["3月7日", "马杏", "王三"]]
-    return read(
+    return read_sheet(
         ["代表联系选民登记"],
         ["走访时间", "代表姓名", "走访户主", "联系形式", "", ""],
         ["", "", "", "上门", "电话", "其他"],
@@ -22,7 +22,7 @@ def visits(*marks: list[Any]) -> list[Line]:
 
 def test_ticked_heading_becomes_the_row_value() -> None:
     lines = visits(["√", "", ""], ["", "√", ""], ["", "", "√"])
-    assert values(lines, "form") == ["home", "phone", None]
+    assert field_values(lines, "form") == ["home", "phone", None]
     # a word that the book does not have is asked about; nothing usual takes its place
     (asked,) = lines[2].problems
     assert (asked.code, asked.field, asked.written) == ("unknown_word", "form", "其他")
@@ -34,7 +34,7 @@ def test_columns_that_hold_more_than_ticks_stay_apart() -> None:
 
 
 def test_digit_one_among_ticks_is_a_tick() -> None:
-    by_register = read(
+    by_register = read_sheet(
         ["走访登记"],
         ["时间", "代表", "户主", "村", "上门", "电话", "座谈"],
         ["3月1日", "李椿", "王一", "东坡村", 1, "", ""],
@@ -42,4 +42,4 @@ def test_digit_one_among_ticks_is_a_tick() -> None:
         ["3月3日", "许蒿", "王三", "东坡村", "", "", 1],
         ["3月4日", "许蒿", "王四", "东坡村", "", 1, ""],
     )
-    assert values(by_register["G23"], "form") == ["home", "phone", "forum", "phone"]
+    assert field_values(by_register["G23"], "form") == ["home", "phone", "forum", "phone"]

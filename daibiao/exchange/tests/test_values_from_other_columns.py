@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.tests.test_unusual_tables import YEAR, read, values
+from daibiao.exchange.tests.small_tables import YEAR, field_values, read_table
 from daibiao.lib.surnames import may_be_names
 from daibiao.reading import remarks
 from daibiao.reading.lines import Standing
@@ -13,7 +13,7 @@ LEDGER = ["日期", "摘要", "借方", "贷方", "余额"]
 
 
 def test_balance_identifies_the_income_column_and_omitted_entries() -> None:
-    page, lines = read(
+    page, lines = read_table(
         ["代表工作经费明细账"],
         LEDGER,
         ["1月1日", "上年结余", "", "", 3200],
@@ -24,25 +24,25 @@ def test_balance_identifies_the_income_column_and_omitted_entries() -> None:
         ["6月30日", "打印资料", 640, "", 25250],
     )
     assert page.register == "G32"
-    assert values(lines, "income")[1] == 30000
-    assert values(lines, "expense")[2:4] == [4860, 2300]
+    assert field_values(lines, "income")[1] == 30000
+    assert field_values(lines, "expense")[2:4] == [4860, 2300]
     (asked,) = [problem for problem in lines[4].problems if problem.code == "missing_amount"]
     assert (asked.field, asked.suggestion) == ("expense", 150)
 
 
 def test_repeated_heading_cells_form_one_parent_heading() -> None:
-    page, lines = read(
+    page, lines = read_table(
         ["序号", "排查时间", "纠纷类型", "当事人", "当事人", "调解结果"],
         ["", "", "", "甲方", "乙方", ""],
         [1, "1月9日", "邻里", "王大柱", "王二柱", "书面协议"],
         [2, "2月18日", "土地", "刘喜", "张旺", "口头协议"],
         name="矛盾纠纷排查化解台账",
     )
-    assert (page.register, values(lines, "outcome")) == ("G22", ["written", "oral"])
+    assert (page.register, field_values(lines, "outcome")) == ("G22", ["written", "oral"])
 
 
 def test_a_yes_is_refined_by_the_agreement_column() -> None:
-    _, lines = read(
+    _, lines = read_table(
         ["受理日期", "当事人", "纠纷类别", "涉及人数", "是否调解成功", "是否制作调解协议书"],
         ["1月14日", "赵甲、钱乙", "劳动", 2, "是", "是"],
         ["3月2日", "孙丙、李丁", "土地", 2, "是", "否"],
@@ -53,22 +53,22 @@ def test_a_yes_is_refined_by_the_agreement_column() -> None:
         next((p.suggestion for p in line.problems if p.field == "outcome"), None) for line in lines
     ]
     assert suggestions == ["written", "oral", None]
-    assert values(lines, "outcome") == [None, None, "failed"]
-    assert values(lines, "amount") == [None] * 3
+    assert field_values(lines, "outcome") == [None, None, "failed"]
+    assert field_values(lines, "amount") == [None] * 3
 
 
 def test_the_result_implies_a_missing_route() -> None:
-    _, lines = read(
+    _, lines = read_table(
         ["收集日期", "反映人", "意见建议内容", "交办单位", "办理结果"],
         ["5月12日", "黄广义", "亲家借款不还", "—", "不属受理范围"],
         ["5月21日", "谭雪", "班车停了", "交通站", "已办结"],
         name="群众意见建议台账",
     )
-    assert values(lines, "route") == ["petition", "township"]
+    assert field_values(lines, "route") == ["petition", "township"]
 
 
 def test_rows_of_villages_without_a_home_are_skipped() -> None:
-    _, lines = read(
+    _, lines = read_table(
         ["村（社区）", "有没有", "名称", "哪月挂牌"],
         ["松坪村", "有", "松坪村代表之家", f"{YEAR}年5月"],
         ["槐崖村", "没有", "", ""],
@@ -79,7 +79,7 @@ def test_rows_of_villages_without_a_home_are_skipped() -> None:
 
 
 def test_pending_plan_item_stays_and_a_cancelled_one_is_cancelled() -> None:
-    _, lines = read(
+    _, lines = read_table(
         ["工作任务", "责任人", "计划时间", "完成时间", "说明"],
         ["评议派出所", "王一", "11月", "", "还没有评"],
         ["外出学习", "王一", "8月", "", "压减外出，取消"],
@@ -89,14 +89,14 @@ def test_pending_plan_item_stays_and_a_cancelled_one_is_cancelled() -> None:
 
 
 def test_a_deadline_given_as_a_month_is_its_end() -> None:
-    _, lines = read(
+    _, lines = read_table(
         ["查摆出的问题", "查摆日期", "整改时限", "整改进度"],
         ["学用脱节", "4月10日", f"{YEAR}年9月", "100%"],
         ["档案不全", "4月10日", f"{YEAR}年9月", "60%"],
         name="问题整改进展表",
     )
-    assert values(lines, "due_on") == [dt.date(YEAR, 9, 30)] * 2
-    assert values(lines, "state") == ["done", "open"]
+    assert field_values(lines, "due_on") == [dt.date(YEAR, 9, 30)] * 2
+    assert field_values(lines, "state") == ["done", "open"]
 
 
 def test_rare_surnames_are_accepted_only_among_other_names() -> None:

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from daibiao.exchange.layouts.tables import outcomes
-from daibiao.exchange.tests.test_informal_layouts import read
+from daibiao.exchange.tests.informal_sheets import read_sheet
 from daibiao.lib import amounts
 from daibiao.places.models import Home, HomeState
 from daibiao.reading.choice_matching import match_choice_codes
@@ -21,7 +21,7 @@ def values(lines: list[Line], name: str) -> list[Any]:
 
 
 def test_earliest_date_column_is_the_received_date() -> None:
-    lines = read(
+    lines = read_sheet(
         ["矛盾纠纷登记", *[""] * 6],
         ["号", "摸排日", "事由类别", "双方姓名", "村社", "调解结果", "复查日"],
         [1, "2025-1-05", "邻里纠纷", "张大山与李桂英", "东沟村", "口头协议", "2025-2-21"],
@@ -33,7 +33,7 @@ def test_earliest_date_column_is_the_received_date() -> None:
 
 
 def test_attendance_and_cancellation_are_read_from_a_sentence() -> None:
-    lines = read(
+    lines = read_sheet(
         ["代表小组活动登记表", "", "", ""],
         ["日期", "活动类别", "小组", "活动内容"],
         *(
@@ -47,7 +47,7 @@ def test_attendance_and_cancellation_are_read_from_a_sentence() -> None:
 
 
 def test_two_numbers_in_a_cell_under_strange_words() -> None:
-    lines = read(
+    lines = read_sheet(
         ["站所评议计票", *[""] * 4],
         ["号", "被评单位", "评议时间", "派出/收上来", "有效票/无效票"],
         [1, "供电所", "2025.6.1", "65/65", "64/1"],
@@ -59,7 +59,7 @@ def test_two_numbers_in_a_cell_under_strange_words() -> None:
 
 
 def test_sum_mismatch_identifies_the_single_wrong_number() -> None:
-    (line,) = read(
+    (line,) = read_sheet(
         ["站所评议结果", *[""] * 8],
         ["被评单位", "评议时间", "发出", "收回", "有效", "无效", "满意", "基本满意", "不满意"],
         ["供电所", "2025.6.1", 52, 52, 52, 1, 42, 8, 2],
@@ -73,7 +73,7 @@ def test_a_header_of_two_lines_on_each_new_page() -> None:
         ["序号", "排查时间", "当事人", "所在村", "调解结果", "", "", "化解时间"],
         ["", "", "", "", "书面协议", "口头协议", "正在调解", ""],
     ]
-    lines = read(
+    lines = read_sheet(
         *head,
         [1, "2025.1.5", "张大山与李桂英", "东沟村", "√", "", "", "2025.1.20"],
         [2, "2025.1.9", "陈永明与何金水", "西沟村", "", "√", "", "2025.1.25"],
@@ -85,7 +85,7 @@ def test_a_header_of_two_lines_on_each_new_page() -> None:
 
 
 def test_group_leader_is_read_from_a_note_after_the_name() -> None:
-    line, _ = read(
+    line, _ = read_sheet(
         ["代表小组划分", "", ""],
         ["小组名称", "活动范围", "全体人员"],
         ["东片组", "东沟村", "计大山，李桂英（组长），陈永明（副组长）"],
@@ -95,7 +95,7 @@ def test_group_leader_is_read_from_a_note_after_the_name() -> None:
 
 
 def test_a_year_in_the_column_of_months() -> None:
-    lines = read(
+    lines = read_sheet(
         ["月", "日", "反映人", "所在村", "反映内容", "办理结果"],
         ["24年12", 7, "张大山", "东沟村", "路灯不亮", "已办结"],
         ["〃", 9, "李桂英", "东沟村", "水管漏水", "已办结"],

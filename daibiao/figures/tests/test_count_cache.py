@@ -16,8 +16,8 @@ from daibiao.audit.versions import versions
 from daibiao.figures import count_cache
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count_periods
+from daibiao.figures.tests.full_office import CLOSINGS, a_full_office
 from daibiao.figures.tests.office import YEAR, Office
-from daibiao.figures.tests.test_closing import CLOSINGS, a_full_office
 from daibiao.matters.models import Opinion
 from daibiao.registers.actions import delete, save, save_new
 from tests.support.builders import OPERATOR

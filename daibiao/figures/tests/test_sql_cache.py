@@ -8,8 +8,8 @@ from django.db.models import F
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count_periods
 from daibiao.figures.sql_cache import PLACEHOLDERS, CountScope, Values, prepare
+from daibiao.figures.tests.full_office import a_full_office
 from daibiao.figures.tests.office import YEAR
-from daibiao.figures.tests.test_closing import a_full_office
 from daibiao.places.models import Township, Village
 from tests.support.plain_django import without_sql_cache
 

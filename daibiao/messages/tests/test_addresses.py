@@ -11,8 +11,8 @@ from pytest_django import Settings
 
 from daibiao.messages.actions import save_channel
 from daibiao.messages.models import Channel, Means, State
+from daibiao.messages.tests.channels import a_channel, noon, send_notice, service, town
 from daibiao.messages.tests.servers import KEY, Robots
-from daibiao.messages.tests.test_senders import a_channel, noon, sent, service, town
 from daibiao.ops.checks import channels
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -52,7 +52,7 @@ class TestInside:
     ) -> None:
         a_channel(town, Means.WECOM, f"{service.address}/wecom?key={KEY}")
         settings.CONFIGURATION = replace(settings.CONFIGURATION, inner_channels=())
-        assert sent(town).state == State.SENT
+        assert send_notice(town).state == State.SENT
         [problem] = channels.check_channels()
         assert "企业微信群机器人" in problem
         settings.CONFIGURATION = replace(settings.CONFIGURATION, inner_channels=LOOPBACK)
@@ -64,5 +64,5 @@ class TestInside:
         channel = a_channel(town, Means.WECOM, f"{service.address}/wecom?key={KEY}")
         Channel.objects.filter(pk=channel.pk).update(must_be_outside=True)
         settings.CONFIGURATION = replace(settings.CONFIGURATION, inner_channels=())
-        assert "在单位内部" in sent(town).reason
+        assert "在单位内部" in send_notice(town).reason
         assert service.taken == []

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
 
 import pytest
-import time_machine
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
@@ -17,45 +15,25 @@ from daibiao.messages.actions import save_channel, send_again, send_out, send_te
 from daibiao.messages.models import Channel, Delivery, Means, Notice, State
 from daibiao.messages.senders import ROBOT_ERRORS, describe_code, is_accepted
 from daibiao.messages.tasks import send_waiting
-from daibiao.messages.tests.servers import KEY, SECRET, Robots, post, robots
+from daibiao.messages.tests.channels import (
+    MESSAGE,
+    MORNING,
+    NIGHT,
+    a_channel,
+    noon,
+    send_notice,
+    service,
+    town,
+)
+from daibiao.messages.tests.servers import KEY, SECRET, Robots, post
 from daibiao.places.models import Township
-from tests.support.builders import OPERATOR, a_township
+from tests.support.builders import OPERATOR
+
+__all__ = ["noon", "service", "town"]  # fixtures
 
 pytestmark = pytest.mark.django_db
 
 WRONG, HIDDEN = {"secret": "wrong"}, {"secret": "hidden"}
-MESSAGE = "第12号建议还有3天到期"
-NOON, NIGHT, MORNING = "2026-12-17 12:00+08:00", "2026-12-17 22:30+08:00", "2026-12-18 08:00+08:00"
-
-
-@pytest.fixture
-def town() -> Township:
-    return a_township()
-
-
-@pytest.fixture
-def service() -> Iterator[Robots]:
-    with robots() as running:
-        yield running
-
-
-@pytest.fixture(autouse=True)
-def noon() -> Iterator[Any]:
-    with time_machine.travel(NOON, tick=False) as clock:
-        yield clock
-
-
-def a_channel(town: Township, means: Means, address: str, **fields: Any) -> Channel:
-    values = {"name": means.label, "is_on": True} | fields
-    return save_channel(
-        channel=Channel(township=town, means=means, address=address, **values), by=OPERATOR
-    )
-
-
-def sent(town: Township, message: str = MESSAGE) -> Delivery:
-    (row,) = send_out(notice=Notice(township=town, words=message))
-    row.refresh_from_db()
-    return row
 
 
 @pytest.mark.parametrize(
@@ -70,7 +48,7 @@ def test_webhook_robot_receives_the_message(
     town: Township, service: Robots, means: Means, path: str, fields: dict[str, str]
 ) -> None:
     a_channel(town, means, service.address + path, **fields)
-    assert sent(town).state == State.SENT
+    assert send_notice(town).state == State.SENT
     assert service.taken == [MESSAGE]
 
 
@@ -88,7 +66,7 @@ def test_robot_refusal_records_its_reason(
     town: Township, service: Robots, means: Means, path: str, why: str
 ) -> None:
     a_channel(town, means, service.address + path, **WRONG)
-    row = sent(town)
+    row = send_notice(town)
     assert row.state != State.SENT
     assert why in row.reason
     assert service.taken == []
@@ -129,7 +107,12 @@ def test_one_refused_phone_does_not_block_the_others(
 
 def test_a_long_text_counts_for_all_its_parts(town: Township, service: Robots) -> None:
     texts(town, service, "13800000001")
-    assert [sent(town, "话" * many).counts_for for many in (70, 71, 134, 135)] == [1, 2, 2, 3]
+    assert [send_notice(town, "话" * many).counts_for for many in (70, 71, 134, 135)] == [
+        1,
+        2,
+        2,
+        3,
+    ]
 
 
 def test_timed_out_message_is_not_retried(
@@ -138,7 +121,7 @@ def test_timed_out_message_is_not_retried(
     monkeypatch.setattr(senders, "TIMEOUT_SECONDS", 0.2)
     service.silent = True
     texts(town, service, "13800000001")
-    row = sent(town)
+    row = send_notice(town)
     assert row.state == State.FAILED
     assert "可能已经收到" in row.reason
     noon.shift(timedelta(hours=1))
@@ -149,14 +132,14 @@ def test_gateway_failure_is_detected_without_showing_its_body(
     town: Township, service: Robots
 ) -> None:
     texts(town, service, "13800000001", key="wrong")
-    reason = sent(town).reason
+    reason = send_notice(town).reason
     assert "没有“OK”" in reason
     assert "账号不对" not in reason
 
 
 def test_the_older_robots_of_feishu_answer_without_a_code(town: Township, service: Robots) -> None:
     a_channel(town, Means.FEISHU, f"{service.address}/feishu-1")
-    assert sent(town).state == State.SENT
+    assert send_notice(town).state == State.SENT
 
 
 @pytest.mark.parametrize(
@@ -200,19 +183,19 @@ def test_email_is_delivered_and_a_refused_one_is_not_marked_sent(town: Township)
     people = {"sender": "renda@example.cn", "receivers": "chair@example.cn\nclerk@example.cn"}
     with post() as office:
         channel = a_channel(town, Means.MAIL, office.address, **people)
-        assert sent(town).state == State.SENT
+        assert send_notice(town).state == State.SENT
     (letter,) = office.letters
     assert letter["Subject"] == MESSAGE
     assert letter["To"] == "chair@example.cn, clerk@example.cn"
     with post(refuses=True) as office:
         channel.address = office.address
         save_channel(channel=channel, by=OPERATOR)
-        assert "chair@example.cn（收件邮箱不存在，或者对方拒收）" in sent(town).reason
+        assert "chair@example.cn（收件邮箱不存在，或者对方拒收）" in send_notice(town).reason
 
 
 def test_connection_failure_gives_a_plain_reason(town: Township) -> None:
     a_channel(town, Means.WECOM, "http://127.0.0.1:9/")
-    assert "连不上对方的地址" in sent(town).reason
+    assert "连不上对方的地址" in send_notice(town).reason
 
 
 def test_disabled_channel_sends_only_test_messages(town: Township, service: Robots) -> None:
@@ -228,7 +211,7 @@ def test_message_at_night_is_delayed_until_morning(
 ) -> None:
     a_channel(town, Means.WECOM, f"{service.address}/wecom?key={KEY}")
     noon.move_to(NIGHT)
-    assert sent(town).state == State.WAITING
+    assert send_notice(town).state == State.WAITING
     assert send_waiting() == 0
     noon.move_to(MORNING)
     assert send_waiting() == 1
@@ -238,18 +221,18 @@ def test_message_at_night_is_delayed_until_morning(
 
 def test_monthly_cap_is_enforced_and_reported(town: Township, service: Robots, noon: Any) -> None:
     a_channel(town, Means.WECOM, f"{service.address}/wecom?key={KEY}", monthly_cap=1)
-    assert sent(town).state == State.SENT
-    full = sent(town)
+    assert send_notice(town).state == State.SENT
+    full = send_notice(town)
     assert (full.state, full.reason) == (State.FAILED, "这个月已发 1 条，每月最多 1 条")
     noon.move_to("2027-01-04 12:00+08:00")
-    assert sent(town).state == State.SENT
+    assert send_notice(town).state == State.SENT
 
 
 def test_delivery_is_tried_three_times_and_can_be_retried_manually(
     town: Township, service: Robots, noon: Any
 ) -> None:
     channel = a_channel(town, Means.WECOM, f"{service.address}/wecom?key=wrong")
-    row = sent(town)
+    row = send_notice(town)
     for _ in range(2):
         assert row.state == State.WAITING
         noon.shift(timedelta(minutes=11))
@@ -313,7 +296,7 @@ def test_the_success_mark_is_a_whole_value_or_field(mark: str, accepted: str, re
 def test_a_refusal_is_not_recorded_as_sent(town: Township, service: Robots, mark: str) -> None:
     texts(town, service, "13800000001", key="wrong")  # answered with "-1 账号不对"
     Channel.objects.update(good_answer=mark)
-    assert sent(town, MESSAGE).state != State.SENT
+    assert send_notice(town, MESSAGE).state != State.SENT
 
 
 def test_a_robots_rate_limit_is_named() -> None:

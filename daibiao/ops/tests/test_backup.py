@@ -5,12 +5,8 @@ from __future__ import annotations
 import json
 import os
 import shutil
-import subprocess
-import sys
 from collections.abc import Iterator
-from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
 import psycopg
 import pytest
@@ -19,41 +15,12 @@ from django.db import connection
 
 from daibiao.ops.backup.archive import read_manifest
 from daibiao.ops.backup.restore_marker import MARK
+from daibiao.ops.tests.installation import Installation
 from tests.support.corrected_figures import CORRECTED
 from tests.support.data_folders import demo_office, empty_office
 from tests.support.shared_samples import SAMPLES
 
 pytestmark = pytest.mark.slow
-LONGEST = 240
-
-
-@dataclass
-class Installation:
-    """A data folder and a database of its own, used through the command line."""
-
-    data: Path
-    url: str = ""
-
-    def run(self, *argv: str, ends: int = 0) -> str:
-        environment = {
-            **{name: value for name, value in os.environ.items() if "DAIBIAO" not in name},
-            "DAIBIAO_DATA": str(self.data),
-            "DATABASE_URL": self.url,
-        }
-        done = subprocess.run(  # noqa: S603 - our own program
-            [sys.executable, "-m", "daibiao", *argv],
-            env=environment,
-            capture_output=True,
-            text=True,
-            timeout=LONGEST,
-            check=False,
-        )
-        assert done.returncode == ends, done.stderr
-        assert "Traceback" not in done.stderr
-        return done.stdout if ends == 0 else done.stderr
-
-    def figures(self) -> dict[str, Any]:
-        return json.loads(self.run("figures", "--town", "qingshan", "--year", "2025", "--json"))
 
 
 @pytest.fixture

@@ -11,14 +11,14 @@ from pytest_django import Settings
 
 from daibiao.audit.models import Entry
 from daibiao.configuration import Configuration
-from daibiao.exchange.tests.test_overwritten import an_overwritten_opinion
+from daibiao.exchange.tests.overwritten_records import an_overwritten_opinion
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.store import path_of
 from daibiao.matters.models import Opinion
 from daibiao.ops.checks import CHECKS, database, imports
 from daibiao.ops.commands import doctor
 from daibiao.ops.parser import Parser
-from daibiao.ops.tests.test_archive import a_backup
+from daibiao.ops.tests.archive_samples import a_backup
 from daibiao.places.models import Township
 from daibiao.registers import wordtable
 from tests.support import desk

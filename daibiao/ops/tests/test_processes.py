@@ -20,9 +20,9 @@ from daibiao.ops.checks import database
 from daibiao.ops.idle import Activity
 from daibiao.ops.locks import exclusive
 from daibiao.ops.pending_tasks import has_pending_work
-from daibiao.ops.tests.test_serving import daibiao, environ, serving, status, wait_for
-from daibiao.ops.tests.test_windows import is_alive
-from daibiao.ops.tests.test_worker import until
+from daibiao.ops.tests.process_state import is_alive
+from daibiao.ops.tests.server_process import daibiao, environ, serving, status, wait_for
+from daibiao.ops.tests.worker_helpers import wait_until
 from daibiao.places.models import Township
 from daibiao.proofreading.language_model.proofreader import ModelProofreader
 from tests.support.builders import a_township
@@ -115,15 +115,15 @@ def test_idle_processes_end_while_pages_go_on(environ: dict[str, str], tmp_path:
     with serving(environ, signal.SIGTERM) as port:
         (first,) = (int(file.stem) for file in tmp_path.glob("*.pid"))
         assert status(port, "/static/app.css", "localhost") == 200
-        until(lambda: not is_alive(first))
+        wait_until(lambda: not is_alive(first))
         wait_for(port)
         assert status(port, "/healthz", "localhost") == 200
 
         ModelProofreader(tmp_path / "data").memory.ask(["听取财政所的回报"])
         pid = tmp_path / "data/worker.pid"
-        until(lambda: pid.is_file() and bool(pid.read_text()))
+        wait_until(lambda: pid.is_file() and bool(pid.read_text()))
         worker = int(pid.read_text())
-        until(lambda: not is_alive(worker))
+        wait_until(lambda: not is_alive(worker))
 
 
 @pytest.mark.django_db

@@ -22,7 +22,7 @@ from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
 from daibiao.ops.schema_setup import atomic_schema_change, make_tables, migrate
-from daibiao.ops.tests.test_backup import Installation
+from daibiao.ops.tests.installation import Installation
 from tests.support.data_folders import demo_office
 
 pytestmark = pytest.mark.slow

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import multiprocessing
-import os
 import signal
 import socket
 import subprocess
@@ -18,6 +17,7 @@ from daibiao.lib.file_lock import exclusive_lock
 from daibiao.lib.user_folder import find_data_folder, user_data_folder
 from daibiao.ops.checks import files
 from daibiao.ops.commands import serve
+from daibiao.ops.tests.process_state import is_alive
 from daibiao.ops.worker_supervisor import _exit_on_request
 
 pytestmark = pytest.mark.slow
@@ -120,14 +120,6 @@ def test_a_process_ends_with_the_one_that_started_it(tmp_path: Path) -> None:
     while is_alive(child):
         assert time.monotonic() < until
         time.sleep(0.05)
-
-
-def is_alive(process: int) -> bool:
-    try:
-        os.kill(process, 0)
-    except ProcessLookupError:
-        return False
-    return Path(f"/proc/{process}/stat").read_text().split()[2] != "Z"
 
 
 def test_worker_stops_on_request_without_a_signal() -> None:

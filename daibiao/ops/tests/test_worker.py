@@ -5,16 +5,13 @@ from __future__ import annotations
 import os
 import signal
 import sqlite3
-import subprocess
-import sys
-import time
-from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 
 import pytest
 
-from daibiao.ops.tests.test_serving import PROJECT, SILENT, daibiao, serving, status
+from daibiao.ops.tests.server_process import PROJECT, SILENT, daibiao, serving, status
+from daibiao.ops.tests.worker_helpers import run_script, wait_until
 
 pytestmark = pytest.mark.slow
 ROWS = 13_000  # so many that their writing can be seen, and cut short
@@ -70,24 +67,11 @@ def environ(tmp_path: Path) -> dict[str, str]:
     return {**inherited, **own, "DJANGO_SETTINGS_MODULE": "daibiao.settings"}
 
 
-def act(environ: dict[str, str], script: str) -> None:
-    """In another process of the same office."""
-    served = {**environ, "DAIBIAO_COLLECTED": "1"}
-    subprocess.run([sys.executable, "-c", script], env=served, check=True)  # noqa: S603
-
-
 def asked(data: Path) -> tuple[str, int, int, str]:
     """State, opinions, tries and folder of the import: without a process that loads the program."""
     with closing(sqlite3.connect(data / "daibiao.sqlite3", timeout=20)) as database:
         ((state, rows, tries, folder),) = database.execute(ASK)
     return state, rows, tries, folder
-
-
-def until(true: Callable[[], bool], seconds: float = 60) -> None:
-    due = time.monotonic() + seconds
-    while not true():
-        assert time.monotonic() < due, "it never came"
-        time.sleep(0.1)
 
 
 def test_server_stops_and_restarts_cleanly_and_survives_a_killed_worker(
@@ -109,16 +93,16 @@ def test_server_stops_and_restarts_cleanly_and_survives_a_killed_worker(
 def kill_while_writing(environ: dict[str, str], data: Path) -> None:
     pid = data / "worker.pid"
     assert not pid.exists()  # no worker runs until there is work
-    act(environ, BUILD)
-    until(lambda: asked(data)[0] == "ready")
+    run_script(environ, BUILD)
+    wait_until(lambda: asked(data)[0] == "ready")
     first = int(pid.read_text())
     folder = data / "uploads/imports" / asked(data)[3]
-    act(environ, KILL_WHILE_WRITING)
+    run_script(environ, KILL_WHILE_WRITING)
     assert asked(data)[1] in {0, ROWS}
-    until(lambda: asked(data)[0] == "done")
+    wait_until(lambda: asked(data)[0] == "done")
     assert asked(data)[1:3] == (ROWS, 1)
     assert int(pid.read_text()) != first
-    until(lambda: not folder.exists())  # right after the job is done
+    wait_until(lambda: not folder.exists())  # right after the job is done
 
 
 @pytest.mark.nightly
@@ -128,8 +112,8 @@ def test_the_worker_ends_with_its_server_even_in_the_middle_of_work(
     data = tmp_path / "data"
     pid = data / "worker.pid"
     with serving(environ, signal.SIGTERM):
-        act(environ, BUILD)
-        until(lambda: asked(data)[0] != "waiting")
+        run_script(environ, BUILD)
+        wait_until(lambda: asked(data)[0] != "waiting")
     with pytest.raises(ProcessLookupError):
         os.kill(int(pid.read_text()), 0)
     assert asked(data)[0] in {"reading", "ready"}
@@ -155,4 +139,4 @@ finally:
 
 def test_a_busy_database_does_not_end_the_worker(environ: dict[str, str]) -> None:
     assert daibiao(environ, "init").returncode == 0
-    act(environ, BUSY)
+    run_script(environ, BUSY)

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-from decimal import Decimal
-
 import pytest
 
 from daibiao.proofreading.run import proofread
@@ -12,22 +9,15 @@ from daibiao.reports.drafts.draft import Draft, Paragraph
 from daibiao.reports.drafts.review import review
 from daibiao.reports.evidence.outside_text import facts_of
 from daibiao.reports.renewing.compose import compose
-from daibiao.reports.renewing.report_context import ReportContext
-from daibiao.reports.tests.test_compose import wanted
-from daibiao.reports.values import FigureValue
+from daibiao.reports.tests.counted_values import context_with_counts
 
 TITLE = "青山镇2024年人大工作总结\n"
 COURSES, PEOPLE, DUTIES = "training.sessions", "training.attendances_deputies", "@category=duties"
 SENTENCE = "举办代表履职培训班3期，培训代表120人次。"
 
 
-def counting(counted: dict[str, int]) -> ReportContext:
-    values = {c: FigureValue(code=c, name=c, unit="", value=Decimal(v)) for c, v in counted.items()}
-    return replace(wanted(), values=values)
-
-
 def test_duty_courses_are_filled_if_there_are_no_others() -> None:
-    both = counting({COURSES: 4, COURSES + DUTIES: 4, PEOPLE: 150, PEOPLE + DUTIES: 150})
+    both = context_with_counts({COURSES: 4, COURSES + DUTIES: 4, PEOPLE: 150, PEOPLE + DUTIES: 150})
     assert compose(TITLE + SENTENCE, both).text.endswith("培训班4期，培训代表150人次。")
 
 
@@ -35,7 +25,7 @@ def test_duty_courses_are_filled_if_there_are_no_others() -> None:
     "words", [SENTENCE, "全年举办3期履职能力提升培训班。", "一、情况\n项目\t数量\n履职培训\t3期"]
 )
 def test_duty_courses_stay_open_if_there_are_others(words: str) -> None:
-    some = counting({COURSES: 5, COURSES + DUTIES: 2, PEOPLE: 150, PEOPLE + DUTIES: 90})
+    some = context_with_counts({COURSES: 5, COURSES + DUTIES: 2, PEOPLE: 150, PEOPLE + DUTIES: 90})
     report = compose(TITLE + words, some)
     assert not report.bound
     assert report.open
@@ -43,12 +33,18 @@ def test_duty_courses_stay_open_if_there_are_others(words: str) -> None:
 
 def test_other_courses_in_a_duty_sentence_get_the_total() -> None:
     words = "为提高代表履职能力，举办培训3期。"
-    assert "培训5期。" in compose(TITLE + words, counting({COURSES: 5, COURSES + DUTIES: 2})).text
+    assert (
+        "培训5期。"
+        in compose(TITLE + words, context_with_counts({COURSES: 5, COURSES + DUTIES: 2})).text
+    )
 
 
 @pytest.mark.parametrize(("typed", "is_wrong"), [(5, False), (2, False), (3, True)])
 def test_typed_number_may_match_either_figure(typed: int, *, is_wrong: bool) -> None:
-    text, some = f"举办履职培训班{typed}期。", counting({COURSES: 5, COURSES + DUTIES: 2})
+    text, some = (
+        f"举办履职培训班{typed}期。",
+        context_with_counts({COURSES: 5, COURSES + DUTIES: 2}),
+    )
     of_a_file = proofread(text, facts_of(text, some))
     of_a_draft = [
         remark.finding for remark in review(Draft((Paragraph("body", (text,)),)), some).remarks
@@ -59,4 +55,6 @@ def test_typed_number_may_match_either_figure(typed: int, *, is_wrong: bool) -> 
 
 def test_row_naming_only_homes_gets_the_built_count() -> None:
     table = "一、情况\n项目\t数量\n代表之家\t3个"
-    assert compose(TITLE + table, counting({"homes.built": 4, "homes.new": 1})).text.endswith("4个")
+    assert compose(
+        TITLE + table, context_with_counts({"homes.built": 4, "homes.new": 1})
+    ).text.endswith("4个")

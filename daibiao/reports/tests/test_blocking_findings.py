@@ -7,7 +7,7 @@ import pytest
 from daibiao.reports.drafts.draft import Draft, Paragraph
 from daibiao.reports.drafts.review import review
 from daibiao.reports.signing.editions import sign_off_blockers
-from daibiao.reports.tests.test_review import wanted
+from daibiao.reports.tests.review_context import context_with_trainings
 
 
 @pytest.mark.parametrize(
@@ -23,6 +23,6 @@ from daibiao.reports.tests.test_review import wanted
     ],
 )
 def test_only_a_proven_fault_blocks_a_sign_off(code: str, text: str, *, blocks: bool) -> None:
-    reviewed = review(Draft((Paragraph("body", (text,)),)), wanted())
+    reviewed = review(Draft((Paragraph("body", (text,)),)), context_with_trainings())
     assert code in {remark.finding.code for remark in reviewed.heeded}
     assert bool(sign_off_blockers(reviewed)) is blocks

@@ -18,7 +18,7 @@ from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.report_context import ReportContext
-from daibiao.reports.tests.test_compose import wanted
+from daibiao.reports.tests.renewal_helpers import sample_context
 from daibiao.reports.values import FigureValue
 from tests.support.labelled import labelled_in
 from tests.support.shared_samples import shared
@@ -43,7 +43,7 @@ def read(words: str) -> tuple[Binding, ...]:
 
 def counting(code: str, value: int) -> ReportContext:
     counted = FigureValue(code=code, name=code, unit="", value=Decimal(value))
-    return replace(wanted(), values={code: counted})
+    return replace(sample_context(), values={code: counted})
 
 
 def test_month_scope_ends_when_the_sentence_moves_on() -> None:

@@ -7,7 +7,7 @@ import pytest
 from daibiao.proofreading.run import proofread
 from daibiao.reports.renewing.cleanup import cleaning_edits
 from daibiao.reports.renewing.last_years import MARK
-from daibiao.reports.tests.test_compose import written
+from daibiao.reports.tests.renewal_helpers import renew
 
 BEFORE, BEHIND = "代表们认真履职。", "主席团将继续努力。"
 
@@ -22,13 +22,13 @@ BEFORE, BEHIND = "代表们认真履职。", "主席团将继续努力。"
     ],
 )
 def test_advertisement_line_is_removed_and_listed(line: str) -> None:
-    composed = written(f"{BEFORE}\n{line}\n{BEHIND}")
+    composed = renew(f"{BEFORE}\n{line}\n{BEHIND}")
     assert composed.text.split() == [BEFORE, BEHIND]
     assert "injected_ad" in {finding.kind for finding in composed.findings}
 
 
 def test_an_advertisement_in_brackets_is_cut_out_of_its_sentence() -> None:
-    composed = written("代表们认真履职（专业代写各类讲话稿，QQ：80012345），群众满意。")
+    composed = renew("代表们认真履职（专业代写各类讲话稿，QQ：80012345），群众满意。")
     assert composed.text == "代表们认真履职，群众满意。"
 
 
@@ -43,13 +43,13 @@ def test_an_advertisement_in_brackets_is_cut_out_of_its_sentence() -> None:
     ],
 )
 def test_suspected_ad_with_report_text_is_flagged_but_not_removed(line: str) -> None:
-    composed = written(f"{BEFORE}\n{line}\n{BEHIND}")
+    composed = renew(f"{BEFORE}\n{line}\n{BEHIND}")
     assert line in composed.text.replace(MARK, "")
     assert "injected_ad" in {finding.kind for finding in composed.findings}
 
 
 def test_tags_are_cut_out_and_the_garbage_beside_them_stays() -> None:
-    assert written("<p>代表们认真履职。&nbsp;</p>").text == "代表们认真履职。&nbsp;"
+    assert renew("<p>代表们认真履职。&nbsp;</p>").text == "代表们认真履职。&nbsp;"
 
 
 @pytest.mark.parametrize(
@@ -62,7 +62,7 @@ def test_tags_are_cut_out_and_the_garbage_beside_them_stays() -> None:
     ],
 )
 def test_removing_a_marker_keeps_its_sentence(passage: str, left: str) -> None:
-    assert written(passage).text == left
+    assert renew(passage).text == left
 
 
 @pytest.mark.parametrize("line", ["本文地址已复制，快去发给好友吧", "台风教给我们的"])
@@ -78,7 +78,7 @@ def test_unusual_but_valid_line_is_not_removed(line: str) -> None:
 )
 def test_marker_with_an_unclear_end_is_flagged_but_stays(marker: str) -> None:
     passage = f"{marker}大家都很满意，说这是好事。"
-    composed = written(passage)
+    composed = renew(passage)
     assert composed.text == passage
     assert "web_residue" in {finding.kind for finding in composed.findings}
 
@@ -90,6 +90,4 @@ def test_debris_line_is_reported_as_one_finding() -> None:
 
 
 def test_brackets_beside_a_marker_are_not_cut_out_with_it() -> None:
-    assert (
-        "（含闭会期间代表所提）" in written(f"{BEFORE}（含闭会期间代表所提）点击展开剩余内容").text
-    )
+    assert "（含闭会期间代表所提）" in renew(f"{BEFORE}（含闭会期间代表所提）点击展开剩余内容").text

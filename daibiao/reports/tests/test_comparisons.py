@@ -6,14 +6,14 @@ from dataclasses import replace
 from decimal import Decimal
 
 from daibiao.reports.renewing.compose import Composed, compose
-from daibiao.reports.tests.test_compose import wanted
+from daibiao.reports.tests.renewal_helpers import sample_context
 from daibiao.reports.values import FigureValue
 
 RECEIVED = "suggestions.received"  # 20 this year
 
 
 def written(text: str, last_year: int = 16) -> Composed:
-    counted = wanted()
+    counted = sample_context()
     values = {
         f"{RECEIVED}@against=last_year": last_year,
         f"{RECEIVED}@against=more": 20 - last_year,

@@ -3,123 +3,92 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date
 from decimal import Decimal
 
 from daibiao.prose.lexicon.vocabulary import Named
-from daibiao.reports.renewing.compose import Composed, compose
+from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.edits import UNCHECKED
-from daibiao.reports.renewing.names import KnownNames
-from daibiao.reports.renewing.report_context import ReportContext
+from daibiao.reports.tests.renewal_helpers import renew, sample_context
 from daibiao.reports.values import FigureValue, format_number
-
-VALUES = {
-    "homes.built": 7,
-    "presidium.meetings": 6,
-    "deputies.city": 2,
-    "deputies.county": 9,
-    "deputies.township": 65,
-    "disputes.found": 41,
-    "disputes.settled": 37,
-    "suggestions.received": 20,
-    "suggestions.satisfaction_rate": None,
-    "funds.appropriated": 45000,
-    "groups.leaders": 8,
-    "groups.vice_leaders": 9,
-    "reception.days": 0,
-}
-
-
-def wanted() -> ReportContext:
-    values = {
-        code: FigureValue(code=code, name=code, unit="", value=v if v is None else Decimal(v))
-        for code, v in VALUES.items()
-    }
-    known = KnownNames(town="青山镇", homes=("镇机关", "柳树村", "石桥村"))
-    return ReportContext(known=known, year=2025, cut_off=date(2025, 12, 31), values=values)
-
-
-def written(text: str) -> Composed:
-    return compose(text, wanted())
 
 
 def test_last_years_number_is_replaced_by_this_years() -> None:
-    assert written("全年召开主席团会议4次。").text == "全年召开主席团会议6次。"
+    assert renew("全年召开主席团会议4次。").text == "全年召开主席团会议6次。"
 
 
 def test_number_without_a_figure_stays_and_is_marked() -> None:
-    report = written("全镇新增车位410个。")
+    report = renew("全镇新增车位410个。")
     assert report.text == f"全镇新增车位410个{UNCHECKED}。"
     assert [o.text for o in report.open] == ["410个"]
 
 
 def test_empty_register_does_not_fill_in_zero() -> None:
-    report = written("开展接待日25次。")
+    report = renew("开展接待日25次。")
     assert report.text == f"开展接待日25次{UNCHECKED}。"
     assert "还没有登记" in report.open[0].why
 
 
 def test_placeholder_without_a_figure_stays_open_and_is_listed() -> None:
-    report = written("争取项目XX个。")
+    report = renew("争取项目XX个。")
     assert report.text == "争取项目XX个。"
     assert [o.why for o in report.open] == ["没有自动对上台账里的数"]
 
 
 def test_each_of_three_levels_takes_its_own_number() -> None:
-    report = written("现有代表76名，其中市代表1名、县代表1名、镇代表1名。")
+    report = renew("现有代表76名，其中市代表1名、县代表1名、镇代表1名。")
     assert "市代表2名、县代表9名、镇代表65名" in report.text
 
 
 def test_leaders_and_deputy_leaders_are_not_mixed() -> None:
-    assert written("推选组长X名、副组长X名。").text == "推选组长8名、副组长9名。"
+    assert renew("推选组长X名、副组长X名。").text == "推选组长8名、副组长9名。"
 
 
 def test_yuan_become_ten_thousands_exactly() -> None:
-    assert written("拨付代表活动经费X万元。").text == "拨付代表活动经费4.5万元。"
+    assert renew("拨付代表活动经费X万元。").text == "拨付代表活动经费4.5万元。"
 
 
 def test_a_rate_without_base_stays_open() -> None:
-    report = written("收到代表建议X件，满意率X%。")
+    report = renew("收到代表建议X件，满意率X%。")
     assert report.text == "收到代表建议20件，满意率X%。"
     assert "分母为零" in report.open[0].why
 
 
 def test_planned_number_is_not_bound_to_a_figure() -> None:
-    report = written("二、下一步工作打算\n召开主席团会议4次。")
+    report = renew("二、下一步工作打算\n召开主席团会议4次。")
     assert report.bound == ()
     assert "计划数" in report.open[0].why
 
 
 def test_number_about_last_year_is_not_bound_to_this_year() -> None:
-    assert written("去年召开主席团会议4次。").bound == ()
+    assert renew("去年召开主席团会议4次。").bound == ()
 
 
 def test_found_count_is_not_bound_to_settled() -> None:
-    assert written("排查矛盾纠纷X起。").text == "排查矛盾纠纷41起。"
-    assert written("成功调处矛盾纠纷X起。").text == "成功调处矛盾纠纷37起。"
+    assert renew("排查矛盾纠纷X起。").text == "排查矛盾纠纷41起。"
+    assert renew("成功调处矛盾纠纷X起。").text == "成功调处矛盾纠纷37起。"
 
 
 def test_negated_count_is_not_bound() -> None:
-    assert written("未召开主席团会议X次。").bound == ()
+    assert renew("未召开主席团会议X次。").bound == ()
 
 
 def test_the_day_of_delivery_is_not_the_reports_year() -> None:
     text = (
         "镇人大主席团工作报告\n——2024年1月9日在镇人大会议上\n一、2023年工作回顾\n二、2024年工作打算"
     )
-    report = written(text)
+    report = renew(text)
     assert "一、2025年工作回顾" in report.text
     assert "——2026年1月9日【待核】" in report.text
     assert "请写明是哪一天" in {place.why for place in report.open}
 
 
 def test_a_blank_day_of_delivery_stays_open() -> None:
-    report = written("XX镇人大工作报告\n——XXXX年1月6日在会议上")
+    report = renew("XX镇人大工作报告\n——XXXX年1月6日在会议上")
     assert report.text.startswith("青山镇人大工作报告\n——XXXX年")
 
 
 def test_session_and_intersession_suggestions_are_distinguished() -> None:
-    report = written("在会议期间提出建议X件、闭会期间提出X件，合计X件。")
+    report = renew("在会议期间提出建议X件、闭会期间提出X件，合计X件。")
     assert [b.figure for b in report.bindings] == [
         "suggestions.in_session",
         "suggestions.intersession",
@@ -128,11 +97,11 @@ def test_session_and_intersession_suggestions_are_distinguished() -> None:
 
 
 def test_count_for_one_post_is_not_bound_to_all_elected() -> None:
-    assert written("补选副镇长X名。").bound == ()
+    assert renew("补选副镇长X名。").bound == ()
 
 
 def test_an_empty_text_is_an_empty_report() -> None:
-    assert written("").text == ""
+    assert renew("").text == ""
 
 
 def test_digits_are_plain() -> None:
@@ -147,7 +116,7 @@ def test_digits_are_plain() -> None:
 
 def test_two_figures_that_may_be_meant_are_asked_about_where_they_differ() -> None:
     """镇供电所承办: what was handed to it, or all that it will get."""
-    text, counted = "镇供电所承办代表建议3件。", wanted()
+    text, counted = "镇供电所承办代表建议3件。", sample_context()
     codes = [f"suggestions.{step}@lead_unit=镇供电所" for step in ("received", "assigned")]
     names = {"镇供电所": (Named("unit", "镇供电所"),)}
 

@@ -10,7 +10,7 @@ from daibiao.documents.paper import Header, Kind, line, text_of
 from daibiao.documents.text_to_paper import paper_from_text
 from daibiao.reports.paper.letterhead import Dress
 from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.tests.test_merged_cells import printed
+from daibiao.reports.tests.table_text import paper_text
 from daibiao.reports.tests.word_files import (
     TITLE,
     add_table,
@@ -81,7 +81,7 @@ def test_an_attachment_begins_a_page_behind_the_signature() -> None:
     made = in_word(paper).paragraphs
     assert [p.text for p in made if p.paragraph_format.page_break_before] == ["附件1", "附件2"]
     assert [p.text for p in made if p.style and p.style.name == "Title"][1] == "统计表"
-    pages = ["".join(page.split()) for page in printed(paper).split("\f")]
+    pages = ["".join(page.split()) for page in paper_text(paper).split("\f")]
     assert (pages[1][:6], pages[2][:7]) == ("附件1统计表", "附件2填表说明")
     assert html.write(paper).count('<section class="annex">') == 2
 

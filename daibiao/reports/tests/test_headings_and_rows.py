@@ -4,17 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.prose.lexicon.vocabulary import NO_NAMES, Named, Names
-from daibiao.prose.quantities.slots import find_slots
-from daibiao.reports.renewing.binding.binder import bind
+from daibiao.prose.lexicon.vocabulary import Named
 from daibiao.reports.renewing.gazetteer.town_names import SESSION
-
-TOURS = "inspections.tours"
-
-
-def figures(passage: str, names: Names = NO_NAMES) -> list[str | None]:
-    text = f"青山镇2024年人大工作汇报\n\n{passage}"
-    return [binding.figure for binding in bind(text, find_slots(text), names)]
+from daibiao.reports.tests.table_samples import TOURS, figures
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ from daibiao.reports.drafts.review import review
 from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.last_years import KIND, MARK
 from daibiao.reports.renewing.source_town import NOT_OURS
-from daibiao.reports.tests.test_review import wanted
+from daibiao.reports.tests.review_context import context_with_trainings
 
 TITLE = "青山镇2024年人大工作总结\n"
 ONLY_LAST_YEAR = """\
@@ -59,7 +59,7 @@ def matters(report: Composed) -> list[str]:
 
 
 def test_each_sentence_that_only_last_year_had_is_marked() -> None:
-    report = compose(TITLE + ONLY_LAST_YEAR, wanted())
+    report = compose(TITLE + ONLY_LAST_YEAR, context_with_trainings())
     assert matters(report) == ONLY_LAST_YEAR.splitlines()
     assert report.text.count(MARK) == len(ONLY_LAST_YEAR.splitlines())
     assert any(run.is_open and MARK in run.text for b in report.paper.blocks for run in b.runs)
@@ -68,33 +68,36 @@ def test_each_sentence_that_only_last_year_had_is_marked() -> None:
 def test_one_off_plan_for_the_coming_year_is_marked() -> None:
     """A change of term that this year has had is not planned for the next one."""
     plans = "一、下一步打算\n2025年完成换届选举。\n"
-    in_2026 = replace(wanted(), year=2026, cut_off=date(2026, 12, 20))
+    in_2026 = replace(context_with_trainings(), year=2026, cut_off=date(2026, 12, 20))
     report = compose(f"青山镇2025年人大工作总结\n{plans.replace('2025', '2026')}", in_2026)
     assert matters(report) == ["2026年完成换届选举。"]
 
 
 def test_standing_sentences_are_not_marked() -> None:
-    assert matters(compose(TITLE + EVERY_YEAR, wanted())) == []
+    assert matters(compose(TITLE + EVERY_YEAR, context_with_trainings())) == []
 
 
 def test_sentence_with_a_recounted_number_is_not_marked() -> None:
-    report = compose(f"{TITLE}代表周明远参加培训，全年组织培训12场次。", wanted())
+    report = compose(f"{TITLE}代表周明远参加培训，全年组织培训12场次。", context_with_trainings())
     assert matters(report) == []
 
 
 def test_village_name_stays_only_where_its_number_was_recounted() -> None:
     names = {"柳湾村": (Named("village", "柳湾村"),), "上堡村": (Named("village", "上堡村"),)}
     sentences = "为柳湾村装了路灯。\n全年收集意见9条，解决了上堡村吃水难的问题。\n代表们进村走访。"
-    report = compose(TITLE + sentences, replace(wanted(), names=names))
+    report = compose(TITLE + sentences, replace(context_with_trainings(), names=names))
     assert matters(report) == sentences.splitlines()[:2]
 
 
 def test_a_report_of_the_same_year_has_no_last_year() -> None:
-    assert matters(compose("青山镇2025年人大工作总结\n" + ONLY_LAST_YEAR, wanted())) == []
+    assert (
+        matters(compose("青山镇2025年人大工作总结\n" + ONLY_LAST_YEAR, context_with_trainings()))
+        == []
+    )
 
 
 def test_neighbours_report_is_renamed_to_our_town() -> None:
-    report = compose("红川镇2024年人大工作总结\n红川镇党委高度重视。", wanted())
+    report = compose("红川镇2024年人大工作总结\n红川镇党委高度重视。", context_with_trainings())
     assert report.text == "青山镇2025年人大工作总结\n青山镇党委高度重视。"
 
 
@@ -104,7 +107,7 @@ def test_neighbour_is_detected_by_signature_and_speaker_is_asked_about() -> None
         "红川镇人民代表大会主席团\n2025年1月8日\n"
     )
     ours = {"代表苏文海": (Named("person", "苏文海"),)}
-    report = compose(past, replace(wanted(), names=ours))
+    report = compose(past, replace(context_with_trainings(), names=ours))
     assert [place.text for place in report.open] == ["陈国栋", "2026年1月8日"]
     kinds = [(p.kind, p.text) for p in draft_of(report).paragraphs]
     assert kinds[1] == ("subtitle", "青山镇人大主席　陈国栋【待核】")
@@ -112,14 +115,16 @@ def test_neighbour_is_detected_by_signature_and_speaker_is_asked_about() -> None
         ("issuer", "青山镇人民代表大会主席团"),
         ("issued_on", "2026年1月8日【待核】"),
     ]
-    known = compose(past.replace("陈国栋", "苏文海"), replace(wanted(), names=ours))
+    known = compose(past.replace("陈国栋", "苏文海"), replace(context_with_trainings(), names=ours))
     assert [place.text for place in known.open] == ["2026年1月8日"]
 
 
 def test_one_press_keeps_the_sentence_or_takes_it_out() -> None:
     past = f"{TITLE}认真学习。4月12日，视察农田，组织培训XX场次。坚持不懈。"
-    draft = draft_of(compose(past, wanted()))
-    (remark,) = [r for r in review(draft, wanted()).remarks if r.finding.kind == KIND]
+    draft = draft_of(compose(past, context_with_trainings()))
+    (remark,) = [
+        r for r in review(draft, context_with_trainings()).remarks if r.finding.kind == KIND
+    ]
     assert remark.finding.level == "error"
     kept, gone = remove_marks(draft, remark.finding), apply_fix(draft, remark.finding)
     assert kept is not None
@@ -130,57 +135,59 @@ def test_one_press_keeps_the_sentence_or_takes_it_out() -> None:
 
 
 def test_open_blank_is_reported_once() -> None:
-    report = compose(f"{TITLE}投入资金XX万元，由XXX同志任组长。", wanted())
+    report = compose(f"{TITLE}投入资金XX万元，由XXX同志任组长。", context_with_trainings())
     assert [place.text for place in report.open] == ["XX万元", "XXX"]
     assert [f for f in report.findings if f.kind == "leftover_placeholder"] == []
-    looked_at = review(draft_of(report), wanted())
+    looked_at = review(draft_of(report), context_with_trainings())
     assert len(looked_at.open) == len(report.open)
     assert [r for r in looked_at.remarks if r.finding.kind == "leftover_placeholder"] == []
 
 
 def test_hand_typed_number_is_listed_without_a_finding() -> None:
     """It is listed beside the sheet, and the sign-off asks where it comes from."""
-    looked_at = review(Draft((Paragraph("body", ("联系农户300户。",)),)), wanted())
+    looked_at = review(Draft((Paragraph("body", ("联系农户300户。",)),)), context_with_trainings())
     assert [place.text for place in looked_at.loose] == ["300户"]
     assert looked_at.remarks == ()
 
 
 def test_a_rough_share_and_a_caption_are_asked_about() -> None:
     sentences = "女代表占三成，接近全县的二十分之一，到会超过法定的三分之二。\n图1 代表接待选民"
-    new = compose(TITLE + sentences, wanted()).text
+    new = compose(TITLE + sentences, context_with_trainings()).text
     assert "占三成【待核】，接近全县的二十分之一【待核】" in new
     assert new.replace(MARK, "").endswith("法定的三分之二。\n图1【待核】 代表接待选民")
 
 
 def test_continuation_is_marked_and_each_sentence_is_reported_once() -> None:
     passage = "8月9日，代表察看了堤防。镇政府当天研究了意见。代表们认真履职。\n群众对此很满意。\n"
-    report = compose(TITLE + passage, wanted())
+    report = compose(TITLE + passage, context_with_trainings())
     assert [MARK in sentence for sentence in report.text.split("。")] == [True] * 2 + [False] * 3
-    remarks = review(draft_of(report), wanted()).remarks
+    remarks = review(draft_of(report), context_with_trainings()).remarks
     assert [remark.finding.kind for remark in remarks] == [KIND] * 2
 
 
 def test_a_case_is_marked_and_a_shortcoming_of_any_year_is_not() -> None:
     case = "垃圾清运不及时，群众反映比较强烈，已经督促整改。"
     always = "对群众反映的问题，跟踪督促还不够有力。"
-    report = compose(f"{TITLE}{case}\n三、存在的问题\n{always}\n", wanted())
+    report = compose(f"{TITLE}{case}\n三、存在的问题\n{always}\n", context_with_trainings())
     assert [MARK in line for line in report.text.splitlines()] == [False, True, False, False]
 
 
 def test_a_remark_in_a_table_is_marked_unless_it_says_how_the_row_is_counted() -> None:
     rows = "项目\t数量\t备注\n代表建议\t40件\t较往年明显增加\n主席团会议\t5次\t不含临时会议\n"
-    lines = compose(f"{TITLE}一、情况\n{rows}", wanted()).text.splitlines()
+    lines = compose(f"{TITLE}一、情况\n{rows}", context_with_trainings()).text.splitlines()
     assert [MARK in line for line in lines[-2:]] == [True, False]
 
 
 def test_a_third_town_below_the_title_is_asked_about() -> None:
-    report = compose(f"{TITLE}——在白沙镇人大工作会上\n认真履行职责。\n青山镇人大主席团", wanted())
-    (place,) = review(draft_of(report), wanted()).open
+    report = compose(
+        f"{TITLE}——在白沙镇人大工作会上\n认真履行职责。\n青山镇人大主席团", context_with_trainings()
+    )
+    (place,) = review(draft_of(report), context_with_trainings()).open
     assert (place.text, place.why) == ("白沙镇", NOT_OURS)
 
 
 def test_a_speaker_without_an_office_is_asked_about_too() -> None:
     past = "2024年工作报告\n才让东智\n2025年1月8日\n各位代表：\n主席团依法履职。\n"
-    asked = replace(wanted(), names={"代表苏文海": (Named("person", "苏文海"),)})
+    asked = replace(context_with_trainings(), names={"代表苏文海": (Named("person", "苏文海"),)})
     place, _ = review(draft_of(compose(past, asked)), asked).open
     assert (place.text, place.why) == ("才让东智", "请写明由谁报告")

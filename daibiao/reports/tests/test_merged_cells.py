@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import json
-import subprocess
 
 from docx.document import Document
 from docx.shared import Mm, Twips
 
-from daibiao.documents import html, pdf
+from daibiao.documents import html
 from daibiao.documents.paper import Paper
 from daibiao.documents.table_grid import grid_of
 from daibiao.documents.word_xml import val
@@ -16,6 +15,7 @@ from daibiao.reports.drafts.draft import MARKS
 from daibiao.reports.drafts.serialization import as_stored, from_page, from_stored
 from daibiao.reports.paper.masking import mask_draft
 from daibiao.reports.paper.typeset import paper_of
+from daibiao.reports.tests.table_text import paper_text
 from daibiao.reports.tests.word_files import (
     TITLE,
     add_table,
@@ -26,7 +26,6 @@ from daibiao.reports.tests.word_files import (
     renewed,
 )
 from daibiao.reports.uploads.structure import load_structure
-from tests.support.system_packages import require
 
 
 def with_two_heads(rows: int = 1) -> Document:
@@ -44,13 +43,6 @@ def cells_of(paper: Paper) -> list[str]:
     return ["|".join(MARKS.sub("", cell.text) for cell in row.cells) for row in table.rows]
 
 
-def printed(paper: Paper) -> str:
-    require("poppler")
-    command = ["pdftotext", "-layout", "-", "-"]
-    done = subprocess.run(command, input=pdf.write(paper), capture_output=True, check=True)  # noqa: S603
-    return done.stdout.decode()
-
-
 def test_merged_cells_come_out_merged() -> None:
     paper = renewed(with_two_heads())
     assert cells_of(paper) == [
@@ -65,7 +57,7 @@ def test_merged_cells_come_out_merged() -> None:
 def test_both_rows_of_a_heading_stand_on_every_page() -> None:
     paper = renewed(with_two_heads(40))
     assert len(in_word(paper).element.xpath("//w:tblHeader")) == 2
-    pages = printed(paper).split("\f")[:-1]
+    pages = paper_text(paper).split("\f")[:-1]
     assert len(pages) > 1
     assert all("办理结果" in page and "乙类" in page for page in pages)
 
@@ -117,7 +109,7 @@ def test_a_table_without_a_heading_repeats_nothing() -> None:
     add_table(document, "交通|修路|5\n|修桥|2\n水利|修渠|3", (0, 0, 1, 0))
     paper = renewed(document)
     assert grid_of(paper.blocks[0]).heads == 0
-    assert "修桥" in printed(paper)
+    assert "修桥" in paper_text(paper)
 
 
 def test_columns_are_as_wide_as_their_words_need() -> None:
@@ -130,4 +122,4 @@ def test_columns_are_as_wide_as_their_words_need() -> None:
     paper = renewed(document)
     number, code, _, words, *_ = (c.width or 0 for c in in_word(paper).tables[0].columns)
     assert number < Mm(13) < Mm(17) < code < words
-    assert "2024001" in printed(paper)
+    assert "2024001" in paper_text(paper)

@@ -16,7 +16,7 @@ from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.one_session import WHICH_SESSION, parts_by_session
 from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.renewing.sessions import Sitting
-from daibiao.reports.tests.test_compose import wanted
+from daibiao.reports.tests.renewal_helpers import sample_context
 from daibiao.reports.values import FigureValue
 
 TITLE = "青山镇2024年人大工作总结\n"
@@ -40,8 +40,8 @@ def of_two_sessions() -> ReportContext:
         for part, value in zip(("", "@in=2", "@in=8"), counted, strict=True)
     }
     sittings = tuple(Sitting(18, number, day) for number, day in enumerate(DAYS, 3))
-    known = replace(wanted().known, sittings=sittings, session_months=(2, 8))
-    return replace(wanted(), known=known, values=values)
+    known = replace(sample_context().known, sittings=sittings, session_months=(2, 8))
+    return replace(sample_context(), known=known, values=values)
 
 
 def written(words: str) -> Composed:
@@ -97,7 +97,7 @@ def test_the_draft_offers_the_number_of_each_session() -> None:
 
 @pytest.mark.parametrize("named", ["镇十八届人大二次、三次会议", "本届第三次、第四次人代会"])
 def test_two_sessions_that_cannot_both_be_moved_are_marked(named: str) -> None:
-    report = compose(f"{TITLE}如期召开了{named}。", wanted())
+    report = compose(f"{TITLE}如期召开了{named}。", sample_context())
     assert f"{named}{UNCHECKED}" in report.text or f"{named}{MARK}" in report.text
 
 

@@ -10,7 +10,7 @@ from daibiao.reports.drafts.review import review
 from daibiao.reports.renewing.classifier.decision import UNUSUAL_SIZE
 from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.report_context import ReportContext
-from daibiao.reports.tests.test_compose import wanted
+from daibiao.reports.tests.renewal_helpers import sample_context
 from daibiao.reports.values import FigureValue
 
 VALUES = {
@@ -37,7 +37,7 @@ def asked() -> ReportContext:
         code: FigureValue(code=code, name=code, unit="", value=Decimal(value))
         for code, value in VALUES.items()
     }
-    return replace(wanted(), values=values)
+    return replace(sample_context(), values=values)
 
 
 def left_open(report: Composed) -> list[str]:

@@ -15,7 +15,7 @@ from daibiao.reports.renewing.binding.search import search_figures
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.signing.typed_numbers import numbers_needing_source
-from daibiao.reports.tests.test_compose import wanted, written
+from daibiao.reports.tests.renewal_helpers import renew, sample_context
 from daibiao.reports.values import FigureValue
 
 CAMPAIGN = "双联“人大代表在行动”活动"
@@ -26,7 +26,7 @@ RECEIVED = "suggestions.received"
 
 def with_values(numbers: dict[str, int], unit: str = "") -> ReportContext:
     values = {c: FigureValue(code=c, name=c, unit=unit, value=n) for c, n in numbers.items()}
-    return replace(wanted(), values=values, names=NAMES)
+    return replace(sample_context(), values=values, names=NAMES)
 
 
 def codes(text: str) -> list[str | None]:
@@ -36,7 +36,7 @@ def codes(text: str) -> list[str | None]:
 
 
 def draft_with(*pieces: str | Chip) -> Draft:
-    (paragraph,) = draft_of(written("这是正文。")).paragraphs
+    (paragraph,) = draft_of(renew("这是正文。")).paragraphs
     return Draft((replace(paragraph, pieces=pieces),))
 
 
@@ -90,7 +90,7 @@ def test_the_insert_box_finds_bills_and_bulletins() -> None:
 
 
 def test_a_reason_quotes_no_fragments() -> None:
-    (place,) = written("针对花椒销路不畅，帮助群众增收30万元。").open
+    (place,) = renew("针对花椒销路不畅，帮助群众增收30万元。").open
     assert place.why == "不能确定台账里有没有这个数，请核对"
 
 
@@ -114,7 +114,7 @@ def test_a_stored_exact_amount_has_not_changed() -> None:
 
 def test_sources_are_asked_for_facts_only_and_with_their_sentence() -> None:
     draft = draft_with("搭建一个平台。全镇新增车位410个，群众满意。明年计划新建路灯50盏。")
-    asked = numbers_needing_source(review(draft, wanted()))
+    asked = numbers_needing_source(review(draft, sample_context()))
     assert [(n.before, n.place.text, n.after) for n in asked] == [
         ("全镇新增车位", "410个", "，群众满意")
     ]

@@ -18,7 +18,7 @@ from daibiao.reports.drafts.draft import Inset
 from daibiao.reports.evidence.outside_text import facts_of
 from daibiao.reports.renewing.binding.original_text import bind_original
 from daibiao.reports.renewing.compose import compose
-from daibiao.reports.tests.test_compose import wanted
+from daibiao.reports.tests.renewal_helpers import sample_context
 from daibiao.reports.uploads.structure import SourceInset, SourceStructure
 from tests.support.passages import names, passages
 from tests.support.system_packages import require
@@ -85,14 +85,16 @@ def test_wrong_sum_across_lines_is_reported_at_its_original_offset() -> None:
 
 def test_a_number_with_spaces_is_held_against_its_figure() -> None:
     text = "　　会上, 代表认真审议。全年召开主席团会议 4 次。"
-    found = proofread(text, facts_of(text, wanted()))
+    found = proofread(text, facts_of(text, sample_context()))
     assert [f.quote for f in found if f.kind == "figure_mismatch"] == ["4 次"]
 
 
 def test_pictures_and_headings_of_word_keep_their_places() -> None:
     text = f"{TITLE}　　全年召开主席团会议 4\n次, 都有记录。\n监督\n视察很认真。"
     carried = SourceStructure(headings={3: 1}, held=(SourceInset(text.index("都有"), "key", 80),))
-    _, body, heading, _ = draft_of(compose(text, wanted(), carried.pictures), carried).paragraphs
+    _, body, heading, _ = draft_of(
+        compose(text, sample_context(), carried.pictures), carried
+    ).paragraphs
     assert (heading.kind, heading.text) == ("heading1", "监督")
     before = body.pieces[body.pieces.index(Inset("key", 80)) - 1]
     assert before == "次，"

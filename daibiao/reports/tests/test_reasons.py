@@ -13,12 +13,14 @@ from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
-from daibiao.reports.tests.test_ambiguous_figures import counting
+from daibiao.reports.tests.counted_values import context_with_counts
 from tests.support.labelled import labelled_in
 from tests.support.shared_samples import shared
 
 TITLE = "青山镇2025年人大工作总结\n"
-WANTED = replace(counting({"presidium.meetings": 4, "reception.visitors": 298}), year=2026)
+WANTED = replace(
+    context_with_counts({"presidium.meetings": 4, "reception.visitors": 298}), year=2026
+)
 
 
 def bindings(text: str) -> tuple[Binding, ...]:

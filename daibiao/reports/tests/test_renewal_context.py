@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.reports.tests.test_compose import written
+from daibiao.reports.tests.renewal_helpers import renew
 
 TITLE = "青山镇2024年人大工作总结\n"
 WAS, NOW = "现有镇人大代表63名，收到代表建议22件。", "现有镇人大代表65名，收到代表建议20件。"
@@ -13,7 +13,7 @@ MARKS = "（二） (三) 十二、 四． 2. 2.1 ② ⑵ ㈡ 第二， 其二，
 
 @pytest.mark.parametrize("mark", MARKS.split())
 def test_list_markers_are_ignored(mark: str) -> None:
-    assert written(TITLE + mark + WAS).text.endswith(NOW)
+    assert renew(TITLE + mark + WAS).text.endswith(NOW)
 
 
 @pytest.mark.parametrize(
@@ -28,42 +28,42 @@ def test_list_markers_are_ignored(mark: str) -> None:
     ],
 )
 def test_the_year_and_the_town_move_with_the_numbers(was: str, now: str) -> None:
-    assert written(was + WAS).text == now + NOW
+    assert renew(was + WAS).text == now + NOW
 
 
 def test_plan_or_distant_year_does_not_set_the_report_year() -> None:
-    assert "2025年，我们将" in written(f"人大工作总结\n{WAS}2025年，我们将再接再厉。").text
-    report = written(f"人大工作总结\n2021年，建起代表之家。\n2024年，{WAS}")
+    assert "2025年，我们将" in renew(f"人大工作总结\n{WAS}2025年，我们将再接再厉。").text
+    report = renew(f"人大工作总结\n2021年，建起代表之家。\n2024年，{WAS}")
     assert report.text.startswith("人大工作总结\n2021年，")
     assert report.text.endswith(f"2025年，{NOW}")
 
 
 def test_outlook_heading_implies_the_report_year() -> None:
-    report = written(f"人大主席团工作报告\n{WAS}\n二、2025年的主要任务\n抓好学习。")
+    report = renew(f"人大主席团工作报告\n{WAS}\n二、2025年的主要任务\n抓好学习。")
     assert f"{NOW}\n二、2026年的主要任务" in report.text
 
 
 @pytest.mark.parametrize("other", ["望江门街道", "芒岗傣族乡", "乌兰淖尔镇"])
 def test_a_neighbour_of_any_kind_becomes_our_town(other: str) -> None:
-    assert written(f"{other}人大2024年工作总结\n{WAS}").text.startswith("青山镇人大2025年")
+    assert renew(f"{other}人大2024年工作总结\n{WAS}").text.startswith("青山镇人大2025年")
 
 
 def test_a_neighbour_that_is_called_for_short_is_marked() -> None:
-    text = written("柳泉镇2024年人大工作总结\n各位代表，为建设美丽柳泉而奋斗！").text
+    text = renew("柳泉镇2024年人大工作总结\n各位代表，为建设美丽柳泉而奋斗！").text
     assert text.endswith("美丽柳泉而奋斗【去年的事，请核】！")
 
 
 def test_a_title_without_a_year_is_asked_about_though_the_text_tells_it() -> None:
-    report = written(f"人大工作总结\n2024年，{WAS}")
+    report = renew(f"人大工作总结\n2024年，{WAS}")
     assert [finding.quote for finding in report.findings] == ["人大工作总结"]
 
 
 def test_a_title_may_name_the_coming_year_too() -> None:
-    assert not written(f"青山镇人大2024年工作总结和2025年工作思路\n{WAS}").findings
+    assert not renew(f"青山镇人大2024年工作总结和2025年工作思路\n{WAS}").findings
 
 
 def test_last_years_number_and_day_of_a_paper_are_asked_for() -> None:
-    report = written(f"青人〔2024〕12号\n关于报送2024年工作总结的报告\n{WAS}\n2024.12.18\n")
+    report = renew(f"青人〔2024〕12号\n关于报送2024年工作总结的报告\n{WAS}\n2024.12.18\n")
     assert [place.text for place in report.open] == ["〔2024〕12号", "2024.12.18"]
 
 
@@ -79,7 +79,7 @@ def test_last_years_number_and_day_of_a_paper_are_asked_for() -> None:
     ],
 )
 def test_titles_of_any_form_are_renewed(title: str) -> None:
-    report = written(f"{title}\n2024年，{WAS}")
+    report = renew(f"{title}\n2024年，{WAS}")
     renewed = title.replace("2024", "2025").replace("柳泉", "青山")
     assert report.text == f"{renewed}\n2025年，{NOW}"
     assert not report.findings
@@ -87,18 +87,18 @@ def test_titles_of_any_form_are_renewed(title: str) -> None:
 
 @pytest.mark.parametrize("plans", ["展望2025", "改进措施", "后续安排", "接下来的工作", "工作建议"])
 def test_numbers_under_any_plan_heading_stay_open(plans: str) -> None:
-    report = written(f"{TITLE}一、主要工作\n{WAS}\n二、{plans}\n召开主席团会议4次。")
+    report = renew(f"{TITLE}一、主要工作\n{WAS}\n二、{plans}\n召开主席团会议4次。")
     assert [place.text for place in report.open] == ["4次"]
 
 
 def test_back_reference_follows_its_number() -> None:
-    report = written(f"{TITLE}收到代表建议22件，上述22件建议都很好。新增车位41个，这41个很管用。")
+    report = renew(f"{TITLE}收到代表建议22件，上述22件建议都很好。新增车位41个，这41个很管用。")
     assert "上述20件建议" in report.text
     assert [place.text for place in report.open] == ["41个", "41个"]
 
 
 def test_both_years_of_a_season_move_and_those_of_a_longer_span_are_asked() -> None:
-    report = written(f"{TITLE}抓好2024—2025年度冬修，落实2022—2024年规划。")
+    report = renew(f"{TITLE}抓好2024—2025年度冬修，落实2022—2024年规划。")
     assert "2025—2026年度冬修，落实2022—2024年规划" in report.text
     assert [finding.quote for finding in report.findings] == ["2022—2024"]
 
@@ -107,7 +107,7 @@ def test_both_years_of_a_season_move_and_those_of_a_longer_span_are_asked() -> N
     "passage", ["与去年持平", "为历年最多", "较上年有所下降", "无一件逾期", "连续第五年公开"]
 )
 def test_comment_on_last_years_number_is_marked(passage: str) -> None:
-    text = written(f"{TITLE}收到代表建议22件，{passage}。").text
+    text = renew(f"{TITLE}收到代表建议22件，{passage}。").text
     assert text.endswith(f"收到代表建议20件，{passage}【去年的事，请核】。")
 
 
@@ -122,7 +122,7 @@ def test_comment_on_last_years_number_is_marked(passage: str) -> None:
     ],
 )
 def test_one_off_events_are_marked(passage: str) -> None:
-    assert written(f"{TITLE}{passage}。").text.endswith(f"{passage}【去年的事，请核】。")
+    assert renew(f"{TITLE}{passage}。").text.endswith(f"{passage}【去年的事，请核】。")
 
 
 @pytest.mark.parametrize(
@@ -138,35 +138,35 @@ def test_one_off_events_are_marked(passage: str) -> None:
     ],
 )
 def test_total_is_not_filled_under_a_narrower_heading(above: str) -> None:
-    assert "收到代表建议22件【待核】" in written(f"{above}\n收到代表建议22件。").text
+    assert "收到代表建议22件【待核】" in renew(f"{above}\n收到代表建议22件。").text
 
 
 def test_the_month_below_the_title_narrows_nothing() -> None:
-    assert written(f"{TITLE}（2024年12月）\n一、概况\n{WAS}").text.endswith(NOW)
+    assert renew(f"{TITLE}（2024年12月）\n一、概况\n{WAS}").text.endswith(NOW)
 
 
 @pytest.mark.parametrize("passage", ["从2024年开始，实行票决制。", "按照2024年修订的章程办事。"])
 def test_start_year_is_not_shifted(passage: str) -> None:
-    assert passage.removesuffix("。") in written(TITLE + passage).text
+    assert passage.removesuffix("。") in renew(TITLE + passage).text
 
 
 @pytest.mark.parametrize(
     "line", ["1.关于硬化村道的建议（已办结）", "2\t卫生院改造\t在建", "述职代表名单\n张明 李红"]
 )
 def test_last_years_lists_are_marked(line: str) -> None:
-    assert "【去年的事，请核】" in written(f"{TITLE}附件\n{line}\n").text
+    assert "【去年的事，请核】" in renew(f"{TITLE}附件\n{line}\n").text
 
 
 def test_a_number_behind_its_label_is_read_like_a_cell() -> None:
-    report = written(f"{TITLE}主席团会议次数：4\n代表人数：55\n电话：5550\n")
+    report = renew(f"{TITLE}主席团会议次数：4\n代表人数：55\n电话：5550\n")
     assert report.text.endswith("主席团会议次数：6\n代表人数：55【待核】\n电话：5550\n")
 
 
 def test_all_done_count_is_flagged_when_more_were_received() -> None:
-    assert "32件【待核】" in written(f"{TITLE}32件代表建议已全部办结。").text
+    assert "32件【待核】" in renew(f"{TITLE}32件代表建议已全部办结。").text
 
 
 def test_the_day_of_the_signature_is_asked_for() -> None:
-    report = written(f"{TITLE}{WAS}\n青山镇人大主席团\n二〇二四年十二月二十日")
+    report = renew(f"{TITLE}{WAS}\n青山镇人大主席团\n二〇二四年十二月二十日")
     assert report.text.endswith("\n二〇二五年十二月二十日【待核】")
     assert [place.why for place in report.open] == ["请写明是哪一天"]

@@ -1,8 +1,5 @@
 from __future__ import annotations
 
-from datetime import date
-from decimal import Decimal
-
 from daibiao.reports.drafts.chip_values import refresh_chips, verify_chips
 from daibiao.reports.drafts.conversion import chip_and_unit, draft_of
 from daibiao.reports.drafts.draft import Chip, Draft, Paragraph
@@ -11,9 +8,7 @@ from daibiao.reports.drafts.review import Review, open_places, review
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.edits import UNCHECKED
-from daibiao.reports.renewing.names import KnownNames
-from daibiao.reports.renewing.report_context import ReportContext
-from daibiao.reports.values import FigureValue
+from daibiao.reports.tests.review_context import context_with_trainings
 
 PAST = """\
 XXX镇2024年人大工作报告
@@ -30,25 +25,8 @@ XXX镇人大主席团
 """
 
 
-def figure(code: str, name: str, unit: str, value: int | Decimal | None) -> FigureValue:
-    return FigureValue(code=code, name=name, unit=unit, value=value)
-
-
-def wanted(trainings: int | None = 14) -> ReportContext:
-    figures = (
-        figure("training.sessions", "举办培训", "场次", trainings),
-        figure("funds.spent", "支出活动经费", "元", Decimal("25000.00")),
-        figure("funds.appropriated", "落实活动经费", "元", Decimal("64000.00")),
-        figure("homes.built", "建成代表之家", "个", 7),
-    )
-    known = KnownNames(town="青山镇", homes=("镇机关之家", "柳湾村", "上堡村"))
-    return ReportContext(
-        known=known, year=2025, cut_off=date(2025, 11, 20), values={f.code: f for f in figures}
-    )
-
-
 def written(past: str = PAST, trainings: int | None = 14) -> Draft:
-    return draft_of(compose(past, wanted(trainings)))
+    return draft_of(compose(past, context_with_trainings(trainings)))
 
 
 def body(*pieces: str | Chip) -> Draft:
@@ -101,7 +79,8 @@ def test_a_lead_and_its_paragraph_are_set_apart() -> None:
 
 def test_uncountable_blanks_stay_open_with_reasons() -> None:
     looked_at = review(
-        written("青山镇2025年工作报告\n编发工作简报XX期。今年开展了XX次。\n"), wanted()
+        written("青山镇2025年工作报告\n编发工作简报XX期。今年开展了XX次。\n"),
+        context_with_trainings(),
     )
     assert [place.text for place in looked_at.open] == ["XX期", "XX次"]
     assert all(place.why for place in looked_at.open)
@@ -109,51 +88,55 @@ def test_uncountable_blanks_stay_open_with_reasons() -> None:
 
 
 def test_a_number_without_a_figure_counts_as_open_until_it_is_checked() -> None:
-    marked = review(body(f"植树1500棵{UNCHECKED}。"), wanted())
+    marked = review(body(f"植树1500棵{UNCHECKED}。"), context_with_trainings())
     assert [place.text for place in marked.open] == ["1500棵"]
-    checked = review(body("植树1500棵。"), wanted())
+    checked = review(body("植树1500棵。"), context_with_trainings())
     assert not checked.open
     assert [place.text for place in checked.loose] == ["1500棵"]
 
 
 def test_a_lost_mark_stays_open_too() -> None:
-    assert [p.text for p in review(body(f"植树{UNCHECKED}。"), wanted()).open] == [UNCHECKED]
+    assert [p.text for p in review(body(f"植树{UNCHECKED}。"), context_with_trainings()).open] == [
+        UNCHECKED
+    ]
 
 
 def test_open_places_are_open_on_the_paper() -> None:
-    looked_at = review(written("青山镇2025年工作报告\n编发工作简报XX期。\n"), wanted())
+    looked_at = review(
+        written("青山镇2025年工作报告\n编发工作简报XX期。\n"), context_with_trainings()
+    )
     paper = paper_of(looked_at.draft, [(p.start, p.end) for p in looked_at.open])
     assert paper.open_blanks() == ["XX期"]
 
 
 def test_a_typed_number_is_held_against_the_register_and_a_figure_is_offered() -> None:
-    looked_at = review(body("组织代表培训21场次。"), wanted())
+    looked_at = review(body("组织代表培训21场次。"), context_with_trainings())
     assert looked_at.loose[0].offers[0] == "training.sessions"
     assert "21场次" in quotes(looked_at)
 
 
 def test_stale_chip_is_flagged_and_refreshed() -> None:
     draft = written()
-    looked_at = review(draft, wanted(15))
+    looked_at = review(draft, context_with_trainings(15))
     assert [(s.placed.chip.text, s.now, s.unit) for s in looked_at.changed] == [
         ("14", "15", "场次")
     ]
     assert not [r for r in looked_at.remarks if r.finding.code == "N101"]
-    again, changes = refresh_chips(draft, wanted(15))
+    again, changes = refresh_chips(draft, context_with_trainings(15))
     assert "组织培训15场次" in again.text
     assert [(c.name, c.old, c.new, c.unit) for c in changes] == [("举办培训", "14", "15", "场次")]
-    assert refresh_chips(again, wanted(15))[1] == ()
+    assert refresh_chips(again, context_with_trainings(15))[1] == ()
 
 
 def test_chip_without_a_current_value_is_unchanged() -> None:
     draft = written()
-    assert "培训14场次" in refresh_chips(draft, wanted(None))[0].text
-    assert not review(draft, wanted(None)).changed
+    assert "培训14场次" in refresh_chips(draft, context_with_trainings(None))[0].text
+    assert not review(draft, context_with_trainings(None)).changed
 
 
 def test_unambiguous_fault_is_fixed_and_chips_stay() -> None:
     draft = body("布署培训", Chip("training.sessions", "14"), "场次，植树植树造林。")
-    looked_at = review(draft, wanted())
+    looked_at = review(draft, context_with_trainings())
     remark = next(r for r in looked_at.remarks if r.finding.quote == "布署")
     assert remark.mended is not None
     assert remark.mended.text.startswith("部署培训14场次")
@@ -163,7 +146,9 @@ def test_unambiguous_fault_is_fixed_and_chips_stay() -> None:
 def test_duplicate_paragraph_has_a_one_click_fix() -> None:
     line = "组织代表视察三次，提出意见二十条，均已转交办理。"
     draft = Draft((Paragraph("body", (line,)), Paragraph("body", (line,))))
-    remark = next(r for r in review(draft, wanted()).remarks if r.finding.code == "R101")
+    remark = next(
+        r for r in review(draft, context_with_trainings()).remarks if r.finding.code == "R101"
+    )
     assert remark.mended is not None
     assert remark.mended.text == line
     assert apply_fix(remark.mended, remark.finding) is None or remark.mended.text == line
@@ -171,11 +156,11 @@ def test_duplicate_paragraph_has_a_one_click_fix() -> None:
 
 def test_dismissed_finding_is_recognised_after_paragraphs_move() -> None:
     draft = body("布署全年工作。")
-    remark = review(draft, wanted()).remarks[0]
+    remark = review(draft, context_with_trainings()).remarks[0]
     moved = Draft((Paragraph("body", ("新的一段。",)), *draft.paragraphs))
-    looked_at = review(moved, wanted(), {remark.identity})
+    looked_at = review(moved, context_with_trainings(), {remark.identity})
     assert remark.identity in {r.identity for r in looked_at.kept}
-    changed = review(body("布署全年的工作。"), wanted(), {remark.identity})
+    changed = review(body("布署全年的工作。"), context_with_trainings(), {remark.identity})
     assert not changed.kept
 
 
@@ -184,9 +169,12 @@ def test_number_forged_by_the_editor_is_recounted() -> None:
     sent = body(
         "培训", Chip("training.sessions", "99"), "场，再培训", Chip("training.sessions", "14")
     )
-    sure = verify_chips(sent, known, wanted())
+    sure = verify_chips(sent, known, context_with_trainings())
     assert sure.text == "培训14场，再培训14"
-    assert verify_chips(body(Chip("activities.held", "9"), "次"), known, wanted()).text == "XX次"
+    assert (
+        verify_chips(body(Chip("activities.held", "9"), "次"), known, context_with_trainings()).text
+        == "XX次"
+    )
 
 
 def test_a_number_and_its_measure_word_are_set_apart() -> None:
@@ -195,6 +183,6 @@ def test_a_number_and_its_measure_word_are_set_apart() -> None:
 
 
 def test_empty_draft_has_no_review_items() -> None:
-    looked_at = review(Draft(()), wanted())
+    looked_at = review(Draft(()), context_with_trainings())
     assert (looked_at.open, looked_at.loose, looked_at.remarks) == ((), (), ())
     assert paper_of(Draft(())).blocks == ()

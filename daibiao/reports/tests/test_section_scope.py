@@ -11,8 +11,8 @@ from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.renewing.binding.binder import bind
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.edits import UNCHECKED
-from daibiao.reports.tests.test_compose import wanted
-from daibiao.reports.tests.test_headings_and_rows import TOURS, figures
+from daibiao.reports.tests.renewal_helpers import sample_context
+from daibiao.reports.tests.table_samples import TOURS, figures
 from daibiao.reports.values import FigureValue
 
 BELOW = ["一、加强监督。", "（一）加强监督\n", "加强监督\n", "一是", "", "一、学习\n二、监督\n"]
@@ -80,7 +80,7 @@ def test_a_report_read_out_in_spring_calls_its_year_last_year(
 def test_all_done_is_filled_only_if_true(replied: int, number: str) -> None:
     code = "suggestions.replied"
     value = FigureValue(code=code, name="已答复", unit="件", value=Decimal(replied))
-    asked = replace(wanted(), values={**wanted().values, code: value})
+    asked = replace(sample_context(), values={**sample_context().values, code: value})
     report = compose("代表提出的43件建议全部得到答复。", asked)
     assert report.text.startswith(f"代表提出的{number}建议")
     assert all("已答复18件，请改写" in place.why for place in report.open)
@@ -98,7 +98,9 @@ def test_a_report_on_a_term_is_not_of_the_year_in_which_that_began() -> None:
 
 @pytest.mark.parametrize("day", ["2025年2月18日", "2025年1月"])
 def test_the_day_below_the_title_is_asked_for(day: str) -> None:
-    report = compose(f"青山镇2024年人大工作报告\n（{day}）\n全年召开主席团会议4次。", wanted())
+    report = compose(
+        f"青山镇2024年人大工作报告\n（{day}）\n全年召开主席团会议4次。", sample_context()
+    )
     assert f"（2026{day[4:]}{UNCHECKED}）" in report.text
 
 

@@ -7,7 +7,7 @@ from datetime import date
 
 from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.sessions import parse_sittings
-from daibiao.reports.tests.test_compose import wanted
+from daibiao.reports.tests.renewal_helpers import sample_context
 
 TITLE = "青山镇2024年人大工作总结\n"
 HELD = (
@@ -17,7 +17,7 @@ HELD = (
 
 
 def written(text: str, held: tuple[tuple[str, date], ...] = HELD) -> Composed:
-    wanted_then = wanted()
+    wanted_then = sample_context()
     return compose(
         TITLE + text,
         replace(
@@ -80,7 +80,7 @@ def test_a_report_whose_title_has_no_year_says_it_in_its_opening() -> None:
         "青山镇人大主席团工作报告\n——二〇二四年一月九日在青山镇第十九届人民代表大会第四次会议上\n"
         "各位代表：\n我向大会报告二〇二三年的工作和二〇二四年的安排。\n一、二〇二三年工作回顾\n"
     )
-    wanted_then = replace(wanted(), year=2024, cut_off=date(2024, 12, 20))
+    wanted_then = replace(sample_context(), year=2024, cut_off=date(2024, 12, 20))
     known = replace(wanted_then.known, sittings=tuple(parse_sittings(HELD)))
     lines = compose(past, replace(wanted_then, known=known)).text.splitlines()
     assert lines[1] == "——二〇二五年一月八日在青山镇第十九届人民代表大会第五次会议上"

@@ -4,23 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.prose.lexicon.vocabulary import Named
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.renewing.tables.numbers import cell_bindings
-from daibiao.reports.tests.test_compose import written
-
-TITLE = "青山镇2024年人大工作总结\n"
-HOME = "上滩村人大代表之家"
-OTHER_HOME, STEPS = "下滩村人大代表之家", ("assigned", "replied")
-NAMES = {
-    "下滩村": (Named("village", "下滩村"), Named("home", OTHER_HOME)),
-    "下滩村代表之家": (Named("home", OTHER_HOME),),
-    "镇水利站": (Named("unit", "镇水利站"),),
-    "上滩村": (Named("village", "上滩村"), Named("home", HOME)),
-    "上滩村代表之家": (Named("home", HOME),),
-    "代表张三": (Named("person", "张三"),),
-}
+from daibiao.reports.tests.renewal_helpers import renew
+from daibiao.reports.tests.word_table_samples import HOME, NAMES, OTHER_HOME, STEPS, TITLE
 
 
 def figures(table: str, title: str = TITLE) -> list[str | None]:
@@ -70,10 +58,10 @@ def test_a_plan_or_one_home_above_the_table_keeps_it_open() -> None:
 def test_no_number_of_last_year_stays_without_a_mark() -> None:
     numbers = ("1,234", "+5", "-6", "3/4", "约50", "410")
     for number in numbers:
-        assert written(f"{TITLE}新增车位\t{number}").text.endswith(f"{number}【待核】")
-    assert written(f"{TITLE}新增车位\t５８").text.endswith("58【待核】")
+        assert renew(f"{TITLE}新增车位\t{number}").text.endswith(f"{number}【待核】")
+    assert renew(f"{TITLE}新增车位\t５８").text.endswith("58【待核】")
     kept = "序号\t日期\t年度\n1\t5.12\t2024"
-    assert written(TITLE + kept).text.endswith(kept)
+    assert renew(TITLE + kept).text.endswith(kept)
 
 
 def test_bars_separate_columns_like_tabs() -> None:
@@ -84,19 +72,19 @@ def test_bars_separate_columns_like_tabs() -> None:
 
 def test_the_year_before_moves_with_its_column() -> None:
     table = "项目\t2023年\t2024年\n收到代表建议（件）\t49\t57"
-    assert written(TITLE + table).text.endswith("项目\t2024年\t2025年\n收到代表建议（件）\t57\t20")
+    assert renew(TITLE + table).text.endswith("项目\t2024年\t2025年\n收到代表建议（件）\t57\t20")
 
 
 def test_a_table_set_with_spaces_is_a_table() -> None:
     table = "项目  2023年  2024年\n收到代表建议（件）  49  57\n新增车位　3　4"
-    assert written(TITLE + table).text.endswith(
+    assert renew(TITLE + table).text.endswith(
         "项目  2024年  2025年\n收到代表建议（件）  57  20\n新增车位　3【待核】　4【待核】"
     )
-    assert written(f"{TITLE}项目 去年 今年\n收到代表建议 30件 22件").text.endswith("建议 22件 20件")
+    assert renew(f"{TITLE}项目 去年 今年\n收到代表建议 30件 22件").text.endswith("建议 22件 20件")
 
 
 def test_a_column_in_ten_thousands_is_filled_so() -> None:
-    report = written(f"{TITLE}项目\t金额（万元）\n拨入活动经费\t3.2")
+    report = renew(f"{TITLE}项目\t金额（万元）\n拨入活动经费\t3.2")
     assert draft_of(report).paragraphs[-1].tokens == "拨入活动经费\t【4.5#funds.appropriated/万】"
 
 
@@ -118,7 +106,7 @@ def test_a_column_in_ten_thousands_is_filled_so() -> None:
     ],
 )
 def test_a_table_or_a_list_in_another_shape_is_filled_or_marked(was: str, now: str) -> None:
-    assert written(TITLE + was).text.endswith(now)
+    assert renew(TITLE + was).text.endswith(now)
 
 
 @pytest.mark.parametrize(
@@ -130,4 +118,4 @@ def test_a_table_or_a_list_in_another_shape_is_filled_or_marked(was: str, now: s
     ],
 )
 def test_numbers_that_count_nothing_stay_as_they_are(lines: str) -> None:
-    assert written(TITLE + lines).text.endswith(lines)
+    assert renew(TITLE + lines).text.endswith(lines)

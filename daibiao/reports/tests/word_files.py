@@ -14,7 +14,7 @@ from daibiao.documents.paper import Paper
 from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.tests.test_compose import written
+from daibiao.reports.tests.renewal_helpers import renew
 from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
 
 TITLE = "青山镇2024年人大工作总结"
@@ -51,7 +51,7 @@ def read(source: Document | str) -> UploadedReport:
 
 def drafted(source: Document | str) -> Draft:
     past = read(source)
-    return draft_of(written(past.text), past.carried)
+    return draft_of(renew(past.text), past.carried)
 
 
 def renewed(source: Document | str) -> Paper:

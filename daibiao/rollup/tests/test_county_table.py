@@ -13,8 +13,8 @@ from hypothesis.extra.django import TestCase
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.figure import Kind, RollUp
+from daibiao.figures.tests.generated_facts import Fact, books, store_facts
 from daibiao.figures.tests.office import YEAR, Office, an_office
-from daibiao.figures.tests.test_properties import Fact, books, written
 from daibiao.matters.models import Dispute, Opinion
 from daibiao.places.models import County, Township
 from daibiao.rollup.county_table import CountyTable, TownCell, build_county_table
@@ -138,7 +138,7 @@ class TestTableInvariants(TestCase):
         self, here: list[Fact], there: list[Fact]
     ) -> None:
         county = County.objects.create(name="云川县")
-        offices = [written("here", here), written("there", there)]
+        offices = [store_facts("here", here), store_facts("there", there)]
         Township.objects.update(county=county)
         table = build_county_table(Township.objects.filter(county=county), YEAR, NUMBERS)
         own = [count(office.alone, YEAR) for office in offices]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.ops.tests.test_serving import environ, free_port
+from daibiao.ops.tests.server_process import environ, free_port
 from tests.support.crowd import FOUND, Crowd, daibiao
 
 __all__ = ["environ"]

@@ -20,18 +20,16 @@ from daibiao.slips import queries
 from daibiao.slips.actions import (
     InvalidSubmission,
     RateLimitReached,
-    RequestInfo,
     Submission,
     store_submission,
 )
 from daibiao.slips.models import Slip
 from daibiao.slips.rules import RateLimit
+from daibiao.slips.tests.submissions import NOW, request_info
 from tests.support.builders import a_home, a_township
 
 pytestmark = pytest.mark.django_db
-NOW = datetime(2026, 12, 17, 6, 0, tzinfo=UTC)
 LAMP = Submission(words="2社到学校的路灯有四盏不亮", phone="0900-555-0123")
-VILLAGE = "203.0.113.7"
 
 
 @pytest.fixture
@@ -40,12 +38,8 @@ def home(settings: Settings, tmp_path: Path) -> Home:
     return a_home(a_township())
 
 
-def sent(form: str = "", address: str = VILLAGE, **fields: object) -> RequestInfo:
-    return RequestInfo(**({"at": NOW, "form": form, "address": address} | fields))  # type: ignore[arg-type]
-
-
 def test_submission_creates_an_opinion_row_at_once(home: Home) -> None:
-    slip = store_submission(home=home, word=LAMP, sending=sent())
+    slip = store_submission(home=home, word=LAMP, sending=request_info())
     opinion = Opinion.objects.get()
     assert slip.opinion == opinion
     assert (opinion.content, opinion.channel, opinion.home) == (LAMP.words, Channel.SCAN, home)
@@ -65,36 +59,37 @@ def test_submission_is_dated_on_receipt(home: Home, county: str, cut_off: date, 
     Township.objects.update(county=County.objects.create(name=county))
     ReportYear.objects.create(township=town, year=cut_off.year, first=first, cut_off=cut_off)
     slip = store_submission(
-        home=home, word=LAMP, sending=sent(at=datetime(2027, 1, 5, 6, tzinfo=UTC))
+        home=home, word=LAMP, sending=request_info(at=datetime(2027, 1, 5, 6, tzinfo=UTC))
     )
     assert slip.opinion.received_on == day
 
 
 def test_a_second_click_gives_the_same_slip(home: Home) -> None:
-    first = store_submission(home=home, word=LAMP, sending=sent("one"))
+    first = store_submission(home=home, word=LAMP, sending=request_info("one"))
     assert (
-        store_submission(home=home, word=LAMP, sending=sent("one", address="198.51.100.2")) == first
+        store_submission(home=home, word=LAMP, sending=request_info("one", address="198.51.100.2"))
+        == first
     )
     assert Opinion.objects.count() == 1
 
 
 def test_a_program_that_sends_again_gives_the_same_slip(home: Home) -> None:
-    first = store_submission(home=home, word=LAMP, sending=sent())
-    later = sent(at=NOW + timedelta(minutes=5))
+    first = store_submission(home=home, word=LAMP, sending=request_info())
+    later = request_info(at=NOW + timedelta(minutes=5))
     assert store_submission(home=home, word=LAMP, sending=later) == first
 
 
 def test_same_text_from_two_people_gives_two_opinions(home: Home) -> None:
-    store_submission(home=home, word=LAMP, sending=sent("one"))
-    store_submission(home=home, word=LAMP, sending=sent("two"))
-    store_submission(home=home, word=LAMP, sending=sent(address="198.51.100.2"))
+    store_submission(home=home, word=LAMP, sending=request_info("one"))
+    store_submission(home=home, word=LAMP, sending=request_info("two"))
+    store_submission(home=home, word=LAMP, sending=request_info(address="198.51.100.2"))
     assert Opinion.objects.count() == 3
 
 
 def test_different_text_from_the_same_form_is_stored(home: Home) -> None:
     """The page before is still open: its form has the number of what was sent."""
-    store_submission(home=home, word=LAMP, sending=sent("one"))
-    store_submission(home=home, word=Submission(words="桥也坏了"), sending=sent("one"))
+    store_submission(home=home, word=LAMP, sending=request_info("one"))
+    store_submission(home=home, word=Submission(words="桥也坏了"), sending=request_info("one"))
     assert Opinion.objects.count() == 2
 
 
@@ -102,7 +97,7 @@ def test_photo_and_voice_are_attached_once(home: Home) -> None:
     files = (IncomingFile("路灯.jpg", a_photo()), IncomingFile("说话.m4a", A_VOICE))
     word = Submission(words="", files=files)
     for _ in range(2):
-        slip = store_submission(home=home, word=word, sending=sent("one"))
+        slip = store_submission(home=home, word=word, sending=request_info("one"))
     assert [file.name for file in files_of(slip.opinion)] == ["路灯.jpg", "说话.m4a"]
     assert "听录音" in slip.opinion.content
 
@@ -116,7 +111,7 @@ def test_refused_submission_stores_nothing(home: Home) -> None:
         (Submission(words="有文件", files=(IncomingFile("a.pdf", A_PDF),)), FileRejected),
     ):
         with pytest.raises(why):
-            store_submission(home=home, word=word, sending=sent())
+            store_submission(home=home, word=word, sending=request_info())
     assert not Opinion.objects.exists()
 
 
@@ -125,22 +120,24 @@ def test_submissions_are_rate_limited_per_address(
 ) -> None:
     monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=2, town=4, with_files=1))
     for number in range(2):
-        store_submission(home=home, word=Submission(words=f"第{number}句"), sending=sent())
+        store_submission(home=home, word=Submission(words=f"第{number}句"), sending=request_info())
     with pytest.raises(RateLimitReached, match="稍后再试"):
-        store_submission(home=home, word=LAMP, sending=sent())
-    store_submission(home=home, word=LAMP, sending=sent(at=NOW + timedelta(hours=2)))
-    store_submission(home=home, word=LAMP, sending=sent(address="198.51.100.2"))
+        store_submission(home=home, word=LAMP, sending=request_info())
+    store_submission(home=home, word=LAMP, sending=request_info(at=NOW + timedelta(hours=2)))
+    store_submission(home=home, word=LAMP, sending=request_info(address="198.51.100.2"))
     with pytest.raises(RateLimitReached, match="明天"):
-        store_submission(home=home, word=LAMP, sending=sent(address="198.51.100.3"))
+        store_submission(home=home, word=LAMP, sending=request_info(address="198.51.100.3"))
 
 
 def test_proof_of_work_bypasses_the_rate_limit_once(
     home: Home, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=0, town=0, with_files=0))
-    store_submission(home=home, word=LAMP, sending=sent(proof="solved"))
+    store_submission(home=home, word=LAMP, sending=request_info(proof="solved"))
     with pytest.raises(RateLimitReached):  # one task counts once
-        store_submission(home=home, word=Submission(words="再来一句"), sending=sent(proof="solved"))
+        store_submission(
+            home=home, word=Submission(words="再来一句"), sending=request_info(proof="solved")
+        )
 
 
 def test_senders_behind_a_local_proxy_are_distinguished(
@@ -149,7 +146,9 @@ def test_senders_behind_a_local_proxy_are_distinguished(
     monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=1, town=9, with_files=1))
     for number in range(3):
         store_submission(
-            home=home, word=Submission(words=f"第{number}句"), sending=sent(address="127.0.0.1")
+            home=home,
+            word=Submission(words=f"第{number}句"),
+            sending=request_info(address="127.0.0.1"),
         )
     assert Slip.objects.filter(origin="").count() == 3
 
@@ -162,6 +161,6 @@ def test_photo_limit_still_allows_text_submissions(
         store_submission(
             home=home,
             word=Submission(words="", files=(IncomingFile("a", A_VOICE),)),
-            sending=sent(),
+            sending=request_info(),
         )
-    store_submission(home=home, word=LAMP, sending=sent())
+    store_submission(home=home, word=LAMP, sending=request_info())

@@ -16,7 +16,7 @@ from daibiao.elections.models import Candidate, Election, Poll, Voter
 from daibiao.elections.queries import done_day
 from daibiao.elections.records import ElectionRecords
 from daibiao.elections.results import describe_result
-from daibiao.elections.tests.test_an_election import all_confirmed, voted
+from daibiao.elections.tests.election_steps import confirm_all_elected, hold_votes
 from daibiao.elections.voter_list import add_voters, remove_voter
 from daibiao.events.models import Event
 from daibiao.people.models import Person, Role
@@ -93,8 +93,8 @@ def test_an_agreed_sheet_is_replaced_and_the_tie_voted_on(clerk: Clerk) -> None:
 
 
 def test_withdrawn_declaration_flags_dependent_records(clerk: Clerk) -> None:
-    voted(clerk.election)
-    all_confirmed(clerk.election)
+    hold_votes(clerk.election)
+    confirm_all_elected(clerk.election)
     clerk.post("notices/result/", on="2027-01-24")
     poll = Poll.objects.get(contest__number=2)
     assert "请先撤回宣布" in clerk.reopen(poll)
@@ -109,7 +109,7 @@ def test_withdrawn_declaration_flags_dependent_records(clerk: Clerk) -> None:
 
 
 def test_a_round_that_no_longer_follows_is_cancelled(clerk: Clerk) -> None:
-    voted(clerk.election)
+    hold_votes(clerk.election)
     first, second = Poll.objects.filter(contest__number=1)
     assert "从最后一次开始撤回" in clerk.post(f"polls/{first.pk}/withdraw/", **WITHDRAWAL)
     for poll in (second, first):
@@ -125,7 +125,7 @@ def test_a_round_that_no_longer_follows_is_cancelled(clerk: Clerk) -> None:
 
 
 def test_rows_behind_a_declaration_cannot_be_voided(clerk: Clerk) -> None:
-    voted(clerk.election)
+    hold_votes(clerk.election)
     contest = clerk.book.contests[1]
     rows = {
         "stations": contest.stations.get(),
@@ -182,8 +182,8 @@ def test_a_county_district_joins_township_districts_and_shares_their_voters(cler
 
 
 def test_seating_asks_for_subsidies_and_creates_the_first_session(clerk: Clerk) -> None:
-    voted(clerk.election)
-    all_confirmed(clerk.election)
+    hold_votes(clerk.election)
+    confirm_all_elected(clerk.election)
     form = {
         f"{name}_{row.pk}": value
         for _, row in clerk.book.every_elected

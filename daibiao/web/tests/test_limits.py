@@ -21,7 +21,7 @@ from daibiao.people.models import Role
 from daibiao.places.models import Home
 from daibiao.slips.actions import InvalidSubmission, Submission, store_submission
 from daibiao.slips.rules import MAX_TEXT_LENGTH, MAX_VOICE_BYTES
-from daibiao.slips.tests.test_submission import sent
+from daibiao.slips.tests.submissions import request_info
 from daibiao.web.desk.registers import bulk_actions, printing
 from daibiao.web.limits_docs import build_limits_page
 from daibiao.web.phone import entries
@@ -123,12 +123,14 @@ def test_overlong_public_text_or_voice_is_refused() -> None:
         store_submission(
             home=a_home(a_township()),
             word=Submission(words="话" * (MAX_TEXT_LENGTH + 1)),
-            sending=sent(),
+            sending=request_info(),
         )
     voice = IncomingFile("话.m4a", A_VOICE + bytes(MAX_VOICE_BYTES))
     with pytest.raises(FileRejected, match="录音太长"):
         store_submission(
-            home=Home.objects.get(), word=Submission(words="", files=(voice,)), sending=sent()
+            home=Home.objects.get(),
+            word=Submission(words="", files=(voice,)),
+            sending=request_info(),
         )
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import date, datetime, timedelta
+from datetime import date
 from decimal import Decimal
 from io import BytesIO
 from zipfile import ZipFile
@@ -11,108 +11,37 @@ from zipfile import ZipFile
 import pytest
 import time_machine
 from django.db.models import ForeignKey
-from django.test import Client
 
 from daibiao.congress.models import AgendaItem, Candidate, Session, Sitting, Voices, Vote
 from daibiao.congress.results import result_of
 from daibiao.entries.roll import presences
 from daibiao.entries.roll_call import SubmittedRoll, save_roll
 from daibiao.events.actions import Mark
-from daibiao.events.models import Outing, Presence, Way
+from daibiao.events.models import Outing, Presence
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Bill
 from daibiao.money.models import BudgetLine, Subsidy
-from daibiao.people.models import Mandate, Person, Role
+from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Township
 from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.registers.row_creation import record
 from daibiao.session_papers.output import meetings_held
 from daibiao.supervision.models import LivelihoodProject
-from tests.support.builders import OPERATOR, a_session, a_township, an_account
+from daibiao.web.tests.meeting_day import MORNING, MeetingDay, response_bytes
+from tests.support.builders import OPERATOR
 
 pytestmark = pytest.mark.django_db
-MORNING = datetime.fromisoformat("2026-01-20T08:30:00+08:00")
-JSON = {"Accept": "application/json"}
-
-
-class Day:
-    """A clerk with a session of 65 deputies, on its morning."""
-
-    def __init__(self) -> None:
-        self.town = a_township()
-        self.session = a_session(self.town, deputies=65)
-        self.event = self.session.event
-        self.persons = list(Person.objects.filter(township=self.town).order_by("pk"))
-        self.client = Client()
-        self.user = an_account(Role.CLERK, self.town)
-        self.client.force_login(self.user)
-        self.at = MORNING
-        self.keys = 0
-
-    def say(self, path: str, minutes: int = 1, **fields: object) -> str:
-        """What the machine answers: nothing where all is well, else why not."""
-        self.at += timedelta(minutes=minutes)
-        sent = {"at": self.at.isoformat(), **fields}
-        with time_machine.travel(self.at, tick=False):
-            answer = self.client.post(f"/meetings/{self.event.pk}/{path}", sent, headers=JSON)
-        assert answer.status_code in {200, 422}, answer.content
-        return "" if answer.status_code == 200 else str(answer.json()["wrong"] or "?")
-
-    def tap(self, what: str, *persons: int) -> None:
-        for number in persons:
-            assert self.say("tap/", 0, tap=f"{what}:{self.persons[number].pk}") == ""
-
-    def come(self, count: int) -> None:
-        """The first so many of the roster sign in on paper, all at once."""
-        here = Mark(presence=Presence.PRESENT, way=Way.PAPER)
-        marks = {person.pk: here for person in self.persons[:count]}
-        save_roll(
-            event=self.event,
-            roll=SubmittedRoll(marks=marks, seen=presences(self.event)),
-            by=OPERATOR,
-        )
-
-    def item(self, **fields: object) -> AgendaItem:
-        place = self.event.agenda.count() + 1
-        return AgendaItem.objects.create(event=self.event, position=place, **fields)
-
-    def election(self) -> AgendaItem:
-        """Three places for four."""
-        fields = {"deciding": "election", "way": "paper", "post": "副镇长", "places": 3}
-        item = self.item(title="选举副镇长", **fields)
-        for name in "甲乙丙丁":
-            Candidate.objects.create(item=item, name=name)
-        return item
-
-    def until_the_afternoon(self) -> None:
-        """60 came; the first of them goes home before noon."""
-        self.come(60)
-        assert self.say("open/") == ""
-        self.at += timedelta(hours=2)
-        self.tap("out", 0)
-        assert self.say("close/", 6 * 60) == ""
-
-    def vote(self, item: AgendaItem, **numbers: object) -> str:
-        self.keys += 1
-        return self.say(f"items/{item.pk}/vote/", key=f"key-{self.keys}", **numbers)
-
-    def ballot(self, item: AgendaItem, issued: int, **votes: int) -> str:
-        rows = {candidate.name: candidate.pk for candidate in item.candidates.all()}
-        cast = {f"yes-{rows[name]}": number for name, number in votes.items()}
-        return self.vote(
-            item, issued=issued, returned=issued, candidate=[rows[name] for name in votes], **cast
-        )
 
 
 @pytest.fixture
-def day() -> Iterator[Day]:
+def day() -> Iterator[MeetingDay]:
     with time_machine.travel(MORNING, tick=False):
-        yield Day()
+        yield MeetingDay()
 
 
-def test_a_session_from_the_first_name_to_the_list_for_the_bank(day: Day) -> None:
+def test_a_session_from_the_first_name_to_the_list_for_the_bank(day: MeetingDay) -> None:
     bill = record(row=Bill(township=day.town, title="关于修路的议案"), by=OPERATOR.asked_already())
     by_hands = {"deciding": "question", "way": "hands"}
     of_bill = {"book": "bills", "row": bill.pk, "decision": "关于预算的决议"}
@@ -141,7 +70,7 @@ def test_a_session_from_the_first_name_to_the_list_for_the_bank(day: Day) -> Non
     assert AgendaItem.objects.get(pk=budget.pk).number == "〔2026〕1号"
 
 
-def must_wait_for_two_thirds(day: Day) -> None:
+def must_wait_for_two_thirds(day: MeetingDay) -> None:
     day.come(42)
     day.tap("come", 42)
     assert "还差1人" in day.say("open/")
@@ -150,14 +79,14 @@ def must_wait_for_two_thirds(day: Day) -> None:
     assert Sitting.objects.get(event=day.event).deputies == 65
 
 
-def must_be_elected(day: Day, election: AgendaItem) -> None:
+def must_be_elected(day: MeetingDay, election: AgendaItem) -> None:
     """A tie at the last place is voted on again."""
     assert day.ballot(election, 57, 甲=55, 乙=40, 丙=36, 丁=36) == ""
     assert day.ballot(election, 57, 丙=30, 丁=27) == ""
     assert "已经选满" in day.vote(election, issued=1, returned=1)
 
 
-def assert_registers_updated(day: Day) -> None:
+def assert_registers_updated(day: MeetingDay) -> None:
     session = Session.objects.get(pk=day.session.pk)
     assert (session.due, session.present) == (65, 58)
     assert [str(resolution) for resolution in session.resolutions.all()] == ["关于预算的决议"]
@@ -169,7 +98,7 @@ def assert_registers_updated(day: Day) -> None:
     must_lie_in_the_folder(day)
 
 
-def must_be_counted(day: Day) -> None:
+def must_be_counted(day: MeetingDay) -> None:
     """Leave and absence have numbers as soon as something is said of everybody."""
     after = f"/meetings/{day.event.pk}/after/"
     assert "7 人没到，也没有说明原因" in day.client.get(after).content.decode()
@@ -187,7 +116,7 @@ def must_be_counted(day: Day) -> None:
     assert counted == [65, 58, 5, 2, 1, 3]
 
 
-def must_lie_in_the_folder(day: Day) -> None:
+def must_lie_in_the_folder(day: MeetingDay) -> None:
     """The papers follow from the entries; the clock of the budget runs."""
     after = day.client.get(f"/meetings/{day.event.pk}/after/").content.decode()
     assert "实到58人" in after
@@ -199,11 +128,7 @@ def must_lie_in_the_folder(day: Day) -> None:
     assert list(meetings_held(day.town, 2026)) == [day.event]  # the archive has them too
 
 
-def response_bytes(answer: object) -> bytes:
-    return b"".join(answer.streaming_content)  # type: ignore[attr-defined]
-
-
-def test_attendee_without_a_fixed_wage_is_paid_once(day: Day) -> None:
+def test_attendee_without_a_fixed_wage_is_paid_once(day: MeetingDay) -> None:
     since = MORNING.date().replace(month=1, day=1)
     wanted = ParameterInput(
         code="subsidy.per_day", value=80, source="主席团〔2025〕2号", since=since
@@ -238,7 +163,7 @@ def test_attendee_without_a_fixed_wage_is_paid_once(day: Day) -> None:
     assert "6228480000000000017" not in day.client.get(address).content.decode()
 
 
-def test_a_vote_keeps_the_number_that_was_present(day: Day) -> None:
+def test_a_vote_keeps_the_number_that_was_present(day: MeetingDay) -> None:
     item = day.item(title="通过议程", deciding="question", way="hands")
     day.come(50)
     assert day.say("open/") == ""
@@ -251,7 +176,7 @@ def test_a_vote_keeps_the_number_that_was_present(day: Day) -> None:
     assert Vote.objects.get().present == 50
 
 
-def test_a_later_round_that_does_not_follow_is_refused(day: Day) -> None:
+def test_a_later_round_that_does_not_follow_is_refused(day: MeetingDay) -> None:
     """It was counted without a network, on numbers that the office has otherwise."""
     item = day.election()
     day.come(58)
@@ -273,7 +198,7 @@ def test_a_later_round_that_does_not_follow_is_refused(day: Day) -> None:
     assert result_of(AgendaItem.objects.get(pk=item.pk)).next.turn == "tie"  # equal again
 
 
-def test_ballot_results_are_written_to_the_project_register(day: Day) -> None:
+def test_ballot_results_are_written_to_the_project_register(day: MeetingDay) -> None:
     for name in ("修路", "路灯", "水渠"):
         LivelihoodProject.objects.create(township=day.town, name=name, candidate=True)
     form = {

@@ -16,13 +16,13 @@ from daibiao.congress.preparation import delete_item, save_item
 from daibiao.congress.results import result_of
 from daibiao.people.models import Identity, Role, User
 from daibiao.web.saved_input import capture_input
-from daibiao.web.tests.test_meeting import MORNING, Day
+from daibiao.web.tests.meeting_day import MORNING, MeetingDay
 from tests.support.builders import OPERATOR, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 
 
-class Hall(Day):
+class Hall(MeetingDay):
     """An open session with 60 of 65 present and a motion."""
 
     def __init__(self) -> None:

@@ -11,7 +11,7 @@ from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.proofreading.run import proofread
 from daibiao.reports.queries import wanted
-from daibiao.web.tests.test_settings import logged_in, seen_in, text_of
+from daibiao.web.tests.settings_pages import logged_in, text_of, version_seen
 from tests.support.builders import a_county, a_township
 from tests.support.html import unindented
 
@@ -36,7 +36,7 @@ def test_the_settings_apply_and_can_be_taken_back() -> None:
     assert clerk.post(ADDRESS, choices).status_code == 302
     assert codes(town) == ["W118", "P101"]  # a proven error cannot be silenced
     assert clerk.post(ADDRESS, {"seen": "stale"}).status_code == 200
-    assert clerk.post(ADDRESS, {"seen": seen_in(clerk, ADDRESS)}).status_code == 302
+    assert clerk.post(ADDRESS, {"seen": version_seen(clerk, ADDRESS)}).status_code == 302
     assert codes(town) == ["W101", "W102", "P101"]
 
 

@@ -14,8 +14,8 @@ from daibiao.places.models import Township
 from daibiao.reports.models import Report, Template
 from daibiao.reports.pictures import pictures_of
 from daibiao.reports.queries import draft_of_report
+from daibiao.web.tests.past_reports import last_years_report
 from daibiao.web.tests.reporting import TIMES
-from daibiao.web.tests.test_report_pictures import last_years
 from tests.support.builders import a_county, a_township, an_account, some_opinions
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
@@ -87,7 +87,7 @@ def test_county_report_pictures_carry_over_to_the_next_report(
 ) -> None:
     settings.MEDIA_ROOT = tmp_path
     officer = client_for(Role.COUNTY, town)
-    sent = {**DAYS, "file": SimpleUploadedFile("去年.docx", last_years())}
+    sent = {**DAYS, "file": SimpleUploadedFile("去年.docx", last_years_report())}
     assert "没有带过来" not in officer.post("/county/report/", sent, follow=True).content.decode()
     first = Report.objects.get()
     officer.post("/county/report/", {**DAYS, "source": str(first.pk)})
@@ -103,7 +103,7 @@ def test_a_town_gets_the_pictures_of_the_countys_template(
     town: Township, settings: Settings, tmp_path: Path
 ) -> None:
     settings.MEDIA_ROOT = tmp_path
-    file = SimpleUploadedFile("模板.docx", last_years())
+    file = SimpleUploadedFile("模板.docx", last_years_report())
     client_for(Role.COUNTY, town).post("/county/rules/", {"file": file})
     clerk = client_for(Role.CLERK, town)
     clerk.post("/report/new/", {"source": Template.objects.get().pk, **TIMES})

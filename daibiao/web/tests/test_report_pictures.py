@@ -11,11 +11,8 @@ from zipfile import ZipFile
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
-from PIL import Image
 from pytest_django import Settings
 
-from daibiao.documents.docx import write as as_word
-from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, line
 from daibiao.documents.reader import parse_document
 from daibiao.ops.archive import iter_documents
 from daibiao.people.models import Role
@@ -23,6 +20,7 @@ from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
+from daibiao.web.tests.past_reports import a_photo, last_years_report
 from daibiao.web.tests.reporting import TIMES
 from tests.support.builders import a_township, an_account
 from tests.support.html import unindented
@@ -36,30 +34,9 @@ def _uploads(settings: Settings, tmp_path: Path) -> None:
     settings.MEDIA_ROOT = tmp_path
 
 
-def a_photo(colour: str) -> Run:
-    made = BytesIO()
-    Image.new("RGB", (60, 40), colour).save(made, "JPEG")
-    return Run("（图略）", picture=Picture(made.getvalue(), 90, 60))
-
-
-def last_years() -> bytes:
-    noted: Line = (Run("组织培训9场次"), Run("", note=line("组织培训XX场次。")), Run("。"))
-    side_by_side = ((a_photo("red"),), (a_photo("blue"),))
-    paper = Paper(
-        line("青山镇2024年人大工作报告"),
-        (
-            Block(Kind.BODY, noted),
-            Block(Kind.PICTURE, (a_photo("green"),)),
-            Block(Kind.CAPTION, line("图1　代表学习")),
-            Block(Kind.TABLE, rows=(side_by_side, (line("视察水渠"), line("走访选民")))),
-        ),
-    )
-    return as_word(paper)
-
-
 @pytest.fixture
 def report(clerk: Client) -> Report:
-    file = SimpleUploadedFile("去年.docx", last_years())
+    file = SimpleUploadedFile("去年.docx", last_years_report())
     clerk.post("/report/new/", {"source": "file", "file": file, **TIMES})
     return Report.objects.get()
 

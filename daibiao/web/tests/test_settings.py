@@ -13,6 +13,7 @@ from daibiao.places.models import District, Holiday, LocalValue, ReportYear, Tow
 from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.places.queries import parameter
 from daibiao.web.desk.settings.sections import SECTIONS
+from daibiao.web.tests.settings_pages import logged_in, text_of, version_seen
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 pytestmark = pytest.mark.django_db
@@ -28,23 +29,9 @@ def town() -> Township:
     return a_township(county=a_county())
 
 
-def logged_in(role: Role, town: Township) -> Client:
-    client = Client()
-    client.force_login(an_account(role, town))
-    return client
-
-
 @pytest.fixture
 def clerk(town: Township) -> Client:
     return logged_in(Role.CLERK, town)
-
-
-def seen_in(client: Client, address: str) -> str:
-    return str(client.get(address).context["seen"])
-
-
-def text_of(answer: object) -> str:
-    return answer.content.decode()  # type: ignore[attr-defined,no-any-return]
 
 
 def test_settings_overview_lists_missing_values(clerk: Client) -> None:
@@ -66,7 +53,7 @@ def test_a_village_is_added_renamed_and_merged_away(clerk: Client, town: Townshi
     here = f"/settings/villages/{row.pk}/"
     answer = clerk.post(
         here,
-        {"name": "石沟新村", "retired_on": "2025年3月1日", "seen": seen_in(clerk, here)},
+        {"name": "石沟新村", "retired_on": "2025年3月1日", "seen": version_seen(clerk, here)},
         follow=True,
     )
     row.refresh_from_db()
@@ -93,7 +80,7 @@ def test_the_same_name_twice_is_refused_in_words(clerk: Client) -> None:
 
 def test_concurrent_settings_edit_shows_a_conflict(clerk: Client, town: Township) -> None:
     here = f"/settings/villages/{Village.objects.first().pk}/"  # type: ignore[union-attr]
-    seen = seen_in(clerk, here)
+    seen = version_seen(clerk, here)
     other = logged_in(Role.PRESIDIUM, town)
     other.post(here, {"name": "柳湾新村", "seen": seen})
     answer = clerk.post(here, {"name": "柳湾老村", "seen": seen})
@@ -141,7 +128,7 @@ def test_a_row_of_another_town_is_not_found(clerk: Client) -> None:
 
 def test_town_details_are_saved(clerk: Client, town: Township) -> None:
     form_data = {"name": "青山镇", "kind": "town", "population": "31500"}
-    clerk.post("/settings/town/", {**form_data, "seen": seen_in(clerk, "/settings/town/")})
+    clerk.post("/settings/town/", {**form_data, "seen": version_seen(clerk, "/settings/town/")})
     town.refresh_from_db()
     assert town.population == 31_500
     assert "66 名" in text_of(clerk.get("/settings/town/"))
@@ -187,7 +174,7 @@ def test_parameter_value_can_be_withdrawn(clerk: Client, town: Township) -> None
     )
     row = set_parameter(place=town, wanted=wanted, by=OPERATOR)
     clerk.post(
-        FEEDBACK_DAYS_URL, {"withdraw": str(row.pk), "seen": seen_in(clerk, FEEDBACK_DAYS_URL)}
+        FEEDBACK_DAYS_URL, {"withdraw": str(row.pk), "seen": version_seen(clerk, FEEDBACK_DAYS_URL)}
     )
     row.refresh_from_db()
     assert row.withdrawn
@@ -236,7 +223,7 @@ def test_standard_can_start_from_a_template(clerk: Client, town: Township) -> No
     clerk.post("/settings/standards/new/", {"name": "十有", "items": "设施：桌椅\n簿册：接待簿"})
     standard = HomeStandard.objects.get(township=town)
     here = f"/settings/standards/{standard.pk}/"
-    form = {"name": "十有", "items": "设施：桌椅", "seen": seen_in(clerk, here)}
+    form = {"name": "十有", "items": "设施：桌椅", "seen": version_seen(clerk, here)}
     clerk.post(here, form)
     assert [item.required for item in standard.items.order_by("pk")] == [True, False]
 

@@ -35,7 +35,7 @@ from daibiao.money.actions import create_payment_list
 from daibiao.money.models import Subsidy
 from daibiao.places.parameter_values import ParameterInput, set_parameter
 from daibiao.supervision.models import LivelihoodProject
-from daibiao.web.tests.test_meeting import MORNING, Day, response_bytes
+from daibiao.web.tests.meeting_day import MORNING, MeetingDay, response_bytes
 from tests.support.builders import OPERATOR
 from tests.support.first_session import hold_session, prepare_session
 
@@ -44,7 +44,7 @@ FIRST = date(2026, 1, 20)
 SECOND = date(2026, 1, 21)
 
 
-class Clerk(Day):
+class Clerk(MeetingDay):
     def get(self, path: str) -> str:
         return self.client.get(f"/meetings/{self.event.pk}/{path}").content.decode()
 

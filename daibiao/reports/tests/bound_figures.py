@@ -1,0 +1,19 @@
+"""List the figures that the numbers of a text are bound to."""
+
+from __future__ import annotations
+
+from daibiao.prose.quantities.slots import find_slots
+from daibiao.reports.renewing.binding.binder import bind
+from daibiao.reports.renewing.tables.doubts import doubts_in_tables
+from daibiao.reports.renewing.tables.numbers import with_cells
+from daibiao.reports.tests.word_table_samples import NAMES, TITLE
+
+
+def bound_figures(passage: str) -> list[str | None]:
+    """The figure of each number, in the order of the text."""
+    text = TITLE + passage
+    slots = find_slots(text)
+    bindings = with_cells(text, bind(text, slots, NAMES), NAMES)
+    doubts = doubts_in_tables(text, bindings, NAMES)
+    ordered = sorted(bindings, key=lambda binding: binding.slot.start)
+    return [None if binding.slot.start in doubts else binding.figure for binding in ordered]

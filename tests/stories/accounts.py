@@ -1,0 +1,11 @@
+"""Let another user take over the browser."""
+
+from __future__ import annotations
+
+from tests.stories.conftest import Desk
+
+
+def switch_user(desk: Desk, login: str) -> None:
+    desk.forget_login()
+    desk.open("/login/")
+    desk.log_in(login)
