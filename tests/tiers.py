@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import os
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import Path
 from unittest.mock import patch
@@ -120,7 +120,7 @@ def needs_of(item: pytest.Item) -> set[str]:
 
 def long_files_first(items: list[pytest.Item]) -> list[pytest.Item]:
     """Move long files to the front, so that no worker ends alone. The rest keep their order."""
-    seconds: Counter[Path] = Counter()
+    seconds: defaultdict[Path, float] = defaultdict(float)
     for item in items:
         usual = DATABASE_TEST_SECONDS * uses_database(item)
         seconds[item.path] += SLOW_TEST_SECONDS if is_slow(item) else usual

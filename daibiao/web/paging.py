@@ -8,7 +8,7 @@ from django.http import HttpRequest
 MAX_DIGITS = 9  # checked before the parameter is converted to int
 
 
-class Page(paginator.Page):
+class Page(paginator.Page):  # type: ignore[type-arg]  # generic only in the stubs
     """A page of row positions. The view loads its own rows with `rows[page.bounds]`."""
 
     query = ""  # the other parameters of the address, to be kept

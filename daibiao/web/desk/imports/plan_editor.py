@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
-from dataclasses import replace
 from functools import partial
 from http import HTTPStatus
 from typing import Any
@@ -185,6 +184,7 @@ def _context(job: ImportJob, overlay: Overlay, table: int, page: Page) -> dict[s
     results = list(
         job.sheets.filter(round=job.round, file=sheet.file, sheet=sheet.sheet, table=table)
     )
+    page.query = f"table={table}"
     rows = list(overlay.rows(page.bounds))
     _add_results(job, results, rows, by_row=not overlay.sideways)
     return {
@@ -195,7 +195,7 @@ def _context(job: ImportJob, overlay: Overlay, table: int, page: Page) -> dict[s
         "tables": sheet.tables,
         "results": results,
         "rows": rows,
-        "page": replace(page, query=f"table={table}"),
+        "page": page,
         "here": f"?table={table}&page={page.number}",
         "first_column": column_letter(plan.first_column - 1),
         "last_column": column_letter(plan.last_column - 1) if plan.last_column else "",
