@@ -105,6 +105,7 @@ def test_an_inspection_report_quotes_what_was_noted(clerk: Client, town: Townshi
         f"/report/material/inspections/{row.pk}/",
         {"note-problems": "水压不足\n水表老化", "note-proposals": "更换水泵"},
     )
+    assert f'value="inspections:{row.pk}"' in clerk.get("/report/new/?year=2025").content.decode()
     clerk.post(
         "/report/new/",
         {"source": "inspection", "span": "office", "record": f"inspections:{row.pk}"},

@@ -220,7 +220,7 @@ def list_sent_rows(request: HttpRequest, pk: int, slug: str) -> HttpResponse:
     context = {
         "here": office,
         "taken": received,
-        "book": register,
+        "register": register,
         "rows": list(register.rows.values())[page.bounds],
         "page": page,
     }

@@ -37,7 +37,7 @@ def export_rows(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
         return _workbook(desk, register, query, keys)
     context = {
         "desk": desk,
-        "book": register,
+        "register": register,
         "wanted": query,
         "rows": len(keys),
         "by_year": bool(year_path(register)),
@@ -62,7 +62,7 @@ def run_bulk_action(request: HttpRequest, slug: str) -> HttpResponse | FileRespo
         return _void(request, desk, register, query, keys)
     context = {
         "desk": desk,
-        "book": register,
+        "register": register,
         "wanted": query,
         "keys": keys,
         "rows": len(keys),

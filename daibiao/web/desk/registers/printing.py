@@ -45,7 +45,7 @@ def print_register(request: HttpRequest, slug: str) -> HttpResponse | FileRespon
     context = {
         "desk": desk,
         "may_open": may_unmask(desk, slug),
-        "book": register,
+        "register": register,
         "wanted": query,
         "rows": len(keys),
         "most": MAX_PRINTED_ROWS,

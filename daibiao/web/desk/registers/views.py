@@ -181,7 +181,7 @@ def _context(
     columns = chosen_columns(definition, request)
     return {
         "desk": desk,
-        "book": definition,
+        "register": definition,
         "wanted": query,
         "listed": listed,
         "page": listed.page,
@@ -234,7 +234,7 @@ def review_suggestion_topics(request: HttpRequest) -> HttpResponse:
     ]
     context = {
         "desk": desk,
-        "book": REGISTER,
+        "register": REGISTER,
         "rows": rows,
         "unconfirmed": sum(not row.topic for row in suggestions),
         "topics": SuggestionTopic.choices,

@@ -142,7 +142,7 @@ def _page(
 ) -> HttpResponse:
     context = {
         "desk": desk,
-        "book": entry.register,
+        "register": entry.register,
         "row": entry.row,
         "event": entry.shared,
         "is_closed": is_closed(entry.shared),

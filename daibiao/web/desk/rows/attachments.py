@@ -138,7 +138,7 @@ def _page(
     index = next(at for at, attachment in enumerate(files.all) if attachment.pk == file)
     context = {
         "desk": desk,
-        "book": entry.register,
+        "register": entry.register,
         "row": entry.row,
         "title": title_of(entry),
         "files": files,

@@ -74,7 +74,7 @@ def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     today = timezone.localdate()
     context = {
         "desk": desk,
-        "book": entry.register,
+        "register": entry.register,
         "row": entry.row,
         "title": title_of(entry) if desk.may_write else mask_phones(title_of(entry)),
         "filled": [cell for cell in cells if cell.words],

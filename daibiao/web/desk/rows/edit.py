@@ -254,7 +254,7 @@ def show_figure_impact(request: HttpRequest, slug: str) -> HttpResponse:
         matter = replace(matter, register=slug, row=entry.row.pk)
     context = {
         "desk": desk,
-        "book": register,
+        "register": register,
         "moves": moves,
         "alike": alike,
         "warning": warning,
@@ -287,7 +287,7 @@ def void_or_restore_row(request: HttpRequest, slug: str, pk: int) -> HttpRespons
     _, shares = figures_counting(entry, desk)
     context = {
         "desk": desk,
-        "book": entry.register,
+        "register": entry.register,
         "row": entry.row,
         "title": title_of(entry),
         "is_void": is_void,

@@ -185,7 +185,7 @@ def render_form(
         "shown": shown,
         # Posted input takes precedence over the browser's draft.
         "came_back": shown.came_back or request.method == "POST",
-        "book": shown.register,
+        "register": shown.register,
         "row": shown.register_row.row if shown.register_row else None,
         "is_happening": bool(shown.register.event_kind),
         "has_come": shown.register_row is not None

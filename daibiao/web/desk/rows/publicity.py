@@ -118,7 +118,7 @@ def edit_consent(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     parts = publishable_parts(entry)
     context = {
         "desk": desk,
-        "book": entry.register,
+        "register": entry.register,
         "row": entry.row,
         "title": title_of(entry),
         "showables": parts,

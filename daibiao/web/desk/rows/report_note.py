@@ -57,7 +57,7 @@ def save_report_note(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
             return redirect("row", slug, pk)
     except Refused as error:
         form.add_error("outcome", str(error))
-    context = {"desk": desk, "book": entry.register, "row": entry.row, "report_note": form}
+    context = {"desk": desk, "register": entry.register, "row": entry.row, "report_note": form}
     context |= {"title": "写进报告", "part": "desk/report/material_card.html"}
     return render(
         request, "desk/report/drawer_page.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY

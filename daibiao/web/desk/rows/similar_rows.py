@@ -23,7 +23,7 @@ def list_similar_rows(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         raise Http404
     context = {
         "desk": desk,
-        "book": entry.register,
+        "register": entry.register,
         "row": entry.row,
         "title": title_of(entry),
         "same": find_similar(query_for(entry.row)),
@@ -41,5 +41,5 @@ def list_duplicates(request: HttpRequest, slug: str) -> HttpResponse:
     desk, register = get_desk(request), get_register(slug)
     if slug not in TABLES:
         raise Http404
-    context = {"desk": desk, "book": register, "pairs": find_duplicates(desk.town, slug)}
+    context = {"desk": desk, "register": register, "pairs": find_duplicates(desk.town, slug)}
     return render(request, "desk/rows/similar_pairs.html", context)

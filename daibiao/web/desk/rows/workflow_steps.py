@@ -123,7 +123,7 @@ def handle_custom_step(
         return back
     context = {
         "desk": desk,
-        "book": entry.register,
+        "register": entry.register,
         "row": entry.row,
         "title": title_of(entry),
         "step": chosen,
@@ -286,7 +286,7 @@ def _page(
     ]
     context: dict[str, Any] = {
         "desk": desk,
-        "book": entry.register,
+        "register": entry.register,
         "row": entry.row,
         "title": title_of(entry),
         "asked": shown_step,

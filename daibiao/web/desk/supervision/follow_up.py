@@ -49,7 +49,7 @@ def manage_follow_ups(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     rows = follow_ups(entry)
     context = {
         "desk": desk,
-        "book": register_row.register,
+        "register": register_row.register,
         "row": register_row.row,
         "title": title_of(register_row),
         "name": NAMES[slug],
