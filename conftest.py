@@ -67,7 +67,7 @@ def load_hypothesis_profiles(*, nightly: bool) -> None:
 
 
 @pytest.fixture(scope="module")
-def kept_by_the_file(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Iterator[None]:
+def module_transaction(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Iterator[None]:
     """Wrap a module in a transaction, so that its tests share what its fixtures write."""
     with django_db_blocker.unblock(), transaction.atomic():
         yield
@@ -146,7 +146,7 @@ def reset_by_copying(name: str) -> AbstractContextManager[object]:
 
 
 @pytest.fixture(scope="session", autouse=True)
-def one_key_of_numbers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+def fixed_id_number_key(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
     """Use one identity-number key in all processes, because they share cached databases."""
     from daibiao.lib.encryption import SECRET, Key  # noqa: PLC0415 - most tests need no cryptography
     from daibiao.registers.id_keys import KeyRing, save_key_ring  # noqa: PLC0415 - as above

@@ -46,7 +46,7 @@ def own_folders(settings: Settings, tmp_path: Path) -> None:
 
 
 @pytest.fixture(scope="module")
-def office(kept_by_the_file: None) -> TwoTowns:
+def office(module_transaction: None) -> TwoTowns:
     """Made once; what a test changes in it is taken back after the test."""
     office = TwoTowns()
     for role in INSIDE:
