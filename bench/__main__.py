@@ -17,6 +17,7 @@ BENCHMARKS = {
     "drafting": ("the page of figures", ""),
     "session_kit": ("python-docx", ""),
     "writers": ("Django's default SQLite settings", ""),
+    "shortcuts": ("Django without them", ""),
 }
 
 

@@ -183,7 +183,7 @@ NO_PAGE = frozenset(
         "meeting-money-sign",
         "meeting-hall",  # of one size and one look: test_one_session.py
         "public-photo",
-        "screen",  # of one size and one look: test_the_screen.py
+        "screen",  # of one size and one look: test_hall_screen.py
         "evidence",
         "dossier-export",
         "calendar-feed",
@@ -196,7 +196,7 @@ NO_PAGE = frozenset(
         "handover-file",
         "home-notice",
         "home-board-picture",
-        # behind the doors of deputies and units: test_pages_of_papers.py
+        # behind the doors of deputies and units: test_suggestion_pages.py
         "my-home",
         "my-facts",
         "my-entry",
