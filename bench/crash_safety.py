@@ -1,9 +1,9 @@
-"""A thousand villagers' words while the server is killed: all that was acknowledged is there, once.
+"""Check that no acknowledged submission is lost or duplicated when the server is killed.
 
     python bench/crash_safety.py [--words 1000] [--clients 50] [--kills 3]
 
 Starts `daibiao serve` in a folder of its own, kills it with -9 and starts it again. Every tenth
-word brings a photograph. Prints what was sent, acknowledged and found.
+submission brings a photograph. Prints what was sent, acknowledged and found.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Drafting and steering the demo town's speech, each request beside one for the page of figures.
+"""Time the requests that draft and edit the demo town's speech, against the figures page.
 
     python bench/drafting.py [--times 9]
 

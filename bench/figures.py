@@ -1,4 +1,4 @@
-"""All figures of one town-year beside bare SQL of the same counts, in the same run.
+"""Time all figures of one town and year against bare SQL for the same counts.
 
     python bench/figures.py [--rows 10000 1000000] [--towns 1] [--times 5]
 

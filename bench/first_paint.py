@@ -1,7 +1,7 @@
-"""How soon a page of the desk is seen and answers, in Chromium slowed down four times.
+"""Time an office page's first paint and response in Chromium, throttled four times.
 
 "work" is what the page itself took of the processor until it was loaded. On a busy machine the
-clock tells of the other programs: then the work is judged in place of the paint.
+wall time reflects other programs, so the work is judged in place of the paint.
 
 python -m bench.first_paint http://127.0.0.1:8000 maxiaoyun PASSWORD
 """

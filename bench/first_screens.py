@@ -1,4 +1,4 @@
-"""Processor time of each role's first screen beside a list page, at 10,000 matters.
+"""Measure the processor time of each role's first screen against a list page, at 10,000 matters.
 
 python bench/first_screens.py [--open 200]
 """

@@ -1,4 +1,6 @@
-"""django-import-export on the same opinions: `python bench/import_peer.py WAY FILE`.
+"""Import the benchmark's opinions with django-import-export, for comparison.
+
+    python bench/import_peer.py WAY FILE
 
 It is given every help: a clean sheet (fields as headings, dates as dates, codes as words), related
 rows that are all known and cached, bulk writing, no diffs, one transaction.

@@ -1,4 +1,4 @@
-"""One way of reading a workbook of opinions, in a process of its own.
+"""Time one way of reading a workbook of opinions, in a process of its own.
 
     python bench/import_stage.py WAY FILE
 

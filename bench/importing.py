@@ -1,4 +1,4 @@
-"""Import of a year's opinions beside calamine alone and django-import-export, in the same run.
+"""Time the import of a year's opinions against calamine alone and django-import-export.
 
     python bench/importing.py [--rows 50000 200000] [--times 3] [--rival bare checked]
 

@@ -1,4 +1,4 @@
-"""A register's list and its search at 10,000 and 1,000,000 rows, beside the bare SQL of each page.
+"""Time a register's list and search at 10,000 and 1,000,000 rows, against each page's bare SQL.
 
     python bench/lists.py [--rows 10000 1000000] [--times 20]
 
@@ -7,7 +7,7 @@ a hundredth as many trainings, and as many photographs. Above 20,000 the rows ar
 rare word. Every page is
 asked for through the whole program (session, account, queries, template), the bare SQL are the very
 statements of that page, run again without Django. Processor time beside the clock: a machine that
-is shared tells the latter only of its neighbours. SQLite in a folder of its own, or the empty
+is shared distorts the clock with its other work. SQLite in a folder of its own, or the empty
 database that DATABASE_URL names.
 """
 

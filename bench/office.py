@@ -1,4 +1,4 @@
-"""A full office: twenty clients at once ask for figures, save forms, and read lists.
+"""Load test: twenty concurrent clients request figures, save forms and read lists.
 
     nice python bench/office.py [--rows 10000] [--clients 20] [--seconds 10]
 

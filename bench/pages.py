@@ -1,4 +1,4 @@
-"""The pages of a clerk's day, p50 and p95: on the demo county and in a town of many opinions.
+"""Time a clerk's everyday pages (p50 and p95), on the demo county and in a large town.
 
     python bench/pages.py [--rows 100000] [--times 30]
 

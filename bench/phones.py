@@ -1,4 +1,4 @@
-"""What a page weighs on a telephone and how soon it is seen, at the speed of 2G and 3G.
+"""Measure a page's size and time to first paint on a phone, at 2G and 3G speeds.
 
     python -m bench.phones http://127.0.0.1:8000 TOKEN [LOGIN PASSWORD]
 

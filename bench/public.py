@@ -1,9 +1,9 @@
-"""What a page behind a code costs: processor time of the server, and bytes of the first view.
+"""Measure the public pages behind a QR code: server processor time and bytes of the first view.
 
     python bench/public.py [--times 20]
 
 Starts `daibiao serve` with one home in a folder of its own and reads the time of its processes from
-/proc (Linux). The photograph is noise of twelve million points, the worst that a telephone sends.
+/proc (Linux). The photograph is noise of twelve million pixels, the worst that a phone sends.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
-"""The annual report of the story town: what each step takes, and the whole command from cold.
+"""Time each step of the demo town's annual report, and the whole command from a cold start.
 
     python bench/report.py TEMPLATE [--times 20]
 
-TEMPLATE is a past report (.txt or .docx). The story county is built into a folder of its own.
+TEMPLATE is a past report (.txt or .docx). The demo county is built into a folder of its own.
 "first" is the first time in the process.
 """
 

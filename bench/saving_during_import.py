@@ -1,4 +1,4 @@
-"""Eight clerks go on saving while a large book is imported: how long does the slowest save take?
+"""Measure the slowest save of eight concurrent clerks while a large workbook is imported.
 
 python bench/saving_during_import.py [--rows 100000] [--clerks 8]
 """

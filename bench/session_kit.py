@@ -1,4 +1,4 @@
-"""Every paper of a two-day first session of 65 deputies, beside python-docx writing the same text.
+"""Time all papers of a two-day session of 65 deputies, against python-docx on the same text.
 
     python bench/session_kit.py [--times 5]
 

@@ -1,4 +1,4 @@
-"""The two shortcuts around Django, each beside Django's own way, in processor time.
+"""Measure the two optimisations that bypass Django against Django's own code.
 
 python bench/shortcuts.py [--rows 10000] [--times 5]
 

@@ -1,4 +1,4 @@
-"""Rows for the benchmarks: the books of one town's year, as many lines as asked."""
+"""Fill one town's registers with a given number of rows for a year, for the benchmarks."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The settings and addresses of the program with Django's own admin beside it, for one book."""
+"""Benchmark settings that add Django's admin, to compare it with the product's list page."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Every address of the program, and `/admin/` with the opinions as an office would list them."""
+"""Benchmark URLconf: the product's URLs, and `/admin/` with a list of opinions."""
 
 from __future__ import annotations
 

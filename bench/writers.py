@@ -1,9 +1,9 @@
-"""Sixteen processes write at once: the product's SQLite settings beside Django's own.
+"""Compare the product's SQLite settings with Django's defaults under sixteen concurrent writers.
 
     python bench/writers.py [--writers 16] [--each 300]
 
 Each transaction reads a row, adds one and changes the first: the pattern that locks. Prints the
-transactions per second and how many were told "database is locked".
+transactions per second and how many failed with "database is locked".
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""What a WSGI server loads: `daibiao serve` does, and any other may."""
+"""The WSGI application, loaded by `daibiao serve` or any other WSGI server."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Every page of a running demo in every look, with an index: `script/pictures --book`."""
+"""Screenshot every page of a running demo in every look, with an index.
+
+Run it with `script/pictures --book`.
+"""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""Consent to publish a photograph, a telephone number or an opinion."""
+"""Consent to publish a photograph, a phone number or an opinion."""

@@ -45,9 +45,6 @@ ACTIVITY_TITLES = {
 HALL = "镇中学礼堂"
 
 
-# Demo campaigns, documents from higher bodies and the homes' budgets.
-
-
 def generate_campaigns(builder: DemoBuilder, year: int) -> None:
     """Create campaigns that start in `year` and run for several years."""
     rows = [
@@ -97,9 +94,6 @@ def generate_budget(builder: DemoBuilder, year: int) -> None:
         for home in builder.built_homes(day)
     ]
     record_all(rows=rows, township=builder.town.pk, by=builder.by)
-
-
-# Demo trainings, inspections and activities. Rows in two registers share one event.
 
 
 def generate_activities(builder: DemoBuilder, year: int, scale: Scale) -> None:

@@ -51,7 +51,7 @@ SUPPORT = (
 )
 
 
-# What was voted at a session, so that its own page has something to show.
+# Votes at sessions.
 
 
 def generate_votes(
@@ -101,7 +101,7 @@ def generate_votes(
         record_all(rows=rows, township=builder.town.pk, by=builder.by)
 
 
-# Sessions with their rolls, presidium meetings, reports to voters, the Party's support.
+# Sessions, presidium meetings, reports to voters and Party support.
 
 
 def generate_congress(builder: DemoBuilder, year: int, scale: Scale) -> None:

@@ -67,7 +67,7 @@ TEMPLATE = """XX镇人大主席团XXXX年上半年工作小结
 下半年，继续办好代表建议，督促还没有办结的事项。"""
 
 
-# Two notices of the county: one that every town knows, one that some have still to read.
+# County notices.
 
 
 def generate_notices(county: County) -> None:
@@ -112,7 +112,7 @@ def _clerk(town: Township) -> Author:
     return Author(name=name, townships=frozenset({town.pk}))
 
 
-# Demo submissions by USB stick: two from the story town, one from each offline town.
+# Submission files: two from the main town, one from each offline town.
 
 
 def generate_submissions(builder: DemoBuilder, year: int) -> None:
@@ -152,10 +152,8 @@ def generate_offline_submissions(county: County, year: int) -> None:
             accept_key(sender=sender, heard=sender.fingerprint, by=OFFICER)
 
 
-# What the county has set: a number for all, one that towns may change, a standard, a template.
-
-
 def generate_county_rules(county: County, year: int) -> None:
+    """Set the county's rules: a fixed and an overridable parameter, a standard and a template."""
     since = demo_date(year, 1, 1)
     for code, value, is_fixed in NUMBERS:
         wanted = ParameterInput(

@@ -176,9 +176,6 @@ def add_mandate_change(builder: DemoBuilder, year: int) -> None:
     save(row=joined, township=builder.town.pk, by=builder.by)
 
 
-# Demo awards, and two deputies' objections to their dossiers.
-
-
 def generate_awards(builder: DemoBuilder, year: int) -> None:
     """Create the year's awards, rotating through the roster."""
     deputies = builder.deputies_on(demo_date(year, 1, 1))

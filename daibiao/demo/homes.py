@@ -171,10 +171,8 @@ def generate_receptions(builder: DemoBuilder, opinions: Sequence[Opinion]) -> No
     record_receptions(days=days, township=builder.town.pk, by=builder.by)
 
 
-# The rules of the homes, the rota of the coming months, a board that was printed in spring.
-
-
 def generate_walls(builder: DemoBuilder, year: int) -> None:
+    """Create the house rules, the coming months' rota and a board printed in spring."""
     add_house_rules(builder, year)
     add_rota(builder, year)
     add_merged_home(builder)

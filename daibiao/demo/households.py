@@ -156,9 +156,6 @@ def _build_measure(plan: AssistancePlan, year: int, index: int, text: str) -> Pl
     return PlanMeasure(plan=plan, text=text, due_on=demo_date(year, 11, 30), done_on=done)
 
 
-# Demo village plans and industry leaders.
-
-
 def generate_village_plans(builder: DemoBuilder, year: int) -> None:
     here = {person.village_id: person for person in builder.deputies_on(demo_date(year, 3, 1))}
     plans = []

@@ -273,7 +273,7 @@ def _set_follow_up(dispute: Dispute, settled: date, number: int) -> None:
         dispute.confirmation = Confirmation.WANTED
 
 
-# Put the story town's newest suggestions into every handling state.
+# Handling states of the main town's newest suggestions.
 
 
 def generate_handling_states(builder: DemoBuilder, year: int) -> None:

@@ -92,9 +92,6 @@ def build_county_workbook() -> bytes:
     return write(SheetTable(tab="附表1", title=title, lines=lines, columns=columns, rows=rows))
 
 
-# The story town has published a short report for everybody; its numbers are its registers' own.
-
-
 def generate_published_report(builder: DemoBuilder, year: int) -> None:
     """Sign off a short half-year report and publish it on the homes' public pages."""
     report_year, today = shifted_year(year), demo_date(year, *CLOSING)

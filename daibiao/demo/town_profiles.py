@@ -6,10 +6,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, fields, replace
 from random import Random
 
-SHARE = (0.08, 0.3)  # what happens in a neighbouring town, as a share of the story town
-
-
-# How much happens in a town in a year.
+SHARE = (0.08, 0.3)  # what happens in a neighbouring town, as a share of the main town
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -93,9 +90,6 @@ SMALLER = Size(
     city_seats=1,
     outside=2,
 )
-
-
-# The other towns of the county: large and small, tidy and untidy, early and late.
 
 
 @dataclass(frozen=True, kw_only=True)

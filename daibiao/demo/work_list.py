@@ -121,10 +121,8 @@ def _build_planned_event(builder: DemoBuilder, kind: EventKind, title: str, day:
     )
 
 
-# A demo digest, a reminder to a late unit, and a disabled message channel.
-
-
 def generate_reminders(town: Township, year: int, *, by: Author) -> None:
+    """Create a digest, a reminder to a late unit, and a disabled message channel."""
     today = demo_date(year, 11, 20)
     send_digest(town, today)
     late = [due for due in dues_on(town, today) if due.kind == REPLY and due.row]

@@ -118,7 +118,7 @@ def _digits_of(families: list[str], installed: set[str]) -> list[Json]:
     return [{"name": "FandolSong", "covers": "latin-in-cjk"}] if is_needed else []
 
 
-# Characters that no font of this machine has: on paper they would be empty boxes.
+# Font coverage: a character that no installed font has would print as an empty box.
 
 
 def missing_glyphs(words: str) -> list[str]:

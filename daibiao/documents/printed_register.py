@@ -42,9 +42,6 @@ DATE = "日期"
 BLANKS = {True: "　　　年　　月　　日", False: ""}
 
 
-# A register as a printable table, laid out like the county's forms.
-
-
 @dataclass(frozen=True, kw_only=True)
 class PrintedColumn:
     """A column. `is_key` columns are repeated when a wide register needs several tables."""

@@ -42,9 +42,6 @@ _NOTES = ("footnotes", "endnotes")
 _PLAIN_ZIP = "这是压缩包，不是 Word 文件。请先解压，再选择里面的 .docx 或 .txt 文件。"
 
 
-# The text of a Word file's headers and footers, without page numbers.
-
-
 def margin_omissions(part: Node) -> Iterator[Omission]:
     """Yield one omission per paragraph with text; compatibility fallbacks give duplicates."""
     for paragraph in (each for each in part.iter() if local_name(each) == "p"):
@@ -79,9 +76,6 @@ def _own_nodes(node: Node) -> Iterator[Node]:
         elif local_name(each) not in {"p", "pPr"}:
             yield each
             yield from _own_nodes(each)
-
-
-# The words of a Word file, read straight from its parts; nothing in it is trusted.
 
 
 def docx_lines(data: bytes) -> tuple[list[str], InsetCollector]:

@@ -25,10 +25,8 @@ _BLANK = "\u3000"
 _COPIES = "抄送："
 
 
-# 版头 for Word: the red mark, the document number, the red rule.
-
-
 def build_header(content: Header | None) -> Iterator[Element]:
+    """Build the letterhead (版头): the red mark, the document number and the red rule."""
     if content is None:
         return
     yield _mark(content.mark)
@@ -78,9 +76,6 @@ def _with_signer(content: Header) -> list[Element]:
         *(run(piece, page_standard.BODY_FONT) for piece in label),
         run(Run(content.signer), page_standard.KAI_FONT),
     ]
-
-
-# 版记 for Word: who gets copies, who printed it and when, at the foot of the last page.
 
 
 def build_imprint(content: Imprint | None) -> Iterator[Element]:

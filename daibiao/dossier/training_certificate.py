@@ -1,4 +1,4 @@
-"""学时证明: the trainings that one deputy attended, with their hours."""
+"""Build a deputy's training certificate (学时证明): the trainings attended, with their hours."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Building blocks shared by notices and forms: dates, candidates, tables and blanks."""
+"""Building blocks shared by notices and forms: dates, candidates, tables and fill-in spaces."""
 
 from __future__ import annotations
 

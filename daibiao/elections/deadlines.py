@@ -31,7 +31,7 @@ NOTICE_DAYS = "session.notice_days"
 REGISTER_SLUG = "sessions"  # elections have no register, so they are listed with sessions
 
 
-# What is still missing after the day of the vote: counts, declarations, further rounds.
+# Steps outstanding after election day: counts, declarations and further rounds.
 
 
 @dataclass(frozen=True)
@@ -108,7 +108,7 @@ def format_districts(contests: list[Contest]) -> str:
     return f"第{numbers}{suffix}选区"
 
 
-# Election deadlines for the work list: dated steps and undecided objections.
+# Work list items.
 
 
 def due(township: Township, today: date) -> list[Due]:

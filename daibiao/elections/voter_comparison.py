@@ -14,9 +14,6 @@ from daibiao.elections.rules.days import latest_birth
 Key = Callable[["ListedVoter"], Hashable]
 
 
-# Compare a voter list with an earlier one: who is new, gone or has moved.
-
-
 @dataclass(frozen=True, slots=True)
 class ListedVoter:
     """The fields of a voter that two lists are compared on."""

@@ -1,4 +1,4 @@
-"""An event is planned until its day; saving it from that day on marks it as held."""
+"""Update an event's standing on save: planned before its day, held from that day on."""
 
 from __future__ import annotations
 

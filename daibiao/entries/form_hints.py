@@ -24,7 +24,7 @@ MIN_TEXT_LENGTH = 4  # characters: 路灯不亮 is a matter
 DISPUTES = "disputes"  # titled only by village, where two on one day are common
 
 
-# Find a stored row that resembles the one being typed. It gives a hint, never a refusal.
+# Similar stored rows. They give a hint, never a refusal.
 
 
 def find_similar_row(form: SubmittedForm, known: TownLookups) -> Any:

@@ -1,4 +1,4 @@
-"""Mirror an event that belongs in two registers: 培训 and 视察调研 are also 代表活动."""
+"""Mirror trainings (培训) and inspections (视察调研) in the register of activities (代表活动)."""
 
 from __future__ import annotations
 

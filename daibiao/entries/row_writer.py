@@ -30,7 +30,7 @@ from daibiao.registers.standing import Standing
 PERSON_PREFIX = "person__"
 
 
-# Set parsed form values on a row, with the values that its register derives from them.
+# Setting parsed form values on a row, with the values derived from them.
 
 
 def own_form_fields(entry: RegisterRow, values: dict[str, Any]) -> list[FormField]:
@@ -149,7 +149,7 @@ def _assign_number(entry: RegisterRow) -> None:
         Township.objects.select_for_update(no_key=True).get(pk=entry.township.pk)
 
 
-# Start a new row from a form, reusing a person who is already in the roster.
+# New rows; a person who is already in the roster is reused.
 
 
 def build_new_row(slug: str, typed: ParsedForm, known: TownLookups) -> RegisterRow:

@@ -1,4 +1,4 @@
-"""An event is planned until its day has come."""
+"""Derive an event's standing from its date: a future event counts as planned."""
 
 from __future__ import annotations
 

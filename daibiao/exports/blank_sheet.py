@@ -51,9 +51,6 @@ INPUT_HINTS: dict[Kind, str] = {
 }
 
 
-# The empty sheet of a register: headings, what to write in them, lists to pick from, an example.
-
-
 @dataclass(frozen=True)
 class DropdownChoices:
     """A town's dropdown lists, each queried at most once, on first use."""

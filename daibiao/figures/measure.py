@@ -91,9 +91,6 @@ def person_keys(first: str, others: ManyToManyField[Any, Any]) -> Func:
     return _StrictConcat(led_by, also, output_field=KeyListField())
 
 
-# How rows become a number: counted, added up, or counted once per thing.
-
-
 class Aggregation(Enum):
     COUNT = "count"
     SUM = "sum"

@@ -1,7 +1,7 @@
 """Detect phone audio formats by signature, and WebM track types by structure.
 
-A file is a tree of elements, each with an ID, a length and content (RFC 8794). Chromium writes the
-tracks before the first audio data.
+Recordings are stored unchanged. A WebM file is a tree of elements, each with an ID, a length and
+content (RFC 8794). Chromium writes the tracks before the first audio data.
 """
 
 from __future__ import annotations
@@ -25,9 +25,6 @@ MAX_ELEMENTS = 10_000  # elements that are looked at
 # what a track of an MP4 file holds (ISO/IEC 14496-12, 8.4.3)
 _VIDEO_TRACK = re.compile(rb"hdlr.{8}vide", re.DOTALL)
 _AUDIO_TRACK = re.compile(rb"hdlr.{8}soun", re.DOTALL)
-
-
-# Read the track types of a WebM file from its structure, not by searching its bytes.
 
 
 def read_track_types(content: bytes) -> set[int]:
@@ -59,9 +56,6 @@ def _read_vint(content: bytes, offset: int, *, keep_mark: bool) -> tuple[int, in
         return 0, len(content) + 1
     value = int.from_bytes(content[offset : offset + size], "big")
     return (value if keep_mark else value & ~(1 << (7 * size))), offset + size
-
-
-# Detect phone audio formats by signature. Recordings are stored unchanged.
 
 
 @dataclass(frozen=True)

@@ -21,7 +21,7 @@ OTHER = Evidence.OTHER
 NEARLY_ALL = 0.9  # what fewer homes have is their own, and no standard
 
 
-# Standards of other places that can be taken as a beginning; the county's own items come first.
+# Other places' standards as templates; the county's own items come first.
 
 
 @dataclass(frozen=True)
@@ -75,9 +75,6 @@ TEMPLATES = (
     ),
 )
 BY_NAME = {template.name: template for template in TEMPLATES}
-
-
-# Propose an equipment standard from the town's equipment register.
 
 
 def proposed_items(township: Township) -> list[str]:

@@ -1,4 +1,4 @@
-"""Numbers as people write them in cells: 40多人, １２, 1,200.00, 1.2万元, 三十二张, 几人, 无."""
+"""Parse numbers written in cells: 40多人, １２, 1,200.00, 1.2万元, 三十二张, 几人, 无."""
 
 from __future__ import annotations
 

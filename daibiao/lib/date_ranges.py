@@ -14,8 +14,6 @@ from datetime import date
 from itertools import groupby
 from typing import Any, TypeGuard
 
-# Times that are not one day: a month, a span of days.
-
 
 @dataclass(frozen=True, slots=True, order=True)
 class Month:
@@ -70,9 +68,6 @@ def is_consecutive(days: Any) -> TypeGuard[tuple[dt.date, ...]]:
     if not isinstance(days, tuple) or not all(isinstance(day, dt.date) for day in days):
         return False
     return all(b - a == dt.timedelta(days=1) for a, b in itertools.pairwise(days))
-
-
-# Format a list of dates in Chinese, grouped by month.
 
 
 def format_days(days: Iterable[date]) -> str:

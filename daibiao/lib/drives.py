@@ -1,4 +1,4 @@
-"""Find sticks and mounted shares, and tell whether two folders lie on one physical disk."""
+"""Find USB sticks and mounted shares, and check whether two folders are on one physical disk."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A sentence shortened to be quoted."""
+"""Shorten a sentence for quoting."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A table of the manual as Markdown."""
+"""Format a table of the manual as Markdown."""
 
 from __future__ import annotations
 

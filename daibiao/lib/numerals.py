@@ -1,4 +1,4 @@
-"""Numbers as Chinese reports write them: 一百二十, 三千五, ２３, 3·5, 1,200, 十几, 数百."""
+"""Parse numbers as Chinese reports write them: 一百二十, 三千五, ２３, 3·5, 1,200, 十几, 数百."""
 
 from __future__ import annotations
 

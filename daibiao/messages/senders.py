@@ -73,15 +73,13 @@ UNCERTAIN_MESSAGE = "对方没有回答，可能已经收到；问一下接收�
 log = logging.getLogger(__name__)
 
 
-# Messages for the documented error codes of chat robots and mail servers.
-
-
 def describe_code(codes: dict[int, str], code: object) -> str:
+    """Return the message for a documented error code of a chat robot or mail server."""
     known = codes.get(code) if isinstance(code, int) else None
     return known or UNKNOWN_CODE_MESSAGE.format(code=code if isinstance(code, int) else "不明")
 
 
-# Decide from a text-message gateway's reply whether it accepted the message.
+# Replies of SMS gateways.
 
 
 def is_accepted(reply: str, mark: str) -> bool:
@@ -102,7 +100,7 @@ def is_accepted(reply: str, mark: str) -> bool:
     return mark in (fields.values() if fields else re.split(r"\s*[,;|，\n]\s*", reply))
 
 
-# Send messages by HTTP or SMTP; the only module that makes such requests.
+# Sending.
 
 
 class NotSent(Refused):

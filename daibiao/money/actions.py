@@ -1,4 +1,4 @@
-"""Write 误工补贴: draw up a list from attendance, pay it and handle returned payments."""
+"""Write subsidies (误工补贴): draw up a list from attendance, pay it, handle returned payments."""
 
 from __future__ import annotations
 

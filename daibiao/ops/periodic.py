@@ -28,9 +28,6 @@ FIRST_HOUR = 7  # digests go out when the office opens
 MINUTE = 60
 
 
-# The nightly work of an office without cron: done while the program runs, once a day.
-
-
 def run_nightly_if_due(now: datetime) -> None:
     """Run the duties, unless it is too early or they already ran today, for example from cron."""
     if now.time() < EARLIEST_TIME:
@@ -38,9 +35,6 @@ def run_nightly_if_due(now: datetime) -> None:
     for result in run_duties(DUTIES, once=True):
         if result["failed"]:
             log.error("%s：%s", result["name"], result["failed"])
-
-
-# Send daily digests and queued messages from the running server, without cron.
 
 
 def send_due_messages(last_day: date) -> date:
@@ -67,10 +61,8 @@ def _try_logged(work: Callable[[], object]) -> bool:
     return True
 
 
-# The work that a running server does by the clock, each kind in a thread of its own.
-
-
 def start() -> None:
+    """Start each kind of periodic job in a thread of its own."""
     reminded_on = date.min
 
     def send_messages() -> None:

@@ -1,4 +1,4 @@
-"""Who the township's deputies are: shares by sex, age, education, party and occupation."""
+"""Compute the composition of the deputies: shares by sex, age, education, party and occupation."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What is known beside the text: counted numbers, the town's name, the year, the cut-off day."""
+"""The facts that a text is checked against: counted numbers, town name, year and cut-off day."""
 
 from __future__ import annotations
 

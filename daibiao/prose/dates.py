@@ -1,4 +1,4 @@
-"""Dates that name at least a year and a month."""
+"""Find dates that name at least a year and a month."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""List marks: 第三条, 二、, （四）, 5、, 一是, 二要 — which style, which number, where."""
+"""Find list marks (第三条, 二、, （四）, 5、, 一是, 二要) with their style, number and position."""
 
 from __future__ import annotations
 

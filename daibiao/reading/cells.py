@@ -90,7 +90,7 @@ MIN_SENTENCE_LENGTH = 5
 _ONLY_A_NUMBER = re.compile(r"([1-9]|[1-4]\d)\s*[项件个条名人位]?")
 
 
-# Who was elected, and to what: 选举妥海龙、哈阿米乃为副乡长 are two people.
+# Election results: 选举妥海龙、哈阿米乃为副乡长 names two people.
 
 
 def elected_in(text: str) -> tuple[str, ...]:

@@ -1,4 +1,4 @@
-"""An office's own codes: 01 under 村码 is 上坂村, and D12 is a deputy in any column."""
+"""Resolve an office's own codes: 01 under 村码 is a village, D12 in any column a deputy."""
 
 from __future__ import annotations
 

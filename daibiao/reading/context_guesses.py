@@ -67,8 +67,6 @@ LEVELS = (("county", "县区局"), ("township", "镇乡站所"), ("village", "�
 
 
 # Map graded words onto a scale: 赞同, 基本赞同, 不赞同 parallel 满意, 基本满意, 不满意.
-
-
 _EQUIVALENT_DEGREES |= dict.fromkeys(("比较", "较", "较为"), "基本") | {"不太": "不"}
 _LOWER_DEGREES = ("基本", "不")
 

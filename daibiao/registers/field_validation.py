@@ -59,7 +59,7 @@ MAX_VALUE_BY_FIELD: dict[Any, int] = {
 }
 
 
-# Evaluate a model's check constraints in Python, without the database.
+# Check constraints, evaluated in Python.
 
 
 @dataclass(frozen=True, slots=True)
@@ -145,7 +145,7 @@ def _value(name: str, row: Model) -> Any:
     return getattr(row, field.attname if isinstance(field, Field) else name)
 
 
-# Validate the fields and check constraints of many rows, without a query for each.
+# Field validation.
 
 
 def describe_errors(field: Field[Any, Any], value: Any, error: ValidationError) -> list[str]:

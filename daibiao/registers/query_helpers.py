@@ -10,8 +10,6 @@ from typing import Any
 from django.db import connection, transaction
 from django.db.models import BigIntegerField, Func, Value
 
-# Many keys in one statement, as one parameter.
-
 
 class Keys(Func):
     """An operand for `pk__in` that passes all keys as one JSON list, which is much faster."""
@@ -29,9 +27,6 @@ class Keys(Func):
     def as_postgresql(self, compiler: Any, connection: Any, **_: Any) -> Any:
         template = "(SELECT value::bigint FROM json_array_elements_text(%(expressions)s::json))"
         return self.as_sql(compiler, connection, template=template)
-
-
-# Reading rows in the order of an index until enough are found.
 
 
 @contextmanager

@@ -1,4 +1,4 @@
-"""Writes of the reminders package."""
+"""Record that a matter's holder was urged to act (催办)."""
 
 from __future__ import annotations
 

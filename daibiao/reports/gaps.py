@@ -1,4 +1,4 @@
-"""What a draft does not say: subjects left out, registers not kept, towns without records."""
+"""Find what a draft omits: unused subjects, registers not kept and towns without records."""
 
 from __future__ import annotations
 

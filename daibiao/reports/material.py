@@ -1,4 +1,4 @@
-"""What the clerk keeps for reports during the year: starred records and stated facts."""
+"""Store the material that the clerk collects for reports: starred records and stated facts."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a report needs of the registers, and the reports of an office."""
+"""Query an office's reports, and the periods, names and places that a report needs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which year is being reported on: the last one, until the yearly session has heard its report."""
+"""Choose the year to report on: the previous one, until the annual session has heard its report."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Texts that the clerk may add: her words of last year, kept bulletins, unused sentences."""
+"""Suggest text to add to a draft: last year's wording, kept bulletins and unused sentences."""
 
 from __future__ import annotations
 

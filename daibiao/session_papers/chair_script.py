@@ -1,4 +1,4 @@
-"""主持词: what the chair says at each sitting, with the numbers known so far."""
+"""Build the chair's script (主持词) for each sitting, with the numbers known so far."""
 
 from __future__ import annotations
 

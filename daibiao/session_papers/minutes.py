@@ -34,7 +34,7 @@ MIN_SIMILARITY = 0.5
 VOTE_COUNT = re.compile(r"\d+票")
 
 
-# A three-way merge of paragraphs in which changed facts beat the clerk's wording.
+# Three-way merge of paragraphs, in which changed facts override the clerk's wording.
 
 
 @dataclass(frozen=True)
@@ -95,7 +95,7 @@ def _similarity(old: str, new: str) -> float:
     return 1.0 if old in new else SequenceMatcher(None, old, new).ratio()
 
 
-# The minutes, and the lists of attendance and subsidies that are filed with them.
+# The minutes and their lists.
 
 
 def generated_minutes(facts: MeetingFacts) -> str:

@@ -15,9 +15,6 @@ from daibiao.files.rules import mime_type_of
 SANDBOX_POLICY = "default-src 'none'; style-src 'unsafe-inline'; sandbox"
 
 
-# Serve an attachment. The caller must have checked access.
-
-
 def attachment_response(request: HttpRequest, attachment: Attachment) -> HttpResponse:
     """Serve a picture inline and any other file as a download. Raises Http404."""
     try:
@@ -40,10 +37,8 @@ def attachment_response(request: HttpRequest, attachment: Attachment) -> HttpRes
     return response
 
 
-# Serve a notice's enclosure or returned file, always as a download and never inline.
-
-
 def download_response(name: str, content: bytes | memoryview) -> FileResponse:
+    """Serve a notice's enclosure or returned file, always as a download and never inline."""
     return FileResponse(
         BytesIO(bytes(content)),
         as_attachment=True,

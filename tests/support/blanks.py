@@ -1,4 +1,4 @@
-"""The labelled blanks of `blanks.txt`: which figure each one asks for, and which one is offered."""
+"""Score which figure is offered for each labelled placeholder in `blanks.txt`."""
 
 from __future__ import annotations
 

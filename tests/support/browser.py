@@ -1,4 +1,4 @@
-"""The browser that the tests open: the kind without a window takes a third of the processor."""
+"""Locate the tests' browser, preferring the headless shell: it takes a third of the CPU time."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""For each figure that counts matters by state, the states of `status_of` that it stands for."""
+"""Map each figure that counts matters by state to the `status_of` states that it covers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Many villagers speak at once while the server is killed and started again."""
+"""Send many residents' submissions concurrently while the server is killed and restarted."""
 
 from __future__ import annotations
 

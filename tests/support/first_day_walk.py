@@ -1,4 +1,4 @@
-"""A stranger's first day: from the first page to the report, with every press counted.
+"""Walk a new user's first day in a browser, from setup to the report, counting every press.
 
 `python -m tests.support.first_day_walk ADDRESS FOLDER` walks it on a running server, where
 FOLDER is a sample town; it prints the presses and leaves the report in `report.docx`

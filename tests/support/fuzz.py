@@ -1,4 +1,4 @@
-"""Made-up texts, damaged Word files and sheets for the readers, as long as you like.
+"""Fuzz the readers with generated texts, damaged Word files and damaged sheets.
 
     python -m tests.support.fuzz [--minutes 60] [--seed 1] [--only slots proofreading word sheets]
 

@@ -1,4 +1,4 @@
-"""Whether a page is valid HTML: the parser's own complaints, and what no parser looks at."""
+"""Validate a page's HTML: parser errors, and faults that a parser does not check."""
 
 from __future__ import annotations
 

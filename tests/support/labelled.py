@@ -1,4 +1,4 @@
-"""Texts whose quantities are labelled in line, as `tests/samples/reading/README.md` says."""
+"""Parse texts with inline quantity labels, as described in `tests/samples/reading/README.md`."""
 
 from __future__ import annotations
 

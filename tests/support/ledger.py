@@ -1,4 +1,4 @@
-"""A plausible workbook for the benchmarks: roster, homes and one year's opinions.
+"""Generate a realistic workbook for the benchmarks: roster, homes and one year's opinions.
 
 Columns, words and date forms as clerks write them: a title, a line of 填报单位, a two-row header,
 headers repeated, 〃 and 同上, names with a space inside, villages with and without 村, dates as

@@ -1,5 +1,4 @@
-"""Four more long books for the benchmarks, as clerks keep them: reception days, visits, linked
-households, disputes.
+"""Generate large benchmark workbooks of reception days, visits, households and disputes.
 
 Each lies in one workbook with the roster and the homes of `ledger.py`, and in its habits: ditto
 marks, spaces in names, days in seven forms, amounts with and without 元, numbers with their word.

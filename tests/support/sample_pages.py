@@ -1,4 +1,4 @@
-"""The sheets of a sample town as the importer reads them, beside their truth."""
+"""Load a sample town's sheets as the importer reads them, with their expected values."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How findings are scored against the model-labelled defects of the corpus."""
+"""Score proofreading findings against the model-labelled defects of the corpus."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Where the samples lie that several tests read."""
+"""Paths of the samples that several tests read."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the program offers: the options of its commands, its JSON, API and Python names."""
+"""List the program's public interface: command options, JSON keys, API and Python names."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the samples call a field, and what our columns call it."""
+"""Map the field names of the samples to the registers' columns."""
 
 from __future__ import annotations
 

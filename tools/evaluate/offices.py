@@ -2,7 +2,7 @@
 
     python -m tools.evaluate.offices [TOWN ...] [--show]
 
-Imports the books of each sample town with the suggestions that have evidence, and prints how many
+Imports the files of each sample town with the suggestions that have evidence, and prints how many
 figures are right, how many questions stand on rows that need none, and how many figures are off
 without a word: no row behind them waits or is said not to count.
 """

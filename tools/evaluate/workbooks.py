@@ -1,9 +1,9 @@
-"""Are small books read right, asked about, or silently misread? Each is imported alone.
+"""Import small workbooks one by one, and count those read right, asked about or misread.
 
     python -m tools.evaluate.workbooks FOLDER [FILE ...] [--show]
 
 FOLDER holds `town.json`, `00-roster-first.xlsx` and `expected.jsonl`, as `registers/forms` of the
-samples does. `--show` tells of every sheet what it was taken for and what was asked.
+samples does. `--show` prints for every sheet what it was taken for and what was asked.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Learns which sentences of a report, and which clauses, belong to its year alone.
+"""Train the classifier of sentences and clauses that apply to one year only.
 
     just train
 

@@ -1,4 +1,4 @@
-"""G15 代表活动登记簿: one row per activity.
+"""The register of deputies' activities (G15 代表活动登记簿): one row per activity.
 
 Trainings and inspections also have registers of their own.
 """

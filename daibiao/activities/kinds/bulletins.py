@@ -1,4 +1,4 @@
-"""G37 简报信息: what the office wrote about its work, where it was sent and printed."""
+"""The register of bulletins (G37 简报信息): what the office wrote, and where it was published."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G40 专项活动: campaigns, under their official names."""
+"""The register of campaigns (G40 专项活动), under their official names."""
 
 from __future__ import annotations
 

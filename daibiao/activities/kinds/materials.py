@@ -1,4 +1,4 @@
-"""G29 资料发放: what was printed and handed out, to whom."""
+"""The register of materials that were printed and handed out, and to whom (G29 资料发放)."""
 
 from __future__ import annotations
 

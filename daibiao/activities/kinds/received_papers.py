@@ -1,4 +1,4 @@
-"""G41 上级来文: documents from higher bodies, and when and to whom they were passed on."""
+"""The register of documents from higher bodies (G41 上级来文), and how they were passed on."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""G10 出席请假. The model is in `events`, because all event registers share it."""
+"""The register of attendance and leave (G10 出席请假).
+
+The model is in `events`, because all event registers share it.
+"""
 
 from __future__ import annotations
 

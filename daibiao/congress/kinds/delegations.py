@@ -1,4 +1,4 @@
-"""The members of a meeting in groups: a session's 代表团, or the presidium."""
+"""Models of a meeting's delegations (代表团) and their members; the presidium is one delegation."""
 
 from __future__ import annotations
 

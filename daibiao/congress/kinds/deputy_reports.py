@@ -1,4 +1,4 @@
-"""G20 述职登记: one deputy reports to voters on one day."""
+"""The register of deputies' reports to voters (G20 述职登记): one row per deputy and day."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G47 财政预决算: the township's budget as approved, adjusted and settled, line by line."""
+"""The register of the township's budget (G47 财政预决算): lines as approved, adjusted, settled."""
 
 from __future__ import annotations
 

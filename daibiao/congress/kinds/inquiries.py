@@ -1,4 +1,4 @@
-"""G46 询问约见登记: a deputy's question to a state organ, and its answer (地方组织法 23)."""
+"""The register of deputies' questions to state organs (G46 询问约见登记, 地方组织法 23)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G34 党委保障: how the Party committee supports the congress's work."""
+"""The register of the Party committee's support for the congress (G34 党委保障)."""
 
 from __future__ import annotations
 

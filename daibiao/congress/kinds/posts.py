@@ -1,4 +1,4 @@
-"""G45 选举任职登记: who holds which elected post, from when to when."""
+"""The register of elected posts (G45 选举任职登记): who holds which, from when to when."""
 
 from __future__ import annotations
 

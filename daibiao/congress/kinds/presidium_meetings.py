@@ -1,4 +1,4 @@
-"""G09 主席团会议记录."""
+"""The register of presidium meetings (G09 主席团会议记录)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G08 人代会: a sitting of the whole congress, its resolutions and elections."""
+"""The register of the congress's sessions (G08 人代会), with their resolutions and elections."""
 
 from __future__ import annotations
 

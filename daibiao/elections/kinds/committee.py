@@ -1,4 +1,4 @@
-"""选举委员会: the members of the election committee, with their dates of service."""
+"""The model of election committee members (选举委员会), with their dates of service."""
 
 from __future__ import annotations
 

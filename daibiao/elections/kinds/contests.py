@@ -1,4 +1,7 @@
-"""选区 of one election: its seats and its voters; it becomes a district of the new term's map."""
+"""Models of a district (选区) in one election, with its seats, voters and corrections.
+
+It becomes a district of the new term.
+"""
 
 from __future__ import annotations
 

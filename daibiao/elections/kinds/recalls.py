@@ -1,4 +1,4 @@
-"""罢免代表: voters demand that their deputy be recalled, and vote on it (选举法 50 to 54).
+"""The model of a recall (罢免代表): the voters' demand and their vote (选举法 50 to 54).
 
 The demand goes to the standing committee of the county; the town keeps what became of it.
 """

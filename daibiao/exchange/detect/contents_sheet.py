@@ -1,4 +1,4 @@
-"""A sheet that only lists the other sheets of its workbook."""
+"""Detect a sheet that only lists the other sheets of its workbook."""
 
 from __future__ import annotations
 

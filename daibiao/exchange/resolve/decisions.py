@@ -1,4 +1,4 @@
-"""What a person has decided about a doubtful line, and how a decision changes the line."""
+"""Parse a user's decision about a doubtful line, and apply it to the line."""
 
 from __future__ import annotations
 

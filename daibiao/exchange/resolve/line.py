@@ -1,6 +1,7 @@
 """Resolve one line: look up its names, apply decisions, and build its drafts if it is valid.
 
-When all suggestions are accepted, the field stays empty and the word goes into the remark.
+An unknown word in a merely descriptive column does not hold back its line: when all suggestions
+are accepted, the field stays empty and the word goes into the remark.
 """
 
 from __future__ import annotations
@@ -29,9 +30,6 @@ DECISIVE_FIELDS = frozenset(
 )
 
 _WAIVED_IF_CARRIED_OVER = ("missing_date", "year_typo")
-
-
-# Lets a line be written despite an unknown word in a merely descriptive column.
 
 
 def is_a_detail(line: Line, problem: Problem) -> bool:
@@ -63,9 +61,6 @@ def move_to_remark(line: Line, problem: Problem) -> Problem:
     why = "不是数字" if problem.code == "not_a_number" else "认不出是哪一种"
     message = f"“{heading}”写的是“{text}”，{why}，这一栏先空着，原文留在备注里。"
     return replace(problem, kind=Severity.REPAIRED, message=message)
-
-
-# One line: looked up, questioned, decided, and made into drafts if it may be written.
 
 
 @dataclass(slots=True)

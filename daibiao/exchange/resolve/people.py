@@ -1,4 +1,4 @@
-"""Which deputy a line names; before there is a roster everybody is known by the name alone."""
+"""Find the deputy that a line names; without a roster, people are identified by name alone."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Write a judged import in one transaction, whatever its size."""
+"""Write an evaluated import in one transaction, whatever its size."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Decide what becomes of the records that left a sheet."""
+"""Decide what happens to stored records whose rows were removed from a re-imported sheet."""
 
 from __future__ import annotations
 

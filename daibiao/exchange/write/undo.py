@@ -1,4 +1,4 @@
-"""Taking an import back as a whole, unless something has been changed since."""
+"""Undo a whole import, unless something has been changed since."""
 
 from __future__ import annotations
 

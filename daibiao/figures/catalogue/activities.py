@@ -1,4 +1,4 @@
-"""G15 代表活动登记簿, which includes trainings and inspections."""
+"""Figures of deputies' activities (G15 代表活动登记簿), including trainings and inspections."""
 
 from __future__ import annotations
 

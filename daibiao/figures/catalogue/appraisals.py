@@ -1,4 +1,4 @@
-"""G19 评议测评: one row is one unit rated on one day."""
+"""Figures of appraisals (G19 评议测评); one row is one unit rated on one day."""
 
 from __future__ import annotations
 

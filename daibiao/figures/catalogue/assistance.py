@@ -1,4 +1,4 @@
-"""G25 年度帮扶计划 approved in the period."""
+"""Figures of the assistance plans (G25 年度帮扶计划) approved in the period."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G10 出席请假: one row is one deputy at one event."""
+"""Figures of attendance and leave (G10 出席请假); one row is one deputy at one event."""
 
 from __future__ import annotations
 

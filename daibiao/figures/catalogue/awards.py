@@ -1,4 +1,4 @@
-"""G39 表彰奖励."""
+"""Figures of awards (G39 表彰奖励)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G11 议案登记."""
+"""Figures of bills (G11 议案登记)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G30 制度上墙."""
+"""Figures of wall boards (G30 制度上墙)."""
 
 from __future__ import annotations
 

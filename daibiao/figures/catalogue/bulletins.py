@@ -1,4 +1,4 @@
-"""G37 简报信息."""
+"""Figures of bulletins (G37 简报信息)."""
 
 from __future__ import annotations
 

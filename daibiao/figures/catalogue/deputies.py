@@ -1,4 +1,4 @@
-"""G01 代表名册: mandates on the cut-off day, and the persons who hold them."""
+"""Figures of the roster (G01 代表名册): mandates on the cut-off day, and their holders."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G20 代表述职: one row is one deputy on one day."""
+"""Figures of deputies' reports to voters (G20 代表述职); one row is one deputy on one day."""
 
 from __future__ import annotations
 

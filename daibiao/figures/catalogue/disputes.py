@@ -1,4 +1,4 @@
-"""G22 矛盾纠纷: found in the period and settled in the period are two counts."""
+"""Figures of disputes (G22 矛盾纠纷); those found and those settled are counted separately."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""换届选举: the township's own general election whose election day lies in the period.
+"""Figures of the township's general election (换届选举), if its day lies in the period.
 
 Each row is a district and gives its line of the election's table of statistics. By-elections and
 the elections of the county's deputies have voters of their own and are left out.

@@ -1,4 +1,4 @@
-"""G28 查摆问题整改."""
+"""Figures of problems found and corrected (G28 查摆问题整改)."""
 
 from __future__ import annotations
 

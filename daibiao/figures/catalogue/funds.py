@@ -1,4 +1,4 @@
-"""G32 活动经费 and G33 误工补贴, in yuan."""
+"""Figures of activity funds (G32 活动经费) and subsidies (G33 误工补贴), in yuan."""
 
 from __future__ import annotations
 

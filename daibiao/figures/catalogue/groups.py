@@ -1,4 +1,4 @@
-"""G06 代表小组 on the cut-off day."""
+"""Figures of deputy groups (G06 代表小组) on the cut-off day."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G04 代表之家 and G05 设施配备."""
+"""Figures of deputies' homes (G04 代表之家) and their equipment (G05 设施配备)."""
 
 from __future__ import annotations
 

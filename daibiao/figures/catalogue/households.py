@@ -1,4 +1,4 @@
-"""G24 联系户: households on the list, who is in charge, what they earn."""
+"""Figures of contact households (G24 联系户): their number, their deputies and their income."""
 
 from __future__ import annotations
 

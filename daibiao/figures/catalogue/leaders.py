@@ -1,4 +1,4 @@
-"""G27 产业带头人."""
+"""Figures of industry leaders (G27 产业带头人)."""
 
 from __future__ import annotations
 

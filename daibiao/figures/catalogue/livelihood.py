@@ -1,4 +1,4 @@
-"""G21 民生实事项目 collected in the period."""
+"""Figures of the livelihood projects (G21 民生实事项目) collected in the period."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G13 群众意见: what residents said in the period, and its state on the cut-off day."""
+"""Figures of the period's residents' opinions (G13 群众意见), by state on the cut-off day."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G40 专项活动 and G41 上级来文传达."""
+"""Figures of campaigns (G40 专项活动) and documents from higher bodies (G41 上级来文传达)."""
 
 from __future__ import annotations
 

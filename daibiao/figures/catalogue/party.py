@@ -1,4 +1,4 @@
-"""G34 党委保障."""
+"""Figures of the Party committee's support (G34 党委保障)."""
 
 from __future__ import annotations
 

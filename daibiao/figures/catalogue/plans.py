@@ -1,4 +1,4 @@
-"""G07 年度工作计划."""
+"""Figures of the annual work plan (G07 年度工作计划)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G35 重点项目监督: one row is one visit to a project, or a summary of several."""
+"""Figures of supervised projects (G35 重点项目监督); a row is one visit or a summary of several."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G14 接待日: one row is one home on one day."""
+"""Figures of reception days (G14 接待日); one row is one home on one day."""
 
 from __future__ import annotations
 

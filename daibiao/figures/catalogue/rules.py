@@ -1,4 +1,4 @@
-"""G31 制度汇编."""
+"""Figures of the homes' house rules (G31 制度汇编)."""
 
 from __future__ import annotations
 

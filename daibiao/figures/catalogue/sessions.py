@@ -1,4 +1,4 @@
-"""G08 人代会 and G09 主席团会议."""
+"""Figures of sessions (G08 人代会) and presidium meetings (G09 主席团会议)."""
 
 from __future__ import annotations
 

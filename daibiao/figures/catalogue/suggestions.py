@@ -1,4 +1,4 @@
-"""G12 代表建议: papers received in the period, and their state on the cut-off day."""
+"""Figures of the period's suggestions (G12 代表建议), by state on the cut-off day."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G17 视察调研 and G18 专项工作报告."""
+"""Figures of inspections (G17 视察调研) and special work reports (G18 专项工作报告)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G23 联系选民: one row is one household reached by one deputy on one day."""
+"""Figures of visits to voters (G23 联系选民); a row is one household, deputy and day."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G30 制度上墙: boards that hang, hung, and were replaced."""
+"""The register of wall boards, current and replaced (G30 制度上墙), and their printings."""
 
 from __future__ import annotations
 

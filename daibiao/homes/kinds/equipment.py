@@ -1,4 +1,4 @@
-"""G05 设施配备: what stands in a home, and whether it can be used."""
+"""The register of a home's equipment and its condition (G05 设施配备)."""
 
 from __future__ import annotations
 

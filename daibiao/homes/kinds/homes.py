@@ -1,4 +1,7 @@
-"""G04 代表之家登记. The model is in `places`, because a home is the location of events."""
+"""The register of deputies' homes (G04 代表之家登记).
+
+The model is in `places`, because a home is the location of events.
+"""
 
 from __future__ import annotations
 

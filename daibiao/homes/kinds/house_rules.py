@@ -1,4 +1,4 @@
-"""G31 制度汇编: the rules of the homes by version; a new version replaces the one before it."""
+"""The register of house rules (G31 制度汇编); a new version replaces the one before it."""
 
 from __future__ import annotations
 

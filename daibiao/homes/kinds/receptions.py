@@ -1,4 +1,4 @@
-"""G14 接待日安排: one row is one home on one day."""
+"""The register of reception days (G14 接待日安排): one row per home and day."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G25 年度帮扶计划: a year's measures for one household."""
+"""The register of assistance plans (G25 年度帮扶计划): a year's measures for one household."""
 
 from __future__ import annotations
 

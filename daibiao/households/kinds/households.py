@@ -1,4 +1,4 @@
-"""G24 联系户登记: households, their income by kind and year, and their consent to storing it."""
+"""The register of contact households (G24 联系户登记), with incomes and consent."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ def require_consent(by: Author) -> None:
         raise ConfirmationNeeded([question])
 
 
-# G24 联系户登记: households, and their income by kind and year.
+# The models and the register.
 
 
 class PovertyStatus(TextChoices):

@@ -1,4 +1,4 @@
-"""G27 产业带头人: deputies who lead a trade, the households that follow, the evidence."""
+"""The register of industry leaders (G27 产业带头人), with the households that follow them."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Who is in charge of a household, one deputy or several: columns of G24."""
+"""Read and write the deputies in charge of a household, as columns of its register (G24)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G23 联系选民登记簿: one row is one household reached by one deputy on one day."""
+"""The register of visits to voters (G23 联系选民登记簿): one row per household, deputy and day."""
 
 from __future__ import annotations
 

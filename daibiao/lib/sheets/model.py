@@ -1,4 +1,4 @@
-"""What every reader returns: sheets of plain values, and sparse notes about single cells."""
+"""The data model that every spreadsheet reader returns: plain values and sparse cell notes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What calamine leaves out of an .xlsx: hidden rows, strike-through, comments, merges, formulas.
+"""Read what calamine omits from .xlsx: hidden rows, strike-through, comments, merges, formulas.
 
 The big parts are searched in pieces, so that a sheet of 200,000 rows costs little memory.
 """

@@ -1,4 +1,7 @@
-"""G11 议案登记: motions within the powers of the congress (代表法 15, 地方组织法 22)."""
+"""The register of bills (G11 议案登记): motions within the congress's powers.
+
+See 代表法 15 and 地方组织法 22.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G22 矛盾纠纷排查化解台账: found and settled are two counts."""
+"""The register of disputes (G22 矛盾纠纷排查化解台账); found and settled are counted separately."""
 
 from __future__ import annotations
 

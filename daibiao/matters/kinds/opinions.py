@@ -1,4 +1,4 @@
-"""G13 群众意见登记簿: residents' opinions and their handling."""
+"""The register of residents' opinions and their handling (G13 群众意见登记簿)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""G12 代表建议: suggestions, criticisms and opinions signed by deputies (代表法 24, 36, 51)."""
+"""The register of deputies' suggestions, criticisms and opinions (G12 代表建议).
+
+See 代表法 24, 36 and 51.
+"""
 
 from __future__ import annotations
 

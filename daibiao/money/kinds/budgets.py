@@ -1,4 +1,4 @@
-"""G42 经费预算: each home's yearly budget, against which 活动经费 spending is compared."""
+"""The register of each home's yearly budget (G42 经费预算), to compare with its spending."""
 
 from __future__ import annotations
 

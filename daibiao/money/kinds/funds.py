@@ -1,4 +1,7 @@
-"""G32 活动经费台账: carry-over, income and expenses, in yuan; earmarked (代表法 42)."""
+"""The register of earmarked activity funds (G32 活动经费台账, 代表法 42), in yuan.
+
+Its rows are carry-overs, income and expenses.
+"""
 
 from __future__ import annotations
 

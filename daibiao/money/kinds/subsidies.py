@@ -1,4 +1,4 @@
-"""G33 误工补贴发放表: paid to deputies without fixed wage (代表法 41)."""
+"""The register of subsidies to deputies without a fixed wage (G33 误工补贴发放表, 代表法 41)."""
 
 from __future__ import annotations
 

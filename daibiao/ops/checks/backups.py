@@ -11,9 +11,6 @@ from daibiao.ops.id_key import key_state
 WHERE = "在“设置—恢复码”里，或者运行 daibiao key"
 
 
-# Check that backups are recent and readable.
-
-
 def check_newest_backup() -> Iterator[str]:
     """Yield a message if the newest nightly backup fails verification."""
     path = rotation.newest()
@@ -48,10 +45,8 @@ def check_second_copy() -> Iterator[str]:
         yield "还没有打印恢复码单，换了电脑就打不开第二份备份。请在“设置 › 恢复码”里打印。"
 
 
-# Check that ID numbers can be decrypted and that the recovery code has been printed.
-
-
 def check_id_key() -> Iterator[str]:
+    """Check that ID numbers can be decrypted and that the recovery code has been printed."""
     key = key_state()
     if key.closed:
         yield f"{key.closed}个身份证号打不开。请录入恢复码：{WHERE} --enter。"

@@ -38,10 +38,8 @@ def _first_integrity_error() -> str:
     return "" if answer == INTEGRITY_OK else one_line(answer)
 
 
-# Every table has the columns that the program writes.
-
-
 def check_schema() -> Iterator[str]:
+    """Check that every table has the columns that the program writes."""
     with connection.cursor() as cursor:
         table_names = set(connection.introspection.table_names(cursor))
         for table in all_models():
@@ -57,10 +55,8 @@ def check_schema() -> Iterator[str]:
                 yield f"表 {name} 缺少 {'、'.join(sorted(missing))}。请从备份恢复。"
 
 
-# Whether this SQLite has the WAL-reset bug: https://sqlite.org/wal.html#walresetbug.
-
-
 def is_affected(version: tuple[int, int, int]) -> bool:
+    """Whether this SQLite has the WAL-reset bug: https://sqlite.org/wal.html#walresetbug."""
     has_backport = any(version[:2] == fix[:2] and version >= fix for fix in BACKPORTS)
     return version < FIXED_IN and not has_backport
 
@@ -73,10 +69,8 @@ def check_sqlite_version() -> Iterator[str]:
         )
 
 
-# Check that the search index matches the rows.
-
-
 def check_search_index() -> Iterator[str]:
+    """Check that the search index matches the rows."""
     comparison = compare()
     if comparison.missing or comparison.surplus:
         yield (
@@ -85,10 +79,8 @@ def check_search_index() -> Iterator[str]:
         )
 
 
-# Check that no audit log entry was changed, removed or inserted.
-
-
 def check_audit_chain() -> Iterator[str]:
+    """Check that no audit log entry was changed, removed or inserted."""
     broken = first_broken()
     if broken is not None:
         yield f"操作记录从第 {broken.pk} 条起接不上，可能被改动过。请保留现场并和备份比对。"

@@ -61,10 +61,8 @@ def _check_workbooks() -> Iterator[str]:
             yield f"留存的台账 {workbook} 已经损坏。请把那本台账再导入一次。"
 
 
-# Check that every attachment exists and matches its digest.
-
-
 def check_attachments() -> Iterator[str]:
+    """Check that every attachment exists and matches its digest."""
     checked: dict[str, bool] = {}
     rows = Attachment.objects.select_related("township").order_by("digest", "pk")
     for file in rows.iterator():
@@ -77,10 +75,8 @@ def check_attachments() -> Iterator[str]:
             )
 
 
-# Check that a Chinese font is available for PDFs.
-
-
 def check_pdf_font() -> Iterator[str]:
+    """Check that a Chinese font is available for PDFs."""
     try:
         available_families(system_fonts())
     except NoChineseFont as error:

@@ -7,17 +7,12 @@ from collections.abc import Iterator
 from daibiao.exchange.review.recovery.detection import find_overwrites
 from daibiao.exchange.write.interrupted_batches import describe_incomplete, incomplete_batches
 
-# Report imports of which only a part was written.
-
 
 def check_interrupted_imports() -> Iterator[str]:
     """Yield one message for each batch that has to be imported again."""
     for batch in incomplete_batches():
         if message := describe_incomplete(batch):
             yield f"{batch.township}{message}"
-
-
-# Report records that an import overwrote with different ones.
 
 
 def check_overwritten_records() -> Iterator[str]:

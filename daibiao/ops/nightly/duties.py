@@ -19,10 +19,9 @@ from daibiao.places.queries import report_years
 from daibiao.registers.author import Author
 from daibiao.reminders.notifications import send_daily_digests
 
-# Delete attachment files that no row refers to.
-
 
 def delete_unused_attachments(today: date) -> str:
+    """Delete attachment files that no row refers to."""
     del today
     if not Township.objects.exists():  # the files belong to a database that awaits its restore
         return ""
@@ -30,10 +29,8 @@ def delete_unused_attachments(today: date) -> str:
     return f"移走 {removed} 个没有人用的" if removed else ""
 
 
-# A backup of each day, older ones thinned out.
-
-
 def make_daily_backup(today: date) -> str:
+    """Make the day's backup, and prune older ones."""
     backup = create_daily_backup(today)
     removed = prune()
     parts = [f"已写 {backup.name}"] if backup else []
@@ -44,10 +41,8 @@ def make_daily_backup(today: date) -> str:
     return "，".join(parts)
 
 
-# Delete expired login sessions and old archives.
-
-
 def delete_expired_data(today: date) -> str:
+    """Delete expired login sessions and old archives."""
     del today
     sessions, _ = Session.objects.filter(expire_date__lt=timezone.now()).delete()
     archives = delete_old_archives()
@@ -57,15 +52,10 @@ def delete_expired_data(today: date) -> str:
     return "，".join(parts)
 
 
-# Create each office's daily digest. External delivery waits for the end of quiet hours.
-
-
 def create_daily_digests(today: date) -> str:
+    """Create each office's daily digest. External delivery waits for the end of quiet hours."""
     towns = send_daily_digests(today)
     return f"告诉了 {towns} 个乡镇" if towns else ""
-
-
-# Store the running year's reporting period for every township that has none yet.
 
 
 def store_report_years(today: date) -> str:

@@ -23,9 +23,6 @@ OFFSET_STEP = 1_000_000
 UNIQUE_CODES = {"places_door": "token", "slips_slip": "code", "api_token": "digest"}
 
 
-# Plan the merge of a town's backup and detect conflicts, without writing.
-
-
 class MergeConflict(Refused):
     """The backup cannot be merged; nothing was written."""
 
@@ -155,9 +152,6 @@ def _unique_name(wanted: str, taken: set[str]) -> str:
 def _open_imports(backup: BackupReader) -> int:
     ended = {"done", "cancelled", "failed"}
     return sum(job["state"] not in ended for job in read_table(backup, "exchange_importjob"))
-
-
-# Describe a town's merge for the command line and the web page.
 
 
 def describe_plan(meeting: MergePlan) -> list[str]:

@@ -1,4 +1,4 @@
-"""G39 表彰奖励: what a deputy was honoured for; the last part of the dossier reads it."""
+"""The register of deputies' awards (G39 表彰奖励), which the last part of a dossier shows."""
 
 from __future__ import annotations
 

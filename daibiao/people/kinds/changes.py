@@ -1,4 +1,4 @@
-"""G03 代表变动登记: a mandate ends, another is elected in its place; the roster follows.
+"""The register of mandate changes (G03 代表变动登记): endings and by-elections update the roster.
 
 The day and the reason of an end are typed here, or read from a remark of the roster; `Mandate`
 holds them for the figures, and only this table's rows put them there (`registers/dependents.py`).

@@ -1,4 +1,4 @@
-"""G06 代表小组: groups of deputies, their leaders and members over time."""
+"""The register of deputy groups (G06 代表小组), with their leaders and members over time."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""G01 代表名册: one row is one mandate; a person may hold township, county and city seats."""
+"""The roster of deputies (G01 代表名册): one row per mandate.
+
+A person may hold township, county and city seats.
+"""
 
 from __future__ import annotations
 

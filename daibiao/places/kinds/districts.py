@@ -1,4 +1,4 @@
-"""G02 选区登记: districts with their seats. Their deputies are stored in the roster."""
+"""The register of electoral districts (G02 选区登记); their deputies are stored in the roster."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Elections of deputies by voters: what the national law leaves to the provinces."""
+"""Local parameters for direct elections, which national law leaves to the provinces."""
 
 from __future__ import annotations
 

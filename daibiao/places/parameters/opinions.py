@@ -1,4 +1,4 @@
-"""Time limits for residents' opinions, reception days and disputes."""
+"""Local parameters: time limits for residents' opinions, reception days and disputes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""How long personal data is kept. 个人信息保护法第十九条 asks for the shortest necessary time."""
+"""Local parameters: how long personal data is kept.
+
+个人信息保护法第十九条 asks for the shortest necessary time.
+"""
 
 from __future__ import annotations
 

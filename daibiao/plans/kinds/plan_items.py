@@ -1,4 +1,4 @@
-"""G07 年度工作计划: what was intended for the year, and the day on which it was done."""
+"""The register of annual plan items (G07 年度工作计划), each with its date of completion."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G26 联系村规划: a village's plan of several years, revised with its contact deputies."""
+"""The register of multi-year village plans (G26 联系村规划), revised with the contact deputies."""
 
 from __future__ import annotations
 

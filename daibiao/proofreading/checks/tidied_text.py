@@ -28,9 +28,6 @@ _TYPOGRAPHY_CODES = _PUNCTUATION_CODES | frozenset(
 _LINE = re.compile(".+\n?")
 
 
-# Build and compare replacements that change only part of a quote.
-
-
 def difference(typed: str, right: str) -> tuple[int, str, int]:
     """Return (common prefix length, new middle, common suffix length).
 
@@ -46,9 +43,6 @@ def difference(typed: str, right: str) -> tuple[int, str, int]:
     while tail and typed[-tail] in _NUMBER_CHARACTERS:
         tail -= 1
     return head, right[head : len(right) - tail], tail
-
-
-# Run the rules on the tidied text and map their findings back to the original.
 
 
 def check_tidied(tidy: Tidied, facts: Facts, rules: Sequence[Rule]) -> Iterator[Finding]:

@@ -1,4 +1,4 @@
-"""Lines that are rows of a table or a register, with or without cells."""
+"""Recognise lines of text that are rows of a table or register, with or without cell separators."""
 
 from __future__ import annotations
 

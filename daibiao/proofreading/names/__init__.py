@@ -1,1 +1,1 @@
-"""Towns, persons and offices: what they are called, and who may do what under which law."""
+"""Checks of the names of towns, people and offices, and of who may do what under which law."""

@@ -1,4 +1,7 @@
-"""C101 分隔号混用：＼、/ 与顿号混用，间隔号当小数点，半角逗号夹在中文里。"""
+"""Rule C101: a list mixes separators (＼ or / with 、), or a mark is misused.
+
+Examples are a middle dot as a decimal point, and a half-width comma in Chinese text.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""C102 括号引号不成对。"""
+"""Rule C102: a bracket or quotation mark has no partner."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""C104 序号样式混用：同一层有“1、”也有“2.”。"""
+"""Rule C104: one list level mixes numbering styles, such as 1、 and 2."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""C105 词中间的空格：代表 们认真审议，镇 人大召开会议。"""
+"""Rule C105: a space stands inside a word: 代表 们认真审议."""
 
 from __future__ import annotations
 

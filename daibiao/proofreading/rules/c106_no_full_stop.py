@@ -1,4 +1,4 @@
-"""C106 段末标点：别的段都用句号收尾，这一段停在逗号上，或者没有标点。"""
+"""Rule C106: a paragraph ends in a comma or no mark, while the others end in a full stop."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""C107 通篇半角标点：从网页复制的文字，逗号、分号、冒号都是半角。"""
+"""Rule C107: the whole text uses half-width punctuation, as when copied from a web page."""
 
 from __future__ import annotations
 

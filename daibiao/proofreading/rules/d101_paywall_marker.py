@@ -1,4 +1,4 @@
-"""D101 付费墙标记：文库、素材号和转版留下的话不是报告的话。"""
+"""Rule D101: a paywall notice from a document-sharing site was left in the text."""
 
 from __future__ import annotations
 

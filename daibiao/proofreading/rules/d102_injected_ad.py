@@ -1,4 +1,4 @@
-"""D102 混入广告：代写、贷款、博彩、加微信之类。"""
+"""Rule D102: the text contains an advertisement, such as for ghostwriting, loans or gambling."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""D103 网页残留：打印、字体、点击、版权和标签。"""
+"""Rule D103: web page residue is left in the text: print links, font sizes, copyright, tags."""
 
 from __future__ import annotations
 

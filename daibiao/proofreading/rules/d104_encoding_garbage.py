@@ -1,4 +1,4 @@
-"""D104 乱码：转码留下的替换符、实体、私用区字和别国字母。"""
+"""Rule D104: a wrong encoding left replacement marks, entities, private-use or foreign letters."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""D105 页码残留：第1页共2页、—1—，以及夹在词里的数字。"""
+"""Rule D105: a page number is left in the text: 第1页共2页, —1—, or digits inside a word."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""D106 拼音残留：代表之家jia每周开放，组织daibiao视察。"""
+"""Rule D106: pinyin is left in the text: 代表之家jia每周开放, 组织daibiao视察."""
 
 from __future__ import annotations
 

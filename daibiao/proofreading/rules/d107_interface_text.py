@@ -1,4 +1,4 @@
-"""D107 屏幕上的话：按钮、提示和聊天随着正文一起复制下来。"""
+"""Rule D107: button labels, prompts or chat messages were copied along with the text."""
 
 from __future__ import annotations
 

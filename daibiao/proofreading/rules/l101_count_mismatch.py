@@ -1,4 +1,4 @@
-"""L101 说几项不是几项：先说了数目，后面列的却不是这个数。"""
+"""Rule L101: a list has a different number of items than was announced."""
 
 from __future__ import annotations
 

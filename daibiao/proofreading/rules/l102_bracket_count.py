@@ -1,4 +1,7 @@
-"""L102 括号里列的不够数：四本台账（会议台账、活动台账、建议台账）。"""
+"""Rule L102: a list in brackets does not match its count.
+
+Example: 四本台账（会议台账、活动台账、建议台账）.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""L103 序号跳号：4之后是6，第三条之后是第五条。"""
+"""Rule L103: the numbering skips a number: 6 after 4, or 第五条 after 第三条."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""L104 序号重复：出现两个“三、”。"""
+"""Rule L104: the numbering repeats a number, such as two headings 三、."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""L105 列举重复：东河村、西河村、南河村、东河村。"""
+"""Rule L105: a list names an item twice: 东河村、西河村、南河村、东河村."""
 
 from __future__ import annotations
 

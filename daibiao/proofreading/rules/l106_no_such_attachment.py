@@ -1,4 +1,4 @@
-"""L106 没有这个附件：正文说详见附件3，后面只列了两个附件。"""
+"""Rule L106: the text refers to an attachment that is not listed, such as 附件3 of two."""
 
 from __future__ import annotations
 

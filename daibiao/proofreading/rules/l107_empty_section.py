@@ -1,4 +1,4 @@
-"""L107 标题下面没有内容：二、强化监督，下一行就是三、做好服务。"""
+"""Rule L107: a heading has no content before the next heading."""
 
 from __future__ import annotations
 

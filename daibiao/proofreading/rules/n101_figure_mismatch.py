@@ -1,4 +1,4 @@
-"""N101 与台账不符：句中的数须与所引指标一致。"""
+"""Rule N101: a number differs from the figure that the registers give for it."""
 
 from __future__ import annotations
 

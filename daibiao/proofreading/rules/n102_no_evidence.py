@@ -1,4 +1,4 @@
-"""N102 没有出处：接上台账以后，句中的数却不出自任何指标。"""
+"""Rule N102: the registers are available, but a number comes from none of their figures."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""N105 量词不一：同一句里同一类事物换了量词。"""
+"""Rule N105: one sentence counts the same kind of thing with different measure words."""
 
 from __future__ import annotations
 

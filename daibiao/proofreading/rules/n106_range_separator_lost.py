@@ -1,4 +1,4 @@
-"""N106 起止号丢失：26—29日成了2629日，8-10分成了810分。"""
+"""Rule N106: a range lost its dash: 26—29日 became 2629日."""
 
 from __future__ import annotations
 

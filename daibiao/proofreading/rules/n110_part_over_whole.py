@@ -1,4 +1,4 @@
-"""N110 部分多于总数：配齐的代表之家比建成的还多。"""
+"""Rule N110: a part exceeds its total, such as more homes equipped than built."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""N115 再提时数变了：召开会议6次，这5次会议……。"""
+"""Rule N115: a count changes when it is mentioned again: 召开会议6次，这5次会议……."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""N125 写着0：台账里一条也没有，报告却说做了0次。"""
+"""Rule N125: the report states a count of 0 where the register has no rows at all."""
 
 from __future__ import annotations
 

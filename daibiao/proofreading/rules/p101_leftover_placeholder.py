@@ -1,4 +1,4 @@
-"""P101 占位符未填：XX、××、**、＿＿、（ ）、20xx年。"""
+"""Rule P101: a placeholder was not filled in: XX, ××, **, ＿＿, （ ）, 20xx年."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""P103 单位缺失：数字后面没有量词或单位。"""
+"""Rule P103: a number has no measure word or unit."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""R101 段落重复：同一段文字出现两次。"""
+"""Rule R101: a paragraph appears twice."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""R102 句子重复：同一段里一句话说了两遍。"""
+"""Rule R102: a sentence is repeated within one paragraph."""
 
 from __future__ import annotations
 

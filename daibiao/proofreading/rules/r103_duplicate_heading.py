@@ -1,4 +1,4 @@
-"""R103 标题重复：两个标题文字相同。"""
+"""Rule R103: two headings have the same text."""
 
 from __future__ import annotations
 

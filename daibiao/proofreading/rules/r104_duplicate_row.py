@@ -1,4 +1,4 @@
-"""R104 表行重复：文中表格的同一行出现两次。"""
+"""Rule R104: a table has the same row twice."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""R105 和去年一字不差：整段没改，数字和日期也还是去年的。"""
+"""Rule R105: a paragraph is identical to last year's, including its numbers and dates."""
 
 from __future__ import annotations
 

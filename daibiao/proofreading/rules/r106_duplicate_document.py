@@ -1,4 +1,4 @@
-"""R106 全文重复：题目连同正文又出现了一遍。"""
+"""Rule R106: the whole document appears twice, title and body."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""S102 前后矛盾：村村都有，又说还有3个村没有；从不请假，又说请假两次。"""
+"""Rule S102: two statements contradict each other: 村村都有, then 还有3个村没有."""
 
 from __future__ import annotations
 

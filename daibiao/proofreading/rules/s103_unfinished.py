@@ -1,4 +1,4 @@
-"""S103 话没有说完：作出了积极的。办理了关于修路、通水。——后面是什么？"""
+"""Rule S103: a sentence is unfinished: 作出了积极的。"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""S107 动宾不当：解决生活条件，扩大服务质量，发扬主体作用。"""
+"""Rule S107: a verb does not fit its object: 解决生活条件, 扩大服务质量."""
 
 from __future__ import annotations
 

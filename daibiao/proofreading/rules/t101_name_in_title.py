@@ -1,4 +1,4 @@
-"""T101 标题里的人名：别人的名字留在题目上。"""
+"""Rule T101: somebody else's name is left in the title."""
 
 from __future__ import annotations
 

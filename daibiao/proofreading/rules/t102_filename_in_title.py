@@ -1,4 +1,4 @@
-"""T102 标题里的文件名：扩展名、副本、最终稿、下载站编号。"""
+"""Rule T102: the title holds part of a file name, such as an extension, 副本 or 最终稿."""
 
 from __future__ import annotations
 

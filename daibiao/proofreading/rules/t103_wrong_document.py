@@ -1,4 +1,4 @@
-"""T103 串入别的文件：题目里粘着另一份文件的题目，或正文里冒出别处的题目。"""
+"""Rule T103: another document's title is attached to the title or appears in the body."""
 
 from __future__ import annotations
 

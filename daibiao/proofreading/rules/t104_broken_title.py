@@ -1,4 +1,4 @@
-"""T104 标题不完整：--镇人大主席述职报告，关于加强的实施意见。"""
+"""Rule T104: the title is incomplete: --镇人大主席述职报告, 关于加强的实施意见."""
 
 from __future__ import annotations
 

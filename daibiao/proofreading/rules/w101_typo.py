@@ -1,4 +1,4 @@
-"""W101: typos. Listed ones are warnings; what is only similar or improbable is a hint."""
+"""Rule W101: typos. Listed ones are warnings; what is only similar or improbable is a hint."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""W102 词语被替换：洗稿或转换把常用语换成了近义词。"""
+"""Rule W102: a paraphrasing or conversion tool replaced a standard term with a synonym."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""W103 规范名称有误：主题教育、重要思想、法律的名称。"""
+"""Rule W103: the official name of a campaign, a doctrine or a law is wrong."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""W104 机关用语不对：人大的报告用了政协的话，镇里用了县里的机关名。"""
+"""Rule W104: a term belongs to another body, such as the CPPCC (政协) or a county office."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""W105 地名写错：与本镇名只差一字，或与台账中的镇名不同。"""
+"""Rule W105: a town name is one character off the writer's own, or differs from the registers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""W106 法律失效、没有这一条：引用的法律和条文，报告那天要有效。"""
+"""Rule W106: a cited law or article does not exist or is not in force on the report's date."""
 
 from __future__ import annotations
 

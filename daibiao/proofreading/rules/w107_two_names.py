@@ -1,4 +1,4 @@
-"""W107 人名前后不一：赵国栋养牛，大家跟着赵国梁。"""
+"""Rule W107: a person's name changes within the text: 赵国栋, then 赵国梁."""
 
 from __future__ import annotations
 

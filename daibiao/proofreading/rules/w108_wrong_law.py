@@ -1,4 +1,4 @@
-"""W108 没有这部法律：《乡村振兴法》应为《乡村振兴促进法》。"""
+"""Rule W108: no law has this title: 《乡村振兴法》 should be 《乡村振兴促进法》."""
 
 from __future__ import annotations
 

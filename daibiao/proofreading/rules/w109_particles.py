@@ -1,4 +1,4 @@
-"""W109 的、地、得：心平气和的坐到一起，事情办的很好。"""
+"""Rule W109: the particles 的, 地 and 得 are confused: 事情办的很好."""
 
 from __future__ import annotations
 

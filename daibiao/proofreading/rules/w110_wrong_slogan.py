@@ -1,4 +1,4 @@
-"""W110 专名颠倒或错字：“三促三抓”应为“三抓三促”。"""
+"""Rule W110: a slogan has swapped or wrong characters: 三促三抓 should be 三抓三促."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""W111 固定的一组提法说错一个：道路自信、理论自信、制度自信、文明自信。"""
+"""Rule W111: one term of a fixed series is wrong: 道路自信、理论自信、制度自信、文明自信."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""W113 繁体字：會议、選舉。"""
+"""Rule W113: the text contains traditional characters: 會议, 選舉."""
 
 from __future__ import annotations
 

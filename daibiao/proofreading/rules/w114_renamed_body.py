@@ -1,4 +1,4 @@
-"""W114 机关早已更名：2023年，县环保局到场检测。"""
+"""Rule W114: a public body is called by a name that it no longer had: 县环保局 in 2023."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""W115 条文引错：代表报告履职情况由《代表法》第五十八条规定，不是第四十五条。"""
+"""Rule W115: the wrong article of a law is cited for a subject.
+
+For example, deputies report on their work under 代表法 58, not 45.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""W116 已经不在了：大岭乡并入柳泉镇以后，大岭乡政府作了答复。"""
+"""Rule W116: a name is still used after the text says that it was merged or replaced.
+
+Example: 大岭乡并入柳泉镇以后，大岭乡政府作了答复.
+"""
 
 from __future__ import annotations
 

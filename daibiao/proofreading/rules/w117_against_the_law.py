@@ -1,4 +1,4 @@
-"""W117 和法律规定不符：每届任期五年，全体代表的过半数才能通过。"""
+"""Rule W117: a statement contradicts the law, such as on the five-year term or the majority."""
 
 from __future__ import annotations
 

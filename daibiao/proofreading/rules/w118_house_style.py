@@ -1,4 +1,4 @@
-"""W118: a word that the office has decided to write otherwise."""
+"""Rule W118: the office's house style prescribes another word."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Y102 年份不合：报告的年份、打算的年份、回顾的年份前后对不上。"""
+"""Rule Y102: the years of the report, of its plans and of its review do not fit together."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Y103 届次不合：题目和正文说的不是同一次会议。"""
+"""Rule Y103: the title and the body name different sessions."""
 
 from __future__ import annotations
 

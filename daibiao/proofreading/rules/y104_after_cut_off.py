@@ -1,4 +1,4 @@
-"""Y104 日期在截止日之后：还没到的日子，写成已经办了的事。"""
+"""Rule Y104: a date after the cut-off day is reported as past."""
 
 from __future__ import annotations
 

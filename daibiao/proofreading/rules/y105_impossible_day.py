@@ -1,4 +1,4 @@
-"""Y105 没有这一天：平年的2月29日、星期几不对、3月1日至5日为期3天。"""
+"""Rule Y105: a date is impossible: 2月29日 in a common year, a wrong weekday or count of days."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Y106 日期倒置：9月20日开始，9月10日结束；3月交办，要求上一年6月前答复。"""
+"""Rule Y106: dates are in the wrong order: 9月20日开始，9月10日结束."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Y107 年月算错：1968年出生，到2025年47岁；2024年7月开工，至2024年3月完工。"""
+"""Rule Y107: an age or a duration does not fit its dates: 1968年出生，到2025年47岁."""
 
 from __future__ import annotations
 

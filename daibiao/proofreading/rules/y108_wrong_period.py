@@ -1,4 +1,4 @@
-"""Y108 规划与年份不符：2025年是“十三五”收官之年，展望已经过去的一年。"""
+"""Rule Y108: a five-year plan or an outlook does not fit the year: 2025年是“十三五”收官之年."""
 
 from __future__ import annotations
 

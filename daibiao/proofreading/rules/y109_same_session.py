@@ -1,4 +1,4 @@
-"""Y109 两次会议同一个次数：1月和7月都开了五次会议。"""
+"""Rule Y109: two sessions have the same number, such as 五次会议 in both January and July."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Y110 旧提法：2023年还在学习贯彻党的十九大精神，2025年为“十四五”规划编制建言。"""
+"""Rule Y110: a slogan is out of date: 学习贯彻党的十九大精神 in 2023."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Y111 周年数、会议年份不对：2024年庆祝新中国成立74周年，2018年召开十三届全国人大二次会议。"""
+"""Rule Y111: an anniversary or a national meeting has the wrong year.
+
+Example: 2024年庆祝新中国成立74周年.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Y112 落款早于所说的年份：2024年的工作报告，落款是2023年12月；三季度的简报从二季度说起。"""
+"""Rule Y112: a document is dated before the period that it reports on.
+
+For example, the report on 2024 is signed in December 2023.
+"""
 
 from __future__ import annotations
 

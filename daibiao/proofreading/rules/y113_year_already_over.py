@@ -1,4 +1,4 @@
-"""Y113 年份倒退：2024年的要点要在2023年底前办完，任期五年却提前一年届满。"""
+"""Rule Y113: a year is too early for its plan or term, such as 2024's tasks due in 2023."""
 
 from __future__ import annotations
 

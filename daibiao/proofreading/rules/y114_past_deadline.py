@@ -1,4 +1,4 @@
-"""Y114 期限已经过了：今年五月视察，却要求去年六月底前报告结果。"""
+"""Rule Y114: a deadline or a planned date lies before the time of writing."""
 
 from __future__ import annotations
 

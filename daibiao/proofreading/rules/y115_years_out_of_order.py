@@ -1,4 +1,4 @@
-"""Y115 两个年份先后不对：2023年决算和2021年预算；2022年比2024年提高。"""
+"""Rule Y115: two years are in the wrong order: 2023年决算和2021年预算, 2022年比2024年提高."""
 
 from __future__ import annotations
 

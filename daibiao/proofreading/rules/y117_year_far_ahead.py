@@ -1,4 +1,4 @@
-"""Y117 还没到的年份：2032年当选以来，2042年的工作安排。"""
+"""Rule Y117: a year lies implausibly far in the future: 2032年当选以来."""
 
 from __future__ import annotations
 

@@ -40,9 +40,6 @@ _MIN_YEARS_APART = 3
 _CONTEXT_LENGTH = 30
 
 
-# Find years presented as future although the text reports later ones as past.
-
-
 def find_past_years_as_future(page: Page) -> Iterator[tuple[int, int, int]]:
     """Yield (start, end, correct year) for each."""
     found = [(match, False) for match in _WE_SHALL.finditer(page.text)]
@@ -86,9 +83,6 @@ def _is_quoted(text: str, at: int) -> bool:
 
 def _one_digit_off(year: int, meant: int) -> bool:
     return sum(a != b for a, b in zip(str(year), str(meant), strict=True)) == 1
-
-
-# Compare years with the signature date: plans must not precede it, and events must be near it.
 
 
 def find_signature_conflicts(page: Page) -> Iterator[tuple[int, int, int]]:

@@ -1,4 +1,4 @@
-"""Fixed phrases with one character that sounds or looks like the right one: 急难仇盼."""
+"""Find fixed phrases with one character that only sounds or looks right: 急难仇盼."""
 
 from __future__ import annotations
 

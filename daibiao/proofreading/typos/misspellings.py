@@ -1,4 +1,4 @@
-"""Words as they are often misspelt: 拖廷 for 拖延, 谈笑风声 for 谈笑风生."""
+"""Find common misspellings from a list: 拖廷 for 拖延, 谈笑风声 for 谈笑风生."""
 
 from __future__ import annotations
 

@@ -247,7 +247,7 @@ def inherit_list_verb(
     return last.meanings if is_next and any(w.role is Role.NAME for w in part.own) else meanings
 
 
-# The words that say what an item of a list is about: 一是路，意见19条；二是水，意见15条.
+# Labels that give a list item its subject: 一是路，意见19条；二是水，意见15条.
 
 
 def begins_an_item(text: str, clause: Clause) -> bool:

@@ -1,6 +1,6 @@
 """Find commentary and bureaucratic phrases that do not restrict a number.
 
-They are recognised by their first and last words alone: 采取……相结合的方式.
+Bureaucratic phrases are recognised by their first and last words alone: 采取……相结合的方式.
 """
 
 from __future__ import annotations
@@ -154,16 +154,10 @@ _PHRASES = (
 _PATTERNS = tuple(map(re.compile, _PHRASES))
 
 
-# Find commentary that restricts no number: 培训抓得早, 最受欢迎.
-
-
 def find_comments(text: str, start: int, end: int) -> Iterator[tuple[int, int]]:
     """Yield the span of each comment in `text[start:end]`."""
     for match in _COMMENT.finditer(text, start, end):
         yield match.span()
-
-
-# Find bureaucratic phrases in a number's own clause that do not restrict it.
 
 
 def find_officialese(text: str, start: int, end: int) -> Iterator[tuple[int, int]]:

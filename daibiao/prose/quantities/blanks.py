@@ -1,4 +1,4 @@
-"""Blanks that stand for a name, a year or a session: XXX镇, xx村, 20xx年, 第×届, XXX＼XXX."""
+"""Find placeholders for a name, a year or a session: XXX镇, xx村, 20xx年, 第×届, XXX＼XXX."""
 
 from __future__ import annotations
 

@@ -118,7 +118,7 @@ def is_in_quoted_name(candidate: Candidate) -> bool:
     return False
 
 
-# Numbers that say which one, not how many: 第三次, 前3名, 十九届三次会议, 二期工程.
+# Ordinals: 第三次, 前3名, 十九届三次会议, 二期工程.
 
 
 def is_ordinal(candidate: Candidate) -> bool:

@@ -106,7 +106,7 @@ def _is_regulation(lines: list[str]) -> bool:
     return named and sum(line.count("应当") for line in lines) >= _MIN_OBLIGATIONS
 
 
-# The quantity slots of a report: every place where a counted number stands or should stand.
+# Slots.
 
 
 @dataclass(frozen=True, kw_only=True)

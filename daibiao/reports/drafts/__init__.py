@@ -1,4 +1,4 @@
-"""The editable text of a report: paragraphs of text and chips (`draft.py`).
+"""The editable text of a report (`draft.py`): text and chips, the values linked to records.
 
 `conversion.py` builds a draft from a renewed text, and `from_earlier.py` reuses an earlier draft.
 `serialization.py` stores it and parses the editor's untrusted input. `chip_values.py` recounts

@@ -1,4 +1,4 @@
-"""A composed report becomes a draft: counted numbers become chips, lines become paragraphs."""
+"""Convert a composed report to a draft: counted numbers become chips, lines become paragraphs."""
 
 from __future__ import annotations
 

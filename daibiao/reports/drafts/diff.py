@@ -1,4 +1,4 @@
-"""Two texts of a report side by side, where they differ."""
+"""Compare two drafts of a report, paragraph by paragraph and word by word."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The text of a report while it is written: paragraphs of words and chips.
+"""The data model of a draft: paragraphs of text and chips (values linked to the records).
 
 A chip is one counted number, or one list of names or days, and is never cut. Between page
 and server a text travels as plain lines in which a chip is a token:

@@ -95,9 +95,6 @@ def _with_chips(replacement: str, chips: Sequence[Chip]) -> Iterator[Piece]:
     yield replacement[at:]
 
 
-# Explain a 【待核】 mark that follows something other than a number.
-
-
 def explain_mark(before: str, *, is_subtitle: bool) -> tuple[str, str] | None:
     """Return the marked words at the end of `before` and a message, or None if unrecognised."""
     for pattern, message in _PATTERNS_AND_MESSAGES:

@@ -1,4 +1,4 @@
-"""How a paragraph was written from the records, so that it can be written again."""
+"""The settings from which a paragraph was generated, kept so that it can be generated again."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A draft as it is stored, and as it comes from the page; nothing from the page is trusted."""
+"""Serialise a draft for storage, and parse the untrusted one that the editor page sends."""
 
 from __future__ import annotations
 

@@ -1,3 +1,5 @@
-"""What backs a text: figures per sentence (`proofs.py`), claimed effects (`effects.py`), and the
-registers' values for the numbers of an outside text (`outside_text.py`).
+"""Find the evidence for a text in the registers.
+
+`proofs.py` gives the figures per sentence, `effects.py` the claimed effects, and
+`outside_text.py` the registers' values for the numbers of an outside text.
 """

@@ -1,4 +1,4 @@
-"""Sentences that claim an effect: no register proves them, some figures come near."""
+"""Find sentences that claim an effect, which no register proves, and their related figures."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the registers say about a text that somebody else wrote."""
+"""Pair the numbers of a text written elsewhere with the registers' values, for proofreading."""
 
 from __future__ import annotations
 

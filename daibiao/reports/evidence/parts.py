@@ -1,4 +1,4 @@
-"""The parts of figures that a sentence speaks of: one campaign, field, industry or project type."""
+"""Find the part of a figure that a sentence names: a campaign, field, industry or project type."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Records to facts: what a paper may say, and which record each word comes from.
+"""Read records as facts that a paper may quote, each linked to its source row.
 
-`kinds.py` lists the sets of records worth telling and what may be quoted of them. `store.py` reads
+`kinds.py` lists the sets of records to mention and what may be quoted of them. `store.py` reads
 them for one paper; `selection.py` chooses among them; `citations.py` is the link back.
 """

@@ -1,4 +1,4 @@
-"""What can be quoted of a record: a column, and how its value is written in a sentence."""
+"""The quotable details of a record: a column, and how its value is written in a sentence."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The kinds of record that papers tell of, and the details that may be quoted of each.
+"""The kinds of record that papers can mention, and the details that may be quoted of each.
 
 Most kinds are the rows of a figure, so a case and the total beside it share one definition. A
 record that leaves its kind (a solved suggestion is reopened) no longer backs its sentence.

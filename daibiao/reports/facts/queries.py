@@ -1,4 +1,4 @@
-"""Sets of records that papers tell of and that no figure counts."""
+"""Query the records that papers mention but no figure counts, such as the chair and notes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Whose records a paper is written from, and of which time."""
+"""The scope of a paper: whose records it is written from, and for which period."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Choose what is worth telling: weighty records that differ from each other."""
+"""Choose the records to cite as examples: important ones that differ from each other."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The facts of one paper: figures and records, read when first asked for and then kept."""
+"""Load and cache the figures and records of one paper on first use."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Sentences to papers: the built-in outlines, and last year's report as an outline."""
+"""Compose whole papers from a built-in outline, or with last year's report as the outline."""
 
 from __future__ import annotations
 

@@ -49,7 +49,7 @@ FIGURES_BY_SECTION = (
 Lines = list[dict[str, Any]]
 
 
-# 统计表: for the county's office; one line for each figure, maker and reviewer below.
+# The statistics table (统计表) for the county: one line per figure, then its maker and reviewer.
 
 
 def figure_rows() -> Iterator[str]:
@@ -61,7 +61,7 @@ def figure_rows() -> Iterator[str]:
             yield f"{subject}\t{name}\t{figure.unit}\t<{{cell {figure.code}}}|未登记>"
 
 
-# A kind of paper: its outline and the parts that it must not lack, read from `forms.toml`.
+# Kinds of paper.
 
 
 @dataclass(frozen=True)

@@ -1,4 +1,4 @@
-"""Put the mark of last year on sentences, and take it off those that the clerk has changed."""
+"""Mark sentences as last year's, and unmark those that the clerk has edited."""
 
 from __future__ import annotations
 

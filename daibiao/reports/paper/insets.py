@@ -1,4 +1,4 @@
-"""Pictures and footnotes of a draft as runs of the paper."""
+"""Place a draft's footnotes, pictures and captions in the typeset paper."""
 
 from __future__ import annotations
 

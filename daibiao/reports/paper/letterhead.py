@@ -1,4 +1,4 @@
-"""What an office puts around a report when it sends it out: 版头 above it and 版记 below."""
+"""The letterhead (版头) and imprint (版记) that an office adds to a report that it sends out."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A copy for publication: names and numbers as XX, every other word as it was."""
+"""Mask names and numbers as XX in a copy for publication."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A past report becomes this year's: every blank a counted number, or visibly open.
+"""Renew a past report's text: fill each placeholder with a counted number, or mark it as open.
 
 Pure: the values come from outside, the template is tidied but its words stay as they are, nothing
 is added but numbers, names, the year, and the mark of what nobody has counted.

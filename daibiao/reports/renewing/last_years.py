@@ -2,7 +2,8 @@
 
 The mark is part of the text, like 【待核】, so that no copy of the report loses it.
 
-They name something specific, and report what happened rather than what is always done.
+Sentences about one case may have no date or number. They are recognised because they name
+something specific, and report what happened rather than what is always done.
 """
 
 from __future__ import annotations

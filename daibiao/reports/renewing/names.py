@@ -1,4 +1,4 @@
-"""Names in blanks: the town wherever XXX镇 stands, the homes where a list of blanks stands."""
+"""Fill name placeholders: the town for XXX镇, and the homes for a list of placeholders."""
 
 from __future__ import annotations
 

@@ -63,7 +63,7 @@ def _is_repeated(binding: Binding, reference: re.Match[str]) -> bool:
     )
 
 
-# The numbers of a past report: the figure of each, and what is written in its place.
+# Replacing the numbers.
 
 
 def ambiguity_message(binding: Binding, values: Values) -> str:

@@ -1,4 +1,4 @@
-"""Numbers that a text gives to one session by its name: 四次会议通过决议3项.
+"""Handle numbers that a text attributes to one named session: 四次会议通过决议3项.
 
 The figure counts all sessions of the year. Where there were several, it is narrowed to the month of
 the one that is meant, or the clerk is asked which.

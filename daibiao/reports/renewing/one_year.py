@@ -1,4 +1,4 @@
-"""Sentences and clauses that read like one year's own, by their characters and pairs of them.
+"""Classify sentences and clauses as specific to one year, by character unigrams and bigrams.
 
 No list can name every project, place and story. `tools/train/one_year.py` fits the weights;
 they only ever put a question to the clerk.

@@ -1,4 +1,4 @@
-"""Approximate shares (占三成, 接近二十分之一), which change yearly and have no figure."""
+"""Find approximate shares (占三成, 接近二十分之一), which change yearly and have no figure."""
 
 from __future__ import annotations
 

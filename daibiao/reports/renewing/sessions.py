@@ -1,4 +1,4 @@
-"""The sitting that a past report names becomes the one that was held about a year later."""
+"""Replace a session named in a past report with the one held about a year later."""
 
 from __future__ import annotations
 

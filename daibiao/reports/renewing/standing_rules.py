@@ -1,4 +1,4 @@
-"""Numbers of a rule that stands from year to year: 每组设组长1名, 每季度至少活动1次.
+"""Recognise numbers in standing rules, which do not change: 每组设组长1名, 每季度至少活动1次.
 
 They count nothing that was done, so nobody is asked about them.
 """

@@ -1,4 +1,4 @@
-"""Numbers that somebody typed, each beside the counted value that proofreading holds it against."""
+"""Pair each typed number with its counted value, for proofreading."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Text that was edited elsewhere comes back: a Word file, a pasted paragraph, a model's polish.
+"""Merge text edited elsewhere into a draft: a Word file, a pasted paragraph, a model's rewrite.
 
 `comparison.py` finds the changes from the words alone, so it needs no bookmarks; `chip_restore.py`
 puts the chips back and notices changed facts.

@@ -1,4 +1,4 @@
-"""Signed editions.
+"""Sign off reports as frozen editions, and publish them.
 
 `sign_off.py` freezes the text and its figures, `editions.py` reports blockers
 and later changes, and `publishing.py` makes an edition public.

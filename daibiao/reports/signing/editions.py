@@ -1,6 +1,7 @@
 """Signed editions: what blocks a sign-off, the frozen figures, and changes since then.
 
-Nothing here reads the registers; a frozen figure can be held against them ever after.
+A frozen figure keeps the rows that it was counted from, so it can be compared with the registers
+at any later time.
 """
 
 from __future__ import annotations
@@ -35,7 +36,7 @@ SEALED_FIELDS = (
 )
 
 
-# What is frozen with a report: each figure with the rows it was counted from, and one seal.
+# Frozen figures: each with the rows that it was counted from, under one seal.
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -96,7 +97,7 @@ def parse_ranges(ranges: str) -> Iterator[int]:
         yield from range(int(first), int(last or first) + 1)
 
 
-# Sign-off blockers, frozen figures, and what has changed since an edition.
+# Sign-off blockers, and changes since an edition.
 
 
 @dataclass(frozen=True)

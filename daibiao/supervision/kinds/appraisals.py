@@ -1,4 +1,4 @@
-"""G19 评议测评记录: one row is one unit rated on one day."""
+"""The register of appraisals (G19 评议测评记录): one row per unit and day."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G28 查摆问题整改台账."""
+"""The register of problems found and their correction (G28 查摆问题整改台账)."""
 
 from __future__ import annotations
 

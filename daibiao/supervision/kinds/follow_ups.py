@@ -1,4 +1,4 @@
-"""What must be done after a report was heard or a meeting decided: handed over, done, closed."""
+"""The model of a follow-up task from a report or a meeting: handed over, done, closed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G17 视察调研登记簿."""
+"""The register of inspections and field studies (G17 视察调研登记簿)."""
 
 from __future__ import annotations
 

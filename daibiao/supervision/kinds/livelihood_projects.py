@@ -1,4 +1,4 @@
-"""G21 民生实事项目: collected, chosen by vote, built."""
+"""The register of livelihood projects (G21 民生实事项目): collected, chosen by vote, built."""
 
 from __future__ import annotations
 

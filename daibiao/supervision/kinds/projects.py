@@ -1,4 +1,4 @@
-"""G35 重点项目监督: projects that deputies keep an eye on while they are built."""
+"""The register of projects that deputies supervise during construction (G35 重点项目监督)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G18 专项工作报告台账."""
+"""The register of special work reports (G18 专项工作报告台账)."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """Middleware that migrates the session cookie from its old name under HTTPS.
 
-A deputy's telephone, let in once by a code, stays logged in: its session goes on under the new
+A deputy's phone, let in once by a code, stays logged in: its session goes on under the new
 name. Everybody else logs in again.
 """
 

@@ -122,7 +122,7 @@ def _cell(value: Value) -> Cell:
     return "、".join(value) if isinstance(value, list) else value
 
 
-# The figures of a county's townships side by side, and one figure over all of them.
+# Comparison pages: all townships side by side, and one figure across them.
 
 
 @require_safe

@@ -130,7 +130,7 @@ def _event_mark(dated: DatedEvent) -> DayMark:
     )
 
 
-# 日历: meetings, activities, reception days, plans and deadlines of one month.
+# The calendar page.
 
 
 @require_safe

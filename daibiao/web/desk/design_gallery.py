@@ -54,9 +54,6 @@ MONTHS = (9, 8, 14, 17, 21, 16, 19, 22, 24, 26, 14)
 YEAR_BEFORE = (8, 6, 12, 15, 18, 15, 16, 18, 19, 21, 15, 12)
 
 
-# Invented sample data for the components on `/design/`; never stored.
-
-
 class SampleForm(forms.Form):
     """One field of each kind; it was sent with two mistakes."""
 
@@ -102,9 +99,6 @@ def sample_roll() -> list[dict[str, Any]]:
     keys = ("name", "here", "off")
     names = [dict(zip(keys, person, strict=True)) | {"value": person[0]} for person in people]
     return [{"name": "果业组", "people": names}, {"name": "养殖组", "people": names[:2]}]
-
-
-# The component gallery, available only with the demo county.
 
 
 @require_safe

@@ -1,4 +1,4 @@
-"""The menu of the desk: eight entries that open to their parts. A new page is one line here."""
+"""The desk's menu: eight sections with their links. A new page needs one line here."""
 
 from __future__ import annotations
 

@@ -24,9 +24,6 @@ HIDDEN_COOKIE = "first_day_away"
 A_YEAR = 365 * 24 * 60 * 60
 
 
-# A new office's onboarding progress, derived from its data in one query.
-
-
 @dataclass(frozen=True, kw_only=True)
 class OnboardingStep:
     """`view` and the label `action_label` link to the step's page; `also` is a second link."""
@@ -159,9 +156,6 @@ def view_url(view: tuple[str, ...]) -> str:
         return reverse(view[0], args=view[1:])
     except NoReverseMatch:
         return ""
-
-
-# The onboarding page: from an empty office to the first report.
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -140,7 +140,7 @@ def _resolve_persons(rows: Iterable[int]) -> dict[int, Place]:
     return {mandate.person_id: (register, mandate.pk) for mandate in mandates}
 
 
-# Search a town's people, places, matters, events, files and registers.
+# The search across all kinds.
 
 
 def search_all(town: Township, terms: Sequence[str]) -> list[HitGroup]:
@@ -305,7 +305,7 @@ def _all_words_condition(register: Register, terms: Sequence[str]) -> Q:
     return combined
 
 
-# The page of the one search box.
+# The results page.
 
 
 @require_safe

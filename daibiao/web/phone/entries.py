@@ -132,7 +132,7 @@ def _files(request: HttpRequest) -> Iterator[IncomingFile]:
             yield IncomingFile(file.name or "", file.read())
 
 
-# A deputy corrects or withdraws an entry of their own; the history keeps what it said.
+# Correcting or withdrawing one's own entry; the history keeps the old values.
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -1,4 +1,4 @@
-"""What a deputy reads: the office's notices, agendas, papers, study files and the law."""
+"""A deputy's reading pages: the office's notices, agendas, papers, study files and the law."""
 
 from __future__ import annotations
 

@@ -101,7 +101,7 @@ class OwnRatingForm(DatedTodayForm, RateForm):
 OWN_FORMS: Mapping[str, type[StepForm]] = {"submit": SignForm, "rate": OwnRatingForm}
 
 
-# A deputy drafts, signs, cosigns and rates suggestions; ratings bypass the unit.
+# Views. A deputy's rating bypasses the unit.
 
 
 @dataclass(frozen=True)

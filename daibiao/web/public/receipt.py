@@ -81,7 +81,7 @@ CONFIRMATIONS = {
 }
 
 
-# Describe an opinion's progress to the villager, without names or telephone numbers.
+# An opinion's progress as the resident sees it, without names or phone numbers.
 
 
 @dataclass(frozen=True)
@@ -190,7 +190,7 @@ def _mask_personal_data(opinion: Opinion, text: str) -> str:
     return NUMBER.sub(lambda match: mask_number(match.group()), masked)
 
 
-# The slip page (回执): its holder follows, rates, adds to or withdraws the opinion.
+# The receipt page.
 
 
 @require_safe

@@ -218,10 +218,8 @@ def show_report(request: HttpRequest, token: str, pk: int) -> HttpResponse:
     return render(request, "public/report.html", context)
 
 
-# The page behind the test code of the network settings.
-
-
 @never_cache
 @require_safe
 def confirm_connection(request: HttpRequest) -> HttpResponse:
+    """Show the page behind the test QR code of the network settings."""
     return render(request, "public/connection_test.html")

@@ -219,7 +219,7 @@ def as_text(value: object) -> str:
     return format_day(value) if isinstance(value, date) else str(value or "")
 
 
-# 交错了、办不完: a unit asks the presidium to take an opinion back, or for more time.
+# Requests (交错了、办不完): a unit asks the presidium to take an opinion back, or for more time.
 
 
 class UnitRequestForm(forms.Form):

@@ -1,4 +1,4 @@
-"""How well the same matter is found among others of one village, beside plain ways.
+"""Measure how well the similarity search finds the same matter in a village, against baselines.
 
 `python -m tools.evaluate.likeness`.
 The set: `matters.txt`, 80 matters said by 245 people. The word list of

@@ -1,4 +1,4 @@
-"""How often a number or blank in a report gets the figure that its label names."""
+"""Score how often a number or placeholder in a report is bound to its labelled figure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How well the sample towns' workbooks are read: values, questions and guessed words."""
+"""Score the import of the sample towns' workbooks: values, questions and guessed words."""
 
 from __future__ import annotations
 

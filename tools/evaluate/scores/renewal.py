@@ -1,4 +1,4 @@
-"""How well dated sentences are told from lasting ones. No weight was learnt from these samples."""
+"""Score the detection of year-specific sentences, on samples that were not used in training."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Tables whose columns are entries themselves: events or deputies, things or homes."""
+"""Detect matrix tables, whose columns are entries themselves: events, deputies, items or homes."""
 
 from __future__ import annotations
 

@@ -49,9 +49,6 @@ def assign_people(match: Match, cells: dict[int, Samples], unknown: list[Heading
             match.find(field, heading)
 
 
-# Recognises columns of villages and homes by their cells.
-
-
 def assign_places(match: Match, cells: Cells, unknown: list[Heading]) -> None:
     """Assign the sole free village or home field the sole unknown column of such places."""
     _assign_home_by_heading(match, cells, unknown)

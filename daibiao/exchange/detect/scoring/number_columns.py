@@ -48,9 +48,6 @@ def _group_labels(cell: Any) -> list[str]:
 __all__ = ["assign_composition"]
 
 
-# Assigns unknown money columns under one parent heading to the fields of that name.
-
-
 def assign_grouped_sums(match: Match, cells: Cells) -> None:
     """Assign a group's columns in order, if it has as many as there are free money fields."""
     groups: dict[str, list[Heading]] = {}

@@ -157,9 +157,6 @@ def _names_sessions(sample: Samples) -> bool:
 __all__ = ["assign_session_title"]
 
 
-# Recognises a remark column by its cells: sparse text near the right edge.
-
-
 def assign_remark(match: Match, cells: dict[int, Samples], unknown: Sequence[Heading]) -> None:
     """Assign the remark field the sole unknown column of sparse text: 届内变化."""
     field = next((f for f in match.open if f.name.endswith("remark")), None)

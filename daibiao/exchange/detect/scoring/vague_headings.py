@@ -1,4 +1,4 @@
-"""Columns whose heading says less, or something else, than their cells."""
+"""Assign columns by their cells where the heading is vague or misleading."""
 
 from __future__ import annotations
 

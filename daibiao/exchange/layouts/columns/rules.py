@@ -1,4 +1,4 @@
-"""The row rules that a plan can name: what fills a field from anywhere but its own cell."""
+"""The rules, named in a plan, that fill a field from somewhere other than its own cell."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Columns repeated for each period: two rounds of votes, or a date column for each year."""
+"""Split columns that repeat for each period: two rounds of votes, or a date for each year."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Codes that a workbook explains itself: 代表码 beside 姓名, 性别码：1男，2女 under a table."""
+"""Expand codes that a workbook defines itself: 代表码 beside 姓名, or 性别码：1男，2女."""
 
 from __future__ import annotations
 

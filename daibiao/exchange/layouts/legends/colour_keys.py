@@ -1,4 +1,4 @@
-"""Colours explained on a page of their own: a green cell beside 办好了, under 群众意见：看颜色."""
+"""Read colour legends from a separate sheet, such as a green cell beside 办好了."""
 
 from __future__ import annotations
 

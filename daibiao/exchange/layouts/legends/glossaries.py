@@ -1,4 +1,4 @@
-"""Words defined in a note on the sheet: “结果”：成，办成了；释，办不了."""
+"""Expand words that a note on the sheet defines: “结果”：成，办成了；释，办不了."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Legend sheets: a heading such as 怎么处置, and below it 甲 beside 当场就答复清楚了."""
+"""Read legend sheets: a heading such as 怎么处置, and below it 甲 beside 当场就答复清楚了."""
 
 from __future__ import annotations
 

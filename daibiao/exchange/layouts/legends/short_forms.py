@@ -36,7 +36,7 @@ MIN_MATCHING_SHARE = 0.6
 _A_HOME = re.compile(r"(?:之家|联络站|家站|工作站|活动室)$")
 
 
-# Short names that a workbook explains itself: 街上＝岔箐社区 in its notes, 简称 beside 全名.
+# Abbreviations that a workbook defines: 街上＝岔箐社区 in its notes, or 简称 beside 全名.
 
 
 def expand_abbreviations(sheets: Sequence[Sheet]) -> Sequence[Sheet]:
@@ -79,9 +79,6 @@ def _definitions_in_column(rows: Sequence[Sequence[Any]], column: int) -> Iterat
             yield short, full
 
 
-# Reduces bilingual cells to their Chinese part.
-
-
 def keep_chinese(sheet: Sheet) -> Sheet:
     """The sheet with the Chinese half of cells in two languages: 日期 for 日期 over چېسلا."""
     if not any(_is_bilingual(row) for row in sheet.rows[:TOP_ROWS]):
@@ -97,9 +94,6 @@ def _chinese_part(value: Any) -> Any:
     if not isinstance(value, str) or value.isascii() or not _OTHER_SCRIPT.search(value):
         return value
     return _OTHER_SCRIPT.sub(" ", value).strip() if _HAN.search(value) else value
-
-
-# Infers the missing heading of a table's first column from its cells.
 
 
 def fill_corner_heading(sheet: Sheet) -> Sheet:

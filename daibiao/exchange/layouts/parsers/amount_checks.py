@@ -98,7 +98,7 @@ class BalanceCheck:
         )
 
 
-# Amounts typed in the other unit than their column: 110000 under 万元, 6.5 under 元.
+# Amounts typed in the wrong unit for their column: 110000 under 万元, 6.5 under 元.
 
 
 class OddAmount(NamedTuple):

@@ -1,4 +1,4 @@
-"""Columns whose cells hold several facts: 5.20书面答复，已解决（A类）."""
+"""Parse columns whose cells hold several facts: 5.20书面答复，已解决（A类）."""
 
 from __future__ import annotations
 

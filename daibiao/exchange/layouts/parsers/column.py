@@ -100,7 +100,7 @@ def infer_graded_words(choices: str, words: set[str]) -> dict[str, str]:
     return meanings
 
 
-# One column's parser and cache while its table is read.
+# The column's parser and cache.
 
 
 def is_blank_within_groups(body: Body, index: int, groups: Iterable[int]) -> bool:

@@ -39,7 +39,7 @@ _TITLE = "event__title"
 _CONCURRENT_POST = re.compile(r"兼|还是|还当|另外|同时|也是")
 
 
-# Deputies marked among other names: 调解人员（人大代表加*）; or called so: 代表汤国富、调解员.
+# Deputies marked among other names: 调解人员（人大代表加*）, or 代表汤国富、调解员.
 
 
 class MarkedNamesRule:

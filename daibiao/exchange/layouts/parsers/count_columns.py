@@ -1,4 +1,4 @@
-"""Columns that only count what another column of the same table lists: 户数 beside the names."""
+"""Find columns that only count what another column lists: 户数 beside the names."""
 
 from __future__ import annotations
 

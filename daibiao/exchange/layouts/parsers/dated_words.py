@@ -1,4 +1,4 @@
-"""Days and words in one cell, where one of them has no column: 1月20日 满意, 闭会期间 4月14日."""
+"""Read a date and a choice from one cell when one of them has no column: 1月20日 满意."""
 
 from __future__ import annotations
 

@@ -22,9 +22,6 @@ MAX_GAPS = 2
 _CHECKED_KINDS = (Kind.CHOICE, Kind.YES_NO, Kind.NUMBER, Kind.PERSON, Kind.DATE)
 
 
-# Reads blanks in a column that has only ticks as the opposite answer, with one notice.
-
-
 class BlankAnswers(TableNotice):
     """`usual` holds each field's value for a blank, unless the register declares it."""
 
@@ -51,7 +48,7 @@ def _is_only_ticked(column: Column, body: Body) -> bool:
     return len(marks) >= MIN_TICKS and {*marks} <= _TICKS
 
 
-# Single cells that nobody filled, in a column that every other line fills.
+# Isolated empty cells in a column that every other line fills.
 
 
 class GapCheck:

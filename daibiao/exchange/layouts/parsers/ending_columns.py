@@ -1,4 +1,4 @@
-"""Columns and cells that end, void or reverse their row."""
+"""Read the columns and cells that end, void or reverse their row."""
 
 from __future__ import annotations
 

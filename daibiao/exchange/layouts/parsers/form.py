@@ -1,4 +1,4 @@
-"""A form: labels with their values beside them, one record after another, or one per sheet."""
+"""Parse forms: labels with their values beside them, in consecutive records or one per sheet."""
 
 from __future__ import annotations
 

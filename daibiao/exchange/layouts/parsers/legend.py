@@ -1,4 +1,4 @@
-"""The legend written above or below a table: √出席 ○请假 ×缺席."""
+"""Parse the legend above or below a table: √出席 ○请假 ×缺席."""
 
 from __future__ import annotations
 

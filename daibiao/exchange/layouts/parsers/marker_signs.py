@@ -1,4 +1,4 @@
-"""Signs that a table explains itself: ▲为脱贫户，★为监测户，没有记号的是一般户."""
+"""Read marker symbols that a table defines itself: ▲为脱贫户，★为监测户，没有记号的是一般户."""
 
 from __future__ import annotations
 

@@ -46,7 +46,7 @@ FROM_MATRIX = "headed"  # key of a line's facts: it comes from an attendance mat
 _UNIT_SUFFIX = re.compile(r"[（(][套个台块张把组件只条部架]+[)）]$")  # 桌椅（套）
 
 
-# Boards that were renewed: 2021.7.1，2024.3.26换新 are an old one and a new one.
+# Renewed boards: 2021.7.1，2024.3.26换新 gives an old board and a new one.
 
 
 def parse_board_cell(raw: Any) -> tuple[Any, dict[str, Any]]:
@@ -73,7 +73,7 @@ def split_renewal(line: Line) -> Iterator[Line]:
     yield replace(line, values=line.values | {"put_up_on": day}, problems=[])
 
 
-# A matrix: one side names deputies or homes, the other events or things, either way round.
+# The matrix parser.
 
 
 @dataclass

@@ -1,4 +1,4 @@
-"""Words where a number or a state was due: 代表28群众22, 没有提意见, 换了一台变压器."""
+"""Read counts and outcomes from free text in number and state columns: 代表28群众22."""
 
 from __future__ import annotations
 

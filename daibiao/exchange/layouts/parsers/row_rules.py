@@ -106,7 +106,7 @@ class RowYears:
         return int(match[1]) if match else None
 
 
-# Runs the row rules, and fills in a line's missing date, year and end from its context.
+# Running the row rules.
 
 
 def merge_consecutive_days(days: tuple[Any, ...], row: Sequence[Any]) -> Span | tuple[Any, ...]:

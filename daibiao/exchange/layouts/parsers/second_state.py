@@ -1,4 +1,4 @@
-"""A second column of states: 处置状态 beside 化解方式, 当前状态 beside 答复类型."""
+"""Read a second status column for what the first leaves open: 处置状态 beside 化解方式."""
 
 from __future__ import annotations
 

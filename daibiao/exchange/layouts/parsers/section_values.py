@@ -48,9 +48,6 @@ SECTION_TITLES_LABEL = "夹在各行中间的小标题"
 UNKNOWN_TITLE = "_stage"  # key of a section's values: its title, if not understood
 
 
-# Finds the field that section titles stand in for: a deputy or a category above each group.
-
-
 def infer_section_field(
     match: Match, words: Sequence[str], villages: Collection[str]
 ) -> Field | None:
@@ -93,9 +90,6 @@ def _score_choices(field: Field, words: Sequence[str]) -> float:
     known = {code for word in words for code in match_choice_codes(field.choices, word)[:1]}
     alike = {guess_choice(field.choices, word) for word in words} - {None, *known}
     return len(known) + len(alike) / 2 if len(known) + len(alike) >= MIN_SECTIONS_FOR_FIELD else 0.0
-
-
-# Reads the values that a section title gives the rows below it.
 
 
 @dataclass

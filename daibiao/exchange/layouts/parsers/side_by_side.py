@@ -1,4 +1,4 @@
-"""Tables side by side under one header."""
+"""Parse tables that stand side by side under one header."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""One number in parts: 上午, 下午 and 小计 under 来访选民."""
+"""Add up a number that is split over several columns: 上午 and 下午 under 来访选民."""
 
 from __future__ import annotations
 

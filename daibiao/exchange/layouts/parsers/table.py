@@ -95,7 +95,7 @@ def _unread_texts(match: Match, body: Body) -> Iterator[str]:
     yield from (str(raw).strip() for row in between for raw in row)
 
 
-# A table: one header, one line per row, with what clerks put between the rows.
+# The table parser.
 
 
 def uncertain_cell_flaws(sheet: Sheet, at: int, fields: Mapping[int, str]) -> Iterator[Flaw]:

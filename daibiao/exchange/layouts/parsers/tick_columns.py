@@ -1,4 +1,4 @@
-"""Columns that are the answers to one question: 书面协议, 口头协议 and 未达成 over √."""
+"""Read a choice from one ticked column per option: √ under 书面协议, 口头协议 or 未达成."""
 
 from __future__ import annotations
 

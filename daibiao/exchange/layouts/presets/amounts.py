@@ -182,7 +182,7 @@ def _signed(row: Sequence[Any], column: int) -> Any:
     return None if amount.myriad else amount.value
 
 
-# What each deputy got, one column for each event and no total: 元月17日人代会 over 240.
+# Payments per deputy, with one column per event and no total: 元月17日人代会 over 240.
 
 
 def add_payment_total(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
@@ -213,7 +213,7 @@ def _paid(row: Sequence[Any], events: Sequence[Heading]) -> list[Any]:
     return [value for value in values if value]
 
 
-# 合计（天） and 合计（元） of one table: the unit says which of them is the sum of what.
+# Totals that only their unit distinguishes: 合计（天） and 合计（元）.
 
 
 def rename_totals_by_unit(sheet: Sheet, header: Header, _: int) -> tuple[Sheet, Header]:

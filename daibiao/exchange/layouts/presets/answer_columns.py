@@ -1,4 +1,4 @@
-"""Mutually exclusive columns, such as 还没动, 正在弄 and 弄好了, holding √, a date or a reason."""
+"""Join mutually exclusive columns (还没动, 正在弄, 弄好了) that hold √, a date or a reason."""
 
 from __future__ import annotations
 

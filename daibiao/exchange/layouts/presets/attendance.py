@@ -101,7 +101,7 @@ def _resolve_row(row: list[Any], came: int, due: int) -> list[Any]:
     return [*row[:came], "、".join(present), *row[came + 1 :]]
 
 
-# Names under the hamlet where they live: 毛坳组：贾松林、邹胜利；磨石组：何家旺 are three.
+# Names grouped by hamlet: 毛坳组：贾松林、邹胜利；磨石组：何家旺 names three people.
 
 
 def ungroup_names(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
@@ -142,7 +142,7 @@ def _replace_cell(row: Sequence[Any], column: int, text: str) -> list[Any]:
     return [*row[:column], text, *row[column + 1 :]]
 
 
-# 是否签到 beside 是否请假: two answers that together say whether somebody came.
+# Attendance given by two columns together: 是否签到 beside 是否请假.
 
 
 def join_presence(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:

@@ -170,7 +170,7 @@ def _split_column(
     return replace(sheet, rows=rows), replace(header, headings=(*headings, *new), moved=moved)
 
 
-# Cells that say the kind before the thing: 走访慰问：看望五保户 is a kind and a title.
+# Cells with a kind before the title: 走访慰问：看望五保户.
 
 
 def split_kind_prefix(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:

@@ -116,7 +116,7 @@ def _names_things(rows: Sequence[Sequence[Any]], column: int) -> bool:
     return all(any(True for _ in parse_equipment(text)) for text in _texts(rows, column))
 
 
-# 实有 and 完好 under the name of each home: how many there are, and how many of them are good.
+# Total and usable counts under each home's name: 实有 and 完好.
 
 
 def keep_usable_counts(sheet: Sheet, header: Header, _: int) -> tuple[Sheet, Header]:

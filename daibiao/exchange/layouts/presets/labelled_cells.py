@@ -1,4 +1,4 @@
-"""Cells that name each thing they hold: 组长：刘朝忠；副组长：何群英；组员：… are three columns."""
+"""Split cells with labelled parts into columns: 组长：刘朝忠；副组长：何群英；组员：…."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Measures with completion marks: 措施一, 落实否, 措施二, 落实否."""
+"""A preset for measures that alternate with completion marks: 措施一, 落实否, 措施二, 落实否."""
 
 from __future__ import annotations
 

@@ -41,7 +41,7 @@ _IN_PART = re.compile(
 )
 
 
-# A column for each month with signs for what is planned and what is done: ○ in May, ● in June.
+# Monthly columns with symbols for planned and done: ○ in May, ● in June.
 
 
 class _Mark(NamedTuple):
@@ -114,7 +114,7 @@ def _summarize_marks(marks: Sequence[_Mark]) -> tuple[str, str, str]:
     return planned[0], "已完成", "" if done == planned[0] or "季" in done else done
 
 
-# How far a matter was in each month, in columns of their own: 4月 启动, 5月 推进, 6月 完成.
+# Monthly columns with a matter's progress: 4月 启动, 5月 推进, 6月 完成.
 
 
 def join_months(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:

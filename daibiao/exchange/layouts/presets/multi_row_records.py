@@ -160,7 +160,7 @@ def _are_records(
     return len(below) > 1 and below <= above
 
 
-# A line for each member of a household: one household, and how many live there.
+# Households with one row per member.
 
 
 def count_members(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:

@@ -1,4 +1,4 @@
-"""Neighbours under one heading of which each line ticks one: 看望慰问, 座谈, 其他 are a column."""
+"""Join adjacent columns of which each row ticks one (看望慰问, 座谈, 其他) into one column."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A list of groups as people pin it to a wall: the name of each, and under it who belongs to it.
+"""Parse groups laid out as cards: each group's name, with its members below it.
 
 第一小组（上塘、石灰冲）  组长：邓冬生  副组长：罗先贵, and below rows of nothing but names.
 """

@@ -1,4 +1,4 @@
-"""Tables that lie on their side: headings down the first column, a record in each column."""
+"""Parse transposed tables: headings down the first column, and one record in each column."""
 
 from __future__ import annotations
 

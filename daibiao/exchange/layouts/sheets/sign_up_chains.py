@@ -43,9 +43,6 @@ ATTENDANCE = "G10"
 ACTIVITIES = "G15"
 
 
-# A sign-up chain (接龙) copied out of a chat into a sheet: one link a row, or all in one cell.
-
-
 @dataclass
 class Chain:
     """`preamble` is the text before the first link; `links` are (row from 0, link)."""
@@ -99,9 +96,6 @@ def _texts(sheet: Sheet) -> Iterator[tuple[int, str]]:
             continue
         lead = f"{filled[0]}. " if filled[0].isdigit() and len(filled) > 1 else ""
         yield at, lead + " ".join(filled[1:] if lead else filled)
-
-
-# Read a sign-up chain (接龙) that was copied out of a chat.
 
 
 def read_chain_sheet(sheet: Sheet, workbook: WorkbookContext) -> Iterator[Page]:

@@ -44,7 +44,7 @@ _GOT_NOTHING = re.compile(
 _SHARED = "product_mismatch"  # 10 people got 1000 of 100 each
 
 
-# All boards of a home in one cell, and which of them was renewed: each board is a line.
+# Boards: one cell lists all boards of a home, and which of them was renewed.
 
 
 @dataclass(frozen=True)
@@ -149,7 +149,7 @@ def _item_rows(line: Line, table: Table, column: int) -> Iterator[list[str]]:
         yield [home, *item, "" if at else note]
 
 
-# Everybody who was paid in one cell, beside what each got: every name is a payment.
+# Payees: one cell lists everybody who was paid, beside the amount for each.
 
 
 @dataclass(frozen=True)

@@ -1,4 +1,4 @@
-"""A home's visitor log: each row is one voter's opinion, and each day a reception."""
+"""Split a home's visitor log into one opinion per row and one reception per day."""
 
 from __future__ import annotations
 

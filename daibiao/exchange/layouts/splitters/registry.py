@@ -78,9 +78,6 @@ def _name(line: Line) -> str:
     return deputy.text if isinstance(deputy, Name) else ""
 
 
-# Applies the rules that split or join a table's lines into records.
-
-
 SPLITTERS = {
     "each_sum": split_payments,
     "each_payee": split_payees,

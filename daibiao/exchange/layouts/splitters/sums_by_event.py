@@ -1,4 +1,4 @@
-"""What each deputy got for each event of a year, one column for each: every sum is a payment."""
+"""Split a table with a row per deputy and a column per event into one payment per amount."""
 
 from __future__ import annotations
 

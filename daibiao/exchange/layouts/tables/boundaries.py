@@ -37,7 +37,7 @@ _DIRECTIONS = {
 _SUMS = frozenset({"金额", "数额", "额度", "合计金额"})
 
 
-# Lines of labels and values in a form, which look like the headings of a table.
+# Rows of a form that look like a table's header.
 
 
 def is_inside_form(rows: Sequence[Sequence[Any]], header: Header) -> bool:
@@ -86,7 +86,7 @@ def _second(row: Sequence[Any]) -> Any:
     return next((value for value in row[1:] if value not in ("", None)), "")
 
 
-# Where the tables of a sheet begin and end, one under another or side by side.
+# Table boundaries.
 
 
 def find_headers(rows: Sequence[Sequence[Any]], hints: Hints = NO_HEADING_HINTS) -> list[Header]:

@@ -1,4 +1,4 @@
-"""How well the cells of a column fit a kind of column: 1 all of them, 0 none."""
+"""Score how well a column's cells fit a kind of column, from 0 (none) to 1 (all)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Tables of an election by voters: never imported, since a voter list looks like a roster.
+"""Recognise election tables to keep them out of the import: a voter list looks like a roster.
 
 The pages of the election read them (`web/desk/elections/list_import.py`, `voters.py`).
 """

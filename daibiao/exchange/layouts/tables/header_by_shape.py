@@ -1,4 +1,4 @@
-"""A table known by its shape alone: lines that are filled alike, and words right above them."""
+"""Find a header by shape alone: text rows directly above a run of uniformly filled rows."""
 
 from __future__ import annotations
 

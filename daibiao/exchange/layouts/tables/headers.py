@@ -1,4 +1,4 @@
-"""Where a sheet's tables begin: header rows of one or two lines, known by their words."""
+"""Find header rows of one or two lines by their words."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""One form filled in many times, on separate sheets or stacked on one.
+"""Handle one form that is filled in many times, on separate sheets or stacked on one.
 
 The text that all copies share is taken for the labels.
 """

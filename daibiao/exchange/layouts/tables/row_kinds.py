@@ -1,4 +1,4 @@
-"""What a row of a table is: data, or one of the lines that clerks put between."""
+"""Classify a table's rows as data or as one of the other lines that clerks put between them."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Sheets with identical headings are parts of one table, such as one per village or month.
+"""Treat sheets with identical headings as parts of one table, such as one per village or month.
 
 Their rows are sampled together, since 情况 with two cells could be any field.
 """

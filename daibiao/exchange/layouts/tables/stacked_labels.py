@@ -1,4 +1,4 @@
-"""应到, 实到 and 请假 over their numbers, in the middle of a form: labels beside their values."""
+"""Move values that stand below their labels in a form (应到, 实到, 请假) beside those labels."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Headings that say only when: 2025年, 3月, 二季度, 第二次述职."""
+"""Recognise headings that only name a time: 2025年, 3月, 二季度, 第二次述职."""
 
 from __future__ import annotations
 

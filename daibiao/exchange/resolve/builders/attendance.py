@@ -1,4 +1,4 @@
-"""G10: attendance at an event, from names or from a leave list."""
+"""Build attendance rows (G10) from a list of names or a leave list."""
 
 from __future__ import annotations
 

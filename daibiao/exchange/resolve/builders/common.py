@@ -1,4 +1,4 @@
-"""What every builder needs: the values of one line as fields of a table."""
+"""Helpers for all builders: turn a line's values into an unsaved model instance."""
 
 from __future__ import annotations
 

@@ -31,9 +31,6 @@ from daibiao.registers.standing import Standing
 _TITLE_SEPARATOR = re.compile(r"\s*[；;\n]\s*")
 
 
-# The default builder (one line, one row) and its small variations.
-
-
 def build_default(resolved: ResolvedLine) -> list[Draft]:
     """Return the line's drafts according to the register's declaration alone."""
     if not all(resolved.get(name) for name in _required_home_fields(resolved.register)):
@@ -118,9 +115,6 @@ def build_subsidies(resolved: ResolvedLine) -> list[Draft]:
                 Standing.CANCELLED
             )  # 有固定工资，不发 stands on the list, and gets nothing
     return [resolved.draft(row)]
-
-
-# G02 districts and G04 homes, which other lines look up.
 
 
 def build_districts(resolved: ResolvedLine) -> list[Draft]:

@@ -1,4 +1,4 @@
-"""G06: a group on one line with all its members, or one member on a line."""
+"""Build deputy groups (G06) from one line per group or one line per member."""
 
 from __future__ import annotations
 

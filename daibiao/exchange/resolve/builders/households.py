@@ -1,4 +1,7 @@
-"""G23 visits (several households on one line), G24 households, G25 assistance plans."""
+"""Build the rows of visits (G23), households (G24) and assistance plans (G25).
+
+One line of visits may name several households.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G01: persons and their mandates, one mandate for each level in the cell."""
+"""Build the roster's persons and mandates (G01), one mandate for each level in the cell."""
 
 from __future__ import annotations
 

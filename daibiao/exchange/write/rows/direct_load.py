@@ -22,9 +22,6 @@ from daibiao.registers.author import Author
 CHUNK = 2000
 
 
-# One register in one sheet of one file, as it is handed to an import.
-
-
 @dataclass(frozen=True, slots=True)
 class ParsedTable:
     """``lines`` may be walked more than once."""
@@ -36,9 +33,6 @@ class ParsedTable:
 
     def source(self, line: Line) -> Source:
         return Source(self.file, self.sheet, line.row)
-
-
-# Loads clean lines at once: no questions are asked, a line that cannot be written is left out.
 
 
 @transaction.atomic

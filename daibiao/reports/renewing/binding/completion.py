@@ -1,4 +1,4 @@
-"""Numbers about completion: 收到的43件建议已全部答复; 要求走访200户次，完成255户次.
+"""Bind numbers about completion: 收到的43件建议已全部答复; 要求走访200户次，完成255户次.
 
 The first stands for two figures, and is filled only if they are equal this year too.
 """

@@ -26,9 +26,6 @@ SUM_CONFIDENCE = 0.6
 _STOPS = "。！？\n"
 
 
-# Bind numbers that follow from those before them: 其他方面5件, 占25%.
-
-
 def bind_shares(text: str, bindings: Iterable[Binding]) -> list[Binding]:
     """Return the bindings with open shares and remainders bound where their whole is certain."""
     result: list[Binding] = []

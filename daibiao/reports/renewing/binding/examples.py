@@ -1,4 +1,4 @@
-"""Kinds that are named only as examples narrow nothing: 化解邻里、赡养等纠纷36起."""
+"""Ignore kinds that are named only as examples and filter nothing: 化解邻里、赡养等纠纷36起."""
 
 from __future__ import annotations
 

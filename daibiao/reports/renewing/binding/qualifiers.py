@@ -3,7 +3,8 @@
 不含, 除…外 and 连同 change nothing by themselves, and what follows them is often known: read word
 by word, 不计闭会期间的 would be the very number that it leaves out.
 
-Whatever they say keeps it open, unless they only praise it, compare it or confirm its year.
+A later comment on the number keeps it open too, unless it only praises it, compares it or
+confirms its year.
 """
 
 from __future__ import annotations
@@ -111,7 +112,7 @@ _PREFIXES_WITH_FIELDS = (
 _CONTEXT_CHARS = 120
 
 
-# Later words that speak of the number itself: 这个数字只统计到10月, 那是估计数.
+# Later comments on the number itself: 这个数字只统计到10月, 那是估计数.
 
 
 def find_number_comment(text: str, at: int) -> str:
@@ -136,10 +137,8 @@ def _is_limiting_comment(clause: str) -> bool:
     return bool(_LIMITS.search(clause) or not _PRAISES.search(clause))
 
 
-# A number stays open where its sentence takes something out of it, adds to it, or limits it.
-
-
 def reject_qualified(text: str, bindings: Iterable[Binding], names: Names) -> Iterator[Binding]:
+    """Leave numbers open whose sentence subtracts from them, adds to them or limits them."""
     for binding in bindings:
         if binding.figure and (
             objection := _find_objection(text, binding.slot, binding.figure, names)

@@ -1,6 +1,7 @@
 """The names that a town's reports may mention: places, people, groups, offices and projects.
 
-Clerks reuse a few such values, and a report words them slightly differently.
+The values of free-text columns (缺劳力, 想学果树修剪, 律师) get aliases too: clerks reuse a few
+such values, and a report words them slightly differently.
 """
 
 from __future__ import annotations
@@ -66,9 +67,6 @@ _ADDED_SUFFIXES = ("费", "工程")  # 代表活动误餐费, 河堤加固工程
 _DROPPED_SUFFIXES = ("项目", "工程", "情况", "工作")
 
 
-# Aliases for the values of free-text columns: 缺劳力, 想学果树修剪, 律师.
-
-
 def value_aliases(kind: str, values: Iterable[str]) -> Iterator[tuple[str, Named]]:
     """Yield the aliases of the values, except those that two values share."""
     known = {value.strip(): None for value in values if value and len(value) >= MIN_ALIAS_CHARS}
@@ -122,7 +120,7 @@ def _education_aliases(known: Iterable[str]) -> Iterator[tuple[str, Named]]:
             yield from ((name + more, Named("schooling", above)) for more in ("以上", "及以上"))
 
 
-# The names that a report of this town may say: places, people, groups, offices, projects.
+# Loading the names.
 
 
 def load_town_names(township: Township, period: Period) -> TownNames:

@@ -1,4 +1,4 @@
-"""Which figures a claim can mean, by its own words and by the number that stands before it."""
+"""Rank the figures that a claim may mean, by its own words and by the preceding number."""
 
 from __future__ import annotations
 

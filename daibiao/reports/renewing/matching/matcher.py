@@ -43,7 +43,7 @@ _KINDS = frozenset(
 FULL_CONFIDENCE_SCORE = 12.0
 
 
-# Numbers behind a particular subject: under 助力秸秆禁烧, 走访群众150户次 are not all visits.
+# A particular subject narrows a number: under 助力秸秆禁烧, 走访群众150户次 is not all visits.
 
 
 def subject_objection(claim: Claim, code: str) -> Evidence | None:
@@ -84,9 +84,6 @@ def _overrides_subject(claim: Claim, subject: Subject) -> bool:
         return True  # 沙坝村代表之家设在村文化大院。今年开展接待日6次
     is_a_heading = subject == claim.scope.subject
     return subject.kind in {MATTERS, SOME} and not is_a_heading and bool(claim.meanings & _KINDS)
-
-
-# The figure of one claim by its own words, or why it has none.
 
 
 def bind_claim(claim: Claim, names: Names, before: Binding | None = None) -> Binding:

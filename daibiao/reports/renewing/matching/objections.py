@@ -1,4 +1,4 @@
-"""Objections to filling a claim with a count of this year."""
+"""Find reasons not to fill a claim with this year's count, such as its scope or unknown words."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How well each figure fits the words of a claim."""
+"""Score how well each figure fits the words of a claim."""
 
 from __future__ import annotations
 

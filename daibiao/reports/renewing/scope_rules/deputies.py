@@ -1,4 +1,4 @@
-"""Numbers that fit the roll of deputies, while their sentence counts only some of them."""
+"""Scope rules for numbers that match the roster but count only some of the deputies."""
 
 from __future__ import annotations
 

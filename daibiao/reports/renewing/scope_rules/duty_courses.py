@@ -1,4 +1,4 @@
-"""Courses on a deputy's duties: one office calls all its courses so, another one kind of them."""
+"""Scope rule for courses on deputies' duties (履职), which may mean all trainings or one kind."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Problems and opinions that were raised during other work: 视察5次，开出问题清单28条."""
+"""Scope rules for problems and opinions raised during other work: 视察5次，开出问题清单28条."""
 
 from __future__ import annotations
 

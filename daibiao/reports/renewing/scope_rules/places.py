@@ -70,10 +70,8 @@ RECEPTION_OR_YEAR = Evidence(
 )
 
 
-# Numbers that fit the count of all homes or villages, while their sentence counts others.
-
-
 def resolve_homes_or_villages(place: NumberInPlace) -> Binding | None:
+    """Handle numbers that match all homes or villages while their sentence counts others."""
     binding = place.binding
     if binding.figure == WITH_A_HOME and _HOMES_BEFORE.search(place.lead):
         built = replace(binding, figure=BUILT, alternatives=(WITH_A_HOME,))
@@ -109,10 +107,8 @@ def _reject_near_other_homes(place: NumberInPlace) -> Binding | None:
     return place.reject(objection)
 
 
-# Numbers in a paragraph that begins with one place: 荷塘村代表之家挂牌。……接待83人次.
-
-
 def reject_after_opening_place(place: NumberInPlace) -> Binding | None:
+    """Reject numbers in a paragraph that opens with one place: 荷塘村代表之家挂牌。……接待83人次."""
     text, binding = place.text, place.binding
     if "@" in (binding.figure or "") or place.base.startswith(_OF_THE_TOWN):
         return None

@@ -1,4 +1,4 @@
-"""Numbers of a session, or of the time between sessions."""
+"""Scope rules for numbers about one session, or about the time between sessions."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Numbers that a sentence gives to one of many, though the figure would count them all."""
+"""Detect numbers that a sentence gives for a subset, where the figure counts the whole town."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A cell is read by its row and heading; the rest of its table may show that this was too little.
+"""Flag table cells whose binding by row and heading the rest of the table puts in doubt.
 
 Two cells with one figure mean that a heading was not understood. A remark at the end of the row,
 a place in the caption, or a day beside it make the number that of a part.

@@ -1,4 +1,4 @@
-"""Which cells of a table hold a number, and which words stand beside and over each."""
+"""Find a table's numeric cells, each with its row label and column heading."""
 
 from __future__ import annotations
 

@@ -114,7 +114,7 @@ def apply_money_scale(binding: Binding, labels: Sequence[str], text_above: str) 
     return binding
 
 
-# 合计 in a table: it adds up the rows above it, or is the whole town's or year's number.
+# Total rows (合计): the sum of the rows above, or the whole town's or year's number.
 
 
 def total_row_figures(
@@ -156,7 +156,7 @@ def total_column_figures(
             yield row[column][0], parts[0]["figure"]
 
 
-# Numbers in the tables of a past report: row and heading of a cell are read as a sentence.
+# Binding the cells.
 
 
 def with_cells(text: str, from_prose: Sequence[Binding], names: Names = NO_NAMES) -> list[Binding]:

@@ -227,7 +227,7 @@ def list_sent_rows(request: HttpRequest, pk: int, slug: str) -> HttpResponse:
     return render(request, "county/files/rows.html", context)
 
 
-# Verify a town's signing key by check digits read out over the telephone.
+# Verify a town's signing key by check digits read out over the phone.
 
 
 @require_POST

@@ -42,7 +42,7 @@ VERBS: dict[str, tuple[Callable[..., object], str]] = {
 }
 
 
-# The lines of the list of accounts: a fixed number of queries, however many there are.
+# Rows of the account list, built in a fixed number of queries.
 
 
 @dataclass(frozen=True)
@@ -89,9 +89,6 @@ def identities_by_user(users: Iterable[User]) -> dict[int, list[Identity]]:
     for identity in linked.select_related("county", "township", "unit").order_by("pk"):
         by_user.setdefault(identity.user_id, []).append(identity)
     return by_user
-
-
-# Create accounts, grant and revoke identities, and unlock users.
 
 
 @require_safe

@@ -39,7 +39,7 @@ ROWS = (("no", "只报数字"), ("yes", "数字和台账"))
 NOTICES_A_PAGE = 30
 
 
-# 上报文件: a town without network packs its figures into one signed file.
+# Signed files (上报文件), in which an offline town submits its figures.
 
 
 class SignedFileForm(forms.Form):
@@ -129,7 +129,7 @@ def upload_answers(request: HttpRequest) -> HttpResponse:
     return redirect("sealed-files")
 
 
-# 县里的通知: the county's notices to this town, and its read receipts.
+# The county's notices to this town (县里的通知), and its read receipts.
 
 
 @require_safe

@@ -212,7 +212,7 @@ def print_qr_labels(request: HttpRequest) -> HttpResponseBase:
     )
 
 
-# The dossier as a file: one page, for Word or ready to print.
+# Export of a one-page dossier, for Word or printing.
 
 
 @require_safe
@@ -238,7 +238,7 @@ def export_dossier(request: HttpRequest, person: int, ending: str) -> HttpRespon
     return response
 
 
-# Who has not been reached this year; for the office only, never for display.
+# Deputies whom no activity reached this year; for the office only, never for public display.
 
 
 @require_safe

@@ -1,4 +1,4 @@
-"""The numbers of all districts on one page: people, seats, voters."""
+"""Edit the population, seats and voters of all districts on one page."""
 
 from __future__ import annotations
 

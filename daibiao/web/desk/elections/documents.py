@@ -62,7 +62,7 @@ CONTENT_TYPES = {WORD: MEDIA[FileKind.WORD], PDF: "application/pdf", EXCEL: MEDI
 LINE_LENGTH = 46  # characters
 
 
-# List, publish and download an election's notices and forms.
+# The list, publication and downloads.
 
 
 class DoneForm(forms.Form):

@@ -38,9 +38,6 @@ YES = "是"
 NO = "否"
 
 
-# The lists of an election: all rows of one, a new row, a row changed or made void.
-
-
 def get_election_list(slug: str) -> ElectionList:
     if slug not in BY_SLUG:
         raise Http404

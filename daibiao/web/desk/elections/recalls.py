@@ -1,4 +1,4 @@
-"""罢免代表: the demand of voters, their vote, and the end of the mandate."""
+"""Pages of a recall (罢免代表): the voters' demand, their vote and the end of the mandate."""
 
 from __future__ import annotations
 

@@ -103,7 +103,7 @@ def iter_known_residents(town: Township) -> Iterator[KnownPerson]:
         yield KnownPerson(name, "联系户", village)
 
 
-# The named voter list: for writers only, with masked numbers, and not in the global search.
+# The voter list.
 
 
 class ListForm(forms.Form):

@@ -1,7 +1,7 @@
 """Pages of the year's figures: comparison with last year, the rows behind one, and charts.
 
-Every write extends the audit chain in the same transaction, so an unchanged last digest means
-unchanged rows, whichever process wrote them.
+Computed values are cached until the next write. Every write extends the audit chain in the same
+transaction, so an unchanged last digest means unchanged rows, whichever process wrote them.
 """
 
 from __future__ import annotations
@@ -82,7 +82,7 @@ def cached_until_write(key: Hashable, make: Callable[[], Made]) -> Made:
     return cast(Made, _pages.get((digest, key), make)) if digest else make()
 
 
-# All figures of the year beside last year's, the rows behind one, and charts.
+# The pages.
 
 
 @require_safe

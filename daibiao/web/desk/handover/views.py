@@ -74,9 +74,6 @@ def download_archive(request: HttpRequest) -> HttpResponse | FileResponse:
     )
 
 
-# Start, watch, stop and download the background export of all of a town's data.
-
-
 def _writing_desk(request: HttpRequest) -> Desk:
     """Raises PermissionDenied for a read-only user."""
     desk = get_desk(request)

@@ -1,4 +1,4 @@
-"""The manual inside the product: the same pages as docs/manual/guide, the same pictures."""
+"""Serve the user guide (docs/manual/guide) and its pictures inside the product."""
 
 from __future__ import annotations
 

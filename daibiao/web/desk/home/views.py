@@ -70,7 +70,7 @@ QUICK_ENTRY_LINKS = (
 )
 
 
-# The side of the first page: the year's figures by month, and how far the plan is.
+# The sidebar: the year's figures by month, and the plan's progress.
 
 
 @dataclass(frozen=True)
@@ -154,7 +154,7 @@ def plan_progress(plan: Sequence[Planned]) -> PlanProgress:
     return PlanProgress(quarters, legend, len(plan))
 
 
-# The desk's home page: due items, the year's figures and quick entry links.
+# The home page.
 
 
 @require_safe

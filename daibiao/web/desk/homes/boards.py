@@ -122,9 +122,6 @@ def print_door_codes(request: HttpRequest) -> HttpResponseBase:
     return response or redirect("homes")
 
 
-# Print a home's QR code, or replace it after misuse.
-
-
 @require_http_methods(["GET", "HEAD", "POST"])
 def replace_qr_code(request: HttpRequest, home: int) -> HttpResponse:
     """Replace the code. The form names the old one, so a double post spares the new one."""

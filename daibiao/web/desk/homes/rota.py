@@ -44,7 +44,7 @@ MAX_ON_DUTY = 4
 NOTICE_DAYS = "reception.notice_days"
 
 
-# The forms of the rota: which days, who comes, who exchanges with whom.
+# Forms: choose the days, assign deputies and swap duties.
 
 
 class RotaDaysForm(forms.Form):
@@ -153,7 +153,7 @@ def _label(duty: ReceptionDuty) -> str:
     return f"{duty.person}　{format_month_day(held_on) if held_on else ''}"
 
 
-# 接待日排班: proposed fairly, corrected by hand, written as planned days; swaps; the notice.
+# Views: propose and correct the rota, save it as planned days, swap duties, print the notice.
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -132,7 +132,7 @@ def last_activity_dates(town: Township, until: date) -> dict[int, date]:
     return dict(held.values_list("home").annotate(last=Max("held_on")).order_by())
 
 
-# The five uses of a home with what proves each this year; its budget beside its spending.
+# The five uses of a home with this year's evidence for each, and its budget and spending.
 
 
 @dataclass(frozen=True)

@@ -41,9 +41,6 @@ PREAMBLE = (
 )
 
 
-# A copy of all data held about a household, for the household itself.
-
-
 def build_data_copy(entry: RegisterRow) -> Paper:
     today = timezone.localdate()
     history = load_history(entry.row, today, ROW_LIMIT)
@@ -122,9 +119,6 @@ def _format_cell(value: Any) -> str:
     if isinstance(value, date):
         return f"{value.year}.{value.month}.{value.day}"  # a cell is narrow
     return format_value(value)
-
-
-# A household's data rights: a copy of its data, and erasure.
 
 
 def _household_for_clerk(request: HttpRequest, pk: int) -> HouseholdContext:

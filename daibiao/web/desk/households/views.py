@@ -216,7 +216,7 @@ def complete_measure(request: HttpRequest, pk: int, measure: int) -> HttpRespons
     return redirect("household", pk=pk)
 
 
-# 联系户发展: incomes and trades over the years, and wishes beside the trainings that meet them.
+# Trends (联系户发展): incomes and trades by year, and requested trainings beside those held.
 
 
 @require_safe

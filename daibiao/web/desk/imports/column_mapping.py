@@ -37,9 +37,6 @@ SAMPLES = 3
 NONE_OF_THEM = "-"
 
 
-# The page on which the user picks a sheet's register and maps its columns.
-
-
 @dataclass(frozen=True)
 class ColumnChoice:
     heading: Heading

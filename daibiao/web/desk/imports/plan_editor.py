@@ -139,9 +139,6 @@ _CHANGES: dict[str, Callable[[PlanEditor, QueryDict], None]] = {
 }
 
 
-# The plan editor: the original sheet, overlaid with how it is read.
-
-
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def edit_plan(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:

@@ -64,7 +64,7 @@ MAX_DAYS = Decimal(30)
 SIGNATURE_FIELDS = ("审批人", "制表人", "制表日期")
 
 
-# 误工补贴 of a meeting: proposed from who came, corrected, signed for, paid, perhaps returned.
+# Proposing, correcting, signing for, paying and returning subsidies.
 
 
 class PaymentForm(forms.Form):

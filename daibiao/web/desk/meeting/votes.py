@@ -48,7 +48,7 @@ PAPER_COUNTS = {"returned": "收回纸质票", "void": "其中废票"}
 BALLOT_COUNT_LABELS = {"issued": "发出", "returned": "收回", "void": "废票"}
 
 
-# The clerk's side of a vote by phone: open it, hand out paper ballots, close it, count.
+# Polls by phone: open, hand out paper ballots, close and count.
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -132,7 +132,7 @@ def _boxes(poll: PhonePoll, posted: QueryDict) -> dict[str, Any]:
     }
 
 
-# 登记有误: replace the numbers of a vote, or void one that never took place.
+# Corrections (登记有误): replace the numbers of a vote, or void one that never took place.
 
 
 @require_http_methods(["GET", "POST"])

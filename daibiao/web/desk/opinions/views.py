@@ -53,7 +53,7 @@ TEXTAREA_ATTRS = {"rows": 3}
 ONLY_THE_CLERK = "反映人要求保密，只有本乡镇人大干事能看。"
 
 
-# 同一件事: merge opinions about one matter, so that they are handled together.
+# Merging (同一件事): opinions about one matter are handled together.
 
 
 def get_opinion(desk: Desk, pk: int) -> Opinion:
@@ -119,7 +119,7 @@ def unmerge_opinion(request: HttpRequest, pk: int) -> HttpResponse:
     return redirect("row", slug=REGISTER_SLUG, pk=pk)
 
 
-# 重新办理: reopen an opinion, then record the result and feedback; one row per round.
+# Rework (重新办理): reopen an opinion, then record the result and feedback; one row per round.
 
 
 class ReopenForm(forms.Form):
@@ -275,7 +275,7 @@ def reveal_speaker(request: HttpRequest, pk: int) -> HttpResponse:
     return redirect("row", slug=REGISTER_SLUG, pk=pk)
 
 
-# 待反馈: who is called, what is read out in the village, what is posted on its wall.
+# Pending feedback (待反馈): by phone call, village announcement or wall notice.
 
 
 @dataclass(frozen=True)

@@ -167,9 +167,6 @@ def must_write(desk: Desk) -> None:
         raise PermissionDenied(ONLY_READS)
 
 
-# Rename or delete a saved county table (上级报表).
-
-
 @require_POST
 def rename_saved_table(request: HttpRequest, pk: int) -> HttpResponse:
     desk, row = get_table(request, pk)

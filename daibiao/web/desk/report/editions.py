@@ -181,7 +181,7 @@ def publish_edition(request: HttpRequest, report: int, edition: int) -> HttpResp
     return redirect("report-edition", report, edition)
 
 
-# 定稿: list the blockers, ask for the sources of typed numbers, and freeze an edition.
+# Sign-off (定稿): list the blockers, ask for the sources of typed numbers, freeze an edition.
 
 
 @require_http_methods(["GET", "POST"])

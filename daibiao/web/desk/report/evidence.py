@@ -161,7 +161,7 @@ def _value(column: Column, part: BreakdownPart) -> str:
     return str(part.key) if column.kind is Holds.CHOICE else part.label
 
 
-# The evidence for a figure: definition, rows, recount, last year and alternatives.
+# The evidence panel.
 
 
 @dataclass(frozen=True)

@@ -31,9 +31,6 @@ MAX_CAPTION_LENGTH = 60
 ONLY_READS = "您的账号只能看，不能改这份报告。"
 
 
-# Pages that add a red letterhead (版头), an imprint (版记), charts and photos to a report.
-
-
 class LetterheadForm(forms.Form):
     mark = forms.CharField(
         label="发文机关标志", max_length=40, required=False, help_text="红色大字；空着就没有红头"
@@ -152,9 +149,6 @@ def _render_chooser(
 def _must_write(desk: Desk, report: Report) -> None:
     if not report.is_written_by(desk.author):
         raise PermissionDenied(ONLY_READS)
-
-
-# A picture of a report: whoever may see the report may see it.
 
 
 @require_safe

@@ -130,7 +130,7 @@ def _line(sentence: Sentence, draft: Draft, context: ReportContext) -> SentenceE
     )
 
 
-# The report list, the new-report form and the editor page.
+# The pages.
 
 
 @require_safe

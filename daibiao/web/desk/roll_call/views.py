@@ -196,11 +196,9 @@ def paste_sign_up_list(request: HttpRequest) -> HttpResponse:
     )
 
 
-# A photograph of the signed 签到表 ticks the names, as a pasted chain does.
-
-
 @require_POST
 def read_signed_sheet(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    """Tick names from a photograph of the signed sign-in sheet (签到表)."""
     desk = get_desk(request)
     must_write(desk)
     get_event_row(desk, slug, pk)

@@ -29,9 +29,6 @@ NO_FILE_CHOSEN = "还没有选文件。请先选照片或文件，再按“上�
 MAX_ERRORS_SHOWN = 8
 
 
-# A row's attachments, visible to whoever may see that row.
-
-
 @dataclass(frozen=True)
 class RowAttachments:
     """A row's attachments; `covered` if hidden because they reveal a masked person."""
@@ -82,9 +79,6 @@ def get_attachment(desk: Desk, slug: str, pk: int, file: int) -> tuple[RegisterR
         if attachment.pk == file:
             return entry, attachment
     raise Http404
-
-
-# Add, view, caption and remove a row's attachments.
 
 
 @require_POST

@@ -179,7 +179,7 @@ PAPERS_BY_OUTCOME: dict[str, tuple[str, ...]] = {
 }
 
 
-# A paper of a dispute as a Word file: it names the parties, so only the handling group gets it.
+# Downloads. The papers name the parties, so only the handling group may get them.
 
 
 @require_POST

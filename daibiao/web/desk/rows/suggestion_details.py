@@ -25,7 +25,7 @@ from daibiao.web.desk.rows.access import get_row, must_write
 from daibiao.web.handling.letters import build_letter
 from daibiao.web.saved_input import posted_or_saved
 
-# 沟通和督办记录 of a suggestion: add, correct or remove one.
+# Contact records (沟通和督办记录): add, correct or remove one.
 
 
 class ContactForm(forms.ModelForm[Contact]):

@@ -55,7 +55,7 @@ DUE = "due_on"
 CHANGED_MEANWHILE = "您填写的时候，这条记录已被别人改过。您写的都在，看过再按一次。"
 
 
-# What the presidium has decided and signed on paper, written down by the office.
+# Decisions that the presidium signed on paper and the office enters.
 
 
 def is_on_paper(request: HttpRequest, desk: Desk, step: Step) -> bool:
@@ -138,7 +138,7 @@ def handle_custom_step(
     return render(request, "desk/rows/handling_step.html", context, status=status)
 
 
-# The page for one workflow step, with only the fields that the step needs.
+# The step page.
 
 
 @dataclass(frozen=True)

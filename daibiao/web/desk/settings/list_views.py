@@ -25,8 +25,6 @@ from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.sections import BY_SLUG, SettingsSection, name_of
 from daibiao.web.saved_input import posted_or_saved
 
-# The lists of the settings: rows, one row with its history, a new one.
-
 
 @require_safe
 def list_section_rows(request: HttpRequest, section: str) -> HttpResponse:

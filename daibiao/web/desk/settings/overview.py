@@ -143,11 +143,9 @@ def _system(desk: Desk) -> list[SettingsPart]:
     return parts
 
 
-# Version, size of the database, last backup, licence.
-
-
 @require_safe
 def show_about(request: HttpRequest) -> HttpResponse:
+    """Show the version, the size of the database, the last backup and the licence."""
     desk = get_desk(request)
     context = {
         "desk": desk,
