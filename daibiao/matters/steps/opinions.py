@@ -80,19 +80,19 @@ def _hand_over_step(verb: str, name: str, route: str, who: Actor, *asks: str) ->
     )
 
 
-def _request_step(verb: str, name: str, *beside: str) -> Step:
+def _request_step(verb: str, name: str, *more_labels: str) -> Step:
     return Step(
         verb=verb,
         name=name,
         actor=Actor.UNIT,
         sources=(OpinionState.HANDLED,),
         targets=(OpinionState.ASKED,),
-        form_labels=("理由", *beside),
+        form_labels=("理由", *more_labels),
         rare_in=(OpinionState.HANDLED,),
     )
 
 
-def _decision_step(verb: str, name: str, *beside: str) -> Step:
+def _decision_step(verb: str, name: str, *more_labels: str) -> Step:
     """Return a step of the presidium that is possible with or without a unit's request."""
     return Step(
         verb=verb,
