@@ -156,4 +156,5 @@ class Reporter:
         with suppress(PermissionError):  # on Windows, while somebody reads it: the next note comes
             temporary.replace(self._folder / PROGRESS)
 
-    say = report_status  # the name of earlier releases
+    def say(self, words: str) -> None:  # the name of earlier releases
+        self.report_status(words)
