@@ -121,7 +121,7 @@ class ScopeFeatures:
             f"u{binding.slot.unit}{code}",
             f"X{min(3, len(self.text) // CONTEXT_CHARS)}",
             *_wording_features(context),
-            *(f"C{cue}{cues}" for cue in cues for cues in ("", doubt)),
+            *(f"C{cue}{suffix}" for cue in cues for suffix in ("", doubt)),
             *self._distance_features(binding, register),
             *(_claim_features(binding.claim, code) if binding.claim else ()),
             *self._size_features(index),
