@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from daibiao.proofreading.checks.merging import DEBRIS_KINDS, merge_findings
-from daibiao.proofreading.checks.tidied_text import check_tidied
+from daibiao.proofreading.checks.normalized_text import check_tidied
 from daibiao.proofreading.facts import NO_FACTS, Facts, HouseStyle
 from daibiao.proofreading.rule import Finding, Rule
 from daibiao.proofreading.rules import RULES

@@ -23,8 +23,8 @@ from daibiao.exchange.execute.related import build_pages
 from daibiao.exchange.execute.rewrites import PreparedSheet
 from daibiao.exchange.execute.table_shape import Shaped, cut_table, reshape, shape, split_sentences
 from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.columns.period_columns import is_dated
 from daibiao.exchange.layouts.columns.rules import RuleSet
-from daibiao.exchange.layouts.columns.timed_blocks import is_dated
 from daibiao.exchange.layouts.tables.same_headings import sibling_rows
 from daibiao.exchange.plan.model import (
     CROSS,

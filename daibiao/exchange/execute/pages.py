@@ -9,9 +9,9 @@ from daibiao.exchange.execute.choices import Choices
 from daibiao.exchange.execute.rewrites import PreparedSheet
 from daibiao.exchange.execute.table_shape import Shaped
 from daibiao.exchange.layouts.columns.match import Match
+from daibiao.exchange.layouts.columns.period_columns import parse_block_time
 from daibiao.exchange.layouts.columns.rules import RuleSet
 from daibiao.exchange.layouts.columns.surroundings import parse_surroundings
-from daibiao.exchange.layouts.columns.timed_blocks import parse_block_time
 from daibiao.exchange.layouts.parsers.matrix import Matrix
 from daibiao.exchange.layouts.parsers.side_by_side import Blocks, unread_in
 from daibiao.exchange.layouts.parsers.table import Table

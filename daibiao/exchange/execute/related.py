@@ -8,7 +8,7 @@ from daibiao.exchange.execute.pages import PageBuilder
 from daibiao.exchange.layouts.columns.headcounts import ATTENDANCE as ATTENDANCE_BOOK
 from daibiao.exchange.layouts.columns.headcounts import headcount_page, is_absentee_list
 from daibiao.exchange.layouts.columns.match import Match
-from daibiao.exchange.layouts.splitters.furnishings import with_furnishings
+from daibiao.exchange.layouts.splitters.equipment_lists import with_furnishings
 from daibiao.exchange.layouts.splitters.logbook import (
     LOG,
     OPINIONS,

@@ -11,7 +11,7 @@ from daibiao.exchange.execute.operators import Grid, GridRow, column_letter, nam
 from daibiao.exchange.execute.presets import SPLIT_CLAUSES, apply_presets
 from daibiao.exchange.execute.rewrites import PreparedSheet
 from daibiao.exchange.layouts.columns.list_titles import ROLL_WITH_EVENT
-from daibiao.exchange.layouts.columns.timed_blocks import split_timed_blocks
+from daibiao.exchange.layouts.columns.period_columns import split_timed_blocks
 from daibiao.exchange.layouts.parsers import form
 from daibiao.exchange.layouts.parsers.table_body import Body
 from daibiao.exchange.layouts.presets.sentences import split_clauses

@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime as dt
 
 from daibiao.exchange.layouts.legends.short_forms import expand_abbreviations
-from daibiao.exchange.layouts.splitters.furnishings import parse_equipment
+from daibiao.exchange.layouts.splitters.equipment_lists import parse_equipment
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.tests.informal_sheets import CONTEXT, read_sheet
 from daibiao.lib.sheets import Sheet

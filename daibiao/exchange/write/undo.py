@@ -58,7 +58,7 @@ def undo(*, batch: int, by: Author) -> ImportBatch:
 
 def check_untouched(batch: ImportBatch) -> None:
     """Raise LaterEdits if a later import or a user changed what this batch wrote."""
-    if batch.last_entry < 0:  # ops/joining: what was changed since stands in another log
+    if batch.last_entry < 0:  # ops/town_merge: what was changed since stands in another log
         raise LaterEdits(f"第{batch.pk}批是并入以前在别的电脑上导入的，不能整批撤销。")
     if batch.told.get(EDITED):
         raise LaterEdits(

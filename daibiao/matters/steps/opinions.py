@@ -101,7 +101,7 @@ def _decision_step(verb: str, name: str, *more_labels: str) -> Step:
         presidium_only=True,
         sources=IN_PROGRESS,
         targets=(OpinionState.HANDLED,),
-        form_labels=(*beside, "主席团决定日期"),
+        form_labels=(*more_labels, "主席团决定日期"),
         rare_in=(OpinionState.HANDLED,),
     )
 

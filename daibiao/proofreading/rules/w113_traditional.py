@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.prose.normalization.script import traditional_words
+from daibiao.prose.normalization.pinyin_and_traditional import traditional_words
 
 _HAN = lazy_re("[\u4e00-\u9fff]")
 # Beyond this count, and one in this many characters, traditional script is intentional.

@@ -12,7 +12,13 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 
-from daibiao.prose.normalization import line_wraps, paragraphs, script, spaces, symbols
+from daibiao.prose.normalization import (
+    line_wraps,
+    paragraphs,
+    pinyin_and_traditional,
+    spaces,
+    symbols,
+)
 from daibiao.prose.normalization.change import Change
 
 _SPACES = "删去多余的空格{}处"
@@ -20,8 +26,8 @@ _SPACES = "删去多余的空格{}处"
 _STEPS: tuple[tuple[Callable[[str], Iterable[Change]], str], ...] = (
     (symbols.remove_invisible, "删去看不见的字符{}处"),
     (symbols.remove_bold, "删去加粗用的星号{}处"),
-    (script.remove_pinyin, "删去网页加的注音{}处"),
-    (script.simplify_characters, "繁体字改为简体{}处"),
+    (pinyin_and_traditional.remove_pinyin, "删去网页加的注音{}处"),
+    (pinyin_and_traditional.simplify_characters, "繁体字改为简体{}处"),
     (symbols.narrow_digits, "全角数字改为半角{}处"),
     (spaces.remove_letter_spacing, _SPACES),
     (line_wraps.join_lines, "删去句子中间的换行{}处"),

@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.layouts.columns.match import Match
-from daibiao.exchange.layouts.parsers.narratives import OWN_WORDS
+from daibiao.exchange.layouts.parsers.free_text_values import OWN_WORDS
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.rows import cell_at
 from daibiao.reading.choice_matching import match_choice_codes, names_unit, preferred_label

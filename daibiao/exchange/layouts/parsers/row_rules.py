@@ -13,7 +13,7 @@ from daibiao.catalogue import BY_CODE, EVENT_REGISTERS, REGISTERS
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.parsers.cancellations import CancellationRule, infer_cancellation
 from daibiao.exchange.layouts.parsers.clauses import ELSEWHERE, ClauseRule
-from daibiao.exchange.layouts.parsers.dated_words import DatedWordsRule
+from daibiao.exchange.layouts.parsers.dated_choices import DatedWordsRule
 from daibiao.exchange.layouts.parsers.derived_fields import (
     MediatorRule,
     MemberRoleRule,
@@ -21,6 +21,7 @@ from daibiao.exchange.layouts.parsers.derived_fields import (
     SessionNumberRule,
 )
 from daibiao.exchange.layouts.parsers.ending_columns import has_dated_outcomes
+from daibiao.exchange.layouts.parsers.free_text_values import NarrativeRule
 from daibiao.exchange.layouts.parsers.implied_choices import ImpliedChoiceRule
 from daibiao.exchange.layouts.parsers.item_results import (
     ItemResultsRule,
@@ -29,7 +30,6 @@ from daibiao.exchange.layouts.parsers.item_results import (
 )
 from daibiao.exchange.layouts.parsers.ledger import is_opening
 from daibiao.exchange.layouts.parsers.name_columns import columns_of_names
-from daibiao.exchange.layouts.parsers.narratives import NarrativeRule
 from daibiao.exchange.layouts.parsers.progress import CommentRule, ProgressRule
 from daibiao.exchange.layouts.parsers.second_state import SecondStateRule
 from daibiao.exchange.layouts.parsers.table_body import Body

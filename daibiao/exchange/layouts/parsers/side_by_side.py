@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
-from daibiao.exchange.layouts.columns.timed_blocks import has_value_in
+from daibiao.exchange.layouts.columns.period_columns import has_value_in
 from daibiao.exchange.layouts.parsers.table import Table
 from daibiao.reading.lines import Line, UnreadColumn
 

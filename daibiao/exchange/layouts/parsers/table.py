@@ -34,9 +34,9 @@ from daibiao.exchange.layouts.parsers.duplicate_rows import RepeatRule
 from daibiao.exchange.layouts.parsers.empty_cells import BlankAnswers, GapCheck
 from daibiao.exchange.layouts.parsers.ending_columns import is_ending_heading
 from daibiao.exchange.layouts.parsers.evidence import EvidenceCollector
+from daibiao.exchange.layouts.parsers.free_text_values import OWN_WORDS
 from daibiao.exchange.layouts.parsers.ledger import LedgerRule, read_opening_balance
 from daibiao.exchange.layouts.parsers.legend import Legend
-from daibiao.exchange.layouts.parsers.narratives import OWN_WORDS
 from daibiao.exchange.layouts.parsers.nil_rows import (
     find_empty_entries,
     find_nil_returns,

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from daibiao.exchange.layouts.splitters.furnishings import EQUIPMENT_CODE, parse_equipment
+from daibiao.exchange.layouts.splitters.equipment_lists import EQUIPMENT_CODE, parse_equipment
 from daibiao.exchange.layouts.tables.headers import Header
 from daibiao.lib.cell_text import is_nothing, remove_spaces
 from daibiao.lib.sheets import Sheet
@@ -49,7 +49,7 @@ def spread_equipment(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Hea
     ]
     left = [h for h in others if h not in more and plain(h.text) not in SEQ | REMARK]
     if not lists or len(left) != 1 or not _names_homes(left[0]):
-        return sheet, header  # `splitters/furnishings.py` reads a list of homes
+        return sheet, header  # `splitters/equipment_lists.py` reads a list of homes
     states = {h.column: _condition_in_heading(h) or _USABLE for h in (*lists, *more)}
     rows, good = list(sheet.rows), preferred_label("Condition", "good")
     width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])

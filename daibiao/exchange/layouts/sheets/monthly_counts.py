@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
-from daibiao.exchange.layouts.splitters.furnishings import ReaddressedLines
+from daibiao.exchange.layouts.splitters.equipment_lists import ReaddressedLines
 from daibiao.exchange.layouts.splitters.generated_table import build_table
 from daibiao.exchange.layouts.splitters.logbook import LOG
 from daibiao.exchange.layouts.tables.row_kinds import total_kind

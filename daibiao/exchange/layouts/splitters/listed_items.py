@@ -10,7 +10,7 @@ from typing import Any
 
 from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.parsers.table import Table
-from daibiao.exchange.layouts.splitters.furnishings import (
+from daibiao.exchange.layouts.splitters.equipment_lists import (
     EQUIPMENT_CODE,
     HEADINGS,
     ReaddressedLines,
