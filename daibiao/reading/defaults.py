@@ -80,6 +80,10 @@ class LineView:
     def level(self, field: str) -> str:
         return level_of(self.text(field))
 
+    # Names of earlier releases.
+    beside, words, names = unmapped_cells, text, exact_choice
+    speaks_of, is_about = mentioned_choice, first_mentioned
+
 
 @dataclass
 class DefaultFiller:

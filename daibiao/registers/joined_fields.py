@@ -11,6 +11,7 @@ from typing import Any
 
 from django.db.models import Model
 
+from daibiao.lib.compat import with_old_names
 from daibiao.registers.author import Author
 
 
@@ -23,6 +24,7 @@ class WriteContext:
     by: Author
 
 
+@with_old_names({"blanks": "field_names", "tell": "read"})
 @dataclass(frozen=True)
 class JoinedFields:
     """The fields `field_names`, with `read(row, year)` to read their values and `write` to store

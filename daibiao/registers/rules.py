@@ -14,6 +14,8 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 
+from daibiao.lib.compat import with_old_names
+
 
 class Level(StrEnum):
     REFUSE = "refuse"  # impossible: the write is refused
@@ -21,6 +23,7 @@ class Level(StrEnum):
     WARN = "warn"  # a legal concern, shown beside the row
 
 
+@with_old_names({"words": "describe"})
 @dataclass(frozen=True, kw_only=True)
 class Rule:
     """A rule about `fields`; its message is shown at the first of them.
@@ -47,6 +50,7 @@ class Check(Rule):
     holds: Callable[[Any], bool]
 
 
+@with_old_names({"mends": "adjustable"})
 @dataclass(frozen=True, kw_only=True)
 class Sum(Rule):
     """`total` equals the sum of `parts`, or is at least that sum if not `exactly`.
@@ -115,6 +119,7 @@ class UniqueRule(Rule):
     unlike: str = ""
 
 
+@with_old_names({"says": "warn"})
 @dataclass(frozen=True, kw_only=True)
 class Advice(Rule):
     """A warning from `warn(row, today)`, shown beside the row; it never refuses a write."""
@@ -167,4 +172,7 @@ def of_level(rules: Iterable[Rule], level: Level) -> list[Rule]:
 
 
 # Names of earlier releases.
+Among = ListLengthRule
 Doubtful = ConfirmationNeeded
+Once = UniqueRule
+Proposed = ProposedValues

@@ -16,9 +16,11 @@ from daibiao.exchange.layouts.splitters.logbook import LOG
 from daibiao.exchange.models import Did
 from daibiao.exchange.resolve.line import Examined
 from daibiao.exchange.resolve.verdicts import RowState, SheetVerdict
+from daibiao.lib.compat import with_old_names
 from daibiao.reading.lines import Line, Page, Problem, Severity
 
 
+@with_old_names({"book": "workbook_id"})
 @dataclass(slots=True)
 class PageState:
     """One page of one file, with its verdict.

@@ -8,6 +8,7 @@ from datetime import date
 from django.db.models import QuerySet
 
 from daibiao.figures.cut_off import counted_until
+from daibiao.lib.compat import with_old_names
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
 from daibiao.reports.models import Report, towns_of
@@ -16,6 +17,7 @@ from daibiao.reports.periods import first_half
 DEPUTY = "deputies"
 
 
+@with_old_names({"book": "register_slug"})
 @dataclass(frozen=True)
 class Scope:
     """`register_slug` and `row` narrow it to one event; with DEPUTY, `row` is a person's key."""
