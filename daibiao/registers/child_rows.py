@@ -1,4 +1,4 @@
-"""Child rows (topics, measures) that are replaced when their list is written again."""
+"""Carry stored details over to the child rows (topics, measures) of a list that is rewritten."""
 
 from __future__ import annotations
 

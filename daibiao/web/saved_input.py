@@ -2,7 +2,7 @@
 
 The login page carries the posted form in a signed, compressed hidden field. Logging in to the same
 account returns to the form with its input. A form view needs one line: `form =
-TheForm(sent_or_typed(request))`.
+TheForm(posted_or_saved(request))`.
 """
 
 from __future__ import annotations

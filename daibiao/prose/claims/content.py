@@ -1,4 +1,7 @@
-"""Collect what a run of words contributes to a claim: meanings, hints, owners and unknown words."""
+"""Classify the words near a number: what is counted, whose it is, and what was not understood.
+
+The heuristics here decide which words to skip and which to combine before they are classified.
+"""
 
 from __future__ import annotations
 

@@ -43,7 +43,7 @@ def show_help_page(request: HttpRequest, page: str = "") -> HttpResponse:
         },
         "page": page,
         "title": title_of(text),
-        # made by as_html, which escapes every sign of the text
+        # render_html escapes any HTML in the text
         "body": mark_safe(render_html(text, _resolve_link, _png_size)) if page else "",  # noqa: S308
     }
     return render(request, "desk/help/page.html", context)

@@ -1,4 +1,4 @@
-"""The forms of a meeting before and after its day."""
+"""Forms for preparing a meeting: its sittings, agenda items and candidates."""
 
 from __future__ import annotations
 
