@@ -116,7 +116,7 @@ def _column(column: Column, choices: tuple[str, ...]) -> SheetColumn:
     hints += ["从列表里选"] if choices else []
     hints += [f"单位：{column.unit}"] if column.unit else []
     note = "；".join(word for word in hints if word)
-    return sheet_column(column, note=note, picked=choices, must=column.required)
+    return sheet_column(column, note=note, choices=choices, required=column.required)
 
 
 def _example(register: Register, column: Column, choices: tuple[str, ...], year: int) -> str:
