@@ -226,10 +226,10 @@ class TestEncryptedCopy:
     def test_the_recovery_code_opens_its_identity_numbers(self) -> None:
         assert id_numbers() == ID_NUMBERS[THIRD.name]
 
-    def test_its_stored_plans_are_listed(self, clerk: Client) -> None:
+    def test_its_stored_plans_are_listed_and_apply_to_a_later_workbook(
+        self, clerk: Client, ask: Ask
+    ) -> None:
         assert "《workbook.xlsx》走访意见" in clerk.get("/import/sources/").text
-
-    def test_its_stored_plans_apply_to_a_later_workbook(self, ask: Ask) -> None:
         result = ask("import", str(WORK / "workbook-later.xlsx"), *TOWN_YEAR, "--commit")
         assert_same_rows(result["batch"], "rows-later.json")
 
