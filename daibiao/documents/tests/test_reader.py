@@ -96,6 +96,7 @@ def test_unreadable_file_raises_with_a_reason(data: bytes, sentence: str) -> Non
         read(data)
 
 
+@pytest.mark.slow
 def test_a_zip_bomb_is_not_unpacked() -> None:
     bomb = package("<w:p/>", **{"word/document.xml": b" " * 70_000_000})
     assert len(bomb) < 200_000

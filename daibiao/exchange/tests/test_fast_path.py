@@ -58,6 +58,7 @@ def quick(monkeypatch: pytest.MonkeyPatch) -> Counter[str]:
     return counted
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("town", truth.TOWNS)
 def test_fast_path_matches_general_path_in_every_sample_town(
     town: str, quick: Counter[str]

@@ -50,6 +50,7 @@ def _other(heading: Heading, field: Field | None, known: Match, dice: random.Ran
     return Heading(heading.column, dice.choice(sorted(words)) + unit) if words else heading
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", TOWNS)
 def test_synonym_headings_map_to_the_same_columns(name: str) -> None:
     dice = random.Random(name)  # noqa: S311 - a test's dice

@@ -154,6 +154,7 @@ def test_budget_inquiries_and_appraised_projects_are_included(town: Township) ->
     assert "路灯安装获得满意评价" in text
 
 
+@pytest.mark.slow
 def test_shortcomings_and_tasks_are_proposals_until_accepted(town: Township) -> None:
     chosen = {"township": town, "collected_on": date(2025, 1, 9), "candidate": True, "chosen": True}
     record(row=LivelihoodProject(name="卫生室改造", progress=40, **chosen), by=OPERATOR)
@@ -186,6 +187,7 @@ def test_a_corrected_record_flags_its_words_and_a_refresh_follows(town: Township
     assert review_of(report).changed == ()
 
 
+@pytest.mark.slow
 def test_user_edits_survive_refresh_and_paragraph_actions(town: Township) -> None:
     report = drafted(town)
     retype(report, "监督既要听汇报，更要到现场看实情。", OWN_WORDS)
@@ -243,6 +245,7 @@ def test_no_resident_is_named(town: Township) -> None:
     assert "赵金锁" not in text
 
 
+@pytest.mark.slow
 def test_a_subject_recorded_later_is_added_under_its_heading(town: Township) -> None:
     report = drafted(town, "briefing")
     a_training(town)
@@ -251,6 +254,7 @@ def test_a_subject_recorded_later_is_added_under_its_heading(town: Township) -> 
     assert steer(report, "add_subjects", "", "trainings") == text_of(drafted(town, "briefing"))
 
 
+@pytest.mark.slow
 def test_next_years_draft_has_new_cases_and_carries_user_text(town: Township) -> None:
     old = drafted(town)
     retype(old, "看实情。", f"看实情。{OWN_WORDS}")

@@ -119,6 +119,7 @@ def test_town_restored_from_a_backup_restarts_its_sequence(county: County, town:
     assert taken(county, again).trusted
 
 
+@pytest.mark.slow
 def test_a_wrong_clock_does_not_stop_a_newer_file(county: County, town: Township) -> None:
     trusted(county, a_handed_up(town))
     with time_machine.travel("2009-01-01"):

@@ -67,6 +67,7 @@ def test_another_towns_table_is_not_there(clerk: Client) -> None:
     assert other.get(f"/report/tables/{CountyTable.objects.get().pk}/").status_code == 404
 
 
+@pytest.mark.slow
 def test_table_can_be_renamed(clerk: Client) -> None:
     for name in ("县统计表", "市统计表"):
         upload_table(clerk, f"{name}.xlsx", build_county_workbook())

@@ -185,6 +185,7 @@ def test_the_sentence_and_the_table_say_the_same(clerk: Client, town: Township) 
     assert "4条＝村组办理4。" in shown
 
 
+@pytest.mark.slow
 def test_unknown_topic_falls_back_to_the_first(clerk: Client) -> None:
     assert "每月收集意见" in page(clerk, "/charts/", topic="nix")
     assert "echarts" not in page(clerk, "/figures/")

@@ -59,6 +59,7 @@ def upload(
     return ImportJob.objects.get(ticket=ticket)
 
 
+@pytest.mark.slow
 def test_from_upload_to_undo(clerk: Client, tmp_path: Path) -> None:
     job = upload(clerk, tmp_path, GOOD, BAD)
     address = f"/import/{job.pk}/"
@@ -76,6 +77,7 @@ def test_from_upload_to_undo(clerk: Client, tmp_path: Path) -> None:
     assert not Opinion.objects.exists()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("more", [(), (NEW,)])
 def test_unanswered_questions_are_asked_again_on_reimport(
     clerk: Client, town: Township, tmp_path: Path, more: tuple[tuple[str, ...], ...]
@@ -122,6 +124,7 @@ def test_first_import_takes_its_year_from_the_workbook(clerk: Client, tmp_path: 
     assert "2025年 · " in clerk.get(f"/import/{job.pk}/").content.decode()
 
 
+@pytest.mark.slow
 def test_workbook_of_another_year_can_be_imported_for_that_year(
     clerk: Client, town: Township, tmp_path: Path
 ) -> None:
@@ -138,6 +141,7 @@ def test_workbook_of_another_year_can_be_imported_for_that_year(
     assert clerk.session["year"] == 2025
 
 
+@pytest.mark.slow
 def test_the_questions_go_out_as_a_sheet_and_come_back(clerk: Client, tmp_path: Path) -> None:
     job = upload(clerk, tmp_path, GOOD, BAD)
     assert clerk.get(f"/import/{job.pk}/questions/").content.startswith(b"PK")
@@ -184,6 +188,7 @@ def test_only_town_writers_see_an_import(clerk: Client, town: Township, tmp_path
     assert not Opinion.objects.exists()
 
 
+@pytest.mark.slow
 def test_a_large_preview_takes_as_many_queries_as_a_small_one(
     clerk: Client, tmp_path: Path
 ) -> None:
@@ -215,6 +220,7 @@ def queries(client: Client, job: ImportJob) -> int:
     return len(seen)
 
 
+@pytest.mark.slow
 def test_unwritten_rows_stay_a_task_until_resolved(
     clerk: Client, town: Township, tmp_path: Path
 ) -> None:
@@ -238,6 +244,7 @@ def test_unwritten_rows_stay_a_task_until_resolved(
     assert notice not in clerk.get("/").content.decode()
 
 
+@pytest.mark.slow
 def test_answer_finds_its_row_after_a_new_preview(clerk: Client, tmp_path: Path) -> None:
     """The page may be older than the newest look at the files: no press leads to a missing page."""
     job = upload(clerk, tmp_path, GOOD, BAD)
@@ -281,6 +288,7 @@ def test_permanent_register_keeps_the_selected_year(town: Township, name: str, t
     assert clerk.session["year"] == 2026
 
 
+@pytest.mark.slow
 def test_the_result_page_shows_the_imported_year(
     clerk: Client, town: Township, tmp_path: Path
 ) -> None:
@@ -313,6 +321,7 @@ def grid_of(job: ImportJob) -> str:
     return f"/import/{job.pk}/sheets/{job.sheets.latest('pk').pk}/grid/"
 
 
+@pytest.mark.slow
 def test_a_written_workbook_is_reopened_and_a_row_withdrawn(clerk: Client, tmp_path: Path) -> None:
     job = upload(clerk, tmp_path, GOOD, NEW)
     assert job.sheets.get().shown_figures[0]["value"] == "2"
@@ -328,6 +337,7 @@ def test_a_written_workbook_is_reopened_and_a_row_withdrawn(clerk: Client, tmp_p
     assert Opinion.objects.get(standing="confirmed").speaker == NEW[2]
 
 
+@pytest.mark.slow
 def test_a_record_that_left_the_file_is_voided_on_request(clerk: Client, tmp_path: Path) -> None:
     clerk.post(f"/import/{upload(clerk, tmp_path, GOOD, NEW).pk}/write/")
     address = f"/import/{upload(clerk, tmp_path, NEW, ticket='next').pk}/"
@@ -372,6 +382,7 @@ def test_yes_and_no_alone_preselect_no_field(clerk: Client, tmp_path: Path) -> N
     assert " selected>是" not in page
 
 
+@pytest.mark.slow
 def test_an_older_version_of_a_workbook_is_named_as_such(clerk: Client, tmp_path: Path) -> None:
     old, new = (
         desk.opinions(tmp_path / "意见.xlsx", *rows).read_bytes() for rows in ([GOOD], [GOOD, NEW])

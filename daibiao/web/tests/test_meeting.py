@@ -41,6 +41,7 @@ def day() -> Iterator[MeetingDay]:
         yield MeetingDay()
 
 
+@pytest.mark.slow
 def test_a_session_from_the_first_name_to_the_list_for_the_bank(day: MeetingDay) -> None:
     bill = record(row=Bill(township=day.town, title="关于修路的议案"), by=OPERATOR.asked_already())
     by_hands = {"deciding": "question", "way": "hands"}
@@ -128,6 +129,7 @@ def must_lie_in_the_folder(day: MeetingDay) -> None:
     assert list(meetings_held(day.town, 2026)) == [day.event]  # the archive has them too
 
 
+@pytest.mark.slow
 def test_attendee_without_a_fixed_wage_is_paid_once(day: MeetingDay) -> None:
     since = MORNING.date().replace(month=1, day=1)
     wanted = ParameterInput(

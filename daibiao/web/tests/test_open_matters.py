@@ -79,6 +79,7 @@ def test_a_new_opinion_heads_the_lists_with_its_own_village(roles: Roles) -> Non
     assert "“水渠塌了”" in inbox(roles.clerk)
 
 
+@pytest.mark.slow
 def test_a_deputy_answers_a_letter_and_gets_it_back(roles: Roles) -> None:
     slip = roles.letter()
     page = f"/m/words/{slip.opinion_id}/"
@@ -91,6 +92,7 @@ def test_a_deputy_answers_a_letter_and_gets_it_back(roles: Roles) -> None:
     assert "桥栏杆" in read(roles.clerk, "/")
 
 
+@pytest.mark.slow
 def test_the_county_answers_twice_and_the_record_shows_the_last_round(roles: Roles) -> None:
     slip = roles.letter()
     pk = slip.opinion_id
@@ -110,6 +112,7 @@ def test_the_county_answers_twice_and_the_record_shows_the_last_round(roles: Rol
     assert "反映人评价：满意" in read(roles.deputy, f"/m/words/{pk}/")
 
 
+@pytest.mark.slow
 def test_the_villager_sees_the_work_and_may_object_by_voice(roles: Roles) -> None:
     slip = roles.letter()
     own, units = f"/slip/{slip.code}/", f"/unit/opinions/{slip.opinion_id}/"
@@ -151,6 +154,7 @@ def test_lateness_and_urging_are_shown_as_text(roles: Roles) -> None:
     assert "逾期 12 天" in read(roles.deputy, "/m/")
 
 
+@pytest.mark.slow
 def test_bulk_settling_the_backlog_keeps_past_figures(roles: Roles) -> None:
     old = some_opinions(roles.town, 3, date(2024, 12, 5))
     Opinion.objects.update(deputy=roles.person)
@@ -166,6 +170,7 @@ def test_bulk_settling_the_backlog_keeps_past_figures(roles: Roles) -> None:
     assert count(Township.objects.all(), Period.year(2024), figures) == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("outcome", ["oral", "failed"])
 def test_every_kind_of_old_matter_is_settled_in_bulk(roles: Roles, outcome: str) -> None:
     day, towns = date(2023, 3, 1), Township.objects.all()
@@ -188,6 +193,7 @@ def test_every_kind_of_old_matter_is_settled_in_bulk(roles: Roles, outcome: str)
     assert (count(towns, Period.year(2023), FIGURES), Notice.objects.count()) == (before, notices)
 
 
+@pytest.mark.slow
 def test_a_unit_reports_on_review_opinions_promises_and_projects(roles: Roles) -> None:
     report = record(
         row=SpecialReport(township=roles.town, topic="环保", heard_on=TODAY, opinions=5),
@@ -214,6 +220,7 @@ def test_a_unit_reports_on_review_opinions_promises_and_projects(roles: Roles) -
     assert (report.opinions, inbox(roles.clerk).count("已经完成")) == (5, 3)
 
 
+@pytest.mark.slow
 def test_first_screens_take_no_more_queries_for_more_matters(roles: Roles) -> None:
     def queries(more: int) -> list[int]:
         for route in ("township", "county") * more:
@@ -384,6 +391,7 @@ def opinion_counts(until: date, *names: str) -> list[object]:
     return [counts[figure.code].value for figure in figures]
 
 
+@pytest.mark.slow
 def test_a_reopened_opinion_counts_as_open_and_can_go_to_the_county(roles: Roles) -> None:
     pk = Opinion.objects.create(township=roles.town, content="水渠塌了", received_on=MARCH).pk
     reassign = f"/opinions/{pk}/anew/?reassign"

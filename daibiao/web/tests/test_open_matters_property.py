@@ -198,6 +198,7 @@ class Handling(RuleBasedStateMachine):
         }
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize("book", ["opinions", "suggestions", "disputes"])
 def test_open_matter_is_always_on_its_holders_list(book: str) -> None:

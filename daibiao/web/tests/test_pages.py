@@ -61,6 +61,7 @@ def test_an_empty_office_has_pages_too(clerk: Client) -> None:
     assert "还没有报告" in page(clerk, "/report/")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", ["/", "/due/"])
 def test_reader_sees_no_links_to_forbidden_pages(address: str) -> None:
     town = a_township(county=a_county())

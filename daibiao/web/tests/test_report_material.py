@@ -40,6 +40,7 @@ def evidence(clerk: Client, report: Report, quote: str) -> str:
     return clerk.get(f"/evidence/{code}/", {"report": report.pk}).text
 
 
+@pytest.mark.slow
 def test_stated_facts_are_saved_attributed_and_removable(clerk: Client, town: Township) -> None:
     report = drafted(town, "summary")
     page = f"/report/material/?report={report.pk}"
@@ -118,6 +119,7 @@ def test_an_inspection_report_quotes_what_was_noted(clerk: Client, town: Townshi
     assert f"/registers/inspections/{row.pk}/" in evidence(clerk, report, "5月12日")
 
 
+@pytest.mark.slow
 def test_a_signed_name_still_opens_and_shows_a_later_change(clerk: Client, town: Township) -> None:
     row = a_suggestion(town, "关于修桥补路的建议")
     report = drafted(town, "summary")

@@ -84,6 +84,7 @@ def test_returned_file_shows_only_its_changes_and_keeps_links(
     assert "正文没有新的改动" in upload(clerk, report, file).text
 
 
+@pytest.mark.slow
 @pytest.mark.only_on("sqlite")
 @pytest.mark.needs("libreoffice")
 def test_a_file_saved_by_another_word_processor_gives_no_change(

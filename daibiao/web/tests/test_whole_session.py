@@ -122,6 +122,7 @@ def test_names_from_a_photograph_count_as_signed_on_paper(clerk: Clerk) -> None:
     assert clerk.event.attendances.get().way == "paper"
 
 
+@pytest.mark.slow
 def test_a_correction_keeps_the_moment_and_reaches_the_bill(clerk: Clerk) -> None:
     bill = Bill.objects.create(township=clerk.town, title="关于修路的议案", received_on=FIRST)
     item = clerk.item(
@@ -151,6 +152,7 @@ def test_a_correction_keeps_the_moment_and_reaches_the_bill(clerk: Clerk) -> Non
     )
 
 
+@pytest.mark.slow
 def test_a_later_round_is_voided_only_when_asked(clerk: Clerk) -> None:
     item = clerk.election()
     clerk.begin()
@@ -179,6 +181,7 @@ def test_absent_deputy_cannot_cast_a_named_vote(clerk: Clerk) -> None:
     assert "赞成1票，反对1票，弃权0票。赞成：代表01。反对：代表02。" in clerk.paper("minutes")
 
 
+@pytest.mark.slow
 def test_closing_asks_about_open_items_and_signing_about_absences(clerk: Clerk) -> None:
     item = clerk.item(title="审查预算", deciding="question", way="hands")
     clerk.begin(61)
@@ -211,6 +214,7 @@ def test_a_by_election_may_be_equal_and_brings_method_and_oath(clerk: Clerk) -> 
     assert [item.topic for item in clerk.event.agenda.all()] == ["method", "", "oath"]
 
 
+@pytest.mark.slow
 def test_one_person_is_not_announced_in_incompatible_posts(clerk: Clerk) -> None:
     clerk.nominate("人大主席", 1, "代表01（主席团）")
     assert "不能同时担任镇长" in clerk.nominate("镇长", 1, "代表01（主席团）")
@@ -218,6 +222,7 @@ def test_one_person_is_not_announced_in_incompatible_posts(clerk: Clerk) -> None
     assert "未登记印发：代表01不能同时担任" in clerk.post("papers/", issue="announcement")
 
 
+@pytest.mark.slow
 def test_the_second_day_has_its_own_roll(two_days: Clerk) -> None:
     clerk = two_days
     clerk.begin(60)
@@ -256,6 +261,7 @@ def test_scripts_follow_the_real_order(two_days: Clerk) -> None:
     assert sorted(order, key=text.index) == list(order)
 
 
+@pytest.mark.slow
 def test_papers_and_registers_carry_the_day_of_the_vote(two_days: Clerk) -> None:
     clerk = two_days
     clerk.post("texts/", key="letterhead", text="青山镇人民代表大会文件")
@@ -284,6 +290,7 @@ def test_papers_and_registers_carry_the_day_of_the_vote(two_days: Clerk) -> None
     assert [name for name in wanted.split() if name not in names] == []
 
 
+@pytest.mark.slow
 def test_a_correction_after_signing_flags_papers_and_moves_the_post(two_days: Clerk) -> None:
     clerk = two_days
     Tenure.objects.create(
@@ -315,6 +322,7 @@ def test_a_correction_after_signing_flags_papers_and_moves_the_post(two_days: Cl
     assert "须重新签字" not in clerk.post("after/signed/", on="今天")
 
 
+@pytest.mark.slow
 def test_a_notice_stays_as_issued_and_new_texts_serve_later_sessions(clerk: Clerk) -> None:
     clerk.post("agenda/", guests="张三（镇长，答复询问）")
     with time_machine.travel(MORNING - timedelta(days=22), tick=False):
@@ -364,6 +372,7 @@ def test_budget_sums_are_checked_and_inquiries_minuted(two_days: Clerk) -> None:
     assert "询问财政所：何时拨款？财政所答复：三月底前。" in clerk.paper("minutes")
 
 
+@pytest.mark.slow
 def test_subsidies_follow_the_roll_and_can_be_corrected(two_days: Clerk) -> None:
     clerk = two_days
     hold_session(clerk.event)
