@@ -1,0 +1,81 @@
+"""Recognise identity and bank card numbers in free text by their shape.
+
+Check digits are not required, because a mistyped number identifies a person almost as well. Other
+long numbers (work orders, project codes, timestamps) are left alone unless a label says otherwise.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Iterator
+
+MIN_DIGITS = 15
+VISIBLE_HEAD = 3
+VISIBLE_TAIL = 4
+LABEL_REACH = 12  # characters before a number in which its label may stand
+
+_SPACER = "[ \u3000\u00a0-]"
+# Written in one piece, in fours as on a card, or as region, birthday and serial number.
+_CANDIDATE = re.compile(
+    rf"\d(?<!\d\d)(?:\d{{14,22}}[XxＸｘ×]?"
+    rf"|\d{{3}}(?:{_SPACER}\d{{4}}){{3}}(?:{_SPACER}?\d{{1,2}}[\dXx]?)?"
+    rf"|\d{{5}}{_SPACER}(?:\d{{8}}|\d{{4}}{_SPACER}\d{{4}}){_SPACER}\d{{3}}[\dXx]"
+    rf"|\d{{5}}{_SPACER}\d{{10,13}})(?!\d)"
+)
+_REGION = r"(?:1[1-5]|2[1-3]|3[1-7]|4[1-6]|5[0-4]|6[1-5]|71|8[1-3])\d{4}"
+_MONTH_AND_DAY = r"(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])"
+_IDENTITY = re.compile(
+    rf"{_REGION}(?:(?:19|20)\d\d{_MONTH_AND_DAY}\d{{3}}[\dX]|\d\d{_MONTH_AND_DAY}\d{{3}})"
+)
+_UNIONPAY = re.compile(r"6[02]\d{14,17}")
+_OTHER_CARD = re.compile(r"[3459]\d{15,18}")
+_LABEL = re.compile(r"身份证|身份号|证件号|卡号|[账帐][号户]|银行卡|社保卡|一卡通|一折通|存折")
+_IN_A_CODE = re.compile(r"[0-9A-Za-z]{3}$|\d\.$")  # inside a digest, or a decimal fraction
+
+
+def find_id_numbers(text: str) -> Iterator[re.Match[str]]:
+    """Yield each identity or card number in the text, as it is written there."""
+    if len(text) < MIN_DIGITS:
+        return
+    for match in _CANDIDATE.finditer(text):
+        if _is_private(match):
+            yield match
+
+
+def has_id_number(text: str) -> bool:
+    return next(find_id_numbers(text), None) is not None
+
+
+def mask_id_number(number: str) -> str:
+    """Return the number with its middle starred, at the same length: 620***********1234."""
+    hidden = len(number) - VISIBLE_HEAD - VISIBLE_TAIL
+    return f"{number[:VISIBLE_HEAD]}{'*' * hidden}{number[-VISIBLE_TAIL:]}"
+
+
+def mask_id_numbers(text: str) -> str:
+    """Return the text with every identity and card number masked."""
+    if len(text) < MIN_DIGITS:
+        return text
+    return _CANDIDATE.sub(
+        lambda match: mask_id_number(match[0]) if _is_private(match) else match[0], text
+    )
+
+
+def _is_private(match: re.Match[str]) -> bool:
+    text, start = match.string, match.start()
+    before = text[max(0, start - LABEL_REACH) : start]
+    if _LABEL.search(before):
+        return True
+    if _IN_A_CODE.search(before) or re.match(r"[A-Za-z][0-9A-Za-z]", text[match.end() :][:2]):
+        return False
+    digits = re.sub(_SPACER, "", unicodedata.normalize("NFKC", match[0])).upper().replace("×", "X")
+    if _IDENTITY.fullmatch(digits) or _UNIONPAY.fullmatch(digits):
+        return True
+    return bool(_OTHER_CARD.fullmatch(digits)) and _passes_luhn(digits)
+
+
+def _passes_luhn(digits: str) -> bool:
+    """Return whether the last digit is the check digit of ISO/IEC 7812."""
+    values = [int(digit) * (1 + position % 2) for position, digit in enumerate(reversed(digits))]
+    return sum(sum(divmod(value, 10)) for value in values) % 10 == 0
