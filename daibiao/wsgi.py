@@ -33,7 +33,7 @@ if CONFIGURATION.collected and CONFIGURATION.is_office_pc:
 else:
     # one worker after the other: the first answers sooner where all would share one processor
     with (
-        exclusive_lock(CONFIGURATION.data / LOADING, LOADING_TIMEOUT)
+        exclusive_lock(CONFIGURATION.data / LOADING, LOADING_TIMEOUT, required=False)
         if CONFIGURATION.collected
         else nullcontext()
     ):

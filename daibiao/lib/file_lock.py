@@ -7,7 +7,22 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from daibiao.lib.refusal import Refused
+
 POLL_INTERVAL = 0.2  # seconds between two tries
+BUSY = "另一项操作还没有结束，请稍后再试。"
+
+
+class NotLocked(Refused):
+    """The lock was not acquired."""
+
+
+class LockTimeout(NotLocked):
+    """Another holder kept the lock for the whole wait."""
+
+
+class LocksUnsupported(NotLocked):
+    """The file system has no locks, so waiting would not help."""
 
 
 def try_lock(handle: int) -> bool:
@@ -21,10 +36,34 @@ def try_lock(handle: int) -> bool:
 
 
 @contextmanager
-def exclusive_lock(file: Path, timeout: float) -> Iterator[bool]:
-    """Wait up to `timeout` seconds for the lock and yield whether it was acquired."""
-    deadline = time.monotonic() + timeout
+def exclusive_lock(
+    file: Path, timeout: float, *, busy: str = BUSY, required: bool = True
+) -> Iterator[None]:
+    """Hold the lock for the block, after waiting up to `timeout` seconds for it.
+
+    Raises LockTimeout with the message `busy`, or LocksUnsupported at once. With `required=False`
+    the block runs without the lock instead.
+    """
     with file.open("ab") as stream:
-        while not (held := try_lock(stream.fileno())) and time.monotonic() < deadline:
+        try:
+            _acquire(stream.fileno(), file, timeout, busy)
+        except NotLocked:
+            if required:
+                raise
+        yield
+
+
+def _acquire(handle: int, file: Path, timeout: float, busy: str) -> None:
+    from filelock import lock_descriptor  # noqa: PLC0415 - most commands lock nothing
+
+    deadline = time.monotonic() + timeout
+    try:
+        while not lock_descriptor(handle, blocking=False):
+            if time.monotonic() >= deadline:
+                raise LockTimeout(busy)
             time.sleep(POLL_INTERVAL)
-        yield held
+    except OSError as error:
+        raise LocksUnsupported(
+            f"文件夹“{file.parent}”所在的磁盘不支持文件锁，无法继续。"
+            "请把它移到本机硬盘上，或者请管理员为共享盘开启文件锁。"
+        ) from error

@@ -17,7 +17,7 @@ from daibiao.audit.actions import Note, note
 from daibiao.lib.atomic_write import atomic_file, delete_temporary_files
 from daibiao.lib.drives import drives, is_folder, on_same_disk
 from daibiao.lib.encryption import Key
-from daibiao.lib.file_lock import exclusive_lock
+from daibiao.lib.file_lock import LockTimeout, NotLocked, exclusive_lock
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup import manual, rotation
 from daibiao.ops.backup.archive import NotABackup, open_reader, read_manifest
@@ -37,6 +37,7 @@ LOCK_SECONDS = 60
 SPARE_BYTES = 10_000_000
 MIN_COPIES = 2  # never deleted to make room
 MAX_AGE_DAYS = 7
+STILL_COPYING = "上一份备份还在复制，设置没有改动。请等复制完再试。"
 ABSENT = "没有找到存放第二份备份的U盘或共享文件夹。接上以后会自动补存。"
 
 
@@ -96,7 +97,7 @@ def set_destination(place: Path, by: Author) -> CopyState:
     # The key's mark keeps apart the offices that use one share.
     folder = parent / f"{FOLDER_PREFIX}{_key().mark}"
     folder.mkdir(exist_ok=True)
-    with exclusive_lock(data / LOCK_FILE, LOCK_SECONDS):
+    with exclusive_lock(data / LOCK_FILE, LOCK_SECONDS, busy=STILL_COPYING):
         state = _copy(manual.create_manual_backup(), folder)
         write_state(STATE_FILE, state)
     _log(state.folder, by)
@@ -104,8 +105,8 @@ def set_destination(place: Path, by: Author) -> CopyState:
 
 
 def disable(by: Author) -> None:
-    """Stop copying; the copies stay where they are."""
-    with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS):
+    """Stop copying; the copies stay where they are. Raises NotLocked; then copying goes on."""
+    with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS, busy=STILL_COPYING):
         write_state(STATE_FILE, CopyState())
     _log("", by)
 
@@ -114,20 +115,29 @@ def synchronize() -> CopyState:
     """Copy the newest backup unless it is there. A failure is recorded, not raised."""
     if not load().folder:
         return CopyState()
-    with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS) as is_mine:
-        state = load()
-        if not is_mine:
-            return replace(state, problem="上一份还在复制，这一份随后补存。")
-        try:
-            if (folder := locate(state)) is None:
-                state = replace(state, problem=ABSENT)
-            elif source := _newest_backup():
-                state = _copy(source, folder)
-        except (Refused, OSError) as error:
-            state = replace(state, problem=describe_error(error))
-        if state != load():
-            write_state(STATE_FILE, state)
+    try:
+        with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS):
+            return _copy_newest()
+    except LockTimeout:
+        return replace(load(), problem="上一份还在复制，这一份随后补存。")
+    except NotLocked as error:
+        return replace(load(), problem=str(error))
+
+
+def _copy_newest() -> CopyState:
+    state = load()
+    if not state.folder:  # copying was stopped during the wait for the lock
         return state
+    try:
+        if (folder := locate(state)) is None:
+            state = replace(state, problem=ABSENT)
+        elif source := _newest_backup():
+            state = _copy(source, folder)
+    except (Refused, OSError) as error:
+        state = replace(state, problem=describe_error(error))
+    if state != load():
+        write_state(STATE_FILE, state)
+    return state
 
 
 def locate(state: CopyState) -> Path | None:

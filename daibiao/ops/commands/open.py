@@ -42,6 +42,7 @@ NETWORK_PAGE = "/settings/network/"
 START_TIMEOUT = 180  # seconds for the first start of a slow computer
 LOG = "serve.log"
 START_LOCK_FILE = "starting"
+STILL_STARTING = "上一次启动或恢复还没有结束。请过几分钟再打开；一直这样，请重启电脑。"
 # on Windows it would else end with the window in which it was started, or open one of its own
 NO_WINDOW: int = getattr(subprocess, "CREATE_NO_WINDOW", 0)
 # an installer's Python must not import what the user installed for another one
@@ -120,7 +121,9 @@ def _is_damaged() -> bool:
 def _repair(wanted: int | None, replace_database: Callable[[], Path]) -> tuple[Path | None, str]:
     """Restore and start; return the folder with the damaged files and the URL to go on at."""
     damaged_folder = None
-    with exclusive_lock(settings.CONFIGURATION.data / START_LOCK_FILE, START_TIMEOUT):
+    with exclusive_lock(
+        settings.CONFIGURATION.data / START_LOCK_FILE, START_TIMEOUT, busy=STILL_STARTING
+    ):
         if _is_damaged():  # the offer of another click on the icon may have been accepted
             if running := _running():
                 _stop(running)
@@ -151,7 +154,9 @@ def _first_page(*, forgotten: bool) -> str:
 def _start_once(wanted: int | None) -> RunningServer:
     """The running server, or a new one; a second call waits for the start that is under way."""
     init.make_folders(settings.CONFIGURATION)
-    with exclusive_lock(settings.CONFIGURATION.data / START_LOCK_FILE, START_TIMEOUT):
+    with exclusive_lock(
+        settings.CONFIGURATION.data / START_LOCK_FILE, START_TIMEOUT, busy=STILL_STARTING
+    ):
         return _running() or _start(wanted)
 
 

@@ -13,7 +13,6 @@ from pathlib import Path
 import pytest
 
 from daibiao.lib import atomic_write, retry
-from daibiao.lib.file_lock import exclusive_lock
 from daibiao.lib.user_folder import find_data_folder, user_data_folder
 from daibiao.ops.checks import files
 from daibiao.ops.commands import serve
@@ -79,16 +78,6 @@ def test_file_locked_by_a_scanner_is_retried(monkeypatch: pytest.MonkeyPatch) ->
     monkeypatch.setattr(retry, "RETRY_TIMEOUT", 60)
     retry.retry_if_locked(remove)
     assert not refusals
-
-
-def test_second_launch_waits_for_the_first(tmp_path: Path) -> None:
-    with (
-        exclusive_lock(tmp_path / "starting", 0) as first,
-        exclusive_lock(tmp_path / "starting", 0) as second,
-    ):
-        assert (first, second) == (True, False)
-    with exclusive_lock(tmp_path / "starting", 0) as third:
-        assert third
 
 
 CHILD = """

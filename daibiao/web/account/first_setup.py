@@ -38,6 +38,7 @@ MAX_TERM = 99
 PASSWORD = f"至少{MIN_PASSWORD_LENGTH}个字符，大写字母、小写字母、数字、符号里要有三种"
 
 LOCK_FILE = "first_restore.lock"
+STILL_RESTORING = "上一次恢复还没有结束。请过几分钟刷新这一页。"
 LOCK_SECONDS = 1800
 
 
@@ -193,18 +194,19 @@ def restore_from_backup(request: HttpRequest, code: str) -> HttpResponse:
         return render(request, "web/link_expired.html", status=HTTPStatus.NOT_FOUND)
     form = RestoreForm(request.POST, request.FILES) if request.method == "POST" else RestoreForm()
     if form.is_valid():
-        with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS) as has_lock:
-            if not has_lock or not is_empty():  # the button was pressed twice
-                return redirect("login")
-            try:
+        lock = settings.CONFIGURATION.data / LOCK_FILE
+        try:
+            with exclusive_lock(lock, LOCK_SECONDS, busy=STILL_RESTORING):
+                if not is_empty():  # the button was pressed twice
+                    return redirect("login")
                 backup_time = _restore(form.cleaned_data)
-            except (Refused, OSError) as error:
-                form.add_error(None, describe_error(error))
-            else:
                 revoke_code(OneTimePage.BEGIN)
-                closed, wrong = try_code(form.cleaned_data["code"], Author.operator())
-                context = {"made": backup_time, "closed": closed, "wrong": wrong}
-                return render(request, "desk/settings/restored.html", context)
+        except (Refused, OSError) as error:
+            form.add_error(None, describe_error(error))
+        else:
+            closed, wrong = try_code(form.cleaned_data["code"], Author.operator())
+            context = {"made": backup_time, "closed": closed, "wrong": wrong}
+            return render(request, "desk/settings/restored.html", context)
     if "file" in request.FILES and "file" not in form.errors:
         # Browsers empty a file field, so the next attempt would fall back on a found backup.
         form.add_error("file", "请重新选择备份文件。")
