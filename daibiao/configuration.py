@@ -120,6 +120,10 @@ class Configuration:
         return self.data / "uploads"
 
     @property
+    def sent_forms(self) -> Path:
+        return self.data / "sent_forms"
+
+    @property
     def key_file(self) -> Path:
         return self.data / KEY_FILE
 

@@ -8,6 +8,7 @@ from functools import reduce
 from operator import or_
 from typing import Any, TypeVar
 
+from django.db import connection
 from django.db.models import F, Max, Q
 
 from daibiao.audit.models import Entry, Head, Line, OlderEntry, OlderLog
@@ -37,6 +38,21 @@ def _verify_chain(entries: Iterable[AnyEntry]) -> tuple[AnyEntry | None, str]:
     return None, last
 
 
+def newest_entry() -> int:
+    """Return the key of the newest entry, or 0. Every page asks, so this skips the ORM."""
+    with connection.cursor() as cursor:
+        cursor.execute(f"SELECT MAX(id) FROM {Entry._meta.db_table}")  # noqa: S608 - our own name
+        return int(cursor.fetchone()[0] or 0)
+
+
+def has_writes_after(entry: int, township: int | None) -> bool:
+    """Return whether anything that the township can see was written later; None: any township."""
+    later = Entry.objects.filter(pk__gt=entry)
+    if township is not None:
+        later = later.filter(Q(township=township) | Q(township=None))
+    return later.exists()
+
+
 def head_matches() -> bool:
     """Whether the newest entry is the one that the chain's head names."""
     newest = Entry.objects.order_by("-pk").first()
@@ -58,11 +74,6 @@ def first_written() -> datetime | None:
 def newest_digest() -> str:
     """Return the head of the chain, which changes with every write; "" if the log is empty."""
     return Head.objects.values_list("digest", flat=True).first() or ""
-
-
-def newest_entry() -> int:
-    """Return the key of the newest entry, or 0 if the log is empty."""
-    return Entry.objects.aggregate(newest=Max("pk"))["newest"] or 0
 
 
 def written_since(entry: int, township: int) -> Iterator[tuple[str, range]]:

@@ -136,22 +136,17 @@ def change_row(
     """Save the fields that differ from the stored row, and return their names.
 
     With `has_happened` the change is dated, and figures for earlier days keep the old value.
-    Otherwise it is a correction, which applies to all days.
+    Otherwise it is a correction, which applies to all days. A field that only somebody else changed
+    since the form was drawn keeps their value.
 
-    Raises ChangedMeanwhile, InvalidForm or NotAllowed; then nothing is written.
+    Raises EditConflict, InvalidForm or NotAllowed; then nothing is written.
     """
     by.must_write(known.township.pk)
     by = by.confirming(form.confirmed)
     with transaction.atomic():
         stored = lock(entry)
         before = build_form_texts(stored, known)
-        sent = {name: normalize_text(text) for name, text in form.texts.items()}
-        changed_by_others = find_changed_fields(
-            form.seen, {name: before[name] for name in sent if name in before}
-        )
-        changed = {n: t for n, t in sent.items() if n in before and not is_same_text(t, before[n])}
-        if changed_by_others & changed.keys():
-            raise EditConflict(before, changed_by_others)
+        changed = _texts_to_change(form, before)
         typed = parse_form(form.slug, changed, known, form.today, stored)
         typed.texts.update(form.texts)
         _check_not_emptied(form.slug, typed, changed)
@@ -168,6 +163,21 @@ def change_row(
             _log_related_changes(stored, before, known, by)
             update_posts(stored.shared, by)
     return tuple(changed)
+
+
+def _texts_to_change(form: SubmittedForm, stored: dict[str, str]) -> dict[str, str]:
+    """Return the sender's own changes. Raises EditConflict if somebody else changed the same."""
+    sent = {name: normalize_text(text) for name, text in form.texts.items() if name in stored}
+    changed_by_others = find_changed_fields(form.seen, {name: stored[name] for name in sent})
+    untouched = changed_by_others - find_changed_fields(form.seen, sent)
+    changed = {
+        name: text
+        for name, text in sent.items()
+        if name not in untouched and not is_same_text(text, stored[name])
+    }
+    if changed_by_others & changed.keys():
+        raise EditConflict(stored, changed_by_others)
+    return changed
 
 
 def void_row(*, entry: RegisterRow, reason: str, by: Author) -> None:

@@ -22,6 +22,7 @@ from daibiao.web.account.login import LoginAttempt, render_login_page
 from daibiao.web.database_busy import is_busy, render_busy_page, resubmit_context
 from daibiao.web.desk.access import get_desk
 from daibiao.web.identity import MustChangePassword, NoDesk, NotLoggedIn, start_page_url
+from daibiao.web.negotiation import is_script_request
 from daibiao.web.public.qr_codes import CodeRevoked, render_revoked_code
 from daibiao.web.saved_input import SavedInput, capture_input
 
@@ -43,7 +44,7 @@ def permission_denied(request: HttpRequest, exception: Exception) -> HttpRespons
         return _ask_to_log_in(request)
     if isinstance(exception, MustChangePassword):
         return redirect("own-password")
-    if isinstance(exception, NoDesk) and request.path == "/" and not _is_script_request(request):
+    if isinstance(exception, NoDesk) and request.path == "/" and not is_script_request(request):
         start_page = start_page_url(request)
         if start_page != "/":
             return redirect(start_page)
@@ -58,7 +59,7 @@ def permission_denied(request: HttpRequest, exception: Exception) -> HttpRespons
 
 def _ask_to_log_in(request: HttpRequest) -> HttpResponse:
     """Return the login page, or a plain 401 for a script's request."""
-    if _is_script_request(request):
+    if is_script_request(request):
         return HttpResponse(
             SESSION_EXPIRED,
             status=HTTPStatus.UNAUTHORIZED,
@@ -76,7 +77,7 @@ def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     """Handle a CSRF failure; input from one of our own pages is preserved."""
     del reason
     unsaved = capture_input(request, alone=True) if _is_same_origin(request) else None
-    if unsaved is not None and not _is_script_request(request) and request.path != "/login/":
+    if unsaved is not None and not is_script_request(request) and request.path != "/login/":
         return _offer_input_back(request, unsaved)
     return render(
         request,
@@ -103,11 +104,6 @@ def _offer_input_back(request: HttpRequest, unsaved: SavedInput) -> HttpResponse
 def _is_same_origin(request: HttpRequest) -> bool:
     origin = request.headers.get("Origin") or request.headers.get("Referer", "")
     return bool(origin) and urlsplit(origin).netloc == request.get_host()
-
-
-def _is_script_request(request: HttpRequest) -> bool:
-    mode = request.headers.get("Sec-Fetch-Mode", "navigate")
-    return "HX-Request" in request.headers or mode != "navigate"
 
 
 def page_not_found(request: HttpRequest, exception: Exception) -> HttpResponse:

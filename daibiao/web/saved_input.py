@@ -1,20 +1,22 @@
 """Preserve form input across an expired session.
 
 The login page carries the posted form in a signed, compressed hidden field. Logging in to the same
-account returns to the form with its input. A form view needs one line: `form =
-TheForm(posted_or_saved(request))`.
+account stores it in the session, and `form_safety` puts it back into the form's page.
 """
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import dataclass
-from urllib.parse import urlsplit
+from urllib.parse import unquote, urlsplit
 
 from django.conf import settings
 from django.contrib import messages
 from django.core import signing
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.utils.http import url_has_allowed_host_and_scheme
+
+from daibiao.registers.id_keys import MissingKey, seal_text, unseal_text
 
 FIELD = "kept"
 COOKIE = "who"  # the account last used in this browser; it grants no access
@@ -28,8 +30,6 @@ MAX_AGE_SECONDS = 24 * 60 * 60
 EXCLUDED_FIELDS = frozenset({"csrfmiddlewaretoken", "otp", "secret", FIELD})
 SECRET_PREFIX = "secret-"  # noqa: S105 - starts the field names of a secret ballot
 
-INPUT_RESTORED = "您刚才填的都在下面，还没有保存。看一遍再保存。"
-FILES_AGAIN = "选过的文件（{names}）要重新选。"
 OTHER_ACCOUNT = "登录页上留着的内容是另一个账号填的，已删除，没有保存。"
 
 
@@ -49,6 +49,11 @@ class SavedInput:
         return signing.dumps(parts, salt=SALT, compress=True)
 
 
+def is_secret_field(name: str) -> bool:
+    """Return whether a field's value must never be written into a page or the session."""
+    return name in EXCLUDED_FIELDS or "password" in name or name.startswith(SECRET_PREFIX)
+
+
 def capture_input(request: HttpRequest, *, alone: bool = False) -> SavedInput | None:
     """Return the posted form without its secrets, or None if the request is not a POST.
 
@@ -58,13 +63,13 @@ def capture_input(request: HttpRequest, *, alone: bool = False) -> SavedInput | 
         return None
     fields = request.POST.copy()
     for name in list(fields):
-        if name in EXCLUDED_FIELDS or "password" in name or name.startswith(SECRET_PREFIX):
+        if is_secret_field(name):
             del fields[name]
     files = [file.name or "" for name in request.FILES for file in request.FILES.getlist(name)]
     action, (user, shared) = request.get_full_path(), _read_owner_cookie(request)
     owner = None if alone and shared else user
     return SavedInput(
-        _referring_page(request) or action, action, fields.urlencode(), tuple(files), owner
+        referring_page(request) or action, action, fields.urlencode(), tuple(files), owner
     )
 
 
@@ -82,22 +87,31 @@ def store_input(request: HttpRequest, typed: SavedInput) -> str:
     if typed.user is None or typed.user != request.user.pk:
         messages.warning(request, OTHER_ACCOUNT)
         return "/"
-    request.session[SESSION_KEY] = {"action": typed.action, "data": typed.data}
-    again = FILES_AGAIN.format(names="、".join(typed.files)) if typed.files else ""
-    messages.info(request, INPUT_RESTORED + again)
+    # Sessions are stored in the database, and what was typed may hold an identity number.
+    stored = typed.signed
+    with suppress(MissingKey):
+        stored = seal_text(stored)
+    request.session[SESSION_KEY] = stored
     return typed.page
 
 
-def pop_saved_input(request: HttpRequest, action: str | None = None) -> QueryDict | None:
-    """Pop the input preserved for this page's form, or return None.
+def waiting_input(request: HttpRequest) -> SavedInput | None:
+    """Return the input that the session holds, and leave it there."""
+    stored = request.session.get(SESSION_KEY)
+    return decode_input(unseal_text(stored) or "") if isinstance(stored, str) else None
 
+
+def pop_saved_input(request: HttpRequest, action: str | None = None) -> QueryDict | None:
+    """Take over the input preserved for this page's form, or return None.
+
+    Only a view whose controls depend on the input needs this; other forms are filled for it.
     Pass `action` if the form posts to another URL than its page.
     """
-    held = request.session.get(SESSION_KEY) if request.method == "GET" else None
-    if not held or urlsplit(held["action"]).path != (action or request.path):
+    waiting = waiting_input(request) if request.method == "GET" else None
+    if waiting is None or unquote(urlsplit(waiting.action).path) != (action or request.path):
         return None
     del request.session[SESSION_KEY]
-    return QueryDict(held["data"])
+    return QueryDict(waiting.data)
 
 
 def posted_or_saved(request: HttpRequest) -> QueryDict | None:
@@ -133,7 +147,7 @@ def _read_owner_cookie(request: HttpRequest) -> tuple[int | None, bool]:
     return (int(number) if number else None), cookie.endswith(SHARED)
 
 
-def _referring_page(request: HttpRequest) -> str:
+def referring_page(request: HttpRequest) -> str:
     """Return the path of the Referer, or "" if it is not of this site."""
     address = request.headers.get("Referer", "")
     if not url_has_allowed_host_and_scheme(address, {request.get_host()}):

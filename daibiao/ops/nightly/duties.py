@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import time
 from datetime import date
 
+from django.conf import settings
 from django.contrib.sessions.models import Session
 from django.utils import timezone
 
@@ -18,6 +20,8 @@ from daibiao.places.models import ReportYear, Township
 from daibiao.places.queries import report_years
 from daibiao.registers.author import Author
 from daibiao.reminders.notifications import send_daily_digests
+
+ANSWER_RETENTION_SECONDS = 24 * 60 * 60
 
 
 def delete_unused_attachments(today: date) -> str:
@@ -42,14 +46,21 @@ def make_daily_backup(today: date) -> str:
 
 
 def delete_expired_data(today: date) -> str:
-    """Delete expired login sessions and old archives."""
+    """Delete expired login sessions, old archives and the remembered answers to forms."""
     del today
+    _delete_old_answers()
     sessions, _ = Session.objects.filter(expire_date__lt=timezone.now()).delete()
     archives = delete_old_archives()
     parts = [f"移走 {sessions} 个"] * bool(sessions) + [f"删掉过期的全部资料 {archives} 份"] * bool(
         archives
     )
     return "，".join(parts)
+
+
+def _delete_old_answers() -> None:
+    for file in settings.CONFIGURATION.sent_forms.glob("*.answer"):
+        if file.stat().st_mtime < time.time() - ANSWER_RETENTION_SECONDS:
+            file.unlink(missing_ok=True)
 
 
 def create_daily_digests(today: date) -> str:

@@ -19,8 +19,8 @@ from daibiao.registers.status import Party
 from daibiao.rollup.escalated_opinions import Reply, answer, escalated_to, with_status
 from daibiao.web.county.access import get_county_context
 from daibiao.web.date_fields import DayField
+from daibiao.web.form_data import posted_data
 from daibiao.web.paging import requested_page
-from daibiao.web.saved_input import posted_or_saved
 
 PAGE_SIZE = 30
 RESULTS = (("close", "已办结"), ("explain", "办不了，解释说明"))
@@ -52,7 +52,7 @@ def answer_escalated(request: HttpRequest, pk: int) -> HttpResponse:
     """Show or answer an opinion. Its speaker is hidden; the town passes the answer on."""
     office = get_county_context(request)
     opinion = get_object_or_404(escalated_to(office.county), pk=pk)
-    form = AnswerForm(posted_or_saved(request), initial={"result": "close"})
+    form = AnswerForm(posted_data(request), initial={"result": "close"})
     if request.method == "POST" and form.is_valid():
         cleaned = form.cleaned_data
         day = format_day(cleaned["resulted_on"])

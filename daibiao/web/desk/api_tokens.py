@@ -18,7 +18,7 @@ from daibiao.api.models import Scope, Token
 from daibiao.people.queries import author_of
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 DEFAULT_DAYS = 365
 
@@ -44,7 +44,7 @@ def list_tokens(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     if request.method == "POST":
         must_write(desk)
-    form = TokenForm(posted_or_saved(request))
+    form = TokenForm(posted_data(request))
     if request.method == "POST" and form.is_valid():
         try:
             token, key = issue(

@@ -16,7 +16,7 @@ from daibiao.matters.selectors import promises_of
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.access import must_write
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 
 class DoneForm(forms.Form):
@@ -42,7 +42,7 @@ def show_promise(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     promise = get_object_or_404(promises_of(desk.town), pk=pk)
-    form = DoneForm(posted_or_saved(request), initial={"on": timezone.localdate()})
+    form = DoneForm(posted_data(request), initial={"on": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
         cleaned = form.cleaned_data
         fulfil_commitment(

@@ -8,10 +8,10 @@ from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.http import HttpRequest
 
 from daibiao.registers.author import Author
+from daibiao.web.form_data import posted_data
 from daibiao.web.handling import suggestion_forms, unit_forms
 from daibiao.web.handling.opinion_forms import OpinionForm
 from daibiao.web.handling.suggestion_forms import StepContext, StepForm
-from daibiao.web.saved_input import posted_or_saved
 
 FORMS: Mapping[str, type[StepForm]] = {
     "cosign": suggestion_forms.CosignForm,
@@ -32,7 +32,7 @@ FORMS: Mapping[str, type[StepForm]] = {
 
 
 def build_step_form(request: HttpRequest, verb: str, here: StepContext) -> StepForm:
-    return FORMS[verb](posted_or_saved(request), here=here)
+    return FORMS[verb](posted_data(request), here=here)
 
 
 def try_step(request: HttpRequest, form: StepForm | OpinionForm, by: Author) -> bool:

@@ -25,10 +25,10 @@ from daibiao.registers.rules import ConfirmationNeeded, Question
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.web.date_fields import DayField
+from daibiao.web.form_data import posted_data
 from daibiao.web.negotiation import wants_json
 from daibiao.web.phone.access import get_deputy_context
 from daibiao.web.phone.entry_forms import ActivityForm, EntryForm, OpinionEntryForm, VisitForm
-from daibiao.web.saved_input import posted_or_saved
 
 MAX_PHOTOS = 3
 INCOMPLETE_UPLOAD = "没有收全，请再送一次。"
@@ -48,21 +48,21 @@ FIELDS = {
 @require_http_methods(["GET", "HEAD", "POST"])
 def record_visit(request: HttpRequest) -> HttpResponse:
     seat = get_deputy_context(request)
-    return _page(request, VisitForm(seat, posted_or_saved(request)), "记一次走访")
+    return _page(request, VisitForm(seat, posted_data(request)), "记一次走访")
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def record_activity(request: HttpRequest) -> HttpResponse:
     """Record an activity; it counts only after the clerk has reviewed it."""
     seat = get_deputy_context(request)
-    return _page(request, ActivityForm(seat, posted_or_saved(request)), "记一次活动")
+    return _page(request, ActivityForm(seat, posted_data(request)), "记一次活动")
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def record_opinion(request: HttpRequest) -> HttpResponse:
     """Record an opinion in the office's register; the clerk routes it."""
     seat = get_deputy_context(request)
-    return _page(request, OpinionEntryForm(seat, posted_or_saved(request)), "记一条群众意见")
+    return _page(request, OpinionEntryForm(seat, posted_data(request)), "记一条群众意见")
 
 
 def _page(request: HttpRequest, form: EntryForm, title: str) -> HttpResponse:
@@ -151,7 +151,7 @@ def correct_entry(request: HttpRequest, pk: int) -> HttpResponse:
         messages.success(request, "已撤回，不再计入统计。")
         return redirect("my-facts")
     fields = FIELDS[type(row)]
-    form = forms.modelform_factory(type(row), fields=fields)(posted_or_saved(request), instance=row)
+    form = forms.modelform_factory(type(row), fields=fields)(posted_data(request), instance=row)
     form.fields[fields[0]] = DayField(label="日期")
     if request.method == "POST" and form.is_valid():
         try:

@@ -25,9 +25,9 @@ from daibiao.matters.models import Opinion
 from daibiao.matters.selectors import opinions_of_deputy
 from daibiao.people.logins import open_logins
 from daibiao.registers.due import shorten
+from daibiao.web.form_data import posted_data
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.phone.opinions import build_heard_opinion
-from daibiao.web.saved_input import posted_or_saved
 
 
 class ObjectionForm(forms.Form):
@@ -144,7 +144,7 @@ def create_objection(request: HttpRequest, slug: str, row: int) -> HttpResponse:
     deed = next((deed for deed in year_period(seat).deeds if deed.key == (slug, row)), None)
     if deed is None:
         raise Http404
-    form = ObjectionForm(posted_or_saved(request))
+    form = ObjectionForm(posted_data(request))
     if request.method == "POST" and form.is_valid() and _try_object(seat, deed, form):
         messages.success(request, "已告诉镇人大干事。核实以后，答复写在那一条下面。")
         return redirect("my-facts")

@@ -32,11 +32,11 @@ from daibiao.matters.steps.suggestions import (
 )
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status
+from daibiao.web.form_data import posted_data
 from daibiao.web.handling.steps import try_step
 from daibiao.web.handling.suggestion_forms import RateForm, StepContext, StepForm, SubmitForm
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.phone.opinions import build_heard_opinion
-from daibiao.web.saved_input import posted_or_saved
 
 MAX_OPINIONS_EXPANDED = 10
 # Steps that only the lead deputy takes, and the states that allow them.
@@ -169,7 +169,7 @@ def edit_draft(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         row = get_suggestion(seat, pk)
         if not may_change(seat, row):
             raise Http404
-    form = DraftForm(posted_or_saved(request), instance=row)
+    form = DraftForm(posted_data(request), instance=row)
     if request.method == "POST" and form.is_valid():
         paper = save_draft(paper=form.instance, on=seat.today, by=seat.author)
         messages.success(request, "草稿已记下。看一遍，签名以后才算提出。")
@@ -263,7 +263,7 @@ def run_step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
     step_context = StepContext(
         suggestion=paper, known=TownLookups(seat.town, seat.today.year), today=seat.today
     )
-    form = OWN_FORMS[verb](posted_or_saved(request), here=step_context)
+    form = OWN_FORMS[verb](posted_data(request), here=step_context)
     try:
         if try_step(request, form, seat.author):
             messages.success(request, SUCCESS_MESSAGES[verb])

@@ -95,10 +95,6 @@
 
   /* a form that was sent and taken is remembered by its number: its draft is dropped on the next page */
   form.addEventListener("submit", function (e) {
-    if (form.dataset.sent) {
-      e.preventDefault();
-      return;
-    }
     keep();
     var offline = document.querySelector("[data-no-net]");
     if (offline) offline.hidden = navigator.onLine;
@@ -108,9 +104,6 @@
       return;
     }
     form.dataset.sent = "1";
-    setTimeout(function () {
-      delete form.dataset.sent;
-    }, 4000);
   });
   window.addEventListener("pageshow", function () {
     delete form.dataset.sent;

@@ -32,8 +32,5 @@
     if (!number) return;
     says.textContent = "正在上传 " + number + " 个文件，请稍等…";
     says.hidden = false;
-    setTimeout(function () {
-      form.querySelector("button[type=submit]").disabled = true;
-    }, 0);
   });
 })();

@@ -114,19 +114,9 @@
       });
     });
     form.addEventListener("submit", function () {
-      setTimeout(function () {
-        send.disabled = true;
-        send.lastChild.textContent = "正在上传，请稍等…";
-      }, 0);
+      send.lastChild.textContent = "正在上传，请稍等…";
     });
   }
-
-  document.addEventListener("submit", function (e) {
-    if (e.target.hasAttribute("data-once"))
-      setTimeout(function () {
-        e.target.querySelector("button[type=submit]").disabled = true;
-      }, 0);
-  });
 
   /* after an answer: back to where the eye was */
   try {

@@ -140,7 +140,7 @@
     new FormData(form).forEach(function (value, name) {
       if (
         typeof value === "string" &&
-        ["csrfmiddlewaretoken", "key", "who", "end", "written_on"].indexOf(name) < 0
+        !/^(csrfmiddlewaretoken|_ticket|_version|key|who|end|written_on)$/.test(name)
       )
         found.push([name, value]);
     });

@@ -282,10 +282,14 @@
     event.preventDefault();
     tapSeat(seat);
   });
+  /* Votes and the like are ordered by the outbox's own keys; notes are merged by their version. */
   function fieldsOf(form) {
-    var fields = [];
+    var fields = [],
+      skipped = form.hasAttribute("data-said")
+        ? /^(csrfmiddlewaretoken|key)$/
+        : /^(csrfmiddlewaretoken|key|_ticket|_version)$/;
     new FormData(form).forEach(function (said, name) {
-      if (name !== "csrfmiddlewaretoken" && name !== "key") fields.push([name, said]);
+      if (!skipped.test(name)) fields.push([name, said]);
     });
     return fields;
   }

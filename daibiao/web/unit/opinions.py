@@ -40,7 +40,7 @@ from daibiao.registers.status import Party
 from daibiao.slips.holder_actions import parse_additions
 from daibiao.web.date_fields import DayField
 from daibiao.web.downloads import attachment_response
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 from daibiao.web.unit.access import UnitContext, get_unit_context
 from daibiao.web.unit.photos import MAX_PHOTOS, add_photos
 
@@ -138,7 +138,7 @@ def run_step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
     if step not in available_steps(opinion):
         messages.info(request, StepUnavailable.__doc__ or "")
         return redirect("unit-opinion", pk=pk)
-    form = ResultForm(posted_or_saved(request), step=step, today=unit_context.today)
+    form = ResultForm(posted_data(request), step=step, today=unit_context.today)
     return _handle_result_form(
         request,
         unit_context,
@@ -158,7 +158,7 @@ def record_rework_result(request: HttpRequest, pk: int) -> HttpResponse:
     if rework is None:
         messages.info(request, StepUnavailable.__doc__ or "")
         return redirect("unit-opinion", pk=pk)
-    form = ReworkResultForm(posted_or_saved(request), initial={"on": unit_context.today})
+    form = ReworkResultForm(posted_data(request), initial={"on": unit_context.today})
 
     def write() -> None:
         finish_rework(rework=rework, by=unit_context.author, **form.cleaned_data)
@@ -249,7 +249,7 @@ def send_request(request: HttpRequest, pk: int) -> HttpResponse:
     """Send the request to the presidium; the unit continues until it is answered."""
     unit_context = get_unit_context(request)
     opinion = get_assigned_opinion(unit_context, pk)
-    form = UnitRequestForm(posted_or_saved(request))
+    form = UnitRequestForm(posted_data(request))
     if request.method == "POST" and form.is_valid():
         try:
             _ask(unit_context, opinion, form.cleaned_data)

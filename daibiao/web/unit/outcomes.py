@@ -29,7 +29,7 @@ from daibiao.supervision.actions import close
 from daibiao.supervision.models import FollowUp, LivelihoodProject
 from daibiao.supervision.status import FOLLOW_UP, PROJECT
 from daibiao.web.date_fields import DayField
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 from daibiao.web.unit.access import UnitContext, get_unit_context
 
 Item = FollowUp | Commitment | LivelihoodProject
@@ -54,7 +54,7 @@ def report_outcome(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
     unit_context = get_unit_context(request)
     row, outcome, on = _find(unit_context, kind, pk)
     form = OutcomeForm(
-        posted_or_saved(request), initial={"outcome": outcome, "on": on or unit_context.today}
+        posted_data(request), initial={"outcome": outcome, "on": on or unit_context.today}
     )
     if request.method == "POST" and form.is_valid():
         try:

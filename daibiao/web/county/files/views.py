@@ -31,8 +31,8 @@ from daibiao.rollup.submission_diff import (
 from daibiao.rollup.submission_file import HUGE, MAX_FILE_BYTES, SubmissionRejected
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.downloads import download_response
+from daibiao.web.form_data import posted_data
 from daibiao.web.paging import requested_page
-from daibiao.web.saved_input import posted_or_saved
 
 OTHER_REGISTER = "其他"
 
@@ -123,7 +123,7 @@ class RegisterChanges:
 def show_file(request: HttpRequest, pk: int) -> HttpResponse:
     office = get_county_context(request)
     received = get_object_or_404(taken_by(office.county), pk=pk)
-    form = RemarksForm(posted_or_saved(request), initial={"remarks": received.remarks})
+    form = RemarksForm(posted_data(request), initial={"remarks": received.remarks})
     if request.method == "POST" and form.is_valid() and _try_send_back(received, form, office):
         messages.success(request, f"{received}已退回，意见写在这一页上。")
         return redirect("county-file", pk=pk)

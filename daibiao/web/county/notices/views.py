@@ -30,8 +30,8 @@ from daibiao.rollup.table_requests import (
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField
 from daibiao.web.downloads import download_response
+from daibiao.web.form_data import posted_data
 from daibiao.web.paging import requested_page
-from daibiao.web.saved_input import posted_or_saved
 
 NOTICES_A_PAGE = 30
 
@@ -108,7 +108,7 @@ def list_notices(request: HttpRequest) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def create_notice(request: HttpRequest) -> HttpResponse:
     office = get_county_context(request)
-    form = NoticeForm(office, posted_or_saved(request), request.FILES or None)
+    form = NoticeForm(office, posted_data(request), request.FILES or None)
     if request.method == "POST" and form.is_valid() and _try_send(request, form, office):
         messages.success(request, f"《{form.instance}》已发出。各乡镇阅知情况见本页。")
         return redirect("county-notice", pk=form.instance.pk)

@@ -41,8 +41,8 @@ from daibiao.reports.templates import save_county_template, withdraw_template
 from daibiao.reports.uploads.reader import read_uploaded_report
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField
+from daibiao.web.form_data import posted_data
 from daibiao.web.parameter_field import value_field
-from daibiao.web.saved_input import posted_or_saved
 
 OPEN = "open"
 FIXED = "fixed"
@@ -143,7 +143,7 @@ def edit_parameter(request: HttpRequest, parameter: str) -> HttpResponse:
         county_values = {str(row.pk): row for row in local_values if row.county_id}
         return _withdraw(request, office, declared, county_values.get(request.POST["withdraw"]))
     initial = {"since": timezone.localdate(), "may": FIXED}
-    form = ParameterForm(posted_or_saved(request), initial=initial)
+    form = ParameterForm(posted_data(request), initial=initial)
     form.fields["value"] = value_field(declared)
     if request.method == "POST" and form.is_valid() and _try_save_parameter(office, declared, form):
         messages.success(request, f"{declared.name}：各乡镇已看到。")
@@ -218,7 +218,7 @@ def edit_standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     standards = standards_given_by(office.county)
     stored = get_object_or_404(standards, pk=pk) if pk else HomeStandard(county=office.county)
     initial = {"items": lines_of(stored), "is_fixed": stored.is_fixed} if pk else {"is_fixed": True}
-    form = StandardForm(posted_or_saved(request), instance=stored, initial=initial)
+    form = StandardForm(posted_data(request), instance=stored, initial=initial)
     if request.method == "POST" and form.is_valid() and _try_save_standard(office, form):
         messages.success(request, f"“{form.instance}”已保存，各乡镇已看到。")
         return redirect("county-rules")

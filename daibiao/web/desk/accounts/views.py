@@ -27,8 +27,8 @@ from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.access import get_managed_account, require_account_manager
 from daibiao.web.desk.accounts.forms import AccountForm, IdentityForm
+from daibiao.web.form_data import posted_data
 from daibiao.web.paging import requested_page
-from daibiao.web.saved_input import pop_saved_input
 
 STATES = (("", "全部"), ("open", "在用"), ("locked", "已锁定"), ("closed", "已停用"))
 
@@ -113,7 +113,7 @@ def list_accounts(request: HttpRequest) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 def create_account(request: HttpRequest) -> HttpResponse:
     desk, manager = require_account_manager(request)
-    form = AccountForm(manager, desk.town, request.POST or pop_saved_input(request))
+    form = AccountForm(manager, desk.town, posted_data(request))
     if request.method == "POST" and form.is_valid():
         password = generate_password()
         user = _create_account(desk, form, password)
@@ -130,7 +130,7 @@ def show_account(request: HttpRequest, account: int) -> HttpResponse:
         request,
         desk,
         user,
-        IdentityForm(manager, desk.town, _unsaved_identity_input(request, account)),
+        IdentityForm(manager, desk.town, None),
     )
 
 
@@ -216,10 +216,6 @@ def _create_account(desk: Desk, form: AccountForm, password: str) -> User | None
         form.add_error(None, error.messages)
         return None
     return user
-
-
-def _unsaved_identity_input(request: HttpRequest, account: int) -> Any:
-    return pop_saved_input(request, f"/settings/accounts/{account}/identities/")
 
 
 def _render_account(

@@ -29,8 +29,8 @@ from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.list_views import must_write
 from daibiao.web.downloads import download_response
+from daibiao.web.form_data import posted_data
 from daibiao.web.paging import requested_page
-from daibiao.web.saved_input import posted_or_saved
 
 MAX_ANSWER_FILE_BYTES = 10_000_000
 MAX_ERRORS_SHOWN = 10
@@ -60,7 +60,7 @@ def list_signed_files(request: HttpRequest) -> HttpResponse:
         must_write(desk)
     latest = min(timezone.localdate(), desk.period.last)
     initial = {"cut_off": max(latest, desk.period.first), "rows": "no"}
-    form = SignedFileForm(posted_or_saved(request), initial=initial)
+    form = SignedFileForm(posted_data(request), initial=initial)
     fix_year(form.fields.values(), desk.year)
     if request.method == "POST" and form.is_valid() and _validate_cut_off(form, desk.period):
         file = _create_file(desk, form)

@@ -26,7 +26,7 @@ from daibiao.rollup.models import Enclosure
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.meeting.access import parse_key
 from daibiao.web.desk.rows.access import must_write
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 MAX_ANNOUNCEMENTS = 20
 
@@ -119,7 +119,7 @@ def manage_announcements(request: HttpRequest) -> HttpResponse:
             messages.success(request, "已撤回。")
             return redirect("distributing")
     is_file = "hand-out" in request.POST
-    notice = AnnouncementForm(None if is_file else posted_or_saved(request), desk=desk)
+    notice = AnnouncementForm(None if is_file else posted_data(request), desk=desk)
     handout = HandoutForm(*((request.POST, request.FILES) if is_file else ()), desk=desk)
     form: AnnouncementForm | HandoutForm = handout if is_file else notice
     if request.method == "POST" and form.is_valid():

@@ -45,7 +45,7 @@ from daibiao.web.desk.dossier.access import DossierAccess, get_dossier_access, y
 from daibiao.web.desk.dossier.scores import is_scored
 from daibiao.web.desk.homes.pdf_responses import labels_response
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.saved_input import pop_saved_input
+from daibiao.web.form_data import posted_data
 
 MAX_RECENT = 6
 NUMBERS = "一二三四五六七八"
@@ -292,7 +292,7 @@ def create_objection(request: HttpRequest, person: int, slug: str, row: int) -> 
     access = get_dossier_access(request, person)
     must_write(access.desk)
     deed = _deed(access, slug, row)
-    form = ObjectionForm(request.POST or pop_saved_input(request))
+    form = ObjectionForm(posted_data(request))
     if request.method == "POST" and form.is_valid():
         objection = Objection(
             township=access.desk.town,
@@ -332,7 +332,7 @@ def answer_objection(request: HttpRequest, pk: int) -> HttpResponse:
     objection = get_object_or_404(
         Objection.objects.select_related("deputy"), pk=pk, township=desk.town
     )
-    form = AnswerForm(request.POST or pop_saved_input(request))
+    form = AnswerForm(posted_data(request))
     if request.method == "POST" and form.is_valid():
         cleaned = form.cleaned_data
         try:

@@ -32,7 +32,7 @@ from daibiao.web.desk.elections.access import (
 from daibiao.web.desk.elections.rounds import get_poll
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.downloads import attachment_response
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 MAX_CAPTION_LENGTH = 100
 
@@ -116,7 +116,7 @@ def enter_count_sheet(request: HttpRequest, election: int, poll: int, station: i
     if "reopen" in request.POST:
         _reopen(request, access, result, box)
         return redirect("election-sheet", election, poll, station)
-    form = SheetForm(result, posted_or_saved(request), request.FILES or None)
+    form = SheetForm(result, posted_data(request), request.FILES or None)
     if request.method == "POST" and form.is_valid():
         try:
             row = enter_sheet(

@@ -42,7 +42,7 @@ from daibiao.web.desk.elections.access import (
 from daibiao.web.desk.elections.forms import YesNo, build_form, layout_fields
 from daibiao.web.desk.settings.form_saving import add_form_errors, save_if_unchanged
 from daibiao.web.desk.settings.history import version_of
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 from daibiao.web.site import site_url
 
 FIELD_WIDTHS = {
@@ -71,7 +71,7 @@ class AllValidForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def list_credentials(request: HttpRequest, election: int) -> HttpResponse:
     access = get_election_access(request, election)
-    records, form = access.records, AllValidForm(posted_or_saved(request))
+    records, form = access.records, AllValidForm(posted_data(request))
     waiting = [
         candidate
         for _, candidate in records.every_elected
@@ -128,7 +128,7 @@ def edit_credential(request: HttpRequest, election: int, pk: int) -> HttpRespons
     if candidate is None:
         raise Http404
     row = access.records.credentials.get(pk) or Credential(candidate=candidate)
-    form = build_form(row, FIELD_WIDTHS, posted_or_saved(request))
+    form = build_form(row, FIELD_WIDTHS, posted_data(request))
 
     def write() -> None:
         save_credential(credential=form.instance, by=access.desk.author)
@@ -198,7 +198,7 @@ def seat_elected(request: HttpRequest, election: int) -> HttpResponse:
     )
     known = _same_names(access, elected)
     initial = {"began_on": election_row.session_on or timezone.localdate()}
-    form = SeatsForm(elected, known, posted_or_saved(request), initial=initial)
+    form = SeatsForm(elected, known, posted_data(request), initial=initial)
     if request.method == "POST" and form.is_valid() and _try_seat(access, form, elected, known):
         messages.success(request, f"{len(elected)}名代表已进入第{election_row.term}届名册。")
         return redirect("election-after", election)

@@ -19,7 +19,7 @@ from daibiao.elections.actions import save_election_row
 from daibiao.elections.district_copy import copy_current_districts
 from daibiao.elections.models import Contest
 from daibiao.web.desk.elections.access import get_writable_election
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 NUMBER_FIELDS = ("population", "seats", "listed", "came_of_age", "voters")
 MAX_NUMBER = 10_000_000
@@ -64,7 +64,7 @@ class NumbersForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def edit_district_numbers(request: HttpRequest, election: int) -> HttpResponse:
     access = get_writable_election(request, election)
-    form = NumbersForm(access.records.contests, posted_or_saved(request))
+    form = NumbersForm(access.records.contests, posted_data(request))
     if request.method == "POST" and form.is_valid():
         rows = form.changed()
         try:

@@ -55,7 +55,7 @@ from daibiao.web.desk.elections.access import (
 from daibiao.web.desk.elections.guide import build_guide
 from daibiao.web.desk.elections.steps import notice_changes
 from daibiao.web.desk.settings.form_saving import add_form_errors
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 CONTENT_TYPES = {WORD: MEDIA[FileKind.WORD], PDF: "application/pdf", EXCEL: MEDIA[FileKind.SHEET]}
 
@@ -162,7 +162,7 @@ def publish_notice(request: HttpRequest, election: int, code: str) -> HttpRespon
     if not template.is_notice:
         raise Http404
     today = timezone.localdate()
-    form = DoneForm(posted_or_saved(request), initial={"on": today})
+    form = DoneForm(posted_data(request), initial={"on": today})
     if request.method == "POST":
         access = get_writable_election(request, election)
         if form.is_valid() and (row := _publish(access, template, form)):
@@ -240,7 +240,7 @@ def record_step(request: HttpRequest, election: int, code: str) -> HttpResponse:
     access = get_writable_election(request, election)
     if code not in STEPS:
         raise Http404
-    form = DoneForm(posted_or_saved(request), initial={"on": timezone.localdate()})
+    form = DoneForm(posted_data(request), initial={"on": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
         cleaned = form.cleaned_data
         record_step_done(
@@ -306,10 +306,6 @@ def edit_notice_text(request: HttpRequest, election: int, code: str) -> HttpResp
         return redirect(
             "election-notice" if template.is_notice else "election-words", election, code
         )
-    posted = posted_or_saved(request)
-    typed_before = (
-        dict(zip(posted.getlist("before"), posted.getlist("after"), strict=False)) if posted else {}
-    )
     context = {
         "desk": access.desk,
         "election": access.election,
@@ -322,7 +318,7 @@ def edit_notice_text(request: HttpRequest, election: int, code: str) -> HttpResp
                 len(wording) // LINE_LENGTH + wording.count("\n") + 1,
             )
             for before in originals
-            for wording in [typed_before.get(before, changed.get(before, before))]
+            for wording in [changed.get(before, before)]
         ],
         "lapsed": find_stale_rewordings(paper, changed),
     }

@@ -32,7 +32,7 @@ from daibiao.web.desk.elections.forms import build_form, layout_fields, limit_ch
 from daibiao.web.desk.elections.list_definitions import BY_SLUG, ElectionList
 from daibiao.web.desk.settings.form_saving import save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 YES = "是"
 NO = "否"
@@ -71,7 +71,7 @@ def edit_row(request: HttpRequest, election: int, slug: str, pk: int | None = No
         name: share for name, share in definition.wide.items() if pk or name not in definition.later
     }
     helps = {name: help_text for name, help_text in definition.helps.items() if name in widths}
-    form = build_form(row, widths, posted_or_saved(request), helps, initial)
+    form = build_form(row, widths, posted_data(request), helps, initial)
     limit_choices(form, access.election)
     if isinstance(row, Candidate) and pk and row.polls.filter(tallies__isnull=False).exists():
         form.fields["correction"] = forms.CharField(

@@ -29,7 +29,7 @@ from daibiao.web.desk.elections.forms import build_form, layout_fields
 from daibiao.web.desk.settings.form_saving import save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 FIELD_WIDTHS = {
     "mandate": "c6",
@@ -60,7 +60,7 @@ def edit_recall(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     row = _row(desk, pk) if pk else Recall(township=desk.town)
-    form = build_form(row, FIELD_WIDTHS, posted_or_saved(request), HELPS)
+    form = build_form(row, FIELD_WIDTHS, posted_data(request), HELPS)
     _limit_mandates(form, desk, row)
 
     def write() -> None:

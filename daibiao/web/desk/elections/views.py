@@ -41,7 +41,7 @@ from daibiao.web.desk.elections.voters import iter_known_residents
 from daibiao.web.desk.settings.form_saving import add_form_errors, save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 INITIAL_FIELDS = {
     "day": "c4",
@@ -114,7 +114,7 @@ def _edit_election(request: HttpRequest, desk: Desk, election: Election) -> Http
     parts = parts if election.pk else {"": INITIAL_FIELDS}
     widths = {name: share for part in parts.values() for name, share in part.items()}
     helps = {name: message for name, message in HELPS.items() if name in widths}
-    form = build_form(election, widths, posted_or_saved(request), helps)
+    form = build_form(election, widths, posted_data(request), helps)
     level = form.fields["level"]
     if isinstance(level, forms.ChoiceField):
         level.choices = [(choice, choice.label) for choice in ELECTED_BY_VOTERS]
@@ -223,7 +223,7 @@ class DayForm(forms.Form):
 def reschedule_election(request: HttpRequest, election: int) -> HttpResponse:
     """Preview the affected deadlines and issued notices, and move the day once confirmed."""
     access = get_writable_election(request, election)
-    form = DayForm(posted_or_saved(request), initial={"day": access.election.day})
+    form = DayForm(posted_data(request), initial={"day": access.election.day})
     changes: list[Any] = []
     if request.method == "POST" and form.is_valid():
         day = form.cleaned_data["day"]

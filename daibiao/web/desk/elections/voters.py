@@ -41,8 +41,8 @@ from daibiao.web.desk.elections.access import ElectionAccess, get_writable_elect
 from daibiao.web.desk.elections.forms import build_form, layout_fields, limit_choices
 from daibiao.web.desk.settings.form_saving import save_if_unchanged
 from daibiao.web.desk.settings.history import version_of
+from daibiao.web.form_data import posted_data
 from daibiao.web.paging import requested_page
-from daibiao.web.saved_input import posted_or_saved
 
 PAGE_SIZE = 50
 MAX_PROBLEMS_SHOWN = 50
@@ -244,7 +244,7 @@ def edit_voter(request: HttpRequest, election: int, pk: int | None = None) -> Ht
     row = get_object_or_404(voters, pk=pk) if pk else Voter(election=access.election)
     villages = access.desk.town.village_set.filter(name=request.GET.get("village", ""))
     initial = {"name": request.GET.get("name", ""), "village": villages.first()} if not pk else {}
-    form = build_form(row, FIELD_WIDTHS, posted_or_saved(request), HELPS, initial)
+    form = build_form(row, FIELD_WIDTHS, posted_data(request), HELPS, initial)
     limit_choices(form, access.election)
 
     def write() -> None:

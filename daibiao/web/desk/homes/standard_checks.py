@@ -24,7 +24,7 @@ from daibiao.web.desk.access import Desk
 from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.saved_input import pop_saved_input
+from daibiao.web.form_data import posted_data
 
 
 @dataclass(frozen=True)
@@ -89,9 +89,7 @@ def check_home_standard(request: HttpRequest, home: int) -> HttpResponse:
     chosen = chosen or next(iter(standards), None)
     items = list(chosen.items.filter(required=True)) if chosen else []
     before = last_checks([home_row], timezone.localdate()).get(home_row.pk)
-    form = CheckForm(
-        request.POST or pop_saved_input(request), items=items, initial=_initial(desk, before)
-    )
+    form = CheckForm(posted_data(request), items=items, initial=_initial(desk, before))
     if request.method == "POST" and items and form.is_valid() and _try_save(form, home_row, desk):
         missing = [check for check in form.checks(home_row) if check.result != Result.HAS]
         outcome = f"还缺{len(missing)}样" if missing else "已配齐"

@@ -10,7 +10,7 @@ from itertools import islice
 from typing import Any
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse, QueryDict
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.cache import never_cache
@@ -34,7 +34,6 @@ from daibiao.places.models import Township
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.imports.access import get_batch, get_writable_desk
 from daibiao.web.paging import requested_page
-from daibiao.web.saved_input import pop_saved_input
 
 UNDO_DAYS = 7
 SETTLED_SHOWN = 5
@@ -126,7 +125,7 @@ def list_imports(request: HttpRequest) -> HttpResponse:
         "interrupted": [*filter(None, map(describe_incomplete, incomplete))],
         "steps": STEPS,
         "ticket": secrets.token_urlsafe(24),
-        "year": (pop_saved_input(request) or QueryDict()).get("year") or desk.year,
+        "year": desk.year,
         "limits": (
             lifecycle.MAX_FILES,
             lifecycle.MAX_FILE_BYTES >> 20,

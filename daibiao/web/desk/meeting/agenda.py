@@ -50,14 +50,14 @@ from daibiao.web.desk.meeting.forms import (
     undecided_projects,
 )
 from daibiao.web.desk.settings.form_saving import add_form_errors
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def show_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     event = get_meeting(desk, pk)
-    form = SittingForm(posted_or_saved(request), instance=sitting_of(event))
+    form = SittingForm(posted_data(request), instance=sitting_of(event))
     if request.method == "POST":
         get_writable_meeting(request, pk)
         if form.is_valid():
@@ -139,7 +139,7 @@ def edit_item(request: HttpRequest, pk: int, item: int | None = None) -> HttpRes
     agenda_item = (
         get_object_or_404(AgendaItem, event=event, pk=item) if item else AgendaItem(event=event)
     )
-    form = ItemForm(posted_or_saved(request), instance=agenda_item, town=desk.town)
+    form = ItemForm(posted_data(request), instance=agenda_item, town=desk.town)
     projects = undecided_projects(desk.town)
     if request.method == "POST" and form.is_valid():
         names = form.cleaned_data["names"]
@@ -190,7 +190,7 @@ def edit_candidate(request: HttpRequest, pk: int, candidate: int) -> HttpRespons
     """One candidate's record, or the name of a project on the ballot."""
     desk, event = get_writable_meeting(request, pk)
     row = get_object_or_404(Candidate, item__event=event, pk=candidate)
-    old, form = row.name, CandidateForm(posted_or_saved(request), instance=row)
+    old, form = row.name, CandidateForm(posted_data(request), instance=row)
     if request.method == "POST" and form.is_valid():
         try:
             with updating_meeting_results(event, desk.author):

@@ -25,14 +25,14 @@ from daibiao.web.desk.meeting.access import (
 )
 from daibiao.web.desk.meeting.forms import SessionSittingForm
 from daibiao.web.desk.roll_call.access import lookups_for_event
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def edit_sitting(request: HttpRequest, pk: int, sitting: int | None = None) -> HttpResponse:
     desk, event = get_writable_meeting(request, pk)
     row = get_object_or_404(event.sittings, pk=sitting) if sitting else SessionSitting(event=event)
-    form = SessionSittingForm(posted_or_saved(request), instance=row)
+    form = SessionSittingForm(posted_data(request), instance=row)
     if request.method == "POST" and form.is_valid():
         write = (
             delete_session_sitting if sitting and "drop" in request.POST else save_session_sitting

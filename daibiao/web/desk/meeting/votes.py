@@ -41,7 +41,7 @@ from daibiao.web.desk.meeting.access import (
 )
 from daibiao.web.desk.meeting.vote_input import named_voters, parse_vote
 from daibiao.web.desk.roll_call.access import lookups_for_event
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 PAPER_COUNTS = {"returned": "收回纸质票", "void": "其中废票"}
 
@@ -155,7 +155,7 @@ def correct_or_void_vote(request: HttpRequest, pk: int, vote: int) -> HttpRespon
             if event.issued_papers.exclude(kind="notice").exists():
                 messages.warning(request, "已签字、已印发的文件请到“会议文件”里核对。")
             return redirect(f"{reverse('meeting', args=[pk])}?pane=votes")
-    posted = posted_or_saved(request) or QueryDict()
+    posted = posted_data(request) or QueryDict()
     context = {
         "here": "day",
         "vote": row,

@@ -38,7 +38,7 @@ from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.home.views import PROGRESS, QUARTERS
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.saved_input import pop_saved_input
+from daibiao.web.form_data import posted_data
 
 NO_TIME = "未写时间"
 WHOLE_YEAR = 12  # months of an item that belongs to no quarter
@@ -191,7 +191,7 @@ def edit_item(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def _form(request: HttpRequest, desk: Desk, item: PlanItem) -> HttpResponse:
-    form = ItemForm(desk, request.POST or pop_saved_input(request), instance=item)
+    form = ItemForm(desk, posted_data(request), instance=item)
     if request.method == "POST" and form.is_valid():
         save_item(item=form.item(), by=desk.author)
         messages.success(request, f"{item.year}年计划：“{item}”已记下。")

@@ -61,13 +61,11 @@ from daibiao.web.desk.rows.forms import (
     new_ticket,
     parse_form,
     render_form,
-    restore_input,
     stored_form,
     with_errors,
     with_proposal,
 )
 from daibiao.web.desk.rows.widgets import FormFeedback, posted_texts
-from daibiao.web.saved_input import pop_saved_input
 
 RESTORED = "已恢复，重新计入统计。"
 VOIDED = "已作废，不再计入统计。"
@@ -85,11 +83,8 @@ def create_row(request: HttpRequest, slug: str) -> HttpResponse:
     register = get_register(slug)
     known = lookups_for(desk)
     if request.method == "GET":
-        unsaved = pop_saved_input(request)
-        texts = (
-            posted_texts(slug, unsaved) if unsaved else _initial_texts(request, desk, slug, known)
-        )
-        shown = RowFormState(register, texts, ticket=new_ticket(), came_back=unsaved is not None)
+        texts = _initial_texts(request, desk, slug, known)
+        shown = RowFormState(register, texts, ticket=new_ticket())
         return render_form(request, desk, shown, known)
     return _handle_new(request, desk, slug, known)
 
@@ -183,10 +178,7 @@ def edit_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     known = lookups_for(desk)
     shown = stored_form(entry, known, opened=is_unmasked(request, desk, entry))
     if request.method == "GET":
-        unsaved = pop_saved_input(request)
-        return render_form(
-            request, desk, restore_input(shown, unsaved) if unsaved else shown, known
-        )
+        return render_form(request, desk, shown, known)
     return _handle_edit(request, desk, shown, known)
 
 

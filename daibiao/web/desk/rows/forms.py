@@ -56,7 +56,6 @@ class RowFormState:
     ticket: str = ""
     meanwhile: tuple[HistoryEntry, ...] = ()
     moves: FigureImpact | None = None
-    came_back: bool = False
 
 
 def new_ticket() -> str:
@@ -108,19 +107,6 @@ def stored_form(entry: RegisterRow, known: TownLookups, *, opened: bool) -> RowF
         opened,
         digest_fields(texts),
         newest_entry_of(entry),
-    )
-
-
-def restore_input(shown: RowFormState, before: QueryDict) -> RowFormState:
-    """Restore the input from an expired session, with the row version that it was based on."""
-    texts = {**shown.texts, **posted_texts(shown.register.slug, before)}
-    entry = before.get("entry", "")
-    return replace(
-        shown,
-        texts=texts,
-        seen=before.get("seen", shown.seen),
-        entry=int(entry) if entry.isdecimal() else shown.entry,
-        came_back=True,
     )
 
 
@@ -184,7 +170,7 @@ def render_form(
         "desk": desk,
         "shown": shown,
         # Posted input takes precedence over the browser's draft.
-        "came_back": shown.came_back or request.method == "POST",
+        "came_back": request.method == "POST",
         "register": shown.register,
         "row": shown.register_row.row if shown.register_row else None,
         "is_happening": bool(shown.register.event_kind),
@@ -222,9 +208,7 @@ def _split_widgets(shown: RowFormState, widgets: list[Widget]) -> tuple[list[Wid
 
 def _must_be_visible(widget: Widget, shown: RowFormState, focus_field: str) -> bool:
     """Return whether the field has an error, was linked to, or holds restored input."""
-    return (
-        bool(widget.wrong) or widget.name == focus_field or (shown.came_back and bool(widget.text))
-    )
+    return bool(widget.wrong) or widget.name == focus_field
 
 
 def last_required(widgets: list[Widget]) -> int:

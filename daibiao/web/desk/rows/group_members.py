@@ -17,7 +17,7 @@ from daibiao.people.models import GroupRole
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.access import get_row, must_write
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_data import posted_data
 
 REGISTER_SLUG = "groups"
 
@@ -51,7 +51,7 @@ class DaysForm(forms.Form):
 def edit_members(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     entry = get_row(desk, REGISTER_SLUG, pk)
-    form = DaysForm(posted_or_saved(request), roles=list(members_of(entry.row)))
+    form = DaysForm(posted_data(request), roles=list(members_of(entry.row)))
     if request.method == "POST":
         must_write(desk)
         if form.is_valid() and _try_save(form, entry.row, desk.author):

@@ -22,8 +22,8 @@ from daibiao.registers.actions import delete, save
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.access import get_row, must_write
+from daibiao.web.form_data import posted_data
 from daibiao.web.handling.letters import build_letter
-from daibiao.web.saved_input import posted_or_saved
 
 # Contact records (沟通和督办记录): add, correct or remove one.
 
@@ -50,7 +50,7 @@ def edit_contact(request: HttpRequest, pk: int) -> HttpResponse:
         if "remove" in request.POST:
             delete(rows=[contact], township=desk.town.pk, by=desk.author, verb="drop")
             return redirect("row", "suggestions", pk)
-    form = ContactForm(posted_or_saved(request), instance=contact)
+    form = ContactForm(posted_data(request), instance=contact)
     tours = Event.objects.filter(township=desk.town, kind=EventKind.INSPECTION, standing__in=CALLED)
     form.fields["event"] = forms.ModelChoiceField(
         tours.order_by("-held_on"), label="对应的视察", required=False, empty_label="无"

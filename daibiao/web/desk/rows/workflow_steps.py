@@ -37,13 +37,13 @@ from daibiao.web.desk.rows.access import get_row, is_unmasked, lookups_for, must
 from daibiao.web.desk.rows.forms import USE, masked_texts, with_errors, with_proposal
 from daibiao.web.desk.rows.forms import parse_form as form_of
 from daibiao.web.desk.rows.opinion_details import feedback_contact
-from daibiao.web.desk.rows.widgets import FormFeedback, build_datalists, posted_texts, widgets_for
+from daibiao.web.desk.rows.widgets import FormFeedback, build_datalists, widgets_for
+from daibiao.web.form_data import posted_data
 from daibiao.web.handling.opinion_forms import FORMS as OF_OPINIONS
 from daibiao.web.handling.opinion_forms import OpinionForm, OpinionStepContext
 from daibiao.web.handling.steps import build_step_form, try_step
 from daibiao.web.handling.suggestion_forms import StepContext, StepForm
 from daibiao.web.handling.unit_forms import PATTERNS
-from daibiao.web.saved_input import pop_saved_input, posted_or_saved
 
 FIELD = "decided_by"
 QUERY_FLAG = "paper"
@@ -106,7 +106,7 @@ def handle_custom_step(
     form: StepForm | OpinionForm
     if isinstance(entry.row, Opinion):
         held = OpinionStepContext(opinion=entry.row, known=known, today=today)
-        form = OF_OPINIONS[chosen.verb](posted_or_saved(request), here=held)
+        form = OF_OPINIONS[chosen.verb](posted_data(request), here=held)
         requests = list[Request](open_opinion_requests(entry.row))
     else:
         step_context = StepContext(
@@ -177,8 +177,6 @@ def run_step(request: HttpRequest, slug: str, pk: int, verb: str) -> HttpRespons
         return redirect("row", slug=slug, pk=pk)
     shown = texts | dict.fromkeys(hidden, "")
     initial = _initial_texts(entry, step, shown, timezone.localdate())
-    if unsaved := pop_saved_input(request):
-        initial |= posted_texts(slug, unsaved)
     return _page(
         request,
         desk,

@@ -1,0 +1,92 @@
+"""Send every form twice, from a stale page and through an expired login.
+
+Routes come from the URL resolver and forms from their pages, so nothing is listed here.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from django.test import Client
+from pytest_django import Settings
+
+from daibiao.demo.accounts import ACCOUNTS
+from daibiao.people.models import User
+from daibiao.web.form_safety.tickets import TICKET_FIELD, new_ticket
+from tests.permissions.interfaces import FOR_PROGRAMS, OPEN
+from tests.support.builders import PASSWORD
+from tests.support.databases import in_a_county
+from tests.support.form_checks import FormChecks, is_written_once, survives_login
+from tests.support.form_walk import crawl_forms, find_forms, rolled_back
+from tests.support.forms import PageForm, log_in
+from tests.support.office import INSIDE, TwoTowns
+from tests.support.permission_walk import ADDRESSES, example, who_may
+
+pytestmark = pytest.mark.django_db
+
+ROUTES = [route for route in ADDRESSES if route not in OPEN and not route.startswith(FOR_PROGRAMS)]
+# Who opens a page, in order of preference: those who write see most forms.
+ROLES = ("clerk", "presidium", "deputy", "unit", "county", "system")
+# Guards against a walk that passes because it no longer finds or can no longer fill in the forms.
+LEAST_APPLIED = {"twice": 120, "stale": 30, "expired": 90, "route twice": 40, "route expired": 100}
+
+
+@pytest.fixture(autouse=True)
+def own_folders(settings: Settings, tmp_path: Path) -> None:
+    settings.MEDIA_ROOT = tmp_path / "uploads"
+    settings.CONFIGURATION = replace(
+        settings.CONFIGURATION, data=tmp_path, backups=tmp_path / "backups"
+    )
+
+
+def logged_in(login: str) -> Client:
+    client = Client()
+    log_in(client, login)
+    return client
+
+
+@pytest.mark.slow
+def test_every_route_withstands_repeats_stale_pages_and_expired_logins() -> None:
+    office, checks = TwoTowns(), FormChecks()
+    logins = {role: office.user(role).username for role in INSIDE}
+    clients = {role: logged_in(logins[role]) for role in ROLES}
+    for route in ROUTES:
+        may = who_may(route)
+        role = next((role for role in ROLES if role in (may.writes or may.reads)), None)
+        if role is None:
+            continue
+        client, login = clients[role], logins[role]
+        with rolled_back():
+            page = example(route, office)
+            answer = client.get(page) if may.answer == 200 else None
+            if answer is not None:
+                answer.getvalue()  # closes a file that is sent
+                for found in find_forms(answer, page):
+                    checks.run(client, login, found)
+            if may.writes:  # also if no page of this small office has its form
+                posts = may.posts(office) if callable(may.posts) else may.posts
+                form = PageForm(page, page, None, [], {**posts, TICKET_FIELD: [new_ticket()]})
+                checks.record("route twice", client, route, is_written_once, form, {})
+                if route not in checks.restored_routes:
+                    checks.record("route expired", client, route, survives_login, login, form)
+    print(checks.applied, len(checks.checked))
+    assert not checks.failures, "\n".join(checks.failures)
+    assert all(checks.applied[kind] >= least for kind, least in LEAST_APPLIED.items())
+
+
+@pytest.mark.nightly
+def test_every_form_of_the_demo_withstands_them() -> None:
+    checks = FormChecks()
+    with in_a_county(towns=1, years=1):
+        for user in User.objects.filter(username__in=[a.login for a in ACCOUNTS]).order_by("pk"):
+            user.set_password(PASSWORD)
+            user.save()
+            client = logged_in(user.username)
+            with rolled_back():
+                forms = crawl_forms(client, "/")
+            for found in forms:
+                checks.run(client, user.username, found)
+    print(checks.applied, len(checks.checked))
+    assert not checks.failures, "\n".join(checks.failures)
