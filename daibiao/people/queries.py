@@ -129,6 +129,7 @@ def author_in(user: User, scope: TownScope) -> Author:
         townships=scope.writes,
         presidiums=scope.writes if scope.role == Role.PRESIDIUM else frozenset(),
         counties=frozenset() if county is None else frozenset({county}),
+        is_administrator=scope.role == Role.SYSTEM,
     )
 
 

@@ -22,7 +22,7 @@ class Author:
     `identity` is the key of the role in which the user acts. They may write in `townships` (None:
     all), decide for the `presidiums`, and change the settings of `counties`. `confirmed` holds the
     marks of the questions that they confirmed; None skips all questions, as imports and commands
-    do.
+    do. `is_administrator` marks the system administrator, who writes in no township.
     """
 
     user: int | None = None
@@ -32,6 +32,7 @@ class Author:
     presidiums: frozenset[int] = frozenset()
     counties: frozenset[int] = frozenset()
     confirmed: frozenset[str] | None = frozenset()
+    is_administrator: bool = False
 
     @classmethod
     def operator(cls) -> Author:

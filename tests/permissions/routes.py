@@ -78,7 +78,7 @@ EVENT_EXAMPLES: dict[str, Example] = {
 }
 WRITTEN = Who(reads=WRITERS, writes=WRITERS)
 WRITTEN_BY_POST = replace(WRITTEN, answer=405)
-WITH_COUNTY = Who(writes=("county", *WRITERS))  # what counts in a county or in the whole country
+WITH_COUNTY = Who(writes=("county", *WRITERS))  # what counts in a county
 A_TOKEN: dict[str, Example] = {"<int:pk>": of_town(a_token)}
 A_HOME = Who(examples={"<int:home>": of_town(home_of)})
 OF_A_HOME = replace(WRITTEN, examples=A_HOME.examples)
@@ -268,8 +268,8 @@ WHO: dict[str, Who] = {
     },
     **settings_of("standards", a_standard),
     "settings/parameters/<str:parameter>/": WITH_COUNTY,
-    "settings/holidays/notice/": WITH_COUNTY,
-    "settings/holidays/<str:day>/": WITH_COUNTY,
+    "settings/holidays/notice/": Who(writes=("system", "county", *WRITERS)),
+    "settings/holidays/<str:day>/": Who(writes=("system", "county")),
     "settings/tokens/": Who(writes=WRITERS),
     "settings/tokens/<int:pk>/revoke/": replace(WRITTEN_BY_POST, examples=A_TOKEN),
 }

@@ -18,7 +18,7 @@ from daibiao.matters.workday_deadlines import (
     next_workday_deadline,
 )
 from daibiao.places.holiday_table import fill_known_holidays
-from daibiao.places.models import Township
+from daibiao.places.models import Holiday, Township
 from daibiao.places.queries import calendar
 from daibiao.registers.due import Due, Limit, Limits, Urgency
 from daibiao.registers.row_creation import record
@@ -63,11 +63,15 @@ def test_ten_working_days_step_over_the_national_day_and_count_the_days_on_duty(
 
 
 def test_a_deadline_in_a_year_without_a_notice_is_provisional(town: Township) -> None:
+    Holiday.objects.filter(day__year=2027).delete()
     handed = date(2026, 12, 24)
     a_paper(town, received_on=handed, handed_over_on=handed)
     (task,) = waiting(town, date(2027, 1, 4), LIMITS)
     assert (task.ends, task.unknown_year) == (date(2027, 1, 8), 2027)
     assert task.urgency(date(2027, 1, 9)) is Urgency.LATE
+    fill_known_holidays(by=OPERATOR)
+    (task,) = waiting(town, date(2027, 1, 4), LIMITS)
+    assert (task.ends, task.unknown_year) == (date(2027, 1, 8), None)
 
 
 def test_replied_suggestion_waits_for_the_deputys_rating(town: Township) -> None:

@@ -6,6 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.audit.queries import first_broken
+from daibiao.lib.holidays import last_known_year
 from daibiao.places.holiday_table import (
     apply_holiday_notice,
     delete_holiday,
@@ -33,8 +34,8 @@ def test_an_empty_table_knows_no_year() -> None:
 def test_the_known_years_are_filled_once() -> None:
     assert fill_known_holidays(by=OPERATOR) > 700
     assert fill_known_holidays(by=OPERATOR) == 0
-    assert calendar().knows(2026)
-    assert not calendar().knows(2027)
+    assert calendar().knows(2027)
+    assert not calendar().knows(last_known_year() + 1)
     assert first_broken() is None
 
 
@@ -89,6 +90,43 @@ def test_at_each_start_only_missing_years_are_added() -> None:
 
 def test_in_december_the_next_years_notice_is_asked_for() -> None:
     fill_known_holidays(by=OPERATOR)
-    assert year_without_holidays(date(2026, 11, 30)) is None
-    assert year_without_holidays(date(2026, 12, 1)) == 2027
-    assert year_without_holidays(date(2027, 1, 4)) == 2027
+    last = last_known_year()
+    assert year_without_holidays(date(last, 11, 30)) is None
+    assert year_without_holidays(date(last, 12, 1)) == last + 1
+    assert year_without_holidays(date(last + 1, 1, 4)) == last + 1
+
+
+def test_a_new_year_arrives_around_what_the_office_entered_and_deleted() -> None:
+    own, deleted = date(2027, 2, 13), date(2027, 10, 1)
+    set_holiday(holiday=a_day(own, is_off=False), by=OPERATOR)
+    delete_holiday(
+        holiday=set_holiday(holiday=a_day(deleted, is_off=True), by=OPERATOR), by=OPERATOR
+    )
+    fill_known_holidays(by=OPERATOR)
+    assert fill_known_holidays(by=OPERATOR) == 0
+    assert calendar().is_workday(own)
+    assert not Holiday.objects.filter(day=deleted).exists()
+    assert not calendar().is_workday(date(2027, 2, 12))
+
+
+def test_beside_another_town_a_clerk_only_adds_a_missing_year() -> None:
+    clerk = Author(user=1, townships=frozenset({a_township().pk}))
+    a_township("lin", "林镇")
+    notice = [(date(2039, 12, 31), "元旦", True), (date(2040, 10, 1), "国庆节", True)]
+    apply_holiday_notice(days=[(date(2039, 10, 1), "国庆节", True)], source="通知", by=OPERATOR)
+    with pytest.raises(NotAllowed):
+        apply_holiday_notice(
+            days=[*notice, (date(2039, 6, 1), "端午", True)], source="通知", by=clerk
+        )
+    assert apply_holiday_notice(days=notice, source="通知", by=clerk) == 2
+    assert apply_holiday_notice(days=notice, source="通知", by=clerk) == 0
+    for change in ((date(2040, 10, 1), "国庆节", False), (date(2040, 10, 2), "国庆节", True)):
+        with pytest.raises(NotAllowed, match="各乡镇共用"):
+            apply_holiday_notice(days=[change], source="通知", by=clerk)
+    row = Holiday.objects.get(day=date(2040, 10, 1))
+    for write in (set_holiday, delete_holiday):
+        with pytest.raises(NotAllowed, match="各乡镇共用"):
+            write(holiday=row, by=clerk)
+    set_holiday(holiday=row, by=Author(user=2, counties=frozenset({1})))
+    delete_holiday(holiday=row, by=Author(user=3, is_administrator=True))
+    assert Holiday.objects.count() == 2

@@ -10,7 +10,7 @@ from daibiao.lib.workdays import Calendar
 from daibiao.registers.due import Due
 from daibiao.reminders.explanations import explain_deadline
 
-DAYS = Calendar.of((day, is_off) for day, _, is_off in known_days())
+DAYS = Calendar.of((day, is_off) for day, _, is_off in known_days() if day.year <= 2026)
 LAW = "3个月内答复（代表法第五十一条第二款）"
 
 

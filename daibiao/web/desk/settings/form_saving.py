@@ -8,10 +8,21 @@ from typing import Any
 from django import forms
 from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.db import transaction
+from django.http import HttpRequest
 
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.settings.history import must_be_unchanged
+
+
+class RowVersionForm(forms.Form):
+    seen = forms.IntegerField(min_value=0, widget=forms.HiddenInput)
+
+
+def posted_version(request: HttpRequest) -> str:
+    """Return the version from which the form was drawn; "" matches no stored row's version."""
+    form = RowVersionForm(request.POST)
+    return str(form.cleaned_data["seen"]) if form.is_valid() else ""
 
 
 def save_if_unchanged(form: forms.ModelForm[Any], seen: str, write: Callable[[], object]) -> bool:

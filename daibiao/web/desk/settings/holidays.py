@@ -19,22 +19,30 @@ from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.lib.holiday_notice import Notice, read_notice
 from daibiao.people.queries import author_of
 from daibiao.places.holiday_table import (
+    READS_ONLY,
     apply_holiday_notice,
     delete_holiday,
+    may_add_holiday_year,
     may_edit_holidays,
+    require_holiday_editor,
     set_holiday,
 )
 from daibiao.places.models import Holiday
 from daibiao.places.queries import calendar
+from daibiao.registers.author import Author, NotAllowed
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.settings.form_saving import save_if_unchanged
+from daibiao.web.desk.form_input import (
+    PresenceField,
+    cleaned_or_refused,
+    status_of,
+)
+from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.forms import RowForm
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.saved_input import posted_or_saved
 
 FIRST_YEAR = 2004
 LAST_YEAR = 2100
-READS_ONLY = "您的账号不能改节假日，请由干事或县人大的账号来改。"
 
 
 @dataclass(frozen=True)
@@ -64,7 +72,12 @@ class HolidayForm(RowForm):
         self.initial["is_off"] = "1" if self.instance.is_off else "0"  # as the choices say it
 
 
+class DayButtonsForm(forms.Form):
+    forget = PresenceField()
+
+
 class NoticeForm(forms.Form):
+    confirm = PresenceField()
     text = forms.CharField(
         label="通知原文",
         widget=forms.Textarea(attrs={"rows": 10}),
@@ -96,7 +109,8 @@ def show_year(request: HttpRequest) -> HttpResponse:
         .order_by("source")
         .values_list("source")
         .distinct(),
-        "may": may_edit_holidays(author_of(request.user)),
+        "may": may_edit_holidays(desk.author),
+        "may_add": may_add_holiday_year(desk.author),
     }
     return render(request, "desk/settings/holidays.html", context)
 
@@ -126,13 +140,15 @@ def edit_day(request: HttpRequest, day: str) -> HttpResponse:
     form = HolidayForm(posted_or_saved(request), instance=stored or blank)
     if request.method == "POST":
         by = author_of(request.user)
-        if not may_edit_holidays(by):
-            raise PermissionDenied(READS_ONLY)
-        if "forget" in request.POST and stored:
+        try:
+            require_holiday_editor(by)
+        except NotAllowed as error:
+            raise PermissionDenied(str(error)) from error
+        if cleaned_or_refused(DayButtonsForm(request.POST))["forget"] and stored:
             delete_holiday(holiday=stored, by=by)
             messages.success(request, f"{format_month_day(chosen_day)}改回平常的日子。")
             return _redirect_to_year(chosen_day)
-        seen = request.POST.get("seen", "")
+        seen = posted_version(request)
         if save_if_unchanged(form, seen, lambda: set_holiday(holiday=form.instance, by=by)):
             what = "放假" if form.instance.is_off else "上班"
             messages.success(request, f"{format_day(chosen_day)}：{what}。")
@@ -148,7 +164,7 @@ def edit_day(request: HttpRequest, day: str) -> HttpResponse:
         "past": load_history(stored) if stored else [],
         "may": may_edit_holidays(author_of(request.user)),
     }
-    return render(request, "desk/settings/holiday.html", context)
+    return render(request, "desk/settings/holiday.html", context, status=status_of(form))
 
 
 def _redirect_to_year(chosen_day: date) -> HttpResponse:
@@ -176,23 +192,32 @@ def import_holiday_notice(request: HttpRequest) -> HttpResponse:
     form = NoticeForm(posted_or_saved(request), initial=initial)
     parsed: Notice | None = None
     if request.method == "POST":
-        if not may_edit_holidays(by):
+        if not may_add_holiday_year(by):
             raise PermissionDenied(READS_ONLY)
         if form.is_valid():
             parsed = read_notice(form.cleaned_data["text"], form.cleaned_data["year"])
-            if "confirm" in request.POST and parsed.days:
-                days = [(day.day, day.name, day.is_off) for day in parsed.days]
-                changed = apply_holiday_notice(days=days, source=form.cleaned_data["source"], by=by)
-                messages.success(request, f"{parsed.year}年的放假安排已录入，改动 {changed} 天。")
+            if form.cleaned_data["confirm"] and parsed.days and _apply(request, form, parsed, by):
                 return _redirect_to_year(date(parsed.year, 1, 1))
     context = {
         "desk": desk,
         "form": form,
         "read": parsed,
         "lines": _consecutive_runs(parsed) if parsed else [],
-        "may": may_edit_holidays(by),
+        "may": may_add_holiday_year(by),
     }
-    return render(request, "desk/settings/holiday_notice.html", context)
+    return render(request, "desk/settings/holiday_notice.html", context, status=status_of(form))
+
+
+def _apply(request: HttpRequest, form: NoticeForm, parsed: Notice, by: Author) -> bool:
+    """Save the notice's days; return False with the refusal on the form."""
+    days = [(day.day, day.name, day.is_off) for day in parsed.days]
+    try:
+        changed = apply_holiday_notice(days=days, source=form.cleaned_data["source"], by=by)
+    except NotAllowed as error:
+        form.add_error("text", str(error))
+        return False
+    messages.success(request, f"{parsed.year}年的放假安排已录入，改动 {changed} 天。")
+    return True
 
 
 def _consecutive_runs(parsed: Notice) -> list[tuple[str, str, date, date, int]]:
