@@ -1,6 +1,6 @@
 """An advisory lock that shows who is editing a report.
 
-It changes no register or text, so it is not audited. Concurrent writes are stopped by the report's
+It changes no register or text, so it is not audited. Concurrent writes are detected by the report's
 version, not by this lock.
 """
 

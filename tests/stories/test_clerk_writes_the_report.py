@@ -128,25 +128,75 @@ def test_paragraphs_are_added_raised_and_pasted_as_words(writing: Desk) -> None:
     assert writing.complaints == []
 
 
-def test_the_second_of_two_writers_sees_both_texts(writing: Desk) -> None:
-    page = writing.page
-    page.set_viewport_size(WIDE)
-    second = page.context.new_page()
-    second.goto(page.url)
-    expect(second.locator("#paper h1")).to_be_visible()
+def second_tab(writing: Desk) -> Desk:
+    second = writing.page.context.new_page()
+    second.goto(writing.page.url)
+    return Desk(second, writing.address)
+
+
+def test_two_tabs_merge_changes_to_different_paragraphs(writing: Desk) -> None:
+    other = second_tab(writing)
+    type_after(writing, "认真履行职责", "（甲一）")
+    type_after(writing, "二是建好阵地", "（甲二）")
+    saved(writing)
+    type_after(other, "二、强化自身建设", "（乙")
+    saved(other)
+    expect(sheet(other)).to_contain_text("（甲一）")
+    other.page.keyboard.type("写的）")  # the caret has stayed between their two changes
+    saved(other)
+    other.page.keyboard.press("Control+z")
+    saved(other)
+    other.page.keyboard.press("Control+y")
+    saved(other)
+    type_after(writing, "（甲一）", "（甲三）")
+    saved(writing)
+    writing.page.reload()
+    for words in ("职责（甲一）（甲三）", "阵地（甲二）", "自身建设（乙写的）"):
+        expect(sheet(writing)).to_contain_text(words)
+    assert writing.complaints == other.complaints == []
+
+
+def test_words_typed_during_a_merge_do_not_undo_it(writing: Desk) -> None:
+    other = second_tab(writing)
     type_after(writing, "认真履行职责", "（甲写的）")
     saved(writing)
-    other = Desk(second, writing.address)
-    type_after(other, "二是建好阵地", "（乙写的）")
+    other.page.evaluate(
+        """() => {
+            const send = window.fetch;
+            window.fetch = (address, options) => {
+                if (String(address).endsWith("/text/")) {
+                    window.fetch = send;
+                    daibiao.reportEditor.insert("写的）");
+                }
+                return send(address, options);
+            };
+        }"""
+    )
+    type_after(other, "二是建好阵地", "（乙")
+    saved(other)
+    other.page.reload()
+    expect(sheet(other)).to_contain_text("（甲写的）")
+    expect(sheet(other)).to_contain_text("（乙写的）")
+
+
+def test_the_second_writer_of_one_paragraph_sees_both_versions(writing: Desk) -> None:
+    other = second_tab(writing)
+    second = other.page
+    type_after(writing, "认真履行职责", "（甲写的）")
+    saved(writing)
+    type_after(other, "认真履行职责", "（乙写的）")
+    type_after(other, "二是建好阵地", "（乙另写的）")
     expect(second.locator("#trouble")).to_contain_text("马晓芸")
-    second.once("dialog", lambda dialog: dialog.accept())
-    second.get_by_role("button", name="看两边的差别").click()
-    expect(second.get_by_role("heading", level=1)).to_have_text("两个人都改了这份报告")
+    other.submit("看两边的差别")
     expect(second.locator(".both")).to_contain_text("甲写的")
     expect(second.locator(".both")).to_contain_text("乙写的")
-    second.get_by_role("link", name="用对方存的").click()
-    expect(second.locator("#paper")).to_contain_text("甲写的")
-    expect(second.locator("#paper")).not_to_contain_text("乙写的")
+    expect(second.locator(".both")).not_to_contain_text("乙另写的")
+    second.get_by_label("用对方的").check()
+    other.submit("保存")
+    expect(sheet(other)).to_contain_text("甲写的")
+    expect(sheet(other)).to_contain_text("乙另写的")
+    expect(sheet(other)).not_to_contain_text("乙写的")
+    expect(second.locator("#restored")).to_be_hidden()
 
 
 def test_report_text_survives_session_expiry(writing: Desk) -> None:
@@ -155,10 +205,16 @@ def test_report_text_survives_session_expiry(writing: Desk) -> None:
     page.context.clear_cookies(name="sessionid")
     type_after(writing, "二是建好阵地", "，三是管好档案")
     expect(page.locator("#trouble")).to_contain_text("登录已经到期")
-    page.get_by_role("button", name="去登录，文字会留着").click()
+    page.keyboard.type("和台账")
+    writing.submit("去登录，文字会留着")
     writing.log_in("maxiaoyun")
-    page.get_by_role("button", name="存上那时写的").click()
-    expect(sheet(writing)).to_contain_text("二是建好阵地，三是管好档案")
+    saved(writing)
+    expect(page.locator(".note:visible").filter(has_not_text="上次登录")).to_have_text(
+        ["刚才没有存上的文字已放回正文。"]
+    )
+    page.reload()
+    expect(sheet(writing)).to_contain_text("二是建好阵地，三是管好档案和台账")
+    expect(page.locator("#restored")).to_be_hidden()
 
 
 def test_report_page_fits_a_phone_and_works_without_scripts(writing: Desk) -> None:

@@ -198,6 +198,33 @@
       if (isDecision) this.view.dispatch(PM.closeHistory(this.state.tr));
     }
 
+    /* Take in what others wrote. Blocks that are the same stay untouched, and with them the caret
+       and the steps of undo, which never takes back another person's words. */
+    takeIn(lines) {
+      const { tr, doc } = this.state,
+        fresh = [];
+      fromLines(lines).forEach((node) => fresh.push(node));
+      let from = 0,
+        next = 0;
+      const replaceUpTo = (to, until) => {
+        if (from < to || next < until)
+          tr.replaceWith(tr.mapping.map(from), tr.mapping.map(to), fresh.slice(next, until));
+      };
+      doc.forEach((node, pos) => {
+        const isBlank = node.content.size === 0; /* just begun: the server does not store it */
+        const isSame = (other, n) =>
+          n >= next && other.attrs.kind === node.attrs.kind && other.content.eq(node.content);
+        const match = isBlank ? next : fresh.findIndex(isSame);
+        if (match < 0) return;
+        replaceUpTo(pos, match);
+        from = pos + node.nodeSize;
+        next = isBlank ? match : match + 1;
+      });
+      replaceUpTo(doc.content.size, fresh.length);
+      this.view.dispatch(tr.setMeta("stored", true).setMeta("addToHistory", false));
+      this.loadRecipes(lines);
+    }
+
     /* Recipes follow their sentences on the server; that is nothing to undo, and moves no caret. */
     loadRecipes(lines) {
       const { tr, doc } = this.state;

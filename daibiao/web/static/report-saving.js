@@ -6,7 +6,9 @@
   const HOLD_MS = 40000;
   const form = document.getElementById("writing"),
     trouble = document.getElementById("trouble");
-  const backupKey = "report:" + location.pathname;
+  /* Unsaved text waits in this tab, for this account alone, until the editor is opened again. */
+  const backupKey = form && `report:${form.dataset.user}:${form.getAttribute("action")}`;
+  const SETTLED = "#settled";
 
   function complain(words, label, action) {
     const button = trouble.querySelector("button");
@@ -21,29 +23,41 @@
     saved.querySelector("span").textContent = words;
   }
 
+  /* Return whether the browser has kept the value. */
   function backUp(value) {
     try {
       sessionStorage.setItem(backupKey, JSON.stringify(value));
+      return true;
     } catch (error) {
-      /* the page still has the text */
+      return false;
+    }
+  }
+
+  function readBackup() {
+    try {
+      return JSON.parse(sessionStorage.getItem(backupKey));
+    } catch (error) {
+      return null;
     }
   }
 
   const post = (address, body) =>
     fetch(address, { method: "POST", body, headers: { Accept: "application/json" } });
 
-  /* `onStored` is called whenever the server holds exactly what the editor shows. */
+  /* `onStored` is called whenever the server holds exactly what the editor shows.
+     `base` is the text that the edits began from; with it the server merges a stale save. */
   class Saver {
     constructor(editor, onStored) {
       Object.assign(this, { editor, onStored, isDirty: false, edits: 0, request: null, timer: 0 });
       if (!form) return;
+      this.base = this.text;
       window.addEventListener("beforeunload", (event) => {
         if (this.isDirty) {
           event.preventDefault();
           event.returnValue = "";
         }
       });
-      this.offerBackup();
+      this.restoreBackup();
       this.holdReport();
     }
 
@@ -54,7 +68,12 @@
       return JSON.stringify(this.editor.lines);
     }
 
+    get unsaved() {
+      return { version: this.version, base: this.base, draft: this.text };
+    }
+
     changed() {
+      document.getElementById("restored").hidden = true;
       showState("未存", "is-waiting");
       this.isDirty = true;
       this.edits += 1;
@@ -88,30 +107,53 @@
 
     async send() {
       const body = new FormData(form),
-        edits = this.edits;
-      body.set("draft", this.text);
-      backUp({ version: this.version, draft: this.text });
+        { edits, unsaved } = this;
+      body.set("draft", unsaved.draft);
+      body.set("base", unsaved.base);
+      backUp(unsaved);
+      this.hasConflict = false;
       showState("正在存", "is-waiting");
       const response = await post(form.action, body);
       if (response.redirected || [401, 403].includes(response.status))
-        return this.failed("登录已经到期，文字还在这一页上。", "去登录，文字会留着");
+        return this.failed("登录已经到期，文字还在这一页上。", "去登录，文字会留着", () =>
+          this.logIn(),
+        );
       const answer = await response.json();
-      if (!response.ok) return this.failed(answer.why, response.status === 409 && "看两边的差别");
-      form.elements.version.value = answer.version;
-      if (edits !== this.edits) return true;
-      if (answer.corrected && !this.editor.view.composing) this.editor.load(answer.lines, false);
-      this.stored(answer);
+      this.hasConflict = response.status === 409;
+      if (this.hasConflict) return this.failed(answer.why, "看两边的差别", () => this.compare());
+      if (!response.ok) {
+        backUp(null); /* a text that is refused must not come back with every reload */
+        return this.failed(answer.why);
+      }
+      this.accepted(answer, unsaved.draft, edits !== this.edits);
       return true;
     }
 
-    failed(words, label) {
+    /* The version moves on only when the editor holds everything that the server has merged in. */
+    accepted(answer, sent, hasTypedOn) {
+      const isComposing = this.editor.view.composing;
+      if (hasTypedOn || (answer.merged && isComposing)) {
+        this.base = sent;
+        if (!answer.merged) form.elements.version.value = answer.version;
+        backUp(this.unsaved);
+        this.saveLater(QUIET_MS);
+        return;
+      }
+      Object.assign(window.daibiao.reportDocument.factNames, answer.names);
+      if (answer.merged) this.editor.takeIn(answer.lines);
+      else if (answer.corrected && !isComposing) this.editor.load(answer.lines, false);
+      this.stored(answer);
+    }
+
+    failed(words, label, action) {
       showState("没存上", "is-late");
-      complain(words, label, () => this.submitPage(this.text));
+      complain(words, label, action);
       return false;
     }
 
     stored(answer) {
       this.isDirty = false;
+      this.base = this.text;
       backUp(null);
       trouble.hidden = true;
       form.elements.version.value = answer.version;
@@ -120,21 +162,38 @@
       this.onStored(answer);
     }
 
-    submitPage(text) {
-      form.elements.draft.value = text;
+    /* Reloading leads through the login page and back to the editor. */
+    logIn() {
+      if (!backUp(this.unsaved)) {
+        complain("这个浏览器不能暂存文字。请先复制刚写的内容，再刷新页面登录。");
+        return;
+      }
+      this.isDirty = false;
+      location.reload();
+    }
+
+    /* Saving again first finds out whether the login and the conflict still stand. */
+    async compare() {
+      if ((await this.save()) || !this.hasConflict) return;
+      form.elements.draft.value = this.text;
+      form.elements.base.value = this.base;
       this.isDirty = false;
       form.submit();
     }
 
-    offerBackup() {
-      let left = null;
-      try {
-        left = JSON.parse(sessionStorage.getItem(backupKey));
-      } catch (error) {
-        /* no storage, no backup */
+    restoreBackup() {
+      if (location.hash === SETTLED) {
+        backUp(null);
+        history.replaceState(null, "", location.pathname);
       }
-      if (left && left.version === this.version && left.draft !== this.text)
-        complain("上次有文字没存上。", "找回来并保存", () => this.submitPage(left.draft));
+      const left = readBackup();
+      if (!left || left.draft === this.text) return;
+      this.editor.load(JSON.parse(left.draft), true);
+      form.elements.version.value = left.version;
+      this.base = left.base;
+      this.changed();
+      this.saveLater(0);
+      document.getElementById("restored").hidden = false;
     }
 
     holdReport() {
@@ -143,6 +202,7 @@
       const bodyOf = (wish) => {
         const body = new FormData(form);
         body.delete("draft");
+        body.delete("base");
         body.set(wish, "1");
         return body;
       };
@@ -152,6 +212,7 @@
           .then(({ who, version }) => {
             /* What the other person wrote meanwhile is shown before one goes on. */
             if (isWaiting() && !who && String(version) !== this.version) {
+              if (this.isDirty && !backUp(this.unsaved)) return;
               this.isDirty = false;
               location.reload();
               return;

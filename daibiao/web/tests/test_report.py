@@ -137,8 +137,9 @@ def test_a_text_that_cannot_be_stored_is_given_back(clerk: Client, report: Repor
     status, reply = save(clerk, 1, [], report)
     assert status == 422
     assert "撤销" in reply["why"]  # type: ignore[index]
-    answer = clerk.post(at(report, "text/"), {"version": "x", "text": "字"})
-    assert answer.status_code == 409
+    answer = clerk.post(at(report, "text/"), {"version": "x", "text": "刚写的字"})
+    assert answer.status_code == 422
+    assert "刚写的字" in answer.text
 
 
 @pytest.mark.slow
@@ -154,7 +155,8 @@ def test_one_click_fix_can_be_applied_and_undone(clerk: Client, report: Report) 
 @pytest.mark.slow
 def test_finding_can_be_dismissed_and_reopened(clerk: Client, report: Report) -> None:
     remark = next(r for r in review_of(report).remarks if r.finding.quote == "布署")
-    assert "不能为空" in press(clerk, report, "keep", identity=remark.identity, reason=" ")
+    blank = clerk.post(at(report, "keep/"), {"identity": remark.identity, "reason": " "})
+    assert (blank.status_code, list(blank.context["form"].errors)) == (422, ["reason"])
     press(clerk, report, "keep", identity=remark.identity, reason="引文原样")
     assert "引文原样" in shown(clerk, at(report))
     press(clerk, report, "heed", identity=remark.identity)

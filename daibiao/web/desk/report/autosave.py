@@ -2,31 +2,47 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import json
+from contextlib import suppress
 from http import HTTPStatus
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.registers.author import NotAllowed
 from daibiao.reports.actions import save_text
-from daibiao.reports.drafts.diff import diff_drafts
+from daibiao.reports.drafts.diff import ComparedText, compared_words
 from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.serialization import from_lines, from_page
+from daibiao.reports.drafts.serialization import NoDraft, for_page, from_page
 from daibiao.reports.editing_lock import acquire_lock as take_hold
 from daibiao.reports.editing_lock import release_lock
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
+from daibiao.reports.revisions.draft_merge import Clash, MergedDraft, merge_drafts
 from daibiao.reports.storage import Conflict
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.desk.form_input import (
+    cleaned_or_refused,
+    describe_errors,
+    status_of,
+)
+from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.editor_payload import build_editor_payload, wants_json
+from daibiao.web.desk.report.text_forms import (
+    ClashChoicesForm,
+    ComparedVersionForm,
+    EditLockForm,
+    TextForm,
+)
 from daibiao.web.saved_input import pop_saved_input
+
+SETTLED = "#settled"  # tells the editor to drop its copy of the unsaved text
 
 
 @require_http_methods(["GET", "POST"])
@@ -35,88 +51,126 @@ def save_report_text(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_desk_and_report(request, report)
     if request.method == "POST":
         return _save(request, desk, row)
-    typed: Mapping[str, str] = pop_saved_input(request) or {}
-    lines = "\n".join(paragraph.tokens for paragraph in draft_of_report(row).paragraphs)
-    context = {"desk": desk, "report": row, "lines": typed.get("text", lines)}
-    context["version"] = typed.get("version", row.version)
-    context["may_write"] = row.is_written_by(desk.author)
-    return render(request, "desk/report/text.html", context)
+    restored = pop_saved_input(request)
+    if restored is not None:
+        return _text_page(request, desk, row, TextForm(restored))
+    draft = draft_of_report(row)
+    initial = {"version": row.version, "base": _as_json(draft), "text": _as_lines(draft)}
+    return _text_page(request, desk, row, TextForm(initial=initial))
 
 
 @require_POST
 def update_edit_lock(request: HttpRequest, report: int) -> JsonResponse:
     """Take or release (`leave`) the edit lock; respond with the name of any other holder."""
     _, row = get_desk_and_report(request, report)
-    by = author_of(request.user)
+    by, wish = author_of(request.user), cleaned_or_refused(EditLockForm(request.POST))
     try:
-        if "leave" in request.POST:
+        if wish["leave"]:
             release_lock(report=row, by=by)
             return JsonResponse({"who": ""})
-        other = take_hold(report=row, by=by, is_taken="take" in request.POST)
+        other = take_hold(report=row, by=by, is_taken=wish["take"])
     except NotAllowed as error:
         raise PermissionDenied(str(error)) from error
     return JsonResponse({"who": other.name if other else "", "version": row.version})
 
 
 def _save(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
-    version, current = parse_number(request.POST.get("version", "")), draft_of_report(report)
-    by, submitted = author_of(request.user), None
+    form = TextForm(request.POST)
     try:
-        report.must_be_written_by(by)
-        submitted = _posted_draft(request, current)
-        save_text(report=report, version=version, draft=submitted, by=by)
+        report.must_be_written_by(desk.author)
+        if form.is_valid():
+            return _write(request, desk, report, form)
     except NotAllowed as error:
         raise PermissionDenied(str(error)) from error
-    except Conflict as error:
-        return _conflict_response(request, desk, error, submitted or current)
     except Refused as error:
-        return _refusal_response(request, desk, report, error)
-    return _saved_response(request, report, submitted)
-
-
-def _posted_draft(request: HttpRequest, current: Draft) -> Draft:
-    if "draft" in request.POST:
-        return from_page(request.POST["draft"])
-    return from_lines(request.POST.get("text", ""), current)
-
-
-def _saved_response(request: HttpRequest, report: Report, sent: Draft) -> HttpResponse:
-    if not wants_json(request):
-        messages.success(request, "正文已存。")
-        return redirect("report-page", report.pk)
-    return JsonResponse(
-        build_editor_payload(report) | {"corrected": draft_of_report(report) != sent}
-    )
-
-
-def _refusal_response(
-    request: HttpRequest, desk: Desk, report: Report, error: Refused
-) -> HttpResponse:
+        form.add_error(None, str(error))
     if wants_json(request):
-        return JsonResponse({"why": str(error)}, status=HTTPStatus.UNPROCESSABLE_ENTITY)
+        return JsonResponse({"why": describe_errors(form)}, status=HTTPStatus.UNPROCESSABLE_ENTITY)
+    return _text_page(request, desk, report, form)
+
+
+def _write(request: HttpRequest, desk: Desk, report: Report, form: TextForm) -> HttpResponse:
+    """Save the text, merged with what others have written since. Raises Refused."""
+    current = draft_of_report(report)
+    draft = sent = form.edited_draft(current)
+    is_stale = form.cleaned_data["version"] != report.version
+    if is_stale:
+        base = form.base_draft()
+        merged = merge_drafts(base, current, sent)
+        choices = _clash_choices(request, report, merged)
+        if (merged.clashes or base is None) and not choices.is_valid():
+            return _conflict_response(request, desk, report, form, choices)
+        draft = merged.settled([choices.cleaned_data[name] for name in choices.fields])
+    try:
+        if not is_stale or draft != current:
+            save_text(report=report, version=report.version, draft=draft, by=desk.author)
+    except Conflict as error:  # another save got in since this request read the report
+        return _write(request, desk, error.report, form)
+    if wants_json(request):
+        is_corrected = draft_of_report(report) != sent
+        payload = build_editor_payload(report)
+        return JsonResponse(payload | {"corrected": is_corrected, "merged": is_stale})
+    messages.success(request, "正文已存，别处的修改已合并。" if is_stale else "正文已存。")
+    return redirect(reverse("report-page", args=[report.pk]) + (SETTLED if is_stale else ""))
+
+
+def _clash_choices(request: HttpRequest, report: Report, merged: MergedDraft) -> ClashChoicesForm:
+    """Return the choices, unbound unless they were made against the text as it is now."""
+    seen = ComparedVersionForm(request.POST)
+    is_current = seen.is_valid() and seen.cleaned_data["compared"] == report.version
+    return ClashChoicesForm(request.POST if is_current else None, clashes=len(merged.clashes))
+
+
+def _text_page(request: HttpRequest, desk: Desk, report: Report, form: TextForm) -> HttpResponse:
+    lines = form["text"].value() or ""
+    if sent := form["draft"].value():
+        with suppress(NoDraft):  # the form's own error says so
+            lines = _as_lines(from_page(sent))
     context = {
         "desk": desk,
         "report": report,
-        "lines": request.POST.get("text", ""),
-        "version": parse_number(request.POST.get("version", "")),
-        "may_write": True,
-        "why": str(error),
+        "form": form,
+        "lines": lines,
+        "why": describe_errors(form),
+        "may_write": report.is_written_by(desk.author),
     }
-    return render(request, "desk/report/text.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY)
+    return render(request, "desk/report/text.html", context, status=status_of(form))
 
 
 def _conflict_response(
-    request: HttpRequest, desk: Desk, error: Conflict, submitted: Draft
+    request: HttpRequest, desk: Desk, report: Report, form: TextForm, choices: ClashChoicesForm
 ) -> HttpResponse:
-    """Show the differences side by side, so that the later writer can choose."""
+    """Show both versions of each paragraph that both changed, so that the later writer chooses."""
+    why = str(Conflict(report))
     if wants_json(request):
-        return JsonResponse({"why": str(error)}, status=HTTPStatus.CONFLICT)
-    theirs = draft_of_report(error.report)
+        return JsonResponse({"why": why}, status=HTTPStatus.CONFLICT)
+    theirs = draft_of_report(report)
+    ours = form.edited_draft(theirs)
+    clashes = merge_drafts(form.base_draft(), theirs, ours).clashes
     context = {
         "desk": desk,
-        "report": error.report,
-        "why": str(error),
-        "pairs": diff_drafts(theirs, submitted),
-        "lines": "\n".join(paragraph.tokens for paragraph in submitted.paragraphs),
+        "report": report,
+        "why": why,
+        "form": form,
+        "draft": _as_json(ours),
+        "clashes": [
+            (_sides(clash), choice) for clash, choice in zip(clashes, choices, strict=True)
+        ],
     }
-    return render(request, "desk/report/edit_conflict.html", context, status=HTTPStatus.CONFLICT)
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if choices.errors else HTTPStatus.CONFLICT
+    return render(request, "desk/report/edit_conflict.html", context, status=status)
+
+
+def _sides(clash: Clash) -> list[list[ComparedText]]:
+    """Return their words and ours, each with what only that side has."""
+    theirs, ours = Draft(clash.theirs).text, Draft(clash.ours).text
+    sides = zip((theirs, ours), compared_words(theirs, ours), strict=True)
+    return [words if text else [] for text, words in sides]
+
+
+def _as_json(draft: Draft) -> str:
+    return json.dumps(for_page(draft), ensure_ascii=False)
+
+
+def _as_lines(draft: Draft) -> str:
+    return "\n".join(paragraph.tokens for paragraph in draft.paragraphs)

@@ -8,6 +8,7 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
+from django.core.validators import MaxLengthValidator
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -27,11 +28,22 @@ from daibiao.reports.material import note_of, save_note
 from daibiao.reports.uploads.bulletins import EVENT_TYPES, propose_event
 from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.form_input import (
+    ListField,
+    describe_errors,
+    status_of,
+)
 from daibiao.web.desk.rows.access import lookups_for, must_write
 
 MAX_FILES = 30
 MAX_CHARACTERS = 10_000
 NEW = "new"
+
+
+class ProposalsForm(forms.Form):
+    """`event` holds the prefix of each `EventForm` that is sent with it."""
+
+    event = ListField(forms.SlugField(), required=False, validators=[MaxLengthValidator(MAX_FILES)])
 
 
 class EventForm(forms.Form):
@@ -116,14 +128,19 @@ def import_bulletins(request: HttpRequest) -> HttpResponse:
     """Propose events from uploaded files, or save posted proposals and redisplay failed ones."""
     desk = get_desk(request)
     must_write(desk)
-    if "event" in request.POST:
-        events = _save(request, desk)
+    sent = ProposalsForm(request.POST)
+    if not sent.is_valid():
+        messages.error(request, describe_errors(sent))
+        return redirect("report-material")
+    if prefixes := sent.cleaned_data["event"]:
+        events = _save(request, desk, prefixes)
     else:
         proposals = enumerate(_proposals(request))
         events = [EventForm(desk=desk, prefix=f"e{n}", initial=values) for n, values in proposals]
     if not events:
         return redirect("report-material")
-    return render(request, "desk/report/bulletins.html", {"desk": desk, "events": events})
+    context = {"desk": desk, "events": events}
+    return render(request, "desk/report/bulletins.html", context, status=status_of(*events))
 
 
 def _proposals(request: HttpRequest) -> Iterator[dict[str, str]]:
@@ -152,8 +169,7 @@ def _proposals(request: HttpRequest) -> Iterator[dict[str, str]]:
 
 
 @transaction.atomic
-def _save(request: HttpRequest, desk: Desk) -> list[EventForm]:
-    prefixes = request.POST.getlist("event")[:MAX_FILES]
+def _save(request: HttpRequest, desk: Desk, prefixes: list[str]) -> list[EventForm]:
     event_forms = (EventForm(request.POST, desk=desk, prefix=prefix) for prefix in prefixes)
     wanted = [event for event in event_forms if event["is_wanted"].value()]
     unsaved = [event for event in wanted if not event.confirm()]

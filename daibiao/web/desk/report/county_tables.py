@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from http import HTTPStatus
 from io import BytesIO
 from pathlib import PurePath
+from typing import Any
 
+from django import forms
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
@@ -15,7 +16,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from daibiao.figures.codes import require_figure
+from daibiao.figures.codes import figure_of, require_figure
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
@@ -38,10 +39,55 @@ from daibiao.reports.periods import Span
 from daibiao.reports.queries import spans
 from daibiao.reports.values import format_number
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.form_input import (
+    describe_errors,
+    status_of,
+)
 from daibiao.web.desk.report.access import get_span
 from daibiao.web.desk.report.views import figure_choices
 
 ONLY_READS = "您的账号只能看，填表由人大干事做。"
+MAX_NAME_LENGTH = 100
+
+
+class UploadForm(forms.Form):
+    file = forms.FileField(
+        label="空白的 Excel 表（.xlsx）",
+        widget=forms.FileInput(attrs={"accept": ".xlsx"}),
+        error_messages={"required": "请先选择上级发来的表（.xlsx）。"},
+    )
+    name = forms.CharField(
+        label="名称", max_length=MAX_NAME_LENGTH, required=False, help_text="不填就用文件名"
+    )
+
+
+class RenameForm(forms.Form):
+    name = forms.CharField(label="名称", max_length=MAX_NAME_LENGTH)
+
+
+class CellForm(forms.Form):
+    """`cell` is written 表一!B3; an empty `code` unbinds it."""
+
+    cell = forms.RegexField(
+        r"^.+![A-Z]{1,3}[1-9][0-9]{0,6}\Z", strip=False, widget=forms.HiddenInput
+    )
+    code = forms.CharField(label="指标", required=False)
+
+    def __init__(self, *args: Any, table: CountyTable) -> None:
+        super().__init__(*args)
+        self.table = table
+
+    def clean_cell(self) -> CellAddress:
+        sheet, _, place = self.cleaned_data["cell"].rpartition("!")
+        if sheet not in {known.name for known in read_bytes(workbook_of(self.table))}:
+            raise forms.ValidationError("没有这张工作表。")
+        return sheet, place
+
+    def clean_code(self) -> str:
+        code: str = self.cleaned_data["code"]
+        if code and figure_of(code) is None:
+            raise forms.ValidationError("没有这个指标，没有连上。请从列表里选一个。")
+        return code
 
 
 @dataclass(frozen=True)
@@ -58,54 +104,60 @@ class ShownCell:
 @require_http_methods(["GET", "POST"])
 def list_tables(request: HttpRequest) -> HttpResponse:
     """List the tables, or upload a new one."""
-    desk, error_message = get_desk(request), ""
+    desk, form = get_desk(request), UploadForm(auto_id="%s")
     if request.method == "POST":
         must_write(desk)
-        try:
-            created = _save_upload(request, desk)
+        form = UploadForm(request.POST, request.FILES, auto_id="%s")
+        if form.is_valid() and (created := _save_upload(form, desk)):
             messages.success(request, f"收好了，已经自动连上 {len(created.cells)} 格，请核对。")
             return redirect("report-table", created.pk)
-        except Refused as error:
-            error_message = str(error)
-        except ValidationError as error:
-            error_message = "；".join(error.messages)
-    context = {"desk": desk, "tables": tables_of(desk.town), "trouble": error_message}
-    return render(
-        request,
-        "desk/report/tables.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
-    )
+    context = {"desk": desk, "tables": tables_of(desk.town), "form": form}
+    return render(request, "desk/report/tables.html", context, status=status_of(form))
 
 
-def _save_upload(request: HttpRequest, desk: Desk) -> CountyTable:
-    """Raises Refused, ValidationError."""
-    upload = request.FILES.get("file")
-    if upload is None:
-        raise Refused("请先选择上级发来的表（.xlsx）。")
-    name = request.POST.get("name", "").strip() or PurePath(upload.name or "").stem
+def _save_upload(form: UploadForm, desk: Desk) -> CountyTable | None:
+    """Return the new table, or None with the error on the form."""
+    upload = form.cleaned_data["file"]
+    name = form.cleaned_data["name"] or PurePath(upload.name).stem[:MAX_NAME_LENGTH]
     data = upload.read(MAX_WORKBOOK_BYTES + 1)
-    return create_table(township=desk.town, name=name[:100], data=data, by=desk.author)
+    try:
+        return create_table(township=desk.town, name=name, data=data, by=desk.author)
+    except Refused as error:
+        form.add_error("file", str(error))
+    except ValidationError as error:
+        form.add_error("name", error.messages)
+    return None
 
 
 @require_http_methods(["GET", "POST"])
 def edit_table(request: HttpRequest, pk: int) -> HttpResponse:
     """Preview the filled table, or bind a cell to a figure."""
     desk, row = get_table(request, pk)
+    if request.method != "POST":
+        return _table_page(request, desk, row)
+    must_write(desk)
+    form = CellForm(request.POST, table=row)
+    if not form.is_valid():
+        return _table_page(request, desk, row, binding=form)
+    (sheet, place), code = form.cleaned_data["cell"], form.cleaned_data["code"]
+    bind_cells(table=row, cells={(sheet, place): code}, by=desk.author)
+    done = f"填“{require_figure(code).name}”" if code else "不再自动填"
+    messages.success(request, f"{place} 格{done}。")
     span = get_span(desk, request.GET.get("span", ""))
-    selected = request.GET.get("cell", "")
-    if request.method == "POST":
-        must_write(desk)
-        sheet, _, place = request.POST.get("cell", "").rpartition("!")
-        code = request.POST.get("code", "")
-        try:
-            bind_cells(table=row, cells={(sheet, place): code}, by=desk.author)
-        except Refused as error:
-            messages.error(request, str(error))
-        else:
-            done = f"填“{require_figure(code).name}”" if code else "不再自动填"
-            messages.success(request, f"{place} 格{done}。")
-        return redirect(f"{reverse('report-table', args=[row.pk])}?span={span.key}")
+    return redirect(f"{reverse('report-table', args=[row.pk])}?span={span.key}")
+
+
+def _table_page(
+    request: HttpRequest,
+    desk: Desk,
+    row: CountyTable,
+    *,
+    binding: CellForm | None = None,
+    renaming: RenameForm | None = None,
+) -> HttpResponse:
+    """Render the table, with the form that failed if there is one."""
+    span = get_span(desk, request.GET.get("span", ""))
+    selected = binding["cell"].value() if binding else request.GET.get("cell", "")
     counted = count_cells(row, span.period)
     sheets = [(sheet.name, list(_display_rows(sheet.name, grid_of(sheet, desk.town.name), counted)))
               for sheet in read_bytes(workbook_of(row)) if not sheet.hidden]  # fmt: skip
@@ -119,8 +171,11 @@ def edit_table(request: HttpRequest, pk: int) -> HttpResponse:
         "at": cells.get(selected),
         "choices": figure_choices() if selected in cells else [],
         "total": len(counted),
+        "binding": binding,
+        "trouble": describe_errors(binding) if binding and selected not in cells else "",
+        "renaming": renaming or RenameForm(initial={"name": row.name}, auto_id="%s"),
     }
-    return render(request, "desk/report/table.html", context)
+    return render(request, "desk/report/table.html", context, status=status_of(binding, renaming))
 
 
 def _display_rows(
@@ -171,13 +226,17 @@ def must_write(desk: Desk) -> None:
 def rename_saved_table(request: HttpRequest, pk: int) -> HttpResponse:
     desk, row = get_table(request, pk)
     must_write(desk)
-    try:
-        rename_table(table=row, name=request.POST.get("name", ""), by=desk.author)
-    except ValidationError as error:
-        messages.error(request, f"没有改名：{'；'.join(error.messages)}")
-    else:
-        messages.success(request, f"现在叫“{row.name}”。")
-    return redirect("report-table", row.pk)
+    form = RenameForm(request.POST, auto_id="%s")
+    if form.is_valid():
+        try:
+            rename_table(table=row, name=form.cleaned_data["name"], by=desk.author)
+        except ValidationError as error:
+            form.add_error("name", error.messages)
+            row.refresh_from_db()
+        else:
+            messages.success(request, f"现在叫“{row.name}”。")
+            return redirect("report-table", row.pk)
+    return _table_page(request, desk, row, renaming=form)
 
 
 @require_POST

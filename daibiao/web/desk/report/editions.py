@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from http import HTTPStatus
 from typing import Any
 
+from django import forms
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
@@ -39,16 +39,42 @@ from daibiao.reports.signing.editions import (
     sign_off_blockers,
 )
 from daibiao.reports.signing.publishing import publish, unpublish
-from daibiao.reports.signing.sign_off import AlreadySigned, SignOff, sign_off
+from daibiao.reports.signing.sign_off import MAX_NOTE_CHARS, AlreadySigned, SignOff, sign_off
 from daibiao.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.desk.form_input import (
+    ListField,
+    describe_errors,
+    status_of,
+)
+from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.citations import citation_context
 from daibiao.web.desk.report.draft_html import RenderedDraft, render_draft
+from daibiao.web.desk.report.edit_forms import (
+    VersionForm,
+)
 from daibiao.web.desk.report.exports import NAMES, TYPES, file_response
 from daibiao.web.desk.report.paragraphs import render_part
 
 MAX_ROWS_SHOWN = 200
+
+
+class PublicationForm(forms.Form):
+    """`do` is the pressed button; without one the edition is published."""
+
+    do = forms.ChoiceField(choices=[("back", "撤回")], required=False, widget=forms.HiddenInput)
+
+
+class SignOffForm(VersionForm):
+    """`own` has one source for each typed number; `source` stands for those left empty."""
+
+    source = forms.CharField(label="来源", max_length=MAX_NOTE_CHARS, required=False)
+    own = ListField(
+        forms.CharField(max_length=MAX_NOTE_CHARS, required=False),
+        label="各数的来源",
+        required=False,
+    )
+    why = forms.CharField(label="修改内容和原因", max_length=MAX_NOTE_CHARS, required=False)
 
 
 def get_edition(request: HttpRequest, report: int, edition: int) -> tuple[Desk, Edition]:
@@ -164,7 +190,11 @@ def export_edition(request: HttpRequest, report: int, edition: int, ending: str)
 @require_POST
 def publish_edition(request: HttpRequest, report: int, edition: int) -> HttpResponse:
     desk, row = get_edition(request, report, edition)
-    is_withdrawal = request.POST.get("do") == "back"
+    form = PublicationForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return redirect("report-edition", report, edition)
+    is_withdrawal = form.cleaned_data["do"] == "back"
     try:
         if is_withdrawal:
             unpublish(edition=row, by=desk.author)
@@ -191,15 +221,19 @@ def sign_off_report(request: HttpRequest, report: int) -> HttpResponse:
         raise PermissionDenied("您的账号只能看，不能定稿。")
     if request.method == "POST":
         return _handle_post(request, desk, row)
-    return _page(request, desk, row)
+    return _page(request, desk, row, SignOffForm())
 
 
 def _handle_post(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
+    form = SignOffForm(request.POST)
+    if not form.is_valid():
+        return _page(request, desk, report, form)
+    cleaned = form.cleaned_data
     submission = SignOff(
-        version=parse_number(request.POST.get("version", "")),
-        source=request.POST.get("source", ""),
-        sources=request.POST.getlist("own"),
-        why=request.POST.get("why", ""),
+        version=cleaned["version"],
+        source=cleaned["source"],
+        sources=cleaned["own"],
+        why=cleaned["why"],
     )
     try:
         edition = sign_off(report=report, wish=submission, by=author_of(request.user))
@@ -207,20 +241,15 @@ def _handle_post(request: HttpRequest, desk: Desk, report: Report) -> HttpRespon
         messages.info(request, str(error))
         return redirect("report-page", report.pk)
     except Refused as error:
-        return _page(request, desk, report, submission, str(error))
+        form.add_error(None, str(error))
+        return _page(request, desk, report, form)
     messages.success(request, f"已定稿：第 {edition.number} 版。数字、依据和文字都封存了。")
     return redirect("report-edition", report.pk, edition.number)
 
 
-def _page(
-    request: HttpRequest,
-    desk: Desk,
-    report: Report,
-    submission: SignOff | None = None,
-    error: str = "",
-) -> HttpResponse:
+def _page(request: HttpRequest, desk: Desk, report: Report, form: SignOffForm) -> HttpResponse:
     reviewed = review_of(report)
-    sources = list(submission.sources) if submission else []
+    sources = form["own"].value() or []
     context: dict[str, Any] = {
         "desk": desk,
         "report": report,
@@ -231,12 +260,7 @@ def _page(
             (p, sources[n] if n < len(sources) else "")
             for n, p in enumerate(numbers_needing_source(reviewed))
         ],
-        "wish": submission,
-        "trouble": error,
+        "form": form,
+        "trouble": describe_errors(form),
     }
-    return render(
-        request,
-        "desk/report/finalise.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if error else HTTPStatus.OK,
-    )
+    return render(request, "desk/report/finalise.html", context, status=status_of(form))

@@ -56,6 +56,7 @@ class NewReportForm(forms.Form):
         self, *args: Any, desk: Desk, templates: list[Template], asked: str = "", **kwargs: Any
     ) -> None:
         super().__init__(*args, **kwargs)
+        asked = self.data.get("source", asked)  # the chosen report must be among the choices
         self.reports = {f"{REPORT}{report.pk}": report for report in _source_reports(desk, asked)}
         self.desk, self.past = desk, UploadedReport("")
         self.templates = {str(template.pk): template for template in templates}

@@ -15,6 +15,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
 from daibiao.lib.refusal import Refused
+from daibiao.registers.author import Author
 from daibiao.reports.actions import add_chart, dress_report
 from daibiao.reports.drafts.charts import CHARTS, nonzero_bars
 from daibiao.reports.models import Report
@@ -23,12 +24,22 @@ from daibiao.reports.picture_edits import Photo, add_photo
 from daibiao.reports.pictures import picture_files
 from daibiao.reports.queries import draft_of_report, dress_of, wanted_of
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.desk.form_input import (
+    PresenceField,
+    cleaned_or_refused,
+    describe_errors,
+    status_of,
+)
+from daibiao.web.desk.report.access import get_desk_and_report
+from daibiao.web.desk.report.edit_forms import (
+    VersionForm,
+)
 from daibiao.web.downloads import attachment_response
 from daibiao.web.saved_input import pop_saved_input
 
 MAX_CAPTION_LENGTH = 60
 ONLY_READS = "您的账号只能看，不能改这份报告。"
+CHOOSE_A_PHOTO = "请选一张照片（JPG 或 PNG，不超过 30 兆）。"
 
 
 class LetterheadForm(forms.Form):
@@ -87,40 +98,80 @@ def _initial(report: Report) -> dict[str, str]:
     return {"mark": f"{report.place.name}{body}文件"}
 
 
+class PictureKindForm(forms.Form):
+    """The page's two forms share an address; only that of a photo has a caption, `words`."""
+
+    words = PresenceField()
+
+
+class PlacementForm(VersionForm):
+    """`after` is the index of the heading whose section gets the picture."""
+
+    after = forms.IntegerField(label="放在哪一部分的末尾", min_value=0, required=False)
+
+    def clean_after(self) -> int:
+        after: int | None = self.cleaned_data["after"]
+        return -1 if after is None else after
+
+
+class ChartForm(PlacementForm):
+    chart = forms.ChoiceField(label="哪一张", choices=[(c.slug, c.name) for c in CHARTS])
+
+    def insert(self, report: Report, by: Author) -> None:
+        """Raises Refused."""
+        version, slug, after = (self.cleaned_data[name] for name in ("version", "chart", "after"))
+        add_chart(report=report, version=version, slug=slug, after=after, by=by)
+
+
+class PhotoForm(PlacementForm):
+    """`instead` is the key of a picture to replace."""
+
+    photo = forms.FileField(label="照片", error_messages={"required": CHOOSE_A_PHOTO})
+    words = forms.CharField(label="照片下面的说明", max_length=MAX_CAPTION_LENGTH, required=False)
+    instead = forms.CharField(required=False, widget=forms.HiddenInput)
+
+    def clean_photo(self) -> bytes:
+        file = self.cleaned_data["photo"]
+        if file.size > MAX_ATTACHMENT_BYTES:
+            raise forms.ValidationError(CHOOSE_A_PHOTO)
+        return bytes(file.read())
+
+    def insert(self, report: Report, by: Author) -> None:
+        """Raises FileRejected, Refused."""
+        cleaned = self.cleaned_data
+        photo = Photo(
+            content=cleaned["photo"],
+            words=" ".join(cleaned["words"].splitlines()),
+            after=cleaned["after"],
+            instead=cleaned["instead"],
+        )
+        add_photo(report=report, version=cleaned["version"], photo=photo, by=by)
+
+
 @require_http_methods(["GET", "POST"])
 def insert_chart(request: HttpRequest, report: int) -> HttpResponse:
     """Insert a chart or photo at the end of a chosen section."""
     desk, row = get_desk_and_report(request, report)
-    if request.method == "POST":
-        _must_write(desk, row)
-        version, after = (parse_number(request.POST.get(name, "")) for name in ("version", "after"))
-        slug = request.POST.get("chart", "")
+    if request.method != "POST":
+        unbound = PhotoForm(initial={"instead": request.GET.get("instead", "")})
+        return _render_chooser(request, desk, row, unbound)
+    _must_write(desk, row)
+    is_photo = cleaned_or_refused(PictureKindForm(request.POST))["words"]
+    form = PhotoForm(request.POST, request.FILES) if is_photo else ChartForm(request.POST)
+    if form.is_valid():
         try:
-            if "words" in request.POST:
-                photo = _uploaded_photo(request, after)
-                add_photo(report=row, version=version, photo=photo, by=desk.author)
-            else:
-                add_chart(report=row, version=version, slug=slug, after=after, by=desk.author)
+            form.insert(row, desk.author)
         except FileRejected as error:
-            return _render_chooser(request, desk, row, f"这个文件{error}。")
+            form.add_error("photo", f"这个文件{error}。")
         except Refused as error:
-            return _render_chooser(request, desk, row, str(error))
-        return redirect("report-page", row.pk)
-    return _render_chooser(request, desk, row)
-
-
-def _uploaded_photo(request: HttpRequest, after: int) -> Photo:
-    """Raise Refused if the photo is missing or too large."""
-    file = request.FILES.get("photo")
-    if file is None or file.size is None or file.size > MAX_ATTACHMENT_BYTES:
-        raise Refused("请选一张照片（JPG 或 PNG，不超过 30 兆）。")
-    instead, caption = (request.POST.get(name, "") for name in ("instead", "words"))
-    caption = " ".join(caption.splitlines()).strip()[:MAX_CAPTION_LENGTH]
-    return Photo(content=file.read(), words=caption, after=after, instead=instead)
+            form.add_error(None, str(error))
+        else:
+            return redirect("report-page", row.pk)
+    return _render_chooser(request, desk, row, form)
 
 
 def _render_chooser(
-    request: HttpRequest, desk: Desk, report: Report, error: str = ""
+    request: HttpRequest, desk: Desk, report: Report, form: PhotoForm | ChartForm
 ) -> HttpResponse:
     counted = wanted_of(report)
     charts = [(chart, nonzero_bars(chart, counted)) for chart in CHARTS]
@@ -135,15 +186,11 @@ def _render_chooser(
         ],
         "sections": [(n, p.text.partition("。")[0]) for n, p in paragraphs if p.level],
         "may_write": report.is_written_by(desk.author),
-        "trouble": error,
-        "instead": request.POST.get("instead") or request.GET.get("instead", ""),
+        "trouble": describe_errors(form),
+        "photo_form" if isinstance(form, PhotoForm) else "chart_form": form,
+        "instead": (form["instead"].value() or "") if isinstance(form, PhotoForm) else "",
     }
-    return render(
-        request,
-        "desk/report/chart.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if error else HTTPStatus.OK,
-    )
+    return render(request, "desk/report/chart.html", context, status=status_of(form))
 
 
 def _must_write(desk: Desk, report: Report) -> None:

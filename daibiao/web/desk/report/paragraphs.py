@@ -22,13 +22,16 @@ from daibiao.reports.forms.composer import follows_outline, subjects_in
 from daibiao.reports.forms.outline import outdated_paragraphs
 from daibiao.reports.gaps import missing_towns, unknown_subjects, unused_subjects, usual_subjects
 from daibiao.reports.models import Report
-from daibiao.reports.paragraph_edits import Decision, decide
+from daibiao.reports.paragraph_edits import decide
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.sentences.catalogue import offered_subjects, subjects
 from daibiao.reports.sentences.paragraphs import slotted_sentences, unused_sentences
 from daibiao.reports.sentences.planning import CASE_SEPARATOR
 from daibiao.reports.text_suggestions import bulletin_sentences, last_years_words
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.desk.report.edit_forms import (
+    DecisionForm,
+)
 from daibiao.web.desk.report.quick_edits import run_quick_edit
 
 
@@ -145,15 +148,9 @@ def _choices(report: Report, draft: Draft, index: int) -> dict[str, Any]:
 
 @require_POST
 def apply_paragraph_choice(request: HttpRequest, report: int) -> HttpResponse:
-    return run_quick_edit(request, report, _steer)
+    return run_quick_edit(request, report, DecisionForm(request.POST), _steer)
 
 
-def _steer(request: HttpRequest, report: Report, by: Author) -> str:
-    posted = request.POST
-    decision = Decision(
-        posted.get("decision", ""),
-        parse_number(posted.get("index", "")),
-        tuple(posted.getlist("value")),
-    )
-    version = parse_number(posted.get("version", ""))
-    return decide(report=report, version=version, decision=decision, by=by) + "。"
+def _steer(form: DecisionForm, report: Report, by: Author) -> str:
+    version = form.cleaned_data["version"]
+    return decide(report=report, version=version, decision=form.chosen, by=by) + "。"

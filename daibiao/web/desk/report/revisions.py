@@ -9,7 +9,6 @@ from django.conf import settings
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_http_methods, require_POST
-from pydantic import ValidationError
 
 from daibiao.documents.reader import MAX_FILE_BYTES
 from daibiao.lib.refusal import Refused
@@ -26,12 +25,22 @@ from daibiao.reports.revisions import model_rewrite
 from daibiao.reports.revisions.chip_restore import relink
 from daibiao.reports.revisions.comparison import Change, Comparison, lines_of
 from daibiao.reports.storage import Conflict, log_report_event
-from daibiao.web.desk.report.access import get_desk_and_report, parse_number
+from daibiao.web.desk.form_input import (
+    cleaned_or_refused,
+)
+from daibiao.web.desk.report.access import get_desk_and_report
+from daibiao.web.desk.report.edit_forms import (
+    MAX_PASTED_CHARACTERS,
+    PASTE_AGAIN,
+    ParagraphForm,
+    PolishForm,
+    RevisionForm,
+    RewriteForm,
+)
 from daibiao.web.desk.report.paragraphs import render_part
 from daibiao.web.desk.report.quick_edits import run_quick_edit
 
 Context = dict[str, Any]
-MAX_PASTED_CHARACTERS = 3000
 
 
 def _run_step(
@@ -70,30 +79,30 @@ def _preview_upload(request: HttpRequest, report: Report) -> Context:
 
 @require_POST
 def rewrite_text(request: HttpRequest, report: int) -> HttpResponse:
-    return _run_step(request, report, {"title": "核对改写稿"}, _preview_pasted)
+    form = RewriteForm(request.POST)
+    context = {"title": "核对改写稿", "form": form}
+    return _run_step(request, report, context, lambda _, row: _preview_pasted(form, row))
 
 
-def _chosen_paragraph(request: HttpRequest, report: Report) -> tuple[int, Paragraph]:
-    index, paragraphs = (
-        parse_number(request.POST.get("index", "")),
-        draft_of_report(report).paragraphs,
-    )
-    if parse_number(request.POST.get("version", "")) != report.version:
+def _chosen_paragraph(form: ParagraphForm, report: Report) -> tuple[int, Paragraph]:
+    """Raises Refused, also for an invalid form."""
+    cleaned = cleaned_or_refused(form)
+    index, paragraphs = cleaned["index"], draft_of_report(report).paragraphs
+    if cleaned["version"] != report.version:
         raise Conflict(report)
     if not 0 <= index < len(paragraphs):
         raise Refused(NOT_THERE)
     return index, paragraphs[index]
 
 
-def _preview_pasted(request: HttpRequest, report: Report) -> Context:
-    return _preview_rewrite(
-        report, *_chosen_paragraph(request, report), request.POST.get("text", "")
-    )
+def _preview_pasted(form: RewriteForm, report: Report) -> Context:
+    index, old = _chosen_paragraph(form, report)
+    return _preview_rewrite(report, index, old, form.cleaned_data["text"])
 
 
 def _preview_rewrite(report: Report, index: int, old: Paragraph, text: str) -> Context:
     if not text.strip() or len(text) > MAX_PASTED_CHARACTERS:
-        raise Refused(f"请粘贴这一段改写后的文字，不超过{MAX_PASTED_CHARACTERS}字。")
+        raise Refused(PASTE_AGAIN)
     first, *more = lines_of("\n".join(text.splitlines()))
     changes = [Change(index=index, text=first)] if first != old.text else []
     changes += [Change(index=index + 1, text=line, is_new=True) for line in more]
@@ -110,9 +119,10 @@ def _preview_polish(request: HttpRequest, report: Report) -> Context:
     service = settings.CONFIGURATION.polish
     if service is None:
         raise Refused("管理员没有开通润色服务。可以把改写好的段落粘贴回来。")
-    index, old = _chosen_paragraph(request, report)
+    form = PolishForm(request.POST)
+    index, old = _chosen_paragraph(form, report)
     masked = model_rewrite.mask(old, [*names_of(report.place), *ResidentNames(report.towns).names])
-    if request.POST.get("shown") != masked.text:
+    if form.cleaned_data["shown"] != masked.text:
         return {
             "outgoing": masked.text,
             "instruction": model_rewrite.INSTRUCTION,
@@ -127,17 +137,11 @@ def _preview_polish(request: HttpRequest, report: Report) -> Context:
 
 @require_POST
 def accept_revision(request: HttpRequest, report: int) -> HttpResponse:
-    return run_quick_edit(request, report, _accept)
+    return run_quick_edit(request, report, RevisionForm(request.POST), _accept)
 
 
-def _accept(request: HttpRequest, report: Report, by: Author) -> str:
-    try:
-        changes = [Change.model_validate_json(sent) for sent in request.POST.getlist("change")]
-    except ValidationError as error:
-        raise Refused("收到的修改不完整，没有采用。请重新上传。") from error
-    if not changes:
-        raise Refused("没有勾选任何修改，正文没有改动。")
-    version = parse_number(request.POST.get("version", ""))
+def _accept(form: RevisionForm, report: Report, by: Author) -> str:
+    version, changes = form.cleaned_data["version"], form.cleaned_data["change"]
     altered = apply_changes(report=report, version=version, changes=changes, by=by)
     return f"已采用{len(changes)}处修改" + (
         f"，有{altered}处与台账不符，请核对。" if altered else "。"

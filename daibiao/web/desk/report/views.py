@@ -149,10 +149,12 @@ def list_reports(request: HttpRequest) -> HttpResponse:
 def create_report(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     templates = list(templates_of(desk.town)[:MAX_LISTED])
-    posted = request.POST or pop_saved_input(request)
-    source = (posted or request.GET).get("source", "")
     form = NewReportForm(
-        posted, request.FILES or None, desk=desk, templates=templates, asked=source
+        request.POST if request.method == "POST" else pop_saved_input(request),
+        request.FILES or None,
+        desk=desk,
+        templates=templates,
+        asked=request.GET.get("source", ""),
     )
     if request.method == "POST":
         if not desk.may_write:
@@ -189,8 +191,7 @@ def _start(request: HttpRequest, form: NewReportForm) -> Report | None:
 @require_safe
 def show_editor(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_desk_and_report(request, report)
-    typed = pop_saved_input(request, reverse("report-text", args=[row.pk]))
-    return render(request, "desk/report/page.html", _editor_context(desk, row) | {"typed": typed})
+    return render(request, "desk/report/page.html", _editor_context(desk, row))
 
 
 @require_safe

@@ -1,0 +1,151 @@
+"""The forms behind the editor's one-click actions and its previews of revised text."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pydantic
+from django import forms
+
+from daibiao.figures.codes import filtered_code
+from daibiao.reports.actions import VersionedSpan
+from daibiao.reports.paragraph_edits import ACTIONS, Decision
+from daibiao.reports.revisions.comparison import Change
+from daibiao.web.desk.form_input import ListField, PresenceField
+
+FILTER_PREFIX = "only."
+MAX_FILL_LENGTH = 60
+MAX_REASON_LENGTH = 200
+MAX_PASTED_CHARACTERS = 3000
+MAX_NUMBER = 999_999_999
+PASTE_AGAIN = f"请粘贴这一段改写后的文字，不超过{MAX_PASTED_CHARACTERS}字。"
+
+
+def hidden_number(*, required: bool = True) -> forms.IntegerField:
+    return forms.IntegerField(
+        min_value=0, max_value=MAX_NUMBER, required=required, widget=forms.HiddenInput
+    )
+
+
+class AnchorForm(forms.Form):
+    """`at` is the place on the page to which a browser without scripts returns."""
+
+    at = forms.RegexField(r"^[pfol][0-9]+\Z", widget=forms.HiddenInput)
+
+
+class VersionForm(forms.Form):
+    """`version` is that of the text which the person saw."""
+
+    version = hidden_number()
+
+
+class FindingForm(forms.Form):
+    identity = forms.CharField(strip=False, widget=forms.HiddenInput)
+
+
+class FixForm(VersionForm, FindingForm):
+    """`stays` says that a marked sentence is kept, or will be changed by hand."""
+
+    stays = forms.ChoiceField(
+        choices=[("kept", "保留"), ("changed", "修改")],
+        required=False,
+        widget=forms.HiddenInput,
+    )
+
+
+class DismissalForm(FindingForm):
+    reason = forms.CharField(
+        label="理由",
+        max_length=MAX_REASON_LENGTH,
+        error_messages={"required": "请写明保留原文的理由。"},
+    )
+
+
+class SpanForm(VersionForm):
+    start = hidden_number()
+    end = hidden_number()
+
+    @property
+    def span(self) -> VersionedSpan:
+        return VersionedSpan(*(self.cleaned_data[name] for name in ("version", "start", "end")))
+
+
+class FillForm(SpanForm):
+    said = forms.CharField(
+        label="要填的内容",
+        max_length=MAX_FILL_LENGTH,
+        error_messages={"required": "还没有写上，没有改动。请写明这里是多少。"},
+    )
+
+
+class FigureForm(SpanForm):
+    """A figure for a span. Fields such as `only.village` filter it; `whole` drops its filters."""
+
+    code = forms.CharField(
+        label="指标", widget=forms.HiddenInput, error_messages={"required": "请从列表里选一个。"}
+    )
+    whole = PresenceField()
+
+    def __init__(self, *args: Any) -> None:
+        super().__init__(*args)
+        self.filters = [name for name in self.data if name.startswith(FILTER_PREFIX)]
+        for name in self.filters:
+            self.fields[name] = forms.CharField(required=False, widget=forms.HiddenInput)
+
+    def clean(self) -> None:
+        if self.errors:
+            return
+        cleaned = self.cleaned_data
+        values = {name.removeprefix(FILTER_PREFIX): cleaned[name] for name in self.filters}
+        whole = filtered_code(cleaned["code"], {})
+        if cleaned["whole"]:
+            cleaned["code"] = whole
+        elif any(v and filtered_code(whole, {column: v}) == whole for column, v in values.items()):
+            raise forms.ValidationError("这个数不能按所选的条件统计，没有改动。请重新选择。")
+        elif values:
+            cleaned["code"] = filtered_code(cleaned["code"], values)
+
+
+class DecisionForm(VersionForm):
+    """A decision on the paragraph at `index`, or without it on the whole report."""
+
+    decision = forms.ChoiceField(choices=[(key, key) for key in ACTIONS], widget=forms.HiddenInput)
+    index = forms.IntegerField(min_value=-1, required=False, widget=forms.HiddenInput)
+    value = ListField(forms.CharField(required=False, strip=False), required=False)
+
+    @property
+    def chosen(self) -> Decision:
+        cleaned = self.cleaned_data
+        index = -1 if cleaned["index"] is None else cleaned["index"]
+        return Decision(cleaned["decision"], index, tuple(cleaned["value"]))
+
+
+class ParagraphForm(VersionForm):
+    index = hidden_number()
+
+
+class RewriteForm(ParagraphForm):
+    text = forms.CharField(
+        label="改写后的这一段",
+        max_length=MAX_PASTED_CHARACTERS,
+        widget=forms.Textarea(attrs={"rows": 6}),
+        error_messages={"required": PASTE_AGAIN, "max_length": PASTE_AGAIN},
+    )
+
+
+class PolishForm(ParagraphForm):
+    """`shown` is the outgoing text that the person has read."""
+
+    shown = forms.CharField(required=False, strip=False, widget=forms.HiddenInput)
+
+
+class RevisionForm(VersionForm):
+    change = ListField(forms.CharField(), label="修改", required=False)
+
+    def clean_change(self) -> list[Change]:
+        if not self.cleaned_data["change"]:
+            raise forms.ValidationError("没有勾选任何修改，正文没有改动。")
+        try:
+            return [Change.model_validate_json(sent) for sent in self.cleaned_data["change"]]
+        except pydantic.ValidationError as error:
+            raise forms.ValidationError("收到的修改不完整，没有采用。请重新上传。") from error
