@@ -15,6 +15,7 @@ from django.utils import timezone
 from pytest_django import Settings
 
 from daibiao.lib.encryption import Key
+from daibiao.lib.file_lock import LockTimeout, exclusive_lock
 from daibiao.lib.recovery_code import format_code
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup import encryption, manual, recovery, second_copy
@@ -129,3 +130,17 @@ def test_a_damaged_local_backup_gives_way_to_the_copy(stick: Path) -> None:
     offered = recovery.newest_valid_backup()
     assert offered is not None
     assert offered.path.is_relative_to(stick)
+
+
+def test_nothing_changes_beside_a_running_copy(
+    stick: Path, settings: Settings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(second_copy, "LOCK_SECONDS", 0)
+    before = second_copy.load()
+    with exclusive_lock(settings.CONFIGURATION.data / second_copy.LOCK_FILE, 0):
+        with pytest.raises(LockTimeout, match="还在复制"):
+            second_copy.disable(OPERATOR)
+        with pytest.raises(LockTimeout, match="还在复制"):
+            second_copy.set_destination(stick.parent, OPERATOR)
+        assert "随后补存" in second_copy.synchronize().problem
+    assert second_copy.load() == before

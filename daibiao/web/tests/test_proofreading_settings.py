@@ -30,13 +30,15 @@ def test_the_settings_apply_and_can_be_taken_back() -> None:
     town = a_township(county=a_county())
     clerk = logged_in(Role.CLERK, town)
     choices = {
-        "disabled": ["W101", "P101"],
+        "disabled": ["W101"],
         "accepted_words": "务工补贴、XX个",
         "corrections": "\r\n联络站→代表联络站\r\n",
     }
+    refused = clerk.post(ADDRESS, choices | {"disabled": ["W101", "P101"]})
+    assert list(refused.context["form"].errors) == ["disabled"]  # a proven error stays on
     assert clerk.post(ADDRESS, choices).status_code == 302
-    assert codes(town) == ["W118", "P101"]  # a proven error cannot be silenced
-    assert clerk.post(ADDRESS, {"seen": "stale"}).status_code == 200
+    assert codes(town) == ["W118", "P101"]
+    assert clerk.post(ADDRESS, {"seen": "stale"}).status_code == 422
     assert clerk.post(ADDRESS, {"seen": version_seen(clerk, ADDRESS)}).status_code == 302
     assert codes(town) == ["W101", "W102", "P101"]
 

@@ -74,7 +74,7 @@ def test_villages_stand_in_the_order_that_the_town_says(clerk: Client, town: Tow
 
 def test_the_same_name_twice_is_refused_in_words(clerk: Client) -> None:
     answer = clerk.post("/settings/villages/new/", {"name": "柳湾村", "seen": "0"})
-    assert answer.status_code == 200
+    assert answer.status_code == 422
     assert "本乡镇已有同名的村" in text_of(answer)
 
 
@@ -92,7 +92,7 @@ def test_concurrent_settings_edit_shows_a_conflict(clerk: Client, town: Township
 @pytest.mark.parametrize("day", ["13月40日", "随便"])
 def test_invalid_date_is_refused_with_an_example(day: str, clerk: Client) -> None:
     answer = clerk.post("/settings/villages/new/", {"name": "甲村", "retired_on": day})
-    assert answer.status_code == 200
+    assert answer.status_code == 422
     assert not Village.objects.filter(name="甲村").exists()
 
 

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import os
-from http import HTTPStatus
 from pathlib import Path
 
+from django import forms
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.lib.refusal import Refused
@@ -20,10 +22,47 @@ from daibiao.ops.id_key import try_code
 from daibiao.registers.author import Author
 from daibiao.registers.id_keys import get_key_ring
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
+from daibiao.web.desk.form_input import (
+    PresenceField,
+    status_of,
+)
+from daibiao.web.desk.settings.forms import ConfirmationForm
 
 NOT_YOURS = "备份里有几个乡镇的台账和全部账号，只有系统管理员可以保存和恢复。"
 CONFIRMATION_WORD = "恢复"
 EXAMPLE_PLACE = r"E:\ 或 \\192.168.1.5\共享" if os.name == "nt" else "/media/用户名/U盘"
+
+
+class SecondPlaceForm(forms.Form):
+    """A typed `place`, the button of a `drive` that was found, or the button `stop`."""
+
+    place = forms.CharField(label="存放位置", required=False)
+    drive = forms.CharField(required=False, strip=False, widget=forms.HiddenInput)
+    stop = PresenceField()
+
+    def clean(self) -> None:
+        if self.errors:
+            return
+        cleaned = self.cleaned_data
+        # Windows' "copy as path" puts quotation marks around it.
+        cleaned["place"] = cleaned["drive"] or cleaned["place"].strip('"')
+        if not cleaned["place"] and not cleaned["stop"]:
+            self.add_error("place", "请填写存放位置。")
+
+
+class RestoreForm(ConfirmationForm):
+    """An uploaded `file`, or else the stored backup `name`."""
+
+    word = CONFIRMATION_WORD
+    name = forms.CharField(label="用哪一份", required=False)
+    file = forms.FileField(label="备份文件", required=False)
+    code = forms.CharField(label="恢复码", required=False)
+
+    def clean(self) -> None:
+        cleaned = self.cleaned_data
+        cleaned["stored"] = manual.find_backup(cleaned.get("name", ""))
+        if not cleaned.get("file") and cleaned["stored"] is None:
+            self.add_error("name", "没有恢复：请选一份备份。")
 
 
 def require_backup_manager(request: HttpRequest) -> Desk:
@@ -47,7 +86,13 @@ def list_backups(request: HttpRequest) -> HttpResponse:
     return _page(request, desk)
 
 
-def _page(request: HttpRequest, desk: Desk, status: int = HTTPStatus.OK) -> HttpResponse:
+def _page(
+    request: HttpRequest,
+    desk: Desk,
+    *,
+    second: SecondPlaceForm | None = None,
+    restore: RestoreForm | None = None,
+) -> HttpResponse:
     context = {
         "desk": desk,
         "kept": manual.list_backups(),
@@ -55,31 +100,31 @@ def _page(request: HttpRequest, desk: Desk, status: int = HTTPStatus.OK) -> Http
         "room": manual.free_bytes(),
         "copy": second_copy.load(),
         "places": second_copy.suggested_places(),
-        "place": request.POST.get("place", ""),
+        "second": second,
+        "restore": restore,
         "example": EXAMPLE_PLACE,
         "is_printed": get_key_ring().is_printed,
     }
-    return render(request, "desk/settings/backups.html", context, status=status)
+    return render(request, "desk/settings/backups.html", context, status=status_of(second, restore))
 
 
 @require_POST
 def choose_second_place(request: HttpRequest) -> HttpResponse:
     desk = require_backup_manager(request)
-    # Windows' "copy as path" puts quotation marks around it.
-    place = request.POST.get("drive") or request.POST.get("place", "").strip().strip('"')
-    if "stop" in request.POST:
-        second_copy.disable(desk.author)
-        messages.success(request, "不再存第二份备份。已经存过去的没有删除。")
-    elif not place:
-        messages.error(request, "请填写存放位置。")
-    else:
+    form = SecondPlaceForm(request.POST)
+    if form.is_valid():
         try:
-            second_copy.set_destination(Path(place), desk.author)
+            if form.cleaned_data["stop"]:
+                second_copy.disable(desk.author)
+                messages.success(request, "不再存第二份备份。已经存过去的没有删除。")
+            else:
+                second_copy.set_destination(Path(form.cleaned_data["place"]), desk.author)
+                messages.success(request, "第二份备份已存好，以后每天自动存。")
         except (Refused, OSError) as error:
-            messages.error(request, describe_error(error))
-            return _page(request, desk, status=HTTPStatus.UNPROCESSABLE_ENTITY)
-        messages.success(request, "第二份备份已存好，以后每天自动存。")
-    return redirect("settings-backups")
+            form.add_error("place", describe_error(error))
+        else:
+            return redirect("settings-backups")
+    return _page(request, desk, second=form)
 
 
 @require_safe
@@ -92,31 +137,24 @@ def download_backup(request: HttpRequest, name: str) -> FileResponse:
     return FileResponse(path.open("rb"), as_attachment=True, filename=path.name)
 
 
+@never_cache
+@sensitive_post_parameters("code")
 @require_POST
 def restore_backup(request: HttpRequest) -> HttpResponse:
     """Restore the uploaded backup, else the chosen stored one; everyone must log in again."""
-    by = Author(
-        name=require_backup_manager(request).author.name
-    )  # the account may be gone afterwards
-    if request.POST.get("said", "").strip() != CONFIRMATION_WORD:
-        messages.error(request, f"没有恢复：请在框里写上“{CONFIRMATION_WORD}”两个字。")
-        return redirect("settings-backups")
-    code = request.POST.get("code", "").strip()
-    upload = request.FILES.get("file")
-    path = (
-        manual.save_upload(upload.chunks())
-        if upload
-        else manual.find_backup(request.POST.get("name", ""))
-    )
-    if path is None:
-        messages.error(request, "没有恢复：请选一份备份。")
-        return redirect("settings-backups")
+    desk = require_backup_manager(request)
+    by = Author(name=desk.author.name)  # the account may be gone afterwards
+    form = RestoreForm(request.POST, request.FILES, auto_id="%s")
+    if not form.is_valid():
+        return _refuse_restore(request, desk, form)
+    code, upload = form.cleaned_data["code"], form.cleaned_data["file"]
+    path = manual.save_upload(upload.chunks()) if upload else form.cleaned_data["stored"]
     try:
         with decrypted(path, code) as plain:
             _, before = manual.replace_with(plain)
     except Refused as error:
-        messages.error(request, f"没有恢复，现在的台账没有变。{error}")
-        return redirect("settings-backups")
+        form.add_error("file" if upload else "name", f"没有恢复，现在的台账没有变。{error}")
+        return _refuse_restore(request, desk, form)
     finally:
         if upload:
             path.unlink(missing_ok=True)
@@ -125,3 +163,10 @@ def restore_backup(request: HttpRequest) -> HttpResponse:
     closed, wrong = try_code(code, by)
     context = {"before": before.name, "closed": closed, "wrong": wrong}
     return render(request, "desk/settings/restored.html", context)
+
+
+def _refuse_restore(request: HttpRequest, desk: Desk, form: RestoreForm) -> HttpResponse:
+    if form["file"].data and not form.has_error("file"):
+        # Browsers empty a file field, so the next attempt would fall back on a stored backup.
+        form.add_error("file", "请重新选择备份文件。")
+    return _page(request, desk, restore=form)

@@ -16,7 +16,10 @@ from daibiao.messages.actions import save_channel, send_again, send_test_message
 from daibiao.messages.models import Channel, Delivery, Means, State
 from daibiao.messages.queries import deliveries, sent_in_month
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.settings.form_saving import save_if_unchanged
+from daibiao.web.desk.form_input import (
+    status_of,
+)
+from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.forms import RowForm
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.list_views import must_write
@@ -107,9 +110,9 @@ def show_channel(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     must_write(desk)
     channels = Channel.objects.filter(township=desk.town)
     channel = get_object_or_404(channels, pk=pk) if pk else Channel(township=desk.town)
-    form = ChannelForm(request.POST or None, instance=channel)
+    form = ChannelForm(request.POST if request.method == "POST" else None, instance=channel)
     if request.method == "POST":
-        seen, by = request.POST.get("seen", ""), desk.author
+        seen, by = posted_version(request), desk.author
         if save_if_unchanged(form, seen, lambda: save_channel(channel=form.instance, by=by)):
             messages.success(request, f"消息渠道“{form.instance}”已保存。请试发一条。")
             return redirect("settings-channels")
@@ -121,7 +124,7 @@ def show_channel(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         "seen": version_of(stored) if stored else 0,
         "past": load_history(stored) if stored else [],
     }
-    return render(request, "desk/settings/channel.html", context)
+    return render(request, "desk/settings/channel.html", context, status=status_of(form))
 
 
 @require_POST

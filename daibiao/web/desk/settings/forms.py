@@ -128,3 +128,15 @@ class ReportYearForm(RowForm):
         if MINYEAR < year < MAXYEAR:
             fix_year(self.fields.values(), year)
         return year
+
+
+class ConfirmationForm(forms.Form):
+    """Asks for `word` to be typed before something that cannot be undone."""
+
+    word: str
+    said = forms.CharField(label="确认", required=False)
+
+    def clean_said(self) -> str:
+        if self.cleaned_data["said"] != self.word:
+            raise forms.ValidationError(f"没有{self.word}：请在框里写上“{self.word}”两个字。")
+        return self.word

@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
+from django import forms
 from django.conf import settings
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
@@ -18,8 +19,24 @@ from daibiao.lib.refusal import Refused
 from daibiao.ops import fetching, language_model
 from daibiao.proofreading.language_model.proofreader import MODEL_FILE
 from daibiao.web.desk.access import get_desk, may_manage_backups
+from daibiao.web.desk.form_input import (
+    PresenceField,
+    cleaned_or_refused,
+)
 
 NOT_YOURS = "只有系统管理员可以安装语义校对。"
+
+
+class ModelActionForm(forms.Form):
+    """One of the two buttons, or else a model file to install."""
+
+    remove = PresenceField()
+    download = PresenceField()
+    file = forms.FileField(label="模型文件", required=False)
+
+    def clean(self) -> None:
+        if not self.errors and not any(self.cleaned_data.values()):
+            raise forms.ValidationError("请选择模型文件。")
 
 
 @require_http_methods(["GET", "POST"])
@@ -44,16 +61,14 @@ def manage_model(request: HttpRequest) -> HttpResponse:
 
 def _handle_post(request: HttpRequest) -> None:
     """Raises Refused."""
-    data_dir, upload = _data_dir(), request.FILES.get("file")
-    if "remove" in request.POST:
+    data_dir, wish = _data_dir(), cleaned_or_refused(ModelActionForm(request.POST, request.FILES))
+    if wish["remove"]:
         language_model.remove(data_dir)
         messages.success(request, "已删除语言模型。其他校对照常进行。")
-    elif "download" in request.POST:
+    elif wish["download"]:
         fetching.start_download()
-    elif upload is None:
-        raise Refused("请选择模型文件。")
     else:
-        _install_upload(upload, data_dir)
+        _install_upload(wish["file"], data_dir)
         messages.success(request, "语义校对已安装，写报告时自动进行。")
 
 

@@ -19,7 +19,10 @@ from daibiao.places.place_edits import change_township, has_county_alone, rename
 from daibiao.places.queries import districts_now
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.settings.form_saving import save_if_unchanged
+from daibiao.web.desk.form_input import (
+    status_of,
+)
+from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.forms import NewVillagesForm, TownForm
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.sections import BY_SLUG, SettingsSection, name_of
@@ -52,9 +55,7 @@ def edit_section_row(request: HttpRequest, section: str, pk: int | None = None) 
     if request.method == "POST":
         must_write(desk)
         by = author_of(request.user)
-        if save_if_unchanged(
-            form, request.POST.get("seen", ""), lambda: definition.save_form(form, by)
-        ):
+        if save_if_unchanged(form, posted_version(request), lambda: definition.save_form(form, by)):
             others = form.others if isinstance(form, NewVillagesForm) else ()
             names = "、".join((name_of(definition, form.instance), *others))
             message = f"{definition.name}：{names}已{'改好' if pk else '添加'}。"
@@ -63,7 +64,8 @@ def edit_section_row(request: HttpRequest, section: str, pk: int | None = None) 
                 request.session["year"] = form.instance.year  # whoever begins a year works in it
                 return redirect("home")
             return redirect(f"settings-{definition.slug}")
-    return render(request, "desk/settings/row.html", _context(desk, definition, form, pk))
+    context = _context(desk, definition, form, pk)
+    return render(request, "desk/settings/row.html", context, status=status_of(form))
 
 
 def _context(
@@ -119,7 +121,7 @@ def edit_town(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         must_write(desk)
         by = author_of(request.user)
-        seen = request.POST.get("seen", "")
+        seen = posted_version(request)
         if save_if_unchanged(form, seen, lambda: _change(form, by)):
             messages.success(request, f"{edited.name}的基本情况已改好。")
             return redirect("settings-town")
@@ -134,4 +136,4 @@ def edit_town(request: HttpRequest) -> HttpResponse:
         "drawn": district_seats,
         "is_town": stored.kind == TownshipKind.TOWN,
     }
-    return render(request, "desk/settings/town.html", context)
+    return render(request, "desk/settings/town.html", context, status=status_of(form))

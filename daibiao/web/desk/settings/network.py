@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -21,6 +20,10 @@ from daibiao.ops import address_change, network
 from daibiao.ops.network import NetworkSetting, Reach
 from daibiao.walls.queries import stale_boards
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
+from daibiao.web.desk.form_input import (
+    describe_errors,
+    status_of,
+)
 from daibiao.web.site import origin_of, public_url, site_url
 
 REACH_NAMES = {
@@ -38,6 +41,16 @@ PAPERS = {
 }
 PUBLIC_ADDRESS = re.compile(r"https://[a-z0-9-]+(\.[a-z0-9-]+)+(:[0-9]{1,5})?")
 NOT_YOURS = "访问范围由系统管理员设定。"
+
+
+class ReplacedPaperForm(forms.Form):
+    """`replaced` is the kind of printed paper that now shows the new address."""
+
+    replaced = forms.ChoiceField(
+        choices=[(key, name) for key, (name, _) in PAPERS.items()],
+        required=False,
+        widget=forms.HiddenInput,
+    )
 
 
 class NetworkForm(forms.Form):
@@ -111,8 +124,12 @@ def edit_network(request: HttpRequest) -> HttpResponse:
     may_change, is_post = may_manage_backups(desk), request.method == "POST"
     if is_post and not may_change:
         raise PermissionDenied(NOT_YOURS)
-    if "replaced" in request.POST:
-        address_change.mark_replaced(request.POST["replaced"], desk.author)
+    paper = ReplacedPaperForm(request.POST)
+    if not paper.is_valid():
+        messages.error(request, describe_errors(paper))
+        return redirect("settings-network")
+    if replaced := paper.cleaned_data["replaced"]:
+        address_change.mark_replaced(replaced, desk.author)
         return redirect("settings-network")
     is_managed = bool(settings.ADDRESS) or settings.CONFIGURATION.https
     form = NetworkForm(request.POST if is_post else None) if may_change and not is_managed else None
@@ -124,8 +141,7 @@ def edit_network(request: HttpRequest) -> HttpResponse:
             messages.success(request, "访问范围已保存。")
             return redirect("settings-network")
     context = {"desk": desk, "form": form, "is_keeper": may_change, **_status(request, desk)}
-    status = HTTPStatus.UNPROCESSABLE_ENTITY if form is not None and form.errors else HTTPStatus.OK
-    return render(request, "desk/settings/network.html", context, status=status)
+    return render(request, "desk/settings/network.html", context, status=status_of(form))
 
 
 def _locks_out(request: HttpRequest, setting: NetworkSetting) -> bool:

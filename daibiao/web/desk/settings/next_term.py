@@ -18,6 +18,10 @@ from daibiao.people.models import Group, GroupRole, Mandate, Term
 from daibiao.people.term_change import NextTerm, change_term, last_term, mandates_before
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.form_input import (
+    PresenceField,
+    status_of,
+)
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.settings.list_views import must_write
 from daibiao.web.saved_input import pop_saved_input
@@ -34,7 +38,9 @@ class NextTermForm(forms.Form):
         timing=Timing.EITHER,
         help_text="上一届到这一天为止（地方组织法第三十八条）",
     )
-    again = forms.TypedMultipleChoiceField(coerce=int, required=False)
+    again = forms.TypedMultipleChoiceField(label="连任的代表", coerce=int, required=False)
+    sure = PresenceField()
+    back = PresenceField()
 
     def __init__(self, *args: Any, roll: list[Mandate], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -50,14 +56,18 @@ def start_next_term(request: HttpRequest) -> HttpResponse:
         return _render_remaining_tasks(request, desk, int(request.GET["done"]))
     roll = mandates_before(desk.town, level, timezone.localdate())
     old = last_term(desk.town, level)
-    posted = request.POST if request.method == "POST" else pop_saved_input(request)
-    form = NextTermForm(posted, roll=roll, initial={"number": old.number + 1 if old else None})
+    form = NextTermForm(
+        request.POST if request.method == "POST" else pop_saved_input(request),
+        roll=roll,
+        initial={"number": old.number + 1 if old else None},
+    )
     if request.method == "POST":
         must_write(desk)
-        if form.is_valid() and "sure" in request.POST and (term := _change(desk, level, form)):
+        if form.is_valid() and form.cleaned_data["sure"] and (term := _change(desk, level, form)):
             return redirect(f"{reverse('settings-next-term')}?done={term.pk}")
-    is_review = request.method == "POST" and form.is_valid() and "back" not in request.POST
-    again = set(form.cleaned_data["again"]) if form.is_bound and form.is_valid() else set()
+    is_review = request.method == "POST" and form.is_valid() and not form.cleaned_data["back"]
+    ticked = form["again"].value() or ()  # also when another field is wrong
+    again = {mandate.pk for mandate in roll if str(mandate.pk) in ticked}
     context = {
         "desk": desk,
         "levels": [(choice.value, choice.label, choice is level) for choice in Level],
@@ -71,7 +81,7 @@ def start_next_term(request: HttpRequest) -> HttpResponse:
         "steps": STEPS,
         "at": 2 if is_review else 1,
     }
-    return render(request, "desk/settings/next_term.html", context)
+    return render(request, "desk/settings/next_term.html", context, status=status_of(form))
 
 
 def by_village(roll: list[Mandate], again: set[int]) -> list[dict[str, Any]]:

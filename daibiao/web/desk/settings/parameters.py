@@ -25,6 +25,10 @@ from daibiao.places.queries import parameters, values_of_place
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.form_input import (
+    cleaned_or_refused,
+    status_of,
+)
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.settings.history import ChangedMeanwhile, load_history
 from daibiao.web.parameter_field import value_field
@@ -53,6 +57,29 @@ class ParameterForm(forms.Form):
         if isinstance(field, forms.ChoiceField):
             field.choices = chosen
         field.initial = chosen[0][0] if chosen else TOWN
+
+
+class HeldValuesForm(forms.Form):
+    """`seen` stands for the values that the page showed; `withdraw` is one of them."""
+
+    seen = forms.CharField(required=False, widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, held: list[LocalValue]) -> None:
+        super().__init__(*args)
+        self.held = held
+        rows = {str(row.pk): row for row in held}
+        self.fields["withdraw"] = forms.TypedChoiceField(
+            choices=[(key, key) for key in rows],
+            coerce=rows.__getitem__,
+            empty_value=None,
+            required=False,
+            widget=forms.HiddenInput,
+        )
+
+    def clean(self) -> None:
+        if self.cleaned_data.get("seen") != _version_token(self.held):
+            self.errors.pop("withdraw", None)  # the value may be gone for the same reason
+            raise forms.ValidationError(str(ChangedMeanwhile.__doc__))
 
 
 @require_safe
@@ -87,7 +114,8 @@ def show_parameter(request: HttpRequest, parameter: str) -> HttpResponse:
             raise PermissionDenied(NotAllowed.__doc__)
         if _write(request, desk, declared, form, by):
             return redirect("settings-parameter", declared.code)
-    return render(request, "desk/settings/parameter.html", _context(desk, declared, form, counties))
+    context = _context(desk, declared, form, counties)
+    return render(request, "desk/settings/parameter.html", context, status=status_of(form))
 
 
 def _context(desk: Desk, declared: Parameter, form: forms.Form, counties: bool) -> dict[str, Any]:  # noqa: FBT001
@@ -121,14 +149,12 @@ def _write(
 ) -> bool:
     local_values = list(values_of_place(desk.town).filter(code=declared.code))
     try:
-        if request.POST.get("seen", "") != _version_token(local_values):
-            form.is_valid()
-            raise ChangedMeanwhile(ChangedMeanwhile.__doc__)
-        withdrawn = [row for row in local_values if request.POST.get("withdraw") == str(row.pk)]
-        if withdrawn:
-            withdraw_parameter(row=withdrawn[0], by=by)
+        if withdrawn := cleaned_or_refused(HeldValuesForm(request.POST, held=local_values))[
+            "withdraw"
+        ]:
+            withdraw_parameter(row=withdrawn, by=by)
             messages.success(
-                request, f"{declared.name}：{declared.in_words(withdrawn[0].value)}已撤回。"
+                request, f"{declared.name}：{declared.in_words(withdrawn.value)}已撤回。"
             )
             return True
         return _set(request, desk, declared, form, by)

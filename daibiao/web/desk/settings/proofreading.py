@@ -17,7 +17,10 @@ from daibiao.proofreading.typos.bigrams import reduced_notice
 from daibiao.reports.house_style import save_settings, settings_of
 from daibiao.reports.models import ProofreadingSettings
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.settings.form_saving import save_if_unchanged
+from daibiao.web.desk.form_input import (
+    status_of,
+)
+from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.list_views import must_write
 
@@ -27,6 +30,13 @@ _WORD = re.compile(r"[^\s，,、；;→]+")
 
 
 class WordsForm(forms.ModelForm[ProofreadingSettings]):
+    disabled = forms.MultipleChoiceField(
+        label="停用的规则",
+        choices=[(rule.code, rule.name) for rule in OPTIONAL_RULES],
+        required=False,
+        error_messages={"invalid_choice": "“%(value)s”不是可以停用的规则，请重新勾选。"},
+    )
+
     class Meta:
         model = ProofreadingSettings
         fields = ("accepted_words", "corrections")
@@ -35,6 +45,11 @@ class WordsForm(forms.ModelForm[ProofreadingSettings]):
             "accepted_words": "本地的人名、地名和专用说法，每行一个。校对时不再提示。",
             "corrections": "每行一组，先写不用的词，空一格再写规范的词。例如：联络站 代表联络站",
         }
+
+    def clean_disabled(self) -> list[str]:
+        codes = [rule.code for rule in OPTIONAL_RULES if rule.code in self.cleaned_data["disabled"]]
+        self.instance.disabled_rules = " ".join(codes)
+        return codes
 
     def clean_accepted_words(self) -> str:
         return "\n".join(dict.fromkeys(_WORD.findall(self.cleaned_data["accepted_words"])))
@@ -57,18 +72,16 @@ def edit_proofreading(request: HttpRequest) -> HttpResponse:
     form = WordsForm(request.POST if request.method == "POST" else None, instance=row)
     if form.is_bound:
         must_write(desk)
-        chosen = request.POST.getlist("disabled")
-        row.disabled_rules = " ".join(rule.code for rule in OPTIONAL_RULES if rule.code in chosen)
-        seen = request.POST.get("seen", "")
+        seen = posted_version(request)
         if save_if_unchanged(form, seen, lambda: save_settings(row=row, by=desk.author)):
             messages.success(request, "校对设置已保存。")
             return redirect("settings-proofreading")
-    disabled = row.disabled_rules.split()
+    disabled = form["disabled"].value() if form.is_bound else row.disabled_rules.split()
     groups = [
         (
             name,
             [rule for rule in OPTIONAL_RULES if rule.code[0] == letter],
-            sum(code[0] == letter for code in disabled),
+            sum(code[:1] == letter for code in disabled),
         )
         for letter, name in GROUPS.items()
     ]
@@ -81,4 +94,4 @@ def edit_proofreading(request: HttpRequest) -> HttpResponse:
         "disabled": disabled,
         "typo_notice": reduced_notice(),
     }
-    return render(request, "desk/settings/proofreading.html", context)
+    return render(request, "desk/settings/proofreading.html", context, status=status_of(form))

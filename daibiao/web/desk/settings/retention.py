@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import re
 from typing import Any
 
+from django import forms
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import HttpRequest, HttpResponse
@@ -14,12 +14,35 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.refusal import Refused
 from daibiao.ops.error_messages import describe_error
-from daibiao.ops.retention import Category, erase, expired_rows, retention_periods
+from daibiao.ops.retention import CATEGORIES, Category, erase, expired_rows, retention_periods
 from daibiao.people.models import Role
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.form_input import (
+    ListField,
+    describe_errors,
+    status_of,
+)
 
 MAX_SHOWN = 100
+MAX_KEY = 10**15
 ONLY_THE_CLERK = "到期的个人信息由本乡镇人大干事处理。"
+
+
+class ErasureForm(forms.Form):
+    category = forms.ChoiceField(
+        choices=[(category.code, category.name) for category in CATEGORIES if category.erase],
+        widget=forms.HiddenInput,
+    )
+    row = ListField(
+        forms.IntegerField(min_value=1, max_value=MAX_KEY),
+        label="记录",
+        error_messages={"required": "请勾选要删除的记录。"},
+    )
+    reason = forms.CharField(
+        label="谁、哪天决定删除",
+        max_length=100,
+        error_messages={"required": "请写明是谁、哪天决定的。"},
+    )
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -27,20 +50,31 @@ def review_expired_data(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     if desk.identity.role != Role.CLERK:
         raise PermissionDenied(ONLY_THE_CLERK)
-    if request.method == "POST":
-        data = request.POST
-        keys = [int(key) for key in data.getlist("row") if re.fullmatch(r"[0-9]{1,15}", key)]
+    form = ErasureForm(request.POST if request.method == "POST" else None)
+    if form.is_valid():
+        code, keys, reason = (form.cleaned_data[name] for name in ("category", "row", "reason"))
         try:
-            count = erase(
-                desk.town, data.get("category", ""), keys, data.get("reason", ""), desk.author
-            )
+            count = erase(desk.town, code, keys, reason, desk.author)
         except (Refused, ValidationError) as error:
-            messages.error(request, describe_error(error))
+            form.add_error(None, describe_error(error))
         else:
             messages.success(request, f"已删除{count}条记录里的个人信息。")
-        return redirect("settings-retention")
-    sections = [_section(desk, *period) for period in retention_periods(desk.town).items()]
-    return render(request, "desk/settings/retention.html", {"desk": desk, "sections": sections})
+            return redirect("settings-retention")
+    sections = [
+        _section(desk, category, years)
+        | {
+            "is_all_ticked": not form.is_bound and request.GET.get("all") == category.code,
+            "ticked": form["row"].value() if form["category"].value() == category.code else (),
+        }
+        for category, years in retention_periods(desk.town).items()
+    ]
+    context = {
+        "desk": desk,
+        "sections": sections,
+        "form": form,
+        "trouble": f"没有删除。{describe_errors(form)}" if form.errors else "",
+    }
+    return render(request, "desk/settings/retention.html", context, status=status_of(form))
 
 
 def _section(desk: Desk, category: Category, years: int | None) -> dict[str, object]:

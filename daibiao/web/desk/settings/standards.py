@@ -19,7 +19,10 @@ from daibiao.homes.standard_templates import BY_NAME, TEMPLATES, proposed_items
 from daibiao.people.queries import author_of
 from daibiao.registers.author import Author
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.settings.form_saving import save_if_unchanged
+from daibiao.web.desk.form_input import (
+    status_of,
+)
+from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.forms import RowForm
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.list_views import must_write
@@ -38,6 +41,22 @@ class StandardForm(RowForm):
 
     def clean_items(self) -> dict[str, Evidence]:
         return read_items(self.cleaned_data["items"])
+
+
+class ReturnForm(forms.Form):
+    """`next` is the page of this site on which the button was pressed."""
+
+    next = forms.CharField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, host: str) -> None:
+        super().__init__(*args)
+        self.host = host
+
+    def clean_next(self) -> str:
+        url: str = self.cleaned_data["next"]
+        if not url_has_allowed_host_and_scheme(url, {self.host}):
+            raise forms.ValidationError("不是本系统的页面。")
+        return url
 
 
 @require_safe
@@ -66,7 +85,7 @@ def show_standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     )
     if request.method == "POST":
         by = author_of(request.user)
-        if save_if_unchanged(form, request.POST.get("seen", ""), lambda: _save(form, by)):
+        if save_if_unchanged(form, posted_version(request), lambda: _save(form, by)):
             messages.success(request, f"建设标准“{form.instance.name}”已保存。")
             return redirect("settings-standards")
     context = {
@@ -76,7 +95,7 @@ def show_standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         "seen": version_of(stored),
         "past": load_history(stored),
     }
-    return render(request, "desk/settings/standard.html", context)
+    return render(request, "desk/settings/standard.html", context, status=status_of(form))
 
 
 @require_POST
@@ -87,9 +106,8 @@ def adopt_proposed_standard(request: HttpRequest) -> HttpResponse:
     if items := proposed_items(desk.town):
         demand_equipment(township=desk.town, items=items, by=author_of(request.user))
         messages.success(request, f"代表之家的配备标准：{'、'.join(items)}。以后在“设置”里改。")
-    next_url = request.POST.get("next", "")
-    is_safe = url_has_allowed_host_and_scheme(next_url, {request.get_host()})
-    return redirect(next_url if is_safe else "settings-standards")
+    back = ReturnForm(request.POST, host=request.get_host())
+    return redirect(back.cleaned_data["next"] if back.is_valid() else "settings-standards")
 
 
 def _initial(stored: HomeStandard, desk: Desk, template: str) -> dict[str, Any]:

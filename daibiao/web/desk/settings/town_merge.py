@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from django import forms
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
@@ -16,9 +17,27 @@ from daibiao.ops.town_merge.plan import MergePlan, describe_plan
 from daibiao.people.models import Role
 from daibiao.places.models import County
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.form_input import (
+    status_of,
+)
 
 NOT_YOURS = "只有系统管理员可以并入乡镇。"
 CHANGED = "这份备份已经不在这里，或者换过了，请重新选一次。"
+
+
+class MergeForm(forms.Form):
+    """A backup to preview, or with `seen` the confirmation of that preview.
+
+    `county` may name a county that the merge creates; empty, it is the one in the backup.
+    """
+
+    file = forms.FileField(label="乡镇的备份文件", required=False)
+    county = forms.CharField(label="并到哪个县", max_length=40, required=False)
+    seen = forms.CharField(required=False, strip=False, widget=forms.HiddenInput)
+
+    def clean(self) -> None:
+        if not self.errors and not (self.cleaned_data["file"] or self.cleaned_data["seen"]):
+            self.add_error("file", "请选乡镇的备份文件。")
 
 
 @require_http_methods(["GET", "POST"])
@@ -26,25 +45,25 @@ def merge_town(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     if desk.identity.role != Role.SYSTEM:
         raise PermissionDenied(NOT_YOURS)
-    context = {"desk": desk, "counties": County.objects.order_by("pk")}
+    form, preview = MergeForm(), {}
     if request.method == "POST":
-        try:
-            if "seen" in request.POST:
-                return _merge_previewed(request, desk)
-            context |= _preview_upload(request)
-        except Refused as error:
-            messages.error(request, f"没有并入，现在的台账没有变。{error}")
-            return redirect("settings-join")
+        form = MergeForm(request.POST, request.FILES)
     else:  # an abandoned merge must not leave another office's data here
         (manual.folder() / manual.MERGE_NAME).unlink(missing_ok=True)
-    return render(request, "desk/settings/merge_town.html", context)
+    if form.is_valid():
+        try:
+            if form.cleaned_data["seen"]:
+                return _merge_previewed(request, desk, form)
+            preview = _preview_upload(form)
+        except Refused as error:
+            form.add_error("file", f"没有并入，现在的台账没有变。{error}")
+    context = {"desk": desk, "counties": County.objects.order_by("pk"), "form": form, **preview}
+    return render(request, "desk/settings/merge_town.html", context, status=status_of(form))
 
 
-def _preview_upload(request: HttpRequest) -> dict[str, object]:
+def _preview_upload(form: MergeForm) -> dict[str, object]:
     """Store and preview the backup; it stays until merged or replaced. Raises Refused."""
-    file, county = request.FILES.get("file"), request.POST.get("county", "")
-    if file is None:
-        raise Refused("请选乡镇的备份文件。")
+    file, county = form.cleaned_data["file"], form.cleaned_data["county"]
     path = manual.save_upload(file.chunks(), manual.MERGE_NAME)
     try:
         summary = preview_merge(path, county)
@@ -54,10 +73,10 @@ def _preview_upload(request: HttpRequest) -> dict[str, object]:
     return {"meeting": summary, "lines": describe_plan(summary), "seen": _fingerprint(summary)}
 
 
-def _merge_previewed(request: HttpRequest, desk: Desk) -> HttpResponse:
+def _merge_previewed(request: HttpRequest, desk: Desk, form: MergeForm) -> HttpResponse:
     """Merge the file, provided that it is the one previewed. Raises Refused."""
-    path, county = manual.folder() / manual.MERGE_NAME, request.POST.get("county", "")
-    if not path.is_file() or _fingerprint(preview_merge(path, county)) != request.POST["seen"]:
+    path, county = manual.folder() / manual.MERGE_NAME, form.cleaned_data["county"]
+    if not path.is_file() or _fingerprint(preview_merge(path, county)) != form.cleaned_data["seen"]:
         raise Refused(CHANGED)
     backup = manual.create_manual_backup()
     summary = merge_backup(path, county, desk.author)
