@@ -74,7 +74,7 @@ def test_table_can_be_renamed(clerk: Client) -> None:
     at = f"/report/tables/{CountyTable.objects.get(name='县统计表').pk}/name/"
     page = clerk.post(at, {"name": " 2025年 县统计表 "}, follow=True).content.decode()
     assert "现在叫“2025年 县统计表”" in page
-    for name, why in (("市统计表", "已有同名的表"), ("", "必填")):
+    for name, why in (("市统计表", "已有同名的表"), ("", "没有改名")):
         assert why in clerk.post(at, {"name": name}, follow=True).content.decode()
     assert CountyTable.objects.filter(name="2025年 县统计表").count() == 1
 

@@ -62,7 +62,11 @@ class UploadForm(forms.Form):
 
 
 class RenameForm(forms.Form):
-    name = forms.CharField(label="名称", max_length=MAX_NAME_LENGTH)
+    name = forms.CharField(
+        label="名称",
+        max_length=MAX_NAME_LENGTH,
+        error_messages={"required": "没有改名：请填写名称。"},
+    )
 
 
 class CellForm(forms.Form):
