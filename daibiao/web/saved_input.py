@@ -114,11 +114,6 @@ def pop_saved_input(request: HttpRequest, action: str | None = None) -> QueryDic
     return QueryDict(waiting.data)
 
 
-def posted_or_saved(request: HttpRequest) -> QueryDict | None:
-    """Return the data to bind a form to: posted, preserved, or None."""
-    return request.POST if request.method == "POST" else pop_saved_input(request)
-
-
 def set_owner_cookie(request: HttpRequest, response: HttpResponse, user: int) -> None:
     """Set the cookie that attributes this browser's forms to the user."""
     before, shared = _read_owner_cookie(request)

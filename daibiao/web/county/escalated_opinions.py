@@ -19,7 +19,7 @@ from daibiao.registers.status import Party
 from daibiao.rollup.escalated_opinions import Reply, answer, escalated_to, with_status
 from daibiao.web.county.access import get_county_context
 from daibiao.web.date_fields import DayField
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.paging import requested_page
 
 PAGE_SIZE = 30

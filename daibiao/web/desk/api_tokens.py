@@ -18,7 +18,7 @@ from daibiao.api.models import Scope, Token
 from daibiao.people.queries import author_of
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 DEFAULT_DAYS = 365
 

@@ -16,7 +16,7 @@ from daibiao.matters.selectors import promises_of
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.access import must_write
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 
 class DoneForm(forms.Form):

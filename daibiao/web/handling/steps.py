@@ -8,7 +8,7 @@ from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.http import HttpRequest
 
 from daibiao.registers.author import Author
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.handling import suggestion_forms, unit_forms
 from daibiao.web.handling.opinion_forms import OpinionForm
 from daibiao.web.handling.suggestion_forms import StepContext, StepForm

@@ -25,7 +25,7 @@ from daibiao.registers.rules import ConfirmationNeeded, Question
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.web.date_fields import DayField
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.negotiation import wants_json
 from daibiao.web.phone.access import get_deputy_context
 from daibiao.web.phone.entry_forms import ActivityForm, EntryForm, OpinionEntryForm, VisitForm

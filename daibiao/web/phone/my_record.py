@@ -25,7 +25,7 @@ from daibiao.matters.models import Opinion
 from daibiao.matters.selectors import opinions_of_deputy
 from daibiao.people.logins import open_logins
 from daibiao.registers.due import shorten
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.phone.opinions import build_heard_opinion
 

@@ -32,7 +32,7 @@ from daibiao.matters.steps.suggestions import (
 )
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.handling.steps import try_step
 from daibiao.web.handling.suggestion_forms import RateForm, StepContext, StepForm, SubmitForm
 from daibiao.web.phone.access import DeputyContext, get_deputy_context

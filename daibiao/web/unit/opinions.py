@@ -40,7 +40,7 @@ from daibiao.registers.status import Party
 from daibiao.slips.holder_actions import parse_additions
 from daibiao.web.date_fields import DayField
 from daibiao.web.downloads import attachment_response
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.unit.access import UnitContext, get_unit_context
 from daibiao.web.unit.photos import MAX_PHOTOS, add_photos
 

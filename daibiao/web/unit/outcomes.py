@@ -29,7 +29,7 @@ from daibiao.supervision.actions import close
 from daibiao.supervision.models import FollowUp, LivelihoodProject
 from daibiao.supervision.status import FOLLOW_UP, PROJECT
 from daibiao.web.date_fields import DayField
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.unit.access import UnitContext, get_unit_context
 
 Item = FollowUp | Commitment | LivelihoodProject

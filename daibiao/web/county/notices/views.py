@@ -30,7 +30,7 @@ from daibiao.rollup.table_requests import (
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField
 from daibiao.web.downloads import download_response
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.paging import requested_page
 
 NOTICES_A_PAGE = 30

@@ -29,7 +29,7 @@ from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.list_views import must_write
 from daibiao.web.downloads import download_response
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.paging import requested_page
 
 MAX_ANSWER_FILE_BYTES = 10_000_000

@@ -26,7 +26,7 @@ from daibiao.rollup.models import Enclosure
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.meeting.access import parse_key
 from daibiao.web.desk.rows.access import must_write
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 MAX_ANNOUNCEMENTS = 20
 

@@ -45,7 +45,7 @@ from daibiao.web.desk.dossier.access import DossierAccess, get_dossier_access, y
 from daibiao.web.desk.dossier.scores import is_scored
 from daibiao.web.desk.homes.pdf_responses import labels_response
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 MAX_RECENT = 6
 NUMBERS = "一二三四五六七八"

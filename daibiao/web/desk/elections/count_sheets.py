@@ -32,7 +32,7 @@ from daibiao.web.desk.elections.access import (
 from daibiao.web.desk.elections.rounds import get_poll
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.downloads import attachment_response
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 MAX_CAPTION_LENGTH = 100
 

@@ -42,7 +42,7 @@ from daibiao.web.desk.elections.access import (
 from daibiao.web.desk.elections.forms import YesNo, build_form, layout_fields
 from daibiao.web.desk.settings.form_saving import add_form_errors, save_if_unchanged
 from daibiao.web.desk.settings.history import version_of
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.site import site_url
 
 FIELD_WIDTHS = {

@@ -19,7 +19,7 @@ from daibiao.elections.actions import save_election_row
 from daibiao.elections.district_copy import copy_current_districts
 from daibiao.elections.models import Contest
 from daibiao.web.desk.elections.access import get_writable_election
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 NUMBER_FIELDS = ("population", "seats", "listed", "came_of_age", "voters")
 MAX_NUMBER = 10_000_000

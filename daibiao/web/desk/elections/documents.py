@@ -55,7 +55,7 @@ from daibiao.web.desk.elections.access import (
 from daibiao.web.desk.elections.guide import build_guide
 from daibiao.web.desk.elections.steps import notice_changes
 from daibiao.web.desk.settings.form_saving import add_form_errors
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 CONTENT_TYPES = {WORD: MEDIA[FileKind.WORD], PDF: "application/pdf", EXCEL: MEDIA[FileKind.SHEET]}
 

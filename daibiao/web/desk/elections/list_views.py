@@ -32,7 +32,7 @@ from daibiao.web.desk.elections.forms import build_form, layout_fields, limit_ch
 from daibiao.web.desk.elections.list_definitions import BY_SLUG, ElectionList
 from daibiao.web.desk.settings.form_saving import save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 YES = "是"
 NO = "否"

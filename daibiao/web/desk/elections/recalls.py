@@ -29,7 +29,7 @@ from daibiao.web.desk.elections.forms import build_form, layout_fields
 from daibiao.web.desk.settings.form_saving import save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 FIELD_WIDTHS = {
     "mandate": "c6",

@@ -41,7 +41,7 @@ from daibiao.web.desk.elections.voters import iter_known_residents
 from daibiao.web.desk.settings.form_saving import add_form_errors, save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 INITIAL_FIELDS = {
     "day": "c4",

@@ -41,7 +41,7 @@ from daibiao.web.desk.elections.access import ElectionAccess, get_writable_elect
 from daibiao.web.desk.elections.forms import build_form, layout_fields, limit_choices
 from daibiao.web.desk.settings.form_saving import save_if_unchanged
 from daibiao.web.desk.settings.history import version_of
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.paging import requested_page
 
 PAGE_SIZE = 50

@@ -24,7 +24,7 @@ from daibiao.web.desk.access import Desk
 from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 
 @dataclass(frozen=True)

@@ -50,7 +50,7 @@ from daibiao.web.desk.meeting.forms import (
     undecided_projects,
 )
 from daibiao.web.desk.settings.form_saving import add_form_errors
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

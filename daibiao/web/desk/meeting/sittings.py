@@ -25,7 +25,7 @@ from daibiao.web.desk.meeting.access import (
 )
 from daibiao.web.desk.meeting.forms import SessionSittingForm
 from daibiao.web.desk.roll_call.access import lookups_for_event
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -41,7 +41,7 @@ from daibiao.web.desk.meeting.access import (
 )
 from daibiao.web.desk.meeting.vote_input import named_voters, parse_vote
 from daibiao.web.desk.roll_call.access import lookups_for_event
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 PAPER_COUNTS = {"returned": "收回纸质票", "void": "其中废票"}
 

@@ -27,11 +27,6 @@ from daibiao.reports.queries import draft_of_report
 from daibiao.reports.revisions.draft_merge import Clash, MergedDraft, merge_drafts
 from daibiao.reports.storage import Conflict
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.form_input import (
-    cleaned_or_refused,
-    describe_errors,
-    status_of,
-)
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.editor_payload import build_editor_payload, wants_json
 from daibiao.web.desk.report.text_forms import (
@@ -39,6 +34,11 @@ from daibiao.web.desk.report.text_forms import (
     ComparedVersionForm,
     EditLockForm,
     TextForm,
+)
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+    describe_errors,
+    status_of,
 )
 from daibiao.web.saved_input import pop_saved_input
 

@@ -28,12 +28,12 @@ from daibiao.reports.material import note_of, save_note
 from daibiao.reports.uploads.bulletins import EVENT_TYPES, propose_event
 from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.form_input import (
+from daibiao.web.desk.rows.access import lookups_for, must_write
+from daibiao.web.form_input import (
     ListField,
     describe_errors,
     status_of,
 )
-from daibiao.web.desk.rows.access import lookups_for, must_write
 
 MAX_FILES = 30
 MAX_CHARACTERS = 10_000

@@ -39,12 +39,12 @@ from daibiao.reports.periods import Span
 from daibiao.reports.queries import spans
 from daibiao.reports.values import format_number
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.form_input import (
+from daibiao.web.desk.report.access import get_span
+from daibiao.web.desk.report.views import figure_choices
+from daibiao.web.form_input import (
     describe_errors,
     status_of,
 )
-from daibiao.web.desk.report.access import get_span
-from daibiao.web.desk.report.views import figure_choices
 
 ONLY_READS = "您的账号只能看，填表由人大干事做。"
 MAX_NAME_LENGTH = 100

@@ -11,7 +11,7 @@ from daibiao.figures.codes import filtered_code
 from daibiao.reports.actions import VersionedSpan
 from daibiao.reports.paragraph_edits import ACTIONS, Decision
 from daibiao.reports.revisions.comparison import Change
-from daibiao.web.desk.form_input import ListField, PresenceField
+from daibiao.web.form_input import ListField, PresenceField
 
 FILTER_PREFIX = "only."
 MAX_FILL_LENGTH = 60

@@ -42,11 +42,6 @@ from daibiao.reports.signing.publishing import publish, unpublish
 from daibiao.reports.signing.sign_off import MAX_NOTE_CHARS, AlreadySigned, SignOff, sign_off
 from daibiao.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.form_input import (
-    ListField,
-    describe_errors,
-    status_of,
-)
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.citations import citation_context
 from daibiao.web.desk.report.draft_html import RenderedDraft, render_draft
@@ -55,6 +50,11 @@ from daibiao.web.desk.report.edit_forms import (
 )
 from daibiao.web.desk.report.exports import NAMES, TYPES, file_response
 from daibiao.web.desk.report.paragraphs import render_part
+from daibiao.web.form_input import (
+    ListField,
+    describe_errors,
+    status_of,
+)
 
 MAX_ROWS_SHOWN = 200
 

@@ -24,18 +24,18 @@ from daibiao.reports.picture_edits import Photo, add_photo
 from daibiao.reports.pictures import picture_files
 from daibiao.reports.queries import draft_of_report, dress_of, wanted_of
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.form_input import (
-    PresenceField,
-    cleaned_or_refused,
-    describe_errors,
-    status_of,
-)
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.edit_forms import (
     VersionForm,
 )
 from daibiao.web.downloads import attachment_response
-from daibiao.web.saved_input import pop_saved_input
+from daibiao.web.form_input import (
+    PresenceField,
+    cleaned_or_refused,
+    describe_errors,
+    posted_data,
+    status_of,
+)
 
 MAX_CAPTION_LENGTH = 60
 ONLY_READS = "您的账号只能看，不能改这份报告。"
@@ -72,7 +72,7 @@ class LetterheadForm(forms.Form):
 @require_http_methods(["GET", "POST"])
 def edit_letterhead(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_desk_and_report(request, report)
-    form = LetterheadForm(request.POST or pop_saved_input(request), initial=_initial(row))
+    form = LetterheadForm(posted_data(request), initial=_initial(row))
     if request.method == "POST":
         _must_write(desk, row)
         if form.is_valid():

@@ -23,10 +23,6 @@ from daibiao.reports import actions
 from daibiao.reports.drafts.draft import MARKS
 from daibiao.reports.models import Report
 from daibiao.reports.renewing.last_years import KIND
-from daibiao.web.desk.form_input import (
-    describe_errors,
-    status_of,
-)
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.edit_forms import (
     AnchorForm,
@@ -39,6 +35,10 @@ from daibiao.web.desk.report.edit_forms import (
     VersionForm,
 )
 from daibiao.web.desk.report.editor_payload import build_editor_payload, wants_json
+from daibiao.web.form_input import (
+    describe_errors,
+    status_of,
+)
 
 DISMISSED_MESSAGES = {
     "kept": "“{}”已保留，去掉了标记。",

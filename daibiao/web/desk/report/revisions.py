@@ -25,9 +25,6 @@ from daibiao.reports.revisions import model_rewrite
 from daibiao.reports.revisions.chip_restore import relink
 from daibiao.reports.revisions.comparison import Change, Comparison, lines_of
 from daibiao.reports.storage import Conflict, log_report_event
-from daibiao.web.desk.form_input import (
-    cleaned_or_refused,
-)
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.edit_forms import (
     MAX_PASTED_CHARACTERS,
@@ -39,6 +36,9 @@ from daibiao.web.desk.report.edit_forms import (
 )
 from daibiao.web.desk.report.paragraphs import render_part
 from daibiao.web.desk.report.quick_edits import run_quick_edit
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+)
 
 Context = dict[str, Any]
 

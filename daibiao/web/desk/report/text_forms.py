@@ -9,8 +9,8 @@ from django import forms
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.serialization import from_lines, from_page
 from daibiao.reports.revisions.draft_merge import Keep
-from daibiao.web.desk.form_input import PresenceField
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
+from daibiao.web.form_input import PresenceField
 
 KEEP_LABELS = {Keep.OURS: "用我写的", Keep.THEIRS: "用对方的", Keep.BOTH: "两段都保留"}
 

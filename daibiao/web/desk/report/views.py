@@ -55,8 +55,8 @@ from daibiao.web.desk.report.forms import NewReportForm
 from daibiao.web.desk.report.paragraphs import decisions_context
 from daibiao.web.desk.report.sidebar import build_sidebar, figure_options
 from daibiao.web.figure_subjects import SUBJECTS, subject_of
+from daibiao.web.form_input import posted_data
 from daibiao.web.past_report_messages import add_past_report_messages
-from daibiao.web.saved_input import pop_saved_input
 
 MAX_QUOTE_LENGTH = 60
 CSS_BY_GROUND = {
@@ -150,7 +150,7 @@ def create_report(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     templates = list(templates_of(desk.town)[:MAX_LISTED])
     form = NewReportForm(
-        request.POST if request.method == "POST" else pop_saved_input(request),
+        posted_data(request),
         request.FILES or None,
         desk=desk,
         templates=templates,

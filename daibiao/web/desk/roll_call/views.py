@@ -174,7 +174,7 @@ def paste_sign_up_list(request: HttpRequest) -> HttpResponse:
     """Hold the list for a new event; an existing event's button posts to its roll directly."""
     desk = get_desk(request)
     must_write(desk)
-    text = (request.POST or pop_saved_input(request) or request.GET).get("chain", "").strip()
+    text = (request.POST or request.GET).get("chain", "").strip()
     slug = request.POST.get("new", "")
     if text and slug in NEW_EVENT_REGISTERS:
         request.session[CHAIN] = text

@@ -17,7 +17,7 @@ from daibiao.people.models import GroupRole
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.access import get_row, must_write
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 
 REGISTER_SLUG = "groups"
 

@@ -22,7 +22,7 @@ from daibiao.registers.actions import delete, save
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.access import get_row, must_write
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.handling.letters import build_letter
 
 # Contact records (沟通和督办记录): add, correct or remove one.

@@ -38,7 +38,7 @@ from daibiao.web.desk.rows.forms import USE, masked_texts, with_errors, with_pro
 from daibiao.web.desk.rows.forms import parse_form as form_of
 from daibiao.web.desk.rows.opinion_details import feedback_contact
 from daibiao.web.desk.rows.widgets import FormFeedback, build_datalists, widgets_for
-from daibiao.web.form_data import posted_data
+from daibiao.web.form_input import posted_data
 from daibiao.web.handling.opinion_forms import FORMS as OF_OPINIONS
 from daibiao.web.handling.opinion_forms import OpinionForm, OpinionStepContext
 from daibiao.web.handling.steps import build_step_form, try_step

@@ -22,11 +22,11 @@ from daibiao.ops.id_key import try_code
 from daibiao.registers.author import Author
 from daibiao.registers.id_keys import get_key_ring
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
-from daibiao.web.desk.form_input import (
+from daibiao.web.desk.settings.forms import ConfirmationForm
+from daibiao.web.form_input import (
     PresenceField,
     status_of,
 )
-from daibiao.web.desk.settings.forms import ConfirmationForm
 
 NOT_YOURS = "备份里有几个乡镇的台账和全部账号，只有系统管理员可以保存和恢复。"
 CONFIRMATION_WORD = "恢复"

@@ -31,15 +31,15 @@ from daibiao.places.models import Holiday
 from daibiao.places.queries import calendar
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.form_input import (
-    PresenceField,
-    cleaned_or_refused,
-    status_of,
-)
 from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.forms import RowForm
 from daibiao.web.desk.settings.history import load_history, version_of
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_input import (
+    PresenceField,
+    cleaned_or_refused,
+    posted_data,
+    status_of,
+)
 
 FIRST_YEAR = 2004
 LAST_YEAR = 2100
@@ -137,7 +137,7 @@ def edit_day(request: HttpRequest, day: str) -> HttpResponse:
     chosen_day = _parse_day_or_404(day)
     stored = Holiday.objects.filter(day=chosen_day).first()
     blank = Holiday(day=chosen_day, is_off=chosen_day.weekday() < months.SATURDAY)
-    form = HolidayForm(posted_or_saved(request), instance=stored or blank)
+    form = HolidayForm(posted_data(request), instance=stored or blank)
     if request.method == "POST":
         by = author_of(request.user)
         try:
@@ -189,7 +189,7 @@ def import_holiday_notice(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     by = author_of(request.user)
     initial = {"year": timezone.localdate().year + 1}
-    form = NoticeForm(posted_or_saved(request), initial=initial)
+    form = NoticeForm(posted_data(request), initial=initial)
     parsed: Notice | None = None
     if request.method == "POST":
         if not may_add_holiday_year(by):

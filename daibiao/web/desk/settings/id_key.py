@@ -23,12 +23,12 @@ from daibiao.ops.id_key import add_recovery_code, key_state, reset_key
 from daibiao.ops.recovery_sheet import recovery_sheet
 from daibiao.places.models import Township
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.form_input import (
+from daibiao.web.desk.settings.backups import require_backup_manager
+from daibiao.web.desk.settings.forms import ConfirmationForm
+from daibiao.web.form_input import (
     cleaned_or_refused,
     status_of,
 )
-from daibiao.web.desk.settings.backups import require_backup_manager
-from daibiao.web.desk.settings.forms import ConfirmationForm
 
 CONFIRMATION_WORD = "清空"
 WRITERS = {"docx": (docx.write, FileKind.WORD), "pdf": (pdf.write, FileKind.PDF)}

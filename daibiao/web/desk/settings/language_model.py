@@ -19,7 +19,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.ops import fetching, language_model
 from daibiao.proofreading.language_model.proofreader import MODEL_FILE
 from daibiao.web.desk.access import get_desk, may_manage_backups
-from daibiao.web.desk.form_input import (
+from daibiao.web.form_input import (
     PresenceField,
     cleaned_or_refused,
 )

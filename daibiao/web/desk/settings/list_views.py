@@ -19,14 +19,14 @@ from daibiao.places.place_edits import change_township, has_county_alone, rename
 from daibiao.places.queries import districts_now
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.form_input import (
-    status_of,
-)
 from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.forms import NewVillagesForm, TownForm
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.sections import BY_SLUG, SettingsSection, name_of
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
 
 
 @require_safe
@@ -87,7 +87,7 @@ def _build_form(
 ) -> forms.ModelForm[Any]:
     """Only villages of this town can be chosen."""
     form_class = definition.form if instance.pk else definition.form_of_new or definition.form
-    form = form_class(posted_or_saved(request), instance=instance)
+    form = form_class(posted_data(request), instance=instance)
     for name in ("village", "villages"):
         chosen = form.fields.get(name)
         if isinstance(chosen, forms.ModelChoiceField):
@@ -115,7 +115,7 @@ def edit_town(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     edited = Township.objects.get(pk=desk.town.pk)
     county = edited.county.name if edited.county else ""
-    form = TownForm(posted_or_saved(request), instance=edited, initial={"county_name": county})
+    form = TownForm(posted_data(request), instance=edited, initial={"county_name": county})
     if not has_county_alone(edited):
         del form.fields["county_name"]
     if request.method == "POST":

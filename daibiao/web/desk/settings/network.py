@@ -20,7 +20,7 @@ from daibiao.ops import address_change, network
 from daibiao.ops.network import NetworkSetting, Reach
 from daibiao.walls.queries import stale_boards
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
-from daibiao.web.desk.form_input import (
+from daibiao.web.form_input import (
     describe_errors,
     status_of,
 )

@@ -18,13 +18,13 @@ from daibiao.people.models import Group, GroupRole, Mandate, Term
 from daibiao.people.term_change import NextTerm, change_term, last_term, mandates_before
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.form_input import (
-    PresenceField,
-    status_of,
-)
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.saved_input import pop_saved_input
+from daibiao.web.form_input import (
+    PresenceField,
+    posted_data,
+    status_of,
+)
 
 STEPS = ("届次、日期和连任的代表", "核对", "换好了")
 
@@ -57,7 +57,7 @@ def start_next_term(request: HttpRequest) -> HttpResponse:
     roll = mandates_before(desk.town, level, timezone.localdate())
     old = last_term(desk.town, level)
     form = NextTermForm(
-        request.POST if request.method == "POST" else pop_saved_input(request),
+        posted_data(request),
         roll=roll,
         initial={"number": old.number + 1 if old else None},
     )

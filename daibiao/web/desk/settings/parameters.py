@@ -25,14 +25,14 @@ from daibiao.places.queries import parameters, values_of_place
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.form_input import (
-    cleaned_or_refused,
-    status_of,
-)
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.settings.history import ChangedMeanwhile, load_history
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+    posted_data,
+    status_of,
+)
 from daibiao.web.parameter_field import value_field
-from daibiao.web.saved_input import posted_or_saved
 
 TOWN = "town"
 COUNTY = "county"
@@ -103,7 +103,7 @@ def show_parameter(request: HttpRequest, parameter: str) -> HttpResponse:
     by = author_of(request.user)
     counties = bool(desk.town.county_id and desk.town.county_id in by.counties)
     form = ParameterForm(
-        posted_or_saved(request),
+        posted_data(request),
         counties=counties,
         towns=desk.may_write,
         initial={"since": timezone.localdate()},

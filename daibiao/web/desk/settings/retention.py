@@ -17,7 +17,7 @@ from daibiao.ops.error_messages import describe_error
 from daibiao.ops.retention import CATEGORIES, Category, erase, expired_rows, retention_periods
 from daibiao.people.models import Role
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.form_input import (
+from daibiao.web.form_input import (
     ListField,
     describe_errors,
     status_of,

@@ -19,14 +19,14 @@ from daibiao.homes.standard_templates import BY_NAME, TEMPLATES, proposed_items
 from daibiao.people.queries import author_of
 from daibiao.registers.author import Author
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.form_input import (
-    status_of,
-)
 from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.forms import RowForm
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.saved_input import posted_or_saved
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
 
 
 class StandardForm(RowForm):
@@ -79,7 +79,7 @@ def show_standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     if pk is None or request.method == "POST":
         must_write(desk)
     form = StandardForm(
-        posted_or_saved(request),
+        posted_data(request),
         instance=stored,
         initial=_initial(stored, desk, request.GET.get("from", "")),
     )

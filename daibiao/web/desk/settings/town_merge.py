@@ -17,7 +17,7 @@ from daibiao.ops.town_merge.plan import MergePlan, describe_plan
 from daibiao.people.models import Role
 from daibiao.places.models import County
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.form_input import (
+from daibiao.web.form_input import (
     status_of,
 )
 

@@ -7,6 +7,7 @@ from http import HTTPStatus
 from typing import Any
 
 from django import forms
+from django.http import HttpRequest, QueryDict
 from django.utils.safestring import SafeString
 
 from daibiao.lib.refusal import Refused
@@ -42,6 +43,11 @@ class ListField(forms.Field):
 
     def to_python(self, value: Any) -> list[Any]:
         return [self.item.clean(one) for one in value or ()]
+
+
+def posted_data(request: HttpRequest) -> QueryDict | None:
+    """Return the data to bind a form to. Unlike `request.POST or None`, an empty POST binds."""
+    return request.POST if request.method == "POST" else None
 
 
 def cleaned_or_refused(form: forms.BaseForm) -> dict[str, Any]:
