@@ -16,6 +16,7 @@ BENCHMARKS = {
     "first_screens": ("a list page", ""),
     "drafting": ("the page of figures", ""),
     "session_kit": ("python-docx", ""),
+    "saving": ("the same forms without the shared form layer", ""),
     "writers": ("Django's default SQLite settings", ""),
     "shortcuts": ("Django without them", ""),
 }

@@ -71,7 +71,6 @@ def test_every_route_withstands_repeats_stale_pages_and_expired_logins() -> None
                 checks.record("route twice", client, route, is_written_once, form, {})
                 if route not in checks.restored_routes:
                     checks.record("route expired", client, route, survives_login, login, form)
-    print(checks.applied, len(checks.checked))
     assert not checks.failures, "\n".join(checks.failures)
     assert all(checks.applied[kind] >= least for kind, least in LEAST_APPLIED.items())
 
@@ -88,5 +87,4 @@ def test_every_form_of_the_demo_withstands_them() -> None:
                 forms = crawl_forms(client, "/")
             for found in forms:
                 checks.run(client, user.username, found)
-    print(checks.applied, len(checks.checked))
     assert not checks.failures, "\n".join(checks.failures)

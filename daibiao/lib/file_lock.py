@@ -9,7 +9,8 @@ from pathlib import Path
 
 from daibiao.lib.refusal import Refused
 
-POLL_INTERVAL = 0.2  # seconds between two tries
+FIRST_PAUSE = 0.005  # seconds between two tries; it doubles, since most locks are held briefly
+POLL_INTERVAL = 0.2  # the longest pause
 BUSY = "另一项操作还没有结束，请稍后再试。"
 
 
@@ -56,12 +57,13 @@ def exclusive_lock(
 def _acquire(handle: int, file: Path, timeout: float, busy: str) -> None:
     from filelock import lock_descriptor  # noqa: PLC0415 - most commands lock nothing
 
-    deadline = time.monotonic() + timeout
+    deadline, pause = time.monotonic() + timeout, FIRST_PAUSE
     try:
         while not lock_descriptor(handle, blocking=False):
             if time.monotonic() >= deadline:
                 raise LockTimeout(busy)
-            time.sleep(POLL_INTERVAL)
+            time.sleep(pause)
+            pause = min(2 * pause, POLL_INTERVAL)
     except OSError as error:
         raise LocksUnsupported(
             f"文件夹“{file.parent}”所在的磁盘不支持文件锁，无法继续。"

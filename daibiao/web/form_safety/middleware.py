@@ -116,7 +116,7 @@ class FormSafety:
             state.is_repeat = True
             return repeats.replay(request, earlier)
         values = repeats.digest_typed(request)
-        if version and _may_be_stale(version, lock):
+        if version and _may_be_stale(version, state.moment, lock):
             own = earlier.values if earlier else {}
             checked = merge_or_ask(request, version, state.moment, own, self.get_response)
             if checked.question:
@@ -150,12 +150,12 @@ def _sent_version(request: HttpRequest) -> FormVersion | None:
     return version if version and version.action == request.path else None
 
 
-def _may_be_stale(version: FormVersion, lock: FormLock) -> bool:
+def _may_be_stale(version: FormVersion, now: Moment, lock: FormLock) -> bool:
     """The lock's time covers forms whose writes are not logged, such as an import's plan."""
     drawn = version.moment
     if drawn.entry is None or lock.accepted_since(drawn.time):
         return True
-    return has_writes_after(drawn.entry, version.town)
+    return now.entry != drawn.entry and has_writes_after(drawn.entry, version.town)
 
 
 def _add_hidden_fields(
@@ -179,12 +179,14 @@ def _add_hidden_fields(
 
 
 def _version_of(request: HttpRequest, form: HtmlForm, state: RequestState) -> FormVersion:
-    is_on_page = request.method != "POST"
+    is_drawn_by_get = request.method != "POST"
     identity = scope_of(request.user).identity
     return FormVersion(
-        page=request.get_full_path() if is_on_page else referring_page(request) or request.path,
+        page=request.get_full_path()
+        if is_drawn_by_get
+        else referring_page(request) or request.path,
         action=form.action,
-        is_on_page=is_on_page,
+        is_on_page=is_drawn_by_get and "HX-Request" not in request.headers,
         town=identity.township_id if identity else None,
         moment=state.moment,
         layout=digest_layout(form),

@@ -105,6 +105,7 @@ def request_for_page(request: HttpRequest, address: str) -> HttpRequest:
             "REQUEST_METHOD": "GET",
             "PATH_INFO": unquote(parts.path, encoding="iso-8859-1"),
             "QUERY_STRING": parts.query,
+            "HTTP_ACCEPT": "text/html",
             "CONTENT_TYPE": "",
             "CONTENT_LENGTH": "0",
             "wsgi.input": BytesIO(),

@@ -14,7 +14,7 @@ import secrets
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from hashlib import sha256
 from pathlib import Path
 
@@ -73,7 +73,7 @@ class Ticket:
 
     def store_answer(self, answer: Answer) -> None:
         """A failure is only logged: the form is saved, and its sender must hear that."""
-        header = asdict(answer)
+        header = dict(vars(answer))
         body = header.pop("body")
         try:
             self._file.write_bytes(self._key.seal(json.dumps(header).encode() + b"\n" + body))

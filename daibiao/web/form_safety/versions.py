@@ -6,8 +6,9 @@ Digests are enough to tell who changed which field or paragraph, and they keep p
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import astuple, dataclass
+from dataclasses import dataclass
 from hashlib import blake2s
+from typing import NamedTuple
 
 from django.core import signing
 
@@ -16,16 +17,14 @@ from daibiao.web.form_safety.html_forms import EDITABLE, Field, HtmlForm, Kind
 VERSION_FIELD = "_version"
 SALT = "daibiao.web.form_safety"
 DIGEST_BYTES = 6
-# On a form: its view compares versions itself, or it shows defaults rather than stored values.
-UNMERGED_FORM_MARKS = frozenset({"data-own-version", "data-creates"})
+OWN_VERSION_MARK = "data-own-version"  # on a form whose view merges by itself
 # On a hidden input: the view's own version of the row, which a merge brings up to date.
 ROW_VERSION_MARK = "data-row-version"
 
 Digests = dict[str, list[str]]
 
 
-@dataclass(frozen=True)
-class Moment:
+class Moment(NamedTuple):
     """When a page was drawn: the time, and the newest audit entry (None if it is unknown)."""
 
     time: float
@@ -36,8 +35,8 @@ class Moment:
 class FormVersion:
     """Where and when a form was drawn, and what it showed.
 
-    `page` draws it again. `is_on_page` is False for a form in the answer to a POST, which that page
-    may not have. `town` is None for a user who acts for no single township.
+    `page` draws it again. `is_on_page` is False for a form in the answer to a POST or in a
+    fragment, which that page may not have. `town` is None for a user of no single township.
     """
 
     page: str
@@ -49,7 +48,9 @@ class FormVersion:
     values: Digests
 
     def encode(self) -> str:
-        return signing.Signer(salt=SALT).sign_object(astuple(self), compress=True)
+        where = [self.page, self.action, self.is_on_page, self.town]
+        parts = [*where, self.moment, self.layout, self.values]
+        return signing.Signer(salt=SALT).sign_object(parts, compress=True)
 
     @classmethod
     def decode(cls, text: str) -> FormVersion | None:
@@ -64,7 +65,7 @@ class FormVersion:
 
 
 def needs_version(form: HtmlForm) -> bool:
-    return form.is_editable and UNMERGED_FORM_MARKS.isdisjoint(form.attributes)
+    return form.is_editable and OWN_VERSION_MARK not in form.attributes
 
 
 def digest(text: str) -> str:

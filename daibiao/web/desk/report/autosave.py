@@ -40,7 +40,6 @@ from daibiao.web.form_input import (
     describe_errors,
     status_of,
 )
-from daibiao.web.saved_input import pop_saved_input
 
 SETTLED = "#settled"  # tells the editor to drop its copy of the unsaved text
 
@@ -51,9 +50,6 @@ def save_report_text(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_desk_and_report(request, report)
     if request.method == "POST":
         return _save(request, desk, row)
-    restored = pop_saved_input(request)
-    if restored is not None:
-        return _text_page(request, desk, row, TextForm(restored))
     draft = draft_of_report(row)
     initial = {"version": row.version, "base": _as_json(draft), "text": _as_lines(draft)}
     return _text_page(request, desk, row, TextForm(initial=initial))

@@ -1,0 +1,104 @@
+"""Measure what `web/form_safety` adds to a saved form, in processor time.
+
+python bench/saving.py [--times 40]
+
+One round opens the form, sends it and opens the page that follows. Rounds with and without the
+middleware alternate. In "stale", somebody else writes while the form is open, so that its page is
+drawn again for the comparison.
+"""
+
+from __future__ import annotations
+
+import argparse
+import statistics
+import sys
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+from django.conf import settings
+from django.db import connection
+from django.db.migrations.loader import MigrationLoader
+from django.test import Client, override_settings
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
+
+from tests.support.standalone import FOLDER
+from daibiao.ops.schema_setup import atomic_schema_change, migrate
+from daibiao.people.models import Role, User
+from daibiao.places.models import Township, Village
+from daibiao.registers.actions import save
+from daibiao.registers.author import Author
+from tests.support.builders import a_session, a_township, an_account
+from tests.support.forms import form_having
+
+LAYER = "daibiao.web.form_safety.middleware.FormSafety"
+Typing = Callable[[int], dict[str, str]]
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--times", type=int, default=40)
+    times = parser.parse_args().times
+    with atomic_schema_change():
+        migrate(MigrationLoader(None).graph.leaf_nodes())
+    town = a_township()
+    minutes = f"/meetings/{a_session(town, deputies=60).event_id}/after/"
+    user = an_account(Role.CLERK, town)
+    clients = [client_of(user, with_layer=with_layer) for with_layer in (True, False)]
+    cases: list[tuple[str, str, Typing, Township | None]] = [
+        ("new record", "/registers/trainings/new/", a_training, None),
+        ("minutes", minutes, lambda n: {"minutes": f"第{n}稿\n" * 40}, None),
+        ("setting", "/settings/town/", lambda n: {"population": str(20_000 + n)}, None),
+        ("minutes, stale", minutes, lambda n: {"minutes": f"第{n}稿\n" * 40}, town),
+    ]
+    print(f"{'':<16}{'round':>24}{'the POST alone':>28}")
+    for name, page, typing, busy_town in cases:
+        rounds = [
+            one_round(clients[n % 2], page, typing(n), busy_town) for n in range(2 * times + 2)
+        ]
+        print(f"{name:<16}" + "".join(compare([r[part] for r in rounds[2:]]) for part in (0, 1)))
+    connection.close()
+    FOLDER.cleanup()
+
+
+def a_training(number: int) -> dict[str, str]:
+    day = f"2025-{number % 12 + 1}-{number // 12 % 28 + 1}"
+    return {"event__title": f"第{number}期培训", "event__held_on": day}
+
+
+def client_of(user: User, *, with_layer: bool) -> Client:
+    client = Client()
+    client.force_login(user)
+    with override_settings(MIDDLEWARE=[m for m in settings.MIDDLEWARE if with_layer or m != LAYER]):
+        client.handler.load_middleware()
+    return client
+
+
+def one_round(
+    client: Client, page: str, typed: dict[str, str], busy_town: Township | None
+) -> tuple[float, float]:
+    """Return the seconds of the whole round and of its POST."""
+    began = time.process_time()
+    drawn = client.get(page)
+    opening = time.process_time() - began
+    form = form_having(drawn, page, next(iter(typed)))
+    if busy_town:
+        village = Village(township=busy_town, name=f"第{Village.objects.count()}村")
+        save(row=village, township=busy_town.pk, by=Author.operator())
+    began = time.process_time()
+    answer = form.send(client, **typed)
+    sending = time.process_time() - began
+    assert answer.status_code == 302, answer.status_code
+    client.get(answer["Location"])
+    return opening + time.process_time() - began, sending
+
+
+def compare(alternating: list[float]) -> str:
+    layered, plain = (statistics.median(alternating[side::2]) * 1000 for side in (0, 1))
+    return f"{layered:9.1f} /{plain:6.1f} ms = {layered / plain:.2f}"
+
+
+if __name__ == "__main__":
+    with override_settings(ALLOWED_HOSTS=["testserver"]):
+        main()
