@@ -9,6 +9,9 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Iterator
+from typing import Any
+
+from daibiao.lib.nested_texts import map_texts, texts_in
 
 MIN_DIGITS = 15
 VISIBLE_HEAD = 3
@@ -31,7 +34,9 @@ _IDENTITY = re.compile(
 _UNIONPAY = re.compile(r"6[02]\d{14,17}")
 _OTHER_CARD = re.compile(r"[3459]\d{15,18}")
 _LABEL = re.compile(r"身份证|身份号|证件号|卡号|[账帐][号户]|银行卡|社保卡|一卡通|一折通|存折")
-_IN_A_CODE = re.compile(r"[0-9A-Za-z]{3}$|\d\.$")  # inside a digest, or a decimal fraction
+_IN_A_CODE = re.compile(r"[0-9A-Za-z]{3}$")  # such as a digest
+_AFTER_A_POINT = re.compile(r"\d\.$")
+MAX_FRACTION_DIGITS = 17  # of a float; after "1." anything longer is an item of a numbered list
 
 
 def find_id_numbers(text: str) -> Iterator[re.Match[str]]:
@@ -45,6 +50,21 @@ def find_id_numbers(text: str) -> Iterator[re.Match[str]]:
 
 def has_id_number(text: str) -> bool:
     return next(find_id_numbers(text), None) is not None
+
+
+def may_hold_id_number(text: str) -> bool:
+    """Return False if no part of the text holds a number, in one scan; use it on joined texts."""
+    return len(text) >= MIN_DIGITS and _CANDIDATE.search(text) is not None
+
+
+def has_id_number_in(value: Any) -> bool:
+    """Return whether a text, or any string in a JSON value, holds a number."""
+    return any(map(has_id_number, texts_in(value)))
+
+
+def mask_id_numbers_in(value: Any) -> Any:
+    """Return a text or JSON value masked; the value itself if it holds no number."""
+    return map_texts(mask_id_numbers, value) if has_id_number_in(value) else value
 
 
 def mask_id_number(number: str) -> str:
@@ -68,6 +88,8 @@ def _is_private(match: re.Match[str]) -> bool:
     if _LABEL.search(before):
         return True
     if _IN_A_CODE.search(before) or re.match(r"[A-Za-z][0-9A-Za-z]", text[match.end() :][:2]):
+        return False
+    if _AFTER_A_POINT.search(before) and len(match[0]) <= MAX_FRACTION_DIGITS:
         return False
     digits = re.sub(_SPACER, "", unicodedata.normalize("NFKC", match[0])).upper().replace("×", "X")
     if _IDENTITY.fullmatch(digits) or _UNIONPAY.fullmatch(digits):
