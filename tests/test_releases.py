@@ -13,6 +13,7 @@ from datetime import UTC, datetime
 from io import BytesIO
 from pathlib import Path
 from typing import Any
+from zipfile import ZipFile
 
 import docx
 import pytest
@@ -28,9 +29,11 @@ from pytest_django import DjangoDbBlocker
 from daibiao.catalogue import REGISTERS
 from daibiao.configuration import Configuration
 from daibiao.figures.catalogue import FIGURES
+from daibiao.matters.models import Opinion
 from daibiao.ops.cli import main
 from daibiao.ops.commands import COMMANDS
 from daibiao.people.models import Person, User
+from daibiao.registers.number_reading import unsealed_copy
 from tests.support.corrected_figures import CORRECTED
 from tests.support.databases import use_database
 from tests.support.imported_rows import imported_rows
@@ -182,6 +185,25 @@ def test_its_backup_is_restored_on_another_machine(sample: Path, ask: Ask, tmp_p
     )
     assert len(after) == 7
     assert after == before
+
+
+@pytest.mark.parametrize("sample", RELEASES, ids=lambda path: path.name)
+def test_upgrade_seals_the_numbers_in_texts(sample: Path, ask: Ask, tmp_path: Path) -> None:
+    number = "620102199001011234"
+    text = f"低保没批下来，身份证{number}"
+    there = unpacked(sample, tmp_path)
+    with closing(sqlite3.connect(there.database["NAME"])) as old, old:
+        old.execute("UPDATE matters_opinion SET content = content || ?", [text])
+        stored = dict(old.execute("SELECT id, content FROM matters_opinion"))
+    with using(there):
+        assert main(["init"]) == 0
+        files = [file.read_bytes() for file in there.data.glob("daibiao.sqlite3*")]
+        assert not any(number.encode() in content for content in files)
+        assert main(["backup", str(tmp_path / "after.backup")]) == 0
+        with ZipFile(tmp_path / "after.backup") as backup:
+            assert not any(number.encode() in backup.read(name) for name in backup.namelist())
+        assert {row.pk: unsealed_copy(row).content for row in Opinion.objects.all()} == stored
+        assert ask("doctor")["ok"]
 
 
 def assert_same_rows(batch: int, sample: str) -> None:

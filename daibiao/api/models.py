@@ -8,6 +8,7 @@ from django.db import models
 from django.db.models import TextChoices
 
 from daibiao.places.models import Township
+from daibiao.registers.sealing_model import SealingModel
 
 
 class Scope(TextChoices):
@@ -19,7 +20,7 @@ class Scope(TextChoices):
     ARCHIVE = "archive", "下载全部台账存档（含完整的个人信息）"
 
 
-class Token(models.Model):
+class Token(SealingModel):
     """One program's key for one town. Only the digest of the key is kept."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
@@ -52,7 +53,7 @@ class Token(models.Model):
         return self.revoked_on is None and day <= self.ends_on
 
 
-class Received(models.Model):
+class Received(SealingModel):
     """What a program sent under its own reference: sent again, it is not written again."""
 
     token = models.ForeignKey(Token, on_delete=models.CASCADE, related_name="received")

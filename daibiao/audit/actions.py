@@ -11,11 +11,13 @@ from django.db import transaction
 from daibiao.audit.models import Entry, Head
 from daibiao.audit.rules import (
     INITIAL_DIGEST,
+    EncodedJson,
     digest_of,
     encode_json,
     find_consecutive_runs,
     pack_rows,
 )
+from daibiao.lib.id_numbers import mask_id_numbers, mask_id_numbers_in, may_hold_id_number
 
 MAX_ROWS_PER_ENTRY = 200  # one row's history has to load the whole entry
 
@@ -74,10 +76,17 @@ def _append(entries: Sequence[Entry]) -> None:
         pk=1, defaults={"digest": INITIAL_DIGEST}
     )
     for entry in entries:
-        entry.change = encode_json(entry.change)  # the digest and the table share this text
+        entry.actor_name = mask_id_numbers(entry.actor_name)
+        entry.change = _encode_masked(entry.change)  # the digest and the table share this text
         head.digest = entry.digest = digest_of(head.digest, entry.digested())
     Entry.objects.bulk_create(entries)
     head.save(update_fields=["digest"])
+
+
+def _encode_masked(change: dict[str, Any]) -> EncodedJson:
+    """Return the JSON without identity and card numbers, which could never be erased from it."""
+    text = encode_json(change)
+    return encode_json(mask_id_numbers_in(change)) if may_hold_id_number(text) else text
 
 
 # Names of earlier releases.

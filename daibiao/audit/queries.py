@@ -13,6 +13,7 @@ from django.db.models import F, Max, Q
 
 from daibiao.audit.models import Entry, Head, Line, OlderEntry, OlderLog
 from daibiao.audit.rules import INITIAL_DIGEST, digest_of, unpack_row
+from daibiao.lib.id_numbers import mask_id_numbers_in
 
 AnyEntry = TypeVar("AnyEntry", Entry, OlderEntry)
 
@@ -100,7 +101,22 @@ def newest_about(places: Collection[Place]) -> int:
 
 
 def history_of(places: Collection[Place]) -> list[Entry]:
-    """Return the entries about the rows, oldest first, with bulk entries split by row."""
+    """Return the entries about the rows, oldest first, with bulk entries split by row.
+
+    Numbers that earlier releases logged are masked. The results must not be saved.
+    """
+    return [*map(_masked, unmasked_history_of(places))]
+
+
+def _masked(entry: Entry) -> Entry:
+    change = mask_id_numbers_in(entry.change)
+    if change is entry.change:
+        return entry
+    return Entry(row=entry.row, last=entry.last, change=change, **_shared_values(entry))
+
+
+def unmasked_history_of(places: Collection[Place]) -> list[Entry]:
+    """Return `history_of` as it is stored: to compare or restore values, never to show them."""
     rows = Entry.objects.filter(_match_rows(places) | Q(table=OlderLog._meta.label)).order_by("pk")
     joined = [entry for entry in rows if entry.table == OlderLog._meta.label]
     entries = [entry for entry in rows if entry not in joined]
@@ -122,9 +138,10 @@ def _history_before_merge(joined: Entry, places: Collection[Place]) -> Iterator[
 
 
 def split_bulk_entries(entries: Iterable[Entry]) -> Iterator[Entry]:
-    """Yield the entries with bulk entries split by row. The results must not be saved."""
+    """Yield the entries masked, with bulk entries split by row. The results must not be saved."""
     for entry in entries:
-        yield from _split_entry(entry, [(entry.table, row) for row in _rows_of(entry)])
+        places = [(entry.table, row) for row in _rows_of(entry)]
+        yield from map(_masked, _split_entry(entry, places))
 
 
 def _split_entry(entry: Entry, places: Iterable[Place]) -> Iterator[Entry]:

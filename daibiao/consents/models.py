@@ -6,6 +6,7 @@ from django.db import models
 from django.db.models import F, Q, TextChoices
 
 from daibiao.places.models import Township
+from daibiao.registers.sealing_model import SealingModel
 
 
 class Part(TextChoices):
@@ -16,7 +17,7 @@ class Part(TextChoices):
     WORDS = "words", "说过的话"
 
 
-class Consent(models.Model):
+class Consent(SealingModel):
     """`given_by` is empty where the person agreed for themselves, else names the guardian.
 
     `read_on` is when the office looked at it; until then nothing is shown.

@@ -8,6 +8,7 @@ from django.db.models import Q, TextChoices
 
 from daibiao.people.models import Person
 from daibiao.places.models import Township
+from daibiao.registers.sealing_model import SealingModel
 
 
 class Outcome(TextChoices):
@@ -16,7 +17,7 @@ class Outcome(TextChoices):
     KEPT = "kept", "维持原登记"
 
 
-class Objection(models.Model):
+class Objection(SealingModel):
     """A deputy's objection to `row` of `register`; `about` is that row's text at the time.
 
     `taken_by` is the clerk who entered it, or empty if the deputy did.
@@ -63,7 +64,7 @@ class Objection(models.Model):
         return self.outcome == Outcome.OPEN
 
 
-class RuleSet(models.Model):
+class RuleSet(SealingModel):
     """A year's scoring rules, in force from the day the presidium adopted them."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
@@ -86,7 +87,7 @@ class RuleSet(models.Model):
         return f"{self.year}年履职评分规则"
 
 
-class RuleItem(models.Model):
+class RuleItem(SealingModel):
     """`measure` is one of scoring.MEASURES."""
 
     rules = models.ForeignKey(RuleSet, on_delete=models.CASCADE, related_name="items")
@@ -135,7 +136,7 @@ class Allowance(models.Model):
         return f"{self.deputy} {self.get_reason_display()}"
 
 
-class Handout(models.Model):
+class Handout(SealingModel):
     """A file that the office gives to all deputies: for study, or as a paper of `event`.
 
     The file itself is an attachment; `text` holds its words for searching and for large type.
@@ -163,7 +164,7 @@ class Handout(models.Model):
         return self.title
 
 
-class Announcement(models.Model):
+class Announcement(SealingModel):
     """A notice from the office to chosen deputies."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)

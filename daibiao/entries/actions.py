@@ -33,6 +33,8 @@ from daibiao.entries.row_writer import (
     write_own,
     write_parts,
 )
+from daibiao.entries.sealed_numbers import fill_items, unsealed_texts
+from daibiao.lib.id_numbers import has_id_number_in
 from daibiao.matters.history import date_changes
 from daibiao.registers.actions import save_new
 from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
@@ -42,6 +44,7 @@ from daibiao.registers.rules import ConfirmationNeeded, Question
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 
+NUMBERS_IN_TEXTS = "文字里的身份证号、银行卡号"
 NON_FIELD = ""  # the key of errors that concern the whole row
 
 
@@ -146,7 +149,7 @@ def change_row(
     with transaction.atomic():
         stored = lock(entry)
         before = build_form_texts(stored, known)
-        changed = _texts_to_change(form, before)
+        changed = _with_numbers(stored, _texts_to_change(form, before), known)
         typed = parse_form(form.slug, changed, known, form.today, stored)
         typed.texts.update(form.texts)
         _check_not_emptied(form.slug, typed, changed)
@@ -180,6 +183,15 @@ def _texts_to_change(form: SubmittedForm, stored: dict[str, str]) -> dict[str, s
     return changed
 
 
+def _with_numbers(
+    stored: RegisterRow, changed: dict[str, str], known: TownLookups
+) -> dict[str, str]:
+    """Drop the texts that differ only in showing their numbers, and keep those of list items."""
+    whole = unsealed_texts(stored, known) if has_id_number_in(changed) else {}
+    kept = {n: t for n, t in changed.items() if n not in whole or not is_same_text(t, whole[n])}
+    return fill_items(stored, kept)
+
+
 def void_row(*, entry: RegisterRow, reason: str, by: Author) -> None:
     """Mark the row void: it stays listed but is not counted. Raises NeedsReason or NotAllowed."""
     _change_standing(entry, Standing.VOID, "void", reason, by)
@@ -211,7 +223,7 @@ def open_row(*, entry: RegisterRow, by: Author) -> None:
     """Log that the row's masked columns were revealed. Raises NotAllowed."""
     by.must_write(entry.township.pk)
     headings = [c.heading for c in entry.register.columns if c.restricted]
-    _log(entry, "show", {"opened": "、".join(headings)}, by)
+    _log(entry, "show", {"opened": "、".join(headings) or NUMBERS_IN_TEXTS}, by)
 
 
 def log_data_copy(*, entry: RegisterRow, by: Author) -> None:

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from django.db import models
 
+from daibiao.registers.sealing_model import SealingModel
 
-class Ticket(models.Model):
+
+class Ticket(SealingModel):
     """The key of a submitted form, with the `row` that it created."""
 
     number = models.CharField("单号", max_length=40, unique=True)

@@ -11,6 +11,7 @@ from daibiao.exchange.kinds.plans import CountyPlan, ImportSource, SavedPlan
 from daibiao.exchange.kinds.unwritten import LeftBook
 from daibiao.places.models import Township
 from daibiao.registers.sealed import SealedBytes, SealedJSON
+from daibiao.registers.sealing_model import SealingModel
 
 __all__ = [
     "BookBytes",
@@ -33,7 +34,7 @@ __all__ = [
 ]
 
 
-class ImportBatch(models.Model):
+class ImportBatch(SealingModel):
     """One confirmed import; undone as a whole.
 
     `answers` keeps what was decided about its doubtful lines, so that the same line is not asked
@@ -66,7 +67,7 @@ class Did(TextChoices):
     SAME = "same", "相同"
 
 
-class ImportedRow(models.Model):
+class ImportedRow(SealingModel):
     """One row of one table that a line of a workbook added, changed or matched.
 
     `before` holds the old values of what the import changed, so that it can be undone. `restored`
@@ -113,7 +114,7 @@ class BookBytes(models.Model):
         return self.digest[:12]
 
 
-class KeptBook(models.Model):
+class KeptBook(SealingModel):
     """A workbook whose lines still wait for other data after a batch.
 
     `origin` is the batch that uploaded it, and `lines` are [sheet, register, row, written].

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import date
+from itertools import chain
 from typing import Any
 
 from django.db.models import Count, F, Model, Q, QuerySet
@@ -13,6 +14,7 @@ from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from daibiao.registers.columns import Kind
+from daibiao.registers.number_reading import Unsealer
 from daibiao.registers.register import Register
 
 CHUNK_SIZE = 2000
@@ -22,6 +24,20 @@ def stream(register: Register, rows: QuerySet[Model]) -> Iterable[Model]:
     """Iterate in chunks, unless the register needs prefetching."""
     _, fetched = _joins(register)
     return rows if fetched else rows.iterator(chunk_size=CHUNK_SIZE)
+
+
+def unseal_rows(rows: Iterable[Model]) -> Iterator[Model]:
+    """Yield the rows with the numbers in their texts, except confidential ones.
+
+    Their events, persons and list items are unsealed too.
+    """
+    unseal = Unsealer().unseal
+    for row in rows:
+        owners = [row, *filter(None, map(row._state.fields_cache.get, ("event", "person")))]
+        for owner in () if getattr(row, "secret", False) else owners:
+            for part in chain([owner], *vars(owner).get("_prefetched_objects_cache", {}).values()):
+                unseal(part)
+        yield row
 
 
 def rows_of(register: Register, township: Township, year: int | None) -> QuerySet[Model]:

@@ -12,7 +12,7 @@ from django.db.models import Model
 from daibiao.catalogue import BY_CODE, BY_SLUG
 from daibiao.exports.cell_formatter import CellFormatter
 from daibiao.exports.cells import Reader, follow_path, make_cell_reader, shown_columns
-from daibiao.exports.rows import namesakes, rows_of, stream
+from daibiao.exports.rows import namesakes, rows_of, stream, unseal_rows
 from daibiao.exports.status_marks import is_struck, status_marks
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.masks import mask_phones
@@ -91,7 +91,9 @@ def must_be_workbook(path: Path) -> None:
 def sheet_of(register: Register, township: Township, year: int) -> ExportedSheet:
     """Return the register's full sheet for the year."""
     rows = rows_of(register, township, year)
-    table = _table(register, township, year, stream(register, rows), shown_columns(register))
+    table = _table(
+        register, township, year, unseal_rows(stream(register, rows)), shown_columns(register)
+    )
     return ExportedSheet(table=table, count=rows.count())
 
 
@@ -112,7 +114,13 @@ def part_of(register: Register, township: Township, part: SheetPart, today: int)
     rows = stream(register, rows_of(register, township, part.year))
     selected = (row for row in rows if row.pk in part.keys)
     columns = [c for c in shown_columns(register) if part.unmasked or not c.restricted]
-    table = _table(register, township, part.year or today, selected, columns)
+    table = _table(
+        register,
+        township,
+        part.year or today,
+        unseal_rows(selected) if part.unmasked else selected,
+        columns,
+    )
     if not part.unmasked:
         table = replace(table, rows=map(without_phones, table.rows))
     return ExportedSheet(table=table, count=len(part.keys))

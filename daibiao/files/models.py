@@ -7,9 +7,10 @@ from django.utils import timezone
 
 from daibiao.files.rules import MAX_NAME_LENGTH, FileKind
 from daibiao.places.models import Township
+from daibiao.registers.sealing_model import SealingModel
 
 
-class Attachment(models.Model):
+class Attachment(SealingModel):
     """`digest` hashes the stored bytes, `brought` the upload. County rows have no township."""
 
     SEARCHED = ("name", "words")  # the columns that the search index knows

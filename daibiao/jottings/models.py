@@ -6,9 +6,10 @@ from django.db import models
 from django.utils import timezone
 
 from daibiao.people.models import Person
+from daibiao.registers.sealing_model import SealingModel
 
 
-class Jotting(models.Model):
+class Jotting(SealingModel):
     """Maps a phone's key to the row that the note became."""
 
     person = models.ForeignKey(Person, verbose_name="代表", on_delete=models.CASCADE)

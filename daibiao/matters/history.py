@@ -10,8 +10,10 @@ from typing import Any
 from django.db import models
 from django.db.models import Model
 
+from daibiao.registers.sealing_model import SealingModel
 
-class FormerWord(models.Model):
+
+class FormerWord(SealingModel):
     """The `value` that a row's `column` had before the day `until`."""
 
     table = models.CharField("表", max_length=40)

@@ -98,6 +98,14 @@ def atomic_schema_change() -> Iterator[None]:
         connection.enable_constraint_checking()
 
 
+def compact_database() -> None:
+    """Rewrite an SQLite file, so that no free page or log keeps a text that a migration sealed."""
+    if connection.vendor == "sqlite" and not connection.in_atomic_block:
+        with connection.cursor() as cursor:
+            cursor.execute("VACUUM")
+            cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+
+
 def drop_tables() -> None:
     """Drop all our tables, so that a restore can create those of the backup's version."""
     existing = set(connection.introspection.table_names())

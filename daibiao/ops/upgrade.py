@@ -15,7 +15,7 @@ from daibiao.configuration import Configuration
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup.create import create_backup
 from daibiao.ops.error_messages import describe_error
-from daibiao.ops.schema_setup import atomic_schema_change, migrate
+from daibiao.ops.schema_setup import atomic_schema_change, compact_database, migrate
 from daibiao.ops.schema_version import SchemaVersion, require_compatible
 from daibiao.registers import search
 
@@ -47,9 +47,11 @@ def upgrade(progress: Progress = lambda _: None) -> int:
             tables = migrate(loader.graph.leaf_nodes())
             emit_post_migrate_signal(0, interactive=False, db=connection.alias, apps=tables)
             # Data migrations leave the search index stale.
-            return search.build()
+            indexed = search.build()
     except Exception as error:
         raise NotUpgraded(FAILED.format(why=describe_error(error), backup=backup)) from error
+    compact_database()
+    return indexed
 
 
 def _back_up(loader: MigrationLoader, progress: Progress) -> Path:

@@ -33,7 +33,7 @@ SECTION; where several names stand in a cell for one, the value is a tuple of ``
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
@@ -189,13 +189,27 @@ class Line:
 
 @dataclass(frozen=True, slots=True)
 class UnreadColumn:
-    """A heading that no field takes; its filled cells stand in the remarks of their lines."""
+    """A heading that no field takes; its cells usually stand in the remarks of their lines."""
 
     heading: str
     cells: int
 
     def __str__(self) -> str:
         return f"{self.heading}（{self.cells}格）"
+
+
+def columns_not_stored(
+    unread: Iterable[tuple[str, int]], in_remark: Collection[str]
+) -> list[tuple[str, int]]:
+    """Return the unread (heading, cells) that are not among the headings in the remarks.
+
+    There a heading may have lost a suffix (状态名称), or gained the heading above it (验收时间).
+    """
+    return [
+        (heading, cells)
+        for heading, cells in unread
+        if not any(heading.startswith(kept) or kept.endswith(heading) for kept in in_remark if kept)
+    ]
 
 
 @dataclass(frozen=True, slots=True)

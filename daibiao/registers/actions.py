@@ -1,4 +1,4 @@
-"""The single write path for register rows: check permission, validate, save, index and log."""
+"""The single write path for register rows: authorise, validate, seal, save, index and log."""
 
 from __future__ import annotations
 
@@ -12,12 +12,13 @@ from django.db import IntegrityError, models, transaction
 from daibiao.audit.actions import BulkNote, Note, log_bulk_write
 from daibiao.audit.actions import note as note_in_audit
 from daibiao.lib.refusal import Refused
-from daibiao.registers import indexing
+from daibiao.registers import indexing, number_sealing
 from daibiao.registers.author import Author
 from daibiao.registers.bulk_insert import insert, insert_columns, timestamp_fields
 from daibiao.registers.dependents import HasDependents, dependents_of
 from daibiao.registers.field_validation import are_columns_valid, constraints_of, validate_rows
 from daibiao.registers.newrows import NewRows
+from daibiao.registers.number_parts import erase_numbers
 from daibiao.registers.references import (
     fill_foreign_keys,
     validate_column_references,
@@ -26,6 +27,7 @@ from daibiao.registers.references import (
 from daibiao.registers.rule_validation import derive, enforce_rules, hard_rules_of
 
 DELETE_BATCH_SIZE = 500
+ERASE = "forget"  # the verb of a write that removes personal data
 REDACTED = "（不记入日志）"
 
 
@@ -69,13 +71,16 @@ def save(*, row: models.Model, township: int, by: Author, verb: str = "", why: s
     validate_references([row], township)
     before = _load_stored_values(row)
     enforce_rules([row], township, by, before)
-    row.save()
+    row.save()  # masks the row's texts; see `SealingModel`
     if before:
         indexing.change(row, before, township)
     else:
         indexing.add([row], township)
     after = values_of(row)
     change = {name: value for name, value in after.items() if before.get(name) != value}
+    change |= {name: after[name] for name in number_sealing.fields_with_new_numbers(row)}
+    if verb == ERASE:
+        erase_numbers(row)
     if why:
         change["why"] = why
     note = Note(
@@ -113,7 +118,9 @@ def save_new(*, rows: Sequence[models.Model], township: int, by: Author) -> None
     validate_references(rows, township)
     validate_rows(rows)
     enforce_rules(rows, township, by)
+    masked = number_sealing.take_numbers_of_new(rows)
     _insert(rows)
+    number_sealing.store_numbers(masked)
     indexing.add(rows, township)
     _log_rows(rows, "add", township, by)
     if isinstance(rows[0], HasDependents) and rows[0].DECIDES_WHEN_NEW:
@@ -131,14 +138,16 @@ def save_columns(*, new: NewRows, township: int, by: Author) -> Sequence[int]:
     by.must_write(township)
     validate_column_references(new.table, new.columns, township)
     if by.confirmed is None and _can_insert_directly(new):
+        masked, numbers = number_sealing.mask_columns(new)
         try:
             with transaction.atomic():
-                keys = insert_columns(new)
+                keys = insert_columns(masked)
         except IntegrityError:
             pass  # `save_new` will report which row is wrong
         else:
-            indexing.add_columns(new, keys, township)
-            _log_columns(new, keys, township, by)
+            number_sealing.store_column_numbers(new.table, keys, numbers)
+            indexing.add_columns(masked, keys, township)
+            _log_columns(masked, keys, township, by)
             return keys
     rows = [*new.made()]
     save_new(rows=rows, township=township, by=by)
@@ -188,6 +197,7 @@ def delete(*, rows: Iterable[models.Model], township: int, by: Author, verb: str
     for start in range(0, len(doomed), DELETE_BATCH_SIZE):
         keys = [row.pk for row in doomed[start : start + DELETE_BATCH_SIZE]]
         indexing.remove(table, keys, township)
+        number_sealing.delete_numbers(table, keys)
         try:
             _, deleted = table._default_manager.filter(pk__in=keys).delete()
         except models.ProtectedError as error:

@@ -22,6 +22,7 @@ from django.db.models import (
 )
 
 from daibiao.registers.newrows import NewRows
+from daibiao.registers.number_sealing import mask_columns
 from daibiao.registers.sealed import SEALED
 
 Column = Sequence[Any]  # the values of one column, row by row
@@ -46,14 +47,14 @@ def insert(rows: Sequence[Model]) -> None:
         for field in stamps:
             field.pre_save(row, add=True)
     names = [key, *(field.attname for field in _own(table))]
-    append(table, names, values_in(rows, names))
+    _store(table, names, [*zip(*values_in(rows, names), strict=True)])
 
 
 def insert_columns(new: NewRows) -> range | list[int]:
     """Insert rows given as columns, and return their keys."""
     table = new.table
     keys = _allocate_keys(router.db_for_write(table), table, len(new))
-    store(table, [table._meta.pk.attname, *new.columns], [keys, *new.columns.values()])
+    _store(table, [table._meta.pk.attname, *new.columns], [keys, *new.columns.values()])
     return keys
 
 
@@ -64,7 +65,12 @@ def append(table: type[Model], names: Sequence[str], values: Iterable[Sequence[A
 
 
 def store(table: type[Model], names: Sequence[str], given: Sequence[Column]) -> None:
-    """Insert rows from one sequence of values for each of `names`."""
+    """Insert rows from one sequence of values for each of `names`, with numbers masked."""
+    masked, _ = mask_columns(NewRows(table, dict(zip(names, given, strict=True))))
+    _store(table, names, [*masked.columns.values()])
+
+
+def _store(table: type[Model], names: Sequence[str], given: Sequence[Column]) -> None:
     alias = router.db_for_write(table)
     into, prepared = _prepare_statement(table, alias, tuple(names))
     columns = [*given]

@@ -8,13 +8,14 @@ from django.utils import timezone
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
+from daibiao.registers.sealing_model import SealingModel
 
 
 class MissingReason(Refused):
     """请写明更正原因。"""
 
 
-class Correction(models.Model):
+class Correction(SealingModel):
     """Subclasses add a link to the meeting or district that was corrected."""
 
     subject = models.TextField("更正事项")

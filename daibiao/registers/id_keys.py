@@ -19,10 +19,12 @@ from django.conf import settings
 from daibiao.lib import recovery_code
 from daibiao.lib.atomic_write import atomic_file
 from daibiao.lib.encryption import DecryptionFailed, Key
+from daibiao.lib.file_lock import exclusive_lock
 from daibiao.lib.refusal import Refused
 
 MAX_HEADER_BYTES = 16
 CACHE_SECONDS = 0.1
+LOCK_SECONDS = 10
 PRINTED = "printed"  # follows the key's name once its recovery code is printed
 SEALED_PREFIX = "#1."  # no number, JSON value or workbook starts with this
 
@@ -159,7 +161,27 @@ def seal_text(text: str) -> str:
     """Return the encrypted text; empty or sealed text is unchanged. Raises MissingKey."""
     if not text or is_sealed(text):
         return text
-    key = _require_key()
+    return _seal_text_with(_require_key(), text)
+
+
+def seal_under_any_key(text: str) -> str:
+    """Return the encrypted text, under a stand-in key while the current one is missing.
+
+    So nothing is refused or lost for want of the recovery code. Entering it encrypts the text anew.
+    """
+    return _seal_text_with(get_key_ring().current or _stand_in_key(), text) if text else text
+
+
+def _stand_in_key() -> Key:
+    if not get_key_ring().keys:
+        path: Path = settings.CONFIGURATION.id_key_file
+        with exclusive_lock(path.with_name(f".{path.name}.lock"), LOCK_SECONDS):
+            if not (ring := reload_key_ring()).keys:
+                save_key_ring(ring.with_key(Key.new()))
+    return next(iter(get_key_ring().keys.values()))
+
+
+def _seal_text_with(key: Key, text: str) -> str:
     return f"{SEALED_PREFIX}{key.mark}.{urlsafe_b64encode(key.seal(text.encode())).decode()}"
 
 

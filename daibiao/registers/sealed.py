@@ -9,11 +9,15 @@ from __future__ import annotations
 import json
 import re
 from contextlib import suppress
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from django.core.exceptions import ValidationError
+from django.core.exceptions import PermissionDenied, ValidationError
 from django.db.models import BinaryField, CharField, JSONField, TextField
 
+from daibiao.lib.file_numbers import may_hold_id_numbers
+from daibiao.lib.id_numbers import has_id_number, has_id_number_in, may_hold_id_number
+from daibiao.lib.refusal import Refused
 from daibiao.registers.id_keys import (
     SEALED_PREFIX,
     MissingKey,
@@ -111,10 +115,10 @@ class SealedText(Text):
 
 
 class SealedWords(SealedText):
-    """Text that is encrypted only if it contains an identity number."""
+    """Text that is encrypted only if it contains an identity or card number."""
 
     def must_be_sealed(self, value: str) -> bool:
-        return bool(_NUMBER.search(value))
+        return bool(_NUMBER.search(value)) or has_id_number(value)
 
     def validate(self, value: Any, model_instance: Any) -> None:
         CharField.validate(self, value, model_instance)
@@ -152,12 +156,47 @@ class SealedBytes(Bytes):
     def get_db_prep_value(self, value: Any, connection: Any, prepared: bool = False) -> Any:  # noqa: FBT001, FBT002 - Django's own order
         if value is not None and bytes(value[: len(SEALED_PREFIX)]) != SEALED_PREFIX.encode():
             with suppress(MissingKey):
-                value = seal_bytes(bytes(value))
+                value = self._seal(bytes(value))
         return super().get_db_prep_value(value, connection, prepared)
+
+    def _seal(self, content: bytes) -> bytes:
+        return seal_bytes(content)
+
+
+class FileIsClosed(Refused, PermissionDenied):
+    """这份文件里有身份证号或银行卡号，是加密的。请先录入恢复码（设置—恢复码）。"""
+
+
+@dataclass(frozen=True)
+class ClosedFile:
+    """The placeholder for a file whose key is missing; reading its bytes raises FileIsClosed."""
+
+    stored: bytes
+
+    def __bytes__(self) -> bytes:
+        raise FileIsClosed(FileIsClosed.__doc__)
+
+
+class SealedFile(SealedBytes):
+    """A file that is encrypted only if it contains an identity or card number."""
+
+    def from_db_value(self, value: Any, *_: object) -> Any:
+        opened = None if value is None else self.open_stored(value)
+        return ClosedFile(bytes(value)) if opened is None and value is not None else opened
+
+    def must_be_sealed(self, value: bytes) -> bool:
+        return may_hold_id_numbers(value)
+
+    def get_db_prep_value(self, value: Any, connection: Any, prepared: bool = False) -> Any:  # noqa: FBT001, FBT002 - Django's own order
+        content = value.stored if isinstance(value, ClosedFile) else value
+        return super().get_db_prep_value(content, connection, prepared)
+
+    def _seal(self, content: bytes) -> bytes:
+        return seal_bytes(content) if self.must_be_sealed(content) else content
 
 
 class SealedJSON(Json):
-    """JSON that is encrypted only if it contains an identity number.
+    """JSON that is encrypted only if it contains an identity or card number.
 
     Without the key it loads as the default.
     """
@@ -175,7 +214,10 @@ class SealedJSON(Json):
         return None if opened is None else json.loads(opened)
 
     def must_be_sealed(self, value: Any) -> bool:
-        return bool(_NUMBER.search(json.dumps(value, ensure_ascii=False, cls=self.encoder)))
+        text = json.dumps(value, ensure_ascii=False, cls=self.encoder)
+        return may_hold_id_number(text) and bool(
+            _NUMBER.search(text) or has_id_number(text) or has_id_number_in(value)
+        )
 
     def get_db_prep_value(self, value: Any, connection: Any, prepared: bool = False) -> Any:  # noqa: FBT001, FBT002 - Django's own order
         if value and isinstance(value, list | dict) and self.must_be_sealed(value):

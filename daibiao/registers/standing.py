@@ -5,6 +5,8 @@ from __future__ import annotations
 from django.db import models
 from django.db.models import TextChoices
 
+from daibiao.registers.sealing_model import SealingModel
+
 
 class Standing(TextChoices):
     CONFIRMED = "confirmed", "已确认"
@@ -14,7 +16,7 @@ class Standing(TextChoices):
     VOID = "void", "作废"
 
 
-class Row(models.Model):
+class Row(SealingModel):
     """The base of all register models."""
 
     standing = models.CharField(

@@ -6,6 +6,7 @@ from django.db import models
 
 from daibiao.places.models import County, Township
 from daibiao.registers.author import Author, NotAllowed
+from daibiao.registers.sealing_model import SealingModel
 
 
 def towns_of(place: Township | County) -> models.QuerySet[Township]:
@@ -14,7 +15,7 @@ def towns_of(place: Township | County) -> models.QuerySet[Township]:
     return Township.objects.filter(**{name: place.pk})
 
 
-class Template(models.Model):
+class Template(SealingModel):
     """A past report as plain text, to be renewed with current numbers.
 
     `headings` maps line numbers to Word's heading levels. `beside` holds the positions of pictures
@@ -60,7 +61,7 @@ class Template(models.Model):
         return self.name
 
 
-class Meaning(models.Model):
+class Meaning(SealingModel):
     """The figure that an office chose for a phrase in a report."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
@@ -84,7 +85,7 @@ class Meaning(models.Model):
         return self.phrase
 
 
-class ProofreadingSettings(models.Model):
+class ProofreadingSettings(SealingModel):
     """An office's own choices; `house_style.py` parses them."""
 
     township = models.OneToOneField(Township, verbose_name="乡镇", on_delete=models.CASCADE)
@@ -99,7 +100,7 @@ class ProofreadingSettings(models.Model):
         return "校对设置"
 
 
-class CountyTable(models.Model):
+class CountyTable(SealingModel):
     """An Excel form to fill, attached to this row. `cells` lists [sheet, cell, figure code]."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
@@ -122,7 +123,7 @@ class CountyTable(models.Model):
         return self.name
 
 
-class Report(models.Model):
+class Report(SealingModel):
     """A report being written. A county's report counts over all its towns.
 
     `paragraphs` is the text (`drafts/serialization.py`); pictures are attachments of this row.
@@ -205,7 +206,7 @@ class Report(models.Model):
             by.must_write(self.township_id)
 
 
-class KeptFinding(models.Model):
+class KeptFinding(SealingModel):
     """A dismissed finding, with the reason."""
 
     report = models.ForeignKey(Report, verbose_name="报告", on_delete=models.CASCADE)
@@ -231,7 +232,7 @@ class KeptFinding(models.Model):
         return self.quote
 
 
-class Edition(models.Model):
+class Edition(SealingModel):
     """A report as it was signed off: it never changes; what is corrected makes the next one.
 
     `version` is the save of the report that was signed. `figures` are FrozenFigures, `findings`
@@ -293,7 +294,7 @@ class Publication(models.Model):
         return f"{self.edition} {self.published_on}"
 
 
-class RecordNote(models.Model):
+class RecordNote(SealingModel):
     """What the clerk keeps with one record (`book`, `row`) for later reports.
 
     `year` places a record that has no date. `material` is the text of a bulletin about it.
@@ -324,7 +325,7 @@ class RecordNote(models.Model):
         return self.outcome or "写进报告"
 
 
-class StatedFact(models.Model):
+class StatedFact(SealingModel):
     """A number or an event that the clerk states because no register holds it.
 
     `code` is a figure's code, `event.<subject>` or `speech.<detail>`.
@@ -353,7 +354,7 @@ class StatedFact(models.Model):
         return self.value
 
 
-class WordExport(models.Model):
+class WordExport(SealingModel):
     """The lines of an exported Word file: the base against which a returned file is compared."""
 
     report = models.ForeignKey(

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.db.models import Count, F, QuerySet
 
+from daibiao.lib.id_numbers import mask_id_numbers_in
 from daibiao.people.models import Identity
 from daibiao.people.queries import WRITERS
 from daibiao.places.models import County, Township
@@ -57,8 +58,12 @@ def before(taken: TakenIn) -> TakenIn | None:
 
 
 def content_of(taken: TakenIn | HandedUp) -> submission_file.SubmissionContent:
-    """Read from the bytes as they were sent."""
-    return submission_file.read(bytes(taken.content)).content
+    """Read the file as it was sent, masking the numbers that an earlier release left in rows."""
+    content = submission_file.read(bytes(taken.content)).content
+    if content.books is None:
+        return content
+    books = [replace(book, rows=mask_id_numbers_in(book.rows)) for book in content.books]
+    return replace(content, books=books)
 
 
 def can_read_here(county: County) -> frozenset[int]:

@@ -7,10 +7,11 @@ from django.utils import timezone
 
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
+from daibiao.registers.sealing_model import SealingModel
 from daibiao.slips.rules import CODE_DIGITS, format_code
 
 
-class Slip(models.Model):
+class Slip(SealingModel):
     """`mark` detects a repeated submission; `origin` serves rate limits. Both are keyed hashes."""
 
     opinion = models.OneToOneField(Opinion, verbose_name="群众意见", on_delete=models.CASCADE)

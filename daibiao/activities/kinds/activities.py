@@ -16,6 +16,7 @@ from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints, Stage
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Sum, UniqueRule
+from daibiao.registers.sealing_model import SealingModel
 
 
 class ActivityKind(TextChoices):
@@ -32,7 +33,7 @@ class ActivityKind(TextChoices):
 KINDS_WITH_OWN_REGISTER = (ActivityKind.TRAINING, ActivityKind.INSPECTION)
 
 
-class Activity(models.Model):
+class Activity(SealingModel):
     """`noted_by` is the deputy who wrote it down; the office confirms it, or strikes it out."""
 
     event = models.OneToOneField(Event, on_delete=models.CASCADE, related_name="activity")

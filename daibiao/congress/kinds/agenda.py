@@ -7,6 +7,7 @@ from django.db.models import TextChoices
 
 from daibiao.congress.kinds.sittings import SessionSitting
 from daibiao.events.models import Event
+from daibiao.registers.sealing_model import SealingModel
 
 
 class Deciding(TextChoices):
@@ -59,7 +60,7 @@ class Disposition(TextChoices):
     PENDING = "pending", "已表决，票数待补录"
 
 
-class Sitting(models.Model):
+class Sitting(SealingModel):
     """The proceedings of a meeting as a whole; a session is divided into `SessionSitting`s.
 
     `deputies` is the base of every majority, fixed when the meeting opens. `minutes` is empty while
@@ -86,7 +87,7 @@ class Sitting(models.Model):
         return str(self.event)
 
 
-class AgendaItem(models.Model):
+class AgendaItem(SealingModel):
     """One agenda item. `book` and `row` identify the register row that it decides on.
 
     `decision` and `text` are the title and wording of what is adopted; `said` summarises the
@@ -154,7 +155,7 @@ class AgendaItem(models.Model):
         return hasattr(self, "poll")
 
 
-class Candidate(models.Model):
+class Candidate(SealingModel):
     """A person or project on a ballot, stored as text so that no ballot links to a `Person`.
 
     `row` is the key of a project in its register.

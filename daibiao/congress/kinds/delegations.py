@@ -6,9 +6,10 @@ from django.db import models
 
 from daibiao.events.models import Event
 from daibiao.people.models import Person
+from daibiao.registers.sealing_model import SealingModel
 
 
-class Delegation(models.Model):
+class Delegation(SealingModel):
     """A 代表团. A presidium meeting has a single one, holding all its members."""
 
     event = models.ForeignKey(

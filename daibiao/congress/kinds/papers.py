@@ -6,9 +6,10 @@ from django.db import models
 
 from daibiao.events.models import Event
 from daibiao.places.models import Township
+from daibiao.registers.sealing_model import SealingModel
 
 
-class StandingText(models.Model):
+class StandingText(SealingModel):
     """Replaces the built-in text of the same `key` for all of a township's meetings."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
@@ -30,7 +31,7 @@ class StandingText(models.Model):
         return self.key
 
 
-class IssuedPaper(models.Model):
+class IssuedPaper(SealingModel):
     """One version of a paper; never changed. `texts` are the office's texts at that time."""
 
     event = models.ForeignKey(

@@ -12,9 +12,10 @@ from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.import_hints import RegisterImportHints, Stage
 from daibiao.registers.register import FieldReader, Register
+from daibiao.registers.sealing_model import SealingModel
 
 
-class PresidiumMeeting(models.Model):
+class PresidiumMeeting(SealingModel):
     event = models.OneToOneField(Event, on_delete=models.CASCADE, related_name="presidium_meeting")
     number = models.PositiveSmallIntegerField("会议次序", null=True, blank=True)
     host = models.CharField("主持人", max_length=40, blank=True)
@@ -30,7 +31,7 @@ class PresidiumMeeting(models.Model):
         return str(self.event)
 
 
-class PresidiumTopic(models.Model):
+class PresidiumTopic(SealingModel):
     meeting = models.ForeignKey(PresidiumMeeting, on_delete=models.CASCADE, related_name="topics")
     text = models.CharField("议题", max_length=200)
 

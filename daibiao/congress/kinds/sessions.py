@@ -16,6 +16,7 @@ from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import RegisterImportHints, Stage
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Advice, Sum
+from daibiao.registers.sealing_model import SealingModel
 
 MIN_SUSPICIOUS_AGE = timedelta(days=240)
 
@@ -28,7 +29,7 @@ def without_answer_mark(guest: str) -> str:
     return re.sub(r"[（(]\s*[）)]", "", _ANSWERED.sub("", guest)).strip()
 
 
-class Session(models.Model):
+class Session(SealingModel):
     event = models.OneToOneField(Event, on_delete=models.CASCADE, related_name="session")
     due = models.PositiveIntegerField("应到", null=True, blank=True)
     present = models.PositiveIntegerField("实到", null=True, blank=True)
@@ -61,7 +62,7 @@ def is_of_next_year(row: Any, today: date) -> str:
     )
 
 
-class Resolution(models.Model):
+class Resolution(SealingModel):
     session = models.ForeignKey(Session, on_delete=models.CASCADE, related_name="resolutions")
     title = models.CharField("决议决定", max_length=200)
 
@@ -77,7 +78,7 @@ class Resolution(models.Model):
         return cls(title=text)
 
 
-class ElectionResult(models.Model):
+class ElectionResult(SealingModel):
     session = models.ForeignKey(Session, on_delete=models.CASCADE, related_name="elected")
     name = models.CharField("当选人", max_length=40)
     post = models.CharField("职务", max_length=60, blank=True)
@@ -98,7 +99,7 @@ class ElectionResult(models.Model):
         return cls(name=name.strip(), post=post.rstrip("）)"))
 
 
-class Official(models.Model):
+class Official(SealingModel):
     """A government official at the session; `answered` means they answered deputies' questions."""
 
     session = models.ForeignKey(Session, on_delete=models.CASCADE, related_name="officials")

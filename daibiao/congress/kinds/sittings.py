@@ -9,6 +9,7 @@ from django.db.models import F, TextChoices
 
 from daibiao.events.models import Event
 from daibiao.people.models import Person
+from daibiao.registers.sealing_model import SealingModel
 
 
 class SittingKind(TextChoices):
@@ -18,7 +19,7 @@ class SittingKind(TextChoices):
     GROUPS = "groups", "分组审议"
 
 
-class SessionSitting(models.Model):
+class SessionSitting(SealingModel):
     """`day` counts from the session's first day, so the timetable moves with the session."""
 
     event = models.ForeignKey(

@@ -8,6 +8,7 @@ from django.db.models import Q, TextChoices
 from daibiao.events.models import Event
 from daibiao.people.kinds.mandates import Level
 from daibiao.places.models import Township
+from daibiao.registers.sealing_model import SealingModel
 from daibiao.registers.standing import Row, Standing
 
 
@@ -74,7 +75,7 @@ class Election(Row):
         return f"第{self.term}届{level}人大代表{self.get_kind_display()}"
 
 
-class Done(models.Model):
+class Done(SealingModel):
     """A completed step, with the text of its notice if it has one.
 
     Each reissue of a notice is another row; the first one's date counts for the deadline.
@@ -103,7 +104,7 @@ class Done(models.Model):
         return f"{self.what} {self.on:%Y-%m-%d}"
 
 
-class Wording(models.Model):
+class Wording(SealingModel):
     """A user's replacement for one paragraph of an election paper.
 
     It applies while the generated paragraph equals `before`, so it lapses when the facts change. An

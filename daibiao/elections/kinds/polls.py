@@ -11,6 +11,7 @@ from django.db.models import F, Q, TextChoices
 
 from daibiao.elections.kinds.candidates import Candidate
 from daibiao.elections.kinds.contests import DECLARED, Contest
+from daibiao.registers.sealing_model import SealingModel
 from daibiao.registers.standing import Row, Standing
 
 
@@ -88,7 +89,7 @@ class Proxy(Row):
         return f"{self.name}委托{self.proxy_name}"
 
 
-class Poll(models.Model):
+class Poll(SealingModel):
     """One round of voting in a district. `round` is a `rules.counting.Round`, `reading` one of its
     readings of "took part", asked only where they differ.
 
@@ -131,7 +132,7 @@ class Poll(models.Model):
         return f"{self.contest}第{self.number}次投票"
 
 
-class Tally(models.Model):
+class Tally(SealingModel):
     """One entry of the signed count sheet of one box. The sheet is entered twice; where the two
     differ a third look at the paper decides. After a recount the entries are `is_replaced`, and
     `entry` goes on counting.
@@ -171,7 +172,7 @@ class Tally(models.Model):
         return f"{self.station}计票单第{self.entry}次录入"
 
 
-class Proof(models.Model):
+class Proof(SealingModel):
     """One person's check of a ballot's names against the identity cards.
 
     `digest` is the hash of the ballot that they read, so the check lapses if it changes.

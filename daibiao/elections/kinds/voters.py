@@ -14,6 +14,7 @@ from daibiao.elections.kinds.elections import Election
 from daibiao.people.kinds.mandates import Sex
 from daibiao.places.models import Village
 from daibiao.registers.sealed import SealedText
+from daibiao.registers.sealing_model import SealingModel
 from daibiao.registers.standing import Row
 
 
@@ -47,7 +48,7 @@ class Way(TextChoices):
     PROXY = "proxy", "委托投票"
 
 
-class Voter(models.Model):
+class Voter(SealingModel):
     NOT_LOGGED = frozenset({"birth", "id_number", "phone", "reason", "evidence"})
 
     election = models.ForeignKey(Election, on_delete=models.CASCADE, related_name="voters")

@@ -26,6 +26,7 @@ from daibiao.reading.lookups.homes import Homes
 from daibiao.reading.lookups.people import People
 from daibiao.reading.lookups.spelling import plain
 from daibiao.reading.lookups.villages import Villages
+from daibiao.registers.number_reading import Unsealer
 from daibiao.registers.standing import Standing
 
 UNSAVED_UID_BASE = -1000  # keys are compared by hash, and hash(-1) equals hash(-2)
@@ -55,7 +56,8 @@ class ImportContext:
         in_township = {"township": township}
         villages = {v.pk: v for v in Village.objects.filter(**in_township)}
         self.villages = Villages(villages.values(), township.name)
-        persons = list(Person.objects.filter(**in_township))
+        # Stored rows are unsealed, because the workbook has the whole numbers.
+        persons = [*map(Unsealer().unseal, Person.objects.filter(**in_township))]
         self._persons = {person.pk: person for person in persons}
         self._uids: dict[int, int] = {}
         self._unsaved: list[Model] = []
@@ -85,17 +87,20 @@ class ImportContext:
         self.groups = {group.name: group for group in Group.objects.filter(**in_township)}
         self.units = {unit.name: unit for unit in HandlingUnit.objects.filter(**in_township)}
         self.household_sheets: dict[int, tuple[str, str]] = {}  # the first sheet that named each
+        unseal = Unsealer().unseal
+        households = map(unseal, Household.objects.filter(**in_township))
         self.households: dict[tuple[str, int | None], Household] = {
-            (h.head, h.village_id): h for h in Household.objects.filter(**in_township)
+            (h.head, h.village_id): h for h in households
         }
         pairings = Pairing.objects.filter(household__township=self.township, until=None)
         self.in_charge: dict[tuple[str, int | None], Household] = {
-            (p.household.head, p.deputy_id): p.household
+            (unseal(p.household).head, p.deputy_id): p.household
             for p in pairings.select_related("household")
         }
 
     def _load_events(self) -> None:
-        events = list(Event.objects.filter(township=self.township).select_related("home"))
+        stored = Event.objects.filter(township=self.township).select_related("home")
+        events = [*map(Unsealer().unseal, stored)]
         self.event_lookup = EventLookup(events)
         reports = DeputyReport.objects.filter(event__township=self.township)
         self.reporters: dict[int, int] = dict(reports.values_list("event", "deputy"))

@@ -15,6 +15,7 @@ from daibiao.exchange.kinds.jobs import OPEN, ImportJob, JobSheet, JobState
 from daibiao.exchange.write import job_files
 from daibiao.exchange.write.learned_headings import learn, leave_out
 from daibiao.exchange.write.zip_archives import expand_archives
+from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
 from daibiao.places.models import Township
 from daibiao.reading.headings import Heading
@@ -103,6 +104,7 @@ def _store_uploads(name: str, uploads: Sequence[Upload]) -> list[list[Any]]:
 
 
 def _unique_name(name: str, taken: set[str]) -> str:
+    name = mask_id_numbers(name)  # as it will be stored
     stem, dot, extension = name.rpartition(".")
     number, shown = 2, name
     while shown in taken:

@@ -7,7 +7,9 @@ from django.db.models import TextChoices
 
 from daibiao.catalogue import BY_CODE
 from daibiao.places.models import Township
+from daibiao.reading.lines import columns_not_stored
 from daibiao.registers.sealed import SealedJSON, SealedWords
+from daibiao.registers.sealing_model import SealingModel
 
 
 class JobState(TextChoices):
@@ -36,7 +38,7 @@ RUNNING = (JobState.WAITING, JobState.READING, JobState.WRITING)
 OPEN = (*RUNNING, JobState.ASKING, JobState.READY)
 
 
-class ImportJob(models.Model):
+class ImportJob(SealingModel):
     """An upload on its way to being written.
 
     `files` are [name, stored name, size] and `answers` [file, sheet, row, cell, reply]. `round` is
@@ -94,7 +96,7 @@ class ImportJob(models.Model):
         return self.answered > self.counted
 
 
-class JobSheet(models.Model):
+class JobSheet(SealingModel):
     """One register of one sheet in a preview; `register` is its code, or empty if unknown.
 
     `columns` are [field, heading, is numeric] in the order of a row's cells, and `unread` [heading,
@@ -113,6 +115,7 @@ class JobSheet(models.Model):
     header = models.PositiveIntegerField("表头行", null=True)
     places = models.JSONField("栏目在哪一列", default=dict)
     unread = models.JSONField("没有认出的列", default=list)
+    in_remark = models.JSONField("记入备注的列", default=list)
     top = SealedJSON("开头几行", default=list)
     columns = models.JSONField("列出的栏目", default=list)
     layout = models.CharField("排法", max_length=10, default="table")
@@ -164,12 +167,17 @@ class JobSheet(models.Model):
         return [*self.figures[:1], *rest]
 
     @property
+    def remark_words(self) -> str:
+        return "、".join(f"{heading}（{cells} 格）" for heading, cells in self.in_remark)
+
+    @property
     def unread_words(self) -> str:
-        named = self.unread[:MAX_LISTED_COLUMNS]
+        """The columns of which nothing is stored."""
+        named = columns_not_stored(self.unread, dict(self.in_remark))[:MAX_LISTED_COLUMNS]
         return "、".join(f"{heading}（{cells} 格）" for heading, cells in named)
 
 
-class JobRow(models.Model):
+class JobRow(SealingModel):
     """One line as it would be written; `rank` sorts those needing attention first.
 
     `cells` are [text, previous text] by the sheet's columns, and `more` the other changes as [name,
@@ -199,7 +207,7 @@ class JobRow(models.Model):
         return f"第{self.line}行"
 
 
-class JobQuestion(models.Model):
+class JobQuestion(SealingModel):
     """One question for all rows that raise it; `file`, `sheet` and `line` locate the first.
 
     `told` is the serialised problem, with the suggestion of all rows. `backed` counts the rows

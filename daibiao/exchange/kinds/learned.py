@@ -5,9 +5,10 @@ from __future__ import annotations
 from django.db import models
 
 from daibiao.places.models import County, Township
+from daibiao.registers.sealing_model import SealingModel
 
 
-class KnownHeading(models.Model):
+class KnownHeading(SealingModel):
     """The field for a heading in one register; an empty field means that it is ignored."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
@@ -27,7 +28,7 @@ class KnownHeading(models.Model):
         return f"{self.words}→{self.field or '不导入'}"
 
 
-class KnownSheet(models.Model):
+class KnownSheet(SealingModel):
     """A table with these headings is that register; an empty register is not read."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
@@ -44,7 +45,7 @@ class KnownSheet(models.Model):
         return f"{self.mark}→{self.register or '不导入'}"
 
 
-class CountyWord(models.Model):
+class CountyWord(SealingModel):
     """The meaning of a word in one field, for every township of a county."""
 
     county = models.ForeignKey(County, verbose_name="县", on_delete=models.CASCADE)

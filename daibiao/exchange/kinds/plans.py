@@ -6,9 +6,10 @@ from django.db import models
 
 from daibiao.places.models import County
 from daibiao.registers.sealed import SealedJSON
+from daibiao.registers.sealing_model import SealingModel
 
 
-class ImportSource(models.Model):
+class ImportSource(SealingModel):
     """A workbook as a batch read it; its bytes are in `BookBytes`.
 
     By sheet, `registers` are the codes it fed and `ancestors` the [batch, file, sheet] of its
@@ -35,7 +36,7 @@ class ImportSource(models.Model):
         return self.file
 
 
-class SavedPlan(models.Model):
+class SavedPlan(SealingModel):
     """A sheet's plan that a user edited. Of one `key` the newest applies, unless it is undone."""
 
     batch = models.ForeignKey("exchange.ImportBatch", on_delete=models.CASCADE, related_name="+")
@@ -51,7 +52,7 @@ class SavedPlan(models.Model):
         return self.name
 
 
-class CountyPlan(models.Model):
+class CountyPlan(SealingModel):
     """A plan that a county hands to its towns, without anything about particular rows."""
 
     county = models.ForeignKey(County, verbose_name="县", on_delete=models.CASCADE)

@@ -6,10 +6,12 @@ from typing import Any
 
 from django.db import models
 
+from daibiao.registers.sealing_model import SealingModel
+
 OPEN: dict[str, Any] = {"closed_at": None, "replaced_by": None, "batch__undone_at": None}
 
 
-class LeftBook(models.Model):
+class LeftBook(SealingModel):
     """A workbook's unanswered rows and unrecognised sheets after a batch.
 
     `lines` are [sheet, register, row]. `replaced_by` is the later batch that read the workbook

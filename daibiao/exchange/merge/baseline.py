@@ -12,9 +12,10 @@ from typing import Any
 from django.db.models import Model, QuerySet
 
 from daibiao.audit.models import Entry
-from daibiao.audit.queries import edited_rows, history_of
+from daibiao.audit.queries import edited_rows, unmasked_history_of
 from daibiao.exchange.models import Did, ImportedRow
 from daibiao.registers.actions import REDACTED, unlogged_columns
+from daibiao.registers.number_reading import Unsealer
 
 Values = dict[str, Any]
 UNKNOWN = object()  # the log keeps no identity numbers
@@ -48,8 +49,10 @@ class Baseline:
         for note in self.notes(table).filter(row__in=keys).prefetch_related("batch"):
             notes[note.row].append(note)
         histories = _histories(table, notes)
-        for row in table._default_manager.filter(pk__in=list(histories)).values():
+        unsealer = Unsealer()
+        for row in unsealer.dicts(table._default_manager.filter(pk__in=list(histories))):
             base = _typed(table, _imported_values(notes[row["id"]], histories[row["id"]]))
+            base = unsealer.values(table, row["id"], base, earliest=True)
             base |= {
                 n: UNKNOWN
                 for n in unlogged_columns(table) & base.keys()
@@ -68,7 +71,7 @@ class Baseline:
                 (keys.add if did == Did.ADDED else keys.discard)(row)
             found = self._children[table] = defaultdict(list)
             for chunk in in_chunks(keys):
-                stored = table._default_manager.filter(pk__in=chunk).values()
+                stored = Unsealer().dicts(table._default_manager.filter(pk__in=chunk))
                 rows = {row["id"]: row | self.edits(table).get(row["id"], {}) for row in stored}
                 deleted = _histories(table, {*chunk} - rows.keys()).values()
                 for values in (*rows.values(), *(entries[0].change for entries in deleted)):
@@ -83,7 +86,7 @@ def in_chunks(keys: Iterable[int]) -> Iterator[list[int]]:
 
 def _histories(table: type[Model], keys: Iterable[int]) -> dict[int, list[Entry]]:
     places, found = [(table._meta.label, pk) for pk in keys], defaultdict(list)
-    for entry in history_of(places) if places else ():
+    for entry in unmasked_history_of(places) if places else ():
         found[entry.row or 0].append(entry)
     return found
 

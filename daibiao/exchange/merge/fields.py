@@ -21,6 +21,7 @@ from daibiao.exchange.merge.questions import (
     kept_notice,
 )
 from daibiao.exchange.merge.state import Merge
+from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.reading.lines import Problem
 from daibiao.reading.lookups.spelling import plain
@@ -166,8 +167,10 @@ def _prevails(field: Field[Any, Any], new: Any, old: Any, *, fills: bool) -> boo
 
 def _is_less_exact(field: Field[Any, Any], new: Any, old: Any) -> bool:
     """Whether `new` is only a vaguer form of `old`. 1996-03 for 1996-03-10, 0007099 for 000-7099, 5
-    for 2025-05, or a text without the final stop, which a list cell loses.
+    for 2025-05, a masked text, or a text without the final stop, which a list cell loses.
     """
+    if isinstance(old, str) and new != old and new == mask_id_numbers(old):
+        return True
     if field.name == "birth":
         return str(old).startswith(str(new))
     if field.name == "number" and field.model is Suggestion:

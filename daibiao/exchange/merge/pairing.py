@@ -44,6 +44,7 @@ from daibiao.exchange.merge.similarity import (
     content_key,
     key_columns,
 )
+from daibiao.registers.number_reading import Unsealer
 from daibiao.registers.register import Register
 
 MAX_NEW_ROWS = 20_000  # unmatched rows of a sheet that are held in memory for pairing
@@ -109,25 +110,26 @@ class _Imported:
         names, edits = identity_columns(self.table), self.baseline.edits(self.table)
         hidden = ["hidden_speaker"] if hasattr(self.table, "hidden_speaker") else []
         rows = self.table._default_manager.filter(pk__in=self.notes.values("row")).order_by()
-        for row in rows.values("pk", *names, *hidden).iterator():
-            variants = [row, row | edits[row["pk"]]] if row["pk"] in edits else [row]
+        for row in Unsealer().variants(rows, *names, *hidden):
+            variants = [row, row | edits[row["id"]]] if row["id"] in edits else [row]
             variants += [row | {"speaker": row[name]} for name in hidden if row[name]]
             for variant in variants:
-                yield hash(tuple(part_of_key(variant[name]) for name in names)), row["pk"]
+                yield hash(tuple(part_of_key(variant[name]) for name in names)), row["id"]
 
     def versions(self, keys: Iterable[int]) -> Iterator[Version]:
         """Yield the records as they were last imported."""
         edits, register = self.baseline.edits(self.table), self.register
         for chunk in in_chunks(keys):
-            stored = self.table._default_manager.filter(pk__in=chunk).values()
+            stored = Unsealer().dicts(self.table._default_manager.filter(pk__in=chunk))
             rows = {row["id"]: row | edits.get(row["id"], {}) for row in stored}
             if self.table is not Event:
                 yield from (record_version(self.table, row, pk) for pk, row in rows.items())
                 continue
             own_edits = self.baseline.edits(register.model)
-            for own in register.model._default_manager.filter(
+            own_rows = register.model._default_manager.filter(
                 event__in=chunk, event__kind=register.event_kind
-            ).values():
+            )
+            for own in Unsealer().dicts(own_rows):
                 pk = own["event_id"]
                 yield event_version(register, rows[pk], own | own_edits.get(own["id"], {}), pk)
 

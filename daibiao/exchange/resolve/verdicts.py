@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Iterable
 from dataclasses import asdict, dataclass, field
 from enum import StrEnum
 from pathlib import PurePath
@@ -14,7 +15,7 @@ from daibiao.exchange.resolve.question_keys import question_of
 from daibiao.lib.sheets.model import GridLines
 from daibiao.reading.flaws import EMPTIED_FLAWS, TOTAL_DIFFERS
 from daibiao.reading.formatting import format_suggestion
-from daibiao.reading.lines import Problem, Severity, SheetOverview
+from daibiao.reading.lines import Problem, Severity, SheetOverview, columns_not_stored
 
 
 class RowState(StrEnum):
@@ -96,6 +97,7 @@ class SheetVerdict:
     ignored: int = 0
     problems: list[RowProblem] = field(default_factory=list)
     page: SheetOverview = field(default_factory=SheetOverview)
+    remark_cells: Counter[str] = field(default_factory=Counter)  # by heading
     lacking: Counter[str] = field(default_factory=Counter)
     uncounted: Uncounted | None = None
     left_out: bool = False
@@ -114,6 +116,20 @@ class SheetVerdict:
     def unread(self) -> list[tuple[str, int]]:
         """Columns that went into no field, and how many cells they hold."""
         return [(column.heading, column.cells) for column in self.page.unread]
+
+    @property
+    def in_remark(self) -> list[tuple[str, int]]:
+        """Columns whose cells are written to the remark, and how many."""
+        return [*self.remark_cells.items()]
+
+    @property
+    def not_stored(self) -> list[tuple[str, int]]:
+        """The `unread` columns of which nothing is written."""
+        return columns_not_stored(self.unread, self.remark_cells)
+
+    def count_remark_cells(self, cells: Iterable[str]) -> None:
+        """Count cells that go to the remark, given as "heading：text"."""
+        self.remark_cells.update(cell.partition("：")[0] for cell in cells if "：" in cell)
 
     @property
     def emptied(self) -> list[RowProblem]:
@@ -147,6 +163,7 @@ class SheetVerdict:
             "why": self.why,
             "rows": self.counts,
             "unread": [{"column": heading, "cells": cells} for heading, cells in self.unread],
+            "in_remark": [{"column": heading, "cells": cells} for heading, cells in self.in_remark],
             "uncounted": self.uncounted.as_json() if self.uncounted else None,
             "missing": [asdict(record) for record in self.missing],
             "problems": [asked.as_json() for asked in self.problems],

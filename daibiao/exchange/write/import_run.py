@@ -254,6 +254,9 @@ class Run:
         examined_lines = self._without_outdated(piece, examined_lines)
         states = [examined.state or state_of(examined) for examined in examined_lines]
         self._drop_wrong_lines(examined_lines, states)
+        piece.verdict.count_remark_cells(
+            cell for examined in examined_lines for cell in examined.line.unmapped_cells
+        )
         self.listener(piece, examined_lines, states)
         self.withdrawals.hold(examined for examined in examined_lines if examined.state)
         writable: list[Draft] = []

@@ -9,6 +9,7 @@ from daibiao.places.models import Home
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
+from daibiao.registers.sealing_model import SealingModel
 from daibiao.registers.standing import Row
 
 
@@ -39,7 +40,7 @@ class WallBoard(Row):
         return f"{self.home}{self.board}"
 
 
-class BoardPrint(models.Model):
+class BoardPrint(SealingModel):
     """A board's content at printing time, used to detect outdated boards."""
 
     board = models.OneToOneField(

@@ -12,9 +12,10 @@ from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import FieldReader, Register
+from daibiao.registers.sealing_model import SealingModel
 
 
-class Reception(models.Model):
+class Reception(SealingModel):
     event = models.OneToOneField(Event, on_delete=models.CASCADE, related_name="reception")
     hours = models.CharField("时段", max_length=40, blank=True)
     on_duty = models.ManyToManyField(

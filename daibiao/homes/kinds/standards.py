@@ -6,6 +6,7 @@ from django.db import models
 from django.db.models import Q, TextChoices
 
 from daibiao.places.models import County, Home, Township
+from daibiao.registers.sealing_model import SealingModel
 
 
 class Evidence(TextChoices):
@@ -21,7 +22,7 @@ class Result(TextChoices):
     MISSING = "missing", "没有"
 
 
-class HomeStandard(models.Model):
+class HomeStandard(SealingModel):
     """Of one township, or of a county: then it holds in all townships while `is_fixed`, and is else
     a list that they may take and change.
     """
@@ -56,7 +57,7 @@ class HomeStandard(models.Model):
         return self.name
 
 
-class StandardItem(models.Model):
+class StandardItem(SealingModel):
     standard = models.ForeignKey(
         HomeStandard, verbose_name="标准", on_delete=models.CASCADE, related_name="items"
     )
@@ -75,7 +76,7 @@ class StandardItem(models.Model):
         return self.text
 
 
-class HomeCheck(models.Model):
+class HomeCheck(SealingModel):
     home = models.ForeignKey(
         Home, verbose_name="代表之家", on_delete=models.CASCADE, related_name="checks"
     )

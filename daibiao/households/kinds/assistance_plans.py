@@ -12,6 +12,7 @@ from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.rules import ListLengthRule
+from daibiao.registers.sealing_model import SealingModel
 from daibiao.registers.standing import Row
 
 
@@ -58,7 +59,7 @@ class AssistancePlan(Row):
         return f"{self.village or ''}{self.head}帮扶计划"
 
 
-class PlanMeasure(models.Model):
+class PlanMeasure(SealingModel):
     plan = models.ForeignKey(AssistancePlan, on_delete=models.CASCADE, related_name="measures")
     text = models.CharField("措施", max_length=200)
     due_on = models.DateField("完成时限", null=True, blank=True)

@@ -26,6 +26,7 @@ from daibiao.registers.joined_fields import JoinedFields, WriteContext
 from daibiao.registers.register import Register
 from daibiao.registers.related_rows import save_if_changed
 from daibiao.registers.rules import ConfirmationNeeded, Question
+from daibiao.registers.sealing_model import SealingModel
 from daibiao.registers.standing import Row
 
 CONSENT = "income__consented_on"
@@ -98,7 +99,7 @@ class Household(Row):
         return f"{self.village or ''}{self.head}"
 
 
-class IncomeSurvey(models.Model):
+class IncomeSurvey(SealingModel):
     """Income of one year in yuan, by kind; an empty kind has not been asked, 0 has.
 
     `consented_on` is the day on which the household agreed that its income is kept.

@@ -8,6 +8,7 @@ from django.db.models import Q, TextChoices
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Suggestion
 from daibiao.people.models import HandlingUnit
+from daibiao.registers.sealing_model import SealingModel
 
 
 class Part(TextChoices):
@@ -15,7 +16,7 @@ class Part(TextChoices):
     ASSIST = "assist", "协办"
 
 
-class Handling(models.Model):
+class Handling(SealingModel):
     """One unit's assignment. The lead unit's reply date is stored on the suggestion."""
 
     suggestion = models.ForeignKey(
@@ -59,7 +60,7 @@ class Answer(TextChoices):
     REFUSED = "refused", "不同意"
 
 
-class Request(models.Model):
+class Request(SealingModel):
     """A unit's request to the presidium, with the decision."""
 
     wish = models.CharField("申请", max_length=8, choices=Wish)

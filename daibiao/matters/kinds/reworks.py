@@ -11,11 +11,12 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from daibiao.matters.kinds.opinion_choices import Result, Told
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.satisfaction import Satisfaction
+from daibiao.registers.sealing_model import SealingModel
 
 FIRST_REWORK_NUMBER = 2
 
 
-class Rework(models.Model):
+class Rework(SealingModel):
     """A round after a complaint, with its own deadline, result and rating."""
 
     opinion = models.ForeignKey(

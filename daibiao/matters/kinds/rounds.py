@@ -7,11 +7,12 @@ from django.db.models import Q
 
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.kinds.suggestions import ResultClass, Suggestion
+from daibiao.registers.sealing_model import SealingModel
 
 FIRST_ROUND = 1  # stored on the suggestion itself
 
 
-class Round(models.Model):
+class Round(SealingModel):
     """A second or later round of handling, with its own deadline and reply."""
 
     suggestion = models.ForeignKey(
@@ -43,7 +44,7 @@ class Round(models.Model):
         return any(rating.round == self.number for rating in self.suggestion.ratings.all())
 
 
-class Letter(models.Model):
+class Letter(SealingModel):
     """The words of one reply, as the unit sent them to the deputy."""
 
     suggestion = models.ForeignKey(
@@ -71,7 +72,7 @@ class Letter(models.Model):
         return f"第{self.round}次答复"
 
 
-class Rating(models.Model):
+class Rating(SealingModel):
     """The deputy's rating of one reply's result and of the unit's attitude."""
 
     suggestion = models.ForeignKey(
@@ -108,7 +109,7 @@ class Rating(models.Model):
         return f"结果{self.get_result_display()}，态度{self.get_attitude_display()}"
 
 
-class Commitment(models.Model):
+class Commitment(SealingModel):
     """What a unit promised in a reply, until it is done, however many years that takes."""
 
     suggestion = models.ForeignKey(
@@ -135,7 +136,7 @@ class ContactKind(models.TextChoices):
     ON_SITE = "on_site", "现场督办"
 
 
-class Contact(models.Model):
+class Contact(SealingModel):
     """One meeting with the deputy about a suggestion, or one act of supervising its handling."""
 
     suggestion = models.ForeignKey(

@@ -11,6 +11,7 @@ from django.db import models
 from django.db.models import TextChoices
 
 from daibiao.places.models import Township
+from daibiao.registers.sealing_model import SealingModel
 
 HOUR = [MaxValueValidator(23, "小时写 0 到 23")]
 PHONE = re.compile(r"\+?[0-9][0-9-]{4,18}")
@@ -27,7 +28,7 @@ class Means(TextChoices):
     SMS = "sms", "短信（HTTP 网关）"
 
 
-class Channel(models.Model):
+class Channel(SealingModel):
     """`address` and `secret` are credentials, and are never displayed or logged.
 
     `receivers` holds mail addresses or phone numbers, one a line. `good_answer` is the success mark

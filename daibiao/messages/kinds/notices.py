@@ -9,9 +9,10 @@ from django.utils import timezone
 
 from daibiao.messages.kinds.channels import Channel
 from daibiao.places.models import Township
+from daibiao.registers.sealing_model import SealingModel
 
 
-class Notice(models.Model):
+class Notice(SealingModel):
     """A message for one user, or for the office's channels if `user` is None.
 
     A `key`, such as that of one day's digest, prevents duplicates.
@@ -62,7 +63,7 @@ class State(TextChoices):
     FAILED = "failed", "没有发出"
 
 
-class Delivery(models.Model):
+class Delivery(SealingModel):
     """The state of one notice on one channel; for SMS, of one `receiver`."""
 
     notice = models.ForeignKey(Notice, verbose_name="消息", on_delete=models.CASCADE)

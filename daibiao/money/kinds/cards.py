@@ -7,9 +7,10 @@ from django.db import models
 
 from daibiao.people.models import Person
 from daibiao.registers.sealed import SealedText
+from daibiao.registers.sealing_model import SealingModel
 
 
-class BankCard(models.Model):
+class BankCard(SealingModel):
     person = models.OneToOneField(
         Person, verbose_name="代表", on_delete=models.CASCADE, related_name="bank_card"
     )

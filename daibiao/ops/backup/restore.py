@@ -30,6 +30,7 @@ from daibiao.ops.backup.tables import Table, all_models, delete_all_rows, load, 
 from daibiao.ops.id_key import decrypt_uploads, select_key
 from daibiao.ops.schema_setup import (
     atomic_schema_change,
+    compact_database,
     drop_tables,
     make_tables,
     make_tables_of,
@@ -108,6 +109,8 @@ def load_tables(backup: BackupReader, progress: Progress = lambda _: None) -> No
             raise NotABackup("备份里的操作记录接不上，可能被改动过，没有恢复任何内容。")
         migrate(_leaf_migrations())
         search.build()  # the index is derived, so backups omit it
+    if backup.manifest.migrations != dict(_leaf_migrations()):
+        compact_database()
 
 
 def _load(backup: BackupReader, table: Table, progress: Progress) -> None:

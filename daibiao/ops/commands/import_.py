@@ -135,9 +135,9 @@ def print_verdict(verdict: Verdict) -> None:
 
 def _print_sheet_details(file: str, sheet: SheetVerdict) -> None:
     """Print unread columns, uncounted and missing rows, and each question once."""
-    if sheet.unread:
-        columns = "、".join(f"{heading}（{cells}格）" for heading, cells in sheet.unread)
-        print_line(f"    没有读入的列：{columns}")
+    for label, listed in (("记入备注的列", sheet.in_remark), ("没有读入的列", sheet.not_stored)):
+        if columns := "、".join(f"{heading}（{cells}格）" for heading, cells in listed):
+            print_line(f"    {label}：{columns}")
     if sheet.uncounted:
         print_line(f"    {sheet.uncounted.rows}行已登记，但不计入任何数字：{sheet.uncounted.why}")
     for missing in sheet.missing:

@@ -19,6 +19,7 @@ from daibiao.places.actions import set_report_year
 from daibiao.places.models import ReportYear, Township
 from daibiao.places.queries import report_years
 from daibiao.registers.author import Author
+from daibiao.registers.number_sealing import delete_orphaned_numbers
 from daibiao.reminders.notifications import send_daily_digests
 
 ANSWER_RETENTION_SECONDS = 24 * 60 * 60
@@ -46,9 +47,10 @@ def make_daily_backup(today: date) -> str:
 
 
 def delete_expired_data(today: date) -> str:
-    """Delete expired login sessions, old archives and the remembered answers to forms."""
+    """Delete expired sessions, old archives, remembered answers and numbers of deleted texts."""
     del today
     _delete_old_answers()
+    delete_orphaned_numbers()
     sessions, _ = Session.objects.filter(expire_date__lt=timezone.now()).delete()
     archives = delete_old_archives()
     parts = [f"移走 {sessions} 个"] * bool(sessions) + [f"删掉过期的全部资料 {archives} 份"] * bool(

@@ -14,7 +14,9 @@ from pytest_django import Settings
 
 from daibiao.audit.models import OlderEntry, OlderLog
 from daibiao.audit.queries import first_broken, head_matches, history_of, is_chain_intact
+from daibiao.events.models import Event
 from daibiao.figures.count import count
+from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
 from daibiao.ops.backup.create import create_backup
@@ -23,6 +25,7 @@ from daibiao.ops.town_merge.plan import MergeConflict
 from daibiao.people.models import Role, User
 from daibiao.places.actions import create_wall_code
 from daibiao.places.models import County, Township
+from daibiao.registers.number_reading import unsealed_copy
 from daibiao.reports.models import Report
 from daibiao.reports.queries import review_of
 from daibiao.reports.tests.drafting import drafted
@@ -38,6 +41,7 @@ from tests.support.builders import (
 from tests.support.databases import copy, drop, use_database
 
 pytestmark = pytest.mark.django_db(transaction=True)
+TITLE = "补贴卡6222021234567890123怎样用"
 
 
 def an_office(file: Path) -> dict[str, object]:
@@ -52,7 +56,7 @@ def an_office(file: Path) -> dict[str, object]:
         home = a_home(town)
         a_deputy(town)
         some_opinions(town, 3)
-        a_training(town)
+        a_training(town, title=TITLE)
         drafted(town, "bulletin")
         create_wall_code(home=home, token="onthewall", by=OPERATOR)  # noqa: S106 - printed on a wall
         an_account(Role.CLERK, town)
@@ -107,6 +111,8 @@ def test_a_town_joins_a_county_that_has_others(
     assert Client().get("/d/onthewall/").status_code == 200
     assert User.objects.filter(identities__role=Role.SYSTEM).count() == 1
     the_log_is_whole(town)
+    event = Event.objects.get(township=town)
+    assert (event.title, unsealed_copy(event).title) == (mask_id_numbers(TITLE), TITLE)
     the_report_still_cites_its_record(town)
     with pytest.raises(MergeConflict, match="已经有青山镇"):
         merge_backup(file)
@@ -128,5 +134,5 @@ def the_log_is_whole(town: Township) -> None:
 
 def the_report_still_cites_its_record(town: Township) -> None:
     reviewed = review_of(Report.objects.get(township=town))
-    assert "果树修剪" in {shown.now for shown in reviewed.chips}
+    assert mask_id_numbers(TITLE) in {shown.now for shown in reviewed.chips}
     assert reviewed.changed == ()

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
+from django.apps import apps
 from django.db import models
 
 from daibiao.ops.backup.tables import Table, all_models, columns_of
@@ -151,6 +152,11 @@ def _release_report(row: StoredRow, move: TownMove) -> bool:
     return True
 
 
+def _is_of_a_merged_table(row: StoredRow, move: TownMove) -> bool:
+    del move
+    return apps.get_model(row["table"])._meta.db_table not in LEFT_OUT
+
+
 ROW_ADAPTERS: dict[str, Callable[[StoredRow, TownMove], bool]] = {
     "places_township": _adapt_town,
     "people_user": _adapt_user,
@@ -160,4 +166,5 @@ ROW_ADAPTERS: dict[str, Callable[[StoredRow, TownMove], bool]] = {
     "reports_template": _reassign_to_town,
     "exchange_importbatch": _adapt_batch,
     "reports_report": _release_report,
+    "registers_sealednumber": _is_of_a_merged_table,
 }

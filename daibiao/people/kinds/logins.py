@@ -5,9 +5,10 @@ from __future__ import annotations
 from django.db import models
 
 from daibiao.people.kinds.users import User
+from daibiao.registers.sealing_model import SealingModel
 
 
-class Login(models.Model):
+class Login(SealingModel):
     """One login. While `ended_at` is empty the session of that key may still be open."""
 
     user = models.ForeignKey(
@@ -30,7 +31,7 @@ class Login(models.Model):
         return f"{self.user} {self.at:%Y-%m-%d %H:%M}"
 
 
-class FailedLogin(models.Model):
+class FailedLogin(SealingModel):
     """A wrong password or a wrong code. Where there is no such account the name is left out:
     a password may have been typed in its place.
     """

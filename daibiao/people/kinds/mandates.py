@@ -20,6 +20,7 @@ from daibiao.registers.joined_fields import JoinedFields, WriteContext, by_key
 from daibiao.registers.register import Register
 from daibiao.registers.related_rows import save_if_changed
 from daibiao.registers.sealed import SealedText
+from daibiao.registers.sealing_model import SealingModel
 from daibiao.registers.standing import Row
 
 
@@ -72,7 +73,7 @@ class EndReason(TextChoices):
     OTHER = "other", "其他"
 
 
-class Person(models.Model):
+class Person(SealingModel):
     """A deputy as a person. Namesakes are distinguished by village."""
 
     NOT_LOGGED = frozenset({"id_number"})

@@ -5,9 +5,10 @@ from __future__ import annotations
 from django.db import models
 
 from daibiao.places.models import Township
+from daibiao.registers.sealing_model import SealingModel
 
 
-class HandlingUnit(models.Model):
+class HandlingUnit(SealingModel):
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
     name = models.CharField("单位", max_length=60)
 

@@ -9,6 +9,7 @@ from django.db.models import Q, TextChoices
 from daibiao.people.kinds.mandates import Person
 from daibiao.people.kinds.units import HandlingUnit
 from daibiao.places.models import County, Township
+from daibiao.registers.sealing_model import SealingModel
 
 
 class Role(TextChoices):
@@ -20,7 +21,7 @@ class Role(TextChoices):
     UNIT = "unit", "承办单位"
 
 
-class User(AbstractUser):
+class User(SealingModel, AbstractUser):
     """An account. `township` is the town whose clerk opened it, and grants no access.
 
     Two attributes are not stored: `acting_as` is the key of the identity chosen in the session, and

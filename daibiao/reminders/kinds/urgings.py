@@ -6,6 +6,7 @@ from django.db import models
 from django.db.models import F, Q, TextChoices
 
 from daibiao.places.models import Township
+from daibiao.registers.sealing_model import SealingModel
 
 
 class Way(TextChoices):
@@ -15,7 +16,7 @@ class Way(TextChoices):
     MESSAGE = "message", "发了消息"
 
 
-class Urging(models.Model):
+class Urging(SealingModel):
     """`register` and `row` identify the matter, and `kind` which of its deadlines was urged."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)

@@ -16,6 +16,7 @@ from daibiao.figures.codes import figure_of, require_figure
 from daibiao.figures.rows import list_counted_rows
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
+from daibiao.registers.number_reading import unsealed_copy
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.review import Review
@@ -184,7 +185,8 @@ def rows_since(edition: Edition, figure: FrozenFigure) -> FrozenRows:
 
 def is_seal_intact(edition: Edition) -> bool:
     """Whether the edition is still what was sealed."""
-    return edition.seal == seal_of(edition)
+    # An edition of an earlier release was sealed with the numbers that are now masked.
+    return edition.seal == seal_of(edition) or edition.seal == seal_of(unsealed_copy(edition))
 
 
 def seal_of(edition: Edition) -> str:

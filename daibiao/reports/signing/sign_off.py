@@ -15,6 +15,7 @@ from daibiao.places.limits import limits_of
 from daibiao.places.models import Township
 from daibiao.places.queries import set_by
 from daibiao.registers.author import Author
+from daibiao.registers.number_sealing import take_numbers
 from daibiao.reports.drafts.review import Review
 from daibiao.reports.facts.citations import Citation
 from daibiao.reports.facts.scope import Scope
@@ -101,6 +102,7 @@ def sign_off(*, report: Report, wish: SignOff, by: Author) -> Edition:
         raise NoReason("这是改过的一版，请写一句改了什么、为什么改。")
     edition = _build_edition(stored, review, wish, by)
     edition.number = before.number + 1 if before else 1
+    take_numbers(edition)  # the seal covers the texts as they are stored
     edition.seal = seal_of(edition)
     # a report whose numbers were all typed has no figures
     edition.full_clean(exclude=() if edition.figures else ("figures",))

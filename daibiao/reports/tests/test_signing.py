@@ -27,6 +27,7 @@ from daibiao.reports.signing.editions import (
     is_seal_intact,
     parse_ranges,
     rows_since,
+    seal_of,
 )
 from daibiao.reports.signing.sign_off import (
     SIGNERS_LIMIT,
@@ -82,6 +83,17 @@ def test_an_edition_holds_the_figures_with_their_rows(report: Report, town: Town
     assert (edition.number, figure.value, len(figure.keys)) == (1, "2", 2)
     assert is_seal_intact(edition)
     assert not find_drifts(edition)
+
+
+@pytest.mark.slow
+def test_an_edition_with_an_identity_number_keeps_its_seal(report: Report) -> None:
+    edition, number = sign(report), "620102199001011234"
+    # As an earlier release sealed it; storing it masks the number.
+    edition.paragraphs[1]["pieces"][0] = f"身份证{number}"
+    edition.seal = seal_of(edition)
+    edition.save()
+    edition.refresh_from_db()
+    assert (number in str(edition.paragraphs), is_seal_intact(edition)) == (False, True)
 
 
 def test_tampering_with_an_edition_breaks_its_seal(report: Report) -> None:

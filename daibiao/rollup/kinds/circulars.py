@@ -6,9 +6,10 @@ from django.db import models
 from django.utils import timezone
 
 from daibiao.places.models import County, Township
+from daibiao.registers.sealing_model import SealingModel
 
 
-class Circular(models.Model):
+class Circular(SealingModel):
     """A notice. It is never edited; a correction is a new notice."""
 
     county = models.ForeignKey(County, verbose_name="县", on_delete=models.PROTECT)
@@ -26,7 +27,7 @@ class Circular(models.Model):
         return self.title
 
 
-class Receipt(models.Model):
+class Receipt(SealingModel):
     """One town to which a notice went; `read_at` None: nobody there has said that it was read.
 
     `noted_by` is the officer of the county who told the town by telephone or on paper.

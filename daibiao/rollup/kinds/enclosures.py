@@ -5,17 +5,19 @@ from __future__ import annotations
 from django.db import models
 from django.utils import timezone
 
+from daibiao.registers.sealed import SealedFile
+from daibiao.registers.sealing_model import SealingModel
 from daibiao.rollup.kinds.circulars import Circular, Receipt
 
 
-class Enclosure(models.Model):
+class Enclosure(SealingModel):
     """A file of a notice; `is_form`: each town fills it in and sends it back."""
 
     circular = models.ForeignKey(
         Circular, verbose_name="通知", on_delete=models.CASCADE, related_name="enclosures"
     )
     name = models.CharField("文件名", max_length=200)
-    content = models.BinaryField("内容")
+    content = SealedFile("内容")
     is_form = models.BooleanField("请乡镇填报", default=False)
 
     class Meta:
@@ -26,14 +28,14 @@ class Enclosure(models.Model):
         return self.name
 
 
-class Returned(models.Model):
+class Returned(SealingModel):
     """The table as the town filled it in; sent again, the last one holds."""
 
     receipt = models.OneToOneField(
         Receipt, verbose_name="通知回执", on_delete=models.CASCADE, related_name="returned"
     )
     name = models.CharField("文件名", max_length=200)
-    content = models.BinaryField("内容")
+    content = SealedFile("内容")
     returned_at = models.DateTimeField("交回时间", default=timezone.now)
     returned_by = models.CharField("谁交的", max_length=60, blank=True)
 

@@ -7,6 +7,8 @@ from django.utils import timezone
 
 from daibiao.lib.signing import fingerprint, public_of
 from daibiao.places.models import County, Township
+from daibiao.registers.sealed import SealedFile
+from daibiao.registers.sealing_model import SealingModel
 
 
 class TownKey(models.Model):
@@ -23,7 +25,7 @@ class TownKey(models.Model):
         return fingerprint(public_of(bytes(self.secret)))
 
 
-class HandedUp(models.Model):
+class HandedUp(SealingModel):
     """A file that the town made, kept as it is, so that the same one can be sent again."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
@@ -32,7 +34,7 @@ class HandedUp(models.Model):
     cut_off = models.DateField("截至")
     with_rows = models.BooleanField("带台账行")
     digest = models.CharField("校验", max_length=64, db_index=True)
-    content = models.BinaryField("文件")
+    content = SealedFile("文件")
     made_at = models.DateTimeField("做出时间")
     made_by = models.CharField("谁做的", max_length=60, blank=True)
 
@@ -49,7 +51,7 @@ class HandedUp(models.Model):
         return f"{self.township}{self.year}年第{self.number}份"
 
 
-class Sender(models.Model):
+class Sender(SealingModel):
     """A town that submits files.
 
     `key` is its public key in hexadecimal, trusted since `accepted_at`, when its fingerprint was
@@ -80,7 +82,7 @@ class Sender(models.Model):
         return fingerprint(bytes.fromhex(self.key)) if self.key else ""
 
 
-class TakenIn(models.Model):
+class TakenIn(SealingModel):
     """A file that the county took in. It counts once `trusted`: its key was compared."""
 
     sender = models.ForeignKey(Sender, verbose_name="乡镇", on_delete=models.PROTECT)
@@ -90,7 +92,7 @@ class TakenIn(models.Model):
     made_at = models.DateTimeField("做出时间")
     with_rows = models.BooleanField("带台账行")
     digest = models.CharField("校验", max_length=64)
-    content = models.BinaryField("文件")
+    content = SealedFile("文件")
     trusted = models.BooleanField("密钥已核对", default=False)
     taken_at = models.DateTimeField("收下时间", default=timezone.now)
     taken_by = models.CharField("谁收的", max_length=60, blank=True)

@@ -6,9 +6,10 @@ from django.db import models
 from django.db.models import F, Q
 
 from daibiao.places.models import Township
+from daibiao.registers.sealing_model import SealingModel
 
 
-class FollowUp(models.Model):
+class FollowUp(SealingModel):
     """审议意见 of a report, 议定事项 of a presidium meeting; `book` and `row` say of which entry.
 
     Where it stands follows from its days.

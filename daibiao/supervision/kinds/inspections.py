@@ -12,6 +12,7 @@ from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.import_hints import RegisterImportHints, Stage
 from daibiao.registers.register import GeneralRegister, Register
+from daibiao.registers.sealing_model import SealingModel
 from daibiao.supervision.areas import Area
 
 
@@ -26,7 +27,7 @@ class InspectionKind(TextChoices):
 TOURS = (InspectionKind.TOUR, InspectionKind.SPECIAL, InspectionKind.CARD)
 
 
-class Inspection(models.Model):
+class Inspection(SealingModel):
     event = models.OneToOneField(Event, on_delete=models.CASCADE, related_name="inspection")
     kind = models.CharField("方式", max_length=8, choices=InspectionKind, blank=True)
     leader = models.CharField("带队人", max_length=40, blank=True)

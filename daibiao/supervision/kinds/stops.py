@@ -7,12 +7,13 @@ from decimal import ROUND_HALF_UP, Decimal
 from django.core.exceptions import ValidationError
 from django.db import models
 
+from daibiao.registers.sealing_model import SealingModel
 from daibiao.supervision.kinds.inspections import Inspection
 
 FULL = 100  # points of one sheet
 
 
-class Stop(models.Model):
+class Stop(SealingModel):
     """`sheets` came back, `points` is their sum."""
 
     inspection = models.ForeignKey(

@@ -183,8 +183,8 @@ def test_concurrent_edit_shows_the_difference_and_asks(clerk: Client, town: Town
     address = f"/registers/opinions/{row.pk}/edit/"
     other = client_of(town, Role.PRESIDIUM)
     mine, theirs = edit_of(clerk, row.pk), edit_of(other, row.pk)
-    other.post(address, theirs | {"content": "主席写的", "remark": "急"})
-    answer = clerk.post(address, mine | {"content": "干事写的", "remark": ""})
+    other.post(address, theirs | {"content": "主席写的", "answer": "急"})
+    answer = clerk.post(address, mine | {"content": "干事写的", "answer": ""})
     page = answer.content.decode()
     assert answer.status_code == 409
     assert "已被别人改过" in page
@@ -193,10 +193,10 @@ def test_concurrent_edit_shows_the_difference_and_asks(clerk: Client, town: Town
     assert "急</textarea>" in page  # a blank left alone takes the other's words
     row.refresh_from_db()
     assert row.content == "主席写的"
-    again = mine | {"seen": hidden(page, "seen"), "content": "干事写的", "remark": "急"}
+    again = mine | {"seen": hidden(page, "seen"), "content": "干事写的", "answer": "急"}
     assert clerk.post(address, again).status_code == 302
     row.refresh_from_db()
-    assert (row.content, row.remark) == ("干事写的", "急")
+    assert (row.content, row.answer) == ("干事写的", "急")
 
 
 def test_a_row_changed_twice_by_one_press_is_changed_once(clerk: Client) -> None:

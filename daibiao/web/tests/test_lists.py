@@ -103,13 +103,13 @@ def test_a_heading_sorts_and_says_so(clerk: Client, town: Township) -> None:
 
 
 def test_chosen_columns_are_kept_on_this_device(clerk: Client, town: Township) -> None:
-    opinion(town, "甲", remark="只在备注里")
-    assert "只在备注里" not in page(clerk)
-    answer = clerk.post(f"{LIST}columns/?q=甲", {"column": ["content", "remark", "nix"]})
+    opinion(town, "甲", answer="只在答复里")
+    assert "只在答复里" not in page(clerk)
+    answer = clerk.post(f"{LIST}columns/?q=甲", {"column": ["content", "answer", "nix"]})
     assert answer.status_code == 302
-    assert "只在备注里" in page(clerk)
+    assert "只在答复里" in page(clerk)
     clerk.post(f"{LIST}columns/", {"usual": "1"})
-    assert "只在备注里" not in page(clerk)
+    assert "只在答复里" not in page(clerk)
 
 
 def test_more_rows_than_are_counted_are_still_paged(

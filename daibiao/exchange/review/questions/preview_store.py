@@ -94,11 +94,12 @@ class Recorder:
             for sheet_verdict in file.sheets:
                 sheet = self._get_or_create_sheet(file.path, sheet_verdict, {})
                 sheet.place, sheet.counts = place, sheet_verdict.counts
+                sheet.in_remark = sheet_verdict.in_remark
                 sheet.uncounted = (
                     sheet_verdict.uncounted.as_json() if sheet_verdict.uncounted else {}
                 )
                 sheet.missing = [asdict(record) for record in sheet_verdict.missing]
-                sheet.save(update_fields=["place", "counts", "uncounted", "missing"])
+                sheet.save(update_fields=["place", "counts", "in_remark", "uncounted", "missing"])
                 place += 1
 
     def _build_question(self, question: GroupedQuestion) -> JobQuestion:

@@ -8,7 +8,7 @@ from typing import Any
 from django.db.models import Model
 
 from daibiao.audit.models import Entry
-from daibiao.audit.queries import history_of
+from daibiao.audit.queries import unmasked_history_of
 from daibiao.exchange.models import ImportedRow
 from daibiao.registers.actions import unlogged_columns, values_of
 
@@ -31,7 +31,7 @@ class Timeline:
 
     def __init__(self, row: Model, township: int) -> None:
         self.row, self.township = row, township
-        self.entries = history_of([(row._meta.label, row.pk)])
+        self.entries = unmasked_history_of([(row._meta.label, row.pk)])
 
     def offset(self, entry: Entry) -> int:
         """Return what joining another office has added to all keys since the entry."""

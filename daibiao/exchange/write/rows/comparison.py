@@ -9,7 +9,7 @@ from itertools import product
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.db.models import Model
+from django.db.models import Model, QuerySet
 
 from daibiao.catalogue import REGISTERS
 from daibiao.exchange.drafts.context import ImportContext
@@ -29,6 +29,7 @@ from daibiao.exchange.models import Did
 from daibiao.exchange.write.rows.related_rows import diff_related
 from daibiao.places.models import District
 from daibiao.registers.field_validation import validate_row, validate_rows
+from daibiao.registers.number_reading import Unsealer
 from daibiao.registers.registry import register_of
 from daibiao.registers.rule_validation import (
     enforce_hard_rules,
@@ -79,7 +80,9 @@ class Store:
     def _settle_each(self, table: type[Model], group: list[Draft], *, all_valid: bool) -> None:
         """With `all_valid`, the new rows have already passed validation together."""
         matched = [d for d in group if d.known is not None and d.known.pk and d.twin is None]
+        unsealer = Unsealer()
         for draft in matched:
+            unsealer.unseal(draft.target)
             draft.did = Did.SAME
             self._merge.seen[table].add(draft.target.pk)
         lists = [difference for difference in diff_related(table, matched) if difference]
@@ -133,14 +136,16 @@ class Store:
 
     def _load_known(self, table: type[Model], waiting: dict[int, list[Draft]]) -> None:
         """Set `known` on drafts, given by the primary key of the record they matched."""
-        for row in table._default_manager.filter(pk__in=list(waiting)):
+        unseal = Unsealer().unseal
+        for row in map(unseal, table._default_manager.filter(pk__in=list(waiting))):
             drafts = waiting[row.pk]
             first = drafts[0]
             if not distinguishing_columns(table) or hash(first.key) not in self._stored[table]:
                 first.known = row
                 continue
             others = self._namesakes.get((table, hash(first.key)), [])
-            self._assign_records(drafts, [row, *table._default_manager.filter(pk__in=others)])
+            namesakes = map(unseal, table._default_manager.filter(pk__in=others))
+            self._assign_records(drafts, [row, *namesakes])
 
     def _assign_records(self, drafts: list[Draft], records: list[Model]) -> None:
         """Give each draft its own record among those sharing an identity; equal owners first."""
@@ -168,7 +173,7 @@ class Store:
         if table not in self._stored:
             in_township = {township_path(table): self._context.township}
             rows = table._default_manager.filter(**in_township).order_by()
-            values = rows.values_list("pk", *identity_of(table)).iterator(5000)
+            values = _unsealed_values(rows, identity_of(table))
             stored = self._stored[table] = {}
             for mark, pk in keys_in(table, values):
                 if mark in stored:
@@ -177,7 +182,7 @@ class Store:
             if table in HIDDEN:
                 # older workbooks still show the names of confidential speakers
                 names = [HIDDEN[table].get(name, name) for name in identity_of(table)]
-                secret = rows.filter(secret=True).values_list("pk", *names)
+                secret = _unsealed_values(rows.filter(secret=True), names)
                 self._stored[table] |= dict(keys_in(table, secret))
             # A file still names a record as it was imported, whatever was edited since.
             self._stored[table] = dict(keys_in(table, self._former_keys(table))) | stored
@@ -187,8 +192,8 @@ class Store:
         names = identity_columns(table)
         edits = self._merge.baseline.edits(table) if self._stored[table] else {}
         for keys in in_chunks(pk for pk, base in edits.items() if base.keys() & names):
-            for row in table._default_manager.filter(pk__in=keys).values("pk", *names):
-                yield row["pk"], *((row | edits[row["pk"]])[name] for name in names)
+            for row in Unsealer().dicts(table._default_manager.filter(pk__in=keys), *names):
+                yield row["id"], *((row | edits[row["id"]])[name] for name in names)
 
     def _compare(self, draft: Draft) -> None:
         if draft.twin is not None:
@@ -215,6 +220,12 @@ class Store:
         except ValidationError as error:
             draft.wrong = "；".join(error.messages)
             draft.wrong_field = next(iter(getattr(error, "error_dict", {})), "")
+
+
+def _unsealed_values(rows: QuerySet[Model], names: Sequence[str]) -> Iterator[tuple[Any, ...]]:
+    """Yield (primary key, *values) as a workbook may have them: with numbers, or masked."""
+    for row in Unsealer().variants(rows, *names):
+        yield tuple(row.values())
 
 
 def _validate_in_bulk(new: Sequence[Draft]) -> bool:

@@ -14,6 +14,7 @@ from daibiao.exchange.models import Did
 from daibiao.exchange.resolve.builders.common import new_row
 from daibiao.registers.actions import values_of
 from daibiao.registers.child_rows import inherit_details
+from daibiao.registers.number_reading import Unsealer
 
 
 @dataclass(slots=True)
@@ -94,6 +95,7 @@ def _by_owner(table: type[Model], owner: str, drafts: Sequence[Draft]) -> dict[A
     old = [d.target.pk for d in drafts if d.did is not Did.ADDED and d.target.pk is not None]
     by_owner: dict[Any, list[Model]] = defaultdict(list)
     if old:
-        for row in table._default_manager.filter(**{f"{owner}__in": old}).order_by("pk"):
+        rows = table._default_manager.filter(**{f"{owner}__in": old}).order_by("pk")
+        for row in map(Unsealer().unseal, rows):
             by_owner[getattr(row, f"{owner}_id")].append(row)
     return by_owner

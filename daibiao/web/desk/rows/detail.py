@@ -20,6 +20,7 @@ from daibiao.entries.history import history_of
 from daibiao.entries.prefill import follow_up_registers
 from daibiao.entries.queries import describe_row, standing_of
 from daibiao.entries.register_row import RegisterRow
+from daibiao.entries.sealed_numbers import numbers_of, unsealed_texts
 from daibiao.events.models import Attendance, Event
 from daibiao.events.queries import CALLED
 from daibiao.exchange.queries import find_source_lines
@@ -65,7 +66,10 @@ def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     if isinstance(entry.row, Opinion):  # four parts of the page read its rounds
         prefetch_related_objects([entry.row], "reworks")
     texts = build_form_texts(_in_latest_round(entry), known)
-    cells = describe_row(entry, texts, opened=opened)
+    numbers = numbers_of(entry) if desk.may_write else []
+    shown = unsealed_texts(_in_latest_round(entry), known) if opened and numbers else texts
+    cells = describe_row(entry, shown, opened=opened)
+    is_hidden = any(cell.hidden for cell in cells) or (bool(numbers) and not opened)
     # the roll has a card of its own
     cells = [cell for cell in cells if cell.blank.name != ATTENDEES_COLUMN.field]
     if not desk.may_write:
@@ -79,8 +83,9 @@ def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "title": title_of(entry) if desk.may_write else mask_phones(title_of(entry)),
         "filled": [cell for cell in cells if cell.words],
         "may_be_public": has_public_side(entry) and may_unmask(desk, slug),
-        "masked": any(cell.hidden for cell in cells) and may_unmask(desk, slug),
+        "masked": is_hidden and may_unmask(desk, slug),
         "opened": opened,
+        "other_numbers": [n for n in numbers if opened and not any(n in c.words for c in cells)],
         "standing": entry.register.standing_label(standing_of(entry)),
         "counts": standing_of(entry) == Standing.CONFIRMED,
         "is_void": standing_of(entry) == Standing.VOID,

@@ -20,6 +20,7 @@ from daibiao.files.rules import MEDIA, FileKind
 from daibiao.matters.dispute_deadlines import CONFIRM_DAYS, confirmation_deadline
 from daibiao.matters.kinds.disputes import Outcome
 from daibiao.matters.models import Dispute
+from daibiao.registers.number_reading import unsealed_copy
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.access import get_row, may_unmask, must_write
 from daibiao.web.formatting import format_chinese_day
@@ -194,7 +195,7 @@ def download_document(request: HttpRequest, pk: int, kind: str) -> FileResponse:
         raise Http404
     name, make = PAPERS[kind]
     open_row(entry=entry, by=desk.author)
-    content = write(make(entry.row, timezone.localdate()))
+    content = write(make(unsealed_copy(entry.row), timezone.localdate()))
     return FileResponse(
         io.BytesIO(content),
         as_attachment=True,

@@ -17,6 +17,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from daibiao.entries.actions import (
     EditConflict,
     InvalidForm,
+    SubmittedForm,
     change_row,
     register_row,
     restore_row,
@@ -30,6 +31,7 @@ from daibiao.entries.lookups import TownLookups
 from daibiao.entries.prefill import build_prefill
 from daibiao.entries.queries import standing_of
 from daibiao.entries.register_row import RegisterRow
+from daibiao.entries.sealed_numbers import copy_numbers
 from daibiao.lib.typed_dates import collect_completed_dates
 from daibiao.matters.escalation import raise_to_suggestion
 from daibiao.matters.models import Opinion, Suggestion
@@ -37,6 +39,7 @@ from daibiao.matters.notifications import notifying_new_holder
 from daibiao.matters.similarity import find_similar as same_as
 from daibiao.people.models import MandateChange
 from daibiao.people.queries import author_of
+from daibiao.registers.number_reading import has_mask
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import NeedsReason
 from daibiao.web.date_fields import describe_completed
@@ -126,7 +129,7 @@ def _handle_new(request: HttpRequest, desk: Desk, slug: str, known: TownLookups)
         moves = preview_impact(form=form, known=known, by=by)
         return render_form(request, desk, replace(shown, moves=moves), known)
     try:
-        entry = register_row(form=form, known=known, by=by)
+        entry = register_row(form=_with_copied_numbers(request, desk, form), known=known, by=by)
     except InvalidForm as error:
         sheet = with_errors(FormFeedback(), error, form)
         return render_form(
@@ -140,6 +143,14 @@ def _handle_new(request: HttpRequest, desk: Desk, slug: str, known: TownLookups)
     if ADD_ANOTHER_BUTTON in request.POST:
         return redirect(_address("row-new", slug, after=entry.row.pk))
     return redirect("row", slug=slug, pk=entry.row.pk)
+
+
+def _with_copied_numbers(request: HttpRequest, desk: Desk, form: SubmittedForm) -> SubmittedForm:
+    """Give the masks in the form the numbers of the row that it was filled from."""
+    slug, _, pk = request.POST.get("from", "").partition(":")
+    if not (pk.isdecimal() and has_mask(dict(form.texts))):
+        return form
+    return replace(form, texts=copy_numbers(get_row(desk, slug, int(pk)), form.texts))
 
 
 def _link_to_opinion(request: HttpRequest, desk: Desk, entry: RegisterRow) -> None:

@@ -22,6 +22,7 @@ from daibiao.entries.history import HistoryEntry, history_of, history_since
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.queries import format_field_text, newest_entry_of
 from daibiao.entries.register_row import RegisterRow
+from daibiao.entries.sealed_numbers import unsealed_texts
 from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
 from daibiao.registers.sealed import ENCRYPTED_LABEL
@@ -101,7 +102,7 @@ def stored_form(entry: RegisterRow, known: TownLookups, *, opened: bool) -> RowF
     hidden = masked_texts(entry, texts, opened=opened)
     return RowFormState(
         entry.register,
-        texts | dict.fromkeys(hidden, ""),
+        (unsealed_texts(entry, known) if opened else texts) | dict.fromkeys(hidden, ""),
         FormFeedback(hidden=hidden),
         entry,
         opened,

@@ -52,6 +52,7 @@ MAX_NAME_LENGTH = 30
 
 
 DUE = "due_on"
+REMARK = "remark"
 CHANGED_MEANWHILE = "您填写的时候，这条记录已被别人改过。您写的都在，看过再按一次。"
 
 
@@ -219,7 +220,7 @@ def _handle_post(
         apply_step(
             entry=entry,
             step=shown_step.step,
-            form=form,
+            form=_add_to_hidden_remark(shown_step, form),
             known=known,
             by=deciding_author(request, desk, shown_step.step),
         )
@@ -237,6 +238,15 @@ def _handle_post(
     else:
         messages.success(request, shown_step.step.success_message)
     return redirect("row", slug=entry.slug, pk=entry.row.pk)
+
+
+def _add_to_hidden_remark(shown_step: StepFormState, form: SubmittedForm) -> SubmittedForm:
+    """Append a step's remark to the stored one, which the user could not see and keep."""
+    typed = form.texts.get(REMARK, "").strip()
+    if not typed or REMARK not in shown_step.sheet.hidden:
+        return form
+    remark = f"{shown_step.register_row.row.remark}\n{typed}"
+    return replace(form, texts={**form.texts, REMARK: remark})
 
 
 def _adjust_deadline(
