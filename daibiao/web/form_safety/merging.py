@@ -140,12 +140,12 @@ def _merge_by_position(base: list[str], mine: list[str], theirs: list[str]) -> l
 
 
 class _Edit(NamedTuple):
-    """The base paragraphs from `start` to `end` became `count` others on one side."""
+    """The base paragraphs from `start` to `end` became `length` others on one side."""
 
     start: int
     end: int
     side: int
-    count: int
+    length: int
 
 
 def merge_paragraphs(base: Sequence[str], mine: str, theirs: str) -> list[Passage]:
@@ -158,7 +158,7 @@ def merge_paragraphs(base: Sequence[str], mine: str, theirs: str) -> list[Passag
         unchanged = sides[0][position + offsets[0] : start + offsets[0]]
         starts = [start + offset for offset in offsets]
         for edit in group:
-            offsets[edit.side] += edit.count - (edit.end - edit.start)
+            offsets[edit.side] += edit.length - (edit.end - edit.start)
         texts = [sides[side][starts[side] : end + offsets[side]] for side in (0, 1)]
         editors = {edit.side for edit in group}
         if len(editors) == 1 or [*map(digest, texts[0])] == [*map(digest, texts[1])]:

@@ -165,30 +165,45 @@ def _add_hidden_fields(
     forms = find_post_forms(page, request.path) if page and "<form" in page else []
     if not (page and forms and isinstance(response, HttpResponse)):
         return
+    ticket = new_ticket()
+    hidden = [_hidden_input(TICKET_FIELD, f"{ticket}.{number}") for number in range(len(forms))]
+    for number, version in _versions_of(request, forms, state).items():
+        hidden[number] += _hidden_input(VERSION_FIELD, version.encode())
+    response.content = insert_after_tags(page, zip(forms, hidden, strict=True))
+
+
+def _versions_of(
+    request: HttpRequest, forms: list[HtmlForm], state: RequestState
+) -> dict[int, FormVersion]:
+    """Return the version of each form that needs one, by its position."""
+    editable = {number: form for number, form in enumerate(forms) if needs_version(form)}
+    if not (editable and _has_session(request) and request.user.is_authenticated):
+        return {}
+    identity = scope_of(request.user).identity
+    town = identity.township_id if identity else None
     # A form that comes back with errors shows typed values, so it keeps the version that it had.
     sent = state.version
     returned = pick_form(forms, sent.action, dict(request.POST.lists())) if sent else None
-    ticket, additions = new_ticket(), []
-    for number, form in enumerate(forms):
-        hidden = _hidden_input(TICKET_FIELD, f"{ticket}.{number}")
-        if _has_session(request) and needs_version(form) and request.user.is_authenticated:
-            version = sent if sent and form is returned else _version_of(request, form, state)
-            hidden += _hidden_input(VERSION_FIELD, version.encode())
-        additions.append((form, hidden))
-    response.content = insert_after_tags(page, additions)
+    return {
+        number: sent
+        if sent and form is returned
+        else _version_of(request, form, state.moment, town)
+        for number, form in editable.items()
+    }
 
 
-def _version_of(request: HttpRequest, form: HtmlForm, state: RequestState) -> FormVersion:
+def _version_of(
+    request: HttpRequest, form: HtmlForm, moment: Moment, town: int | None
+) -> FormVersion:
     is_drawn_by_get = request.method != "POST"
-    identity = scope_of(request.user).identity
     return FormVersion(
         page=request.get_full_path()
         if is_drawn_by_get
         else referring_page(request) or request.path,
         action=form.action,
         is_on_page=is_drawn_by_get and "HX-Request" not in request.headers,
-        town=identity.township_id if identity else None,
-        moment=state.moment,
+        town=town,
+        moment=moment,
         layout=digest_layout(form),
         values=digest_form(form),
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
 
@@ -83,11 +83,14 @@ def render_unplaced_input(request: HttpRequest, saved: SavedInput) -> HttpRespon
 
 
 def _render(
-    request: HttpRequest, page: str, context: dict[str, object], status: int = HTTPStatus.CONFLICT
+    request: HttpRequest,
+    page: str,
+    context: Mapping[str, object],
+    status: int = HTTPStatus.CONFLICT,
 ) -> HttpResponse:
     files = [(name, [file.name for file in chosen]) for name, chosen in request.FILES.lists()]
     common = {"action": request.get_full_path(), "page": page, "files": files}
-    return render(request, TEMPLATE, common | context, status=status)
+    return render(request, TEMPLATE, {**common, **context}, status=status)
 
 
 def _carry(values: Values, without: Iterable[str] = ()) -> list[tuple[str, str]]:

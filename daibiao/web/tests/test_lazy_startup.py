@@ -27,7 +27,7 @@ def own_folder(settings: Settings, tmp_path: Path) -> Iterator[None]:
 
 def answer(path: str) -> tuple[object, ...]:
     response = Client().get(path)
-    without_token = re.sub(r"\w{64}", "", response.text)
+    without_token = re.sub(r'\w{64}|name="_ticket" value="[^"]+"', "", response.text)
     response.headers.pop("Expires", None)  # the current second
     return response.status_code, dict(response.headers), list(response.cookies), without_token
 
