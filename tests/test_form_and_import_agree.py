@@ -142,7 +142,7 @@ def workbooks(slug: str, rows: list[int], here: Township, folder: Path) -> Itera
             same = BY_SLUG[target_register].model._default_manager.filter(event__in=events)
             wanted[target_register] = set(same.values_list("pk", flat=True))
     for target_register, keys in wanted.items():
-        part = SheetPart(keys=frozenset(keys), year=YEAR, unmasked=True)
+        part = SheetPart(keys=frozenset(keys), year=YEAR, viewer=Author.operator())
         path = folder / f"{target_register}.xlsx"
         path.write_bytes(write(part_of(BY_SLUG[target_register], here, part, YEAR).table))
         yield path

@@ -75,7 +75,9 @@ def moved(before: Values, after: Values) -> dict[str, tuple[Any, Any]]:
 
 def exported(slug: str, known: TownLookups) -> int:
     source_register = next(register for register in REGISTERS if register.slug == slug)
-    return len(list(sheet_of(source_register, known.township, known.year).table.rows))
+    return len(
+        list(sheet_of(source_register, known.township, known.year, Author.operator()).table.rows)
+    )
 
 
 def must_be_on_its_page(entry: RegisterRow, known: TownLookups) -> None:

@@ -51,6 +51,7 @@ WRITERS = {
     "exchange/write/before_roster.py": "notes which books wait for the roster, no register row",
     "exchange/write/retained_workbooks.py": "keeps the bytes of workbooks, no register row",
     "exchange/write/rows/direct_load.py": "opens the batch that an import belongs to",
+    "exchange/jobs/erasure.py": "deletes workbooks and previews, no register row",
     "exchange/jobs/lifecycle.py": "keeps how far an import is, no register row",
     "exchange/write/unwritten_rows.py": "keeps which lines wait for an answer, no register row",
     "exchange/resolve/word_meanings.py": "keeps what words mean for a county, noted in the log",

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import secrets
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 
 from django.core.exceptions import ValidationError
@@ -12,6 +13,8 @@ from django.db import models, transaction
 
 from daibiao.api.models import Received, Scope, Token
 from daibiao.audit.actions import Note, note
+from daibiao.people.models import Identity, Role
+from daibiao.people.queries import WRITERS
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 
@@ -82,6 +85,15 @@ def author_of(token: Token, confirmed: Iterable[str] = ()) -> Author:
     return Author(
         user=token.maker, name=f"接口：{token.name}"[:60], townships=frozenset({token.township_id})
     ).confirming(confirmed)
+
+
+def archive_viewer(token: Token) -> Author:
+    """Return the viewer of a token's archive, who sees no more than its issuer now may."""
+    if token.maker is None:  # issued by the operator
+        return replace(author_of(token), role=Role.CLERK)
+    identities = Identity.objects.filter(user=token.maker, township=token.township_id)
+    roles = set(identities.values_list("role", flat=True))
+    return replace(author_of(token), role=next((role for role in WRITERS if role in roles), ""))
 
 
 def digest_of(key: str) -> str:

@@ -12,7 +12,7 @@ from daibiao.registers.sealing_model import SealingModel
 
 
 class Scope(TextChoices):
-    """What a token may do. Personal data is masked, but in the archive."""
+    """What a token may do. Personal data is masked, but the archive has what its issuer sees."""
 
     READ = "read", "读台账、指标和依据"
     OPINIONS = "opinions", "登记群众意见"

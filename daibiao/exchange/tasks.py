@@ -84,6 +84,10 @@ def _end_job(job: ImportJob, state: JobState, words: str) -> None:
 def clear(job: ImportJob) -> None:
     """Delete the job's uploads, plans and preview."""
     job_files.remove(job.folder)
+    delete_preview(job)
+
+
+def delete_preview(job: ImportJob) -> None:
     ImportJob.objects.filter(pk=job.pk).update(plans=[])
     JobSheet.objects.filter(job=job).delete()
     JobQuestion.objects.filter(job=job).delete()

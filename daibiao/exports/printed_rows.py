@@ -13,9 +13,10 @@ from daibiao.exports.cells import follow_path, make_cell_reader, shown_columns
 from daibiao.exports.rows import namesakes, rows_of, stream
 from daibiao.exports.sheet import SheetPart
 from daibiao.exports.status_marks import is_struck, status_marks
-from daibiao.lib.masks import mask_phones
 from daibiao.lib.sheets.table import Cell
+from daibiao.people.visibility import mask_text, may_unmask
 from daibiao.places.models import Township
+from daibiao.registers.author import Author
 from daibiao.registers.columns import Column
 from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
@@ -32,7 +33,7 @@ class PrintedRows:
 def format_printed_rows(
     register: Register, township: Township, part: SheetPart, today: int
 ) -> PrintedRows:
-    """Return the selected valid rows in register order, masked unless `part.unmasked`.
+    """Return the selected valid rows in register order, masked for `part.viewer`.
 
     All rows are read, because running totals depend on them.
     """
@@ -40,14 +41,17 @@ def format_printed_rows(
     columns = tuple(shown_columns(register))
     readers = [make_cell_reader(register, column, showing) for column in columns]
     standing = register.standing.split("__")
+    unmasked = may_unmask(part.viewer, register, township.pk)
     rows = []
     for row in stream(register, rows_of(register, township, part.year)):
         row_standing = follow_path(row, standing)
         if row.pk not in part.keys or is_struck(row_standing):
             continue
         cells = [format_cell(read(row), part.year) for read in readers]
-        if not part.unmasked:
-            cells = _masked(columns, cells)
+        if unmasked:
+            cells = [mask_text(text, part.viewer, township.pk) for text in cells]
+        else:
+            cells = _masked(columns, cells, township)
         rows.append(
             tuple(_append_marks(columns, cells, status_marks(cells[-1], row_standing, row)))
         )
@@ -66,9 +70,11 @@ def format_cell(value: Cell, year: int | None) -> str:
     return _SINGLE_ITEM_NUMBER.sub("", str(value))
 
 
-def _masked(columns: Sequence[Column], cells: Sequence[str]) -> list[str]:
+def _masked(columns: Sequence[Column], cells: Sequence[str], township: Township) -> list[str]:
     return [
-        mask_value(text, column) if column.restricted and text else mask_phones(text)
+        mask_value(text, column)
+        if column.restricted and text
+        else mask_text(text, Author(), township.pk)
         for column, text in zip(columns, cells, strict=True)
     ]
 

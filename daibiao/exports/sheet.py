@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -15,10 +16,11 @@ from daibiao.exports.cells import Reader, follow_path, make_cell_reader, shown_c
 from daibiao.exports.rows import namesakes, rows_of, stream, unseal_rows
 from daibiao.exports.status_marks import is_struck, status_marks
 from daibiao.lib.atomic_write import write_atomically
-from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
+from daibiao.people.visibility import mask_text, may_see_all, may_see_numbers, may_unmask
 from daibiao.places.models import Township
+from daibiao.registers.author import Author
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 
@@ -72,12 +74,12 @@ def register_named(name: str) -> Register:
 
 
 def export(register: Register, township: Township, year: int, path: Path) -> int:
-    """Write the sheet, or nothing; returns how many rows.
+    """Write the whole sheet for the operator, or nothing; returns how many rows.
 
     Raises UnknownExtension, TableTooLarge.
     """
     must_be_workbook(path)
-    exported = sheet_of(register, township, year)
+    exported = sheet_of(register, township, year, Author.operator())
     write_atomically(path, write(exported.table))
     return exported.count
 
@@ -88,22 +90,20 @@ def must_be_workbook(path: Path) -> None:
         raise UnknownExtension(f"台账只能写成 .xlsx：{path.name}。请把文件名改成以 .xlsx 结尾。")
 
 
-def sheet_of(register: Register, township: Township, year: int) -> ExportedSheet:
-    """Return the register's full sheet for the year."""
+def sheet_of(register: Register, township: Township, year: int, viewer: Author) -> ExportedSheet:
+    """Return the register's sheet for the year, with the personal data that the viewer may see."""
     rows = rows_of(register, township, year)
-    table = _table(
-        register, township, year, unseal_rows(stream(register, rows)), shown_columns(register)
-    )
+    table = _table(register, township, year, stream(register, rows), viewer)
     return ExportedSheet(table=table, count=rows.count())
 
 
 @dataclass(frozen=True, kw_only=True)
 class SheetPart:
-    """Selected rows of one year or of all years; `unmasked` includes the restricted columns."""
+    """Selected rows of one year or of all years, with the personal data that `viewer` may see."""
 
     keys: frozenset[int]
     year: int | None
-    unmasked: bool
+    viewer: Author
 
 
 def part_of(register: Register, township: Township, part: SheetPart, today: int) -> ExportedSheet:
@@ -113,23 +113,23 @@ def part_of(register: Register, township: Township, part: SheetPart, today: int)
     """
     rows = stream(register, rows_of(register, township, part.year))
     selected = (row for row in rows if row.pk in part.keys)
-    columns = [c for c in shown_columns(register) if part.unmasked or not c.restricted]
-    table = _table(
-        register,
-        township,
-        part.year or today,
-        unseal_rows(selected) if part.unmasked else selected,
-        columns,
-    )
-    if not part.unmasked:
-        table = replace(table, rows=map(without_phones, table.rows))
+    table = _table(register, township, part.year or today, selected, part.viewer)
     return ExportedSheet(table=table, count=len(part.keys))
 
 
-def without_phones(row: SheetRow) -> SheetRow:
-    """Mask phone numbers that were typed into unrestricted columns."""
-    cells = [mask_phones(cell) if isinstance(cell, str) else cell for cell in row.cells]
-    return replace(row, cells=cells, note=mask_phones(row.note))
+def mask_rows(rows: Iterable[SheetRow], viewer: Author, township: Township) -> Iterable[SheetRow]:
+    """Mask the numbers in the rows' texts that the viewer may not see."""
+    if may_see_all(viewer, township.pk):
+        return rows
+    mask = partial(mask_text, viewer=viewer, township=township.pk)
+    return (
+        replace(
+            row,
+            cells=[mask(cell) if isinstance(cell, str) else cell for cell in row.cells],
+            note=mask(row.note),
+        )
+        for row in rows
+    )
 
 
 def _table(
@@ -137,8 +137,14 @@ def _table(
     township: Township,
     year: int,
     rows: Iterable[Model],
-    columns: Sequence[Column],
+    viewer: Author,
 ) -> SheetTable:
+    # A hidden column is left out, not masked: the masks would be imported over the real values.
+    unmasked = may_unmask(viewer, register, township.pk)
+    columns = [column for column in shown_columns(register) if unmasked or not column.restricted]
+    reader = viewer if unmasked else Author()
+    if may_see_numbers(reader, township.pk):
+        rows = unseal_rows(rows)
     showing = CellFormatter(year=year, namesakes=namesakes(township))
     readers = [make_cell_reader(register, column, showing) for column in columns]
     return SheetTable(
@@ -146,7 +152,7 @@ def _table(
         title=f"{township.name}{year}年{register.name}",
         lines=(f"填报单位：{township.name}    年度：{year}年",),
         columns=(NUMBERED, *(sheet_column(column) for column in columns)),
-        rows=_sheet_rows(register, rows, readers),
+        rows=mask_rows(_sheet_rows(register, rows, readers), reader, township),
     )
 
 

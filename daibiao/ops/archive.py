@@ -13,7 +13,7 @@ from tempfile import TemporaryFile
 from typing import IO
 from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile
 
-from django.db.models import Max, Min
+from django.db.models import Max, Min, QuerySet
 
 from daibiao.catalogue import REGISTERS
 from daibiao.documents.docx import write as as_word
@@ -22,9 +22,12 @@ from daibiao.exports.sheet import sheet_of
 from daibiao.files.models import Attachment
 from daibiao.files.queries import content_of
 from daibiao.lib.sheets.table import write
+from daibiao.matters.models import Opinion
 from daibiao.ops.archive_index import ArchivedFile, build_html_index, build_text_index
+from daibiao.people.visibility import may_see, may_unmask
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
 from daibiao.reports.models import Report, Template
 from daibiao.reports.paper.typeset import paper_of
@@ -61,14 +64,14 @@ def write_archive(
     report_progress: Progress,
     with_files: bool = False,
 ) -> int:
-    """Write all registers and reports of `years`, unmasked, and return the number of files.
+    """Write all registers and reports of `years`, and return the number of files.
 
-    `with_files` adds the attachments. Each workbook can be imported again, and its export is
-    audited.
+    Personal data that `by` may not see is left out. `with_files` adds the attachments. Each
+    workbook can be imported again, and its export is audited.
     """
     listed: list[ArchivedFile] = []
     with ZipFile(to, "w", ZIP_DEFLATED) as archive:
-        attached = _attachments(township) if with_files else ()
+        attached = _attachments(township, by) if with_files else ()
         for paper in chain(iter_documents(township, years, by), attached):
             is_packed = paper.name.startswith(ATTACHMENT_FOLDER)  # a photograph grows no smaller
             archive.writestr(paper.name, paper.content, ZIP_STORED if is_packed else ZIP_DEFLATED)
@@ -116,7 +119,7 @@ def iter_documents(
     """Yield the non-empty registers, the reports and the meeting papers."""
     for register in REGISTERS:
         for year in years if _is_yearly(register) else years[-1:]:
-            sheet = sheet_of(register, township, year)
+            sheet = sheet_of(register, township, year, by)
             if sheet.count:
                 folder = f"{year}年" if _is_yearly(register) else PERMANENT_FOLDER
                 yield ArchiveDocument(
@@ -140,11 +143,11 @@ def _meeting_documents(township: Township, year: int) -> Iterator[ArchiveDocumen
             yield ArchiveDocument(f"{year}年/会议文件/{event.pk}-{folder}/{name}", content, None)
 
 
-def _attachments(township: Township) -> Iterator[ArchiveDocument]:
+def _attachments(township: Township, viewer: Author) -> Iterator[ArchiveDocument]:
     """Yield attachments in a folder per register. All years are included: rows may be undated."""
     folders = {register.model._meta.label: register.name for register in REGISTERS}
     folders |= {Report._meta.label: "报告", Template._meta.label: "往年报告"}
-    for attachment in Attachment.objects.filter(township=township).order_by("table", "row", "pk"):
+    for attachment in _visible_attachments(township, viewer).order_by("table", "row", "pk"):
         folder = _UNSAFE_FILENAME_CHARS.sub("", folders.get(attachment.table, "其他"))
         with suppress(FileNotFoundError):  # doctor names the lost ones
             name = _UNSAFE_FILENAME_CHARS.sub("", attachment.name)
@@ -153,6 +156,19 @@ def _attachments(township: Township) -> Iterator[ArchiveDocument]:
                 content_of(attachment),
                 None,
             )
+
+
+def _visible_attachments(township: Township, viewer: Author) -> QuerySet[Attachment]:
+    hidden = [
+        register.model._meta.label
+        for register in REGISTERS
+        if register.is_titled_by_person and not may_unmask(viewer, register, township.pk)
+    ]
+    attachments = Attachment.objects.filter(township=township).exclude(table__in=hidden)
+    if may_see(viewer, PersonalData.CONFIDENTIAL_SPEAKER, township.pk):
+        return attachments
+    secret = Opinion.objects.filter(township=township, secret=True).values("pk")
+    return attachments.exclude(table=Opinion._meta.label, row__in=secret)
 
 
 def _is_yearly(register: Register) -> bool:

@@ -22,6 +22,8 @@ from daibiao.exchange.write.job_files import Interrupted, Progress, Reporter, St
 from daibiao.files.models import Attachment
 from daibiao.lib.atomic_write import atomic_file, write_atomically
 from daibiao.ops.archive import write_archive
+from daibiao.people.models import Role
+from daibiao.people.visibility import may_see_all
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 
@@ -45,12 +47,18 @@ class ArchiveStatus:
     is_silent: bool = False
 
 
-def folder(township: Township) -> Path:
-    return Path(settings.CONFIGURATION.data) / "archives" / str(township.pk)
+def folder(township: Township, viewer: Author) -> Path:
+    """Return where the viewer's archive is; a partial one never shares a place with a whole one."""
+    suffix = "" if may_see_all(viewer, township.pk) else f"-{viewer.role}"
+    return _archives() / f"{township.pk}{suffix}"
 
 
-def archive_status(township: Township) -> ArchiveStatus | None:
-    workdir = folder(township)
+def _archives() -> Path:
+    return Path(settings.CONFIGURATION.data) / "archives"
+
+
+def archive_status(township: Township, viewer: Author) -> ArchiveStatus | None:
+    workdir = folder(township, viewer)
     if not (workdir / BEGUN).is_file():
         return None
     if (failed := workdir / FAILED).is_file():
@@ -73,36 +81,43 @@ def start_archive(
     Raises NotAllowed.
     """
     by.must_write(township.pk)
-    current = archive_status(township)
+    current = archive_status(township, by)
     if current and not (current.made_at or current.failed or current.is_silent):
         return
     delete_archive(township=township, by=by)
-    workdir = folder(township)
+    workdir = folder(township, by)
     workdir.mkdir(parents=True, mode=0o700)
     write_atomically(workdir / BEGUN, b"")
-    pack.enqueue(township.pk, list(years), with_files, by.user, by.name)
+    role = Role.CLERK.value if may_see_all(by, township.pk) else by.role
+    pack.enqueue(township.pk, list(years), with_files, by.user, by.name, role)
 
 
 def cancel_archive(*, township: Township, by: Author) -> None:
     """Cancel a running archive or delete a finished one. Raises NotAllowed."""
     by.must_write(township.pk)
-    current = archive_status(township)
+    current = archive_status(township, by)
     if current and not (current.made_at or current.failed or current.is_silent):
-        job_files.ask_to_stop(str(folder(township)))
+        job_files.ask_to_stop(str(folder(township, by)))
     else:
         delete_archive(township=township, by=by)
 
 
 def delete_archive(*, township: Township, by: Author) -> None:
     by.must_write(township.pk)
-    job_files.remove(str(folder(township)))
+    job_files.remove(str(folder(township, by)))
+
+
+def delete_archives_of(township: int) -> None:
+    """Delete the town's archives, whoever made them."""
+    for place in (_archives() / str(township), *_archives().glob(f"{township}-*")):
+        job_files.remove(str(place))
 
 
 def delete_old_archives() -> int:
     """Delete archives older than a day and return their number."""
     old = [
         begun.parent
-        for begun in (Path(settings.CONFIGURATION.data) / "archives").glob(f"*/{BEGUN}")
+        for begun in _archives().glob(f"*/{BEGUN}")
         if begun.stat().st_mtime < time.time() - RETENTION_SECONDS
     ]
     for place in old:
@@ -111,14 +126,22 @@ def delete_old_archives() -> int:
 
 
 @task()
-def pack(town: int, years: list[int], with_files: bool, user: int | None, name: str) -> None:  # noqa: FBT001 - the queue hands it on
+def pack(
+    town: int,
+    years: list[int],
+    with_files: bool,  # noqa: FBT001 - the queue hands it on
+    user: int | None,
+    name: str,
+    role: str = Role.CLERK,
+) -> None:
     """Build the archive, saving a message for the page on failure."""
     township = Township.objects.get(pk=town)
-    workdir = folder(township)
+    by = Author(user=user, role=role, name=name, townships=frozenset({town}))
+    workdir = folder(township, by)
     if not workdir.is_dir():
         return  # taken back before it began
     try:
-        _pack(township, years, Author(user=user, name=name), with_files=with_files)
+        _pack(township, years, by, with_files=with_files)
     except Stopped:
         job_files.remove(str(workdir))
     except Interrupted:
@@ -130,7 +153,7 @@ def pack(town: int, years: list[int], with_files: bool, user: int | None, name: 
 
 def _pack(township: Township, years: list[int], by: Author, *, with_files: bool) -> None:
     """Raises Stopped, Interrupted."""
-    workdir = folder(township)
+    workdir = folder(township, by)
     reporter = Reporter(str(workdir))
     reporter.total = _estimate_file_count(township, years, with_files=with_files)
 

@@ -5,7 +5,7 @@ Nothing calls `erase` on a schedule. A record without a known end date is never 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -16,13 +16,11 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from daibiao.elections.models import Election, Voter
-from daibiao.households.anonymization import anonymize_household
 from daibiao.households.models import Household, Pairing
 from daibiao.lib.refusal import Refused
-from daibiao.matters.anonymization import anonymize_speaker
 from daibiao.matters.kinds.opinions import Opinion
-from daibiao.money.actions import delete_card
 from daibiao.money.models import BankCard
+from daibiao.ops.erasure import erase_cards, erase_households, erase_speakers
 from daibiao.places.models import Township
 from daibiao.places.queries import parameters
 from daibiao.registers.author import Author
@@ -41,7 +39,7 @@ class Category:
     name: str
     effect: str
     ended_before: Callable[[Township, date], QuerySet[Any]]
-    erase: Callable[[Any, str, Author], object] | None = None
+    erase: Callable[[Sequence[Any], str, Author], object] | None = None
 
     @property
     def parameter(self) -> str:
@@ -95,21 +93,21 @@ CATEGORIES = (
         name="已办结意见的反映人",
         effect="删除姓名、电话、照片和录音；意见和办理结果保留。",
         ended_before=_speakers,
-        erase=lambda row, reason, by: anonymize_speaker(opinion=row, reason=reason, by=by),
+        erase=erase_speakers,
     ),
     Category(
         code="households",
         name="已结束联系的联系户",
         effect="删除户主姓名、走访内容和照片；户数、户次和收入合计不变。",
         ended_before=_households,
-        erase=lambda row, reason, by: anonymize_household(household=row, reason=reason, by=by),
+        erase=erase_households,
     ),
     Category(
         code="cards",
         name="卸任代表的银行卡号",
         effect="删除完整卡号；补贴记录和卡号尾号保留。",
         ended_before=_cards,
-        erase=lambda row, reason, by: delete_card(card=row, reason=reason, by=by),
+        erase=erase_cards,
     ),
     Category(
         code="voters",
@@ -140,7 +138,7 @@ def erase(town: Township, code: str, keys: Collection[int], reason: str, by: Aut
     for category, years in retention_periods(town).items():
         if category.code == code and category.erase and years:
             rows = list(expired_rows(town, category, years).filter(pk__in=keys))
-            for row in rows:
-                category.erase(row, f"保存期满：{reason.strip()}", by)
+            if rows:
+                category.erase(rows, f"保存期满：{reason.strip()}", by)
             return len(rows)
     raise Refused("没有删除：这一类还没有设定保存期限。")

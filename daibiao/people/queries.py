@@ -125,6 +125,7 @@ def author_in(user: User, scope: TownScope) -> Author:
     return Author(
         user=user.pk,
         identity=active.pk if active else None,
+        role=scope.role,
         name=str(user),
         townships=scope.writes,
         presidiums=scope.writes if scope.role == Role.PRESIDIUM else frozenset(),

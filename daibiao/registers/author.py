@@ -19,14 +19,16 @@ class NotAllowed(Exception):
 class Author:
     """Who writes, and what they may write.
 
-    `identity` is the key of the role in which the user acts. They may write in `townships` (None:
+    `identity` is the key of the `role` in which the user acts. They may write in `townships` (None:
     all), decide for the `presidiums`, and change the settings of `counties`. `confirmed` holds the
     marks of the questions that they confirmed; None skips all questions, as imports and commands
-    do. `is_administrator` marks the system administrator, who writes in no township.
+    do. `is_administrator` marks the system administrator, who writes in no township. As a
+    `viewer`, the same object says whose eyes a page or file is for.
     """
 
     user: int | None = None
     identity: int | None = None
+    role: str = ""
     name: str = ""
     townships: frozenset[int] | None = frozenset()
     presidiums: frozenset[int] = frozenset()

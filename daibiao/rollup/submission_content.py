@@ -15,6 +15,7 @@ from daibiao.exports.cells import make_cell_reader, shown_columns
 from daibiao.exports.rows import namesakes, rows_of, stream
 from daibiao.figures.count import FigureResult, count
 from daibiao.lib.date_text import format_day
+from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.masks import mask_number
 from daibiao.lib.periods import Period
 from daibiao.matters.anonymization import anonymize_text
@@ -108,6 +109,6 @@ def _cells(values: Iterable[Any]) -> Iterator[Cell]:
         if isinstance(value, date):
             yield format_day(value)
         elif isinstance(value, str):
-            yield _PRIVATE.sub(lambda match: mask_number(match[0]), value)
+            yield _PRIVATE.sub(lambda match: mask_number(match[0]), mask_id_numbers(value))
         else:
             yield _to_json_number(value)

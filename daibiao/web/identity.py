@@ -2,11 +2,20 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest
 
-from daibiao.people.models import Role, User
-from daibiao.people.queries import TownScope, identities_of, must_change_password, scope_of
+from daibiao.people.models import Identity, Role, User
+from daibiao.people.queries import (
+    TownScope,
+    author_in,
+    identities_of,
+    must_change_password,
+    scope_of,
+)
+from daibiao.web.masking import set_viewer
 
 IDENTITY = "identity"  # session key of the active identity's pk
 BY_CODE = "by_code"  # session flag of a passwordless login by code
@@ -37,7 +46,15 @@ def get_user_scope(request: HttpRequest) -> tuple[User, TownScope]:
     must_choose_password(request, user)
     apply_chosen_identity(request, user)
     user.asked_identities = identities_of(user)
-    return user, scope_of(user)
+    scope = scope_of(user)
+    own_town = _own_township(scope.identity) if scope.identity else None
+    viewer = replace(author_in(user, scope), townships=frozenset(filter(None, [own_town])))
+    set_viewer(request, viewer, own_town)
+    return user, scope
+
+
+def _own_township(identity: Identity) -> int | None:
+    return identity.person.township_id if identity.person else identity.township_id
 
 
 def must_choose_password(request: HttpRequest, user: User) -> None:

@@ -1,15 +1,35 @@
-"""Mask mobile numbers in free text for read-only users."""
+"""Mask the numbers in every page that its viewer may not see, whichever view wrote the page."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
+from functools import wraps
+from typing import Concatenate, ParamSpec, TypeVar
 
 from django.http import HttpRequest, HttpResponse
 
+from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.masks import mask_mobiles
+from daibiao.people.visibility import may_see, may_see_numbers
+from daibiao.registers.author import Author
+from daibiao.registers.personal_data import PersonalData
 
+Arguments = ParamSpec("Arguments")
+Answer = TypeVar("Answer")
 View = Callable[[HttpRequest], HttpResponse]
-READ_ONLY_FLAG = "daibiao.only_reads"  # a key of request.META
+# Keys of request.META.
+VIEWER = "daibiao.viewer"
+READ_ONLY_FLAG = "daibiao.only_reads"
+PHONES_FLAG = "daibiao.shows_phones"
+
+SETTINGS_PATH = "/settings/"  # the only desk pages whose forms a reader may save
+_FORM_CONTROL = re.compile(r"(<textarea\b.*?</textarea>|<input\b[^>]*>)", re.DOTALL)
+
+
+def set_viewer(request: HttpRequest, viewer: Author, township: int | None) -> None:
+    """Say who reads the answer, and to which township they belong; by default nobody does."""
+    request.META[VIEWER] = (viewer, township or 0)
 
 
 def mark_read_only(request: HttpRequest) -> None:
@@ -17,14 +37,48 @@ def mark_read_only(request: HttpRequest) -> None:
     request.META[READ_ONLY_FLAG] = True
 
 
-def hide_mobiles(get_response: View) -> View:
-    """Middleware: mask whole pages, since titles appear in lists, calendars and sidebars."""
+def shows_given_phones(
+    view: Callable[Concatenate[HttpRequest, Arguments], Answer],
+) -> Callable[Concatenate[HttpRequest, Arguments], Answer]:
+    """Leave mobile numbers whole in a view that shows only those given out for its readers."""
+
+    @wraps(view)
+    def flagged(
+        request: HttpRequest, /, *args: Arguments.args, **kwargs: Arguments.kwargs
+    ) -> Answer:
+        request.META[PHONES_FLAG] = True
+        return view(request, *args, **kwargs)
+
+    return flagged
+
+
+def mask_pages(get_response: View) -> View:
+    """Middleware: mask whole pages, since free text appears in lists, calendars and sidebars."""
 
     def with_masks(request: HttpRequest) -> HttpResponse:
         response = get_response(request)
         is_page = response.headers.get("Content-Type", "").startswith("text/html")
-        if request.META.get(READ_ONLY_FLAG) and is_page and not response.streaming:
-            response.content = mask_mobiles(response.content.decode()).encode()
+        if is_page and not response.streaming and (masks := _masks_for(request)):
+            page = response.content.decode()
+            parts = _FORM_CONTROL.split(page) if _may_save_forms(request) else [page]
+            for mask in masks:
+                parts[::2] = map(mask, parts[::2])
+            response.content = "".join(parts).encode()
         return response
 
     return with_masks
+
+
+def _masks_for(request: HttpRequest) -> list[Callable[[str], str]]:
+    viewer, township = request.META.get(VIEWER, (Author(), 0))
+    masks: list[Callable[[str], str]] = []
+    if not may_see_numbers(viewer, township):
+        masks.append(mask_id_numbers)
+    if not (may_see(viewer, PersonalData.CONTACT, township) or request.META.get(PHONES_FLAG)):
+        masks.append(mask_mobiles)
+    return masks
+
+
+def _may_save_forms(request: HttpRequest) -> bool:
+    """Return whether the page's fields come back to be saved; a mask would replace the number."""
+    return not request.META.get(READ_ONLY_FLAG) or request.path.startswith(SETTINGS_PATH)

@@ -29,16 +29,17 @@ IMPORT: dict[str, Example] = {
     "<int:row>": lambda office: an_import(office).rows.latest("pk").pk,
     "<int:sheet>": lambda office: an_import(office).sheets.latest("pk").pk,
 }
-IMPORTED = Who(reads=WRITERS, examples=IMPORT)
-IMPORTED_BY_POST = Who(reads=WRITERS, writes=WRITERS, answer=405, examples=IMPORT)
+CLERK = ("clerk",)  # who uploaded the example; the presidium opens only its own uploads
+IMPORTED = Who(reads=CLERK, examples=IMPORT)
+IMPORTED_BY_POST = Who(reads=CLERK, writes=CLERK, answer=405, examples=IMPORT)
 IMPORTS: dict[str, Who] = {
     "import/": Who(writes=WRITERS),
     "import/sources/": Who(reads=WRITERS, writes=WRITERS),
-    "import/left/": Who(reads=WRITERS, writes=WRITERS, answer=405),
+    "import/left/": Who(reads=WRITERS, writes=WRITERS, answer=405, posts={"close": "1"}),
     "import/overwritten/": Who(reads=WRITERS, writes=WRITERS, answer=405),
     "import/<int:pk>/": IMPORTED,
-    "import/<int:pk>/progress/": replace(IMPORTED, answer=204),
-    "import/<int:pk>/stop/": IMPORTED_BY_POST,
+    "import/<int:pk>/progress/": replace(IMPORTED, reads=WRITERS, answer=204),
+    "import/<int:pk>/stop/": replace(IMPORTED_BY_POST, reads=WRITERS, writes=WRITERS),
     "import/<int:pk>/write/": IMPORTED_BY_POST,
     "import/<int:pk>/aside/": IMPORTED_BY_POST,
     "import/<int:pk>/rows/<int:row>/": IMPORTED_BY_POST,
@@ -47,8 +48,8 @@ IMPORTS: dict[str, Who] = {
     "import/<int:pk>/go-on/": IMPORTED_BY_POST,
     "import/<int:pk>/questions/": IMPORTED,
     "import/<int:pk>/answers/": IMPORTED_BY_POST,
-    "import/<int:pk>/sheets/<int:sheet>/": replace(IMPORTED, writes=WRITERS),
-    "import/<int:pk>/sheets/<int:sheet>/grid/": replace(IMPORTED, writes=WRITERS),
+    "import/<int:pk>/sheets/<int:sheet>/": replace(IMPORTED, writes=CLERK),
+    "import/<int:pk>/sheets/<int:sheet>/grid/": replace(IMPORTED, writes=CLERK),
     # a workbook is no photograph
     "import/<int:pk>/sheets/<int:sheet>/picture/": replace(IMPORTED, answer=404),
     "import/batches/<int:pk>/undo/": Who(

@@ -8,7 +8,7 @@ from django.http import FileResponse, HttpRequest
 from ninja import Field, Query, Router, Schema
 
 from daibiao.api.access import require_token
-from daibiao.api.actions import author_of
+from daibiao.api.actions import archive_viewer
 from daibiao.api.models import Scope
 from daibiao.api.schemas import ERROR_RESPONSES, Year, not_found
 from daibiao.ops.archive import build_archive_file, years_with_rows
@@ -34,11 +34,11 @@ class Stretch(Schema):
     openapi_extra={"responses": {200: ZIP}},
 )
 def archive(request: HttpRequest, wanted: Query[Stretch]) -> FileResponse:
-    """每本台账是一张可以原样再导入的 Excel 表，报告是 Word；个人信息完整，每次下载都留痕。"""
+    """每本台账是一张可以原样再导入的 Excel 表，报告是 Word；个人信息限于发放人能看的，下载留痕。"""
     token = require_token(request, Scope.ARCHIVE)
     town, known = token.township, years_with_rows(token.township)
     years = [year for year in known if (wanted.first or year) <= year <= (wanted.last or year)]
     if not years:
         raise not_found("这几年没有台账。")
-    made = build_archive_file(town, years, author_of(token), with_files=wanted.files)
+    made = build_archive_file(town, years, archive_viewer(token), with_files=wanted.files)
     return FileResponse(made, as_attachment=True, filename=f"{town.code}.zip")

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from datetime import date, datetime
 from decimal import Decimal
+from functools import partial
 from typing import Any
 
 from django.http import HttpRequest
 from ninja import Query, Router, Schema
 
 from daibiao.api.access import require_token
+from daibiao.api.actions import author_of
 from daibiao.api.models import Scope
 from daibiao.api.schemas import ERROR_RESPONSES, Paging, Year, not_found
 from daibiao.catalogue import BY_SLUG, REGISTERS
@@ -18,6 +21,7 @@ from daibiao.exports.cells import Reader, follow_path, make_cell_reader, shown_c
 from daibiao.exports.rows import namesakes, rows_of
 from daibiao.lib.sheets.table import Cell
 from daibiao.ops.commands.registers import document
+from daibiao.people.visibility import mask_text
 from daibiao.registers.columns import Column
 from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
@@ -84,32 +88,36 @@ def registers(request: HttpRequest) -> dict[str, Any]:
 )
 def rows(request: HttpRequest, slug: str, year: Year, paging: Query[Paging]) -> dict[str, Any]:
     """`cells` 以栏目的 field 为键，个人信息只露一部分；standing 不是 confirmed 的行不计数。"""
-    town = require_token(request, Scope.READ).township
+    token = require_token(request, Scope.READ)
+    town = token.township
     if slug not in BY_SLUG:
         raise not_found(f"没有台账“{slug}”。")
     register = BY_SLUG[slug]
     rows = rows_of(register, town, year)
     showing = CellFormatter(year=year, namesakes=namesakes(town))
     columns = [(c, make_cell_reader(register, c, showing)) for c in shown_columns(register)]
+    mask = partial(mask_text, viewer=author_of(token), township=town.pk)
     first, last = paging.stretch
     return {
         "slug": slug,
         "year": year,
         "total": rows.count(),
         "page": paging.page,
-        "rows": [_row(register, columns, row) for row in rows[first:last]],
+        "rows": [_row(register, columns, row, mask) for row in rows[first:last]],
     }
 
 
-def _row(register: Register, columns: list[tuple[Column, Reader]], row: Any) -> dict[str, Any]:
+def _row(
+    register: Register, columns: list[tuple[Column, Reader]], row: Any, mask: Callable[[str], str]
+) -> dict[str, Any]:
     return {
         "id": row.pk,
         "standing": str(follow_path(row, register.standing.split("__"))),
-        "cells": {column.field: _plain(column, read(row)) for column, read in columns},
+        "cells": {column.field: _plain(column, read(row), mask) for column, read in columns},
     }
 
 
-def _plain(column: Column, cell: Cell) -> int | float | str | None:
+def _plain(column: Column, cell: Cell, mask: Callable[[str], str]) -> int | float | str | None:
     if cell is None:
         return None
     if column.restricted:
@@ -118,4 +126,4 @@ def _plain(column: Column, cell: Cell) -> int | float | str | None:
         return float(cell)
     if isinstance(cell, date | datetime):
         return cell.isoformat()
-    return cell if isinstance(cell, int | float) else str(cell)
+    return cell if isinstance(cell, int | float) else mask(str(cell))

@@ -19,11 +19,13 @@ from daibiao.exchange.plan.reuse import PlanLibrary
 from daibiao.exchange.review.editor.changes import PlanEditor
 from daibiao.exchange.write import job_files
 from daibiao.exchange.write.import_run import build_workbook_context, with_file_name
-from daibiao.exchange.write.retained_workbooks import digest_of
+from daibiao.exchange.write.retained_workbooks import digest_of, log_opened
 from daibiao.exchange.write.saved_choices import plans_for
 from daibiao.exchange.write.source_workbooks import content_of
 from daibiao.lib.sheets import UnreadableFile, read
+from daibiao.people.visibility import must_see
 from daibiao.registers.author import Author
+from daibiao.registers.personal_data import PersonalData
 
 EDITABLE = (JobState.READY, JobState.ASKING)
 CLOSED = "这次导入现在不能修改读法。已经写入的，请在“导入 Excel”的“导入过的文件”里修改。"
@@ -75,8 +77,14 @@ def change_plan(
 
 
 def reopen(*, source: ImportSource, by: Author) -> ImportJob:
-    """Start a job on a written workbook, read as it was then. Raises NotAllowed, NotKept."""
-    content, batch = content_of(source), source.batch
+    """Start a job on a written workbook, read as it was then, and log who opened it.
+
+    Raises NotAllowed, NotKept.
+    """
+    batch = source.batch
+    must_see(by, PersonalData.WORKBOOK, batch.township_id)
+    content = content_of(source)
+    log_opened([source], batch.township, by)
     return start(
         township=batch.township,
         year=batch.year,

@@ -17,12 +17,14 @@ from typing import Any
 from django.db.models import F, Q
 from django.utils import timezone
 
+from daibiao.audit.actions import Note, note
 from daibiao.audit.models import Entry
 from daibiao.exchange.kinds.unwritten import OPEN, LeftBook
 from daibiao.exchange.models import BookBytes, ImportBatch, ImportedRow, ImportSource, KeptBook
 from daibiao.exchange.resolve.waiting_lines import WaitingLine, group_by_workbook
 from daibiao.lib.sheets import Workbook, read_bytes
 from daibiao.places.models import Township
+from daibiao.registers.author import Author
 
 MAX_STORED_BYTES = 30 * 1024 * 1024
 BY_NAME = "by_name"  # key in a batch's summary: its workbooks, stored until a roster arrives
@@ -165,12 +167,31 @@ def _erased_digests() -> set[str]:
     """Return the digests of workbooks that hold personal data since erased on request."""
     erased, digests = Entry.objects.filter(verb="forget").order_by(), set[str]()
     for table in erased.values_list("table", flat=True).distinct():
-        rows = erased.filter(table=table).values("row")
-        notes = ImportedRow.objects.filter(
-            table=table, row__in=rows, batch__sources__file=F("file")
-        )
-        digests.update(notes.values_list("batch__sources__digest", flat=True))
+        digests |= digests_of_rows(table, erased.filter(table=table).values("row"))
     return digests
+
+
+def digests_of_rows(table: str, rows: Iterable[Any]) -> set[str]:
+    """Return the digests of the workbooks that added, changed or matched these rows."""
+    notes = ImportedRow.objects.filter(table=table, row__in=rows, batch__sources__file=F("file"))
+    return set(notes.values_list("batch__sources__digest", flat=True))
+
+
+def log_opened(
+    workbooks: Iterable[ImportSource | LeftBook], township: Township, by: Author
+) -> None:
+    """Log that kept workbooks were opened, as the unmasking of a row is logged."""
+    notes = [
+        Note(
+            verb="show",
+            table=workbook._meta.label,
+            row=workbook.pk,
+            township=township.pk,
+            change={"opened": f"原表《{workbook.file}》"},
+        )
+        for workbook in workbooks
+    ]
+    note(actor=by.user, actor_name=by.name, notes=notes)
 
 
 def sweep() -> None:

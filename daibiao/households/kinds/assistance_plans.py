@@ -10,6 +10,7 @@ from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import RegisterImportHints
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
 from daibiao.registers.rules import ListLengthRule
 from daibiao.registers.sealing_model import SealingModel
@@ -81,6 +82,7 @@ REGISTER = Register(
     code="G25",
     slug="assistance-plans",
     name="年度帮扶计划",
+    personal_data=PersonalData.HOUSEHOLD,
     model=AssistancePlan,
     day="approved_on",
     title="head",

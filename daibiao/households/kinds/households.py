@@ -23,6 +23,7 @@ from daibiao.registers.author import Author
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints, Stage
 from daibiao.registers.joined_fields import JoinedFields, WriteContext
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
 from daibiao.registers.related_rows import save_if_changed
 from daibiao.registers.rules import ConfirmationNeeded, Question
@@ -195,6 +196,7 @@ REGISTER = Register(
     code="G24",
     slug="households",
     name="联系户登记",
+    personal_data=PersonalData.HOUSEHOLD,
     model=Household,
     title="head",
     select_related=("pairings", "surveys"),

@@ -11,6 +11,7 @@ from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_defaults import ImportDefault
 from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -72,6 +73,7 @@ REGISTER = Register(
     code="G23",
     slug="visits",
     name="联系选民登记簿",
+    personal_data=PersonalData.HOUSEHOLD,
     model=Visit,
     day="visited_on",
     title="head",

@@ -13,6 +13,7 @@ from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import RegisterImportHints
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Check, Level, UniqueRule
 from daibiao.registers.standing import Row
@@ -90,6 +91,7 @@ REGISTER = Register(
     code="G33",
     slug="subsidies",
     name="误工补贴发放表",
+    personal_data=PersonalData.CARD_NUMBER,
     model=Subsidy,
     day="paid_on",
     title="deputy__name",

@@ -15,9 +15,12 @@ from daibiao.lib.periods import Period
 from daibiao.matters.steps.step import Step
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import TownScope, author_in
+from daibiao.people.visibility import mask_text, may_see, may_unmask, refusal_for
 from daibiao.places.models import ReportYear, Township
 from daibiao.places.queries import report_years
 from daibiao.registers.author import Author
+from daibiao.registers.personal_data import PersonalData
+from daibiao.registers.register import Register
 from daibiao.web.identity import NoDesk, get_user_scope
 from daibiao.web.masking import mark_read_only
 
@@ -88,6 +91,23 @@ class Desk:
     def author(self) -> Author:
         """The author of this request's writes."""
         return author_in(self.user, self.scope)
+
+    def may_see(self, data: PersonalData) -> bool:
+        """Return whether the user may see this class of the town's personal data."""
+        return may_see(self.author, data, self.town.pk)
+
+    def must_see(self, data: PersonalData) -> None:
+        """Raise PermissionDenied unless the user may see this class of personal data."""
+        if not self.may_see(data):
+            raise PermissionDenied(refusal_for(data))
+
+    def may_unmask(self, register: Register) -> bool:
+        """Return whether the user may see the register's restricted columns."""
+        return may_unmask(self.author, register, self.town.pk)
+
+    def mask_text(self, text: str) -> str:
+        """Return free text without the numbers that the user may not see."""
+        return mask_text(text, self.author, self.town.pk)
 
     def period_of(self, year: int) -> Period:
         """The office's own period of that year, else the calendar year."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from django.contrib import messages
@@ -149,7 +149,9 @@ def print_digest(request: HttpRequest) -> FileResponse:
     """The list of the day on one sheet."""
     desk = get_desk(request)
     today = timezone.localdate()
-    content = pdf.write_register(build_sheet(desk.town, today, _dues(desk)))
+    sheet = build_sheet(desk.town, today, _dues(desk))
+    rows = tuple(tuple(map(desk.mask_text, row)) for row in sheet.rows)
+    content = pdf.write_register(replace(sheet, rows=rows))
     name = f"{desk.town}人大待办清单{today:%Y%m%d}.pdf"
     return FileResponse(io.BytesIO(content), filename=name, content_type="application/pdf")
 

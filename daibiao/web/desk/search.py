@@ -110,13 +110,9 @@ def _row_resolvers() -> dict[str, Callable[[Iterable[int]], dict[int, Place]]]:
     by_table = {
         register.model._meta.label: _direct_resolver(register)
         for register in REGISTERS
-        if not _has_masked_title(register)
+        if not register.is_titled_by_person
     }
     return by_table | {Event._meta.label: _resolve_events, Person._meta.label: _resolve_persons}
-
-
-def _has_masked_title(register: Register) -> bool:
-    return any(column.restricted for column in register.columns if column.field == register.title)
 
 
 def _direct_resolver(register: Register) -> Callable[[Iterable[int]], dict[int, Place]]:

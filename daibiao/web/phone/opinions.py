@@ -9,15 +9,13 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.files.models import Attachment
-from daibiao.files.queries import files_of
 from daibiao.lib.refusal import Refused
 from daibiao.matters.models import Opinion
 from daibiao.matters.resident_letters import answer_letter, pass_letter_on
 from daibiao.matters.selectors import opinions_of_deputy
 from daibiao.matters.status import status_of
 from daibiao.registers.status import Party, Status
-from daibiao.web.downloads import attachment_response
+from daibiao.web.opinion_files import serve_file, visible_files
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
 
 
@@ -58,7 +56,7 @@ def show_opinion(request: HttpRequest, pk: int) -> HttpResponse:
         "seat": seat,
         "here": seat,
         "word": build_heard_opinion(seat, opinion),
-        "files": files_of(opinion),
+        "files": visible_files(opinion, seat.author),
     }
     return render(request, "phone/opinion.html", context)
 
@@ -68,5 +66,4 @@ def serve_attachment(request: HttpRequest, pk: int, file: int) -> HttpResponse:
     """Serve an attachment of this opinion. Raises Http404 for any other."""
     seat = get_deputy_context(request)
     opinion = get_object_or_404(opinions_of_deputy(seat.person), pk=pk)
-    attachments = Attachment.objects.filter(table=opinion._meta.label, row=opinion.pk)
-    return attachment_response(request, get_object_or_404(attachments, pk=file))
+    return serve_file(request, opinion, file, seat.author)

@@ -117,7 +117,7 @@ def test_all_is_packed_in_the_background_and_can_be_stopped(
     assert "正在排队" in clerk.get("/handover/pack/").content.decode()
     clerk.post("/handover/pack/end/")
     pack.func(town.pk, [2025], with_files=False, user=None, name="")
-    assert archive_status(town) is None
+    assert archive_status(town, OPERATOR) is None
 
 
 def test_archive_for_years_without_data_is_refused(clerk: Client, town: Township) -> None:

@@ -21,8 +21,6 @@ from daibiao.entries.form_fields import InputType, get_form_field
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.workflow_steps import apply_step
-from daibiao.files.models import Attachment
-from daibiao.files.queries import files_of
 from daibiao.lib.date_text import format_day
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
@@ -39,8 +37,8 @@ from daibiao.matters.steps.step import Actor, Step, StepUnavailable
 from daibiao.registers.status import Party
 from daibiao.slips.holder_actions import parse_additions
 from daibiao.web.date_fields import DayField
-from daibiao.web.downloads import attachment_response
 from daibiao.web.form_input import posted_data
+from daibiao.web.opinion_files import serve_file, visible_files
 from daibiao.web.unit.access import UnitContext, get_unit_context
 from daibiao.web.unit.photos import MAX_PHOTOS, add_photos
 
@@ -97,7 +95,7 @@ def show_opinion(request: HttpRequest, pk: int) -> HttpResponse:
         "due": status.due if status.is_with(Party.UNIT, unit_context.unit.pk) else None,
         "steps": available_steps(opinion),
         "anew": _open_rework(opinion),
-        "files": files_of(opinion),
+        "files": visible_files(opinion, unit_context.author),
         "added": [(day, mask_phones(text)) for day, text in parse_additions(opinion)],
         "earlier": [
             anonymize_text(opinion, answer)
@@ -113,9 +111,8 @@ def show_opinion(request: HttpRequest, pk: int) -> HttpResponse:
 @require_safe
 def serve_attachment(request: HttpRequest, pk: int, file: int) -> HttpResponse:
     """Serve the opinion's photo or recording. Raises Http404 for any other file."""
-    opinion = get_assigned_opinion(get_unit_context(request), pk)
-    attachments = Attachment.objects.filter(table=opinion._meta.label, row=opinion.pk)
-    return attachment_response(request, get_object_or_404(attachments, pk=file))
+    unit_context = get_unit_context(request)
+    return serve_file(request, get_assigned_opinion(unit_context, pk), file, unit_context.author)
 
 
 def available_steps(opinion: Opinion) -> list[Step]:

@@ -31,6 +31,7 @@ from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField
 from daibiao.web.downloads import download_response
 from daibiao.web.form_input import posted_data
+from daibiao.web.masking import shows_given_phones
 from daibiao.web.paging import requested_page
 
 NOTICES_A_PAGE = 30
@@ -158,6 +159,7 @@ def _table_to_fill(form: NoticeForm) -> UploadedTable | None:
 
 
 @require_safe
+@shows_given_phones  # the county wrote the notice, and the towns filled in their tables for it
 def show_notice(request: HttpRequest, pk: int) -> HttpResponse:
     office = get_county_context(request)
     circular = get_object_or_404(circulars_of(office.county), pk=pk)

@@ -30,6 +30,7 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.term_change import last_term
+from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
@@ -147,7 +148,7 @@ def show_election(request: HttpRequest, election: int) -> HttpResponse:
     access, today = get_election_access(request, election), timezone.localdate()
     records = access.records
     lines = lines_of(records, today)
-    all_findings = [*run_checks(records), *_unlisted(access.election)]
+    all_findings = [*run_checks(records), *_unlisted(access.election, access.desk.author)]
     by_district = compute_statistics(records)
     context = {
         "desk": access.desk,
@@ -169,11 +170,11 @@ def show_election(request: HttpRequest, election: int) -> HttpResponse:
     return render(request, "desk/elections/page.html", context)
 
 
-def _unlisted(election: Election) -> Iterator[ElectionFinding]:
+def _unlisted(election: Election, viewer: Author) -> Iterator[ElectionFinding]:
     """Warn of adults in the registers who are missing from a named voter list."""
     if not election.by_name or not election.voters.exists():
         return
-    number = len(find_unlisted_adults(election, iter_known_residents(election.township)))
+    number = len(find_unlisted_adults(election, iter_known_residents(election.township, viewer)))
     if number:
         message = f"代表名册和联系户里有{number}人不在选民名单里，请在“选民名单”里核对是不是漏登"
         yield ElectionFinding("list", Severity.ASK, message)

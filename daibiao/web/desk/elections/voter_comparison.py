@@ -24,6 +24,7 @@ from daibiao.elections.voter_comparison import (
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
+from daibiao.registers.personal_data import PersonalData
 from daibiao.web.desk.elections.access import get_writable_election
 
 MAX_ROWS_SHOWN = 100
@@ -45,6 +46,7 @@ class ComparisonForm(forms.Form):
 def show_voter_comparison(request: HttpRequest, election: int) -> HttpResponse:
     """Compare with the previous stored list, or with an uploaded one."""
     access = get_writable_election(request, election)
+    access.desk.must_see(PersonalData.VOTER_LIST)
     if not access.election.by_name:
         raise Http404
     form = ComparisonForm(request.POST or None, request.FILES or None)

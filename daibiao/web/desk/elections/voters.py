@@ -19,7 +19,6 @@ from django.views.decorators.http import require_http_methods, require_POST
 from daibiao.election_papers.voter_import import VoterList, read_list
 from daibiao.elections.kinds.voters import Exclusion
 from daibiao.elections.models import Voter
-from daibiao.elections.seating import delete_voter_list
 from daibiao.elections.voter_comparison import KnownPerson, find_unlisted_adults
 from daibiao.elections.voter_list import (
     add_voters,
@@ -34,8 +33,12 @@ from daibiao.elections.voter_list import (
 from daibiao.households.models import Household
 from daibiao.lib.masks import mask_number
 from daibiao.lib.refusal import Refused
+from daibiao.ops.erasure import erase_voter_list
 from daibiao.people.queries import mandates_in_office
+from daibiao.people.visibility import may_see
 from daibiao.places.models import Township
+from daibiao.registers.author import Author
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.elections.access import ElectionAccess, get_writable_election
 from daibiao.web.desk.elections.forms import build_form, layout_fields, limit_choices
@@ -88,14 +91,16 @@ HELPS = {
 # Residents known from the registers: deputies and heads of households.
 
 
-def iter_known_residents(town: Township) -> Iterator[KnownPerson]:
-    """Yield them in two queries. Those without a village are skipped: they may live elsewhere."""
+def iter_known_residents(town: Township, viewer: Author) -> Iterator[KnownPerson]:
+    """Yield those whom the viewer may see. Anybody without a village may live elsewhere."""
     sitting = mandates_in_office(timezone.localdate()).filter(
         person__township=town, person__village__isnull=False
     )
     people = sitting.values_list("person__name", "person__village__name", "person__birth")
     for name, village, born in people.distinct():
         yield KnownPerson(name, "代表名册", village, born)
+    if not may_see(viewer, PersonalData.HOUSEHOLD, town.pk):
+        return
     heads = Household.objects.filter(
         township=town, village__isnull=False, standing=Standing.CONFIRMED
     )
@@ -115,6 +120,7 @@ class ListForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def list_voters(request: HttpRequest, election: int) -> HttpResponse:
     access = get_writable_election(request, election)
+    access.desk.must_see(PersonalData.VOTER_LIST)
     if not access.election.by_name:
         raise Http404
     form = ListForm(request.POST or None, request.FILES or None)
@@ -141,7 +147,9 @@ def list_voters(request: HttpRequest, election: int) -> HttpResponse:
         "q": search,
         "pairs": find_possible_duplicates(access.election),
         "young": find_underage_voters(access.election),
-        "unlisted": find_unlisted_adults(access.election, iter_known_residents(access.desk.town)),
+        "unlisted": find_unlisted_adults(
+            access.election, iter_known_residents(access.desk.town, access.desk.author)
+        ),
         "only": only,
         "ways": [(code, name) for code, (name, _) in FILTERS.items()],
         "reasons": Exclusion.choices,
@@ -223,7 +231,7 @@ def erase_voters(request: HttpRequest, election: int) -> HttpResponse:
     """Delete the voters' details after the first session, keeping the counts."""
     access = get_writable_election(request, election)
     try:
-        number = delete_voter_list(records=access.records, by=access.desk.author)
+        number = erase_voter_list(access.records, access.desk.author)
         messages.success(request, f"已清理{number}名选民的登记资料，各选区人数保留。")
     except ValidationError as error:
         messages.error(request, "；".join(error.messages))
@@ -238,6 +246,7 @@ def erase_voters(request: HttpRequest, election: int) -> HttpResponse:
 def edit_voter(request: HttpRequest, election: int, pk: int | None = None) -> HttpResponse:
     """`?name=` and `?village=` prefill a person whom the list page flagged as missing."""
     access = get_writable_election(request, election)
+    access.desk.must_see(PersonalData.VOTER_LIST)
     if not access.election.by_name:
         raise Http404
     voters = Voter.objects.filter(election=access.election)

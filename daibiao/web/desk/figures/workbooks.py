@@ -8,7 +8,7 @@ from io import BytesIO
 
 from django.http import FileResponse
 
-from daibiao.exports.sheet import without_phones
+from daibiao.exports.sheet import mask_rows
 from daibiao.figures.count import FigureResult, Value
 from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable, write
@@ -63,7 +63,7 @@ def export_counted_rows(desk: Desk, counted: FigureResult, rows: Iterable[Eviden
         title=f"{desk.town}{desk.year}年{figure.name}的依据",
         lines=(f"{_period(desk)}；{figure.name}{value}；{figure.counts}",),
         columns=columns,
-        rows=_evidence_rows(rows) if desk.may_write else map(without_phones, _evidence_rows(rows)),
+        rows=mask_rows(_evidence_rows(rows), desk.author, desk.town),
     )
 
 

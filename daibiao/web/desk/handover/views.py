@@ -15,6 +15,7 @@ from daibiao.documents.docx import write
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.ops.archive import build_archive_file, years_with_rows
 from daibiao.ops.packing import FILE, archive_status, cancel_archive, folder, start_archive
+from daibiao.people.visibility import may_see_all
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.handover.sections import build_document, build_sections
 from daibiao.web.desk.settings.list_views import must_write
@@ -30,6 +31,7 @@ def show_handover(request: HttpRequest) -> HttpResponse:
         "today": today,
         "sections": build_sections(desk, today),
         "years": years_with_rows(desk.town),
+        "is_complete": may_see_all(desk.author, desk.town.pk),
     }
     return render(request, "desk/handover/page.html", context)
 
@@ -102,7 +104,7 @@ def start_export(request: HttpRequest) -> HttpResponse:
         with_files = "files" in request.POST
         start_archive(township=desk.town, years=years, with_files=with_files, by=desk.author)
         return redirect("handover-pack")
-    packing = archive_status(desk.town)
+    packing = archive_status(desk.town, desk.author)
     if packing is None:
         return redirect("handover")
     return render(request, "desk/handover/archive.html", {"desk": desk, "packing": packing})
@@ -113,7 +115,7 @@ def start_export(request: HttpRequest) -> HttpResponse:
 def show_export_progress(request: HttpRequest) -> HttpResponse:
     """Render the fragment that the page polls every two seconds."""
     desk = _writing_desk(request)
-    packing = archive_status(desk.town)
+    packing = archive_status(desk.town, desk.author)
     if packing and not packing.made_at and not packing.failed:
         return render(request, "desk/handover/progress.html", {"packing": packing})
     return HttpResponse(headers={"HX-Refresh": "true"})
@@ -123,7 +125,7 @@ def show_export_progress(request: HttpRequest) -> HttpResponse:
 def cancel_export(request: HttpRequest) -> HttpResponse:
     """Stop the export, or delete the finished file."""
     desk = _writing_desk(request)
-    packing = archive_status(desk.town)
+    packing = archive_status(desk.town, desk.author)
     cancel_archive(township=desk.town, by=desk.author)
     ended = packing is None or packing.made_at or packing.failed
     messages.info(request, "这里的一份已经删掉，台账没有变。" if ended else "已停止，台账没有变。")
@@ -135,9 +137,9 @@ def cancel_export(request: HttpRequest) -> HttpResponse:
 def download_export(request: HttpRequest) -> FileResponse:
     """Raises Http404 where none is ready."""
     desk = _writing_desk(request)
-    packing = archive_status(desk.town)
+    packing = archive_status(desk.town, desk.author)
     if packing is None or packing.made_at is None:
         raise Http404
-    ready = (folder(desk.town) / FILE).open("rb")
+    ready = (folder(desk.town, desk.author) / FILE).open("rb")
     name = f"{desk.town}人大全部资料{packing.made_at:%Y-%m-%d}.zip"
     return FileResponse(ready, as_attachment=True, filename=name)

@@ -8,7 +8,6 @@ from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
-from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils import timezone
@@ -22,16 +21,14 @@ from daibiao.entries.form_fields import get_form_fields
 from daibiao.entries.history import history_of
 from daibiao.entries.register_row import RegisterRow
 from daibiao.files.rules import MEDIA, FileKind
-from daibiao.households.actions import withdraw_incomes
-from daibiao.households.anonymization import anonymize_household
 from daibiao.households.queries import INCOMES, HouseholdHistory, load_history, total_of
+from daibiao.ops.erasure import erase_households, erase_incomes
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.voiding import NeedsReason
 from daibiao.web.desk.households.views import (
-    REGISTER_SLUG,
     HouseholdContext,
     get_household_context,
 )
-from daibiao.web.desk.rows.access import ONLY_THE_CLERK, may_unmask
 from daibiao.web.formatting import format_chinese_day, format_value
 
 ROW_LIMIT = 10_000
@@ -123,8 +120,7 @@ def _format_cell(value: Any) -> str:
 
 def _household_for_clerk(request: HttpRequest, pk: int) -> HouseholdContext:
     home = get_household_context(request, pk)
-    if not may_unmask(home.desk, REGISTER_SLUG):
-        raise PermissionDenied(ONLY_THE_CLERK)
+    home.desk.must_see(PersonalData.HOUSEHOLD)
     return home
 
 
@@ -147,7 +143,7 @@ def download_data_copy(request: HttpRequest, pk: int) -> HttpResponse:
 @require_POST
 def withdraw_household(request: HttpRequest, pk: int) -> HttpResponse:
     home = _household_for_clerk(request, pk)
-    years = withdraw_incomes(household=home.row, by=home.desk.author)
+    years = erase_incomes(home.row, home.desk.author)
     messages.success(request, f"已按本人要求删除{years}年的收入，页面和以后的导出里都没有了。")
     return redirect("household", pk=pk)
 
@@ -158,9 +154,7 @@ def erase_household(request: HttpRequest, pk: int) -> HttpResponse:
     error = ""
     if request.method == "POST":
         try:
-            rows = anonymize_household(
-                household=home.row, reason=request.POST.get("reason", ""), by=home.desk.author
-            )
+            rows = erase_households([home.row], request.POST.get("reason", ""), home.desk.author)
         except NeedsReason:
             error = "请写明提出人和日期，例如：户主本人11月18日来电要求。"
         else:

@@ -29,7 +29,7 @@ from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.households.forms import DoneForm, IncomeForm, PairingForm, VisitForm
-from daibiao.web.desk.rows.access import get_row, is_unmasked, lookups_for, may_unmask, must_write
+from daibiao.web.desk.rows.access import get_row, is_unmasked, lookups_for, must_write
 from daibiao.web.desk.settings.form_saving import add_form_errors
 
 REGISTER_SLUG = "households"
@@ -81,7 +81,7 @@ def render_household_page(
         "home": home,
         "row": home.row,
         "opened": home.opened,
-        "may_open": may_unmask(home.desk, REGISTER_SLUG),
+        "may_open": home.desk.may_unmask(home.entry.register),
         "is_void": standing_of(home.entry) == Standing.VOID,
         "is_nobody": home.row.head.startswith(ANONYMOUS),
         "kept": history,

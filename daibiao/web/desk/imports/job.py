@@ -50,7 +50,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.imports.access import get_job
+from daibiao.web.desk.imports.access import get_job, get_job_status
 from daibiao.web.desk.imports.column_mapping import column_questions
 from daibiao.web.desk.imports.photo_crops import find_crop
 from daibiao.web.desk.imports.preview import StateTally, build_tables, count_states, select_rows
@@ -196,13 +196,14 @@ def _election_import_url(job: ImportJob, sheet: JobSheet) -> str:
 @require_safe
 def show_progress(request: HttpRequest, pk: int) -> HttpResponse:
     """Render the fragment that the page polls every two seconds."""
-    desk, job, _ = get_job(request, pk)
+    desk, job, _ = get_job_status(request, pk)
     context = {"desk": desk, "job": job, "steps": STEPS}
     if job.is_running:
         return render(request, "desk/imports/progress.html", context | _progress(job))
     if "settled" in request.GET and job.is_stale and job.is_open:
         return HttpResponse(status=HTTPStatus.NO_CONTENT)
     if "counts" in request.GET and job.state == JobState.READY:
+        get_job(request, pk)  # the cards quote records
         context |= _cards(list(job.sheets.filter(round=job.round)))
         return render(
             request, "desk/imports/tally.html", context | {"tally": count_states(job), "part": True}
@@ -214,7 +215,7 @@ def show_progress(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def stop_job(request: HttpRequest, pk: int) -> HttpResponse:
-    _, job, by = get_job(request, pk)
+    _, job, by = get_job_status(request, pk)
     job = lifecycle.stop(job=job, by=by)
     if job.state == JobState.CANCELLED:
         messages.info(request, "放弃了这次导入，一行也没有写入，上传的文件已经删除。")

@@ -10,6 +10,7 @@ from itertools import islice
 from typing import Any
 
 from django.contrib import messages
+from django.db.models import Exists, OuterRef
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
@@ -22,15 +23,17 @@ from daibiao.exchange.jobs import lifecycle
 from daibiao.exchange.jobs.lifecycle import NotUploaded, Upload
 from daibiao.exchange.jobs.plan_changes import reopen
 from daibiao.exchange.kinds.jobs import OPEN
-from daibiao.exchange.models import ImportBatch, ImportJob, JobState
+from daibiao.exchange.models import BookBytes, ImportBatch, ImportJob, JobState
 from daibiao.exchange.review.recovery.detection import changes, find_overwrites
 from daibiao.exchange.review.recovery.restore import dismiss, restore
 from daibiao.exchange.write.interrupted_batches import describe_incomplete, incomplete_batches
+from daibiao.exchange.write.retained_workbooks import log_opened
 from daibiao.exchange.write.saved_choices import forget, list_remembered
 from daibiao.exchange.write.source_workbooks import current_sources
 from daibiao.exchange.write.unwritten_rows import close, files_of, left_by_year, left_in
 from daibiao.lib.refusal import Refused
 from daibiao.places.models import Township
+from daibiao.registers.personal_data import PersonalData
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.imports.access import get_batch, get_writable_desk
 from daibiao.web.paging import requested_page
@@ -132,6 +135,7 @@ def list_imports(request: HttpRequest) -> HttpResponse:
             lifecycle.MAX_UPLOAD_BYTES >> 20,
         ),
         "unsettled": open_jobs(desk.town) if desk.may_write else [],
+        "may_open": desk.may_see(PersonalData.WORKBOOK),
         "lefts": left_by_year(desk.town),
         "given_up": abandoned_jobs(desk.town) if desk.may_write else [],
         "batches": [summarise_batch(batch) for batch in batches[page.bounds]],
@@ -150,10 +154,12 @@ def resume_unwritten(request: HttpRequest) -> HttpResponse:
         close(township=desk.town, year=year, by=by)
         messages.info(request, f"剩下的 {left.words}不再登记，不再提醒。")
         return redirect("import")
+    desk.must_see(PersonalData.WORKBOOK)
     try:
         uploads = [
             Upload(name, len(content), _single_chunk(content)) for name, content in files_of(left)
         ]
+        log_opened(left.workbooks, desk.town, by)
         ticket = secrets.token_urlsafe(24)
         job = lifecycle.start(township=desk.town, year=year, uploads=uploads, ticket=ticket, by=by)
     except Refused as error:
@@ -227,6 +233,7 @@ def list_sources(request: HttpRequest) -> HttpResponse:
     desk, by = get_writable_desk(request)
     current = current_sources(desk.town).select_related("batch")
     if (chosen := request.POST.get("source", "")[:18]).isdecimal():
+        desk.must_see(PersonalData.WORKBOOK)
         try:
             job = reopen(source=get_object_or_404(current, pk=int(chosen)), by=by)
         except Refused as error:
@@ -238,11 +245,13 @@ def list_sources(request: HttpRequest) -> HttpResponse:
         messages.success(request, "已删除，下次导入不再采用。已写入的记录不变。")
     if request.method == "POST":
         return redirect("import-sources")
+    is_kept = Exists(BookBytes.objects.filter(digest=OuterRef("digest")))
     page = requested_page(request, current.count(), SOURCES_A_PAGE)
     context = {
         "desk": desk,
         "page": page,
-        "sources": current.defer("plans", "batch__answers")[page.bounds],
+        "sources": current.defer("plans", "batch__answers").annotate(is_kept=is_kept)[page.bounds],
+        "may_open": desk.may_see(PersonalData.WORKBOOK),
         "remembered": list(list_remembered(desk.town)),
     }
     return render(request, "desk/imports/sources.html", context)

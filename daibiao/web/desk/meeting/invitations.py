@@ -21,6 +21,7 @@ from daibiao.lib.masks import mask_number
 from daibiao.messages.actions import notify_users, send_out
 from daibiao.messages.models import Notice
 from daibiao.people.models import Identity, Person, Role, User
+from daibiao.registers.personal_data import PersonalData
 from daibiao.session_papers.actions import issue_paper
 from daibiao.session_papers.advance_papers import format_meeting_time
 from daibiao.session_papers.drafts import BLANK
@@ -91,6 +92,7 @@ def show_invitations(request: HttpRequest, pk: int) -> HttpResponse:
 def reveal_phones(request: HttpRequest, pk: int) -> HttpResponse:
     """Unmask the phone numbers for this response only, and log who did."""
     desk, event = get_writable_meeting(request, pk)
+    desk.must_see(PersonalData.CONTACT)
     log_phones_revealed(event=event, by=desk.author)
     return _page(request, desk, event, opened=True)
 

@@ -48,6 +48,7 @@ from daibiao.money.payments import (
     total_spent,
 )
 from daibiao.places.queries import parameter
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.sealed import ClosedNumber
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import NeedsReason
@@ -316,8 +317,9 @@ def _signature_row(number: int, row: Subsidy) -> tuple[str, ...]:
 
 @require_POST
 def download_bank_list(request: HttpRequest, pk: int) -> HttpResponseBase:
-    """Download the bank list with full card numbers; for writers only, and logged."""
+    """Download the bank list with full card numbers; the download is logged."""
     desk, event = get_writable_meeting(request, pk)
+    desk.must_see(PersonalData.CARD_NUMBER)
     rows = [row for row in list_payments(event) if row.standing in STANDS]
     cards = {card.person_id: card for card in BankCard.objects.filter(person__subsidies__in=rows)}
     if any(isinstance(card.number, ClosedNumber) for card in cards.values()):

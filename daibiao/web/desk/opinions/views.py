@@ -10,7 +10,6 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.core.exceptions import PermissionDenied
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -38,19 +37,18 @@ from daibiao.matters.pending_feedback import find_awaiting_feedback, mark_inform
 from daibiao.people.models import HandlingUnit
 from daibiao.places.models import Village
 from daibiao.registers.author import Author
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.standing import Standing
 from daibiao.slips.actions import issue
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.rows.access import get_row, must_write, remember_unmasked
-from daibiao.web.desk.rows.opinion_details import feedback_contact, may_see_secret
+from daibiao.web.desk.rows.opinion_details import feedback_contact
 
 REGISTER_SLUG = opinions.REGISTER.slug
 MAX_CANDIDATES = 30
 
 TEXTAREA_ATTRS = {"rows": 3}
-
-ONLY_THE_CLERK = "反映人要求保密，只有本乡镇人大干事能看。"
 
 
 # Merging (同一件事): opinions about one matter are handled together.
@@ -268,8 +266,7 @@ def reveal_speaker(request: HttpRequest, pk: int) -> HttpResponse:
     must_write(desk)
     entry, opinion = get_row(desk, REGISTER_SLUG, pk), get_opinion(desk, pk)
     if opinion.secret:
-        if not may_see_secret(desk, opinion):
-            raise PermissionDenied(ONLY_THE_CLERK)
+        desk.must_see(PersonalData.CONFIDENTIAL_SPEAKER)
         open_row(entry=entry, by=desk.author)
         remember_unmasked(request, entry)
     return redirect("row", slug=REGISTER_SLUG, pk=pk)

@@ -21,7 +21,6 @@ from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.registers.access import get_register
 from daibiao.web.desk.registers.list_query import ListQuery
 from daibiao.web.desk.registers.listing import all_keys, year_path
-from daibiao.web.desk.rows.access import may_unmask
 
 MAX_VOID_ROWS = 2000
 ONLY_WRITERS = "您的账号只能看这个乡镇的台账，不能作废。"
@@ -41,7 +40,7 @@ def export_rows(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
         "wanted": query,
         "rows": len(keys),
         "by_year": bool(year_path(register)),
-        "may_open": may_unmask(desk, register.slug),
+        "may_open": desk.may_unmask(register),
         "private": "、".join(column.heading for column in register.columns if column.restricted),
     }
     return render(request, "desk/registers/export.html", context)
@@ -108,7 +107,7 @@ def _selected_keys(
 
 def _workbook(desk: Desk, register: Register, query: ListQuery, keys: list[int]) -> FileResponse:
     year = _year(desk, query)
-    part = SheetPart(keys=frozenset(keys), year=year, unmasked=may_unmask(desk, register.slug))
+    part = SheetPart(keys=frozenset(keys), year=year, viewer=desk.author)
     exported = part_of(register, desk.town, part, desk.year)
     content = write(exported.table)
     log_export(register, desk.town, year, exported.count, author_of(desk.user))

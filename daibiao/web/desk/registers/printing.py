@@ -19,13 +19,13 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets.table import write
 from daibiao.people.queries import author_of
 from daibiao.places.models import Township
+from daibiao.registers.author import Author
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.registers.access import get_register
 from daibiao.web.desk.registers.list_query import ListQuery
 from daibiao.web.desk.registers.listing import all_keys, year_path
-from daibiao.web.desk.rows.access import may_unmask
 
 MAX_PRINTED_ROWS = 3000  # rows: about 150 sheets; nobody reads more on paper
 NUMBERED = PrintedColumn(heading="序号", is_number=True, is_key=True)
@@ -44,7 +44,7 @@ def print_register(request: HttpRequest, slug: str) -> HttpResponse | FileRespon
         return _file(request, desk, register, query, frozenset(keys))
     context = {
         "desk": desk,
-        "may_open": may_unmask(desk, slug),
+        "may_open": desk.may_unmask(register),
         "register": register,
         "wanted": query,
         "rows": len(keys),
@@ -73,10 +73,10 @@ def _file(
     request: HttpRequest, desk: Desk, register: Register, query: ListQuery, keys: frozenset[int]
 ) -> FileResponse:
     year, ending = _year(desk, register, query), request.POST["as"]
-    unmasked = may_unmask(desk, register.slug) and "private" in request.POST
-    rows = format_printed_rows(
-        register, desk.town, SheetPart(keys=keys, year=year, unmasked=unmasked), desk.year
-    )
+    unmasked = desk.may_unmask(register) and "private" in request.POST
+    # Paper lies about, so it is printed for anybody's eyes unless the user asks otherwise.
+    part = SheetPart(keys=keys, year=year, viewer=desk.author if unmasked else Author())
+    rows = format_printed_rows(register, desk.town, part, desk.year)
     content = WRITERS[ending](build_printout(register, desk.town, year, rows))
     if unmasked:
         log_export(register, desk.town, year, len(rows.rows), author_of(desk.user))

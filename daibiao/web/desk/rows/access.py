@@ -14,13 +14,11 @@ from daibiao.entries.actions import load
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
 from daibiao.matters.models import Dispute
-from daibiao.people.models import Role
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
 from daibiao.web.desk.access import Desk
 
 ONLY_READ = "您可以看这本台账，不能登记或修改。请用本乡镇人大干事或主席团的账号。"
-ONLY_THE_CLERK = "联系户的个人信息只有本乡镇人大干事和联系这一户的代表能看。"
-HOUSEHOLD_REGISTERS = frozenset({"households", "visits", "assistance-plans"})
 UNMASK_DURATION = timedelta(minutes=10)
 OPENED = "opened_rows"
 WRITTEN = "written_draft"
@@ -53,14 +51,6 @@ def must_write(desk: Desk) -> None:
         raise PermissionDenied(ONLY_READ)
 
 
-def may_unmask(desk: Desk, slug: str) -> bool:
-    """Return whether the user may unmask personal data: writers, but for households the clerk.
-
-    The deputy in charge of a household has no desk and sees it through the phone pages.
-    """
-    return desk.may_write and (slug not in HOUSEHOLD_REGISTERS or desk.identity.role == Role.CLERK)
-
-
 def remember_unmasked(request: HttpRequest, entry: RegisterRow) -> None:
     """Unmask the row's personal data in this session for ten minutes."""
     opened: dict[str, Any] = request.session.get(OPENED, {})
@@ -71,9 +61,9 @@ def remember_unmasked(request: HttpRequest, entry: RegisterRow) -> None:
 def is_unmasked(request: HttpRequest, desk: Desk, entry: RegisterRow) -> bool:
     at = request.session.get(OPENED, {}).get(_key(entry))
     fresh = bool(at) and timezone.now() - datetime.fromisoformat(at) <= UNMASK_DURATION
-    if getattr(entry.row, "secret", False) and desk.identity.role != Role.CLERK:
+    if getattr(entry.row, "secret", False) and not desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER):
         return False
-    return fresh and may_unmask(desk, entry.slug)
+    return fresh and desk.may_unmask(entry.register)
 
 
 def _key(entry: RegisterRow) -> str:
@@ -87,8 +77,7 @@ def title_of(entry: RegisterRow) -> str:
     value: Any = entry.row
     for name in entry.register.title.split("__"):
         value = getattr(value, name, None)
-    columns = [c for c in entry.register.columns if c.field == entry.register.title]
-    masked = any(column.restricted for column in columns)
+    masked = entry.register.is_titled_by_person
     return f"第{entry.row.pk}号" if masked or not value else str(value)
 
 

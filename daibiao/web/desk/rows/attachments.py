@@ -66,9 +66,7 @@ def are_attachments_masked(request: HttpRequest, desk: Desk, entry: RegisterRow)
     Rows titled by a masked name show that person's home, and a recording would identify a speaker
     who asked for secrecy.
     """
-    title = entry.register.title
-    private = any(c.restricted for c in entry.register.columns if c.field == title)
-    private = private or getattr(entry.row, "secret", False)
+    private = entry.register.is_titled_by_person or getattr(entry.row, "secret", False)
     return private and not is_unmasked(request, desk, entry)
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 from django.contrib import messages
-from django.core.exceptions import PermissionDenied
 from django.db.models import prefetch_related_objects
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -25,7 +24,6 @@ from daibiao.events.models import Attendance, Event
 from daibiao.events.queries import CALLED
 from daibiao.exchange.queries import find_source_lines
 from daibiao.lib.laws import cited
-from daibiao.lib.masks import mask_phones
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.similarity import TABLES as COMPARED
 from daibiao.people.kinds.mandates import EndReason
@@ -35,11 +33,9 @@ from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.plans.row_context import plan_items_for_row
 from daibiao.web.desk.rows.access import (
-    ONLY_THE_CLERK,
     get_row,
     is_unmasked,
     lookups_for,
-    may_unmask,
     must_write,
     pop_saved_draft,
     remember_unmasked,
@@ -66,24 +62,23 @@ def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     if isinstance(entry.row, Opinion):  # four parts of the page read its rounds
         prefetch_related_objects([entry.row], "reworks")
     texts = build_form_texts(_in_latest_round(entry), known)
-    numbers = numbers_of(entry) if desk.may_write else []
+    numbers = numbers_of(entry) if desk.may_unmask(entry.register) else []
     shown = unsealed_texts(_in_latest_round(entry), known) if opened and numbers else texts
     cells = describe_row(entry, shown, opened=opened)
     is_hidden = any(cell.hidden for cell in cells) or (bool(numbers) and not opened)
     # the roll has a card of its own
     cells = [cell for cell in cells if cell.blank.name != ATTENDEES_COLUMN.field]
-    if not desk.may_write:
-        cells = [replace(cell, words=mask_phones(cell.words)) for cell in cells]
+    cells = [replace(cell, words=desk.mask_text(cell.words)) for cell in cells]
     period, shares = figures_counting(entry, desk)
     today = timezone.localdate()
     context = {
         "desk": desk,
         "register": entry.register,
         "row": entry.row,
-        "title": title_of(entry) if desk.may_write else mask_phones(title_of(entry)),
+        "title": desk.mask_text(title_of(entry)),
         "filled": [cell for cell in cells if cell.words],
-        "may_be_public": has_public_side(entry) and may_unmask(desk, slug),
-        "masked": is_hidden and may_unmask(desk, slug),
+        "may_be_public": has_public_side(entry) and desk.may_unmask(entry.register),
+        "masked": is_hidden and desk.may_unmask(entry.register),
         "opened": opened,
         "other_numbers": [n for n in numbers if opened and not any(n in c.words for c in cells)],
         "standing": entry.register.standing_label(standing_of(entry)),
@@ -107,7 +102,7 @@ def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "way": build_progress(desk, entry, texts, today),
         "card": build_opinion_card(request, desk, entry),
         "letters": _letters(entry) if desk.may_write else [],
-        "case": dispute_context(entry.row, today) if may_unmask(desk, slug) else None,
+        "case": dispute_context(entry.row, today) if desk.may_unmask(entry.register) else None,
         "is_compared": slug in COMPARED and standing_of(entry) == Standing.CONFIRMED,
         "today": today,
         "draft_written": pop_saved_draft(request),
@@ -156,8 +151,7 @@ def unmask_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     entry = get_row(desk, slug, pk)
-    if not may_unmask(desk, slug):
-        raise PermissionDenied(ONLY_THE_CLERK)
+    desk.must_see(entry.register.personal_data)
     open_row(entry=entry, by=author_of(request.user))
     remember_unmasked(request, entry)
     messages.info(request, "已显示个人信息，十分钟后自动隐藏。这次查看已记入操作记录。")

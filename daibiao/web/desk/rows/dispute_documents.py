@@ -21,8 +21,9 @@ from daibiao.matters.dispute_deadlines import CONFIRM_DAYS, confirmation_deadlin
 from daibiao.matters.kinds.disputes import Outcome
 from daibiao.matters.models import Dispute
 from daibiao.registers.number_reading import unsealed_copy
+from daibiao.registers.personal_data import PersonalData
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.rows.access import get_row, may_unmask, must_write
+from daibiao.web.desk.rows.access import get_row, must_write
 from daibiao.web.formatting import format_chinese_day
 
 Write = Callable[[Dispute, date], Paper]
@@ -188,7 +189,7 @@ def download_document(request: HttpRequest, pk: int, kind: str) -> FileResponse:
     """Download the paper; like any view of the parties, this is logged."""
     desk = get_desk(request)
     must_write(desk)
-    if not may_unmask(desk, REGISTER_SLUG):
+    if not desk.may_see(PersonalData.CONTACT):
         raise PermissionDenied(NOT_THEIRS)
     entry = get_row(desk, REGISTER_SLUG, pk)
     if kind not in dict(required_documents(entry.row)):

@@ -27,7 +27,7 @@ from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
 from daibiao.registers.sealed import ENCRYPTED_LABEL
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.rows.access import may_unmask, pop_saved_draft, title_of
+from daibiao.web.desk.rows.access import pop_saved_draft, title_of
 from daibiao.web.desk.rows.figure_impact import FigureImpact
 from daibiao.web.desk.rows.widgets import EditConflict as Clash
 from daibiao.web.desk.rows.widgets import (
@@ -189,7 +189,7 @@ def render_form(
         "questions": shown.sheet.questions,
         "confirmed": shown.sheet.confirmed,
         "whole": shown.sheet.wrong.get(NON_FIELD, FieldError("")).message,
-        "masked": bool(shown.sheet.hidden) and may_unmask(desk, shown.register.slug),
+        "masked": bool(shown.sheet.hidden) and desk.may_unmask(shown.register),
         "moves": shown.moves,
         "draft_written": pop_saved_draft(request),
     }

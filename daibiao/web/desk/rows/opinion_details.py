@@ -12,7 +12,7 @@ from daibiao.matters.feedback import STATES_WITH_RESULT
 from daibiao.matters.merging import OPEN_STATES
 from daibiao.matters.models import Opinion, OpinionRequest, Rework
 from daibiao.matters.steps.opinions import state_of_opinion
-from daibiao.people.models import Role
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.standing import Standing
 from daibiao.slips.models import Slip
 from daibiao.web.desk.access import Desk
@@ -51,7 +51,7 @@ def feedback_contact(desk: Desk, opinion: Opinion) -> FeedbackCall:
     """Return the speaker's contact details; only the clerk sees those of a secret opinion."""
     if not opinion.secret:
         return FeedbackCall(opinion, opinion.speaker, opinion.phone)
-    if desk.identity.role != Role.CLERK:
+    if not desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER):
         return FeedbackCall(
             opinion, opinion.speaker, "由人大干事打" if opinion.hidden_phone else ""
         )
@@ -81,5 +81,5 @@ def build_opinion_card(request: HttpRequest, desk: Desk, entry: RegisterRow) -> 
 
 
 def may_see_secret(desk: Desk, opinion: Opinion) -> bool:
-    """Return whether the opinion is secret and the user is the town's clerk."""
-    return opinion.secret and desk.may_write and desk.identity.role == Role.CLERK
+    """Return whether the opinion is secret and the user may see its speaker."""
+    return opinion.secret and desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER)

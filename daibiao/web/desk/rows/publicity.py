@@ -22,15 +22,15 @@ from daibiao.consents.queries import consents_of
 from daibiao.entries.register_row import RegisterRow
 from daibiao.events.models import Event
 from daibiao.files.queries import files_of
-from daibiao.matters.anonymization import anonymize_speaker
 from daibiao.matters.models import Opinion
+from daibiao.ops.erasure import erase_speakers
 from daibiao.people.models import Person
 from daibiao.places.models import Home
 from daibiao.registers.masking import ANONYMOUS
 from daibiao.registers.voiding import NeedsReason
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.rows.access import ONLY_READ, get_row, may_unmask, title_of
+from daibiao.web.desk.rows.access import ONLY_READ, get_register, get_row, title_of
 from daibiao.web.desk.rows.attachments import owner_of
 
 
@@ -103,7 +103,7 @@ def _parts(owner: Model) -> Iterator[PublishablePart]:
 def edit_consent(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     desk = get_desk(request)
     entry = get_row(desk, slug, pk)
-    if not may_unmask(desk, slug):
+    if not desk.may_unmask(get_register(slug)):
         raise PermissionDenied(ONLY_READ)
     if not has_public_side(entry):
         raise Http404
@@ -140,9 +140,7 @@ def _handle_post(request: HttpRequest, desk: Desk, entry: RegisterRow, form: Con
     """Return an error message, or "" on success."""
     if request.POST.get("act") == "forget" and isinstance(entry.row, Opinion):
         try:
-            anonymize_speaker(
-                opinion=entry.row, reason=request.POST.get("reason", ""), by=desk.author
-            )
+            erase_speakers([entry.row], request.POST.get("reason", ""), desk.author)
         except NeedsReason:
             return "请写明提出人和日期，例如：反映人11月18日来电要求。"
         messages.success(request, "姓名、电话、照片和录音已删除，这件事照常办理和统计。")

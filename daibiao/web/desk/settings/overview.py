@@ -19,6 +19,7 @@ from daibiao.homes.queries import standards_for
 from daibiao.ops.backup import rotation
 from daibiao.people.account_permissions import can_manage_accounts
 from daibiao.people.models import Role
+from daibiao.people.visibility import may_see_all
 from daibiao.places.queries import calendar, parameters
 from daibiao.registers.id_keys import get_key_ring
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
@@ -110,7 +111,7 @@ def _system(desk: Desk) -> list[SettingsPart]:
     is_allowed = {
         "accounts": can_manage_accounts(desk.author),
         "settings-log": can_manage_accounts(desk.author),
-        "settings-retention": desk.identity.role == Role.CLERK,
+        "settings-retention": may_see_all(desk.author, desk.town.pk),
         "settings-backups": may_manage_backups(desk),
         "settings-id-key": may_manage_backups(desk),
         "settings-second-look": may_manage_backups(desk),

@@ -15,7 +15,7 @@ from django.views.decorators.http import require_http_methods
 from daibiao.lib.refusal import Refused
 from daibiao.ops.error_messages import describe_error
 from daibiao.ops.retention import CATEGORIES, Category, erase, expired_rows, retention_periods
-from daibiao.people.models import Role
+from daibiao.people.visibility import may_see_all
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.form_input import (
     ListField,
@@ -48,7 +48,7 @@ class ErasureForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def review_expired_data(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
-    if desk.identity.role != Role.CLERK:
+    if not may_see_all(desk.author, desk.town.pk):
         raise PermissionDenied(ONLY_THE_CLERK)
     form = ErasureForm(request.POST if request.method == "POST" else None)
     if form.is_valid():

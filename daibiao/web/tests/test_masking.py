@@ -1,0 +1,53 @@
+"""Pages are masked for their viewer, whatever the view does."""
+
+from __future__ import annotations
+
+import pytest
+from django.http import HttpRequest, HttpResponse
+from django.test import RequestFactory
+
+from daibiao.people.models import Role
+from daibiao.registers.author import Author
+from daibiao.web.masking import mark_read_only, mask_pages, set_viewer
+
+TEXT = "电话13912345678，身份证620102197103070382"
+MASKED = "电话139****5678，身份证620***********0382"
+FORM = f'<textarea name="words">\n{TEXT}</textarea><input name="title" value="{TEXT}">'
+
+
+def shown(request: HttpRequest, page: str) -> str:
+    return mask_pages(lambda _: HttpResponse(page))(request).content.decode()
+
+
+def test_a_view_that_names_no_viewer_is_masked(rf: RequestFactory) -> None:
+    assert shown(rf.get("/"), TEXT) == MASKED
+
+
+@pytest.mark.parametrize(
+    ("role", "seen"),
+    [
+        (Role.CLERK, TEXT),
+        (Role.PRESIDIUM, TEXT),
+        (Role.DEPUTY, "电话13912345678，身份证620***********0382"),
+        (Role.UNIT, MASKED),
+        (Role.COUNTY, MASKED),
+        (Role.SYSTEM, MASKED),
+    ],
+)
+def test_each_role_sees_its_classes(rf: RequestFactory, role: Role, seen: str) -> None:
+    request = rf.get("/")
+    set_viewer(request, Author(role=role, townships=frozenset({1})), 1)
+    assert shown(request, TEXT) == seen
+
+
+def test_a_field_that_comes_back_to_be_saved_is_not_masked(rf: RequestFactory) -> None:
+    assert shown(rf.get("/unit/"), f"{TEXT}{FORM}{TEXT}") == f"{MASKED}{FORM}{MASKED}"
+
+
+@pytest.mark.parametrize(("path", "seen"), [("/report/1/", MASKED), ("/settings/channels/", TEXT)])
+def test_fields_are_masked_where_a_reader_cannot_save_them(
+    rf: RequestFactory, path: str, seen: str
+) -> None:
+    request = rf.get(path)
+    mark_read_only(request)
+    assert shown(request, FORM) == FORM.replace(TEXT, seen)
