@@ -117,7 +117,7 @@ ELECTED: dict[str, Example] = {
 }
 VOTED: dict[str, Example] = {
     **PARTS,
-    "<int:pk>": election_example(lambda office: office.voters.get().pk),
+    "<int:pk>": election_example(lambda office: office.voters.earliest("pk").pk),
 }
 SEEN = Who(examples=PARTS)
 TYPED = Who(reads=WRITERS, writes=WRITERS, examples=PARTS)

@@ -1,0 +1,117 @@
+"""Personal data that came in by any way leaves only towards those who may see it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+from unittest.mock import patch
+
+import pytest
+from django.db import connection
+from pytest_django import Settings
+
+from daibiao.ops.backup.create import create_backup
+from tests.support.file_texts import text_of
+from tests.support.leak_walk import ROLES, LeakWalk
+from tests.support.permission_walk import cached_users
+from tests.support.planted_data import PlantedTown
+
+pytestmark = [pytest.mark.slow, pytest.mark.needs("fonts"), pytest.mark.today("2025-11-20")]
+
+PRINT = "registers/<slug:slug>/print/"
+ROW = "registers/<slug:slug>/<int:pk>/"
+# What the clerk must find, or finding nothing as somebody else would prove nothing.
+SHOWN_TO_THE_CLERK = {
+    ROW: ("form: head", "secret: speaker", "roster: identity number", "form: party"),
+    f"{ROW}files/<int:file>/content/": ("attachment of households", "attachment of opinions"),
+    "households/<int:pk>/": ("form: income", "import: head"),
+    "households/<int:pk>/copy/": ("form: head",),
+    "registers/<slug:slug>/export/": ("API: speaker", "villager: speaker's phone", "phone: head"),
+    "import/<int:pk>/sheets/<int:sheet>/grid/": ("preview: unmapped identity number",),
+    "elections/<int:election>/voters/": ("voter: name",),
+    "meetings/<int:pk>/money/bank/": ("subsidy: pasted card",),
+    "handover/pack/file/": ("form: head", "attachment of opinions"),
+}
+# Where the other roles must come upon a planted row, with its marks hidden.
+REACHED = {
+    ("unit", "unit/opinions/<int:pk>/"),
+    ("county", "county/matters/<int:pk>/"),
+    ("deputy", "m/words/<int:pk>/"),
+    ("nobody", "slip/<str:code>/"),
+    ("program", "api/v1/registers/<slug>/rows"),
+    ("presidium", "api/v1/archive"),
+    ("presidium", "handover/archive/"),
+    ("presidium", "handover/pack/file/"),
+    ("system", ROW),
+    ("county", "search/"),
+    ("county", PRINT),
+}
+
+
+def _ignore(*_: object, **__: object) -> None:
+    pass
+
+
+@pytest.fixture
+def planted(settings: Settings, tmp_path: Path) -> PlantedTown:
+    settings.MEDIA_ROOT = tmp_path / "uploads"
+    settings.CONFIGURATION = replace(settings.CONFIGURATION, data=tmp_path)
+    return PlantedTown(tmp_path)
+
+
+@pytest.mark.django_db
+def test_no_route_shows_a_mark_to_a_role_that_may_not_see_it(planted: PlantedTown) -> None:
+    walk = LeakWalk(planted)
+    walk.reveal_everything("clerk")
+    for address, labels in SHOWN_TO_THE_CLERK.items():
+        walk.visit("clerk", address)
+        assert [label for label in labels if address not in walk.found["clerk", label]] == []
+    walk.visit_api_as_all()
+    # The clerk's archive is waiting; the presidium asks for it, and then makes one of its own.
+    for address in ("handover/pack/file/", "handover/pack/", "handover/pack/file/"):
+        walk.visit("presidium", address)
+    # The test client would copy the context of every template, which nothing here reads.
+    with cached_users({}), patch("django.test.client.store_rendered_templates", _ignore):
+        for role in ROLES:
+            walk.visit_all(role)
+    allowed = {(role, mark.label) for mark in planted.marks for role in ("clerk", *mark.seen_by)}
+    leaks = [
+        f"{role} sees {label} at {', '.join(sorted(addresses))}"
+        for (role, label), addresses in sorted(walk.found.items())
+        if (role, label) not in allowed
+    ]
+    assert not leaks, "\n".join(leaks)
+    assert REACHED - walk.reached == set()
+
+
+@pytest.mark.django_db
+def test_a_mark_is_found_inside_each_kind_of_file(planted: PlantedTown) -> None:
+    for path, ending, start in (
+        ("/registers/households/export/", "xlsx", b"PK"),
+        ("/registers/households/print/", "docx", b"PK"),
+        ("/registers/households/print/", "pdf", b"%PDF"),
+        ("/handover/archive/", "zip", b"PK"),
+    ):
+        content = planted.clerk.post(path, {"as": ending, "private": "yes"}).getvalue()
+        assert content.startswith(start), ending
+        assert planted.text_of("form: head") in text_of(content), ending
+
+
+@pytest.mark.django_db(transaction=True)
+def test_no_identity_or_card_number_is_stored_in_clear(
+    planted: PlantedTown, tmp_path: Path
+) -> None:
+    create_backup(tmp_path / "whole.backup")
+    stores = {"backup": text_of((tmp_path / "whole.backup").read_bytes())}
+    if connection.vendor == "sqlite":
+        database = Path(connection.settings_dict["NAME"])
+        files = [path for path in (database, Path(f"{database}-wal")) if path.exists()]
+        stores["database"] = b"".join(map(Path.read_bytes, files)).decode(errors="replace")
+    assert all(planted.text_of("form: head") in text for text in stores.values())
+    in_clear = [
+        f"{mark.label} in the {store}"
+        for mark in planted.marks
+        for store, text in stores.items()
+        if mark.is_sealed and mark.text in text
+    ]
+    assert in_clear == []
