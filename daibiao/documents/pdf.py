@@ -14,6 +14,7 @@ from daibiao.documents import printed_register
 from daibiao.documents.paper import Paper
 from daibiao.documents.pdf_data import Json, build_paper_data, wanted_fonts
 from daibiao.documents.printed_register import PrintedRegister
+from daibiao.documents.text_filter import filter_texts
 from daibiao.lib.refusal import Refused
 
 PACKAGE_ROOT = Path(__file__).parent.parent
@@ -77,7 +78,8 @@ def _compiler(template: str, fonts: typst.Fonts | None = None) -> typst.Compiler
 
 
 def _json_inputs(inputs: dict[str, Json]) -> dict[str, str]:
-    return {name: json.dumps(value, ensure_ascii=False) for name, value in inputs.items()}
+    shown = filter_texts(inputs)
+    return {name: json.dumps(value, ensure_ascii=False) for name, value in shown.items()}
 
 
 def _require_bytes(output: bytes | list[bytes] | None) -> bytes:

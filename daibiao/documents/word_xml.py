@@ -11,6 +11,7 @@ from docx.oxml.xmlchemy import BaseOxmlElement
 
 from daibiao.documents.page_standard import Font
 from daibiao.documents.paper import Run
+from daibiao.documents.text_filter import filter_texts
 
 Element = BaseOxmlElement
 OPEN_COLOUR = "yellow"
@@ -43,7 +44,7 @@ def fonts(font: Font) -> Element:
 
 def text(words: str) -> Element:
     element = el("t")
-    element.text = words
+    element.text = filter_texts(words)
     element.set("{http://www.w3.org/XML/1998/namespace}space", "preserve")
     return element
 

@@ -1,14 +1,15 @@
-"""Mask the numbers in every page that its viewer may not see, whichever view wrote the page."""
+"""Mask the numbers that a viewer may not see in pages and documents, whichever view made them."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from functools import wraps
+from functools import partial, wraps
 from typing import Concatenate, ParamSpec, TypeVar
 
 from django.http import HttpRequest, HttpResponse
 
+from daibiao.documents.text_filter import Filter, filtering_text
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.masks import mask_mobiles
 from daibiao.people.visibility import may_see, may_see_numbers
@@ -56,7 +57,8 @@ def mask_pages(get_response: View) -> View:
     """Middleware: mask whole pages, since free text appears in lists, calendars and sidebars."""
 
     def with_masks(request: HttpRequest) -> HttpResponse:
-        response = get_response(request)
+        with filtering_text(partial(_filter_for_documents, request)):
+            response = get_response(request)
         is_page = response.headers.get("Content-Type", "").startswith("text/html")
         if is_page and not response.streaming and (masks := _masks_for(request)):
             page = response.content.decode()
@@ -77,6 +79,13 @@ def _masks_for(request: HttpRequest) -> list[Callable[[str], str]]:
     if not (may_see(viewer, PersonalData.CONTACT, township) or request.META.get(PHONES_FLAG)):
         masks.append(mask_mobiles)
     return masks
+
+
+def _filter_for_documents(request: HttpRequest) -> Filter | None:
+    """Mask what a reader downloads. Stored texts hold no identity or card numbers to mask."""
+    if request.META.get(READ_ONLY_FLAG) and mask_mobiles in _masks_for(request):
+        return mask_mobiles
+    return None
 
 
 def _may_save_forms(request: HttpRequest) -> bool:

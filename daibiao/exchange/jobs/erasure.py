@@ -7,6 +7,7 @@ import zlib
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 
+from django.apps import apps
 from django.db import transaction
 from django.db.models import Model
 
@@ -15,6 +16,7 @@ from daibiao.exchange.kinds.jobs import OPEN
 from daibiao.exchange.models import (
     BookBytes,
     ImportBatch,
+    ImportedRow,
     ImportJob,
     ImportSource,
     JobState,
@@ -24,6 +26,7 @@ from daibiao.exchange.models import (
 from daibiao.exchange.write import job_files
 from daibiao.exchange.write.retained_workbooks import BY_NAME, digest_of, digests_of_rows
 from daibiao.lib.sheets import UnreadableFile, read_bytes
+from daibiao.registers.text_fields import text_fields
 
 CANCELLED = "文件里有已经删除的个人信息，上传的文件随之删除。还要导入的话，请去掉这些内容再选文件。"
 _WORD = re.compile(r"[^\W\d]{2,}|\d{7,}X?")  # a name that stands alone, or a long number
@@ -35,7 +38,9 @@ def erase_workbooks(township: int, rows: Sequence[Model], identifiers: Iterable[
     words = _words_in(identifiers)
     digests: set[str] = set()
     for table in {row._meta.label for row in rows}:
-        digests |= digests_of_rows(table, [row.pk for row in rows if row._meta.label == table])
+        keys = [row.pk for row in rows if row._meta.label == table]
+        digests |= digests_of_rows(table, keys)
+        _erase_earlier_values(table, keys)
     if words:
         kept = BookBytes.objects.filter(digest__in=_kept_digests(township) - digests)
         for workbook in kept.iterator(chunk_size=1):
@@ -46,6 +51,16 @@ def erase_workbooks(township: int, rows: Sequence[Model], identifiers: Iterable[
     for job in ImportJob.objects.filter(township=township, state__in=OPEN):
         if _job_holds(job, digests, words):
             _cancel(job)
+
+
+def _erase_earlier_values(table: str, keys: list[int]) -> None:
+    """Drop the texts that imports kept for an undo, which the erasure rules out anyway."""
+    personal = {field.attname for field in text_fields(apps.get_model(table))}
+    for note in ImportedRow.objects.filter(table=table, row__in=keys):
+        before = {name: value for name, value in note.before.items() if name not in personal}
+        stated = note.stated and {n: value for n, value in note.stated.items() if n not in personal}
+        if (before, stated) != (note.before, note.stated):
+            ImportedRow.objects.filter(pk=note.pk).update(before=before, stated=stated)
 
 
 def _kept_digests(township: int) -> set[str]:

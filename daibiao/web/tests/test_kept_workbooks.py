@@ -12,7 +12,14 @@ from django.test import Client
 from pytest_django import DjangoCaptureOnCommitCallbacks, Settings
 
 from daibiao.audit.models import Entry
-from daibiao.exchange.models import BookBytes, ImportJob, ImportSource, JobRow, JobState
+from daibiao.exchange.models import (
+    BookBytes,
+    ImportedRow,
+    ImportJob,
+    ImportSource,
+    JobRow,
+    JobState,
+)
 from daibiao.exchange.write import job_files
 from daibiao.exchange.write.retained_workbooks import load_retained
 from daibiao.households.models import Household
@@ -132,3 +139,16 @@ def test_deleting_a_card_deletes_the_workbook_with_its_number(
     assert BookBytes.objects.exists()
     erase_cards([save_card(person=deputy, number=CARD, by=OPERATOR)], "卸任", OPERATOR)
     assert not BookBytes.objects.exists()
+
+
+def test_erasure_drops_the_values_that_imports_kept_for_an_undo(clerk: Client) -> None:
+    sheet = "联系代表,户主,所在村,人口,备注\n许红霞,冯守田,柳湾村,4,{}\n"
+    for remark in ("患糖尿病", "已好转"):
+        upload(clerk, "联系户登记.csv", sheet.format(remark), write=True)
+
+    def kept() -> str:
+        return str([(note.before, note.stated) for note in ImportedRow.objects.all()])
+
+    assert "患糖尿病" in kept()
+    erase_households([Household.objects.get()], "本人要求", OPERATOR)
+    assert "患糖尿病" not in kept()

@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import pytest
 from django.http import HttpRequest, HttpResponse
-from django.test import RequestFactory
+from django.test import Client, RequestFactory
+from django.urls import reverse
 
 from daibiao.people.models import Role
+from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.web.masking import mark_read_only, mask_pages, set_viewer
+from tests.support.builders import a_session, an_account
+from tests.support.file_texts import text_of
 
 TEXT = "电话13912345678，身份证620102197103070382"
 MASKED = "电话139****5678，身份证620***********0382"
@@ -51,3 +55,17 @@ def test_fields_are_masked_where_a_reader_cannot_save_them(
     request = rf.get(path)
     mark_read_only(request)
     assert shown(request, FORM) == FORM.replace(TEXT, seen)
+
+
+@pytest.mark.slow
+@pytest.mark.django_db
+@pytest.mark.needs("fonts")
+@pytest.mark.parametrize("ending", ["docx", "pdf"])
+def test_a_readers_documents_are_masked(clerk: Client, town: Township, ending: str) -> None:
+    event = a_session(town).event_id
+    clerk.post(f"/meetings/{event}/after/", {"minutes": "请联系13912345678。"})
+    reader = Client()
+    reader.force_login(an_account(Role.SYSTEM))
+    address = reverse("meeting-paper", args=[event, "minutes", ending])
+    assert "139****5678" in text_of(reader.get(address).getvalue())
+    assert "13912345678" in text_of(clerk.get(address).getvalue())
