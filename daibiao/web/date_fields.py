@@ -80,7 +80,7 @@ def set_start(fields: Iterable[forms.Field], start: date | None) -> None:
 
 
 def read_day(text: str, timing: Timing = Timing.PAST, *, after: date | None = None) -> date:
-    """Parse a date posted outside a Django form; `after` is one that was posted with it.
+    """Parse a typed date; `after` is one that was typed with it.
 
     Raises ValidationError.
     """

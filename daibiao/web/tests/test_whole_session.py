@@ -455,7 +455,7 @@ def test_only_the_difference_to_the_countys_payment_is_paid(clerk: Clerk) -> Non
     key = clerk.persons[0].pk
     Subsidy.objects.create(township=clerk.town, deputy_id=key, paid_on=FIRST, days=1, amount=50)
     assert f'name="deducted-{key}" value="50.00"' in clerk.get("money/")
-    assert "未生成" in clerk.post("money/draw/", payee=key, **{f"deducted-{key}": ""})
+    assert "不扣除的填0" in clerk.post("money/draw/", payee=key, **{f"deducted-{key}": ""})
     assert "共30.00元" in clerk.post("money/draw/", payee=key, **{f"deducted-{key}": "50.00"})
     assert "代表01：补差，扣除已领50元。" in clerk.paper("subsidies")
     listed = Subsidy.objects.filter(event=clerk.event)

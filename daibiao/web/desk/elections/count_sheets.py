@@ -9,6 +9,7 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
+from django.core.files.uploadedfile import UploadedFile
 from django.db.models import Q, QuerySet
 from django.forms.boundfield import BoundField
 from django.http import HttpRequest, HttpResponse
@@ -23,18 +24,38 @@ from daibiao.elections.voting import SheetEntry, enter_sheet, key_votes_by_name
 from daibiao.files.actions import IncomingFile, attach, describe
 from daibiao.files.models import Attachment
 from daibiao.files.rules import MAX_ATTACHMENT_BYTES, FileRejected
-from daibiao.registers.corrections import MissingReason
 from daibiao.web.desk.elections.access import (
     ElectionAccess,
     get_election_access,
     get_writable_election,
 )
 from daibiao.web.desk.elections.rounds import get_poll
+from daibiao.web.desk.form_fields import ReasonField
+from daibiao.web.desk.rejected_forms import render_rejected, write_if_valid
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.downloads import attachment_response
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    PresenceField,
+    cleaned_or_refused,
+    posted_data,
+)
 
 MAX_CAPTION_LENGTH = 100
+
+
+class SheetActionForm(forms.Form):
+    """The page's two other buttons: attach a photo alone, or enter a checked sheet again."""
+
+    only_photo = PresenceField()
+    reopen = PresenceField()
+
+
+class PhotoForm(forms.Form):
+    photo = forms.FileField(label="签字原件照片", allow_empty_file=True)
+
+
+class ReopeningForm(forms.Form):
+    reason = ReasonField()
 
 
 class SheetForm(forms.Form):
@@ -110,12 +131,12 @@ def enter_count_sheet(request: HttpRequest, election: int, poll: int, station: i
     entries = [
         tally for tally in access.records.tallies.get(poll, []) if tally.station_id == box.pk
     ]
-    if request.method == "POST" and "only_photo" in request.POST:
-        _attach_photo(request, access, entries[-1] if entries else None)
+    pressed = cleaned_or_refused(SheetActionForm(request.POST))
+    if pressed["only_photo"]:
+        _attach_photo_alone(request, access, entries)
         return redirect("election-sheet", election, poll, station)
-    if "reopen" in request.POST:
-        _reopen(request, access, result, box)
-        return redirect("election-sheet", election, poll, station)
+    if pressed["reopen"]:
+        return _reopen(request, access, result, box)
     form = SheetForm(result, posted_data(request), request.FILES or None)
     if request.method == "POST" and form.is_valid():
         try:
@@ -127,7 +148,7 @@ def enter_count_sheet(request: HttpRequest, election: int, poll: int, station: i
         else:
             verdict = _comparison_message(result, box)
             if form.cleaned_data["photo"]:
-                _attach_photo(request, access, row)
+                _attach_photo(request, access, row, form.cleaned_data["photo"])
             messages.success(request, f"{box}：第{len(entries) + 1}次录入已保存。{verdict}")
             return redirect("election-district", election, result.contest.pk)
     context = {
@@ -147,20 +168,18 @@ def enter_count_sheet(request: HttpRequest, election: int, poll: int, station: i
 
 def _reopen(
     request: HttpRequest, access: ElectionAccess, result: PollResult, station: Station
-) -> None:
-    try:
+) -> HttpResponse:
+    form = ReopeningForm(request.POST)
+
+    def write(cleaned: dict[str, Any]) -> None:
         reopen_sheet(
-            result=result,
-            station=station,
-            reason=request.POST.get("reason", ""),
-            by=access.desk.author,
+            result=result, station=station, reason=cleaned["reason"], by=access.desk.author
         )
-    except ValidationError as error:
-        messages.error(request, "；".join(error.messages))
-    except MissingReason as error:
-        messages.error(request, str(error))
-    else:
-        messages.success(request, "原来的数字已留在更正记录里，请照新的计票单录入两次。")
+
+    if not write_if_valid(form, write):
+        return render_rejected(request, form, f"{station}：重新录入", request.path, "reopen")
+    messages.success(request, "原来的数字已留在更正记录里，请照新的计票单录入两次。")
+    return redirect(request.path)
 
 
 def _named_differences(entries: Sequence[Tally], result: PollResult) -> list[tuple[str, int, int]]:
@@ -180,12 +199,20 @@ def _comparison_message(result: PollResult, station: Station) -> str:
     return "请再录一次，用来核对。"
 
 
-def _attach_photo(request: HttpRequest, place: ElectionAccess, row: Tally | None) -> None:
-    """Attach the photo to the entry; a refused photo is reported and the numbers stay saved."""
-    file = request.FILES.get("photo")
-    if file is None or row is None:
+def _attach_photo_alone(
+    request: HttpRequest, access: ElectionAccess, entries: Sequence[Tally]
+) -> None:
+    form = PhotoForm(request.POST, request.FILES)
+    if form.is_valid() and entries:
+        _attach_photo(request, access, entries[-1], form.cleaned_data["photo"])
+    else:
         messages.error(request, "没有上传：请先录入计票单，再选照片。")
-        return
+
+
+def _attach_photo(
+    request: HttpRequest, place: ElectionAccess, row: Tally, file: UploadedFile
+) -> None:
+    """Attach the photo to the entry; a refused photo is reported and the numbers stay saved."""
     upload = IncomingFile(file.name or "照片", file.read(MAX_ATTACHMENT_BYTES + 1))
     by = place.desk.author
     try:

@@ -40,7 +40,7 @@ from daibiao.web.desk.elections.access import (
     get_writable_election,
 )
 from daibiao.web.desk.elections.forms import YesNo, build_form, layout_fields
-from daibiao.web.desk.settings.form_saving import add_form_errors, save_if_unchanged
+from daibiao.web.desk.settings.form_saving import add_form_errors, posted_version, save_if_unchanged
 from daibiao.web.desk.settings.history import version_of
 from daibiao.web.form_input import posted_data
 from daibiao.web.site import site_url
@@ -133,7 +133,7 @@ def edit_credential(request: HttpRequest, election: int, pk: int) -> HttpRespons
     def write() -> None:
         save_credential(credential=form.instance, by=access.desk.author)
 
-    if request.method == "POST" and save_if_unchanged(form, request.POST.get("seen", ""), write):
+    if request.method == "POST" and save_if_unchanged(form, posted_version(request), write):
         messages.success(request, f"{candidate}：审查意见已保存。")
         return redirect("election-credentials", election)
     context = {

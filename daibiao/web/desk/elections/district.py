@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
@@ -38,8 +39,30 @@ from daibiao.web.desk.elections.rounds import (
     DeclareForm,
     ReadingForm,
     RoundForm,
+    candidate_names,
     initial_declaration,
 )
+from daibiao.web.desk.form_fields import KeyField
+from daibiao.web.form_input import (
+    ListField,
+    PresenceField,
+    cleaned_or_refused,
+    describe_errors,
+)
+
+
+class FinalCandidatesForm(forms.Form):
+    candidate = ListField(KeyField(), required=False)
+
+
+class CandidateActionForm(forms.Form):
+    up = PresenceField()
+
+
+class ProofForm(forms.Form):
+    """`digest` is that of the ballot which was proofread."""
+
+    digest = forms.CharField(required=False, widget=forms.HiddenInput)
 
 
 @require_safe
@@ -109,10 +132,7 @@ def _next_round_form(
         day = access.election.day
     if upcoming is None:
         return None
-    names = {
-        str(candidate.pk): str(candidate)
-        for candidate in access.records.candidates.get(contest.pk, [])
-    }
+    names = candidate_names(access, contest)
     return upcoming, RoundForm(upcoming, names, initial={"held_on": day})
 
 
@@ -121,7 +141,11 @@ def finalize_candidates(request: HttpRequest, election: int, pk: int) -> HttpRes
     """Make the ticked candidates final, in stroke order."""
     access = get_writable_election(request, election)
     contest = get_district(access, pk)
-    chosen = {int(key) for key in request.POST.getlist("candidate") if key.isdecimal()}
+    form = FinalCandidatesForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return redirect("election-district", election, pk)
+    chosen = set(form.cleaned_data["candidate"])
     finalists = select_final_candidates(contest=contest, chosen=chosen, by=access.desk.author)
     names = "、".join(str(candidate) for candidate in finalists) or "没有"
     messages.success(request, f"{contest}正式候选人：{names}。")
@@ -137,7 +161,7 @@ def update_candidate(request: HttpRequest, election: int, pk: int) -> HttpRespon
     if chosen is None:
         return redirect("election", election)
     try:
-        if "up" in request.POST:
+        if cleaned_or_refused(CandidateActionForm(request.POST))["up"]:
             move_up(candidate=chosen, by=access.desk.author)
         else:
             check_name(candidate=chosen, on=timezone.localdate(), by=access.desk.author)
@@ -154,7 +178,8 @@ def download_ballot_proof(request: HttpRequest, election: int, poll: int) -> Htt
     today = timezone.localdate()
     try:
         ready = load_ballot_proof(PaperContext(records=access.records, on=today), poll_row)
-        if request.POST.get("digest") != ready.digest:
+        form = ProofForm(request.POST)
+        if not form.is_valid() or form.cleaned_data["digest"] != ready.digest:
             messages.error(request, "选票刚有改动，请按现在的样子再核对一遍。")
         else:
             by = access.desk.author

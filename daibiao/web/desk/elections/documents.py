@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 from http import HTTPStatus
+from typing import Any
 from urllib.parse import quote
 
 from django import forms
@@ -54,8 +55,15 @@ from daibiao.web.desk.elections.access import (
 )
 from daibiao.web.desk.elections.guide import build_guide
 from daibiao.web.desk.elections.steps import notice_changes
+from daibiao.web.desk.form_fields import MultilineField
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.settings.form_saving import add_form_errors
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    MALFORMED,
+    ListField,
+    posted_data,
+    status_of,
+)
 
 CONTENT_TYPES = {WORD: MEDIA[FileKind.WORD], PDF: "application/pdf", EXCEL: MEDIA[FileKind.SHEET]}
 
@@ -280,6 +288,23 @@ def undo_step(request: HttpRequest, election: int, pk: int) -> HttpResponse:
 # Edit the text of a notice or form before it is issued.
 
 
+class WordingForm(forms.Form):
+    """Each paragraph as the template has it (`before`) and as it is to read (`after`)."""
+
+    before = ListField(MultilineField(required=False, strip=False), required=False)
+    after = ListField(MultilineField(required=False, strip=False), label="正文", required=False)
+
+    def clean(self) -> None:
+        if len(self["before"].data) != len(self["after"].data):
+            raise forms.ValidationError(MALFORMED)
+
+    @property
+    def typed(self) -> dict[str, str]:
+        """Return what was sent for each paragraph, valid or not."""
+        pairs = zip(self["before"].value() or (), self["after"].value() or (), strict=False)
+        return dict(pairs)
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 def edit_notice_text(request: HttpRequest, election: int, code: str) -> HttpResponse:
     """`?on=` is the day of issue, on which some of the text depends."""
@@ -288,28 +313,28 @@ def edit_notice_text(request: HttpRequest, election: int, code: str) -> HttpResp
     if not isinstance(paper, Paper):
         raise Http404
     originals, changed = list_editable_paragraphs(paper), access.records.rewritten.get(code, {})
-    if request.method == "POST":
-        edits = dict(
-            zip(request.POST.getlist("before"), request.POST.getlist("after"), strict=False)
-        )
-        rewritten = {
-            before: "\n".join(edits[before].split("\r\n"))
-            for before in originals
-            if before in edits
-        }
+    form = WordingForm(posted_data(request))
+
+    def write(cleaned: dict[str, Any]) -> None:
+        edits = dict(zip(cleaned["before"], cleaned["after"], strict=True))
+        rewritten = {before: edits[before] for before in originals if before in edits}
         number = reword(
             election=access.election, paper=code, texts=rewritten, by=access.desk.author
         )
         messages.success(
             request, f"{template.name}：改了{number}段。" if number else "已恢复原文。"
         )
+
+    if write_if_valid(form, write):
         return redirect(
             "election-notice" if template.is_notice else "election-words", election, code
         )
+    shown = {**changed, **form.typed}
     context = {
         "desk": access.desk,
         "election": access.election,
         "template": template,
+        "form": form,
         "lines": [
             (
                 before,
@@ -318,11 +343,11 @@ def edit_notice_text(request: HttpRequest, election: int, code: str) -> HttpResp
                 len(wording) // LINE_LENGTH + wording.count("\n") + 1,
             )
             for before in originals
-            for wording in [changed.get(before, before)]
+            for wording in [shown.get(before, before)]
         ],
         "lapsed": find_stale_rewordings(paper, changed),
     }
-    return render(request, "desk/elections/edit_notice.html", context)
+    return render(request, "desk/elections/edit_notice.html", context, status=status_of(form))
 
 
 def _day(request: HttpRequest) -> date:

@@ -1,4 +1,4 @@
-"""Model forms for election rows, with free-form dates and choices limited to the election."""
+"""Forms that edit and void election rows, with free-form dates and the election's choices."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from daibiao.elections.models import Election
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Village
 from daibiao.web.date_fields import DayField
+from daibiao.web.desk.form_fields import ReasonField
 
 YES_NO = (("unknown", "还没有问"), ("true", "是"), ("false", "否"))
 # An election's other dates are fixed ahead, in its timetable.
@@ -37,6 +38,10 @@ class MonthField(forms.CharField):
         if text and not month:
             raise ValidationError("看不出是哪年哪月，请写成 1978年5月。")
         return month
+
+
+class VoidForm(forms.Form):
+    reason = ReasonField("作废原因")
 
 
 def _form_field(field: models.Field[Any, Any], **kwargs: Any) -> forms.Field | None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Any
@@ -12,7 +12,8 @@ from django.contrib import messages
 from django.core import signing
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.http import Http404, HttpRequest, HttpResponse
+from django.forms.boundfield import BoundField
+from django.http import Http404, HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
@@ -34,6 +35,7 @@ from daibiao.web.desk.imports.access import get_job
 
 SALT = "daibiao.elections.import"
 MAX_AGE_SECONDS = 24 * 60 * 60
+EXPIRED = "没有写入：核对的内容已过期，请重新上传表格。"
 Answers = dict[str, str]
 
 
@@ -89,21 +91,71 @@ class FileForm(forms.Form):
     file = forms.FileField(label="表格", help_text="Excel、WPS 表格或者 .csv")
 
 
+class PreviewForm(forms.Form):
+    """`read` holds the signed entries of a file that was read before."""
+
+    read = forms.CharField(widget=forms.HiddenInput)
+
+    @property
+    def is_sent(self) -> bool:
+        return "read" in self.data
+
+    def clean_read(self) -> list[PreviewEntry]:
+        if entries := _read_before(self.cleaned_data["read"]):
+            return entries
+        raise forms.ValidationError(EXPIRED)
+
+
+class AnswersForm(forms.Form):
+    """One choice for each question about the entries."""
+
+    def __init__(self, entries: list[PreviewEntry], data: QueryDict | None = None) -> None:
+        super().__init__(data)
+        self.entries = entries
+        for at, entry in enumerate(entries):
+            for number, question in enumerate(entry.questions):
+                self.fields[f"answer_{at}_{number}"] = forms.ChoiceField(
+                    label=question.words,
+                    choices=[("", "请选择"), *question.choices],
+                    initial=question.likely,
+                    error_messages={"required": "请选择一项。"},
+                )
+
+    def rows(self) -> list[tuple[PreviewEntry, list[BoundField]]]:
+        return [
+            (entry, [self[f"answer_{at}_{number}"] for number in range(len(entry.questions))])
+            for at, entry in enumerate(self.entries)
+        ]
+
+    def clean(self) -> None:
+        if waiting := sum(bool(find_unanswered(*pair)) for pair in self.answered()):
+            raise forms.ValidationError(f"没有写入：还有{waiting}行的疑问没有答复。")
+
+    def answered(self) -> list[tuple[PreviewEntry, Answers]]:
+        return [(entry, self._answers(entry, fields)) for entry, fields in self.rows()]
+
+    def _answers(self, entry: PreviewEntry, fields: list[BoundField]) -> Answers:
+        pairs = zip(entry.questions, fields, strict=True)
+        return {question.name: self.cleaned_data.get(field.name, "") for question, field in pairs}
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 def import_list(request: HttpRequest, election: int, what: str) -> HttpResponse:
     access = get_writable_election(request, election)
     if what not in IMPORTERS:
         raise Http404
     way, entries = IMPORTERS[what], list[PreviewEntry]()
-    answers: dict[int, Answers] = {}
     form: forms.Form = FileForm()
     if "blank" in request.GET:
         return _blank(way, access)
-    if request.method == "POST" and "read" in request.POST:
-        entries = _read_before(request.POST["read"])
-        answers = {at: _answers(request, at, entry) for at, entry in enumerate(entries)}
-        form = forms.Form({})  # the file was read before: only answers come
-        if entries and form.is_valid() and _try_write(request, way, access, entries, answers, form):
+    preview = PreviewForm(request.POST)
+    if preview.is_sent:
+        if not preview.is_valid():
+            messages.error(request, EXPIRED)
+            return redirect(request.path)
+        entries = preview.cleaned_data["read"]
+        form = AnswersForm(entries, request.POST)
+        if form.is_valid() and _try_write(request, way, access, form):
             return _back(what, election)
     elif request.GET.get("job", "").isdecimal():
         form = forms.Form({})  # the file comes from the register import
@@ -117,10 +169,7 @@ def import_list(request: HttpRequest, election: int, what: str) -> HttpResponse:
         "way": way,
         "form": form,
         "read": signing.dumps([entry.as_json() for entry in entries], salt=SALT, compress=True),
-        "entries": [
-            (at, entry, _questions_with_answers(entry, answers.get(at, {})))
-            for at, entry in enumerate(entries)
-        ],
+        "entries": (form if isinstance(form, AnswersForm) else AnswersForm(entries)).rows(),
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/elections/import.html", context, status=status)
@@ -186,33 +235,11 @@ def _read_before(signed: str) -> list[PreviewEntry]:
         return []
 
 
-def _answers(request: HttpRequest, at: int, entry: PreviewEntry) -> Answers:
-    return {
-        question.name: request.POST.get(f"answer_{at}_{number}", "")
-        for number, question in enumerate(entry.questions)
-    }
-
-
-def _questions_with_answers(entry: PreviewEntry, answers: Answers) -> list[tuple[Any, str]]:
-    return [(question, answers.get(question.name, question.likely)) for question in entry.questions]
-
-
 def _try_write(
-    request: HttpRequest,
-    way: ListImport,
-    access: ElectionAccess,
-    entries: list[PreviewEntry],
-    answers: Mapping[int, Answers],
-    form: forms.Form,
+    request: HttpRequest, way: ListImport, access: ElectionAccess, form: AnswersForm
 ) -> bool:
-    """Write all entries, or none if a question is open or a row fails."""
-    waiting = sum(bool(find_unanswered(entry, answers[at])) for at, entry in enumerate(entries))
-    if waiting:
-        form.add_error(None, f"没有写入：还有{waiting}行的疑问没有答复。")
-        return False
-    accepted = [
-        (entry, answers[at]) for at, entry in enumerate(entries) if not is_skipped(answers[at])
-    ]
+    """Write all entries, or none if a row fails."""
+    accepted = [(entry, answers) for entry, answers in form.answered() if not is_skipped(answers)]
     try:
         with transaction.atomic():
             for entry, replies in accepted:

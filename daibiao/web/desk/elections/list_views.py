@@ -9,7 +9,6 @@ from urllib.parse import quote
 
 from django import forms
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.db import models
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -22,17 +21,21 @@ from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.sheets.table import Cell, SheetColumn, SheetRow, SheetTable, write
 from daibiao.registers.actions import unlogged_columns
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import NeedsReason, StandingChange, set_standing
+from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.web.desk.elections.access import (
     ElectionAccess,
     get_election_access,
     get_writable_election,
 )
-from daibiao.web.desk.elections.forms import build_form, layout_fields, limit_choices
+from daibiao.web.desk.elections.forms import VoidForm, build_form, layout_fields, limit_choices
 from daibiao.web.desk.elections.list_definitions import BY_SLUG, ElectionList
-from daibiao.web.desk.settings.form_saving import save_if_unchanged
+from daibiao.web.desk.rejected_forms import render_rejected, write_if_valid
+from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    PresenceField,
+    posted_data,
+)
 
 YES = "是"
 NO = "否"
@@ -73,16 +76,17 @@ def edit_row(request: HttpRequest, election: int, slug: str, pk: int | None = No
     helps = {name: help_text for name, help_text in definition.helps.items() if name in widths}
     form = build_form(row, widths, posted_data(request), helps, initial)
     limit_choices(form, access.election)
+    form.fields["more"] = PresenceField()  # the button that goes on to the next row
     if isinstance(row, Candidate) and pk and row.polls.filter(tallies__isnull=False).exists():
         form.fields["correction"] = forms.CharField(
             label="更正原因", required=False, help_text="计票以后改姓名的，记入更正记录"
         )
         widths["correction"] = "c12"
     if request.method == "POST" and save_if_unchanged(
-        form, request.POST.get("seen", ""), _make_writer(form, access)
+        form, posted_version(request), _make_writer(form, access)
     ):
         messages.success(request, f"{definition.name}：{form.instance}已保存。")
-        if "more" in request.POST:
+        if form.cleaned_data["more"]:
             again = reverse("election-row-new", args=(election, slug))
             contest = getattr(form.instance, "contest_id", "")
             return redirect(f"{again}?district={contest}" if contest else again)
@@ -125,17 +129,17 @@ def void_election_row(request: HttpRequest, election: int, slug: str, pk: int) -
     """Void a row with a reason; it stays in the history."""
     access, definition = get_writable_election(request, election), get_election_list(slug)
     row = get_object_or_404(definition.of(access.election), pk=pk)
-    move = StandingChange(Standing.VOID, "void", request.POST.get("reason", ""))
-    try:
+    form = VoidForm(request.POST)
+
+    def write(cleaned: dict[str, Any]) -> None:
+        move = StandingChange(Standing.VOID, "void", cleaned["reason"])
         set_standing(
             row=row, move=move, township=access.election.township_id, by=access.desk.author
         )
-    except ValidationError as error:
-        messages.error(request, "".join(error.messages))
-        return redirect("election-row", election, slug, pk)
-    except NeedsReason:
-        messages.error(request, "未作废：请写明作废原因。")
-        return redirect("election-row", election, slug, pk)
+
+    if not write_if_valid(form, write):
+        back = reverse("election-row", args=(election, slug, pk))
+        return render_rejected(request, form, f"作废{definition.name}：{row}", back)
     messages.success(request, f"{definition.name}：{row}已作废。")
     return redirect("election-rows", election, slug)
 

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from http import HTTPStatus
+from typing import Any
 
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
@@ -23,13 +25,18 @@ from daibiao.elections.recalls import (
 from daibiao.people.models import Mandate
 from daibiao.people.queries import mandates_in_office
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import NeedsReason, StandingChange, set_standing
+from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.elections.forms import build_form, layout_fields
-from daibiao.web.desk.settings.form_saving import save_if_unchanged
+from daibiao.web.desk.elections.forms import VoidForm, build_form, layout_fields
+from daibiao.web.desk.rejected_forms import render_rejected, write_if_valid
+from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    PresenceField,
+    cleaned_or_refused,
+    posted_data,
+)
 
 FIELD_WIDTHS = {
     "mandate": "c6",
@@ -66,7 +73,7 @@ def edit_recall(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     def write() -> None:
         save_recall(recall=form.instance, by=desk.author)
 
-    if request.method == "POST" and save_if_unchanged(form, request.POST.get("seen", ""), write):
+    if request.method == "POST" and save_if_unchanged(form, posted_version(request), write):
         messages.success(request, f"{form.instance}：已保存。")
         return redirect("election-recall", form.instance.pk)
     stored = _row(desk, pk) if pk else None
@@ -100,22 +107,35 @@ def _limit_mandates(form: forms.BaseForm, desk: Desk, row: Recall) -> None:
         field.queryset = (sitting | named).select_related("person").order_by("person__name", "pk")
 
 
+class EndingForm(forms.Form):
+    void = PresenceField()
+
+
 @require_POST
 def end_recall(request: HttpRequest, pk: int) -> HttpResponse:
     """End the recalled deputy's mandate, or void a mistaken recall."""
     desk = get_desk(request)
     must_write(desk)
     row = _row(desk, pk)
+    if cleaned_or_refused(EndingForm(request.POST))["void"]:
+        return _void_recall(request, desk, row)
     try:
-        if "void" in request.POST:
-            move = StandingChange(Standing.VOID, "void", request.POST.get("reason", ""))
-            set_standing(row=row, move=move, township=desk.town.pk, by=desk.author)
-            messages.success(request, f"{row}：已作废。")
-            return redirect("elections")
         end_mandate(recall=row, by=desk.author)
         messages.success(request, f"{row.mandate.person}的代表资格已终止，代表变动登记里有记录。")
-    except NeedsReason:
-        messages.error(request, "未作废：请写明作废原因。")
     except ValidationError as error:
         messages.error(request, "；".join(error.messages))
     return redirect("election-recall", pk)
+
+
+def _void_recall(request: HttpRequest, desk: Desk, row: Recall) -> HttpResponse:
+    form = VoidForm(request.POST)
+
+    def write(cleaned: dict[str, Any]) -> None:
+        move = StandingChange(Standing.VOID, "void", cleaned["reason"])
+        set_standing(row=row, move=move, township=desk.town.pk, by=desk.author)
+
+    if not write_if_valid(form, write):
+        back = reverse("election-recall", args=[row.pk])
+        return render_rejected(request, form, f"作废：{row}", back, "void")
+    messages.success(request, f"{row}：已作废。")
+    return redirect("elections")

@@ -7,13 +7,13 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.views.decorators.http import require_POST
 
 from daibiao.elections.corrections import cancel_round, withdraw_declaration
-from daibiao.elections.models import Poll
+from daibiao.elections.models import Contest, Poll
 from daibiao.elections.results import PollResult
 from daibiao.elections.rules.counting import TurnoutReading, Verdict
 from daibiao.elections.voting import (
@@ -26,9 +26,13 @@ from daibiao.elections.voting import (
     next_round,
 )
 from daibiao.lib.typed_dates import Timing
-from daibiao.registers.corrections import MissingReason
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.elections.access import ElectionAccess, get_district, get_writable_election
+from daibiao.web.desk.form_fields import ReasonField
+from daibiao.web.desk.rejected_forms import render_rejected, write_if_valid
+from daibiao.web.form_input import (
+    PresenceField,
+)
 
 READINGS = (
     (TurnoutReading.RETURNED, "按收回的选票算"),
@@ -84,6 +88,32 @@ class DeclareForm(forms.Form):
         self.fields["elected"].choices = [(key, name) for key, name, *_ in result.lines]  # type: ignore[attr-defined]
 
 
+class WithdrawalForm(forms.Form):
+    """With `cancel`, an undeclared round is dropped, which needs no decision of the committee."""
+
+    cancel = PresenceField()
+    reason = ReasonField()
+    decided_by = forms.CharField(
+        label="选举委员会决定人",
+        max_length=40,
+        error_messages={"required": "请写明选举委员会的决定人。"},
+    )
+
+    def __init__(self, *args: Any) -> None:
+        super().__init__(*args)
+        if self["cancel"].data:
+            del self.fields["decided_by"]
+
+
+def candidate_names(access: ElectionAccess, contest: Contest) -> dict[str, str]:
+    candidates = access.records.candidates.get(contest.pk, [])
+    return {str(candidate.pk): str(candidate) for candidate in candidates}
+
+
+def district_address(contest: Contest) -> str:
+    return reverse("election-district", args=(contest.election_id, contest.pk))
+
+
 def initial_declaration(result: PollResult) -> dict[str, Any]:
     """Return the declaration form's initial values, with the computed winners."""
     outcome = result.outcome
@@ -111,89 +141,86 @@ def start_voting_round(request: HttpRequest, election: int, pk: int) -> HttpResp
     if wanted is None:
         messages.error(request, "这个选区没有要再投的票。")
         return redirect("election-district", election, pk)
-    form = RoundForm(wanted, {}, request.POST)
-    try:
-        if form.is_valid():
-            begin_round(
-                contest=contest,
-                wanted=wanted,
-                keys=form.cleaned_data["candidate"],
-                held_on=form.cleaned_data["held_on"],
-                printed=form.cleaned_data["printed"],
-                by=access.desk.author,
-            )
-            messages.success(request, f"{contest}：可以校对选票、录入计票单了。")
-        else:
-            messages.error(request, "未保存：请核对投票日期和候选人。")
-    except ValidationError as error:
-        messages.error(request, "；".join(error.messages))
-    return redirect("election-district", election, pk)
+    form = RoundForm(wanted, candidate_names(access, contest), request.POST)
+
+    def write(cleaned: dict[str, Any]) -> None:
+        begin_round(
+            contest=contest,
+            wanted=wanted,
+            keys=cleaned["candidate"],
+            held_on=cleaned["held_on"],
+            printed=cleaned["printed"],
+            by=access.desk.author,
+        )
+
+    if not write_if_valid(form, write):
+        return render_rejected(request, form, f"{contest}：准备投票", district_address(contest))
+    messages.success(request, f"{contest}：可以校对选票、录入计票单了。")
+    return redirect(district_address(contest))
 
 
 @require_POST
 def select_reading(request: HttpRequest, election: int, poll: int) -> HttpResponse:
     access = get_writable_election(request, election)
     result = get_poll(access, poll)
-    form = ReadingForm(request.POST)
-    if form.is_valid():
+    form, back = ReadingForm(request.POST), district_address(result.contest)
+
+    def write(cleaned: dict[str, Any]) -> None:
         choose_reading(
             poll=result.poll,
-            reading=TurnoutReading(form.cleaned_data["reading"]),
-            why=form.cleaned_data["reading_why"],
+            reading=TurnoutReading(cleaned["reading"]),
+            why=cleaned["reading_why"],
             by=access.desk.author,
         )
-        messages.success(request, "已记下参加投票人数的算法。")
-    else:
-        messages.error(request, "未保存：请选择算法，并写明理由。")
-    return redirect("election-district", election, result.contest.pk)
+
+    if not write_if_valid(form, write):
+        return render_rejected(request, form, f"{result.contest}：投票人数的算法", back)
+    messages.success(request, "已记下参加投票人数的算法。")
+    return redirect(back)
 
 
 @require_POST
 def submit_declaration(request: HttpRequest, election: int, poll: int) -> HttpResponse:
     access = get_writable_election(request, election)
     result = get_poll(access, poll)
-    form = DeclareForm(result, request.POST)
-    back = redirect("election-district", election, result.contest.pk)
-    if not form.is_valid():
-        messages.error(request, "未宣布：请填宣布日期和宣布人。")
-        return back
-    cleaned, outcome = form.cleaned_data, result.outcome
-    declared = Declaration(
-        on=cleaned["on"],
-        name=cleaned["name"],
-        elected=tuple(cleaned["elected"]),
-        is_valid=outcome is not None and outcome.verdict is Verdict.VALID,
-        why=cleaned["why"],
-        is_last=cleaned["is_last"],
-    )
-    try:
+    form, back = DeclareForm(result, request.POST), district_address(result.contest)
+
+    def write(cleaned: dict[str, Any]) -> None:
+        outcome = result.outcome
+        declared = Declaration(
+            on=cleaned["on"],
+            name=cleaned["name"],
+            elected=tuple(cleaned["elected"]),
+            is_valid=outcome is not None and outcome.verdict is Verdict.VALID,
+            why=cleaned["why"],
+            is_last=cleaned["is_last"],
+        )
         declare_result(result=result, declared=declared, by=access.desk.author)
-    except ValidationError as error:
-        messages.error(request, "；".join(error.messages))
-        return back
+
+    if not write_if_valid(form, write):
+        return render_rejected(request, form, f"{result.contest}：宣布结果", back)
     messages.success(request, f"{result.contest}：结果已宣布。")
-    return back
+    return redirect(back)
 
 
 @require_POST
 def withdraw_result(request: HttpRequest, election: int, poll: int) -> HttpResponse:
     """Withdraw a declaration or, with `cancel`, an undeclared round."""
     access = get_writable_election(request, election)
-    result, reason, by = get_poll(access, poll), request.POST.get("reason", ""), access.desk.author
-    try:
-        if "cancel" in request.POST:
-            cancel_round(result=result, reason=reason, by=by)
+    result, by = get_poll(access, poll), access.desk.author
+    form, back = WithdrawalForm(request.POST), district_address(result.contest)
+
+    def write(cleaned: dict[str, Any]) -> None:
+        if cleaned["cancel"]:
+            cancel_round(result=result, reason=cleaned["reason"], by=by)
             messages.success(request, "这次投票已取消，票数留在更正记录里。")
         else:
             withdraw_declaration(
-                poll=result.poll,
-                decided_by=request.POST.get("decided_by", ""),
-                reason=reason,
-                by=by,
+                poll=result.poll, decided_by=cleaned["decided_by"], reason=cleaned["reason"], by=by
             )
             messages.success(request, "已撤回宣布。更正后请重新宣布，已发布的公告需要补发。")
-    except ValidationError as error:
-        messages.error(request, "；".join(error.messages))
-    except MissingReason as error:
-        messages.error(request, str(error))
-    return redirect("election-district", election, result.contest.pk)
+
+    if write_if_valid(form, write):
+        return redirect(back)
+    title, button = ("取消投票", "cancel") if form.cleaned_data["cancel"] else ("撤回宣布", "")
+    return render_rejected(request, form, f"{result.contest}：{title}", back, button)

@@ -11,6 +11,7 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
@@ -39,10 +40,14 @@ from daibiao.web.desk.elections.forms import build_form, layout_fields
 from daibiao.web.desk.elections.list_definitions import ELECTION_LISTS
 from daibiao.web.desk.elections.steps import build_timeline, stale_notices
 from daibiao.web.desk.elections.voters import iter_known_residents
-from daibiao.web.desk.settings.form_saving import add_form_errors, save_if_unchanged
+from daibiao.web.desk.rejected_forms import render_rejected
+from daibiao.web.desk.settings.form_saving import add_form_errors, posted_version, save_if_unchanged
 from daibiao.web.desk.settings.history import load_history, version_of
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    PresenceField,
+    posted_data,
+)
 
 INITIAL_FIELDS = {
     "day": "c4",
@@ -123,7 +128,7 @@ def _edit_election(request: HttpRequest, desk: Desk, election: Election) -> Http
     def write() -> None:
         save_election(election=form.instance, by=desk.author)
 
-    if request.method == "POST" and save_if_unchanged(form, request.POST.get("seen", ""), write):
+    if request.method == "POST" and save_if_unchanged(form, posted_version(request), write):
         messages.success(request, f"{form.instance}已保存。")
         return redirect("election", form.instance.pk)
     stored = Election.objects.filter(pk=election.pk).first() if election.pk else None
@@ -203,8 +208,7 @@ def copy_other_districts(request: HttpRequest, election: int) -> HttpResponse:
     access = get_writable_election(request, election)
     form = UnionForm(access.election, request.POST)
     if not form.is_valid():
-        messages.error(request, "没有沿用：县选区号请填1至999的整数。")
-        return redirect("election", election)
+        return render_rejected(request, form, "沿用选区", reverse("election", args=[election]))
     numbers = {int(name): number for name, number in form.cleaned_data.items() if number}
     try:
         number = copy_concurrent_districts(
@@ -218,6 +222,7 @@ def copy_other_districts(request: HttpRequest, election: int) -> HttpResponse:
 
 class DayForm(forms.Form):
     day = DayField(label="新的选举日", timing=Timing.EITHER)
+    sure = PresenceField()
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -229,7 +234,7 @@ def reschedule_election(request: HttpRequest, election: int) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         day = form.cleaned_data["day"]
         changes = moves(access.records, day)
-        if "sure" in request.POST:
+        if form.cleaned_data["sure"]:
             try:
                 move_election(election=access.election, day=day, by=access.desk.author)
             except ValidationError as error:

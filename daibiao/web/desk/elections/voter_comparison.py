@@ -26,6 +26,10 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.registers.personal_data import PersonalData
 from daibiao.web.desk.elections.access import get_writable_election
+from daibiao.web.form_input import (
+    PresenceField,
+    posted_data,
+)
 
 MAX_ROWS_SHOWN = 100
 LAST_LIST = "last"
@@ -39,6 +43,7 @@ class ComparisonForm(forms.Form):
         initial=LAST_LIST,
     )
     file = forms.FileField(label="名单", help_text="Excel、WPS 表格或者 .csv；只用来比对，不保存")
+    xlsx = PresenceField()
 
 
 @never_cache
@@ -49,16 +54,16 @@ def show_voter_comparison(request: HttpRequest, election: int) -> HttpResponse:
     access.desk.must_see(PersonalData.VOTER_LIST)
     if not access.election.by_name:
         raise Http404
-    form = ComparisonForm(request.POST or None, request.FILES or None)
+    form = ComparisonForm(posted_data(request), request.FILES or None)
     earlier = election_before(access.election)
     before: Sequence[ListedVoter] = ()
     if request.method == "POST" and form.is_valid():
         before = _read_upload(form)
     elif earlier is not None and request.method != "POST":
         before = listed(earlier)
-    of_residents = form.is_bound and form.data.get("what") == RESIDENTS
+    of_residents = form.is_bound and form.cleaned_data.get("what") == RESIDENTS
     difference = _compare(access.election, before, of_residents=of_residents) if before else None
-    if difference is not None and "xlsx" in request.POST:
+    if difference is not None and form.is_bound and form.cleaned_data["xlsx"]:
         response = HttpResponse(
             write(_sheet(difference, of_residents)), content_type=MEDIA[FileKind.SHEET]
         )

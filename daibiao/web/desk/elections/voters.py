@@ -42,9 +42,16 @@ from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.elections.access import ElectionAccess, get_writable_election
 from daibiao.web.desk.elections.forms import build_form, layout_fields, limit_choices
-from daibiao.web.desk.settings.form_saving import save_if_unchanged
+from daibiao.web.desk.form_fields import KeyField
+from daibiao.web.desk.settings.form_saving import posted_version, save_if_unchanged
 from daibiao.web.desk.settings.history import version_of
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    ListField,
+    PresenceField,
+    cleaned_or_refused,
+    describe_errors,
+    posted_data,
+)
 from daibiao.web.paging import requested_page
 
 PAGE_SIZE = 50
@@ -123,7 +130,7 @@ def list_voters(request: HttpRequest, election: int) -> HttpResponse:
     access.desk.must_see(PersonalData.VOTER_LIST)
     if not access.election.by_name:
         raise Http404
-    form = ListForm(request.POST or None, request.FILES or None)
+    form = ListForm(posted_data(request), request.FILES or None)
     problems: Any = []
     if request.method == "POST" and form.is_valid():
         voter_list = _read_upload(access, form)
@@ -193,15 +200,29 @@ def _try_add_voters(
     return True
 
 
+class PairForm(forms.Form):
+    voter = ListField(KeyField(), required=False)
+    again = PresenceField()
+
+
+class RemovalForm(forms.Form):
+    reason = forms.ChoiceField(label="除名原因", choices=Exclusion.choices, required=False)
+    relist = PresenceField()
+
+
 @require_POST
 def review_duplicate_pair(request: HttpRequest, election: int) -> HttpResponse:
     """Mark two possible duplicates as different people, or (`again`) list such pairs again."""
     access = get_writable_election(request, election)
-    if "again" in request.POST:
+    form = PairForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return redirect("election-voters", election)
+    if form.cleaned_data["again"]:
         number = clear_distinct_marks(election=access.election, by=access.desk.author)
         messages.success(request, f"{number}对重新列出。")
         return redirect("election-voters", election)
-    keys = [key for key in request.POST.getlist("voter") if key.isdecimal()]
+    keys = form.cleaned_data["voter"]
     rows = list(Voter.objects.filter(election=access.election, pk__in=keys).order_by("pk"))
     if len(rows) == 2:  # noqa: PLR2004 - a pair
         mark_distinct(pair=(rows[0], rows[1]), by=access.desk.author)
@@ -215,12 +236,15 @@ def change_voter(request: HttpRequest, election: int, pk: int) -> HttpResponse:
     access = get_writable_election(request, election)
     voter = get_object_or_404(Voter, pk=pk, election=access.election)
     try:
-        if "relist" in request.POST:
+        cleaned = cleaned_or_refused(RemovalForm(request.POST))
+        if cleaned["relist"]:
             restore_voter(voter=voter, by=access.desk.author)
             messages.success(request, f"{voter}已重新列入名单。")
         else:
-            remove_voter(voter=voter, reason=request.POST.get("reason", ""), by=access.desk.author)
+            remove_voter(voter=voter, reason=cleaned["reason"], by=access.desk.author)
             messages.success(request, f"{voter}已除名。")
+    except Refused as error:
+        messages.error(request, str(error))
     except ValidationError as error:
         messages.error(request, "；".join(error.messages))
     return redirect("election-voters", election)
@@ -259,7 +283,7 @@ def edit_voter(request: HttpRequest, election: int, pk: int | None = None) -> Ht
     def write() -> None:
         save_voter(voter=form.instance, by=access.desk.author)
 
-    if request.method == "POST" and save_if_unchanged(form, request.POST.get("seen", ""), write):
+    if request.method == "POST" and save_if_unchanged(form, posted_version(request), write):
         messages.success(request, f"选民名单：{form.instance}已保存。")
         return redirect("election-voters", election)
     context = {

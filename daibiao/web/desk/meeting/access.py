@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import datetime, timedelta
+from datetime import datetime
 from http import HTTPStatus
 from typing import Any
 
@@ -11,6 +11,7 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils import timezone
 
 from daibiao.congress.actions import sitting_of
@@ -18,11 +19,11 @@ from daibiao.entries.attendance_counts import main_register_slug
 from daibiao.events.models import Event, EventKind
 from daibiao.lib.refusal import Refused
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.meeting.day_forms import TimestampForm
 from daibiao.web.desk.rows.access import must_write
 
 MEETINGS = {EventKind.SESSION: "session", EventKind.PRESIDIUM: "presidium_meeting"}
 MAX_KEY_DIGITS = 18  # fits a 64-bit integer
-MAX_OFFLINE_AGE = timedelta(days=7)  # of a tap queued on an offline device
 
 
 def get_meeting(desk: Desk, pk: int) -> Event:
@@ -50,18 +51,14 @@ def register_row_key(event: Event) -> tuple[str, int]:
 
 
 def parse_key(text: str) -> int:
-    """Parse a posted row key; return 0, which no row has, if it is invalid."""
+    """Parse a row key; return 0, which no row has, if it is invalid."""
     return int(text) if text.isascii() and text.isdecimal() and len(text) <= MAX_KEY_DIGITS else 0
 
 
 def client_timestamp(request: HttpRequest) -> datetime:
-    """Return the browser's timestamp if it is within the last seven days, else now."""
-    now = timezone.now()
-    try:
-        at = datetime.fromisoformat(request.POST.get("at", ""))
-    except ValueError:
-        return now
-    return at if at.tzinfo and now - MAX_OFFLINE_AGE < at <= now else now
+    """Return the browser's timestamp, or now: a wrong clock must not cost an entry."""
+    form = TimestampForm(request.POST)
+    return form.cleaned_data["at"] if form.is_valid() else timezone.now()
 
 
 def refusal_message(error: Exception) -> str:
@@ -87,14 +84,21 @@ def render_page(
     )
 
 
+def day_address(event: Event, pane: str = "") -> str:
+    return reverse("meeting", args=[event.pk], query={"pane": pane} if pane else None)
+
+
 def write_and_respond(
     request: HttpRequest,
-    event: Event,
     write: Callable[[], object],
+    back: str,
     success_message: str = "",
-    pane: str = "",
+    show_refusal: Callable[[str], HttpResponse] | None = None,
 ) -> HttpResponse:
-    """Run `write` and report the outcome: as JSON to the offline outbox, else by redirect."""
+    """Run `write` and report the outcome: as JSON to the offline outbox, else on the page `back`.
+
+    `show_refusal` takes the message and returns a page that keeps what was typed.
+    """
     wants_json = request.headers.get("Accept") == "application/json"
     try:
         write()
@@ -102,12 +106,12 @@ def write_and_respond(
         message = refusal_message(error)
         if wants_json:
             return JsonResponse({"wrong": message}, status=HTTPStatus.UNPROCESSABLE_ENTITY)
+        if show_refusal:
+            return show_refusal(message)
         messages.error(request, message)
     else:
         if wants_json:
             return JsonResponse({})
         if success_message:
             messages.success(request, success_message)
-    response = redirect("meeting", pk=event.pk)
-    response["Location"] += f"?pane={pane}" if pane else ""
-    return response
+    return redirect(back)

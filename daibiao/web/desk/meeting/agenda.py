@@ -45,12 +45,17 @@ from daibiao.web.desk.meeting.access import (
 from daibiao.web.desk.meeting.forms import (
     CandidateForm,
     ItemForm,
+    MoveForm,
     SittingForm,
     TemplateForm,
     undecided_projects,
 )
 from daibiao.web.desk.settings.form_saving import add_form_errors
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+    describe_errors,
+    posted_data,
+)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -113,10 +118,12 @@ def _templates(event: Event) -> list[str]:
 def start_from_template(request: HttpRequest, pk: int) -> HttpResponse:
     desk, event = get_writable_meeting(request, pk)
     form = TemplateForm(request.POST)
-    if "typed" in request.POST:
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+    elif form.cleaned_data["typed"]:
         count = create_typed_agenda(event=event, by=desk.author)
         messages.success(request, f"已加上{count}项议程，请逐项补上报告人和表决方式。")
-    elif form.is_valid():
+    else:
         count = apply_agenda_template(
             event=event, template=form.cleaned_data["template"], by=desk.author
         )
@@ -179,7 +186,7 @@ def move_or_delete_item(request: HttpRequest, pk: int, item: int) -> HttpRespons
     }
     try:
         with updating_meeting_results(event, desk.author):
-            operations.get(request.POST.get("to", ""), lambda: None)()
+            operations[cleaned_or_refused(MoveForm(request.POST))["to"]]()
     except Refused as error:
         messages.error(request, str(error))
     return redirect("meeting-agenda", pk=pk)

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from functools import partial
 
+from django import forms
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404
+from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
@@ -21,6 +22,7 @@ from daibiao.congress.actions import (
 )
 from daibiao.congress.models import AgendaItem
 from daibiao.congress.preparation import reschedule_item
+from daibiao.congress.results import results_of
 from daibiao.congress.timetable import Timetable
 from daibiao.entries.live_attendance import apply_tap, count_present
 from daibiao.entries.meeting_results import updating_meeting_results, write_meeting_results
@@ -29,25 +31,31 @@ from daibiao.events.actions import Mark
 from daibiao.events.models import ON_LEAVE, Attendance
 from daibiao.web.desk.meeting.access import (
     client_timestamp,
+    day_address,
     get_writable_meeting,
-    parse_key,
     write_and_respond,
 )
-from daibiao.web.desk.meeting.vote_input import parse_vote
+from daibiao.web.desk.meeting.day_forms import ClosingForm, LeaveForm, NoteForm, TapForm
+from daibiao.web.desk.meeting.vote_forms import VoteForm
+from daibiao.web.desk.rejected_forms import render_rejected
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+    status_of,
+)
 
-MAX_NOTE_LENGTH = 4000
 APPROVED_BY = "主席团"
 
 
 @require_POST
 def tap_attendance(request: HttpRequest, pk: int) -> HttpResponse:
     desk, event = get_writable_meeting(request, pk)
-    action, _, person = request.POST.get("tap", "").partition(":")
-    at = client_timestamp(request)
-    write = partial(
-        apply_tap, event=event, person=parse_key(person), what=action, at=at, by=desk.author
-    )
-    return write_and_respond(request, event, write)
+
+    def write() -> None:
+        action, person = cleaned_or_refused(TapForm(request.POST))["tap"]
+        at = client_timestamp(request)
+        apply_tap(event=event, person=person, what=action, at=at, by=desk.author)
+
+    return write_and_respond(request, write, day_address(event))
 
 
 @require_POST
@@ -57,22 +65,35 @@ def open_meeting_day(request: HttpRequest, pk: int) -> HttpResponse:
     write = partial(
         open_meeting, event=event, at=at, there=count_present(event, at), by=desk.author
     )
-    return write_and_respond(request, event, write, "已宣布开会。", "votes")
+    return write_and_respond(request, write, day_address(event, "votes"), "已宣布开会。")
 
 
 @require_POST
 def close_meeting_day(request: HttpRequest, pk: int) -> HttpResponse:
     """Close the meeting and write its decisions to the registers at once."""
     desk, event = get_writable_meeting(request, pk)
+    form = ClosingForm((one.item for one in results_of(event) if one.is_open), request.POST)
+    back = day_address(event, "votes")
 
     @transaction.atomic
     def write() -> None:
+        cleaned_or_refused(form)
         close_meeting(event=event, at=client_timestamp(request), by=desk.author)
-        answers = {item.pk: request.POST.get(f"open-{item.pk}", "") for item in event.agenda.all()}
-        dispose_of_open_items(event=event, answers=answers, by=desk.author)
+        dispose_of_open_items(event=event, answers=form.answers, by=desk.author)
         write_meeting_results(event=event, by=desk.author)
 
-    return write_and_respond(request, event, write, "已闭会，决议和选举结果已写入台账。", "votes")
+    def show_refusal(message: str) -> HttpResponse:
+        return render_rejected(request, _with_refusal(form, message), "宣布闭会", back)
+
+    done = "已闭会，决议和选举结果已写入台账。"
+    return write_and_respond(request, write, back, done, show_refusal if form.fields else None)
+
+
+def _with_refusal(form: forms.Form, message: str) -> forms.Form:
+    """Add an action's refusal to the form; an invalid form already says what is wrong."""
+    if form.is_valid():
+        form.add_error(None, message)
+    return form
 
 
 @require_POST
@@ -80,16 +101,23 @@ def begin_agenda_item(request: HttpRequest, pk: int, item: int) -> HttpResponse:
     desk, event = get_writable_meeting(request, pk)
     agenda_item = get_object_or_404(AgendaItem, event=event, pk=item)
     write = partial(begin_item, item=agenda_item, at=client_timestamp(request), by=desk.author)
-    return write_and_respond(request, event, write, "", "votes")
+    return write_and_respond(request, write, day_address(event, "votes"))
 
 
 @require_POST
 def save_item_note(request: HttpRequest, pk: int, item: int) -> HttpResponse:
     desk, event = get_writable_meeting(request, pk)
     agenda_item = get_object_or_404(AgendaItem, event=event, pk=item)
-    text = request.POST.get("said", "").replace("\r\n", "\n").strip()[:MAX_NOTE_LENGTH]
-    write = partial(save_discussion_summary, item=agenda_item, words=text, by=desk.author)
-    return write_and_respond(request, event, write, "发言要点已记下。", "votes")
+    form, back = NoteForm(request.POST), day_address(event, "votes")
+
+    def write() -> None:
+        text = cleaned_or_refused(form)["said"]
+        save_discussion_summary(item=agenda_item, words=text, by=desk.author)
+
+    def show_refusal(message: str) -> HttpResponse:
+        return render_rejected(request, _with_refusal(form, message), agenda_item.title, back)
+
+    return write_and_respond(request, write, back, "发言要点已记下。", show_refusal)
 
 
 @require_POST
@@ -101,29 +129,45 @@ def submit_vote(request: HttpRequest, pk: int, item: int) -> HttpResponse:
     at = client_timestamp(request)
     sitting = Timetable(event).voting_sitting(agenda_item, timezone.localdate(at))
     attendance = count_present(event, at, sitting=sitting)
+    form, back = VoteForm(agenda_item, request.POST), day_address(event, "votes")
 
     def write() -> None:
         if sitting and not attendance.present:
             raise WrongMeetingState(f"{sitting}还没有点名，请先点名再登记表决。")
         with updating_meeting_results(event, desk.author):
             reschedule_item(item=agenda_item, sitting=sitting, by=desk.author)
-            counted = parse_vote(agenda_item, request.POST, at, attendance.present)
+            cleaned_or_refused(form)
+            counted = form.counted(at, attendance.present)
             record_vote(item=agenda_item, counted=counted, there=attendance, by=desk.author)
 
-    return write_and_respond(request, event, write, "", "votes")
+    def show_refusal(message: str) -> HttpResponse:
+        context = {
+            "desk": desk,
+            "event": event,
+            "item": agenda_item,
+            "form": _with_refusal(form, message),
+            "title": agenda_item.title,
+            "back": back,
+        }
+        return render(request, "desk/meeting/rejected_vote.html", context, status=status_of(form))
+
+    return write_and_respond(request, write, back, "", show_refusal)
 
 
 @require_POST
 def decide_leave(request: HttpRequest, pk: int) -> HttpResponse:
     """Approve a deputy's leave request, or reject it, which leaves them unmarked."""
     desk, event = get_writable_meeting(request, pk)
-    action, _, person = request.POST.get("leave", "").partition(":")
+    form, back = LeaveForm(request.POST), day_address(event)
+    if not form.is_valid():
+        return write_and_respond(request, partial(cleaned_or_refused, form), back)
+    action, person = form.cleaned_data["leave"]
     pending = Attendance.objects.filter(event=event, presence__in=ON_LEAVE, approver="")
-    row = get_object_or_404(pending, person=parse_key(person))
+    row = get_object_or_404(pending, person=person)
     mark = None
     if action == "yes":
         on = timezone.localdate(client_timestamp(request))
         mark = Mark(presence=row.presence, reason=row.reason, approver=APPROVED_BY, approved_on=on)
     roll_call = SubmittedRoll(marks={row.who: mark}, seen={row.who: row.presence})
     write = partial(save_roll, event=event, roll=roll_call, by=desk.author)
-    return write_and_respond(request, event, write, "请假已批准。" if mark else "没有批准请假。")
+    return write_and_respond(request, write, back, "请假已批准。" if mark else "没有批准请假。")

@@ -22,7 +22,7 @@ from daibiao.entries.roll import Roll, RollPerson, roll_of, tally_of
 from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind, Outing, Presence
 from daibiao.events.presence import in_room, load_attendance_with_outings
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.meeting.vote_input import named_voters
+from daibiao.web.desk.meeting.vote_forms import named_voters
 from daibiao.web.desk.roll_call.access import lookups_for_event
 
 

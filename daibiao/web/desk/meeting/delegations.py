@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from http import HTTPStatus
-
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -20,9 +18,12 @@ from daibiao.entries.delegation_text import (
 )
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting
+from daibiao.web.desk.meeting.forms import DelegationsForm
 from daibiao.web.desk.roll_call.access import lookups_for_event
-
-MAX_TEXT_LENGTH = 20_000
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -30,18 +31,20 @@ def edit_delegations(request: HttpRequest, pk: int) -> HttpResponse:
     """Propose a division into delegations; it is stored only when the user saves it."""
     desk = get_desk(request)
     event = get_meeting(desk, pk)
-    known, error_message = lookups_for_event(desk, event), ""
+    known = lookups_for_event(desk, event)
     parts = load_delegations(event)
     text = format_delegations(parts or propose_delegations(event, known), known)
-    if request.method == "POST":
+    form = DelegationsForm(posted_data(request), initial={"names": text}, auto_id="%s")
+    if form.is_bound:
         get_writable_meeting(request, pk)
-        text = request.POST.get("names", "")[:MAX_TEXT_LENGTH]
+    if form.is_valid():
+        text = form.cleaned_data["names"]
         try:
             replace_delegations(
                 event=event, parts=parse_delegations(text, event, known), by=desk.author
             )
         except UnclearNames as error:
-            error_message = str(error)
+            form.add_error("names", str(error))
         else:
             messages.success(request, "名单已保存。")
             return redirect("meeting-called", pk=pk)
@@ -50,14 +53,9 @@ def edit_delegations(request: HttpRequest, pk: int) -> HttpResponse:
         "event": event,
         "here": "agenda",
         "sitting": sitting_of(event),
-        "text": text,
+        "text": form["names"].value() or "",
         "parts": [(name, len(who)) for name, who in parts.items()],
         "left": find_unassigned_names(event, known) if parts else [],
-        "wrong": error_message,
+        "form": form,
     }
-    return render(
-        request,
-        "desk/meeting/delegations.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
-    )
+    return render(request, "desk/meeting/delegations.html", context, status=status_of(form))

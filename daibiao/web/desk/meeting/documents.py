@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import Any
 
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect
@@ -36,11 +36,17 @@ from daibiao.web.desk.meeting.access import (
     get_meeting,
     get_writable_meeting,
     parse_key,
-    refusal_message,
     render_page,
 )
+from daibiao.web.desk.meeting.forms import IssueForm, StandingTextForm
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.report.exports import file_response
 from daibiao.web.desk.roll_call.access import lookups_for_event
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+    describe_errors,
+    posted_data,
+)
 
 DEFAULT_SEATS_PER_ROW = 8
 MAX_VERSION = 10_000
@@ -57,7 +63,7 @@ def list_documents(request: HttpRequest, pk: int) -> HttpResponse:
         try:
             row = issue_paper(
                 facts=facts,
-                key=request.POST.get("issue", ""),
+                key=cleaned_or_refused(IssueForm(request.POST))["issue"],
                 on=timezone.localdate(),
                 by=desk.author,
             )
@@ -78,20 +84,22 @@ def list_documents(request: HttpRequest, pk: int) -> HttpResponse:
 def edit_standing_texts(request: HttpRequest, pk: int) -> HttpResponse:
     """The office's letterhead and standing texts; a POST saves one of them."""
     desk, event = get_writable_meeting(request, pk)
-    own, key, error_message = own_texts(desk.town.pk), request.POST.get("key", ""), ""
-    if key in DEFAULTS:
-        own[key] = (
-            ""
-            if "reset" in request.POST
-            else request.POST.get("text", "").replace("\r\n", "\n").strip()
-        )
-        try:
-            save_text(township=desk.town.pk, key=key, text=own[key], by=desk.author)
-        except ValidationError as error:
-            error_message = refusal_message(error)
-        else:
-            messages.success(request, f"“{NAMES[key]}”已保存，以后的会议沿用；已印发的文件不变。")
-            return redirect("meeting-texts", pk=pk)
+    own, form = own_texts(desk.town.pk), StandingTextForm(posted_data(request))
+    key, error_message = form["key"].value(), ""
+
+    def write(cleaned: dict[str, Any]) -> None:
+        text = "" if cleaned["reset"] else cleaned["text"]
+        save_text(township=desk.town.pk, key=key, text=text, by=desk.author)
+
+    if write_if_valid(form, write):
+        messages.success(request, f"“{NAMES[key]}”已保存，以后的会议沿用；已印发的文件不变。")
+        return redirect("meeting-texts", pk=pk)
+    if "key" in form.errors:
+        messages.error(request, describe_errors(form))
+        return redirect("meeting-texts", pk=pk)
+    if form.errors:
+        own[key] = form["text"].value() or ""
+        error_message = "".join(map(str, [*form.non_field_errors(), *form["text"].errors]))
     rows = [
         {
             "key": name,

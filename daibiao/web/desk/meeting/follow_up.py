@@ -6,9 +6,10 @@ import io
 import zipfile
 from collections.abc import Iterator
 from datetime import timedelta
+from typing import Any
 
+from django import forms
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import FileResponse, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
@@ -21,7 +22,6 @@ from daibiao.congress.queries import PUBLISH_DAYS, PUBLISH_LAW, must_be_public
 from daibiao.entries.meeting_results import decisions, write_meeting_results
 from daibiao.events.models import Attendance, Event, Presence
 from daibiao.files.queries import content_of, files_of
-from daibiao.lib.refusal import Refused
 from daibiao.matters.kinds.bills import BillDecision
 from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.models import Bill
@@ -33,31 +33,79 @@ from daibiao.session_papers.facts import MeetingFacts, load_meeting_facts
 from daibiao.session_papers.minutes import current_minutes, find_contradictions
 from daibiao.session_papers.output import papers_of
 from daibiao.session_papers.versions import paper_states
-from daibiao.web.date_fields import read_day
-from daibiao.web.desk.access import get_desk
+from daibiao.web.date_fields import DayField
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.form_fields import MultilineField, text_input
 from daibiao.web.desk.meeting.access import (
     get_meeting,
     get_writable_meeting,
-    refusal_message,
     register_row_key,
 )
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.roll_call.access import lookups_for_event
+from daibiao.web.form_input import (
+    PresenceField,
+    status_of,
+)
 
 MAX_MINUTES_LENGTH = 100_000
+
+
+class MinutesForm(forms.Form):
+    """`anew` drops the edited minutes for those made from the records."""
+
+    minutes = MultilineField(label="会议记录", required=False, max_length=MAX_MINUTES_LENGTH)
+    anew = PresenceField()
+
+
+class SigningForm(forms.Form):
+    on = DayField(label="签字日期", initial="今天")
+
+    def __init__(self, *args: Any) -> None:
+        super().__init__(*args, auto_id="%s")
+        self.fields["on"].widget.attrs["class"] = "half-day"
+
+
+class PublicationForm(forms.Form):
+    on = DayField(label="公开日期", initial="今天", widget=text_input("公开日期", "half-day"))
+
+    def __init__(self, item: AgendaItem, *args: Any) -> None:
+        super().__init__(*args, auto_id=f"%s-{item.pk}")
+        self.item = item
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def show_follow_up(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     event = get_meeting(desk, pk)
-    known = lookups_for_event(desk, event)
-    facts = load_meeting_facts(event, known)
-    if request.method == "POST":
-        get_writable_meeting(request, pk)
-        text = request.POST.get("minutes", "").replace("\r\n", "\n").strip()[:MAX_MINUTES_LENGTH]
-        save_minutes(facts=facts, text="" if "anew" in request.POST else text, by=desk.author)
-        messages.success(request, "会议记录已保存。")
-        return redirect("meeting-after", pk=pk)
+    if request.method != "POST":
+        return _render_follow_up(request, desk, event)
+    get_writable_meeting(request, pk)
+    form = MinutesForm(request.POST, auto_id="%s")
+
+    def write(cleaned: dict[str, Any]) -> None:
+        facts = load_meeting_facts(event, lookups_for_event(desk, event))
+        save_minutes(
+            facts=facts, text="" if cleaned["anew"] else cleaned["minutes"], by=desk.author
+        )
+
+    if not write_if_valid(form, write):
+        return _render_follow_up(request, desk, event, form)
+    messages.success(request, "会议记录已保存。")
+    return redirect("meeting-after", pk=pk)
+
+
+def _render_follow_up(
+    request: HttpRequest, desk: Desk, event: Event, rejected: forms.Form | None = None
+) -> HttpResponse:
+    """Render the page, with `rejected` in the place of the form that it was sent from."""
+
+    def publication_form(item: AgendaItem) -> PublicationForm:
+        if isinstance(rejected, PublicationForm) and rejected.item == item:
+            return rejected
+        return PublicationForm(item)
+
+    facts = load_meeting_facts(event, lookups_for_event(desk, event))
     slug, row = register_row_key(event)
     first = event.held_on or timezone.localdate()
     suggestions = suggestions_of_session(event)
@@ -68,6 +116,11 @@ def show_follow_up(request: HttpRequest, pk: int) -> HttpResponse:
         "here": "after",
         "sitting": facts.sitting,
         "words": minutes.text,
+        "rejected": rejected,
+        "minutes_form": rejected
+        if isinstance(rejected, MinutesForm)
+        else MinutesForm(initial={"minutes": minutes.text}),
+        "signing_form": rejected if isinstance(rejected, SigningForm) else SigningForm(),
         "lapsed": minutes.lapsed,
         "problems": [*find_contradictions(facts), *incompatible_winners(facts.results)],
         "must_sign_again": papers["minutes"].is_outdated,
@@ -76,7 +129,11 @@ def show_follow_up(request: HttpRequest, pk: int) -> HttpResponse:
         "decisions": decisions(facts.results),
         "passed": [result for result in facts.results if result.passed and not result.item.chooses],
         "public": [
-            (result, (facts.timetable.decided_on(result) or first) + timedelta(days=PUBLISH_DAYS))
+            (
+                result,
+                (facts.timetable.decided_on(result) or first) + timedelta(days=PUBLISH_DAYS),
+                publication_form(result.item),
+            )
             for result in decisions(facts.results)
             if must_be_public(result.item)
         ],
@@ -92,7 +149,7 @@ def show_follow_up(request: HttpRequest, pk: int) -> HttpResponse:
         "slug": slug,
         "row": row,
     }
-    return render(request, "desk/meeting/follow_up.html", context)
+    return render(request, "desk/meeting/follow_up.html", context, status=status_of(rejected))
 
 
 def _bills_awaiting_conversion(event: Event) -> list[Bill]:
@@ -119,13 +176,16 @@ def _subject(title: str) -> str:
 def mark_minutes_signed(request: HttpRequest, pk: int) -> HttpResponse:
     """Record the day on which the minutes were signed."""
     desk, event = get_writable_meeting(request, pk)
-    try:
-        on = read_day(request.POST.get("on", "").strip())
-        issue_paper(facts=load_meeting_facts(event), key="minutes", on=on, by=desk.author)
-    except (Refused, ValidationError) as error:
-        messages.error(request, refusal_message(error))
-    else:
-        messages.success(request, "已登记签字日期。")
+    form = SigningForm(request.POST)
+
+    def write(cleaned: dict[str, Any]) -> None:
+        issue_paper(
+            facts=load_meeting_facts(event), key="minutes", on=cleaned["on"], by=desk.author
+        )
+
+    if not write_if_valid(form, write):
+        return _render_follow_up(request, desk, event, form)
+    messages.success(request, "已登记签字日期。")
     return redirect("meeting-after", pk=pk)
 
 
@@ -142,13 +202,15 @@ def mark_item_published(request: HttpRequest, pk: int, item: int) -> HttpRespons
     """Record the day on which an item was made public."""
     desk, event = get_writable_meeting(request, pk)
     agenda_item = get_object_or_404(AgendaItem, event=event, pk=item)
-    try:
-        agenda_item.published_on = read_day(request.POST.get("on", "").strip())
-    except ValidationError as error:
-        messages.error(request, "".join(error.messages))
-    else:
+    form = PublicationForm(agenda_item, request.POST)
+
+    def write(cleaned: dict[str, Any]) -> None:
+        agenda_item.published_on = cleaned["on"]
         save(row=agenda_item, township=desk.town.pk, by=desk.author, verb="publish")
-        messages.success(request, "已登记公开日期。")
+
+    if not write_if_valid(form, write):
+        return _render_follow_up(request, desk, event, form)
+    messages.success(request, "已登记公开日期。")
     return redirect("meeting-after", pk=pk)
 
 

@@ -1,4 +1,4 @@
-"""Forms for preparing a meeting: its sittings, agenda items and candidates."""
+"""Forms for preparing a meeting: its sittings, agenda, candidates, delegations and texts."""
 
 from __future__ import annotations
 
@@ -14,9 +14,15 @@ from daibiao.congress.preparation import format_candidate_line, last_day
 from daibiao.matters.models import Bill, Suggestion
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
+from daibiao.session_papers.standing_texts import NAMES
 from daibiao.supervision.models import LivelihoodProject, SpecialReport
+from daibiao.web.desk.form_fields import MultilineField
+from daibiao.web.form_input import (
+    PresenceField,
+)
 from daibiao.web.formatting import format_chinese_day
 
+MAX_DELEGATIONS_LENGTH = 20_000
 MAX_CHOICES = 60  # of the newest papers on offer
 SUBJECT_REGISTERS = (
     ("bills", "议案", Bill, "received_on"),
@@ -133,7 +139,40 @@ def undecided_projects(town: Township) -> list[LivelihoodProject]:
 
 
 class TemplateForm(forms.Form):
-    template = forms.ChoiceField(choices=[(key, name) for key, (name, _) in TEMPLATES.items()])
+    """Start an agenda from a template, or from the items `typed` into the register."""
+
+    template = forms.ChoiceField(
+        choices=[(key, name) for key, (name, _) in TEMPLATES.items()],
+        required=False,
+        widget=forms.HiddenInput,
+    )
+    typed = PresenceField()
+
+    def clean(self) -> None:
+        if not (self.errors or self.cleaned_data["typed"] or self.cleaned_data["template"]):
+            raise forms.ValidationError("请选择一种常用议程。")
+
+
+class MoveForm(forms.Form):
+    to = forms.ChoiceField(
+        choices=[("up", "上移"), ("down", "下移"), ("drop", "删除")], widget=forms.HiddenInput
+    )
+
+
+class DelegationsForm(forms.Form):
+    names = MultilineField(
+        label="名单", required=False, strip=False, max_length=MAX_DELEGATIONS_LENGTH
+    )
+
+
+class IssueForm(forms.Form):
+    issue = forms.CharField(widget=forms.HiddenInput)
+
+
+class StandingTextForm(forms.Form):
+    key = forms.ChoiceField(choices=list(NAMES.items()), widget=forms.HiddenInput)
+    text = MultilineField(label="内容", required=False)
+    reset = PresenceField()
 
 
 class CandidateForm(forms.ModelForm[Candidate]):
@@ -160,6 +199,8 @@ class CandidateForm(forms.ModelForm[Candidate]):
 
 
 class SessionSittingForm(forms.ModelForm[SessionSitting]):
+    drop = PresenceField()
+
     class Meta:
         model = SessionSitting
         fields = ("name", "kind", "day", "begins_at", "place", "host")

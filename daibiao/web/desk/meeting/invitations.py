@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from django import forms
 from django.contrib import messages
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
@@ -28,8 +29,12 @@ from daibiao.session_papers.drafts import BLANK
 from daibiao.session_papers.facts import MeetingFacts, load_meeting_facts
 from daibiao.session_papers.versions import paper_states
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting, parse_key
+from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting
+from daibiao.web.desk.meeting.day_forms import ActionField
 from daibiao.web.desk.roll_call.access import lookups_for_event
+from daibiao.web.form_input import (
+    describe_errors,
+)
 
 
 @dataclass(frozen=True)
@@ -122,25 +127,33 @@ def _accounts(event: Event, members: Iterable[int]) -> QuerySet[User]:
     return rows.filter(identities__township=event.township).distinct()
 
 
+class NotifiedForm(forms.Form):
+    """The key is a member's, or after `party` the index of a delegation."""
+
+    told = ActionField(("phone", "undo", "party"), without_key=("paper",))
+
+
 @require_POST
 def mark_notified(request: HttpRequest, pk: int) -> HttpResponse:
     """Record notice by phone to one member or a delegation, or on paper to all; or undo one."""
     desk, event = get_writable_meeting(request, pk)
     members, now = members_of(event), timezone.now()
-    method, _, person = request.POST.get("told", "").partition(":")
+    form = NotifiedForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return redirect("meeting-notice", pk=pk)
+    method, key = form.cleaned_data["told"]
     if method == "paper":
         record_invitations(event=event, persons=members, way=Told.PAPER, at=now, by=desk.author)
     elif method == "party":
-        party = [set(who) for who in load_delegations(event).values()][parse_key(person) :][:1]
+        party = [set(who) for who in load_delegations(event).values()][key:][:1]
         persons = members.intersection(*party) if party else ()
         record_invitations(event=event, persons=persons, way=Told.PHONE, at=now, by=desk.author)
-    elif parse_key(person) in members:
+    elif key in members:
         if method == "phone":
-            record_invitations(
-                event=event, persons=[parse_key(person)], way=Told.PHONE, at=now, by=desk.author
-            )
+            record_invitations(event=event, persons=[key], way=Told.PHONE, at=now, by=desk.author)
         else:
-            delete_invitation(event=event, person=parse_key(person), by=desk.author)
+            delete_invitation(event=event, person=key, by=desk.author)
     if event.invitations.exists() and not event.issued_papers.filter(kind="notice").exists():
         issue_paper(
             facts=load_meeting_facts(event), key="notice", on=timezone.localdate(), by=desk.author

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import io
-from decimal import Decimal, InvalidOperation
+from decimal import Decimal
 from typing import Any
 
 from django import forms
@@ -51,16 +51,29 @@ from daibiao.places.queries import parameter
 from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.sealed import ClosedNumber
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import NeedsReason
 from daibiao.session_papers.drafts import format_span
-from daibiao.web.date_fields import read_day
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.homes.pdf_responses import pdf_response
-from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting, refusal_message
+from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting
+from daibiao.web.desk.meeting.payment_forms import (
+    BankListForm,
+    CardsForm,
+    CorrectionForm,
+    PaidForm,
+    PayListForm,
+    PaymentRowForm,
+    ReturnForm,
+)
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.roll_call.access import lookups_for_event
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+    status_of,
+)
 
 EVERYBODY = 2
-MAX_DAYS = Decimal(30)
+MAX_CARD_ERRORS_SHOWN = 5
+NO_RATE = "先在“设置 › 本地参数”里设定误工补贴标准（按天）。"
 
 SIGNATURE_FIELDS = ("审批人", "制表人", "制表日期")
 
@@ -68,33 +81,47 @@ SIGNATURE_FIELDS = ("审批人", "制表人", "制表日期")
 # Proposing, correcting, signing for, paying and returning subsidies.
 
 
-class PaymentForm(forms.Form):
-    days = forms.DecimalField(
-        min_value=0, max_value=MAX_DAYS, step_size=Decimal("0.5"), decimal_places=1
-    )
-    rate = forms.DecimalField(min_value=0, max_digits=8, decimal_places=2, required=False)
-    deducted = forms.DecimalField(min_value=0, max_digits=8, decimal_places=2, required=False)
-
-
 @require_safe
 def show_payments(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     event = get_meeting(desk, pk)
+    return _render_payments(request, desk, event)
+
+
+def _render_payments(
+    request: HttpRequest, desk: Desk, event: Event, rejected: forms.Form | None = None
+) -> HttpResponse:
+    """Render the page, with `rejected` in the place of the form that it was sent from."""
+
+    def row_form(kind: type[PaymentRowForm], row: Subsidy, name: str) -> PaymentRowForm:
+        return rejected if isinstance(rejected, kind) and rejected.row == row else kind(row, name)
+
     rows, known = list_payments(event), lookups_for_event(desk, event)
+    proposed = propose_payments(desk, event)
+    named = [(row, known.called(row.deputy) if row.deputy else "") for row in rows]
     context = {
         "desk": desk,
         "event": event,
         "here": "money",
         "sitting": sitting_of(event),
-        "rows": [(row, known.called(row.deputy) if row.deputy else "") for row in rows],
+        "rows": [
+            (row, name, row_form(CorrectionForm, row, name), row_form(ReturnForm, row, name))
+            for row, name in named
+        ],
+        "rejected": rejected,
+        "list_form": rejected
+        if isinstance(rejected, PayListForm)
+        else PayListForm(proposed["lines"]),
+        "paid_form": rejected if isinstance(rejected, PaidForm) else PaidForm(auto_id="%s"),
+        "cards_form": rejected if isinstance(rejected, CardsForm) else CardsForm(auto_id="%s"),
         "waiting": sum(row.standing == Standing.PLANNED for row in rows),
         "total": total(rows),
         "has_shared_cards": bool(shared_cards(rows)),
         "warnings": _warnings(event, rows),
-        **propose_payments(desk, event),
+        **proposed,
         **_budget(desk, event),
     }
-    return render(request, "desk/meeting/allowances.html", context)
+    return render(request, "desk/meeting/allowances.html", context, status=status_of(rejected))
 
 
 def _warnings(event: Event, rows: list[Subsidy]) -> list[str]:
@@ -150,55 +177,33 @@ def create_pay_list(request: HttpRequest, pk: int) -> HttpResponse:
     """Create the pay list for the ticked payees, with any corrected days."""
     desk, event = get_writable_meeting(request, pk)
     proposed = propose_payments(desk, event)
-    if proposed["rate"].value is None:
-        messages.error(request, "先在“设置 › 本地参数”里设定误工补贴标准（按天）。")
-        return redirect("meeting-money", pk=pk)
-    ticked = set(request.POST.getlist("payee"))
-    days = {
-        payee.person.pk: _parse_days(request.POST.get(f"days-{payee.person.pk}", ""), payee.days)
-        for payee in proposed["payees"]
-        if str(payee.person.pk) in ticked
-    }
-    money = forms.DecimalField(min_value=0, max_digits=8, decimal_places=2)
-    deduction_texts = {person: request.POST.get(f"deducted-{person}") for person in days}
-    try:
-        deductions = {
-            person: money.clean(text)
-            for person, text in deduction_texts.items()
-            if text is not None
-        }
-    except ValidationError:
-        messages.error(request, "未生成：扣除的金额请填数字，不扣除的填0。")
-        return redirect("meeting-money", pk=pk)
-    rate = Decimal(proposed["rate"].value)
-    rows = create_payment_list(
-        event=event, days=days, rate=rate, deductions=deductions, by=desk.author
-    )
-    messages.success(request, f"发放表已生成，{len(rows)}人，共{total(rows):,.2f}元。")
+    form = PayListForm(proposed["lines"], request.POST)
+
+    def create(_: object) -> None:
+        if proposed["rate"].value is None:
+            raise Refused(NO_RATE)
+        rate = Decimal(proposed["rate"].value)
+        rows = create_payment_list(
+            event=event, days=form.days, rate=rate, deductions=form.deductions, by=desk.author
+        )
+        messages.success(request, f"发放表已生成，{len(rows)}人，共{total(rows):,.2f}元。")
+
+    if not write_if_valid(form, create):
+        return _render_payments(request, desk, event, form)
     return redirect("meeting-money", pk=pk)
-
-
-def _parse_days(text: str, default: Decimal) -> Decimal:
-    """Parse a number of whole or half days; return `default` if it is invalid."""
-    try:
-        days = Decimal(text.strip())
-    except InvalidOperation:
-        return default
-    return days if days.is_finite() and 0 <= days <= MAX_DAYS and days * 2 % 1 == 0 else default
 
 
 @require_POST
 def record_paid(request: HttpRequest, pk: int) -> HttpResponse:
     desk, event = get_writable_meeting(request, pk)
-    try:
-        on = read_day(request.POST.get("paid_on", "").strip())
-        count = pay(event=event, on=on, by=desk.author)
-    except Refused as error:
-        messages.error(request, str(error))
-    except ValidationError as error:
-        messages.error(request, "".join(error.messages))
-    else:
+    form = PaidForm(request.POST, auto_id="%s")
+
+    def record(cleaned: dict[str, Any]) -> None:
+        count = pay(event=event, on=cleaned["paid_on"], by=desk.author)
         messages.success(request, f"已登记发放{count}笔，计入误工补贴台账。")
+
+    if not write_if_valid(form, record):
+        return _render_payments(request, desk, event, form)
     return redirect("meeting-money", pk=pk)
 
 
@@ -210,12 +215,12 @@ def record_returned(request: HttpRequest, pk: int, row: int) -> HttpResponse:
     if subsidy.standing == Standing.PLANNED:
         take_off_list(row=subsidy, by=desk.author)
     elif subsidy.standing == Standing.CONFIRMED:
-        try:
-            replace_returned_payment(row=subsidy, why=request.POST.get("why", ""), by=desk.author)
-        except NeedsReason:
-            messages.error(request, "写明退回原因，例如：卡号有误。")
-        else:
-            messages.success(request, "已登记退回，这一笔重新列入待发放。")
+        form = ReturnForm(subsidy, str(subsidy.deputy or ""), request.POST)
+        if not write_if_valid(
+            form, lambda cleaned: replace_returned_payment(row=subsidy, **cleaned, by=desk.author)
+        ):
+            return _render_payments(request, desk, event, form)
+        messages.success(request, "已登记退回，这一笔重新列入待发放。")
     return redirect("meeting-money", pk=pk)
 
 
@@ -223,45 +228,42 @@ def record_returned(request: HttpRequest, pk: int, row: int) -> HttpResponse:
 def edit_payment(request: HttpRequest, pk: int, row: int) -> HttpResponse:
     """Correct one payment's days, rate or deduction, with a reason."""
     desk, event = get_writable_meeting(request, pk)
-    subsidy, form = (
-        get_object_or_404(Subsidy, event=event, pk=row, standing__in=STANDS),
-        PaymentForm(request.POST),
-    )
-    if not form.is_valid():
-        messages.error(request, "未更正：天数请填整天或半天，例如1.5；标准、扣除请填金额。")
-        return redirect("meeting-money", pk=pk)
-    try:
-        correct_payment(
-            row=subsidy, **form.cleaned_data, reason=request.POST.get("reason", ""), by=desk.author
-        )
-    except (Refused, ValidationError) as error:
-        messages.error(request, refusal_message(error))
-    else:
-        messages.success(request, "已更正，原金额留在更正记录里。")
+    subsidy = get_object_or_404(Subsidy, event=event, pk=row, standing__in=STANDS)
+    form = CorrectionForm(subsidy, str(subsidy.deputy or ""), request.POST)
+    if not write_if_valid(
+        form, lambda cleaned: correct_payment(row=subsidy, **cleaned, by=desk.author)
+    ):
+        return _render_payments(request, desk, event, form)
+    messages.success(request, "已更正，原金额留在更正记录里。")
     return redirect("meeting-money", pk=pk)
 
 
 @require_POST
 def save_bank_cards(request: HttpRequest, pk: int) -> HttpResponse:
-    """Save bank cards pasted as two columns: name and card number."""
+    """Save cards pasted as name and number. The lines that fail come back to be corrected."""
     desk, event = get_writable_meeting(request, pk)
+    form = CardsForm(request.POST, auto_id="%s")
+    if not form.is_valid():
+        return _render_payments(request, desk, event, form)
     known = lookups_for_event(desk, event)
     persons = {known.called(person): person for person in known.persons}
-    saved, errors = 0, []
-    for line, person, number in parse_card_list(request.POST.get("cards", ""), persons):
+    saved, failed = 0, {}
+    for line, person, number in parse_card_list(form.cleaned_data["cards"], persons):
         if person is None:
-            errors.append(f"“{line[:12]}”没有认出是哪位代表")
+            failed[line] = f"“{line[:12]}”没有认出是哪位代表。"
             continue
         try:
             save_card(person=person, number=number, by=desk.author)
             saved += 1
         except ValidationError as error:
-            errors += error.messages
+            failed[line] = "".join(error.messages).removesuffix("。") + "。"
     if saved:
         messages.success(request, f"已保存{saved}张银行卡。")
-    if errors:
-        messages.error(request, "；".join(errors[:5]) + "。")
-    return redirect("meeting-money", pk=pk)
+    if not failed:
+        return redirect("meeting-money", pk=pk)
+    rest = CardsForm({"cards": "\n".join(failed)}, auto_id="%s")
+    rest.add_error("cards", "".join([*failed.values()][:MAX_CARD_ERRORS_SHOWN]))
+    return _render_payments(request, desk, event, rest)
 
 
 # The subsidy lists of a meeting: one for signatures and one for the bank.
@@ -325,17 +327,18 @@ def download_bank_list(request: HttpRequest, pk: int) -> HttpResponseBase:
     if any(isinstance(card.number, ClosedNumber) for card in cards.values()):
         messages.error(request, "未导出：银行卡号还打不开。请先在“设置 › 恢复码”里录入恢复码。")
         return redirect("meeting-money", pk=pk)
+    confirmed = cleaned_or_refused(BankListForm(request.POST))
     missing = [str(row.deputy) for row in rows if row.deputy_id not in cards]
-    if missing and not cards and "anyway" not in request.POST:
+    if missing and not cards and not confirmed["anyway"]:
         messages.error(request, f"还没有银行卡号：{'、'.join(missing[:10])}。先在下面粘贴卡号。")
         return redirect("meeting-money", pk=pk)
-    if (shared := shared_cards(rows)) and not {"anyway", "shared"} & request.POST.keys():
+    if (shared := shared_cards(rows)) and not (confirmed["anyway"] or confirmed["shared"]):
         messages.error(
             request, f"未导出：{'；'.join(shared)}的卡号相同。核对无误的，请勾选后再导出。"
         )
         return redirect("meeting-money", pk=pk)
     notes = []
-    if missing and "anyway" not in request.POST:
+    if missing and not confirmed["anyway"]:
         rows = [row for row in rows if row.deputy_id in cards]
         notes.append(f"没有卡号、未列入本表：{'、'.join(missing)}")
     log_cards_revealed(event=event, by=desk.author)

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
-from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.models import SessionSitting
@@ -18,12 +19,14 @@ from daibiao.entries.roll import roll_of
 from daibiao.entries.roll_call import save_sitting_roll
 from daibiao.lib.refusal import Refused
 from daibiao.web.desk.meeting.access import (
+    day_address,
     get_writable_meeting,
-    parse_key,
     refusal_message,
     render_page,
 )
+from daibiao.web.desk.meeting.day_forms import SittingRollForm
 from daibiao.web.desk.meeting.forms import SessionSittingForm
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.roll_call.access import lookups_for_event
 from daibiao.web.form_input import posted_data
 
@@ -35,7 +38,9 @@ def edit_sitting(request: HttpRequest, pk: int, sitting: int | None = None) -> H
     form = SessionSittingForm(posted_data(request), instance=row)
     if request.method == "POST" and form.is_valid():
         write = (
-            delete_session_sitting if sitting and "drop" in request.POST else save_session_sitting
+            delete_session_sitting
+            if sitting and form.cleaned_data["drop"]
+            else save_session_sitting
         )
         try:
             with updating_meeting_results(event, desk.author):
@@ -53,40 +58,29 @@ def edit_sitting(request: HttpRequest, pk: int, sitting: int | None = None) -> H
 def take_sitting_roll(request: HttpRequest, pk: int, sitting: int) -> HttpResponse:
     """Only the ticks that the clerk changed are applied, so a sign-in meanwhile is kept."""
     desk, event = get_writable_meeting(request, pk)
-    row, timetable, error_message = (
-        get_object_or_404(event.sittings, pk=sitting),
-        Timetable(event),
-        "",
-    )
+    row, timetable = get_object_or_404(event.sittings, pk=sitting), Timetable(event)
     ticked = stored = timetable.rolls[row.pk]
-    if request.method == "POST":
-        now_ticked, was_ticked = (
-            set(map(parse_key, request.POST.getlist(name))) for name in ("here", "seen")
-        )
+    form = SittingRollForm(posted_data(request), auto_id="%s")
+
+    def write(cleaned: dict[str, Any]) -> None:
+        save_sitting_roll(sitting=row, present=ticked, reason=cleaned["reason"], by=desk.author)
+
+    if form.is_bound and not form.errors.keys() & {"here", "seen"}:
+        now_ticked, was_ticked = set(form.cleaned_data["here"]), set(form.cleaned_data["seen"])
         ticked = (stored - (was_ticked - now_ticked)) | (
             (now_ticked - was_ticked) & members_of(event)
         )
-        if "everybody" in request.POST:
+        if form.cleaned_data["everybody"]:
             ticked = timetable.came or members_of(event)
-        else:
-            try:
-                save_sitting_roll(
-                    sitting=row,
-                    present=ticked,
-                    reason=request.POST.get("reason", ""),
-                    by=desk.author,
-                )
-            except Refused as error:
-                error_message = str(error)
-            else:
-                messages.success(request, f"{row}：出席{len(ticked)}人。")
-                return redirect(f"{reverse('meeting', args=[pk])}?pane=votes")
+        elif write_if_valid(form, write):
+            messages.success(request, f"{row}：出席{len(ticked)}人。")
+            return redirect(day_address(event, "votes"))
     context = {
         "here": "day",
         "part": row,
         "roll": roll_of(event, lookups_for_event(desk, event)),
         "ticked": ticked,
         "seen": stored,
-        "wrong": error_message,
+        "form": form,
     }
-    return render_page(request, event, "sitting_roll", context, is_wrong=bool(error_message))
+    return render_page(request, event, "sitting_roll", context, is_wrong=bool(form.errors))

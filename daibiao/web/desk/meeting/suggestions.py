@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from http import HTTPStatus
-
+from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.http import HttpRequest, HttpResponse
+from django.forms.boundfield import BoundField
+from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect, render
+from django.utils import timezone
+from django.utils.text import Truncator
 from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.actions import sitting_of
@@ -17,35 +18,75 @@ from daibiao.entries.lookups import TownLookups, UnknownName
 from daibiao.matters.assignments import Assignment, assign_units
 from daibiao.matters.models import Suggestion
 from daibiao.matters.session_suggestions import suggestions_of_session
-from daibiao.matters.steps.step import StepUnavailable
 from daibiao.matters.steps.suggestions import AWAITING_HAND_OVER, state_of_suggestion
-from daibiao.registers.author import Author
-from daibiao.web.date_fields import read_day
+from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.form_fields import text_input
 from daibiao.web.desk.meeting.access import get_meeting, get_writable_meeting
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.roll_call.access import lookups_for_event
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
 
 MAX_UNIT_NAME_LENGTH = 60
+MAX_DECIDER_LENGTH = 60
+MAX_TITLE_IN_LABEL = 30
 NO_UNIT = "先写主办单位，再交办。"
 DECIDER_MISSING = "请写明批示人，例如：苏文海主席。"
 
 
-@dataclass(frozen=True)
-class SuggestionRow:
-    """One suggestion, with the typed `unit` and its error (`wrong`)."""
+class HandOverForm(forms.Form):
+    """A unit for any of the `waiting` suggestions. The office also names who decided."""
 
-    suggestion: Suggestion
-    state: str
-    waits: bool
-    unit: str = ""
-    wrong: str = ""
+    on = DayField(
+        label="交办日期", initial="今天", required=False, widget=text_input("交办日期", "half-day")
+    )
+    decided_by = forms.CharField(
+        label="批示人",
+        max_length=MAX_DECIDER_LENGTH,
+        widget=text_input("批示人", "half-day", placeholder="苏文海主席"),
+        error_messages={"required": DECIDER_MISSING},
+    )
 
+    def __init__(
+        self, waiting: list[Suggestion], desk: Desk, known: TownLookups, data: QueryDict | None
+    ) -> None:
+        super().__init__(data, auto_id="%s")
+        self.known = known
+        self.papers = {f"unit-{paper.pk}": paper for paper in waiting}
+        if desk.decides:
+            del self.fields["decided_by"]
+        for name, paper in self.papers.items():
+            label = f"{Truncator(paper.title).chars(MAX_TITLE_IN_LABEL)}的主办单位"
+            self.fields[name] = forms.CharField(
+                label=label,
+                required=False,
+                max_length=MAX_UNIT_NAME_LENGTH,
+                validators=[self._validate_unit],
+                widget=text_input(label, list="units", placeholder="主办单位"),
+            )
 
-def _build_rows(papers: list[Suggestion]) -> list[SuggestionRow]:
-    states = [(paper, state_of_suggestion(paper)) for paper in papers]
-    return [
-        SuggestionRow(paper, str(state), state in AWAITING_HAND_OVER) for paper, state in states
-    ]
+    def _validate_unit(self, name: str) -> None:
+        try:
+            self.known.unit(name)
+        except UnknownName as error:
+            near = f"：{'、'.join(error.near)}" if error.near else ""
+            raise ValidationError(f"{error.message}{near}") from error
+
+    def clean(self) -> None:
+        if not self.errors and not self.unit_names:
+            raise ValidationError(NO_UNIT)
+
+    @property
+    def unit_names(self) -> dict[Suggestion, str]:
+        cleaned = self.cleaned_data
+        return {paper: cleaned[name] for name, paper in self.papers.items() if cleaned[name]}
+
+    def unit_field(self, paper: Suggestion) -> BoundField | None:
+        name = f"unit-{paper.pk}"
+        return self[name] if name in self.papers else None
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -55,80 +96,37 @@ def hand_over_suggestions(request: HttpRequest, pk: int) -> HttpResponse:
     papers = (
         suggestions_of_session(event).select_related("lead", "lead_unit").prefetch_related("rounds")
     )
-    rows, wrong = _build_rows(list(papers)), ""
+    states = {paper: state_of_suggestion(paper) for paper in papers}
+    waiting = [paper for paper, state in states.items() if state in AWAITING_HAND_OVER]
     known = lookups_for_event(desk, event)
-    if request.method == "POST":
+    form = HandOverForm(waiting, desk, known, posted_data(request))
+    if form.is_bound:
         get_writable_meeting(request, pk)
-        rows = [_with_posted_unit(row, request, known) for row in rows]
-        try:
-            by = _deciding_author(desk, request)
-            count = 0 if any(row.wrong for row in rows) else _hand_over(rows, request, known, by)
-        except (ValidationError, StepUnavailable) as error:
-            wrong = "；".join(error.messages) if isinstance(error, ValidationError) else str(error)
-        else:
-            if not any(row.wrong for row in rows):
-                messages.success(request, f"已交办{count}件，承办单位会收到通知。")
-                return redirect("meeting-suggestions", pk=pk)
+    if write_if_valid(form, lambda _: _hand_over(form, desk)):
+        messages.success(request, f"已交办{len(form.unit_names)}件，承办单位会收到通知。")
+        return redirect("meeting-suggestions", pk=pk)
     context = {
         "desk": desk,
         "event": event,
         "here": "after",
         "sitting": sitting_of(event),
-        "rows": rows,
-        "waiting": sum(row.waits for row in rows),
+        "rows": [(paper, str(state), form.unit_field(paper)) for paper, state in states.items()],
+        "waiting": len(waiting),
         "units": known.units,
-        "wrong": wrong,
+        "form": form,
     }
-    status = (
-        HTTPStatus.UNPROCESSABLE_ENTITY
-        if wrong or any(row.wrong for row in rows)
-        else HTTPStatus.OK
-    )
-    return render(request, "desk/meeting/suggestions.html", context, status=status)
-
-
-def _with_posted_unit(
-    row: SuggestionRow, request: HttpRequest, known: TownLookups
-) -> SuggestionRow:
-    unit = request.POST.get(f"unit-{row.suggestion.pk}", "").strip()[:MAX_UNIT_NAME_LENGTH]
-    if not unit or not row.waits:
-        return row
-    try:
-        known.unit(unit)
-    except UnknownName as error:
-        near = f"：{'、'.join(error.near)}" if error.near else ""
-        return replace(row, unit=unit, wrong=f"{error.message}{near}")
-    return replace(row, unit=unit)
-
-
-def _deciding_author(desk: Desk, request: HttpRequest) -> Author:
-    """Return the presidium's author, or the office's on its behalf. Raises ValidationError."""
-    if desk.decides:
-        return desk.author
-    who = request.POST.get("decided_by", "").strip()
-    if not who:
-        raise ValidationError(DECIDER_MISSING)
-    return desk.author.on_paper(desk.town.pk, who)
+    return render(request, "desk/meeting/suggestions.html", context, status=status_of(form))
 
 
 @transaction.atomic
-def _hand_over(
-    rows: list[SuggestionRow], request: HttpRequest, known: TownLookups, by: Author
-) -> int:
+def _hand_over(form: HandOverForm, desk: Desk) -> None:
     """Assign all or none. A new unit named in several rows is created once.
 
     Raises ValidationError, StepUnavailable.
     """
-    on = read_day(request.POST.get("on", "").strip() or "今天")
-    units = {row.unit: known.unit(row.unit) for row in rows if row.unit}
-    if not units:
-        raise ValidationError(NO_UNIT)
-    for suggestion in rows:
-        if suggestion.unit:
-            assign_units(
-                paper=suggestion.suggestion,
-                hands=Assignment(lead=units[suggestion.unit]),
-                on=on,
-                by=by,
-            )
-    return sum(bool(row.unit) for row in rows)
+    cleaned = form.cleaned_data
+    by = desk.author if desk.decides else desk.author.on_paper(desk.town.pk, cleaned["decided_by"])
+    on = cleaned["on"] or timezone.localdate()
+    units = {name: form.known.unit(name) for name in form.unit_names.values()}
+    for paper, name in form.unit_names.items():
+        assign_units(paper=paper, hands=Assignment(lead=units[name]), on=on, by=by)

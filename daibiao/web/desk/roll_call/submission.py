@@ -1,12 +1,12 @@
-"""Parse a posted roll call: who is present, absence details and a pasted 接龙."""
+"""The state of a roll call: who is present, absence details and a pasted 接龙."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from hashlib import sha256
+from typing import Any
 
-from django.http import QueryDict
 from django.utils import timezone
 
 from daibiao.entries.form_parser import parse_form
@@ -16,9 +16,9 @@ from daibiao.entries.sign_up_chains import ChainMatch, ChainQuestion, match_chai
 from daibiao.events.actions import Mark
 from daibiao.events.models import Presence, Way
 from daibiao.lib.date_text import format_day
+from daibiao.web.desk.roll_call.forms import ABSENCE_LABELS, ANSWER_PREFIX, RollForm
 
 HERE = str(Presence.PRESENT)
-ABSENCE_FIELDS = ("presence", "reason", "approver", "approved_on")
 
 
 @dataclass
@@ -80,7 +80,7 @@ def _absence_fields(seat: RollPerson) -> dict[str, str]:
     if row is None:
         return {}
     day = format_day(row.approved_on) if row.approved_on else ""
-    return dict(zip(ABSENCE_FIELDS, (row.presence, row.reason, row.approver, day), strict=True))
+    return dict(zip(ABSENCE_LABELS, (row.presence, row.reason, row.approver, day), strict=True))
 
 
 def from_pasted_list(
@@ -90,39 +90,37 @@ def from_pasted_list(
     form = from_saved_roll(roll)
     form.text, form.way = text.strip(), way
     if form.text:
-        _read_chain(form, QueryDict(), known)
+        _read_chain(form, {}, known)
     return form
 
 
-def parse_submission(sent: QueryDict, roll: Roll, known: TownLookups) -> RollSubmission:
-    """Parse the posted form; apply a new 接龙, or the answers about one already read."""
-    if "seen" not in sent:
+def from_form(form: RollForm, roll: Roll, known: TownLookups) -> RollSubmission:
+    """Return the sent state, with a new 接龙 or the answers about one already read applied."""
+    sent = form.valid_values()
+    if not form.has_roll:
         return from_pasted_list(sent.get("chain", ""), roll, known)
-    persons = {seat.person.pk for seat in roll.seats}
-    here = {int(pk) for pk in sent.getlist("here") if pk.isdecimal()}
+    here = set(sent.get("here", ()))
     away = {
-        p: {w: sent.get(f"{w}-{p}", "").strip() for w in ABSENCE_FIELDS} for p in persons - here
+        person: {name: sent.get(f"{name}-{person}", "") for name in ABSENCE_LABELS}
+        for person in form.persons - here
     }
-    form = RollSubmission(
-        here, away, _parse_seen(sent.get("seen", "")), text=sent.get("chain", "").strip()
-    )
-    ticked = (pk for pk in sent.get("pasted", "").split(",") if pk.isdecimal())
-    form.way = sign_in_method(sent)
-    form.ways = {int(pk): form.way for pk in ticked}
-    if form.text:
-        _read_chain(form, sent, known)
-    if (more := sent.get("more", "")).isdecimal() and int(more) in persons - form.here:
-        absence = form.away[int(more)]
+    state = RollSubmission(here, away, sent.get("seen", {}), text=sent.get("chain", ""))
+    state.way = sign_in_method(sent.get("source"))
+    state.ways = dict.fromkeys(sent.get("pasted", ()), state.way)
+    if state.text:
+        _read_chain(state, sent, known)
+    if sent.get("more") in form.persons - state.here:
+        absence = state.away[sent["more"]]
         absence["presence"] = absence["presence"] or str(Presence.LEAVE)
-    return form
+    return state
 
 
-def sign_in_method(sent: QueryDict) -> str:
+def sign_in_method(source: str | None) -> str:
     """Whether the listed names were read from a signed sheet or pasted."""
-    return str(Way.PAPER if sent.get("source") == Way.PAPER else Way.PASTED)
+    return str(Way.PAPER if source == Way.PAPER else Way.PASTED)
 
 
-def _read_chain(roll: RollSubmission, sent: QueryDict, known: TownLookups) -> None:
+def _read_chain(roll: RollSubmission, sent: Mapping[str, Any], known: TownLookups) -> None:
     chain = match_chain(roll.text, known)
     roll.asked, roll.guests = chain.asked, chain.guests
     roll.just_read = sent.get("chain_read") != hash_pasted_list(roll.text)
@@ -131,12 +129,12 @@ def _read_chain(roll: RollSubmission, sent: QueryDict, known: TownLookups) -> No
             roll.take(meant)
         return
     for number, question in enumerate(chain.asked):
-        answer = sent.get(f"ask-{number}")
-        if answer is None:
+        name = f"{ANSWER_PREFIX}{number}"
+        if name not in sent:
             continue
-        roll.answers[number] = answer
+        roll.answers[number] = str(sent[name] or "")
         for meant in question.may_be:
-            if str(meant.person.pk) == answer:
+            if meant.person.pk == sent[name]:
                 roll.take(meant)
 
 
@@ -145,14 +143,9 @@ def hash_pasted_list(text: str) -> str:
     return sha256("".join(text.split()).encode()).hexdigest()[:12]
 
 
-def _parse_seen(text: str) -> dict[int, str]:
-    pairs = (part.partition(":") for part in text.split(","))
-    return {int(pk): presence for pk, _, presence in pairs if pk.isdecimal()}
-
-
 def build_marks(roll: RollSubmission, known: TownLookups, way: str) -> Mapping[int, Mark | None]:
     """Return the marks to save by person, and put absence errors in `roll.wrong`."""
-    default_way = way if way in Way.values else str(Way.CALLED)
+    default_way = way or str(Way.CALLED)
     marks: dict[int, Mark | None] = {}
     for person in roll.here:
         marks[person] = Mark(presence=HERE, way=roll.ways.get(person, default_way))

@@ -29,26 +29,33 @@ from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.roll_call.access import get_event_row, lookups_for_event
 from daibiao.web.desk.roll_call.context import page_context, sidebar_context
+from daibiao.web.desk.roll_call.forms import (
+    NEW_EVENT_REGISTERS,
+    ChainForm,
+    RollForm,
+    SignedSheetForm,
+)
 from daibiao.web.desk.roll_call.sign_in_sheet import check_in_context
 from daibiao.web.desk.roll_call.submission import (
     RollSubmission,
     build_marks,
+    from_form,
     from_pasted_list,
-    parse_submission,
     sign_in_method,
 )
 from daibiao.web.desk.rows.access import CHAIN, mark_draft_saved, must_write, pop_pasted_list
+from daibiao.web.form_input import (
+    describe_errors,
+    posted_data,
+    status_of,
+)
 from daibiao.web.saved_input import pop_saved_input
 
-READ = "read"  # the button that only reads the chain
 NOT_HELD = "这一条{standing}，不点名。先恢复，再点名。"
 
 NEARBY_WINDOW = timedelta(days=21)
-NEW_EVENT_REGISTERS = ("trainings", "activities", "presidium-meetings", "inspections")
 CHAIN_SAVED = "接龙已保存。登记这次活动后，继续识别姓名并点名。"
 
-MAX_PHOTO_BYTES = 20_000_000
-CHOOSE = "请选签到表的照片（不超过20 MB）。"
 NOBODY = "照片里的签到表没有人签名。"
 PHOTO_READ_MESSAGE = "照片上有{number}人签名，已勾选。请核对后按“登记到会”。"
 
@@ -68,9 +75,11 @@ def take_roll(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         unsaved = pop_saved_input(request)  # the session ended while the roll was being called
         chain = pop_pasted_list(request)
         form = (
-            parse_submission(unsaved, event_roll, known)
+            from_form(RollForm(event_roll, unsaved), event_roll, known)
             if unsaved
-            else from_pasted_list(chain, event_roll, known, sign_in_method(request.GET))
+            else from_pasted_list(
+                chain, event_roll, known, sign_in_method(request.GET.get("source"))
+            )
         )
         return _page(request, desk, entry, page_context(event_roll, form))
     return _handle_post(request, desk, entry, event_roll, known)
@@ -79,31 +88,34 @@ def take_roll(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
 def _handle_post(
     request: HttpRequest, desk: Desk, entry: RegisterRow, roll: Roll, known: TownLookups
 ) -> HttpResponse:
-    form = parse_submission(request.POST, roll, known)
-    marks = build_marks(form, known, request.POST.get("way", ""))
-    if READ in request.POST or (form.just_read and form.asked):
-        return _page(request, desk, entry, page_context(roll, form))
-    if form.wrong:
-        return _page(
-            request, desk, entry, page_context(roll, form), HTTPStatus.UNPROCESSABLE_ENTITY
-        )
+    form = RollForm(roll, request.POST)
+    state, sent = from_form(form, roll, known), form.valid_values()
+    marks = build_marks(state, known, sent.get("way", ""))
+
+    def page(status: int, **more: object) -> HttpResponse:
+        shown = page_context(roll, state) | {"form": form, "follow": sent["follow"], **more}
+        return _page(request, desk, entry, shown, status)
+
+    if sent["read"] or (state.just_read and state.asked):
+        return page(status_of(form))
+    if form.errors or state.wrong:
+        return page(HTTPStatus.UNPROCESSABLE_ENTITY)
     try:
         tally = save_roll(
             event=entry.shared,
             roll=SubmittedRoll(
                 marks=marks,
-                seen=form.seen,
-                everywhere="follow" in request.POST,
-                reason=request.POST.get("reason", ""),
+                seen=state.seen,
+                everywhere=sent["follow"],
+                reason=sent["reason"],
             ),
             by=author_of(request.user),
         )
     except RollConflict as error:
-        form.seen = presences(entry.shared)
-        shown = page_context(roll, form) | {"theirs": _concurrent_changes(roll, error)}
-        return _page(request, desk, entry, shown, HTTPStatus.CONFLICT)
-    messages.success(request, _success_message(tally, form))
-    if form.text:
+        state.seen = presences(entry.shared)
+        return page(HTTPStatus.CONFLICT, theirs=_concurrent_changes(roll, error))
+    messages.success(request, _success_message(tally, state))
+    if state.text:
         mark_draft_saved(request, CHAIN)
     conflicts = find_count_differences(entry.shared, tally, tally) if roll.quorum else []
     if conflicts:
@@ -161,8 +173,9 @@ def show_live_tally(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     event = get_event_row(desk, slug, pk).shared
     known = lookups_for_event(desk, event)
     event_roll = roll_of(event, known)
-    shown = sidebar_context(event_roll, parse_submission(request.POST, event_roll, known))
-    context = {"desk": desk, "follow": "follow" in request.POST, **shown}
+    form = RollForm(event_roll, request.POST)
+    shown = sidebar_context(event_roll, from_form(form, event_roll, known))
+    context = {"desk": desk, "follow": form.valid_values()["follow"], **shown}
     return render(request, "desk/roll/summary.html", context)
 
 
@@ -174,26 +187,20 @@ def paste_sign_up_list(request: HttpRequest) -> HttpResponse:
     """Hold the list for a new event; an existing event's button posts to its roll directly."""
     desk = get_desk(request)
     must_write(desk)
-    text = (request.POST or request.GET).get("chain", "").strip()
-    slug = request.POST.get("new", "")
-    if text and slug in NEW_EVENT_REGISTERS:
-        request.session[CHAIN] = text
+    initial = {"chain": request.GET.get("chain", "").strip()}
+    form = ChainForm(posted_data(request), initial=initial, auto_id="%s")
+    if form.is_valid() and (slug := form.cleaned_data["new"]):
+        request.session[CHAIN] = form.cleaned_data["chain"]
         messages.info(request, CHAIN_SAVED)
         return redirect("row-new", slug=slug)
     today = timezone.localdate()
     context = {
         "desk": desk,
-        "text": text,
-        "wrong": request.method == "POST" and not text,
+        "form": form,
         "near": find_recent_events(desk.town, today - NEARBY_WINDOW, today + NEARBY_WINDOW),
         "new": [BY_SLUG[slug] for slug in NEW_EVENT_REGISTERS],
     }
-    return render(
-        request,
-        "desk/roll/paste_signup.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if context["wrong"] else HTTPStatus.OK,
-    )
+    return render(request, "desk/roll/paste_signup.html", context, status=status_of(form))
 
 
 @require_POST
@@ -202,12 +209,12 @@ def read_signed_sheet(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     get_event_row(desk, slug, pk)
-    upload = request.FILES.get("signed")
-    if upload is None or (upload.size or 0) > MAX_PHOTO_BYTES:
-        messages.error(request, CHOOSE)
+    form = SignedSheetForm(request.POST, request.FILES)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
         return redirect("roll", slug=slug, pk=pk)
     try:
-        names = read_signed_names(deskew_picture(upload.read()))
+        names = read_signed_names(deskew_picture(form.cleaned_data["signed"].read()))
     except UnreadableFile as error:
         messages.error(request, str(error))
         return redirect("roll", slug=slug, pk=pk)

@@ -4,25 +4,28 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
+from functools import partial
 from typing import Any
 
+from django import forms
 from django.contrib import messages
-from django.core.exceptions import ValidationError
-from django.http import Http404, HttpRequest, HttpResponse, QueryDict
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.models import PresidiumMeeting
-from daibiao.lib.numbered_items import listed
-from daibiao.lib.typed_dates import Timing
 from daibiao.registers.author import Author
 from daibiao.supervision.actions import Entry, close, follow_ups, hand_over, list_follow_ups
 from daibiao.supervision.models import FollowUp, SpecialReport
-from daibiao.web.date_fields import read_day
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.meeting.access import parse_key
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.rows.access import get_row, must_write, title_of
+from daibiao.web.desk.supervision.forms import ClosingForm, FollowUpsForm, HandOverForm, SentForm
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+    status_of,
+)
 
 NAMES = {
     "special-reports": "审议意见",
@@ -38,15 +41,17 @@ def manage_follow_ups(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         raise Http404
     register_row = get_row(desk, slug, pk)
     entry = (desk.town, slug, pk)
+    sent = None
     if request.method == "POST":
         must_write(desk)
-        try:
-            messages.success(request, _handle_post(entry, request.POST, desk.author))
-        except ValidationError as error:
-            messages.error(request, "；".join(error.messages))
-        else:
+        sent = _bind_form(request)
+        if write_if_valid(sent, partial(_write, request, entry, by=desk.author)):
             return redirect("follow-ups", slug=slug, pk=pk)
     rows = follow_ups(entry)
+    initial = {
+        "texts": _unlisted_decisions(register_row.row, rows),
+        "unit": getattr(register_row.row, "body", ""),
+    }
     context = {
         "desk": desk,
         "register": register_row.register,
@@ -56,11 +61,17 @@ def manage_follow_ups(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "rows": rows,
         "waiting": sum(row.handed_over_on is None for row in rows),
         "closed": sum(row.closed_on is not None for row in rows),
-        "proposed": request.POST.get("texts") or _unlisted_decisions(register_row.row, rows),
-        "sent": request.POST,
+        "form": sent,
+        "list_form": sent
+        if isinstance(sent, FollowUpsForm)
+        else FollowUpsForm(initial=initial, auto_id="%s"),
+        "hand_over_form": sent
+        if isinstance(sent, HandOverForm)
+        else HandOverForm(initial=initial, auto_id="%s"),
+        "closing": sent.cleaned_data.get("close") if sent else None,
         "today": timezone.localdate(),
     }
-    return render(request, "desk/supervision/follow_up.html", context)
+    return render(request, "desk/supervision/follow_up.html", context, status=status_of(sent))
 
 
 def _unlisted_decisions(row: Any, rows: Iterable[FollowUp]) -> str:
@@ -71,23 +82,28 @@ def _unlisted_decisions(row: Any, rows: Iterable[FollowUp]) -> str:
     return "\n".join(line for line in lines if line and line not in listed)
 
 
-def _handle_post(entry: Entry, posted: QueryDict, by: Author) -> str:
-    """Return the success message. Raises ValidationError."""
-    today = timezone.localdate()
-    if "texts" in posted:
-        texts = listed(posted.get("texts", ""))
-        return _list(entry, texts, by)
-    if "unit" in posted:
-        deadline = posted.get("until", "").strip()
-        on = read_day(posted.get("on", "").strip() or "今天")
-        until = read_day(deadline, Timing.FUTURE, after=on) if deadline else None
-        count = hand_over(entry=entry, unit=posted.get("unit", ""), on=on, until=until, by=by)
-        return f"已转交{count}条。"
-    township, register, row = entry
-    rows = FollowUp.objects.filter(township=township, book=register, row=row)
-    follow_up = get_object_or_404(rows, pk=parse_key(posted.get("close", "")))
-    close(follow_up=follow_up, outcome=posted.get("outcome", ""), on=today, by=by)
-    return "已销号。"
+def _bind_form(request: HttpRequest) -> forms.Form:
+    """Return the one of the page's forms that was sent."""
+    has = cleaned_or_refused(SentForm(request.POST))
+    if has["texts"]:
+        return FollowUpsForm(request.POST, auto_id="%s")
+    if has["unit"]:
+        return HandOverForm(request.POST, auto_id="%s")
+    return ClosingForm(request.POST, auto_id="%s")
+
+
+def _write(request: HttpRequest, entry: Entry, cleaned: dict[str, Any], by: Author) -> None:
+    """Raises ValidationError, Http404."""
+    if "texts" in cleaned:
+        messages.success(request, _list(entry, cleaned["texts"], by))
+    elif "unit" in cleaned:
+        messages.success(request, f"已转交{hand_over(entry=entry, **cleaned, by=by)}条。")
+    else:
+        township, register, row = entry
+        rows = FollowUp.objects.filter(township=township, book=register, row=row)
+        follow_up = get_object_or_404(rows, pk=cleaned["close"])
+        close(follow_up=follow_up, outcome=cleaned["outcome"], on=timezone.localdate(), by=by)
+        messages.success(request, "已销号。")
 
 
 def _list(entry: Entry, texts: Iterable[str], by: Author) -> str:

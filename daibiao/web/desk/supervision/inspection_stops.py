@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from copy import copy
+
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.http import HttpRequest, HttpResponse, QueryDict
+from django.db import transaction
+from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
@@ -14,10 +17,16 @@ from daibiao.documents.paper import Block, Kind, Paper, line
 from daibiao.documents.pdf import NoChineseFont
 from daibiao.supervision.actions import count_sheets, set_route
 from daibiao.supervision.kinds.stops import FULL
-from daibiao.supervision.models import Inspection, Stop
+from daibiao.supervision.models import Inspection
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.homes.pdf_responses import pdf_response as as_pdf
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.rows.access import must_write
+from daibiao.web.desk.supervision.forms import RouteForm, ScoresForm, SentForm
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+    status_of,
+)
 from daibiao.web.formatting import format_chinese_day
 
 HEADINGS = ("视察点", "看什么", f"评分（满分{FULL}分）", "意见建议")
@@ -33,48 +42,51 @@ def _inspection(desk: Desk, pk: int) -> Inspection:
 def edit_stops(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     inspection = _inspection(desk, pk)
-    if request.method == "POST":
-        must_write(desk)
-        if "route" in request.POST:
-            lines = request.POST["route"].splitlines()
-            set_route(inspection=inspection, lines=lines, by=desk.author)
-            messages.success(request, "视察路线已保存。")
-            return redirect("stops", pk=pk)
-        if not (errors := _save_scores(desk, inspection, request.POST)):
-            messages.success(request, "评分已登记。")
-            return redirect("stops", pk=pk)
-        messages.error(request, errors)
     stops = list(inspection.stops.all())
     route = "\n".join(f"{stop}：{stop.look_at}" if stop.look_at else stop.name for stop in stops)
-    typed = [(stop, *_score_inputs(stop, request.POST)) for stop in stops]
-    context = {"desk": desk, "inspection": inspection, "lines": typed, "route": route}
-    return render(request, "desk/supervision/stops.html", context)
+    route_form = RouteForm(initial={"route": route}, auto_id="%s")
+    scores = ScoresForm(stops, None, may_write=desk.may_write)
+    if request.method == "POST":
+        must_write(desk)
+        if cleaned_or_refused(SentForm(request.POST))["route"]:
+            route_form = RouteForm(request.POST, auto_id="%s")
+        else:
+            scores = ScoresForm(stops, request.POST, may_write=True)
+    if write_if_valid(
+        route_form,
+        lambda cleaned: set_route(inspection=inspection, lines=cleaned["route"], by=desk.author),
+    ):
+        messages.success(request, "视察路线已保存。")
+        return redirect("stops", pk=pk)
+    if write_if_valid(scores, lambda _: _save_scores(desk, scores)):
+        messages.success(request, "评分已登记。")
+        return redirect("stops", pk=pk)
+    context = {
+        "desk": desk,
+        "inspection": inspection,
+        "lines": scores.rows(),
+        "scores": scores,
+        "route_form": route_form,
+    }
+    status = status_of(route_form, scores)
+    return render(request, "desk/supervision/stops.html", context, status=status)
 
 
-def _score_inputs(stop: Stop, posted: QueryDict) -> tuple[object, object]:
-    """Return (sheets, points) as posted, else as stored."""
-    stored = {"sheets": stop.sheets, "points": stop.points}
-    sheets, points = (posted.get(f"{name}-{stop.pk}", stored[name]) for name in stored)
-    return sheets, points
-
-
-def _save_scores(desk: Desk, inspection: Inspection, posted: QueryDict) -> str:
-    """Save the valid scores, and return the errors of the others as one string."""
-    errors = []
-    for stop in Stop.objects.filter(inspection=inspection).select_related("inspection__event"):
-        sheets, points = (
-            posted.get(f"{name}-{stop.pk}", "").strip() for name in ("sheets", "points")
-        )
-        if not sheets and not points:
-            continue
-        if not (sheets.isdecimal() and points.isdecimal()):
-            errors.append(f"{stop}：张数和总分都填整数。")
+@transaction.atomic
+def _save_scores(desk: Desk, form: ScoresForm) -> None:
+    """Save all scores or none. Raises ValidationError by field for the impossible totals."""
+    errors = {}
+    for stop, *fields in form.rows():
+        sheets, points = (form.cleaned_data[field.name] for field in fields)
+        if sheets is None:
             continue
         try:
-            count_sheets(stop=stop, sheets=int(sheets), points=int(points), by=desk.author)
+            # A copy, so that a rejected form is shown beside the stored means.
+            count_sheets(stop=copy(stop), sheets=sheets, points=points, by=desk.author)
         except ValidationError as error:
-            errors.append(f"{stop}：{''.join(error.messages)}")
-    return "".join(errors)
+            errors[fields[-1].name] = "".join(error.messages)
+    if errors:
+        raise ValidationError(errors)
 
 
 @require_safe

@@ -1,0 +1,45 @@
+"""Fields and widgets that the forms of meetings, elections and supervision share."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django import forms
+
+MAX_KEY = 2**63 - 1
+MAX_REASON_LENGTH = 200
+
+
+class KeyField(forms.IntegerField):
+    """The key of a row, which the page puts into a button, a tick box or a hidden input."""
+
+    widget = forms.HiddenInput
+
+    def __init__(self, *, required: bool = True) -> None:
+        super().__init__(min_value=0, max_value=MAX_KEY, required=required)
+
+
+class MultilineField(forms.CharField):
+    """Text whose line ends count, and are stored, as one character each."""
+
+    widget = forms.Textarea
+
+    def to_python(self, value: Any) -> str:
+        return (super().to_python(value) or "").replace("\r\n", "\n")
+
+
+class ReasonField(forms.CharField):
+    """Why a record is corrected or voided."""
+
+    def __init__(self, label: str = "更正原因", **options: Any) -> None:
+        super().__init__(
+            label=label,
+            max_length=MAX_REASON_LENGTH,
+            error_messages={"required": f"请写明{label}。"},
+            **options,
+        )
+
+
+def text_input(label: str, css: str = "", **attrs: str) -> forms.TextInput:
+    """Return an input for a table cell or a line, where no visible label names it."""
+    return forms.TextInput({"aria-label": label, "class": css, "autocomplete": "off", **attrs})

@@ -1,0 +1,123 @@
+"""Forms for follow-ups, and for the route and scores of an inspection."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import date
+
+from django import forms
+from django.forms.boundfield import BoundField
+from django.http import QueryDict
+from django.utils import timezone
+
+from daibiao.lib.numbered_items import listed
+from daibiao.lib.typed_dates import Timing
+from daibiao.supervision.models import Stop
+from daibiao.web.date_fields import DayField, read_day
+from daibiao.web.desk.form_fields import KeyField, MultilineField, text_input
+from daibiao.web.form_input import PresenceField
+
+MAX_TEXT_LENGTH = 300
+MAX_UNIT_LENGTH = 60
+MAX_STOP_NAME_LENGTH = 100
+MAX_LOOK_AT_LENGTH = 200
+WHOLE_NUMBERS = "张数和总分都填整数。"
+
+
+class SentForm(forms.Form):
+    """Tells the forms of a page apart by a field that only one of them has."""
+
+    texts = PresenceField()
+    unit = PresenceField()
+    route = PresenceField()
+
+
+class FollowUpsForm(forms.Form):
+    texts = MultilineField(
+        label="一行写一条",
+        widget=forms.Textarea({"rows": 5}),
+        error_messages={"required": "请至少写一条。"},
+    )
+
+    def clean_texts(self) -> list[str]:
+        texts = list(listed(self.cleaned_data["texts"]))
+        for number, text in enumerate(texts, 1):
+            if len(text.strip()) > MAX_TEXT_LENGTH:
+                raise forms.ValidationError(f"第{number}条超过{MAX_TEXT_LENGTH}字，请缩短或分条。")
+        return texts
+
+
+class HandOverForm(forms.Form):
+    unit = forms.CharField(label="承办单位", max_length=MAX_UNIT_LENGTH)
+    on = DayField(label="转交日期", initial="今天", required=False)
+    until = forms.CharField(
+        label="办理期限",
+        required=False,
+        widget=forms.TextInput({"placeholder": "例如 3月31日", "autocomplete": "off"}),
+    )
+
+    def clean_on(self) -> date:
+        return self.cleaned_data["on"] or timezone.localdate()
+
+    def clean_until(self) -> date | None:
+        """A deadline without a year follows the day typed above it."""
+        text = self.cleaned_data["until"]
+        return read_day(text, Timing.FUTURE, after=self.cleaned_data.get("on")) if text else None
+
+
+class ClosingForm(forms.Form):
+    close = KeyField()
+    outcome = forms.CharField(
+        label="落实情况",
+        max_length=MAX_TEXT_LENGTH,
+        error_messages={"required": "请写明落实情况。"},
+    )
+
+
+class RouteForm(forms.Form):
+    route = MultilineField(
+        label="视察路线",
+        required=False,
+        widget=forms.Textarea({"rows": 8, "placeholder": "柳湾村水渠：渠道是否畅通"}),
+    )
+
+    def clean_route(self) -> list[str]:
+        lines: list[str] = self.cleaned_data["route"].splitlines()
+        for number, line in enumerate(lines, 1):
+            name, _, look_at = map(str.strip, line.replace(":", "：").partition("："))
+            if len(name) > MAX_STOP_NAME_LENGTH or len(look_at) > MAX_LOOK_AT_LENGTH:
+                raise forms.ValidationError(
+                    f"第{number}行太长：视察点不超过{MAX_STOP_NAME_LENGTH}字，"
+                    f"看什么不超过{MAX_LOOK_AT_LENGTH}字。"
+                )
+        return lines
+
+
+class ScoresForm(forms.Form):
+    """The number of sheets and their total for each stop; both blank leaves a stop as it is."""
+
+    def __init__(self, stops: Iterable[Stop], data: QueryDict | None, *, may_write: bool) -> None:
+        super().__init__(data)
+        self.stops = list(stops)
+        for stop in self.stops:
+            for name, label in (("sheets", f"{stop}收回张数"), ("points", f"{stop}总分")):
+                self.fields[f"{name}-{stop.pk}"] = forms.IntegerField(
+                    label=label,
+                    min_value=0,
+                    required=False,
+                    disabled=not may_write,
+                    initial=getattr(stop, name),
+                    widget=text_input(label, "half", inputmode="numeric"),
+                    error_messages=dict.fromkeys(("invalid", "min_value"), WHOLE_NUMBERS),
+                )
+
+    def rows(self) -> list[tuple[Stop, BoundField, BoundField]]:
+        return [(stop, self[f"sheets-{stop.pk}"], self[f"points-{stop.pk}"]) for stop in self.stops]
+
+    def clean(self) -> None:
+        for _, *fields in self.rows():
+            if any(field.errors for field in fields):
+                continue
+            blank = [field.name for field in fields if self.cleaned_data[field.name] is None]
+            if len(blank) == 1:
+                self.add_error(blank[0], WHOLE_NUMBERS)
