@@ -8,6 +8,7 @@ from django import forms
 
 MAX_KEY = 2**63 - 1
 MAX_REASON_LENGTH = 200
+TOO_LONG = "最多%(limit_value)d字，现在有%(show_value)d字，请缩短。"
 
 
 class KeyField(forms.IntegerField):
@@ -23,6 +24,7 @@ class MultilineField(forms.CharField):
     """Text whose line ends count, and are stored, as one character each."""
 
     widget = forms.Textarea
+    default_error_messages = {"max_length": TOO_LONG}
 
     def to_python(self, value: Any) -> str:
         return (super().to_python(value) or "").replace("\r\n", "\n")
@@ -35,7 +37,7 @@ class ReasonField(forms.CharField):
         super().__init__(
             label=label,
             max_length=MAX_REASON_LENGTH,
-            error_messages={"required": f"请写明{label}。"},
+            error_messages={"required": f"请写明{label}。", "max_length": TOO_LONG},
             **options,
         )
 

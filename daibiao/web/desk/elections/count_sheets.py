@@ -210,7 +210,7 @@ def _attach_photo_alone(
 
 
 def _attach_photo(
-    request: HttpRequest, place: ElectionAccess, row: Tally, file: UploadedFile
+    request: HttpRequest, place: ElectionAccess, row: Tally, file: UploadedFile[bytes]
 ) -> None:
     """Attach the photo to the entry; a refused photo is reported and the numbers stay saved."""
     upload = IncomingFile(file.name or "照片", file.read(MAX_ATTACHMENT_BYTES + 1))

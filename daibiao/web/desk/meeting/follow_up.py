@@ -10,7 +10,7 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.http import FileResponse, HttpRequest, HttpResponse
+from django.http import FileResponse, HttpRequest, HttpResponse, QueryDict
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
@@ -61,16 +61,16 @@ class MinutesForm(forms.Form):
 class SigningForm(forms.Form):
     on = DayField(label="签字日期", initial="今天")
 
-    def __init__(self, *args: Any) -> None:
-        super().__init__(*args, auto_id="%s")
+    def __init__(self, data: QueryDict | None = None) -> None:
+        super().__init__(data, auto_id="%s")
         self.fields["on"].widget.attrs["class"] = "half-day"
 
 
 class PublicationForm(forms.Form):
     on = DayField(label="公开日期", initial="今天", widget=text_input("公开日期", "half-day"))
 
-    def __init__(self, item: AgendaItem, *args: Any) -> None:
-        super().__init__(*args, auto_id=f"%s-{item.pk}")
+    def __init__(self, item: AgendaItem, data: QueryDict | None = None) -> None:
+        super().__init__(data, auto_id=f"%s-{item.pk}")
         self.item = item
 
 

@@ -33,7 +33,7 @@ class DaysField(forms.DecimalField):
             **options,
         )
 
-    def validate(self, value: Decimal | None) -> None:
+    def validate(self, value: Any) -> None:
         super().validate(value)
         if value is not None and (not 0 <= value <= MAX_DAYS or value % HALF_DAY):
             raise forms.ValidationError(WRONG_DAYS)

@@ -182,7 +182,7 @@ class CorrectionForm(VoteForm):
         super().__init__(vote.item, data)
         self.vote, self.on_ballot = vote, round_of(vote).candidates
         self.initial = {name: getattr(vote, name) for name in (*BALLOT_LABELS, *CHOICES)}
-        self.initial |= {"voted_again": bool(vote.ballots and vote.ballots.is_void)}
+        self.initial |= {"voted_again": vote.ballots.is_void}
         written_in = {}
         for row in vote.voices.all():
             self.initial |= {f"{name}-{row.candidate_id}": getattr(row, name) for name in CHOICES}

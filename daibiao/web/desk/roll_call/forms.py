@@ -87,8 +87,8 @@ class SignedSheetForm(forms.Form):
         label="签到表照片", error_messages=dict.fromkeys(("required", "empty"), CHOOSE_PHOTO)
     )
 
-    def clean_signed(self) -> UploadedFile:
-        upload: UploadedFile = self.cleaned_data["signed"]
+    def clean_signed(self) -> UploadedFile[bytes]:
+        upload: UploadedFile[bytes] = self.cleaned_data["signed"]
         if (upload.size or 0) > MAX_PHOTO_BYTES:
             raise forms.ValidationError(CHOOSE_PHOTO)
         return upload
