@@ -34,6 +34,7 @@ from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
 
 MIN_PHONE_BALLOTS = 3  # with fewer, the result less the paper count gives the choices away
+INCOMPLETE = "每一项都请选择赞成、反对或者弃权。"
 ENDED = "这次手机投票已经结束。"
 
 
@@ -84,7 +85,7 @@ def cast_ballot(
         raise Refused("您已领纸质票，请投入票箱。" if voter.on_paper else "您已投过票，不能再投。")
     marks = {total.pk: choices.get(total.pk, "") for total in poll.totals.all()}
     if not set(marks.values()) <= CHOICES.keys():
-        raise InconsistentCount("每一项都请选择赞成、反对或者弃权。")
+        raise InconsistentCount(INCOMPLETE)
     if list(marks.values()).count("yes") > poll.places:
         raise InconsistentCount(f"最多赞成{poll.places}项，请修改后再投。")
     PollVoter.objects.create(poll=poll, person_id=person)

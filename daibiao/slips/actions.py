@@ -34,6 +34,10 @@ from daibiao.slips.rules import (
     MAX_PHONE_LENGTH,
     MAX_TEXT_LENGTH,
     MAX_VOICE_BYTES,
+    NAME_TOO_LONG,
+    NOTHING_SAID,
+    PHONE_TOO_LONG,
+    TEXT_TOO_LONG,
     new_code,
 )
 
@@ -128,16 +132,15 @@ def issue(*, opinion: Opinion, by: Author) -> Slip:
 
 def _validate(submission: Submission) -> None:
     if not submission.words and not submission.files:
-        raise InvalidSubmission("请写一句话，或者录一段音、拍一张照。")
+        raise InvalidSubmission(NOTHING_SAID)
     if len(submission.words) > MAX_TEXT_LENGTH:
         raise InvalidSubmission(
-            f"写了 {len(submission.words)} 个字，最多 {MAX_TEXT_LENGTH} 个。"
-            "请分几次说，一次说一件。"
+            TEXT_TOO_LONG % {"show_value": len(submission.words), "limit_value": MAX_TEXT_LENGTH}
         )
     if len(submission.phone) > MAX_PHONE_LENGTH:
-        raise InvalidSubmission("电话号码太长了，请核对一下。")
+        raise InvalidSubmission(PHONE_TOO_LONG)
     if len(submission.speaker) > MAX_NAME_LENGTH:
-        raise InvalidSubmission("姓名太长了，请核对一下。")
+        raise InvalidSubmission(NAME_TOO_LONG)
     for file in submission.files:
         kind = kind_of(file.content)
         if kind not in ACCEPTED_FILE_KINDS:

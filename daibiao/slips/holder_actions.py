@@ -22,7 +22,13 @@ from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.slips.actions import anonymous_author
 from daibiao.slips.models import Slip
-from daibiao.slips.rules import MAX_ADDITION_LENGTH, MAX_TEXT_LENGTH, MAX_VOICE_BYTES
+from daibiao.slips.rules import (
+    BAD_ADDITION,
+    MAX_ADDITION_LENGTH,
+    MAX_TEXT_LENGTH,
+    MAX_VOICE_BYTES,
+    NO_RATING,
+)
 
 # nobody has begun to work on it
 WITHDRAWABLE = frozenset({OpinionState.RECEIVED, OpinionState.ROUTED, OpinionState.MERGED})
@@ -51,7 +57,7 @@ def rate_result(
 ) -> None:
     """Record the holder's rating of the result. Raises SlipActionRefused or StepRefused."""
     if satisfaction not in Satisfaction.values:
-        raise SlipActionRefused("请选满意、基本满意或不满意。")
+        raise SlipActionRefused(NO_RATING)
     if voice:
         if kind_of(voice.content) is not FileKind.VOICE or len(voice.content) > MAX_VOICE_BYTES:
             raise SlipActionRefused("录音无法使用或太长，请重新录一段。")
@@ -71,7 +77,7 @@ def add_details(*, slip: Slip, addition: str, on: date) -> None:
     """Append dated text to the opinion's remark. Raises SlipActionRefused."""
     text, opinion = addition.strip(), _lock_opinion(slip)
     if not text or len(text) > MAX_ADDITION_LENGTH:
-        raise SlipActionRefused(f"请写补充内容，最多 {MAX_ADDITION_LENGTH} 个字。")
+        raise SlipActionRefused(BAD_ADDITION)
     if (
         state_of_opinion(opinion) not in ADDABLE
         or len(opinion.remark) + len(text) > MAX_TEXT_LENGTH

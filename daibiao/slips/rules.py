@@ -11,6 +11,13 @@ MAX_NAME_LENGTH = 60
 MAX_PHONE_LENGTH = 40
 MAX_ADDITION_LENGTH = 500
 MAX_VOICE_BYTES = 5_000_000  # a few minutes on any phone
+
+NOTHING_SAID = "请写一句话，或者录一段音、拍一张照。"
+TEXT_TOO_LONG = "写了 %(show_value)d 个字，最多 %(limit_value)d 个。请分几次说，一次说一件。"
+PHONE_TOO_LONG = "电话号码太长了，请核对一下。"
+NAME_TOO_LONG = "姓名太长了，请核对一下。"
+NO_RATING = "请选满意、基本满意或不满意。"
+BAD_ADDITION = f"请写补充内容，最多 {MAX_ADDITION_LENGTH} 个字。"
 CODE_DIGITS = 16  # with 10,000 slips, one guess in 10^12 succeeds
 DIGITS_PER_GROUP = 4
 NO_DIGIT = re.compile(r"[^0-9]")

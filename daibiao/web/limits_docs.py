@@ -24,7 +24,7 @@ from daibiao.slips.rules import (
 )
 from daibiao.web.desk.registers.bulk_actions import MAX_VOID_ROWS
 from daibiao.web.desk.registers.printing import MAX_PRINTED_ROWS as MOST_PRINTED
-from daibiao.web.phone.entries import MAX_PHOTOS
+from daibiao.web.phone.entry_forms import MAX_PHOTOS
 from daibiao.web.public.submission import MAX_REQUEST_BYTES
 
 MEGA = 1_000_000

@@ -33,6 +33,10 @@ from daibiao.places.village_names import parse_village_names
 from daibiao.registers.author import Author
 from daibiao.web.account.login import LoginAttempt, complete_login
 from daibiao.web.account.sessions import Device
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
 
 MAX_TERM = 99
 PASSWORD = f"至少{MIN_PASSWORD_LENGTH}个字符，大写字母、小写字母、数字、符号里要有三种"
@@ -122,12 +126,14 @@ def set_up_office(request: HttpRequest, code: str) -> HttpResponse:
         else:
             revoke_code(OneTimePage.BEGIN)
             return complete_login(request, user, LoginAttempt(target="/import/"), Device.SHARED)
-    return render(request, "web/setup.html", {"form": form, "entrance": code})
+    return render(
+        request, "web/setup.html", {"form": form, "entrance": code}, status=status_of(form)
+    )
 
 
 def _form(request: HttpRequest) -> ClerkForm:
     kind = TownForm if Township.objects.exists() else PlaceForm
-    return kind(request.POST if request.method == "POST" else None)
+    return kind(posted_data(request))
 
 
 def _office(form: ClerkForm) -> NewOffice:
@@ -192,7 +198,7 @@ def restore_from_backup(request: HttpRequest, code: str) -> HttpResponse:
         return redirect("login")
     if not is_valid_code(OneTimePage.BEGIN, code):
         return render(request, "web/link_expired.html", status=HTTPStatus.NOT_FOUND)
-    form = RestoreForm(request.POST, request.FILES) if request.method == "POST" else RestoreForm()
+    form = RestoreForm(posted_data(request), request.FILES or None)
     if form.is_valid():
         lock = settings.CONFIGURATION.data / LOCK_FILE
         try:
@@ -207,10 +213,12 @@ def restore_from_backup(request: HttpRequest, code: str) -> HttpResponse:
             closed, wrong = try_code(form.cleaned_data["code"], Author.operator())
             context = {"made": backup_time, "closed": closed, "wrong": wrong}
             return render(request, "desk/settings/restored.html", context)
-    if "file" in request.FILES and "file" not in form.errors:
+    if form["file"].data and "file" not in form.errors:
         # Browsers empty a file field, so the next attempt would fall back on a found backup.
         form.add_error("file", "请重新选择备份文件。")
-    return render(request, "web/setup_restore.html", {"form": form, "entrance": code})
+    return render(
+        request, "web/setup_restore.html", {"form": form, "entrance": code}, status=status_of(form)
+    )
 
 
 def _restore(data: dict[str, Any]) -> datetime:

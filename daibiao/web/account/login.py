@@ -34,11 +34,16 @@ from daibiao.slips.rules import format_code, normalize_code
 from daibiao.web import saved_input
 from daibiao.web.account import sessions
 from daibiao.web.account.client_ip import client_address
+from daibiao.web.account.forms import (
+    LoginPasswordForm,
+    LoginStateForm,
+    SecondFactorForm,
+    SlipCodeForm,
+)
 from daibiao.web.account.sessions import Device
+from daibiao.web.form_input import cleaned_or_refused
 from daibiao.web.identity import BY_CODE, start_page_url
 from daibiao.web.saved_input import SavedInput
-
-MAX_LOGIN_LENGTH = 150
 
 PENDING = "pending"  # session key of a login that awaits its second factor
 PENDING_SECONDS = 5 * 60
@@ -74,24 +79,23 @@ class LoginAttempt:
     input_too_long: bool = False  # what was typed is too long to be carried
     is_private_device: bool = False  # this computer is used by one person only
     login: str = ""
+    is_malformed: bool = False  # the username is too long or has unprintable characters
     wrong: str = ""
     locked: str = ""
 
     @classmethod
     def from_request(cls, request: HttpRequest) -> LoginAttempt:
-        next_url = request.POST.get("next") or request.GET.get("next") or "/"
+        form = LoginStateForm(request.POST)
+        is_malformed = not form.is_valid()
+        next_url = form.cleaned_data["next"] or request.GET.get("next") or "/"
         is_safe = url_has_allowed_host_and_scheme(next_url, {request.get_host()})
         return cls(
             target=next_url if is_safe else "/",
-            signed_input=request.POST.get(saved_input.FIELD, ""),
-            is_private_device="keep" in request.POST,
-            login=request.POST.get("username", "").strip(),
+            signed_input=form.cleaned_data[saved_input.FIELD],
+            is_private_device=form.cleaned_data["keep"],
+            login=(form["username"].value() or "").strip(),
+            is_malformed=is_malformed,
         )
-
-    @property
-    def is_malformed(self) -> bool:
-        """Whether the username is too long or has unprintable characters."""
-        return len(self.login) > MAX_LOGIN_LENGTH or not self.login.isprintable()
 
     @classmethod
     def with_saved_input(cls, typed: SavedInput) -> LoginAttempt:
@@ -136,8 +140,8 @@ def log_in(request: HttpRequest) -> HttpResponse:
             request, attempt.with_error(locked=SLOWED), status=HTTPStatus.TOO_MANY_REQUESTS
         )
     if until is None:
-        credentials = {"username": attempt.login, "password": request.POST.get("password", "")}
-        user = authenticate(request, **credentials)
+        password = cleaned_or_refused(LoginPasswordForm(request.POST))["password"]
+        user = authenticate(request, username=attempt.login, password=password)
         if isinstance(user, User):
             return _second_step(request, user, attempt)
         _note_failure(request, attempt.login)
@@ -179,7 +183,7 @@ def verify_second_factor(request: HttpRequest) -> HttpResponse:
     seconds = factors.seconds_until_retry(user)
     if seconds:
         return _show_code_page(request, attempt.with_error(wrong=WAIT.format(seconds=seconds)))
-    if not factors.verify_code(user, request.POST.get("otp", "")):
+    if not factors.verify_code(user, cleaned_or_refused(SecondFactorForm(request.POST))["otp"]):
         _note_failure(request, user.username)
         return _show_code_page(request, attempt.with_error(wrong=WRONG_CODE))
     return _finish_login(request, user, attempt)
@@ -246,7 +250,7 @@ def _report_previous_login(request: HttpRequest, now: Login) -> None:
 @require_POST
 def restore_saved_input(request: HttpRequest) -> HttpResponse:
     """Return to a form that was opened before the last login, with its input restored."""
-    unsaved = saved_input.decode_input(request.POST.get(saved_input.FIELD, ""))
+    unsaved = saved_input.decode_input(LoginAttempt.from_request(request).signed_input)
     if not request.user.is_authenticated or unsaved is None:
         return redirect("/")
     return redirect(saved_input.store_input(request, unsaved))
@@ -269,7 +273,7 @@ def log_in_by_code(request: HttpRequest, code: str = "") -> HttpResponse:
     """Log in by code. Only POST consumes it, because chat apps prefetch the links they show."""
     if request.method != "POST":
         return _page(request, code)
-    posted_code = normalize_code(request.POST.get("code", ""))
+    posted_code = cleaned_or_refused(SlipCodeForm(request.POST))["code"]
     if not may_try_codes(request):
         return _page(request, posted_code, TOO_OFTEN, HTTPStatus.TOO_MANY_REQUESTS)
     user = use_code(code=posted_code, at=timezone.now())

@@ -17,6 +17,10 @@ from daibiao.people.actions import reset_forgotten_password
 from daibiao.people.models import Role, User
 from daibiao.registers.author import Author
 from daibiao.web.account.first_setup import PASSWORD
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
 
 DESK_ROLES = (Role.CLERK, Role.PRESIDIUM, Role.SYSTEM, Role.COUNTY)
 
@@ -45,7 +49,7 @@ def reset_password(request: HttpRequest, code: str) -> HttpResponse:
         return render(
             request, "web/link_expired.html", {"forgotten": True}, status=HTTPStatus.NOT_FOUND
         )
-    form = NewPasswordForm(request.POST if request.method == "POST" else None)
+    form = NewPasswordForm(posted_data(request))
     if request.method == "POST" and form.is_valid():
         user, password = form.cleaned_data["account"], form.cleaned_data["password"]
         try:
@@ -55,4 +59,4 @@ def reset_password(request: HttpRequest, code: str) -> HttpResponse:
         else:
             revoke_code(OneTimePage.FORGOTTEN)
             return render(request, "web/password_reset.html", {"user_of": user})
-    return render(request, "web/password_reset.html", {"form": form})
+    return render(request, "web/password_reset.html", {"form": form}, status=status_of(form))

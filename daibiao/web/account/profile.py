@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
+
 from django import forms
 from django.contrib import messages
 from django.contrib.auth import logout, update_session_auth_hash
@@ -25,10 +27,22 @@ from daibiao.people.actions import (
 )
 from daibiao.people.logins import end_logins, end_single_login, open_logins, update_session_key
 from daibiao.people.models import User
-from daibiao.people.queries import identities_of, must_change_password
+from daibiao.people.queries import must_change_password
 from daibiao.people.rules import MIN_CHARACTER_CLASSES, MIN_PASSWORD_LENGTH, PASSWORD_HISTORY_SIZE
 from daibiao.web.account.access import base_context, require_user
 from daibiao.web.account.access import base_context as surroundings
+from daibiao.web.account.forms import (
+    EndLoginForm,
+    ReauthenticationForm,
+    SecondFactorForm,
+    SwitchIdentityForm,
+)
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+    describe_errors,
+    posted_data,
+    status_of,
+)
 from daibiao.web.identity import (
     BY_CODE,
     IDENTITY,
@@ -40,7 +54,6 @@ from daibiao.web.identity import (
 MAX_LOGINS_SHOWN = 20
 
 WRONG_CODE = "口令不对。请核对手机时间，等下一组数字再试。"
-WRONG_PASSWORD = "密码不对，没有改动。"  # noqa: S105 - a sentence
 NOT_ON = "动态口令没有开，没有改动。"
 
 RULES = (
@@ -54,30 +67,35 @@ RULES = (
 
 @require_safe
 def show_account(request: HttpRequest) -> HttpResponse:
+    return _render_account(request, ReauthenticationForm(require_user(request), None))
+
+
+def _render_account(request: HttpRequest, form: ReauthenticationForm) -> HttpResponse:
     base_context = surroundings(request)
     holder = base_context["holder"]
     if holder.must_change and BY_CODE not in request.session:
         raise MustChangePassword
     context = {
         **base_context,
+        "form": form,
         "factor_on": factors.is_enabled(holder),
         "codes_left": factors.codes_left(holder),
         "here": request.session.session_key,
         "open": open_logins(holder)[:MAX_LOGINS_SHOWN],
         "past": holder.logins.filter(ended_at__isnull=False)[:MAX_LOGINS_SHOWN],
     }
-    return render(request, "web/account/account.html", context)
+    return render(request, "web/account/account.html", context, status=status_of(form))
 
 
 @require_POST
 def switch_identity(request: HttpRequest) -> HttpResponse:
     """Switch this session to another of the user's identities."""
     user, _ = get_user_scope(request)
-    identity_key = request.POST.get("identity", "")
-    chosen = {str(identity.pk): identity for identity in identities_of(user)}.get(identity_key)
-    if chosen is None:
+    form = SwitchIdentityForm(user, request.POST)
+    if not form.is_valid():
         messages.error(request, "这个身份已经收回，没有切换。")
         return redirect("account")
+    chosen = form.cleaned_data["identity"]
     request.session[IDENTITY] = chosen.pk
     for remembered in ("town", "year"):
         request.session.pop(remembered, None)
@@ -91,7 +109,11 @@ def switch_identity(request: HttpRequest) -> HttpResponse:
 @require_POST
 def end_login(request: HttpRequest) -> HttpResponse:
     """End one other login, all others, or all including this one."""
-    holder, which = require_user(request), request.POST.get("login", "")
+    holder, form = require_user(request), EndLoginForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return redirect("account")
+    which = form.cleaned_data["login"]
     session_key = request.session.session_key or ""
     if which == "all":
         end_logins(user=holder)
@@ -138,14 +160,16 @@ def set_up_second_factor(request: HttpRequest) -> HttpResponse:
         messages.info(request, "动态口令已经开了。换手机请先停用，再重新开。")
         return redirect("account")
     if request.method == "POST":
-        codes = confirm_second_factor(user=user, code=request.POST.get("otp", ""))
+        code = cleaned_or_refused(SecondFactorForm(request.POST))["otp"]
+        codes = confirm_second_factor(user=user, code=code)
         if codes:
             return _show_codes(request, codes)
         error = WRONG_CODE
     key = factors.new_key(user)
     picture = mark_safe(qr.svg(key.address, "动态口令的二维码"))  # noqa: S308 - our own drawing
     context = {**base_context, "key": key, "picture": picture, "wrong": error}
-    return render(request, "web/account/two_factor_setup.html", context)
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if error else HTTPStatus.OK
+    return render(request, "web/account/two_factor_setup.html", context, status=status)
 
 
 @sensitive_post_parameters("password")
@@ -153,33 +177,29 @@ def set_up_second_factor(request: HttpRequest) -> HttpResponse:
 @require_POST
 def renew_recovery_codes(request: HttpRequest) -> HttpResponse:
     """Replace the recovery codes with ten new ones."""
-    holder = _reauthenticate(request)
-    if holder is None:
-        return redirect("account")
-    return _show_codes(request, new_recovery_codes(user=holder))
+    holder = require_user(request)
+    return _refuse_change(request, holder) or _show_codes(request, new_recovery_codes(user=holder))
 
 
 @sensitive_post_parameters("password")
 @never_cache
 @require_POST
 def disable_second_factor(request: HttpRequest) -> HttpResponse:
-    holder = _reauthenticate(request)
-    if holder is not None:
-        stop_second_factor(user=holder)
-        messages.info(request, "动态口令已停用，以后登录只要密码。")
+    holder = require_user(request)
+    if refusal := _refuse_change(request, holder):
+        return refusal
+    stop_second_factor(user=holder)
+    messages.info(request, "动态口令已停用，以后登录只要密码。")
     return redirect("account")
 
 
-def _reauthenticate(request: HttpRequest) -> User | None:
-    """Return the user if the password is right and the factor is on; else report why not."""
-    user = require_user(request)
-    if not user.check_password(request.POST.get("password", "")):
-        messages.error(request, WRONG_PASSWORD)
-        return None
+def _refuse_change(request: HttpRequest, user: User) -> HttpResponse | None:
+    """Return None if the factor is on and the password is right, else the answer that says why."""
     if not factors.is_enabled(user):
         messages.error(request, NOT_ON)
-        return None
-    return user
+        return redirect("account")
+    form = ReauthenticationForm(user, request.POST)
+    return None if form.is_valid() else _render_account(request, form)
 
 
 def _show_codes(request: HttpRequest, codes: list[str]) -> HttpResponse:
@@ -229,14 +249,17 @@ class PasswordForm(forms.Form):
 def change_own_password(request: HttpRequest) -> HttpResponse:
     base_context = surroundings(request)
     holder = base_context["holder"]
-    form = PasswordForm(holder, request.POST or None)
+    form = PasswordForm(holder, posted_data(request))
     if request.method == "POST" and form.is_valid() and _try_change_password(form):
         _end_other_logins(request, holder)
         messages.info(request, "密码已改。别处的登录都已退出。")
         return redirect("home" if base_context["scope"].reads else "account")
     must_change = must_change_password(holder)
     return render(
-        request, "web/account/password.html", {**base_context, "form": form, "must": must_change}
+        request,
+        "web/account/password.html",
+        {**base_context, "form": form, "must": must_change},
+        status=status_of(form),
     )
 
 

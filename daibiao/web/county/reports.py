@@ -23,6 +23,7 @@ from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
 from daibiao.reports.uploads.structure import SourceStructure
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField, fix_year
+from daibiao.web.form_input import posted_data
 from daibiao.web.past_report_messages import add_past_report_messages
 
 TOO_LARGE = "文件太大，请删去图片后再上传。"
@@ -102,7 +103,7 @@ class NewReportForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def list_reports(request: HttpRequest) -> HttpResponse:
     office = get_county_context(request)
-    form = NewReportForm(request.POST or None, request.FILES or None, here=office)
+    form = NewReportForm(posted_data(request), request.FILES or None, here=office)
     if request.method == "POST" and form.is_valid():
         start = form.start()
         created = start_report(start=start, by=office.author)

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from http import HTTPStatus
 from io import BytesIO
 from urllib.parse import urlencode
 
+from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.http import FileResponse, Http404, HttpRequest, HttpResponse
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -28,6 +28,10 @@ from daibiao.rollup.overdue import find_backlogs
 from daibiao.rollup.submitted_figures import SubmittedFigures, load_submitted_figures
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.figure_subjects import KIND_LABELS, SUBJECTS, subject_of
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
 from daibiao.web.formatting import format_chinese_day
 
 MAIN = (
@@ -51,7 +55,7 @@ MONTHS_PER_YEAR = 12
 MAX_HELD = 3
 WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
-NO_NUMBER = "{town}的序号“{said}”不是数字，请写 1、2、3 这样的数。"
+NO_NUMBER = "{town}的序号不是数字，请写 1、2、3 这样的数。"
 
 
 # The groups of figures shown together: the main ones, then one group per subject.
@@ -209,38 +213,44 @@ def _period_query(office: CountyContext) -> str:
 # The official order of the townships, which the county sets once.
 
 
+class TownOrderForm(forms.Form):
+    """A position for each township."""
+
+    def __init__(self, towns: Sequence[Township], data: QueryDict | None) -> None:
+        super().__init__(data, auto_id="%s")
+        self.towns = towns
+        for position, town in enumerate(towns, 1):
+            message = NO_NUMBER.format(town=town)
+            self.fields[f"at-{town.pk}"] = forms.IntegerField(
+                label=str(town),
+                initial=position,
+                min_value=0,
+                widget=forms.TextInput(
+                    {"class": "num", "inputmode": "numeric", "autocomplete": "off", "maxlength": 4}
+                ),
+                error_messages=dict.fromkeys(("required", "invalid", "min_value"), message),
+            )
+
+    def sorted_towns(self) -> list[Township]:
+        """Return the townships by position; equal positions keep their order."""
+        return sorted(self.towns, key=lambda town: self.cleaned_data[f"at-{town.pk}"])
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 def edit_town_order(request: HttpRequest) -> HttpResponse:
     office = get_county_context(request)
-    numbers = {town.pk: request.POST.get(f"at-{town.pk}", "").strip() for town in office.towns}
-    error_message = ""
-    if request.method == "POST":
+    form = TownOrderForm(office.towns, posted_data(request))
+    if form.is_valid():
         try:
             moved = order_townships(
-                county=office.county, towns=_sort_towns(office, numbers), by=office.author
+                county=office.county, towns=form.sorted_towns(), by=office.author
             )
+        except ValidationError as error:
+            form.add_error(None, error.messages)
+        else:
             messages.success(
                 request, f"顺序已定，{moved}个乡镇换了位置。" if moved else "顺序没有变。"
             )
             return redirect("county")
-        except ValidationError as error:
-            error_message = error.messages[0]
-    rows = [
-        (town, numbers[town.pk] if error_message else number)
-        for number, town in enumerate(office.towns, 1)
-    ]
-    context = {"here": office, "rows": rows, "wrong": error_message}
-    return render(
-        request,
-        "county/town_order.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
-    )
-
-
-def _sort_towns(office: CountyContext, positions: dict[int, str]) -> list[Township]:
-    """Sort stably by the typed positions. Raises ValidationError if one is not a number."""
-    for town in office.towns:
-        if not (positions[town.pk].isascii() and positions[town.pk].isdecimal()):
-            raise ValidationError(NO_NUMBER.format(town=town, said=positions[town.pk][:10]))
-    return sorted(office.towns, key=lambda town: int(positions[town.pk][:9]))
+    context = {"here": office, "form": form}
+    return render(request, "county/town_order.html", context, status=status_of(form))

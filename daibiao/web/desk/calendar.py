@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
+from django import forms
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -31,6 +32,9 @@ from daibiao.reminders.queries import dues_of
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.row_urls import row_url
 from daibiao.web.desk.settings.list_views import must_write
+from daibiao.web.form_input import (
+    describe_errors,
+)
 from daibiao.web.site import origin_of, site_url
 
 DAY = timedelta(days=1)
@@ -178,6 +182,12 @@ def list_deadlines(desk: Desk, today: date) -> list[Due]:
 # The calendar feed for phones: a secret URL without login or private data.
 
 
+class FeedUrlForm(forms.Form):
+    do = forms.ChoiceField(
+        choices=[("issue", "生成"), ("revoke", "收回")], required=False, widget=forms.HiddenInput
+    )
+
+
 @never_cache
 @require_POST
 def manage_feed_url(request: HttpRequest) -> HttpResponse:
@@ -185,7 +195,11 @@ def manage_feed_url(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     today = timezone.localdate()
-    if request.POST.get("do") == "revoke":
+    form = FeedUrlForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return redirect("calendar")
+    if form.cleaned_data["do"] == "revoke":
         close_links(township=desk.town, user=desk.user, today=today, by=desk.author)
         messages.success(request, "日历链接已收回，手机上不会再更新。")
         return redirect("calendar")

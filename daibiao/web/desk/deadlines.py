@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
+from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
@@ -32,6 +33,10 @@ from daibiao.reminders.queries import clock_of, dues_of, urged_lately
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.home.due_items import group_due_items
 from daibiao.web.desk.rows.access import get_row, must_write
+from daibiao.web.form_input import (
+    ListField,
+    status_of,
+)
 
 HEADINGS = {"unit": "承办单位", "village": "村", "deputy": "代表"}
 UNIT_HAS_NO_ACCOUNT = "承办单位还没有能登录的账号，消息没有发出。请打电话，或者先给它开账号。"
@@ -48,9 +53,41 @@ class FilterChoice:
     chosen: str
 
 
+class ReminderForm(forms.Form):
+    """The hidden fields name the deadline."""
+
+    book = forms.ChoiceField(choices=[(slug, slug) for slug in BY_SLUG], widget=forms.HiddenInput)
+    row = forms.IntegerField(widget=forms.HiddenInput)
+    kind = forms.CharField(label="期限", widget=forms.HiddenInput)
+    way = forms.ChoiceField(label="催办方式", choices=Way)
+    pause = forms.TypedChoiceField(
+        label="几天后再催", choices=[(days, f"{days} 天") for days in PAUSES], coerce=int
+    )
+    words = forms.CharField(label="对方答复", max_length=200, required=False)
+
+
+class BacklogForm(forms.Form):
+    matter = ListField(
+        forms.CharField(), label="事项", error_messages={"required": "请勾选已经办完的事项。"}
+    )
+    reason = forms.CharField(
+        label="核实情况",
+        widget=forms.TextInput({"maxlength": 200}),
+        error_messages={"required": "请填写核实情况。"},
+    )
+    outcome = forms.ChoiceField(
+        label="其中还在调解的纠纷",
+        choices=[("", "请选结果"), *((one.value, one.label) for one in DISPUTE_OUTCOMES)],
+        required=False,
+    )
+
+
 @require_safe
 def list_deadlines(request: HttpRequest) -> HttpResponse:
-    desk = get_desk(request)
+    return _render_deadlines(request, get_desk(request), BacklogForm())
+
+
+def _render_deadlines(request: HttpRequest, desk: Desk, form: BacklogForm) -> HttpResponse:
     today = timezone.localdate()
     everything = _dues(desk)
     parties = index_parties(everything)
@@ -65,10 +102,11 @@ def list_deadlines(request: HttpRequest) -> HttpResponse:
         "choices": _choices(request, everything, parties),
         "is_narrowed": len(dues) < len(everything),
         "ways": Way.choices,
-        "outcomes": DISPUTE_OUTCOMES,
+        "form": form,
+        "ticked": set(form["matter"].value() or ()),
         "pauses": PAUSES,
     }
-    return render(request, "desk/due/page.html", context)
+    return render(request, "desk/due/page.html", context, status=status_of(form))
 
 
 def _dues(desk: Desk) -> list[Due]:
@@ -101,33 +139,39 @@ def record_reminder(request: HttpRequest) -> HttpResponse:
     """Record a reminder and the day for the next one; the deadline is unchanged."""
     desk = get_desk(request)
     must_write(desk)
-    slug, row = request.POST.get("book", ""), request.POST.get("row", "")
-    pause = request.POST.get("pause", "")
-    if slug not in BY_SLUG or not row.isdecimal() or pause not in map(str, PAUSES):
+    form = ReminderForm(request.POST)
+    if form.has_error("book") or form.has_error("row"):
         raise Http404
-    get_row(desk, slug, int(row))  # 404 for another town's row
-    today = timezone.localdate()
-    urging = Urging(
-        township=desk.town,
-        register=slug,
-        row=int(row),
-        kind=request.POST.get("kind", ""),
-        urged_on=today,
-        quiet_until=today + timedelta(days=int(pause)),
-        way=request.POST.get("way", ""),
-        words=request.POST.get("words", "").strip(),
-    )
-    if urging.way == Way.MESSAGE and not _notify_units(desk, urging):
-        messages.error(request, UNIT_HAS_NO_ACCOUNT)
-        return redirect("dues")
-    try:
-        urge(urging=urging, by=desk.author)
-    except ValidationError as error:
-        messages.error(request, "；".join(error.messages))
-    else:
+    get_row(desk, form.cleaned_data["book"], form.cleaned_data["row"])  # 404 for another town's
+    if form.is_valid() and (urging := _try_urge(desk, form)):
         until = urging.quiet_until
         messages.success(request, f"已登记催办，期限照算。{format_month_day(until)}再催。")
-    return redirect("dues")
+        return redirect("dues")
+    context = {"desk": desk, "form": form}
+    return render(request, "desk/due/reminder.html", context, status=status_of(form))
+
+
+def _try_urge(desk: Desk, form: ReminderForm) -> Urging | None:
+    """Record the reminder, or add a form error and return None."""
+    cleaned, today = form.cleaned_data, timezone.localdate()
+    urging = Urging(
+        township=desk.town,
+        register=cleaned["book"],
+        row=cleaned["row"],
+        kind=cleaned["kind"],
+        urged_on=today,
+        quiet_until=today + timedelta(days=cleaned["pause"]),
+        way=cleaned["way"],
+        words=cleaned["words"],
+    )
+    if urging.way == Way.MESSAGE and not _notify_units(desk, urging):
+        form.add_error("way", UNIT_HAS_NO_ACCOUNT)
+        return None
+    try:
+        return urge(urging=urging, by=desk.author)
+    except ValidationError as error:
+        form.add_error(None, error.messages)
+        return None
 
 
 def _notify_units(desk: Desk, urging: Urging) -> int:
@@ -161,20 +205,22 @@ def close_backlog(request: HttpRequest) -> HttpResponse:
     """Close the ticked matters of the backlog."""
     desk = get_desk(request)
     must_write(desk)
-    keys, reason = set(request.POST.getlist("matter")), request.POST.get("reason", "").strip()
-    try:
-        count = settle(
-            town=desk.town,
-            keys=keys,
-            reason=reason,
-            today=timezone.localdate(),
-            by=desk.author,
-            outcome=request.POST.get("outcome", ""),
-        )
-    except Refused as error:
-        messages.error(request, str(error))
-    except ValidationError as error:
-        messages.error(request, "；".join(error.messages))
-    else:
-        messages.success(request, f"已按今天的日期办结{count}件，以往的统计不变。")
-    return redirect("dues")
+    form = BacklogForm(request.POST)
+    if form.is_valid():
+        try:
+            count = settle(
+                town=desk.town,
+                keys=set(form.cleaned_data["matter"]),
+                reason=form.cleaned_data["reason"],
+                today=timezone.localdate(),
+                by=desk.author,
+                outcome=form.cleaned_data["outcome"],
+            )
+        except Refused as error:
+            form.add_error(None, str(error))
+        except ValidationError as error:
+            form.add_error(None, error.messages)
+        else:
+            messages.success(request, f"已按今天的日期办结{count}件，以往的统计不变。")
+            return redirect("dues")
+    return _render_deadlines(request, desk, form)

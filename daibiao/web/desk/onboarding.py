@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
+from django import forms
 from django.contrib import messages
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
@@ -19,6 +20,10 @@ from daibiao.places.models import Home, Township, Village
 from daibiao.registers.standing import Standing
 from daibiao.reports.models import Report
 from daibiao.web.desk.access import get_desk
+from daibiao.web.form_input import (
+    PresenceField,
+    cleaned_or_refused,
+)
 
 HIDDEN_COOKIE = "first_day_away"
 A_YEAR = 365 * 24 * 60 * 60
@@ -172,8 +177,12 @@ def show_onboarding(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/first_day/page.html", context)
 
 
+class HintForm(forms.Form):
+    back = PresenceField()
+
+
 def _toggle_hint(request: HttpRequest, town: str) -> HttpResponse:
-    if "back" in request.POST:
+    if cleaned_or_refused(HintForm(request.POST))["back"]:
         response = redirect("first-day")
         response.delete_cookie(HIDDEN_COOKIE)
         return response

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Iterator
 from http import HTTPStatus
 
 from django import forms
@@ -14,7 +13,6 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.events.models import Event
-from daibiao.files.actions import IncomingFile
 from daibiao.households.models import Visit
 from daibiao.jottings.actions import JottingInput, save_jotting
 from daibiao.jottings.editable_entries import own_entries
@@ -25,12 +23,24 @@ from daibiao.registers.rules import ConfirmationNeeded, Question
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.web.date_fields import DayField
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+    describe_errors,
+    posted_data,
+)
+from daibiao.web.lenient_fields import read_files
 from daibiao.web.negotiation import wants_json
 from daibiao.web.phone.access import get_deputy_context
-from daibiao.web.phone.entry_forms import ActivityForm, EntryForm, OpinionEntryForm, VisitForm
+from daibiao.web.phone.entry_forms import (
+    MAX_PHOTOS,
+    ActivityForm,
+    DeliveryForm,
+    EntryForm,
+    OpinionEntryForm,
+    VisitForm,
+    WithdrawalForm,
+)
 
-MAX_PHOTOS = 3
 INCOMPLETE_UPLOAD = "没有收全，请再送一次。"
 OTHER_DEPUTY = "这一条是另一位代表在这部手机上记的，要他登录后才能送出。"
 
@@ -69,9 +79,10 @@ def _page(request: HttpRequest, form: EntryForm, title: str) -> HttpResponse:
     """Show or save the form; the phone's script gets JSON."""
     wrong, status = "", HTTPStatus.OK
     questions: tuple[Question, ...] = ()
+    delivery = DeliveryForm(posted_data(request), request.FILES or None)
     if request.method == "POST":
         try:
-            wrong, status = _save(request, form)
+            wrong, status = _save(form, delivery)
         except ConfirmationNeeded as error:
             wrong, status, questions = (
                 "；".join(error.messages),
@@ -91,32 +102,32 @@ def _page(request: HttpRequest, form: EntryForm, title: str) -> HttpResponse:
         "on": form.on,
         "wrong": "" if form.errors or questions else wrong,
         "questions": questions,
-        "confirmed": request.POST.getlist("confirmed"),
-        "key": request.POST.get("key") or secrets.token_hex(16),
+        "confirmed": delivery["confirmed"].value() or [],
+        "key": delivery["key"].value() or secrets.token_hex(16),
         "most": MAX_PHOTOS,
     }
     return render(request, "phone/quick_entry.html", context, status=status)
 
 
-def _save(request: HttpRequest, form: EntryForm) -> tuple[str, HTTPStatus]:
-    """Save the form, and return (error message or "", HTTP status). Raises ConfirmationNeeded.
-
-    `end` is every form's last field: without it the upload was cut and a photo may be partial.
-    """
-    if "end" not in request.POST:
+def _save(form: EntryForm, delivery: DeliveryForm) -> tuple[str, HTTPStatus]:
+    """Save the form, and return (error message or "", HTTP status). Raises ConfirmationNeeded."""
+    malformed, sent = describe_errors(delivery), delivery.cleaned_data
+    if not sent["end"]:
         return INCOMPLETE_UPLOAD, HTTPStatus.BAD_REQUEST
-    if request.POST.get("who", str(form.seat.person.pk)) != str(form.seat.person.pk):
+    if not delivery.is_from(form.seat.person):
         return OTHER_DEPUTY, HTTPStatus.CONFLICT
-    if not form.is_valid():
-        return "；".join(
-            str(message) for messages in form.errors.values() for message in messages
-        ), HTTPStatus.UNPROCESSABLE_ENTITY
-    key = request.POST.get("key", "")[:64] or secrets.token_hex(16)
+    if malformed or not form.is_valid():
+        errors = [str(error) for errors in form.errors.values() for error in errors]
+        return malformed or "；".join(errors), HTTPStatus.UNPROCESSABLE_ENTITY
+    key = sent["key"] or secrets.token_hex(16)
     noted = JottingInput(
-        person=form.seat.person, key=key, files=tuple(_files(request)), **form.noted()
+        person=form.seat.person,
+        key=key,
+        files=read_files(sent["photo"] + sent["voice"]),
+        **form.noted(),
     )
     try:
-        save_jotting(noted=noted, by=form.seat.author.confirming(request.POST.getlist("confirmed")))
+        save_jotting(noted=noted, by=form.seat.author.confirming(sent["confirmed"]))
     except ConfirmationNeeded:
         raise
     except ValidationError as error:
@@ -124,12 +135,6 @@ def _save(request: HttpRequest, form: EntryForm) -> tuple[str, HTTPStatus]:
     except Refused as error:
         return f"照片或录音{error}", HTTPStatus.UNPROCESSABLE_ENTITY
     return "", HTTPStatus.OK
-
-
-def _files(request: HttpRequest) -> Iterator[IncomingFile]:
-    for file in request.FILES.getlist("photo")[:MAX_PHOTOS] + request.FILES.getlist("voice")[:1]:
-        if file.size:
-            yield IncomingFile(file.name or "", file.read())
 
 
 # Correcting or withdrawing one's own entry; the history keeps the old values.
@@ -141,7 +146,7 @@ def correct_entry(request: HttpRequest, pk: int) -> HttpResponse:
     row = own_entries(seat.person, seat.today.year).get(pk)
     if row is None:
         raise Http404
-    if "withdraw" in request.POST:
+    if cleaned_or_refused(WithdrawalForm(request.POST))["withdraw"]:
         set_standing(
             row=row,
             move=StandingChange(Standing.VOID, "void", "代表本人撤回"),

@@ -18,9 +18,16 @@ from daibiao.people.models import GroupRole, Person
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Village
 from daibiao.registers.standing import Standing
+from daibiao.web.form_input import (
+    ListField,
+    PresenceField,
+)
+from daibiao.web.lenient_fields import FilesField
 from daibiao.web.phone.access import DeputyContext
 
 MAX_TEXT_LENGTH = 200
+MAX_PHOTOS = 3
+MAX_KEY_LENGTH = 64
 TODAY = "today"
 YESTERDAY = "yesterday"
 OTHER = "other"
@@ -37,6 +44,28 @@ class HouseholdField(forms.ChoiceField):
     """Empty only where a name is written."""
 
     one_of_two = True
+
+
+class DeliveryForm(forms.Form):
+    """What travels with an entry: its files, and the marks by which the outbox sends it safely."""
+
+    key = forms.CharField(required=False, widget=forms.HiddenInput)  # the same for every retry
+    who = forms.IntegerField(required=False, widget=forms.HiddenInput)
+    confirmed = ListField(forms.CharField(required=False), required=False)
+    photo = FilesField(label="照片", most=MAX_PHOTOS)
+    voice = FilesField(label="录音", most=1)
+    end = PresenceField()  # the last field: without it the upload was cut, perhaps inside a photo
+
+    def clean_key(self) -> str:
+        return str(self.cleaned_data["key"][:MAX_KEY_LENGTH])
+
+    def is_from(self, person: Person) -> bool:
+        """Whether this deputy wrote the entry. Only the outbox names the writer."""
+        return "who" not in self.data or self.cleaned_data.get("who") == person.pk
+
+
+class WithdrawalForm(forms.Form):
+    withdraw = PresenceField()
 
 
 class EntryForm(forms.Form):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from django import forms
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -16,6 +17,9 @@ from daibiao.events.actions import Mark
 from daibiao.events.models import Event, Presence
 from daibiao.matters.selectors import opinions_of_deputy, suggestions_for_deputy
 from daibiao.messages.queries import unread
+from daibiao.web.form_input import (
+    describe_errors,
+)
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.phone.my_record import year_counts, year_period
 from daibiao.web.phone.opinions import build_heard_opinion
@@ -85,12 +89,24 @@ def _format_day(seat: DeputyContext, event: Event) -> str:
     return near.get(max(days, 0), f"还有 {days} 天")
 
 
+class LeaveForm(forms.Form):
+    why = forms.ChoiceField(
+        choices=[(code, why) for code, (_, why) in REASONS.items()],
+        required=False,
+        widget=forms.HiddenInput,
+    )
+
+
 @require_POST
 def submit_leave_request(request: HttpRequest, event: int) -> HttpResponse:
     """Request leave with the tapped reason; an empty reason cancels the request."""
     seat = get_deputy_context(request)
     event_row = get_object_or_404(Event, pk=event, township=seat.town)
-    presence, why = REASONS.get(request.POST.get("why", ""), (None, ""))
+    form = LeaveForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return redirect("my-home")
+    presence, why = REASONS.get(form.cleaned_data["why"], (None, ""))
     mark = Mark(presence=presence, reason=why) if presence else None
     try:
         request_leave(

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
+from django import forms
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.db.models import Q
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.documents.paper import text_of
-from daibiao.dossier.models import Acknowledgement, Handout
+from daibiao.dossier.models import Acknowledgement, Handout, Response
 from daibiao.events.models import Event, EventKind
 from daibiao.events.queries import CALLED
 from daibiao.files.models import Attachment
@@ -114,16 +114,24 @@ def _paper_context(state: PaperState) -> dict[str, object]:
     return {"draft": draft, "blocks": blocks, "is_outdated": state.is_outdated}
 
 
+class ResponseForm(forms.Form):
+    """The plain button 收到 sends no value."""
+
+    response = forms.TypedChoiceField(
+        label="回复", choices=Response, required=False, empty_value=Response.RECEIVED
+    )
+
+
 @require_POST
 def acknowledge_notice(request: HttpRequest, pk: int) -> HttpResponse:
     """Store the deputy's response to a notice; a later one replaces it."""
     seat = get_deputy_context(request)
     row = get_object_or_404(Acknowledgement, deputy=seat.person, pk=pk)
-    row.response = request.POST.get("response") or "received"
-    try:
+    form = ResponseForm(request.POST)
+    if form.is_valid():
+        row.response = form.cleaned_data["response"]
         save(row=row, township=seat.town.pk, by=seat.author)
-    except ValidationError:
-        messages.error(request, "回复没有保存，请重新选择。")
-    else:
         messages.success(request, f"已回复：{row.get_response_display()}。")
+    else:
+        messages.error(request, "回复没有保存，请重新选择。")
     return redirect("my-home")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from http import HTTPStatus
 from typing import Any
 
+from django import forms
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect, render
@@ -14,12 +15,37 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.models import PhonePoll
-from daibiao.congress.polls import ENDED, cast_ballot
+from daibiao.congress.polls import ENDED, INCOMPLETE, cast_ballot
 from daibiao.congress.vote_text import CHOICES
 from daibiao.entries.live_attendance import members_of, present_for
 from daibiao.lib.refusal import Refused
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.saved_input import SECRET_PREFIX
+
+
+class PollChoiceForm(forms.Form):
+    poll = forms.IntegerField(widget=forms.HiddenInput)
+
+
+class BallotForm(forms.Form):
+    """One choice for each project of a poll, or a single one for a motion."""
+
+    def __init__(self, poll: PhonePoll, data: QueryDict | None = None) -> None:
+        super().__init__(data)
+        self.poll = poll
+        message = "这一项还没有选。"
+        for total in poll.totals.select_related("candidate"):
+            self.fields[f"{SECRET_PREFIX}{total.pk}"] = forms.ChoiceField(
+                label=str(total.candidate or "您的意见"),
+                choices=list(CHOICES.items()),
+                widget=forms.RadioSelect,
+                error_messages={"required": message, "invalid_choice": message},
+            )
+
+    def choices(self) -> dict[int, str]:
+        """Return the choices by `PollTotal` key."""
+        cleaned = self.cleaned_data
+        return {int(name.removeprefix(SECRET_PREFIX)): cleaned[name] for name in self.fields}
 
 
 def open_polls(seat: DeputyContext) -> list[PhonePoll]:
@@ -33,17 +59,21 @@ def open_polls(seat: DeputyContext) -> list[PhonePoll]:
 @require_http_methods(["GET", "HEAD", "POST"])
 def show_ballot(request: HttpRequest) -> HttpResponse:
     seat, error_message = get_deputy_context(request), ""
-    polls = open_polls(seat)
+    ballots = {poll.pk: BallotForm(poll) for poll in open_polls(seat)}
     if request.method == "POST":
         try:
-            _cast(seat, polls, request.POST)
+            chosen = PollChoiceForm(request.POST)
+            if not chosen.is_valid() or (key := chosen.cleaned_data["poll"]) not in ballots:
+                raise Refused(ENDED)
+            ballots[key] = BallotForm(ballots[key].poll, request.POST)
+            _cast(seat, ballots[key])
         except Refused as error:
             error_message = str(error)
         else:
             messages.success(request, "投票成功。")
             return redirect("my-vote")
-    ballots = [_ballot(seat, poll, request.POST) for poll in polls]
-    context = {"seat": seat, "ballots": ballots, "choices": CHOICES.items(), "wrong": error_message}
+    shown = [_ballot(seat, form) for form in ballots.values()]
+    context = {"seat": seat, "ballots": shown, "wrong": error_message}
     return render(
         request,
         "phone/vote.html",
@@ -52,21 +82,19 @@ def show_ballot(request: HttpRequest) -> HttpResponse:
     )
 
 
-def _cast(seat: DeputyContext, polls: list[PhonePoll], posted: QueryDict) -> None:
-    poll = next((poll for poll in polls if str(poll.pk) == posted.get("poll")), None)
-    if poll is None:
-        raise Refused(ENDED)
-    choices = {row.pk: posted.get(f"{SECRET_PREFIX}{row.pk}", "") for row in poll.totals.all()}
-    present = present_for(poll.item, timezone.now())
-    cast_ballot(poll=poll, person=seat.person.pk, choices=choices, present=present)
+def _cast(seat: DeputyContext, form: BallotForm) -> None:
+    """Count the ballot. Raises Refused."""
+    if not form.is_valid():
+        raise Refused(INCOMPLETE)
+    present = present_for(form.poll.item, timezone.now())
+    cast_ballot(poll=form.poll, person=seat.person.pk, choices=form.choices(), present=present)
 
 
-def _ballot(seat: DeputyContext, poll: PhonePoll, posted: QueryDict) -> dict[str, Any]:
-    rows = poll.totals.select_related("candidate")
-    fields = {f"{SECRET_PREFIX}{row.pk}": row.candidate for row in rows}
+def _ballot(seat: DeputyContext, form: BallotForm) -> dict[str, Any]:
+    poll = form.poll
     return {
         "poll": poll,
         "voter": poll.voters.filter(person=seat.person).first(),
         "is_present": seat.person.pk in present_for(poll.item, timezone.now()),
-        "lines": [(name, project, posted.get(name)) for name, project in fields.items()],
+        "form": form,
     }

@@ -15,6 +15,12 @@ from daibiao.entries.roll_call import sign_in
 from daibiao.events.actions import CheckInClosed
 from daibiao.events.models import Event, Presence
 from daibiao.events.queries import event_by_code, may_check_in
+from daibiao.people.models import Person
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
+from daibiao.web.public.forms import CheckInForm
 
 ME = "me"
 
@@ -31,28 +37,28 @@ def check_in(request: HttpRequest, code: str) -> HttpResponse:
             request, "public/check_in_closed.html", {"event": event}, status=HTTPStatus.FORBIDDEN
         )
     roll = roll_of(event, TownLookups(event.township, timezone.localdate().year))
-    if request.method == "POST":
-        return _submit(request, event, _find_seat(roll, request.POST.get("person", "")))
+    form = CheckInForm(roll, posted_data(request))
+    if form.is_valid():
+        return _submit(request, event, form.cleaned_data["person"])
     me = _find_seat(roll, request.GET.get(ME, ""))
     present = [seat for seat in roll.seats if seat.presence == Presence.PRESENT]
     context = {
         "event": event,
+        "form": form,
         "me": me if me in present else None,
         "there": present,
         "groups": [(b.name, [s for s in b.seats if s not in present]) for b in roll.groups],
     }
-    return render(request, "public/check_in.html", context)
+    return render(request, "public/check_in.html", context, status=status_of(form))
 
 
 def _find_seat(roll: Roll, text: str) -> RollPerson | None:
     return next((seat for seat in roll.seats if str(seat.person.pk) == text), None)
 
 
-def _submit(request: HttpRequest, event: Event, seat: RollPerson | None) -> HttpResponse:
-    if seat is None:
-        return redirect(request.path)
+def _submit(request: HttpRequest, event: Event, person: Person) -> HttpResponse:
     try:
-        sign_in(event=event, person=seat.person, at=timezone.now())
+        sign_in(event=event, person=person, at=timezone.now())
     except CheckInClosed:
         return redirect(request.path)
-    return redirect(f"{request.path}?{ME}={seat.person.pk}")
+    return redirect(f"{request.path}?{ME}={person.pk}")

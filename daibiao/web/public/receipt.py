@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from http import HTTPStatus
 
+from django import forms
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -43,8 +44,12 @@ from daibiao.slips.holder_actions import (
 )
 from daibiao.slips.models import Slip
 from daibiao.slips.queries import slip_of
-from daibiao.slips.rules import MAX_ADDITION_LENGTH, MAX_VOICE_BYTES, find_referral, normalize_code
+from daibiao.slips.rules import MAX_VOICE_BYTES, find_referral, normalize_code
 from daibiao.web.downloads import attachment_response
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+)
+from daibiao.web.public.forms import AdditionForm, RatingForm, SlipActionForm, error_text
 from daibiao.web.public.qr_codes import public_phone_of
 from daibiao.web.site import public_url
 
@@ -217,14 +222,22 @@ def show_slip(request: HttpRequest, code: str) -> HttpResponse:
         )
     if request.method != "POST":
         return _render_slip(request, slip)
+    form: forms.Form | None = None
     try:
-        ACTIONS.get(request.POST.get("act", ""), _rate)(slip, request)
+        action = cleaned_or_refused(SlipActionForm(request.POST))["act"]
+        if action == "withdraw":
+            withdraw_opinion(slip=slip)
+        elif action == "hide":
+            unpublish_opinion(slip=slip, on=timezone.localdate())
+        elif action == "add":
+            form = AdditionForm(request.POST, auto_id="%s")
+            _add(slip, form)
+        else:
+            form = RatingForm(request.POST, request.FILES, auto_id="%s")
+            _rate(slip, form)
     except Refused as error:
-        return _render_slip(request, slip, str(error), HTTPStatus.UNPROCESSABLE_ENTITY)
-    action = request.POST.get("act", "")
-    return redirect(
-        f"{reverse('slip', args=[slip.code])}?done={action if action in CONFIRMATIONS else ''}"
-    )
+        return _render_slip(request, slip, str(error), form)
+    return redirect(f"{reverse('slip', args=[slip.code])}?done={action}")
 
 
 def _result_photos(opinion: Opinion) -> QuerySet[Attachment]:
@@ -239,46 +252,31 @@ def _result_photos(opinion: Opinion) -> QuerySet[Attachment]:
     ).order_by("-pk")
 
 
-def _rate(slip: Slip, request: HttpRequest) -> None:
-    why = request.POST.get("why", "").replace("\0", "")
-    file = request.FILES.get("voice")
-    voice = IncomingFile("评价录音", file.read(MAX_VOICE_BYTES + 1)) if file and file.size else None
+def _rate(slip: Slip, form: RatingForm) -> None:
+    """Record the rating. Raises Refused."""
+    if not form.is_valid():
+        raise Refused(error_text(form))
+    file = next((file for file in form.cleaned_data["voice"] if file.size), None)
     rate_result(
         slip=slip,
-        voice=voice,
-        satisfaction=request.POST.get("rating", ""),
-        why=why,
+        voice=IncomingFile("评价录音", file.read(MAX_VOICE_BYTES + 1)) if file else None,
+        satisfaction=form.cleaned_data["rating"],
+        why=form.cleaned_data["why"],
         on=timezone.localdate(),
     )
 
 
-def _add(slip: Slip, request: HttpRequest) -> None:
-    add_details(
-        slip=slip, addition=request.POST.get("words", "").replace("\0", ""), on=timezone.localdate()
-    )
-
-
-def _withdraw(slip: Slip, request: HttpRequest) -> None:
-    del request
-    withdraw_opinion(slip=slip)
-
-
-def _hide(slip: Slip, request: HttpRequest) -> None:
-    del request
-    unpublish_opinion(slip=slip, on=timezone.localdate())
-
-
-ACTIONS: dict[str, Callable[[Slip, HttpRequest], None]] = {
-    "rate": _rate,
-    "add": _add,
-    "withdraw": _withdraw,
-    "hide": _hide,
-}
+def _add(slip: Slip, form: AdditionForm) -> None:
+    """Record the addition. Raises Refused."""
+    if not form.is_valid():
+        raise Refused(error_text(form))
+    add_details(slip=slip, addition=form.cleaned_data["words"], on=timezone.localdate())
 
 
 def _render_slip(
-    request: HttpRequest, slip: Slip, error: str = "", status: int = HTTPStatus.OK
+    request: HttpRequest, slip: Slip, error: str = "", sent: forms.Form | None = None
 ) -> HttpResponse:
+    """Render the receipt; after an `error`, with status 422 and the input of the form `sent`."""
     opinion = slip.opinion
     opinion.refresh_from_db()
     opinion_status = status_of(opinion, DeadlineContext.load(slip.township, timezone.localdate()))
@@ -301,10 +299,11 @@ def _render_slip(
         ),
         "may_withdraw": bool(progress.marks) and state in WITHDRAWABLE,
         "faces": [(value, value.label, icon) for value, icon in RATING_ICONS.items()],
-        "longest": MAX_ADDITION_LENGTH,
-        "typed": request.POST,
+        "rating": sent if isinstance(sent, RatingForm) else RatingForm(auto_id="%s"),
+        "addition": sent if isinstance(sent, AdditionForm) else AdditionForm(auto_id="%s"),
         "is_paper": "paper" in request.GET,
         "wrong": error,
         "done": CONFIRMATIONS.get(request.GET.get("done", ""), ""),
     }
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if error else HTTPStatus.OK
     return render(request, "public/receipt.html", context, status=status)

@@ -2,15 +2,22 @@
 
 from __future__ import annotations
 
+from django import forms
 from django.db.models import Model
 from django.http import HttpRequest
 
 from daibiao.files.actions import IncomingFile, link_attachment, store_file
 from daibiao.files.pictures import PHONE_SIDE
 from daibiao.files.rules import FileKind, FileRejected, kind_of
+from daibiao.web.form_input import cleaned_or_refused
+from daibiao.web.lenient_fields import FilesField
 from daibiao.web.unit.access import UnitContext
 
 MAX_PHOTOS = 5
+
+
+class PhotosForm(forms.Form):
+    photo = FilesField(label="照片", most=MAX_PHOTOS)
 
 
 def add_photos(request: HttpRequest, unit_context: UnitContext, row: Model) -> None:
@@ -18,7 +25,7 @@ def add_photos(request: HttpRequest, unit_context: UnitContext, row: Model) -> N
 
     Raises FileRejected for another kind of file; call it in a transaction.
     """
-    for file in request.FILES.getlist("photo")[:MAX_PHOTOS]:
+    for file in cleaned_or_refused(PhotosForm(request.POST, request.FILES))["photo"]:
         upload = IncomingFile(file.name or "", file.read())
         if kind_of(upload.content) is not FileKind.PICTURE:
             raise FileRejected(f"“{upload.name}”不是照片，请重新选择。")

@@ -31,7 +31,10 @@ from daibiao.rollup.submission_diff import (
 from daibiao.rollup.submission_file import HUGE, MAX_FILE_BYTES, SubmissionRejected
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.downloads import download_response
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
 from daibiao.web.paging import requested_page
 
 OTHER_REGISTER = "其他"
@@ -47,6 +50,22 @@ class UploadForm(forms.Form):
     )
 
 
+class KeyDigitsForm(forms.Form):
+    heard = forms.CharField(
+        label="听到的 16 位数",
+        widget=forms.TextInput(
+            {
+                "class": "above-heard num",
+                "inputmode": "numeric",
+                "autocomplete": "off",
+                "maxlength": 40,
+                "placeholder": "0000 0000 0000 0000",
+            }
+        ),
+        error_messages={"required": "请填写镇里念的 16 位数。"},
+    )
+
+
 @dataclass(frozen=True)
 class TownFiles:
     """The newest file of a town, and how many came before it."""
@@ -59,7 +78,7 @@ class TownFiles:
 @require_http_methods(["GET", "HEAD", "POST"])
 def list_files(request: HttpRequest) -> HttpResponse:
     office = get_county_context(request)
-    form = UploadForm(request.POST or None, request.FILES or None)
+    form = UploadForm(posted_data(request), request.FILES or None)
     if request.method == "POST" and form.is_valid() and (received := _receive_file(office, form)):
         if received.trusted:
             messages.success(request, f"{received}收下了。")
@@ -127,9 +146,19 @@ def show_file(request: HttpRequest, pk: int) -> HttpResponse:
     if request.method == "POST" and form.is_valid() and _try_send_back(received, form, office):
         messages.success(request, f"{received}已退回，意见写在这一页上。")
         return redirect("county-file", pk=pk)
-    context = {"here": office, "taken": received, "form": form, **_content_context(received)}
-    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
-    return render(request, "county/files/detail.html", context, status=status)
+    return _render_file(request, office, received, form, KeyDigitsForm())
+
+
+def _render_file(
+    request: HttpRequest,
+    office: CountyContext,
+    received: TakenIn,
+    form: RemarksForm,
+    digits: KeyDigitsForm,
+) -> HttpResponse:
+    context = {"here": office, "taken": received, "form": form, "digits": digits}
+    context |= _content_context(received)
+    return render(request, "county/files/detail.html", context, status=status_of(form, digits))
 
 
 def _try_send_back(received: TakenIn, form: RemarksForm, office: CountyContext) -> bool:
@@ -234,15 +263,19 @@ def list_sent_rows(request: HttpRequest, pk: int, slug: str) -> HttpResponse:
 def accept_town_key(request: HttpRequest, pk: int) -> HttpResponse:
     office = get_county_context(request)
     received = get_object_or_404(taken_by(office.county), pk=pk)
-    try:
-        accept_key(sender=received.sender, heard=request.POST.get("heard", ""), by=office.author)
-    except ValidationError as error:
-        messages.error(request, error.messages[0])
-    else:
-        messages.success(
-            request, f"{received.sender}的核对码一致。以后这个镇的文件直接收，不用再问。"
-        )
-    return redirect("county-file", pk=pk)
+    digits = KeyDigitsForm(request.POST)
+    if digits.is_valid():
+        try:
+            accept_key(sender=received.sender, heard=digits.cleaned_data["heard"], by=office.author)
+        except ValidationError as error:
+            digits.add_error("heard", error.messages[0])
+        else:
+            messages.success(
+                request, f"{received.sender}的核对码一致。以后这个镇的文件直接收，不用再问。"
+            )
+            return redirect("county-file", pk=pk)
+    remarks = RemarksForm(initial={"remarks": received.remarks})
+    return _render_file(request, office, received, remarks, digits)
 
 
 @require_POST

@@ -8,6 +8,7 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
+from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
@@ -30,24 +31,15 @@ from daibiao.rollup.table_requests import (
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField
 from daibiao.web.downloads import download_response
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
+from daibiao.web.lenient_fields import FilesField
 from daibiao.web.masking import shows_given_phones
 from daibiao.web.paging import requested_page
 
 NOTICES_A_PAGE = 30
-
-
-class FilesInput(forms.FileInput):
-    allow_multiple_selected = True
-
-
-class FilesField(forms.FileField):
-    """Any number of files; they are validated when the notice is sent."""
-
-    widget = FilesInput
-
-    def clean(self, data: Any, initial: Any = None) -> Any:
-        return data or initial
 
 
 class NoticeForm(forms.ModelForm[Circular]):
@@ -56,7 +48,7 @@ class NoticeForm(forms.ModelForm[Circular]):
     due_on = DayField(label="阅知期限", timing=Timing.FUTURE, required=False)
     enclosed = FilesField(
         label="附件",
-        required=False,
+        most=MAX_FILES,
         help_text="可以一次选几个，每个不超过10 MB",
     )
     table = forms.FileField(
@@ -95,6 +87,18 @@ class NoticeForm(forms.ModelForm[Circular]):
         if isinstance(towns, forms.ModelMultipleChoiceField):
             towns.queryset = Township.objects.filter(county=here.county)
 
+    def uploads(self, name: str) -> list[UploadedFile]:
+        """Return the files that were sent in one field, valid or not."""
+        sent = self[name].data or []
+        return sent if isinstance(sent, list) else [sent]
+
+
+class OfflineReceiptForm(forms.Form):
+    town = forms.CharField(widget=forms.HiddenInput)
+    heard = forms.CharField(
+        label="告知对象", error_messages={"required": "请填写告知对象，例如：马晓芸（电话）。"}
+    )
+
 
 @require_safe
 def list_notices(request: HttpRequest) -> HttpResponse:
@@ -110,11 +114,11 @@ def list_notices(request: HttpRequest) -> HttpResponse:
 def create_notice(request: HttpRequest) -> HttpResponse:
     office = get_county_context(request)
     form = NoticeForm(office, posted_data(request), request.FILES or None)
-    if request.method == "POST" and form.is_valid() and _try_send(request, form, office):
+    if request.method == "POST" and form.is_valid() and _try_send(form, office):
         messages.success(request, f"《{form.instance}》已发出。各乡镇阅知情况见本页。")
         return redirect("county-notice", pk=form.instance.pk)
     for name in ("enclosed", "table"):
-        if names := "、".join(file.name or "" for file in request.FILES.getlist(name)):
+        if names := "、".join(file.name or "" for file in form.uploads(name)):
             form.add_error(name, f"通知未发出，文件没有保留，请重新选择：{names}")
     reached = can_read_here(office.county)
     unreachable = [town for town in office.towns if town.pk not in reached]
@@ -123,9 +127,9 @@ def create_notice(request: HttpRequest) -> HttpResponse:
     return render(request, "county/notices/write.html", context, status=status)
 
 
-def _try_send(request: HttpRequest, form: NoticeForm, office: CountyContext) -> bool:
+def _try_send(form: NoticeForm, office: CountyContext) -> bool:
     towns = form.cleaned_data["towns"]
-    files = [_read_upload(file) for file in request.FILES.getlist("enclosed")[:MAX_FILES]]
+    files = [_read_upload(file) for file in form.cleaned_data["enclosed"]]
     try:
         send_circular(
             circular=form.instance,
@@ -163,6 +167,15 @@ def _table_to_fill(form: NoticeForm) -> UploadedTable | None:
 def show_notice(request: HttpRequest, pk: int) -> HttpResponse:
     office = get_county_context(request)
     circular = get_object_or_404(circulars_of(office.county), pk=pk)
+    return _render_notice(request, office, circular)
+
+
+def _render_notice(
+    request: HttpRequest,
+    office: CountyContext,
+    circular: Circular,
+    told: OfflineReceiptForm | None = None,
+) -> HttpResponse:
     reached = can_read_here(office.county)
     receipts = list(receipts_of(circular))
     waiting = [receipt for receipt in receipts if receipt.read_at is None]
@@ -170,6 +183,7 @@ def show_notice(request: HttpRequest, pk: int) -> HttpResponse:
     context = {
         "here": office,
         "notice": circular,
+        "told": told,
         "kept_at": "county-notice-file",
         "form": form,
         "returned": [receipt for receipt in receipts if hasattr(receipt, "returned")],
@@ -179,7 +193,7 @@ def show_notice(request: HttpRequest, pk: int) -> HttpResponse:
         "waiting": [receipt for receipt in waiting if receipt.township_id in reached],
         "away": [receipt for receipt in waiting if receipt.township_id not in reached],
     }
-    return render(request, "county/notices/detail.html", context)
+    return render(request, "county/notices/detail.html", context, status=status_of(told))
 
 
 @require_POST
@@ -199,18 +213,21 @@ def mark_notified(request: HttpRequest, pk: int) -> HttpResponse:
     """Record that a town was informed by telephone or on paper."""
     office = get_county_context(request)
     circular = get_object_or_404(circulars_of(office.county), pk=pk)
-    town_code = request.POST.get("town", "")
+    form = OfflineReceiptForm(request.POST)
+    is_valid = form.is_valid()
     receipts = receipts_of(circular).select_related("township", "circular")
-    receipt = get_object_or_404(receipts, township__code=town_code)
-    try:
-        record_offline_receipt(
-            receipt=receipt, heard=request.POST.get("heard", ""), by=office.author
-        )
-    except ValidationError as error:
-        messages.error(request, f"{receipt.township}：{error.messages[0]}")
-    else:
-        messages.success(request, f"记下了：{receipt.township}已告诉{receipt.reader}。")
-    return redirect("county-notice", pk=pk)
+    receipt = get_object_or_404(receipts, township__code=form.cleaned_data.get("town"))
+    if is_valid:
+        try:
+            record_offline_receipt(
+                receipt=receipt, heard=form.cleaned_data["heard"], by=office.author
+            )
+        except ValidationError as error:
+            form.add_error("heard", error.messages[0])
+        else:
+            messages.success(request, f"记下了：{receipt.township}已告诉{receipt.reader}。")
+            return redirect("county-notice", pk=pk)
+    return _render_notice(request, office, circular, form)
 
 
 # Download a notice's enclosures, the tables that towns returned, and their total.

@@ -41,7 +41,11 @@ from daibiao.reports.templates import save_county_template, withdraw_template
 from daibiao.reports.uploads.reader import read_uploaded_report
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    ListField,
+    describe_errors,
+    posted_data,
+)
 from daibiao.web.parameter_field import value_field
 
 OPEN = "open"
@@ -77,7 +81,7 @@ class TemplateForm(forms.Form):
 def list_rules(request: HttpRequest) -> HttpResponse:
     """By POST a report template is added."""
     office = get_county_context(request)
-    form = TemplateForm(request.POST or None, request.FILES or None)
+    form = TemplateForm(posted_data(request), request.FILES or None)
     if request.method == "POST" and form.is_valid():
         messages.success(
             request, f"《{_save_template(office, form)}》已给各乡镇，写报告时可以选它。"
@@ -132,6 +136,10 @@ class ParameterForm(forms.Form):
     may = forms.ChoiceField(label="乡镇", choices=OVERRIDE_CHOICES, widget=forms.RadioSelect)
 
 
+class WithdrawalForm(forms.Form):
+    withdraw = forms.IntegerField(widget=forms.HiddenInput)
+
+
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def edit_parameter(request: HttpRequest, parameter: str) -> HttpResponse:
@@ -139,9 +147,14 @@ def edit_parameter(request: HttpRequest, parameter: str) -> HttpResponse:
     if declared is None:
         raise Http404
     local_values = list(held_in(office.county, declared.code))
-    if request.method == "POST" and "withdraw" in request.POST:
-        county_values = {str(row.pk): row for row in local_values if row.county_id}
-        return _withdraw(request, office, declared, county_values.get(request.POST["withdraw"]))
+    withdrawal = WithdrawalForm(request.POST)
+    if withdrawal["withdraw"].data is not None:
+        if not withdrawal.is_valid():
+            messages.error(request, describe_errors(withdrawal))
+            return redirect("county-number", declared.code)
+        county_values = {row.pk: row for row in local_values if row.county_id}
+        row = county_values.get(withdrawal.cleaned_data["withdraw"])
+        return _withdraw(request, office, declared, row)
     initial = {"since": timezone.localdate(), "may": FIXED}
     form = ParameterForm(posted_data(request), initial=initial)
     form.fields["value"] = value_field(declared)
@@ -254,37 +267,24 @@ def delete_standard(request: HttpRequest, pk: int) -> HttpResponse:
 # Share one township's import plans and word meanings with the whole county.
 
 
+class VocabularyForm(forms.Form):
+    """The pressed button names a plan or a word; without one, the ticked words are shared."""
+
+    share = forms.IntegerField(required=False, widget=forms.HiddenInput)
+    unshare = forms.IntegerField(required=False, widget=forms.HiddenInput)
+    gone = forms.IntegerField(required=False, widget=forms.HiddenInput)
+    word = ListField(forms.CharField(strip=False), required=False)
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 def share_vocabulary(request: HttpRequest) -> HttpResponse:
     office = get_county_context(request)
-    if (saved := request.POST.get("share", "")[:18]).isdecimal():
-        share_plan(county=office.county, saved=int(saved), by=office.author)
-        messages.success(request, "这份读法供全县各乡镇共用了。")
-        return redirect("county-words")
-    if (shared := request.POST.get("unshare", "")[:18]).isdecimal():
-        unshare_plan(county=office.county, shared=int(shared), by=office.author)
-        messages.success(request, "这份读法已收回。")
-        return redirect("county-words")
-    return _handle_meanings(request, office)
-
-
-def _handle_meanings(request: HttpRequest, office: CountyContext) -> HttpResponse:
     shared_meanings, meanings = handed_down(office.county), collect_county_answers(office.county)
     unshared = {
         _key(meaning): meaning for meaning in meanings if meaning not in shared_meanings.values()
     }
     if request.method == "POST":
-        withdrawn_key = request.POST.get("gone", "")
-        if withdrawn_key.isdecimal():
-            withdraw_county_word(county=office.county, word=int(withdrawn_key), by=office.author)
-            messages.success(request, "收回了，各乡镇以后自己认。")
-            return redirect("county-words")
-        chosen = [unshared[key] for key in request.POST.getlist("word") if key in unshared]
-        if chosen:
-            number = hand_down(county=office.county, words=chosen, by=office.author)
-            messages.success(request, f"{number} 个写法供全县各乡镇共用了。")
-        else:
-            messages.error(request, "还没有选。请在要共用的写法前面打勾。")
+        _change_vocabulary(request, office, unshared)
         return redirect("county-words")
     context = {
         "here": office,
@@ -296,6 +296,30 @@ def _handle_meanings(request: HttpRequest, office: CountyContext) -> HttpRespons
         ],
     }
     return render(request, "county/rules/shared_words.html", context)
+
+
+def _change_vocabulary(
+    request: HttpRequest, office: CountyContext, unshared: dict[str, WordMeaning]
+) -> None:
+    form = VocabularyForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return
+    sent = form.cleaned_data
+    if sent["share"] is not None:
+        share_plan(county=office.county, saved=sent["share"], by=office.author)
+        messages.success(request, "这份读法供全县各乡镇共用了。")
+    elif sent["unshare"] is not None:
+        unshare_plan(county=office.county, shared=sent["unshare"], by=office.author)
+        messages.success(request, "这份读法已收回。")
+    elif sent["gone"] is not None:
+        withdraw_county_word(county=office.county, word=sent["gone"], by=office.author)
+        messages.success(request, "收回了，各乡镇以后自己认。")
+    elif chosen := [unshared[key] for key in sent["word"] if key in unshared]:
+        number = hand_down(county=office.county, words=chosen, by=office.author)
+        messages.success(request, f"{number} 个写法供全县各乡镇共用了。")
+    else:
+        messages.error(request, "还没有选。请在要共用的写法前面打勾。")
 
 
 def _key(meaning: WordMeaning) -> str:

@@ -7,12 +7,14 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 from django.core.validators import RegexValidator
+from django.http import QueryDict
 from django.utils import timezone
 
 from daibiao.people.account_permissions import AccountManager
 from daibiao.people.models import HandlingUnit, Identity, Person, Role, User
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Township
+from daibiao.web.form_input import ListField
 
 LOGIN_VALIDATOR = RegexValidator(
     r"^[a-z][a-z0-9_.-]{2,29}\Z",
@@ -114,3 +116,19 @@ class AccountForm(IdentityForm):
 
 def _with_village(person: Person) -> str:
     return f"{person.name}（{person.village}）" if person.village else person.name
+
+
+class RevokeIdentityForm(forms.Form):
+    def __init__(self, user: User, data: QueryDict) -> None:
+        super().__init__(data)
+        self.fields["identity"] = forms.ModelChoiceField(user.identities.all(), label="身份")
+
+
+class PhoneLogoutForm(forms.Form):
+    def __init__(self, user: User, data: QueryDict) -> None:
+        super().__init__(data)
+        self.fields["login"] = forms.ModelChoiceField(user.logins.all(), label="登录")
+
+
+class SlipRecipientsForm(forms.Form):
+    person = ListField(forms.IntegerField(), required=False)

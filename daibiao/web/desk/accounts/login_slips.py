@@ -9,8 +9,8 @@ from datetime import timedelta
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.cache import never_cache
@@ -26,6 +26,10 @@ from daibiao.registers.author import NotAllowed
 from daibiao.slips.rules import format_code
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.access import get_managed_account, require_account_manager
+from daibiao.web.desk.accounts.forms import PhoneLogoutForm, SlipRecipientsForm
+from daibiao.web.form_input import (
+    describe_errors,
+)
 from daibiao.web.site import origin_of, site_url
 
 PRESELECTIONS = (("new", "还没用手机登录的"), ("all", "全部"), ("none", "都不勾，我自己选"))
@@ -70,10 +74,12 @@ def issue_slips(request: HttpRequest) -> HttpResponse:
             "choices": PRESELECTIONS,
         }
         return render(request, "desk/accounts/login_codes.html", context)
-    selected = set(request.POST.getlist("person"))
-    chosen = [
-        line.person for line in lines if str(line.person.pk) in selected and not line.by_password
-    ]
+    form = SlipRecipientsForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return redirect("entry-codes")
+    selected = set(form.cleaned_data["person"])
+    chosen = [line.person for line in lines if line.person.pk in selected and not line.by_password]
     if not chosen:
         messages.error(request, NOBODY_SELECTED)
         return redirect("entry-codes")
@@ -127,10 +133,12 @@ def issue_one_slip(request: HttpRequest, account: int) -> HttpResponse:
 def log_out_phone(request: HttpRequest, account: int) -> HttpResponse:
     """Log out a lost phone immediately."""
     desk, manager = require_account_manager(request)
-    user, key = get_managed_account(manager, account), request.POST.get("login", "")
-    login = get_object_or_404(user.logins, pk=key if key.isdecimal() else 0)
+    user = get_managed_account(manager, account)
+    form = PhoneLogoutForm(user, request.POST)
+    if not form.is_valid():
+        raise Http404
     try:
-        end_device(login=login, by=desk.author)
+        end_device(login=form.cleaned_data["login"], by=desk.author)
     except NotAllowed as refused:
         raise PermissionDenied(str(refused)) from refused
     messages.info(request, f"{user}的那处登录已退出。")

@@ -26,8 +26,11 @@ from daibiao.people.passwords import generate_password
 from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.access import get_managed_account, require_account_manager
-from daibiao.web.desk.accounts.forms import AccountForm, IdentityForm
-from daibiao.web.form_input import posted_data
+from daibiao.web.desk.accounts.forms import AccountForm, IdentityForm, RevokeIdentityForm
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
 from daibiao.web.paging import requested_page
 
 STATES = (("", "全部"), ("open", "在用"), ("locked", "已锁定"), ("closed", "已停用"))
@@ -119,7 +122,9 @@ def create_account(request: HttpRequest) -> HttpResponse:
         user = _create_account(desk, form, password)
         if user is not None:
             return _slip(request, desk, user, password)
-    return render(request, "desk/accounts/new.html", {"desk": desk, "form": form})
+    return render(
+        request, "desk/accounts/new.html", {"desk": desk, "form": form}, status=status_of(form)
+    )
 
 
 @require_safe
@@ -150,10 +155,11 @@ def add_identity(request: HttpRequest, account: int) -> HttpResponse:
 @require_POST
 def revoke_identity(request: HttpRequest, account: int) -> HttpResponse:
     desk, manager = require_account_manager(request)
-    user, key = get_managed_account(manager, account), request.POST.get("identity", "")
-    identity = user.identities.filter(pk=key).first() if key.isdecimal() else None
-    if identity is None:
+    user = get_managed_account(manager, account)
+    form = RevokeIdentityForm(user, request.POST)
+    if not form.is_valid():
         raise Http404
+    identity = form.cleaned_data["identity"]
     search = str(identity)
     if _try_action(request, actions.revoke, identity=identity, by=desk.author):
         messages.info(request, f"{user}的身份“{search}”已收回，马上生效。")
@@ -235,7 +241,7 @@ def _render_account(
         "no_code": why_no_code(user),
         "form": form,
     }
-    return render(request, "desk/accounts/detail.html", context)
+    return render(request, "desk/accounts/detail.html", context, status=status_of(form))
 
 
 def _slip(request: HttpRequest, desk: Desk, user: User, password: str) -> HttpResponse:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from http import HTTPStatus
 from io import BytesIO
 
 from django import forms
 from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.core.files.uploadedfile import UploadedFile
 from django.http import FileResponse, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
@@ -21,7 +22,7 @@ from daibiao.lib.sheets.model import UnreadableFile
 from daibiao.rollup.actions import SubmissionRequest, create_submission
 from daibiao.rollup.answer_sheets import import_answers
 from daibiao.rollup.circulars import confirm_read
-from daibiao.rollup.models import HandedUp, Returned, TownKey
+from daibiao.rollup.models import HandedUp, Receipt, Returned, TownKey
 from daibiao.rollup.queries import circulars_to, sent_by
 from daibiao.rollup.submission_file import EXTENSION
 from daibiao.rollup.table_requests import EnclosureRejected, UploadedTable, send_back
@@ -29,10 +30,14 @@ from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.list_views import must_write
 from daibiao.web.downloads import download_response
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
 from daibiao.web.paging import requested_page
 
 MAX_ANSWER_FILE_BYTES = 10_000_000
+NO_ANSWER_FILE = "请选县人大交回的答复单（.xlsx，不超过10 MB）。"
 MAX_ERRORS_SHOWN = 10
 ROWS = (("no", "只报数字"), ("yes", "数字和台账"))
 
@@ -52,28 +57,51 @@ class SignedFileForm(forms.Form):
     )
 
 
+class AnswerSheetForm(forms.Form):
+    answers = forms.FileField(
+        label="上报事项的答复，县人大填好后带回",
+        widget=forms.FileInput({"accept": ".xlsx"}),
+        error_messages={"required": NO_ANSWER_FILE, "empty": NO_ANSWER_FILE},
+    )
+
+    def clean_answers(self) -> UploadedFile:
+        upload: UploadedFile = self.cleaned_data["answers"]
+        if (upload.size or 0) > MAX_ANSWER_FILE_BYTES:
+            raise ValidationError(NO_ANSWER_FILE)
+        return upload
+
+
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def list_signed_files(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     if request.method == "POST":
         must_write(desk)
-    latest = min(timezone.localdate(), desk.period.last)
-    initial = {"cut_off": max(latest, desk.period.first), "rows": "no"}
-    form = SignedFileForm(posted_data(request), initial=initial)
+    form = SignedFileForm(posted_data(request), initial=_initial_request(desk))
     fix_year(form.fields.values(), desk.year)
     if request.method == "POST" and form.is_valid() and _validate_cut_off(form, desk.period):
         file = _create_file(desk, form)
         messages.success(request, f"{file}做好了。点“下载”，存到 U 盘送到县里。")
         return redirect("sealed-files")
+    return _render_files(request, desk, form, AnswerSheetForm())
+
+
+def _initial_request(desk: Desk) -> dict[str, object]:
+    latest = min(timezone.localdate(), desk.period.last)
+    return {"cut_off": max(latest, desk.period.first), "rows": "no"}
+
+
+def _render_files(
+    request: HttpRequest, desk: Desk, form: SignedFileForm, sheet: AnswerSheetForm
+) -> HttpResponse:
     context = {
+        "sheet": sheet,
         "desk": desk,
         "form": form,
         "sent": sent_by(desk.town),
         "key": TownKey.objects.filter(township=desk.town).first(),
     }
-    status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
-    return render(request, "desk/above/files.html", context, status=status)
+    return render(request, "desk/above/files.html", context, status=status_of(form, sheet))
 
 
 def _validate_cut_off(form: SignedFileForm, period: Period) -> bool:
@@ -111,25 +139,37 @@ def upload_answers(request: HttpRequest) -> HttpResponse:
     """Import the county's 答复单, its answers to the escalated matters."""
     desk = get_desk(request)
     must_write(desk)
-    upload = request.FILES.get("answers")
-    if upload is None or (upload.size or 0) > MAX_ANSWER_FILE_BYTES:
-        messages.error(request, "请选县人大交回的答复单（.xlsx，不超过10 MB）。")
-        return redirect("sealed-files")
-    try:
-        result = import_answers(town=desk.town, data=upload.read(), by=desk.author)
-    except Refused as error:
-        messages.error(request, str(error))
-        return redirect("sealed-files")
+    sheet = AnswerSheetForm(request.POST, request.FILES)
+    if sheet.is_valid():
+        try:
+            _import_answers(request, desk, sheet.cleaned_data["answers"].read())
+        except Refused as error:
+            sheet.add_error("answers", str(error))
+        else:
+            return redirect("sealed-files")
+    return _render_files(request, desk, SignedFileForm(initial=_initial_request(desk)), sheet)
+
+
+def _import_answers(request: HttpRequest, desk: Desk, data: bytes) -> None:
+    """Import the sheet and report the result in messages. Raises Refused."""
+    result = import_answers(town=desk.town, data=data, by=desk.author)
     if result.written:
         messages.success(request, f"已登记县里的答复{result.written}件，请反馈反映人。")
     for line in result.wrong[:MAX_ERRORS_SHOWN]:
         messages.error(request, line)
     if not (result.written or result.wrong):
         messages.info(request, "答复单里还没有填办理结果。")
-    return redirect("sealed-files")
 
 
 # The county's notices to this town (县里的通知), and its read receipts.
+
+
+class FilledTableForm(forms.Form):
+    table = forms.FileField(
+        label="填好的表",
+        widget=forms.FileInput({"accept": ".xlsx", "aria-label": "填好的表"}),
+        error_messages={"required": "请先选填好的表，再点“交回”。"},
+    )
 
 
 @require_safe
@@ -151,11 +191,17 @@ def show_notice(request: HttpRequest, pk: int) -> HttpResponse:
         confirm_read(receipt=receipt, by=desk.author)
         messages.success(request, "已告知县里：已阅。")
         return redirect("above-notice", pk=pk)
-    context = {"desk": desk, "receipt": receipt, "notice": receipt.circular}
+    return _render_notice(request, desk, receipt, FilledTableForm())
+
+
+def _render_notice(
+    request: HttpRequest, desk: Desk, receipt: Receipt, filled: FilledTableForm
+) -> HttpResponse:
+    context = {"desk": desk, "receipt": receipt, "notice": receipt.circular, "filled": filled}
     context["kept_at"] = "above-notice-file"
     context["form"] = receipt.circular.enclosures.filter(is_form=True).first()
     context["returned"] = Returned.objects.filter(receipt=receipt).first()
-    return render(request, "desk/above/notice.html", context)
+    return render(request, "desk/above/notice.html", context, status=status_of(filled))
 
 
 @require_safe
@@ -172,16 +218,17 @@ def return_table(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     receipt = get_object_or_404(circulars_to(desk.town), circular=pk)
-    upload = request.FILES.get("table")
-    if upload is None:
-        messages.error(request, "请先选填好的表，再点“交回”。")
-        return redirect("above-notice", pk=pk)
-    try:
-        file = UploadedTable(upload.name or "填报表.xlsx", upload.read())
-        send_back(receipt=receipt, file=file, by=desk.author)
-        confirm_read(receipt=receipt, by=desk.author)
-    except (EnclosureRejected, UnreadableFile) as error:
-        messages.error(request, str(error))
-    else:
-        messages.success(request, "已交回。需要更正的，改好后再交一次。")
-    return redirect("above-notice", pk=pk)
+    filled = FilledTableForm(request.POST, request.FILES)
+    if filled.is_valid():
+        upload = filled.cleaned_data["table"]
+        try:
+            send_back(
+                receipt=receipt, file=UploadedTable(upload.name, upload.read()), by=desk.author
+            )
+            confirm_read(receipt=receipt, by=desk.author)
+        except (EnclosureRejected, UnreadableFile) as error:
+            filled.add_error("table", str(error))
+        else:
+            messages.success(request, "已交回。需要更正的，改好后再交一次。")
+            return redirect("above-notice", pk=pk)
+    return _render_notice(request, desk, receipt, filled)

@@ -7,7 +7,7 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
@@ -24,9 +24,11 @@ from daibiao.people.models import Person
 from daibiao.people.queries import mandates_in_office
 from daibiao.rollup.models import Enclosure
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.meeting.access import parse_key
 from daibiao.web.desk.rows.access import must_write
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    PresenceField,
+    posted_data,
+)
 
 MAX_ANNOUNCEMENTS = 20
 
@@ -106,21 +108,36 @@ class HandoutForm(forms.Form):
         return f"《{row}》已发给代表。" + ("" if row.text else "未能读出文字，代表只能下载原件。")
 
 
+class ButtonsForm(forms.Form):
+    """Which button of the page was pressed; with none of these, an announcement is sent."""
+
+    def __init__(self, data: QueryDict) -> None:
+        super().__init__(data)
+        self.fields["hand-out"] = PresenceField()
+        for name in ("withdraw-announcement", "withdraw-handout"):
+            self.fields[name] = forms.IntegerField(required=False, widget=forms.HiddenInput)
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 def manage_announcements(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     announcements = Announcement.objects.filter(township=desk.town)
     handouts = Handout.objects.filter(township=desk.town)
+    buttons = ButtonsForm(request.POST)
+    if not buttons.is_valid():
+        raise Http404
     rows: Any
     for name, rows in (("announcement", announcements), ("handout", handouts)):
-        if key := request.POST.get(f"withdraw-{name}"):
-            withdraw(row=get_object_or_404(rows, pk=parse_key(key)), by=desk.author)
+        if (key := buttons.cleaned_data[f"withdraw-{name}"]) is not None:
+            withdraw(row=get_object_or_404(rows, pk=key), by=desk.author)
             messages.success(request, "已撤回。")
             return redirect("distributing")
-    is_file = "hand-out" in request.POST
+    is_file = buttons.cleaned_data["hand-out"]
     notice = AnnouncementForm(None if is_file else posted_data(request), desk=desk)
-    handout = HandoutForm(*((request.POST, request.FILES) if is_file else ()), desk=desk)
+    handout = (
+        HandoutForm(request.POST, request.FILES, desk=desk) if is_file else HandoutForm(desk=desk)
+    )
     form: AnnouncementForm | HandoutForm = handout if is_file else notice
     if request.method == "POST" and form.is_valid():
         try:

@@ -29,6 +29,7 @@ from daibiao.dossier.scoring import MEASURES, ScoringRule
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.dossier.access import DossierAccess, get_dossier_access
 from daibiao.web.desk.settings.list_views import must_write
+from daibiao.web.form_input import posted_data
 
 COLUMNS = ("points", "cap", "weight")
 
@@ -108,7 +109,7 @@ def edit_score_rules(request: HttpRequest) -> HttpResponse:
     must_write(desk)
     full = require_full_score(desk)
     stored = RuleSet.objects.filter(township=desk.town, year=desk.year).first()
-    form = RulesForm(request.POST or None, initial=_initial(stored))
+    form = RulesForm(posted_data(request), initial=_initial(stored))
     if request.method == "POST" and form.is_valid():
         row = stored or RuleSet(township=desk.town, year=desk.year)
         row.document, row.adopted_on = (form.cleaned_data[n] for n in ("document", "adopted_on"))
@@ -153,7 +154,7 @@ def show_score(request: HttpRequest, person: int) -> HttpResponse:
     full = require_full_score(access.desk)
     desk = access.desk
     fresh = Allowance(township=desk.town, deputy=access.person, year=desk.year)
-    form = AllowanceForm(request.POST or None, instance=fresh)
+    form = AllowanceForm(posted_data(request), instance=fresh)
     if request.method == "POST" and form.is_valid():
         save_allowance(allowance=form.instance, by=desk.author)
         messages.success(request, "已按情况调低要求。")

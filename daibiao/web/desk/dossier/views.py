@@ -13,7 +13,8 @@ from urllib.parse import quote
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.http import Http404, HttpRequest, HttpResponse
+from django.db.models import QuerySet
+from django.http import Http404, HttpRequest, HttpResponse, QueryDict
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -191,6 +192,14 @@ def find_gaps(dossier: Dossier) -> list[tuple[str, str]]:
 # QR labels of one deputy, or of all in office.
 
 
+class LabelsForm(forms.Form):
+    """One deputy, or all if none is named."""
+
+    def __init__(self, deputies: QuerySet[Person], data: QueryDict) -> None:
+        super().__init__(data)
+        self.fields["person"] = forms.ModelChoiceField(deputies, label="代表", required=False)
+
+
 @require_POST
 def print_qr_labels(request: HttpRequest) -> HttpResponseBase:
     """Print labels that link to the deputies' public pages, creating any missing codes."""
@@ -198,14 +207,16 @@ def print_qr_labels(request: HttpRequest) -> HttpResponseBase:
     must_write(desk)
     mandates = mandates_in_office(timezone.localdate()).filter(person__township=desk.town)
     persons = Person.objects.filter(pk__in=mandates.values("person"))
-    if key := request.POST.get("person", ""):
-        number = int(key) if key.isdecimal() and len(key) < len("1" * 18) else 0
-        persons = persons.filter(pk=get_object_or_404(persons, pk=number).pk)
+    form = LabelsForm(persons, request.POST)
+    if not form.is_valid():
+        raise Http404
+    if chosen := form.cleaned_data["person"]:
+        persons = persons.filter(pk=chosen.pk)
     if not persons:
         messages.warning(request, "还没有在任的代表。请先登记代表名册。")
         return redirect("dossiers")
     doors = create_deputy_codes(persons=list(persons), township=desk.town.pk, by=desk.author)
-    name = f"{doors[0].person}代表二维码" if key else f"{desk.town}代表二维码"
+    name = f"{doors[0].person}代表二维码" if chosen else f"{desk.town}代表二维码"
     back = reverse("dossiers")
     return labels_response(request, partial(build_deputy_labels, doors), name, back) or redirect(
         back

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 from http import HTTPStatus
 
+from django import forms
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
@@ -27,6 +28,9 @@ from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.homes.pdf_responses import labels_response, pdf_response
 from daibiao.web.desk.settings.list_views import must_write
+from daibiao.web.form_input import (
+    describe_errors,
+)
 from daibiao.web.site import site_url
 
 NO_HOME = "还没有建成的代表之家，没有门牌码可印。"
@@ -34,6 +38,24 @@ NO_CODE = "还没有门牌码，请人大干事在这一页点“印全部门牌
 
 CHANGED = "旧码已停用，新码已经有了。请打印出来，换下墙上的。"
 HAD_ENDED = "这个码先前已经停用了，没有再换。"
+
+
+class BoardSizeForm(forms.Form):
+    size = forms.TypedChoiceField(
+        choices=[(name, name) for name in SIZES],
+        coerce=SIZES.__getitem__,
+        required=False,
+        empty_value=Size.WALL,
+        widget=forms.HiddenInput,
+    )
+
+
+class HungBoardForm(forms.Form):
+    print = forms.IntegerField(widget=forms.HiddenInput)
+
+
+class OldCodeForm(forms.Form):
+    code = forms.CharField(widget=forms.HiddenInput)
 
 
 @require_safe
@@ -74,12 +96,15 @@ def preview_board(request: HttpRequest, home: int) -> HttpResponse:
 def download_board(request: HttpRequest, home: int) -> HttpResponseBase:
     desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
-    size = SIZES.get(request.POST.get("size", ""), Size.WALL)
+    form = BoardSizeForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return redirect("home-board", home=home_row.pk)
     try:
         printed = print_board(
             home=home_row, on=timezone.localdate(), site=site_url(request), by=desk.author
         )
-        data = write(printed.board, size)
+        data = write(printed.board, form.cleaned_data["size"])
     except NoChineseFont as error:
         messages.error(request, str(error))
         return redirect("home-board", home=home_row.pk)
@@ -90,20 +115,18 @@ def download_board(request: HttpRequest, home: int) -> HttpResponseBase:
 def mark_board_hung(request: HttpRequest, home: int) -> HttpResponse:
     desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
+    form = HungBoardForm(request.POST)
+    if not form.is_valid():
+        raise Http404
     waiting = BoardPrint.objects.filter(board__home=home_row, board__standing=Standing.PLANNED)
     printed = get_object_or_404(
-        waiting.select_related("board__home"), pk=_posted_print_key(request)
+        waiting.select_related("board__home"), pk=form.cleaned_data["print"]
     )
     hang_board(
         board=printed.board, on=max(timezone.localdate(), printed.printed_on), by=desk.author
     )
     messages.success(request, f"第{printed.edition}版已登记上墙，原来那块记为撤下。")
     return redirect("home-board", home=home_row.pk)
-
-
-def _posted_print_key(request: HttpRequest) -> int:
-    key = request.POST.get("print", "")
-    return int(key) if key.isdecimal() and len(key) < len("1" * 18) else 0
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -128,9 +151,13 @@ def replace_qr_code(request: HttpRequest, home: int) -> HttpResponse:
     desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
     if request.method == "POST":
-        on, old = timezone.localdate(), request.POST.get("code", "")
-        changed = change_code(home=home_row, old=old, on=on, by=desk.author)
-        messages.success(request, CHANGED) if changed else messages.warning(request, HAD_ENDED)
+        form, on = OldCodeForm(request.POST), timezone.localdate()
+        if not form.is_valid():
+            messages.error(request, describe_errors(form))
+        elif change_code(home=home_row, old=form.cleaned_data["code"], on=on, by=desk.author):
+            messages.success(request, CHANGED)
+        else:
+            messages.warning(request, HAD_ENDED)
         return redirect("home-code", home=home_row.pk)
     doors = Door.objects.filter(home=home_row)
     context = {

@@ -32,6 +32,7 @@ from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.homes.pdf_responses import pdf_response
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.settings.list_views import must_write
+from daibiao.web.form_input import posted_data
 
 SPANS = [("1", "一个月"), ("3", "一个季度"), ("6", "半年"), ("12", "一年")]
 BY_NUMBER = "0"
@@ -170,7 +171,7 @@ def plan_rota(request: HttpRequest, home: int) -> HttpResponse:
         rota = assign_duties(
             days, persons, duties_of_year(home_row, today), rule_form.cleaned_data["each"]
         )
-        form = RotaForm(request.POST or None, rota=rota, persons=persons)
+        form = RotaForm(posted_data(request), rota=rota, persons=persons)
         if request.method == "POST" and form.is_valid():
             try:
                 hours = rule_form.cleaned_data["hours"]
@@ -188,7 +189,7 @@ def plan_rota(request: HttpRequest, home: int) -> HttpResponse:
 def swap_duties(request: HttpRequest, home: int) -> HttpResponse:
     desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
-    form = SwapForm(request.POST or None, days=coming_days(home_row, timezone.localdate()))
+    form = SwapForm(posted_data(request), days=coming_days(home_row, timezone.localdate()))
     if request.method == "POST" and form.is_valid():
         first, other = form.cleaned_data["one"], form.cleaned_data["other"]
         try:

@@ -43,6 +43,7 @@ from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.settings.list_views import must_write
+from daibiao.web.form_input import posted_data
 
 MAX_EXPANDED = 3
 MAX_LISTED = 60
@@ -306,7 +307,7 @@ class CloseForm(forms.Form):
 def close_or_merge_home(request: HttpRequest, home: int) -> HttpResponse:
     desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
-    form = CloseForm(request.POST or None, home=home_row, initial={"on": timezone.localdate()})
+    form = CloseForm(posted_data(request), home=home_row, initial={"on": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
         on, into = form.cleaned_data["on"], form.cleaned_data["merged_into"]
         try:

@@ -44,6 +44,11 @@ from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.rows.access import get_row, must_write, remember_unmasked
 from daibiao.web.desk.rows.opinion_details import feedback_contact
+from daibiao.web.form_input import (
+    describe_errors,
+    posted_data,
+    status_of,
+)
 
 REGISTER_SLUG = opinions.REGISTER.slug
 MAX_CANDIDATES = 30
@@ -59,39 +64,36 @@ def get_opinion(desk: Desk, pk: int) -> Opinion:
     return get_object_or_404(Opinion, pk=pk, township=desk.town)
 
 
+class MergeForm(forms.Form):
+    into = forms.IntegerField(
+        label="主办的一条", error_messages=dict.fromkeys(("required", "invalid"), "请选一条意见。")
+    )
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 def merge_opinions(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
-    opinion, error_message = get_opinion(desk, pk), ""
-    if request.method == "POST":
-        into = request.POST.get("into", "")
-        if into.isdecimal():
-            try:
-                other, on = get_opinion(desk, int(into)), timezone.localdate()
-                main = merge(opinion=opinion, into=other, on=on, by=desk.author)
-            except NotMerged as error:
-                error_message = str(error)
-            else:
-                messages.success(request, f"已并入第{main.pk}号：一起办理，分别反馈。")
-                return redirect("row", slug=REGISTER_SLUG, pk=pk)
+    opinion = get_opinion(desk, pk)
+    form = MergeForm(posted_data(request), initial={"into": request.GET.get("into", "")})
+    if form.is_valid():
+        try:
+            other, on = get_opinion(desk, form.cleaned_data["into"]), timezone.localdate()
+            main = merge(opinion=opinion, into=other, on=on, by=desk.author)
+        except NotMerged as error:
+            form.add_error("into", str(error))
         else:
-            error_message = "请选一条意见。"
+            messages.success(request, f"已并入第{main.pk}号：一起办理，分别反馈。")
+            return redirect("row", slug=REGISTER_SLUG, pk=pk)
     search = request.GET.get("q", "").strip()
     context = {
         "desk": desk,
         "opinion": opinion,
         "asked": search,
         "rows": _merge_candidates(opinion, search)[:MAX_CANDIDATES],
-        "chosen": request.GET.get("into", ""),
-        "wrong": error_message,
+        "form": form,
     }
-    return render(
-        request,
-        "desk/opinions/merge.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
-    )
+    return render(request, "desk/opinions/merge.html", context, status=status_of(form))
 
 
 def _merge_candidates(opinion: Opinion, search: str) -> QuerySet[Opinion]:
@@ -224,9 +226,9 @@ def rework_opinion(request: HttpRequest, pk: int) -> HttpResponse:
     opinion = get_opinion(desk, pk)
     last = opinion.reworks.last()
     form = (
-        ReassignForm(request.POST or None, opinion)
+        ReassignForm(posted_data(request), opinion)
         if "reassign" in request.GET
-        else next_rework_form(last)(request.POST or None, initial=_initial(timezone.localdate()))
+        else next_rework_form(last)(posted_data(request), initial=_initial(timezone.localdate()))
     )
     title = type(form).__doc__ or ""
     if request.method == "POST" and form.is_valid():
@@ -283,6 +285,10 @@ class VillageAnnouncement:
     opinions: Sequence[Opinion]
 
 
+class AnnouncedForm(forms.Form):
+    village = forms.IntegerField(widget=forms.HiddenInput)
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 def list_pending_feedback(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
@@ -290,11 +296,14 @@ def list_pending_feedback(request: HttpRequest) -> HttpResponse:
     today = timezone.localdate()
     waiting = find_awaiting_feedback(desk.town)
     if request.method == "POST":
-        village = request.POST.get("village", "")
+        form = AnnouncedForm(request.POST)
+        if not form.is_valid():
+            messages.error(request, describe_errors(form))
+            return redirect("telling")
         selected = [
             announcement
             for announcement in _announcements(waiting)
-            if str(announcement.village.pk) == village
+            if announcement.village.pk == form.cleaned_data["village"]
         ]
         for announcement in selected:
             mark_informed(

@@ -38,7 +38,11 @@ from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.home.views import PROGRESS, QUARTERS
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    ListField,
+    describe_errors,
+    posted_data,
+)
 
 NO_TIME = "未写时间"
 WHOLE_YEAR = 12  # months of an item that belongs to no quarter
@@ -212,7 +216,7 @@ def complete_item(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     item = get_item(desk, pk)
-    form = DayForm(request.POST or None, initial={"day": timezone.localdate()})
+    form = DayForm(posted_data(request), initial={"day": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
         try:
             complete(item=item, on=form.cleaned_data["day"], by=desk.author)
@@ -278,6 +282,12 @@ def _redirect_to_plan(request: HttpRequest, item: PlanItem, text: str) -> HttpRe
 # Fill a year's plan in one step, from legal and local requirements or from last year's.
 
 
+class ProposalsForm(forms.Form):
+    """The ticked proposals, by their position on the page."""
+
+    item = ListField(forms.IntegerField(min_value=0), required=False)
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 def start_plan(request: HttpRequest) -> HttpResponse:
     """The items are shown ticked; those left ticked are written."""
@@ -287,8 +297,12 @@ def start_plan(request: HttpRequest) -> HttpResponse:
     is_last = request.GET.get("from") == LAST
     items = proposed_items(desk, year, is_last=is_last)
     if request.method == "POST":
-        ticked = set(request.POST.getlist("item"))
-        chosen = [item for number, item in enumerate(items) if str(number) in ticked]
+        form = ProposalsForm(request.POST)
+        if not form.is_valid():
+            messages.error(request, describe_errors(form))
+            return redirect(request.get_full_path())
+        ticked = set(form.cleaned_data["item"])
+        chosen = [item for number, item in enumerate(items) if number in ticked]
         plan_year(items=chosen, township=desk.town.pk, by=desk.author)
         message = f"{year}年计划已添加 {len(chosen)} 项。" if chosen else "没有勾选，计划没有变。"
         messages.success(request, message)
