@@ -202,5 +202,5 @@ def test_the_county_sets_the_order_of_its_towns(
 def test_non_numeric_order_is_refused(officer: Client, town: Township, neighbour: Township) -> None:
     answer = officer.post("/county/order/", {f"at-{town.pk}": "头", f"at-{neighbour.pk}": "1"})
     assert answer.status_code == 422
-    assert "青山镇的序号“头”不是数字" in answer.content.decode()
+    assert "青山镇的序号不是数字" in answer.content.decode()
     assert 'value="头"' in answer.content.decode()
