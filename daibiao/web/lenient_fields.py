@@ -31,10 +31,10 @@ class FilesField(forms.FileField):
         super().__init__(required=False, **options)
         self.most = most
 
-    def clean(self, data: Any, initial: Any = None) -> list[UploadedFile]:
+    def clean(self, data: Any, initial: Any = None) -> list[UploadedFile[bytes]]:
         return list(data or initial or ())[: self.most]
 
 
-def read_files(uploads: Iterable[UploadedFile]) -> tuple[IncomingFile, ...]:
+def read_files(uploads: Iterable[UploadedFile[bytes]]) -> tuple[IncomingFile, ...]:
     """Return the name and content of each upload that is not empty."""
     return tuple(IncomingFile(file.name or "", file.read()) for file in uploads if file.size)

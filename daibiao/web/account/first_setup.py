@@ -33,10 +33,7 @@ from daibiao.places.village_names import parse_village_names
 from daibiao.registers.author import Author
 from daibiao.web.account.login import LoginAttempt, complete_login
 from daibiao.web.account.sessions import Device
-from daibiao.web.form_input import (
-    posted_data,
-    status_of,
-)
+from daibiao.web.form_input import posted_data, status_of
 
 MAX_TERM = 99
 PASSWORD = f"至少{MIN_PASSWORD_LENGTH}个字符，大写字母、小写字母、数字、符号里要有三种"

@@ -17,10 +17,7 @@ from daibiao.people.actions import reset_forgotten_password
 from daibiao.people.models import Role, User
 from daibiao.registers.author import Author
 from daibiao.web.account.first_setup import PASSWORD
-from daibiao.web.form_input import (
-    posted_data,
-    status_of,
-)
+from daibiao.web.form_input import posted_data, status_of
 
 DESK_ROLES = (Role.CLERK, Role.PRESIDIUM, Role.SYSTEM, Role.COUNTY)
 

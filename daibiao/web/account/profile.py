@@ -37,12 +37,7 @@ from daibiao.web.account.forms import (
     SecondFactorForm,
     SwitchIdentityForm,
 )
-from daibiao.web.form_input import (
-    cleaned_or_refused,
-    describe_errors,
-    posted_data,
-    status_of,
-)
+from daibiao.web.form_input import cleaned_or_refused, describe_errors, posted_data, status_of
 from daibiao.web.identity import (
     BY_CODE,
     IDENTITY,

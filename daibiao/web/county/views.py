@@ -28,10 +28,7 @@ from daibiao.rollup.overdue import find_backlogs
 from daibiao.rollup.submitted_figures import SubmittedFigures, load_submitted_figures
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.figure_subjects import KIND_LABELS, SUBJECTS, subject_of
-from daibiao.web.form_input import (
-    posted_data,
-    status_of,
-)
+from daibiao.web.form_input import posted_data, status_of
 from daibiao.web.formatting import format_chinese_day
 
 MAIN = (

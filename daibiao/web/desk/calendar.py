@@ -32,9 +32,7 @@ from daibiao.reminders.queries import dues_of
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.row_urls import row_url
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_input import (
-    describe_errors,
-)
+from daibiao.web.form_input import describe_errors
 from daibiao.web.site import origin_of, site_url
 
 DAY = timedelta(days=1)

@@ -33,10 +33,7 @@ from daibiao.reminders.queries import clock_of, dues_of, urged_lately
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.home.due_items import group_due_items
 from daibiao.web.desk.rows.access import get_row, must_write
-from daibiao.web.form_input import (
-    ListField,
-    status_of,
-)
+from daibiao.web.form_input import ListField, status_of
 
 HEADINGS = {"unit": "承办单位", "village": "村", "deputy": "代表"}
 UNIT_HAS_NO_ACCOUNT = "承办单位还没有能登录的账号，消息没有发出。请打电话，或者先给它开账号。"

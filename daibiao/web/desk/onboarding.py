@@ -20,10 +20,7 @@ from daibiao.places.models import Home, Township, Village
 from daibiao.registers.standing import Standing
 from daibiao.reports.models import Report
 from daibiao.web.desk.access import get_desk
-from daibiao.web.form_input import (
-    PresenceField,
-    cleaned_or_refused,
-)
+from daibiao.web.form_input import PresenceField, cleaned_or_refused
 
 HIDDEN_COOKIE = "first_day_away"
 A_YEAR = 365 * 24 * 60 * 60

@@ -23,11 +23,7 @@ from daibiao.registers.rules import ConfirmationNeeded, Question
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.web.date_fields import DayField
-from daibiao.web.form_input import (
-    cleaned_or_refused,
-    describe_errors,
-    posted_data,
-)
+from daibiao.web.form_input import cleaned_or_refused, describe_errors, posted_data
 from daibiao.web.lenient_fields import read_files
 from daibiao.web.negotiation import wants_json
 from daibiao.web.phone.access import get_deputy_context

@@ -18,10 +18,7 @@ from daibiao.people.models import GroupRole, Person
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Village
 from daibiao.registers.standing import Standing
-from daibiao.web.form_input import (
-    ListField,
-    PresenceField,
-)
+from daibiao.web.form_input import ListField, PresenceField
 from daibiao.web.lenient_fields import FilesField
 from daibiao.web.phone.access import DeputyContext
 

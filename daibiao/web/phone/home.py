@@ -17,9 +17,7 @@ from daibiao.events.actions import Mark
 from daibiao.events.models import Event, Presence
 from daibiao.matters.selectors import opinions_of_deputy, suggestions_for_deputy
 from daibiao.messages.queries import unread
-from daibiao.web.form_input import (
-    describe_errors,
-)
+from daibiao.web.form_input import describe_errors
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
 from daibiao.web.phone.my_record import year_counts, year_period
 from daibiao.web.phone.opinions import build_heard_opinion

@@ -16,10 +16,7 @@ from daibiao.events.actions import CheckInClosed
 from daibiao.events.models import Event, Presence
 from daibiao.events.queries import event_by_code, may_check_in
 from daibiao.people.models import Person
-from daibiao.web.form_input import (
-    posted_data,
-    status_of,
-)
+from daibiao.web.form_input import posted_data, status_of
 from daibiao.web.public.forms import CheckInForm
 
 ME = "me"

@@ -46,9 +46,7 @@ from daibiao.slips.models import Slip
 from daibiao.slips.queries import slip_of
 from daibiao.slips.rules import MAX_VOICE_BYTES, find_referral, normalize_code
 from daibiao.web.downloads import attachment_response
-from daibiao.web.form_input import (
-    cleaned_or_refused,
-)
+from daibiao.web.form_input import cleaned_or_refused
 from daibiao.web.public.forms import AdditionForm, RatingForm, SlipActionForm, error_text
 from daibiao.web.public.qr_codes import public_phone_of
 from daibiao.web.site import public_url

@@ -31,10 +31,7 @@ from daibiao.rollup.submission_diff import (
 from daibiao.rollup.submission_file import HUGE, MAX_FILE_BYTES, SubmissionRejected
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.downloads import download_response
-from daibiao.web.form_input import (
-    posted_data,
-    status_of,
-)
+from daibiao.web.form_input import posted_data, status_of
 from daibiao.web.paging import requested_page
 
 OTHER_REGISTER = "其他"

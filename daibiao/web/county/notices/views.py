@@ -31,10 +31,7 @@ from daibiao.rollup.table_requests import (
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField
 from daibiao.web.downloads import download_response
-from daibiao.web.form_input import (
-    posted_data,
-    status_of,
-)
+from daibiao.web.form_input import posted_data, status_of
 from daibiao.web.lenient_fields import FilesField
 from daibiao.web.masking import shows_given_phones
 from daibiao.web.paging import requested_page
@@ -87,7 +84,7 @@ class NoticeForm(forms.ModelForm[Circular]):
         if isinstance(towns, forms.ModelMultipleChoiceField):
             towns.queryset = Township.objects.filter(county=here.county)
 
-    def uploads(self, name: str) -> list[UploadedFile]:
+    def uploads(self, name: str) -> list[UploadedFile[bytes]]:
         """Return the files that were sent in one field, valid or not."""
         sent = self[name].data or []
         return sent if isinstance(sent, list) else [sent]

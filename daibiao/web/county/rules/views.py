@@ -41,11 +41,7 @@ from daibiao.reports.templates import save_county_template, withdraw_template
 from daibiao.reports.uploads.reader import read_uploaded_report
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField
-from daibiao.web.form_input import (
-    ListField,
-    describe_errors,
-    posted_data,
-)
+from daibiao.web.form_input import ListField, describe_errors, posted_data
 from daibiao.web.parameter_field import value_field
 
 OPEN = "open"

@@ -27,9 +27,7 @@ from daibiao.slips.rules import format_code
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.access import get_managed_account, require_account_manager
 from daibiao.web.desk.accounts.forms import PhoneLogoutForm, SlipRecipientsForm
-from daibiao.web.form_input import (
-    describe_errors,
-)
+from daibiao.web.form_input import describe_errors
 from daibiao.web.site import origin_of, site_url
 
 PRESELECTIONS = (("new", "还没用手机登录的"), ("all", "全部"), ("none", "都不勾，我自己选"))

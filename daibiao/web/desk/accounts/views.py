@@ -27,10 +27,7 @@ from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.access import get_managed_account, require_account_manager
 from daibiao.web.desk.accounts.forms import AccountForm, IdentityForm, RevokeIdentityForm
-from daibiao.web.form_input import (
-    posted_data,
-    status_of,
-)
+from daibiao.web.form_input import posted_data, status_of
 from daibiao.web.paging import requested_page
 
 STATES = (("", "全部"), ("open", "在用"), ("locked", "已锁定"), ("closed", "已停用"))

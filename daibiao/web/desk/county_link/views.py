@@ -30,10 +30,7 @@ from daibiao.web.date_fields import DayField, fix_year
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.settings.list_views import must_write
 from daibiao.web.downloads import download_response
-from daibiao.web.form_input import (
-    posted_data,
-    status_of,
-)
+from daibiao.web.form_input import posted_data, status_of
 from daibiao.web.paging import requested_page
 
 MAX_ANSWER_FILE_BYTES = 10_000_000
@@ -64,8 +61,8 @@ class AnswerSheetForm(forms.Form):
         error_messages={"required": NO_ANSWER_FILE, "empty": NO_ANSWER_FILE},
     )
 
-    def clean_answers(self) -> UploadedFile:
-        upload: UploadedFile = self.cleaned_data["answers"]
+    def clean_answers(self) -> UploadedFile[bytes]:
+        upload: UploadedFile[bytes] = self.cleaned_data["answers"]
         if (upload.size or 0) > MAX_ANSWER_FILE_BYTES:
             raise ValidationError(NO_ANSWER_FILE)
         return upload

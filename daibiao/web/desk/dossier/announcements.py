@@ -25,10 +25,7 @@ from daibiao.people.queries import mandates_in_office
 from daibiao.rollup.models import Enclosure
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.rows.access import must_write
-from daibiao.web.form_input import (
-    PresenceField,
-    posted_data,
-)
+from daibiao.web.form_input import PresenceField, posted_data
 
 MAX_ANNOUNCEMENTS = 20
 

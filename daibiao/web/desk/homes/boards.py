@@ -28,9 +28,7 @@ from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.homes.pdf_responses import labels_response, pdf_response
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_input import (
-    describe_errors,
-)
+from daibiao.web.form_input import describe_errors
 from daibiao.web.site import site_url
 
 NO_HOME = "还没有建成的代表之家，没有门牌码可印。"
@@ -45,7 +43,6 @@ class BoardSizeForm(forms.Form):
         choices=[(name, name) for name in SIZES],
         coerce=SIZES.__getitem__,
         required=False,
-        empty_value=Size.WALL,
         widget=forms.HiddenInput,
     )
 
@@ -104,7 +101,7 @@ def download_board(request: HttpRequest, home: int) -> HttpResponseBase:
         printed = print_board(
             home=home_row, on=timezone.localdate(), site=site_url(request), by=desk.author
         )
-        data = write(printed.board, form.cleaned_data["size"])
+        data = write(printed.board, form.cleaned_data["size"] or Size.WALL)
     except NoChineseFont as error:
         messages.error(request, str(error))
         return redirect("home-board", home=home_row.pk)

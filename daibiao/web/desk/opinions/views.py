@@ -44,11 +44,7 @@ from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.rows.access import get_row, must_write, remember_unmasked
 from daibiao.web.desk.rows.opinion_details import feedback_contact
-from daibiao.web.form_input import (
-    describe_errors,
-    posted_data,
-    status_of,
-)
+from daibiao.web.form_input import describe_errors, posted_data, status_of
 
 REGISTER_SLUG = opinions.REGISTER.slug
 MAX_CANDIDATES = 30

@@ -38,11 +38,7 @@ from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.home.views import PROGRESS, QUARTERS
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_input import (
-    ListField,
-    describe_errors,
-    posted_data,
-)
+from daibiao.web.form_input import ListField, describe_errors, posted_data
 
 NO_TIME = "未写时间"
 WHOLE_YEAR = 12  # months of an item that belongs to no quarter
