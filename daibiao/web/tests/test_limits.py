@@ -23,8 +23,9 @@ from daibiao.slips.actions import InvalidSubmission, Submission, store_submissio
 from daibiao.slips.rules import MAX_TEXT_LENGTH, MAX_VOICE_BYTES
 from daibiao.slips.tests.submissions import request_info
 from daibiao.web.desk.registers import bulk_actions, printing
+from daibiao.web.form_input import cleaned_or_refused
 from daibiao.web.limits_docs import build_limits_page
-from daibiao.web.phone import entries
+from daibiao.web.phone.entry_forms import DeliveryForm
 from tests.support.builders import a_home, a_township, an_account, some_opinions
 
 PROJECT = Path(__file__).parents[3]
@@ -153,5 +154,6 @@ def test_row_limits_apply_to_printing_and_bulk_voiding(
 
 def test_fourth_photo_is_left_out() -> None:
     files = [SimpleUploadedFile(f"{number}.jpg", b"1") for number in range(5)]
-    taken = entries._files(RequestFactory().post("/", {"photo": files}))
+    request = RequestFactory().post("/", {"photo": files})
+    taken = cleaned_or_refused(DeliveryForm(request.POST, request.FILES))["photo"]
     assert [photo.name for photo in taken] == ["0.jpg", "1.jpg", "2.jpg"]

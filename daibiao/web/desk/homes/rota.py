@@ -32,7 +32,7 @@ from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.homes.pdf_responses import pdf_response
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import posted_data, status_of
 
 SPANS = [("1", "一个月"), ("3", "一个季度"), ("6", "半年"), ("12", "一年")]
 BY_NUMBER = "0"
@@ -182,7 +182,7 @@ def plan_rota(request: HttpRequest, home: int) -> HttpResponse:
                 messages.success(request, f"排好了{len(new)}个接待日，到时候会在工作台提醒。")
                 return redirect("one-home", home=home_row.pk)
     context = {"desk": desk, "home": home_row, "wish": rule_form, "form": form, "persons": persons}
-    return render(request, "desk/homes/rota.html", context)
+    return render(request, "desk/homes/rota.html", context, status=status_of(form))
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -200,7 +200,7 @@ def swap_duties(request: HttpRequest, home: int) -> HttpResponse:
             messages.success(request, f"{first.person}和{other.person}的接待日已对调。")
             return redirect("one-home", home=home_row.pk)
     context = {"desk": desk, "home": home_row, "form": form}
-    return render(request, "desk/homes/swap.html", context)
+    return render(request, "desk/homes/swap.html", context, status=status_of(form))
 
 
 @require_safe

@@ -24,7 +24,7 @@ from daibiao.web.desk.access import Desk
 from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import posted_data, status_of
 
 
 @dataclass(frozen=True)
@@ -103,7 +103,7 @@ def check_home_standard(request: HttpRequest, home: int) -> HttpResponse:
         "form": form,
         "lines": list(form.lines(before)),
     }
-    return render(request, "desk/homes/check.html", context)
+    return render(request, "desk/homes/check.html", context, status=status_of(form))
 
 
 def _initial(desk: Desk, before: Checked | None) -> dict[str, Any]:

@@ -43,7 +43,7 @@ from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.settings.form_saving import add_form_errors
 from daibiao.web.desk.settings.list_views import must_write
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import posted_data, status_of
 
 MAX_EXPANDED = 3
 MAX_LISTED = 60
@@ -319,4 +319,4 @@ def close_or_merge_home(request: HttpRequest, home: int) -> HttpResponse:
             messages.success(request, f"{home_row}{message}，以前登记的都留着。")
             return redirect("one-home", home=home_row.pk)
     context = {"desk": desk, "home": home_row, "form": form}
-    return render(request, "desk/homes/close.html", context)
+    return render(request, "desk/homes/close.html", context, status=status_of(form))
