@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from dataclasses import dataclass, field
 from html import unescape
@@ -108,4 +109,4 @@ def survives_login(client: Client, login: str, form: PageForm) -> bool:
 
 
 def _text(answer: Any) -> str:
-    return unescape(answer.content.decode())
+    return unescape(re.sub(r"</?mark>", "", answer.content.decode()))

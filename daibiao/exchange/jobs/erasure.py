@@ -55,7 +55,8 @@ def erase_workbooks(township: int, rows: Sequence[Model], identifiers: Iterable[
 
 def _erase_earlier_values(table: str, keys: list[int]) -> None:
     """Drop the texts that imports kept for an undo, which the erasure rules out anyway."""
-    personal = {field.attname for field in text_fields(apps.get_model(table))}
+    model: type[Model] = apps.get_model(table)
+    personal = {field.attname for field in text_fields(model)}
     for note in ImportedRow.objects.filter(table=table, row__in=keys):
         before = {name: value for name, value in note.before.items() if name not in personal}
         stated = note.stated and {n: value for n, value in note.stated.items() if n not in personal}
