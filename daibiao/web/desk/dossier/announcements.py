@@ -20,12 +20,13 @@ from daibiao.files.actions import IncomingFile
 from daibiao.lib.refusal import Refused
 from daibiao.messages.actions import enabled_channels, send_out
 from daibiao.messages.models import Means, Notice
-from daibiao.people.models import Person
+from daibiao.people.models import Identity, Person, Role
 from daibiao.people.queries import mandates_in_office
 from daibiao.rollup.models import Enclosure
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.rows.access import must_write
 from daibiao.web.form_input import PresenceField, posted_data
+from daibiao.web.site import site_url
 
 MAX_ANNOUNCEMENTS = 20
 
@@ -34,10 +35,13 @@ class AnnouncementForm(forms.Form):
     text = forms.CharField(label="通知内容", max_length=2000, widget=forms.Textarea({"rows": 4}))
     asks_sign_up = forms.BooleanField(label="请代表报名", required=False)
 
-    def __init__(self, *args: Any, desk: Desk) -> None:
+    def __init__(self, *args: Any, desk: Desk, phones_connect: bool) -> None:
         super().__init__(*args)
         in_office = mandates_in_office(timezone.localdate()).values("person")
         self.everyone = Person.objects.filter(township=desk.town, pk__in=in_office)
+        accounts = Identity.objects.filter(role=Role.DEPUTY, user__is_active=True)
+        with_account = self.everyone.filter(pk__in=accounts.values("person"))
+        self.readers = {*with_account.values_list("pk", flat=True)} if phones_connect else set()
         self.gateways = [
             channel for channel in enabled_channels(desk.town) if channel.means == Means.SMS
         ][:1]
@@ -66,7 +70,15 @@ class AnnouncementForm(forms.Form):
                 channels=self.gateways,
                 phones=sorted({person.phone for person in deputies} - {""}),
             )
-        return f"已通知{len(deputies)}位代表。未回复的请电话联系。"
+        reached = sum(
+            d.pk in self.readers or bool(data.get("by_sms") and d.phone) for d in deputies
+        )
+        if reached == len(deputies) and reached:
+            return f"已通知{reached}位代表。未回复的请电话联系。"
+        if not reached:
+            return "通知已存下，但代表在手机上看不到。请复制到微信群，或者电话通知。"
+        others = len(deputies) - reached
+        return f"已通知{reached}位代表；另有{others}位在手机上看不到，请发到微信群或者电话通知。"
 
 
 class HandoutForm(forms.Form):
@@ -131,7 +143,9 @@ def manage_announcements(request: HttpRequest) -> HttpResponse:
             messages.success(request, "已撤回。")
             return redirect("distributing")
     is_file = buttons.cleaned_data["hand-out"]
-    notice = AnnouncementForm(None if is_file else posted_data(request), desk=desk)
+    notice = AnnouncementForm(
+        None if is_file else posted_data(request), desk=desk, phones_connect=bool(site_url(request))
+    )
     handout = (
         HandoutForm(request.POST, request.FILES, desk=desk) if is_file else HandoutForm(desk=desk)
     )

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from dataclasses import dataclass
 
 from django import forms
@@ -35,6 +34,7 @@ from daibiao.web.desk.roll_call.access import lookups_for_event
 from daibiao.web.form_input import (
     describe_errors,
 )
+from daibiao.web.site import site_url
 
 
 @dataclass(frozen=True)
@@ -115,12 +115,16 @@ def _page(request: HttpRequest, desk: Desk, event: Event, *, opened: bool) -> Ht
         "all": sum(len(party.persons) for party in groups),
         "told_count": sum(party.notified_count for party in groups),
         "opened": opened,
-        "accounts": _accounts(event, members_of(event)).count(),
+        "accounts": _accounts(
+            event, members_of(event) if site_url(request) else frozenset()
+        ).count(),
     }
     return render(request, "desk/meeting/notice.html", context)
 
 
-def _accounts(event: Event, members: Iterable[int]) -> QuerySet[User]:
+def _reachable_accounts(request: HttpRequest, event: Event) -> QuerySet[User]:
+    """Return the members' accounts; none if no phone can open this installation."""
+    members = members_of(event) if site_url(request) else frozenset()
     rows = User.objects.filter(
         is_active=True, identities__role=Role.DEPUTY, identities__person__in=members
     )
@@ -166,12 +170,15 @@ def send_invitations(request: HttpRequest, pk: int) -> HttpResponse:
     """Send the notice once to each deputy's account and through the office's channels."""
     desk, event = get_writable_meeting(request, pk)
     facts = load_meeting_facts(event, lookups_for_event(desk, event))
-    accounts = _accounts(event, members_of(event))
+    accounts = _reachable_accounts(request, event)
     key = f"meeting-{pk}-{event.held_on}-{facts.sitting.begins_at}"
     text = _message_text(facts)
     inbox = Notice(township=event.township, key=key, words=text, link="/m/")
     notify_users(users=accounts, notice=inbox)
     deliveries = send_out(notice=Notice(township=event.township, key=key, words=text))
+    if not (deliveries or accounts):
+        messages.warning(request, "代表在手机上看不到本系统的消息。请打电话或发书面通知。")
+        return redirect("meeting-notice", pk=pk)
     reached = Identity.objects.filter(user__in=accounts, role=Role.DEPUTY)
     at = timezone.now()
     count = record_invitations(
