@@ -17,6 +17,7 @@ BENCHMARKS = {
     "drafting": ("the page of figures", ""),
     "session_kit": ("python-docx", ""),
     "saving": ("the same forms without the shared form layer", ""),
+    "pasting": ("the empty form of a register", ""),
     "writers": ("Django's default SQLite settings", ""),
     "shortcuts": ("Django without them", ""),
 }

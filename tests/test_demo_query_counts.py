@@ -50,7 +50,7 @@ OF_ONE = {
     "/dossier/<pk>/": "deputies",
     "/registers/trainings/<pk>/roll/": "trainings",
     "/handover/": "",
-    "/chain/": "",
+    "/paste/": "",
 }
 
 

@@ -4,22 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from datetime import date
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.db.models import Q
 
 from daibiao.catalogue import BY_SLUG, EVENT_REGISTERS
 from daibiao.entries.roll import RollTally
-from daibiao.events.models import Event, EventKind
-from daibiao.places.models import Township
+from daibiao.events.models import Event
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.registers.rule_validation import enforce_hard_rules
 from daibiao.registers.standing import Standing
 
-MAX_RECENT_EVENTS = 12
 NOT_HELD = (Standing.VOID, Standing.CANCELLED, Standing.POSTPONED)
 
 
@@ -127,23 +123,6 @@ def find_count_differences(
                 heading = next(c.heading for c in BY_SLUG[slug].columns if c.field == name)
                 differing.append(TallyDifference(BY_SLUG[slug].name, heading, written, called or 0))
     return differing
-
-
-def find_recent_events(township: Township, first: date, last: date) -> list[tuple[Event, str, int]]:
-    """Return (event, register slug, row key) for the latest events in the range, newest first.
-
-    Receptions are left out, because they follow their rota.
-    """
-    links = {slug: BY_SLUG[slug].event_relation for slug in EVENT_REGISTERS}
-    rows = Event.objects.filter(township=township, held_on__range=(first, last))
-    rows = rows.exclude(Q(standing__in=NOT_HELD) | Q(kind=EventKind.RECEPTION))
-    events = rows.select_related(*links.values())
-    return [
-        (event, slug, row.pk)
-        for event in events.order_by("-held_on", "-pk")[:MAX_RECENT_EVENTS]
-        for slug, link in links.items()
-        if slug == main_register_slug(event) and (row := getattr(event, link, None))
-    ]
 
 
 def main_register_slug(event: Event) -> str:

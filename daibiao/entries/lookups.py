@@ -16,7 +16,7 @@ from daibiao.catalogue import REGISTERS
 from daibiao.events.models import Event
 from daibiao.households.models import Household
 from daibiao.lib.names import Name
-from daibiao.people.models import Group, GroupRole, HandlingUnit, Person
+from daibiao.people.models import Group, GroupRole, HandlingUnit, Nickname, Person
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Home, Township, Village
 from daibiao.reading.lookups.events import EventLookup
@@ -74,6 +74,12 @@ class TownLookups:
     def namesakes(self) -> frozenset[str]:
         counted = Counter(person.name for person in self.persons)
         return frozenset(name for name, number in counted.items() if number > 1)
+
+    @cached_property
+    def nicknames(self) -> dict[str, Person]:
+        persons = {person.pk: person for person in self.persons}
+        rows = Nickname.objects.filter(township=self.township).values_list("name", "person")
+        return {name: persons[person] for name, person in rows}
 
     @cached_property
     def villages(self) -> tuple[Village, ...]:

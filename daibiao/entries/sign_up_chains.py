@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
@@ -9,6 +10,7 @@ from daibiao.entries.lookups import TownLookups, UnknownName
 from daibiao.events.models import Presence
 from daibiao.lib.names import Name, read_names
 from daibiao.lib.sign_up_chain import ChainEntry, ReplyKind, read_chain
+from daibiao.people.kinds.nicknames import MAX_NICKNAME_LENGTH
 from daibiao.people.models import Person
 
 PRESENCES = {
@@ -18,6 +20,9 @@ PRESENCES = {
     ReplyKind.PRIVATE: Presence.PRIVATE,
     ReplyKind.STAYS_AWAY: Presence.LEAVE,
 }
+_SURNAME = re.compile(
+    r"[老小](.)|(.)(?:主任|书记|支书|代表|主席|老师|医生|大夫|会计|组长|师傅|[总姐哥叔])"
+)
 # words that people write around a name and that name nobody
 FILLER_WORDS = (
     "已到",
@@ -38,20 +43,29 @@ FILLER_WORDS = (
 
 @dataclass(frozen=True)
 class ChainMatch:
-    """A person matched to a line of the chain, with the attendance that it states."""
+    """A person matched to a line of the chain, with the attendance that it states.
+
+    `nickname` is set if the line named them by one that was remembered.
+    """
 
     person: Person
     presence: str
     reason: str = ""
+    nickname: str = ""
 
 
 @dataclass(frozen=True)
 class ChainQuestion:
-    """An unclear line of the chain; `may_be` holds the answers on offer."""
+    """An unclear line of the chain; `may_be` holds the answers on offer.
+
+    `nickname` is set if the line names somebody unknown, with the `presence` that it states.
+    """
 
     line: str
     why: str
     may_be: tuple[ChainMatch, ...] = ()
+    nickname: str = ""
+    presence: str = Presence.PRESENT
 
 
 @dataclass(frozen=True)
@@ -65,9 +79,12 @@ class MatchedChain:
 
 def match_chain(text: str, known: TownLookups) -> MatchedChain:
     """Return the deputies that the chain clearly names, and questions about the other lines."""
+    return match_entries(read_chain(text), known)
+
+
+def match_entries(links: Sequence[ChainEntry], known: TownLookups) -> MatchedChain:
     matches: dict[int, ChainMatch] = {}
     questions: list[ChainQuestion] = []
-    links = read_chain(text)
     for link in links:
         for reading in _read_link(link, known):
             if isinstance(reading, ChainQuestion):
@@ -89,7 +106,11 @@ def _ask_about_conflict(link: ChainEntry, match: ChainMatch, known: TownLookups)
 
 def _read_link(link: ChainEntry, known: TownLookups) -> Iterator[ChainMatch | ChainQuestion]:
     persons, unknown = _resolve_names(link, known)
-    if _is_substitution(link, persons):
+    is_nickname = not persons and not any(error.name in known.namesakes for error in unknown)
+    nickname = link.names[:MAX_NICKNAME_LENGTH] if is_nickname else ""
+    if nickname and nickname in known.nicknames:
+        yield ChainMatch(known.nicknames[nickname], PRESENCES[link.kind], link.reason, nickname)
+    elif _is_substitution(link, persons):
         why = "代表不能由别人代替到会，是哪位本人到了？"
         yield ChainQuestion(link.line, why, _matches(link, _guess_persons(link, unknown, known)))
     elif link.kind is ReplyKind.STAYS_AWAY and persons:
@@ -98,7 +119,8 @@ def _read_link(link: ChainEntry, known: TownLookups) -> Iterator[ChainMatch | Ch
         yield from _matches(link, persons)
     else:
         why = unknown[0].message if unknown else "没有看出姓名"
-        yield ChainQuestion(link.line, why, _matches(link, _guess_persons(link, unknown, known)))
+        guesses = _matches(link, _guess_persons(link, unknown, known))
+        yield ChainQuestion(link.line, why, guesses, nickname, PRESENCES[link.kind])
 
 
 def _is_substitution(link: ChainEntry, people: Sequence[Person]) -> bool:
@@ -109,9 +131,16 @@ def _is_substitution(link: ChainEntry, people: Sequence[Person]) -> bool:
 def _guess_persons(
     link: ChainEntry, unknown: Sequence[UnknownName], known: TownLookups
 ) -> list[Person]:
-    """Return the persons with a similar name, or whose name occurs inside other words."""
+    """Return the persons with a similar name, or whose name occurs inside other words.
+
+    Failing that, those with this given name (秀英) or with the surname of 马主任 or 老马.
+    """
     near = {name for error in unknown for name in error.near}
-    return [p for p in known.persons if known.called(p) in near or p.name in link.names]
+    similar = [p for p in known.persons if known.called(p) in near or p.name in link.names]
+    by_given_name = [p for p in known.persons if len(p.name[1:]) > 1 and p.name[1:] in link.names]
+    titled = _SURNAME.fullmatch(link.names)
+    by_surname = [p for p in known.persons if titled and p.name[0] == (titled[1] or titled[2])]
+    return similar or by_given_name or by_surname
 
 
 def _matches(link: ChainEntry, persons: Sequence[Person]) -> tuple[ChainMatch, ...]:

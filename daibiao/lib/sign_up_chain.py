@@ -38,6 +38,15 @@ class ChainEntry:
     guests: int = 0
 
 
+@dataclass(frozen=True)
+class ChatMessage:
+    """One message of a copied chat. `stamp` is the line that names its speaker and time."""
+
+    speaker: str
+    stamp: str
+    text: str
+
+
 _NUMBER = re.compile(r"(?:(?<=^)|(?<=\s))\s*(\d{1,3})\s*[.、,)）:：]\s*(?=\D)")
 _SPEAKER = re.compile(
     r"(?!\d)(\S{2,12}?)\s*(?::|\s(?:[\d/.年月日-]+\s*|昨天\s*|星期.\s*)?\d{1,2}:\d{2}(?::\d{2})?)$"
@@ -45,6 +54,7 @@ _SPEAKER = re.compile(
 _ME_TOO = re.compile(r"[+加]\s*[1一](?!\d|\s*[人位个])")
 _GUESTS = re.compile(r"[+加带]\s*(\d{1,2}|[一二两三])(?:\s*[人位个])?")
 _SMILEY = re.compile(r"\[(?:[A-Za-z]{1,8}|强|玫瑰|抱拳|握手|微笑|鲜花|庆祝|合十|爱心|赞|鼓掌)\]")
+_PHONE = re.compile(r"(?<!\d)1\d{10}(?!\d)")
 _PROXY = re.compile(r"代(?!表)|替")
 _LEAVE = (
     (ReplyKind.SICK, "病假"),
@@ -66,12 +76,37 @@ COUNTS = {"一": 1, "两": 2, "二": 2, "三": 3}
 def read_chain(text: str) -> tuple[ChainEntry, ...]:
     """The links of a chain; a list without numbers gives one link a line."""
     lines = _split_entries(text)
-    return tuple(link for line in lines if (link := _parse_entry(line)) is not None)
+    return tuple(link for line in lines if (link := parse_entry(line)) is not None)
 
 
 def is_chain(text: str) -> bool:
     """Whether the text has more than one numbered entry."""
     return len(_NUMBER.findall(half_width(text))) > 1
+
+
+def split_chain(text: str) -> tuple[str, str]:
+    """Return what stands before the first numbered entry, and the entries."""
+    first = re.search(r"(?<!\S)1\s*[.、．,)）:：]\s*(?=\D)", text)
+    return (text[: first.start()], text[first.start() :]) if first else (text, "")
+
+
+def split_chat(text: str) -> list[ChatMessage]:
+    """Return the messages of a copied chat, or [] for any other text.
+
+    What precedes the first speaker's line is a message without a speaker.
+    """
+    lines = [line.strip() for line in text.splitlines() if line.strip()]
+    speakers = [_SPEAKER.match(half_width(line)) for line in lines]
+    starts = [number for number, speaker in enumerate(speakers) if speaker]
+    if len(starts) <= 1 or is_chain(text):
+        return []
+    messages = [ChatMessage("", "", "\n".join(lines[: starts[0]]))] if starts[0] else []
+    for start, end in zip(starts, [*starts[1:], len(lines)], strict=True):
+        if speaker := speakers[start]:
+            messages.append(
+                ChatMessage(speaker[1], lines[start], "\n".join(lines[start + 1 : end]))
+            )
+    return messages
 
 
 def _split_entries(text: str) -> list[str]:
@@ -99,8 +134,9 @@ def _with_speakers(lines: list[str]) -> Iterator[str]:
     yield who
 
 
-def _parse_entry(line: str) -> ChainEntry | None:
-    text = _strip_emoji(line)
+def parse_entry(line: str) -> ChainEntry | None:
+    """Parse one entry without its number; None if it has no words."""
+    text = _PHONE.sub(" ", _strip_emoji(line))
     if not text.strip(_EDGES):
         return None
     text = _ME_TOO.sub(" ", text)

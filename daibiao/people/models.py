@@ -8,6 +8,7 @@ from daibiao.people.kinds.doors import DeputyDoor
 from daibiao.people.kinds.groups import Group, GroupRole
 from daibiao.people.kinds.logins import EntryCode, FailedLogin, Login, OldPassword
 from daibiao.people.kinds.mandates import Mandate, Person, Term
+from daibiao.people.kinds.nicknames import Nickname
 from daibiao.people.kinds.units import HandlingUnit
 from daibiao.people.kinds.users import Identity, Role, User
 
@@ -23,6 +24,7 @@ __all__ = [
     "Login",
     "Mandate",
     "MandateChange",
+    "Nickname",
     "OldPassword",
     "Person",
     "Role",

@@ -248,7 +248,8 @@ WHO: dict[str, Who] = {
         WRITTEN_BY_POST, examples=EVENT_EXAMPLES
     ),
     "registers/<slug:slug>/<int:pk>/roll/sheet/": Who(examples=EVENT_EXAMPLES),
-    "chain/": WRITTEN,
+    "paste/": WRITTEN,
+    "chain/": replace(WRITTEN, answer=302),
     **IMPORTS,
     "settings/term/next/": Who(writes=WRITERS),
     "settings/standards/proposed/": WRITTEN_BY_POST,

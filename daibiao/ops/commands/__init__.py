@@ -47,6 +47,7 @@ COMMANDS = (
     Command("draft", "", Needs.DJANGO, module="draft_list", only_with="--list"),
     Command("draft", "按台账起草报告、总结、简报，写成 Word、PDF", Needs.DATABASE),
     Command("report", "往年的报告变成今年的：数字取自台账，写成 Word、PDF", Needs.DATABASE),
+    Command("paste", "从通知、接龙、聊天记录或信息稿读出一次活动", Needs.DATABASE),
     Command("board", "一个代表之家的展板，印刷用 PDF", Needs.DATABASE),
     Command("backup", "把数据库和上传的文件备份成一个核对过的文件", Needs.DATABASE),
     Command("restore", "把备份恢复到空的数据文件夹", Needs.DJANGO),

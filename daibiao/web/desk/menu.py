@@ -72,6 +72,7 @@ MENU = (
         "台账",
         "list",
         (
+            part("记一次活动", "paste", only_for="writers"),
             part("群众意见", "register", "opinions"),
             part("代表活动", "register", "activities"),
             part("学习培训", "register", "trainings"),
@@ -82,7 +83,7 @@ MENU = (
             part("全部台账", "registers"),
             part("导入 Excel", "import"),
         ),
-        around=("/opinions/", "/households/", "/chain/"),
+        around=("/opinions/", "/households/"),
     ),
     MenuSection(
         "办理",

@@ -35,6 +35,7 @@ from daibiao.web.desk.imports import views as import_overwritten
 from daibiao.web.desk.imports import views as import_remembered
 from daibiao.web.desk.imports import views as import_undoing
 from daibiao.web.desk.imports import views as imports
+from daibiao.web.desk.pasting import views as pasting
 from daibiao.web.desk.plans import views as plan_items
 from daibiao.web.desk.plans import views as plan_starting
 from daibiao.web.desk.plans import views as plans
@@ -45,7 +46,6 @@ from daibiao.web.desk.registers.views import review_suggestion_topics
 from daibiao.web.desk.report.evidence import show_evidence as report_evidence
 from daibiao.web.desk.roll_call import sign_in_sheet as roll_papers
 from daibiao.web.desk.roll_call import views as roll
-from daibiao.web.desk.roll_call import views as roll_pasting
 from daibiao.web.desk.roll_call import views as roll_signed
 from daibiao.web.desk.rows import (
     attachments,
@@ -224,7 +224,8 @@ urlpatterns = [
         inspection_stops.download_score_sheet,
         name="stop-sheet",
     ),
-    path("chain/", roll_pasting.paste_sign_up_list, name="chain"),
+    path("paste/", pasting.paste_event, name="paste"),
+    path("chain/", pasting.paste_sign_up_list, name="chain"),
     path("opinions/", include("daibiao.web.desk.opinions.urls")),
     path("homes/", include("daibiao.web.desk.homes.urls")),
     path("meetings/", include("daibiao.web.desk.meeting.urls")),

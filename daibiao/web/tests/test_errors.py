@@ -44,7 +44,7 @@ def test_error_page_keeps_the_submitted_form(
 
     full = sqlite3.OperationalError("database or disk is full")
     full.sqlite_errorcode = sqlite3.SQLITE_FULL
-    monkeypatch.setattr("daibiao.web.desk.roll_call.views.find_recent_events", breaks)
+    monkeypatch.setattr("daibiao.web.desk.pasting.forms.propose", breaks)
     answer = clerk.post(reverse("chain"), {"chain": "1. 王建国 <b>参加</b>"})
     page = answer.content.decode()
     assert answer.status_code == 500

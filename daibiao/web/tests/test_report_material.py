@@ -16,7 +16,6 @@ from daibiao.places.models import Township
 from daibiao.reports.models import RecordNote, Report, StatedFact
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.tests.drafting import a_suggestion, an_inspection, drafted, index_of, text_of
-from daibiao.reports.uploads.bulletins import propose_event
 from daibiao.supervision.models import Inspection
 from tests.support.builders import some_opinions
 
@@ -143,7 +142,8 @@ def test_the_insert_box_finds_cases(clerk: Client, town: Township) -> None:
 def proposed(clerk: Client) -> dict[str, str]:
     file = SimpleUploadedFile("简报.docx", docx.write(paper_from_text(BULLETIN)))
     (form,) = clerk.post("/report/material/bulletins/", {"files": [file]}).context["events"]
-    return {field.html_name: field.value() or "" for field in form} | {"event": form.prefix}
+    names = ("is_wanted", "type", "day", "deputies", "title", "place", "same", "file", "text")
+    return {form[name].html_name: form[name].value() or "" for name in names} | {"event": "e0"}
 
 
 def test_a_bulletin_proposes_one_event_and_is_kept_as_material(
@@ -165,11 +165,3 @@ def test_a_bulletin_of_a_recorded_day_asks_before_it_doubles(clerk: Client, town
     assert "就是已登记的“饮水安全”" in clerk.post("/report/material/bulletins/", values).text
     clerk.post("/report/material/bulletins/", values | {"e0-same": row.pk})
     assert RecordNote.objects.get().row == Inspection.objects.get().pk
-
-
-def test_a_bulletins_slogan_and_other_numbers_are_passed_over() -> None:
-    event = propose_event(
-        "察实情保供水——白杨乡人大视察饮水安全工作\n"
-        "为落实3月5日会议要求，8月12日开展视察，应到代表45人，实到38人。"
-    )
-    assert (event.title, event.day, event.deputies) == ("视察饮水安全工作", "8月12日", "38")

@@ -143,7 +143,7 @@ def test_chain_pasted_on_the_home_page_carries_over_to_a_new_event(clerk: Client
 def test_an_empty_chain_is_asked_for(clerk: Client) -> None:
     answer = clerk.post("/chain/", {"chain": " ", "new": "trainings"})
     assert answer.status_code == 422
-    assert "先把接龙粘贴到这里" in answer.content.decode()
+    assert "请粘贴文字" in answer.content.decode()
 
 
 def test_concurrent_roll_change_is_shown_before_saving(clerk: Client, training: Training) -> None:

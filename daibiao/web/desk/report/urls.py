@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from django.urls import path
+from django.views.decorators.http import require_POST
 
+from daibiao.web.desk.pasting.views import paste_event
 from daibiao.web.desk.report import (
     autosave,
-    bulletins,
     county_tables,
     editions,
     exports,
@@ -24,7 +25,7 @@ urlpatterns = [
     path("", views.list_reports, name="report"),
     path("new/", views.create_report, name="report-new"),
     path("material/", material.edit_material, name="report-material"),
-    path("material/bulletins/", bulletins.import_bulletins, name="report-bulletins"),
+    path("material/bulletins/", require_POST(paste_event), name="report-bulletins"),
     path("material/<slug:slug>/<int:pk>/", report_note.save_report_note, name="report-note"),
     path("poster/", poster.show_poster, name="report-poster"),
     path("poster/picture/", poster.serve_poster_preview, name="report-poster-picture"),

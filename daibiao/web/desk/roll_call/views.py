@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
 from http import HTTPStatus
 from typing import Any
 
@@ -10,11 +9,9 @@ from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
-from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.catalogue import BY_SLUG
-from daibiao.entries.attendance_counts import find_count_differences, find_recent_events
+from daibiao.entries.attendance_counts import find_count_differences
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.queries import standing_of
 from daibiao.entries.register_row import RegisterRow
@@ -30,8 +27,6 @@ from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.roll_call.access import get_event_row, lookups_for_event
 from daibiao.web.desk.roll_call.context import page_context, sidebar_context
 from daibiao.web.desk.roll_call.forms import (
-    NEW_EVENT_REGISTERS,
-    ChainForm,
     RollForm,
     SignedSheetForm,
 )
@@ -46,15 +41,12 @@ from daibiao.web.desk.roll_call.submission import (
 from daibiao.web.desk.rows.access import CHAIN, mark_draft_saved, must_write, pop_pasted_list
 from daibiao.web.form_input import (
     describe_errors,
-    posted_data,
     status_of,
 )
 from daibiao.web.saved_input import pop_saved_input
 
 NOT_HELD = "这一条{standing}，不点名。先恢复，再点名。"
 
-NEARBY_WINDOW = timedelta(days=21)
-CHAIN_SAVED = "接龙已保存。登记这次活动后，继续识别姓名并点名。"
 
 NOBODY = "照片里的签到表没有人签名。"
 PHOTO_READ_MESSAGE = "照片上有{number}人签名，已勾选。请核对后按“登记到会”。"
@@ -177,30 +169,6 @@ def show_live_tally(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     shown = sidebar_context(event_roll, from_form(form, event_roll, known))
     context = {"desk": desk, "follow": form.valid_values()["follow"], **shown}
     return render(request, "desk/roll/summary.html", context)
-
-
-# 粘贴接龙 from the home page: paste the sign-up list, then choose its event.
-
-
-@require_http_methods(["GET", "POST"])
-def paste_sign_up_list(request: HttpRequest) -> HttpResponse:
-    """Hold the list for a new event; an existing event's button posts to its roll directly."""
-    desk = get_desk(request)
-    must_write(desk)
-    initial = {"chain": request.GET.get("chain", "").strip()}
-    form = ChainForm(posted_data(request), initial=initial, auto_id="%s")
-    if form.is_valid() and (slug := form.cleaned_data["new"]):
-        request.session[CHAIN] = form.cleaned_data["chain"]
-        messages.info(request, CHAIN_SAVED)
-        return redirect("row-new", slug=slug)
-    today = timezone.localdate()
-    context = {
-        "desk": desk,
-        "form": form,
-        "near": find_recent_events(desk.town, today - NEARBY_WINDOW, today + NEARBY_WINDOW),
-        "new": [BY_SLUG[slug] for slug in NEW_EVENT_REGISTERS],
-    }
-    return render(request, "desk/roll/paste_signup.html", context, status=status_of(form))
 
 
 @require_POST

@@ -12,6 +12,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.entries.actions import open_row
+from daibiao.entries.event_standing import is_planned
 from daibiao.entries.form_fields import ATTENDEES_COLUMN
 from daibiao.entries.form_hints import warning_of_row
 from daibiao.entries.form_texts import build_form_texts
@@ -26,6 +27,7 @@ from daibiao.exchange.queries import find_source_lines
 from daibiao.lib.laws import cited
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.similarity import TABLES as COMPARED
+from daibiao.pasting.notices import write_notice
 from daibiao.people.kinds.mandates import EndReason
 from daibiao.people.models import MandateChange
 from daibiao.people.queries import author_of
@@ -90,6 +92,7 @@ def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "sources": find_source_lines(entry.places),
         "history": history_of(entry),
         "rolls": isinstance(entry.shared, Event) and standing_of(entry) in CALLED,
+        "notice": write_notice(entry) if desk.may_write and is_planned(entry) else "",
         "roll": [(known.called(row.person), row) for row in _attendance(entry)],
         "next_books": follow_up_registers(slug) if desk.may_write else [],
         "files": list_attachments(request, desk, entry),

@@ -1,0 +1,90 @@
+"""`daibiao paste FILE`: the event that a notice, sign-up list, chat or news item describes."""
+
+from __future__ import annotations
+
+import argparse
+from pathlib import Path
+from typing import Any
+
+from django.utils import timezone
+
+from daibiao.catalogue import BY_SLUG
+from daibiao.documents.reader import parse_document
+from daibiao.entries.actions import InvalidForm
+from daibiao.entries.lookups import TownLookups
+from daibiao.lib.refusal import Refused
+from daibiao.ops.output import print_json, print_line
+from daibiao.ops.town_arguments import find_town, parse_day
+from daibiao.pasting.actions import ConfirmedEvent, record_event
+from daibiao.pasting.proposal import MAX_CHARACTERS, Proposal, propose
+from daibiao.registers.author import Author
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("file", type=Path, metavar="FILE", help="通知、接龙、聊天记录或信息稿")
+    parser.add_argument("--town", required=True, metavar="CODE", help="乡镇代码")
+    parser.add_argument("--as-of", type=parse_day, metavar="DATE", help="粘贴的日期，默认今天")
+    parser.add_argument("--commit", action="store_true", help="没有疑问的，写入台账")
+    parser.add_argument("--json", action="store_true", help="输出一个 JSON 文档")
+
+
+def run(args: argparse.Namespace) -> int:
+    today = args.as_of or timezone.localdate()
+    known = TownLookups(find_town(args.town), today.year)
+    text = parse_document(args.file).text.strip()
+    if len(text) > MAX_CHARACTERS:
+        raise Refused("文字超过1万字。一次只读一件事，请只留下这次活动的内容。")
+    proposal = propose(text, known, today)
+    document = _as_json(proposal, known) | {"row": None}
+    if args.commit and not proposal.questions:
+        event = ConfirmedEvent(
+            description=proposal.description,
+            day=proposal.found.day,
+            same=proposal.same,
+            attendees=[*proposal.present, *proposal.excused],
+            news=text if proposal.is_news else "",
+        )
+        try:
+            document["row"] = record_event(event, known, today, Author.operator()).row.pk
+        except InvalidForm as error:
+            raise Refused("".join(wrong.message for wrong in error.typed.wrong.values())) from error
+    if args.json:
+        print_json(document)
+    else:
+        print_line(_as_text(document))
+    return int(bool(proposal.questions))
+
+
+def _as_json(proposal: Proposal, known: TownLookups) -> dict[str, Any]:
+    day, described = proposal.found.day, proposal.description
+    return {
+        "register": proposal.type.register if proposal.type else None,
+        "date": day.isoformat() if day else None,
+        "place": described.place or None,
+        "title": described.subject or None,
+        "planned": proposal.is_planned,
+        "present": [known.called(match.person) for match in proposal.present],
+        "absent": [known.called(match.person) for match in proposal.excused],
+        "questions": proposal.questions,
+        "joins": proposal.same.row if proposal.same else None,
+    }
+
+
+def _as_text(document: dict[str, Any]) -> str:
+    facts = {
+        "台账": BY_SLUG[document["register"]].name if document["register"] else "",
+        "日期": (document["date"] or "") + "（还没到）" * document["planned"],
+        "地点": document["place"],
+        "主题": document["title"],
+        "到场": "、".join(document["present"]),
+        "请假": "、".join(document["absent"]),
+    }
+    lines = [f"{label}：{value or '（空）'}" for label, value in facts.items()]
+    lines += [f"请核对：{question}" for question in document["questions"]]
+    if document["row"]:
+        lines.append("已并入登记过的那一条。" if document["joins"] else "已登记。")
+    elif document["questions"]:
+        lines.append("没有写入。请在页面“记一次活动”里粘贴并核对。")
+    else:
+        lines.append("没有写入；写入请加 --commit。")
+    return "\n".join(lines)

@@ -1,0 +1,93 @@
+"""Find who came and who was excused, in a sign-up list, a chat or a report of the event."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+
+from daibiao.entries.lookups import TownLookups
+from daibiao.entries.sign_up_chains import ChainMatch, ChainQuestion, MatchedChain, match_entries
+from daibiao.events.models import Presence
+from daibiao.lib.sign_up_chain import ChainEntry, ChatMessage, ReplyKind, parse_entry, read_chain
+from daibiao.pasting.source import Source
+
+_ARRIVAL = re.compile(r"^我?(?:已经?到|到了|到$|来了|参加|准时|报名|能[来去]|[+加]1|1$)|已到")
+_RESIDENT = re.compile(
+    r"(?:村民|居民|群众|户主?|老人|联系人|负责人|通讯员|记者|慰问了?|看望了?)[：:]?$"
+)
+_NOT_THERE = re.compile(r"(?:代表|等人?)*(?:的|家|[^，。]{0,12}(?:提出|领衔|反映)的)")
+_AFTER_A_NAME = re.compile(r"\W|$|代表|同志|主[持席任]|带[队领]|请假|[和与及等在向到因就]|[两二三]")
+_ABSENT = re.compile(r"缺席|未能?(?:参加|到|出席)|没有?[来到去]")
+
+
+def find_attendees(source: Source, known: TownLookups) -> MatchedChain:
+    """Return the deputies whom the text clearly names, and questions about the rest.
+
+    A notice names those who are invited or in charge, so only the replies to it count.
+    """
+    if source.chain:
+        return match_entries([*map(_as_leave, read_chain(source.chain))], known)
+    if source.chat:
+        return _from_chat(source.chat, known)
+    readings = [] if source.is_notice else list(_from_prose(source.sentences, known))
+    matches = {one.person.pk: one for one in readings if isinstance(one, ChainMatch)}
+    questions = {one.line: one for one in readings if isinstance(one, ChainQuestion)}
+    return MatchedChain(tuple(matches.values()), tuple(questions.values()))
+
+
+def _as_leave(entry: ChainEntry) -> ChainEntry:
+    """Whoever writes 去不了 has given notice; the clerk confirms the leave on the page."""
+    return replace(entry, kind=ReplyKind.LEAVE) if entry.kind is ReplyKind.STAYS_AWAY else entry
+
+
+def _from_chat(chat: tuple[ChatMessage, ...], known: TownLookups) -> MatchedChain:
+    """A person's last clear message counts. Whoever only wrote 收到 is asked about."""
+    clear: dict[str, ChainEntry] = {}
+    unclear: dict[str, ChainEntry] = {}
+    for message in chat:
+        entry = parse_entry(f"{message.speaker} {message.text}")
+        if entry is None:
+            continue
+        entry = replace(_as_leave(entry), names=message.speaker, by_proxy=False)
+        is_about_others = any(
+            p.name in message.text and p.name not in message.speaker for p in known.persons
+        )
+        is_clear = entry.kind is not ReplyKind.COMES or _ARRIVAL.search(message.text)
+        is_clear = is_clear and not is_about_others and not re.search("[吗？?]", message.text)
+        (clear if is_clear else unclear)[message.speaker] = entry
+    matched = match_entries(list(clear.values()), known)
+    asked = [
+        ChainQuestion(
+            entry.line, "没有说到没到，到了吗？", (replace(match, presence=Presence.PRESENT),)
+        )
+        for speaker, entry in unclear.items()
+        if speaker not in clear
+        for match in match_entries([entry], known).meant
+    ]
+    return replace(matched, asked=(*matched.asked, *asked))
+
+
+def _from_prose(
+    sentences: tuple[str, ...], known: TownLookups
+) -> Iterator[ChainMatch | ChainQuestion]:
+    names = sorted({person.name for person in known.persons}, key=len, reverse=True)
+    pattern = re.compile("|".join(map(re.escape, names)) or "(?!)")
+    for clause in (clause for sentence in sentences for clause in re.split("[，；]", sentence)):
+        for match in filter(_is_attendee, pattern.finditer(clause)):
+            presence = Presence.LEAVE if "请假" in clause[match.end() :] else Presence.PRESENT
+            if (presence == Presence.PRESENT and "请假" in clause) or _ABSENT.search(clause):
+                continue
+            named = [ChainMatch(p, presence) for p in known.persons if p.name == match[0]]
+            if len(named) == 1:
+                yield named[0]
+            else:
+                yield ChainQuestion(match[0], f"名册中有{len(named)}位，是哪一位？", tuple(named))
+
+
+def _is_attendee(match: re.Match[str]) -> bool:
+    """Rule out a resident of the same name, the author of a proposal, and 李平 within 李平安."""
+    clause = match.string
+    if _RESIDENT.search(clause, 0, match.start()) or _NOT_THERE.match(clause, match.end()):
+        return False
+    return len(match[0]) > len("李平") or bool(_AFTER_A_NAME.match(clause, match.end()))

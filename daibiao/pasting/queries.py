@@ -1,0 +1,60 @@
+"""Find the recorded events that a pasted text may be about."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from django.db.models import Q
+
+from daibiao.catalogue import BY_SLUG
+from daibiao.entries.attendance_counts import NOT_HELD, main_register_slug
+from daibiao.events.models import Event, EventKind
+from daibiao.lib.date_text import format_month_day
+from daibiao.pasting.event_types import EVENT_TYPES
+from daibiao.places.models import Township
+
+NEARBY = timedelta(days=21)
+MAX_OFFERED = 20
+
+
+@dataclass(frozen=True)
+class RecordedEvent:
+    """An event with its row in its main register."""
+
+    event: Event
+    register: str
+    row: int
+
+    @property
+    def key(self) -> str:
+        return f"{self.register}:{self.row}"
+
+    @property
+    def day(self) -> str:
+        return format_month_day(self.event.held_on) if self.event.held_on else ""
+
+
+def events_on(township: Township, *days: date | None) -> list[RecordedEvent]:
+    return _recorded(township, Q(held_on__in=[day for day in days if day]))
+
+
+def events_near(township: Township, today: date) -> list[RecordedEvent]:
+    """Return the events of the weeks around today, the nearest first."""
+    found = _recorded(township, Q(held_on__range=(today - NEARBY, today + NEARBY)))
+    return sorted(found, key=lambda one: abs((one.event.held_on or today) - today))[:MAX_OFFERED]
+
+
+def _recorded(township: Township, when: Q) -> list[RecordedEvent]:
+    """A deputy's report is left out: each has an event of its own, which nobody else attends."""
+    links = {kind.register: BY_SLUG[kind.register].event_relation for kind in EVENT_TYPES.values()}
+    links = {slug: link for slug, link in links.items() if slug != "deputy-reports"}
+    events = Event.objects.filter(when, township=township).exclude(
+        Q(standing__in=NOT_HELD) | Q(kind=EventKind.DEPUTY_REPORT)
+    )
+    return [
+        RecordedEvent(event, slug, row.pk)
+        for event in events.select_related(*links.values())
+        if (slug := main_register_slug(event)) in links
+        and (row := getattr(event, links[slug], None))
+    ]

@@ -1,0 +1,85 @@
+"""Sample texts give no wrong field, and few empty ones."""
+
+from __future__ import annotations
+
+import json
+from collections import Counter
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from daibiao.entries.lookups import TownLookups
+from daibiao.pasting.proposal import Proposal, propose
+from daibiao.places.models import Village
+from tests.support.builders import a_deputy, a_township
+
+pytestmark = pytest.mark.django_db
+SAMPLES = Path(__file__).parents[3] / "tests/samples/pastes"
+DEPUTIES = ("赵有田", "钱守义", "李平", "马学文", "孙桂兰", "冯春生")
+VILLAGES = ("青石村", "上湾村", "下湾村", "柳沟村", "红崖村")
+
+
+@pytest.fixture
+def known() -> TownLookups:
+    town = a_township()
+    for name in DEPUTIES:
+        a_deputy(town, name)
+    for name in VILLAGES:
+        Village.objects.create(township=town, name=name)
+    return TownLookups(town, 2025)
+
+
+def fields_of(proposal: Proposal) -> dict[str, Any]:
+    return {
+        "register": proposal.type and proposal.type.register,
+        "date": proposal.found.day and proposal.found.day.isoformat(),
+        "place": proposal.description.place,
+        "title": proposal.description.subject,
+        "planned": proposal.is_planned,
+        "present": {match.person.name for match in proposal.present},
+        "absent": {match.person.name for match in proposal.excused},
+    }
+
+
+def judge(field: str, found: Any, case: dict[str, Any]) -> str:
+    wanted = case[field]
+    if isinstance(found, set):
+        names = found - set(case.get("either", ()))
+        return "right" if names == set(wanted) else "empty" if names <= set(wanted) else "wrong"
+    if found in {None, ""}:
+        return "right" if wanted is None else "empty"
+    if wanted is None:
+        return "wrong"
+    is_right = {"register": lambda: found in wanted, "place": lambda: wanted in found}
+    is_right["title"] = is_right["place"]
+    return "right" if is_right.get(field, lambda: found == wanted)() else "wrong"
+
+
+@pytest.mark.parametrize(("samples", "most_empty"), [("cases.jsonl", 0), ("more.jsonl", 2)])
+def test_no_proposed_field_is_wrong(known: TownLookups, samples: str, most_empty: int) -> None:
+    verdicts, faults = Counter[str](), []
+    for line in (SAMPLES / samples).read_text("utf-8").splitlines():
+        case = json.loads(line)
+        found = fields_of(propose(case["text"], known, date.fromisoformat(case["today"])))
+        for field in found.keys() & case.keys():
+            verdicts[verdict := judge(field, found[field], case)] += 1
+            if verdict != "right":
+                faults.append(f"{verdict} {field} {found[field]!r}: {case['text'][:30]}")
+    assert verdicts["wrong"] == 0, "\n".join(faults)
+    assert verdicts["empty"] <= most_empty, "\n".join(faults)
+
+
+def test_a_news_item_gives_a_short_subject_and_its_counts(known: TownLookups) -> None:
+    news = json.loads((SAMPLES / "cases.jsonl").read_text("utf-8").splitlines()[4])
+    described = propose(news["text"], known, date(2025, 7, 4)).description
+    assert (described.subject, described.deputies, described.opinions) == ("农村饮水安全", 6, 4)
+
+
+def test_nicknames_get_likely_deputies_and_phone_numbers_are_ignored(known: TownLookups) -> None:
+    text = "1. 桂兰 收到\n2. 马主任\n3. 李平13800001009"
+    attendees = propose(text, known, date(2025, 7, 4)).attendees
+    assert [match.person.name for match in attendees.meant] == ["李平"]
+    likely = [[match.person.name for match in asked.may_be] for asked in attendees.asked]
+    assert likely == [["孙桂兰"], ["马学文"]]
