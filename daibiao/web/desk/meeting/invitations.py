@@ -115,9 +115,7 @@ def _page(request: HttpRequest, desk: Desk, event: Event, *, opened: bool) -> Ht
         "all": sum(len(party.persons) for party in groups),
         "told_count": sum(party.notified_count for party in groups),
         "opened": opened,
-        "accounts": _accounts(
-            event, members_of(event) if site_url(request) else frozenset()
-        ).count(),
+        "accounts": _reachable_accounts(request, event).count(),
     }
     return render(request, "desk/meeting/notice.html", context)
 
