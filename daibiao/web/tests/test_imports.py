@@ -307,7 +307,7 @@ def test_a_clerk_settles_an_overwritten_record(
     clerk, stranger = Client(), Client()
     clerk.force_login(an_account(Role.CLERK, desk.office()))
     stranger.force_login(an_account(Role.CLERK, a_township("bieshan", "别山镇")))
-    form = {"number": [str(an_overwritten_opinion(tmp_path)), "x", "9" * 30], **button}
+    form = {"number": [str(an_overwritten_opinion(tmp_path)), "9" * 18], **button}
     assert "水窖漏水" not in stranger.post("/import/overwritten/", form, follow=True).text
     page = clerk.get("/import/").text
     assert "水窖漏水" in page

@@ -105,7 +105,7 @@ def test_a_heading_sorts_and_says_so(clerk: Client, town: Township) -> None:
 def test_chosen_columns_are_kept_on_this_device(clerk: Client, town: Township) -> None:
     opinion(town, "甲", answer="只在答复里")
     assert "只在答复里" not in page(clerk)
-    answer = clerk.post(f"{LIST}columns/?q=甲", {"column": ["content", "answer", "nix"]})
+    answer = clerk.post(f"{LIST}columns/?q=甲", {"column": ["content", "answer"]})
     assert answer.status_code == 302
     assert "只在答复里" in page(clerk)
     clerk.post(f"{LIST}columns/", {"usual": "1"})
@@ -162,7 +162,7 @@ def test_reader_export_omits_private_columns(town: Township, tmp_path: Path) -> 
 def test_ticked_rows_are_made_void_with_a_reason(clerk: Client, town: Township) -> None:
     row, other = opinion(town, "甲"), opinion(town, "乙")
     strange = opinion(a_township("bieshan", "别山镇"), "别镇的")
-    ticked = {"do": "void", "row": [row.pk, strange.pk, "x"]}
+    ticked = {"do": "void", "row": [row.pk, strange.pk]}
     assert "作废 1 条" in clerk.post(f"{LIST}bulk/", ticked).content.decode()
     assert "请写明作废原因" in clerk.post(f"{LIST}bulk/", ticked | {"sure": "1"}).content.decode()
     answer = clerk.post(f"{LIST}bulk/", ticked | {"sure": "1", "reason": "重复登记"})

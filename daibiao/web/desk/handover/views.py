@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from http import HTTPStatus
-
 from django.contrib import messages
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -17,23 +15,31 @@ from daibiao.ops.archive import build_archive_file, years_with_rows
 from daibiao.ops.packing import FILE, archive_status, cancel_archive, folder, start_archive
 from daibiao.people.visibility import may_see_all
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.handover.forms import ArchiveForm
 from daibiao.web.desk.handover.sections import build_document, build_sections
 from daibiao.web.desk.settings.list_views import must_write
+from daibiao.web.form_input import (
+    status_of,
+)
 
 
 @require_safe
 def show_handover(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
+    return _render_handover(request, desk, ArchiveForm(None, years_with_rows(desk.town)))
+
+
+def _render_handover(request: HttpRequest, desk: Desk, form: ArchiveForm) -> HttpResponse:
     today = timezone.localdate()
     context = {
         "desk": desk,
         "today": today,
         "sections": build_sections(desk, today),
-        "years": years_with_rows(desk.town),
+        "form": form,
         "is_complete": may_see_all(desk.author, desk.town.pk),
     }
-    return render(request, "desk/handover/page.html", context)
+    return render(request, "desk/handover/page.html", context, status=status_of(form))
 
 
 @require_safe
@@ -55,21 +61,11 @@ def download_archive(request: HttpRequest) -> HttpResponse | FileResponse:
     """Download the archive of the chosen years, by default all."""
     desk = get_desk(request)
     must_write(desk)
-    available = years_with_rows(desk.town)
-    first, last = (request.POST.get(name, "") for name in ("first", "last"))
-    low = int(first) if first.isdecimal() else 0
-    high = int(last) if last.isdecimal() else 9999
-    years = [year for year in available if low <= year <= high]
-    if not years:
-        return render(
-            request,
-            "desk/handover/no_records.html",
-            {"desk": desk, "years": available},
-            status=HTTPStatus.UNPROCESSABLE_ENTITY,
-        )
-    archive_file = build_archive_file(
-        desk.town, years, desk.author, with_files="files" in request.POST
-    )
+    form = ArchiveForm(request.POST, years_with_rows(desk.town))
+    if not form.is_valid():
+        return _render_handover(request, desk, form)
+    years, with_files = form.cleaned_data["years"], form.cleaned_data["files"]
+    archive_file = build_archive_file(desk.town, years, desk.author, with_files=with_files)
     span = f"{years[0]}年" if len(years) == 1 else f"{years[0]}—{years[-1]}年"
     return FileResponse(
         archive_file, as_attachment=True, filename=f"{desk.town}人大台账存档{span}.zip"
@@ -88,20 +84,10 @@ def _writing_desk(request: HttpRequest) -> Desk:
 def start_export(request: HttpRequest) -> HttpResponse:
     desk = _writing_desk(request)
     if request.method == "POST":
-        first, last = (request.POST.get(name, "") for name in ("first", "last"))
-        low = int(first) if first.isdecimal() else 0
-        high = int(last) if last.isdecimal() else 9999
-        available = years_with_rows(desk.town)
-        years = [year for year in available if low <= year <= high]
-        if not years:
-            context = {"desk": desk, "years": available}
-            return render(
-                request,
-                "desk/handover/no_records.html",
-                context,
-                status=HTTPStatus.UNPROCESSABLE_ENTITY,
-            )
-        with_files = "files" in request.POST
+        form = ArchiveForm(request.POST, years_with_rows(desk.town))
+        if not form.is_valid():
+            return _render_handover(request, desk, form)
+        years, with_files = form.cleaned_data["years"], form.cleaned_data["files"]
         start_archive(township=desk.town, years=years, with_files=with_files, by=desk.author)
         return redirect("handover-pack")
     packing = archive_status(desk.town, desk.author)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from datetime import date
-from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -24,10 +23,14 @@ from daibiao.files.rules import MEDIA, FileKind
 from daibiao.households.queries import INCOMES, HouseholdHistory, load_history, total_of
 from daibiao.ops.erasure import erase_households, erase_incomes
 from daibiao.registers.personal_data import PersonalData
-from daibiao.registers.voiding import NeedsReason
+from daibiao.web.desk.erasure_form import ErasureForm
 from daibiao.web.desk.households.views import (
     HouseholdContext,
     get_household_context,
+)
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
 )
 from daibiao.web.formatting import format_chinese_day, format_value
 
@@ -151,21 +154,12 @@ def withdraw_household(request: HttpRequest, pk: int) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 def erase_household(request: HttpRequest, pk: int) -> HttpResponse:
     home = _household_for_clerk(request, pk)
-    error = ""
-    if request.method == "POST":
-        try:
-            rows = erase_households([home.row], request.POST.get("reason", ""), home.desk.author)
-        except NeedsReason:
-            error = "请写明提出人和日期，例如：户主本人11月18日来电要求。"
-        else:
-            messages.success(
-                request, f"个人信息已从 {rows} 条登记里删除，户数、户次和收入的合计不变。"
-            )
-            return redirect("household", pk=pk)
-    context = {"desk": home.desk, "home": home, "wrong": error}
+    form = ErasureForm(posted_data(request), "户主本人")
+    if form.is_valid():
+        rows = erase_households([home.row], form.cleaned_data["reason"], home.desk.author)
+        messages.success(request, f"个人信息已从 {rows} 条登记里删除，户数、户次和收入的合计不变。")
+        return redirect("household", pk=pk)
+    context = {"desk": home.desk, "home": home, "form": form}
     return render(
-        request,
-        "desk/households/erase_personal_data.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if error else HTTPStatus.OK,
+        request, "desk/households/erase_personal_data.html", context, status=status_of(form)
     )

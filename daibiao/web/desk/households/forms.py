@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from daibiao.entries.lookups import TownLookups, UnknownName
-from daibiao.households.models import IncomeSurvey, Visit
+from daibiao.households.models import IncomeSurvey, PlanMeasure, Visit
 from daibiao.households.queries import HouseholdHistory
 from daibiao.lib.names import read_names
 from daibiao.people.models import Person
@@ -76,6 +76,13 @@ class PairingForm(forms.Form):
         self.order_fields(["instead_of", "deputy", "since"])
 
 
+class SurveyYearForm(forms.Form):
+    """The year of an `IncomeForm`, which decides the survey that it edits."""
+
+    prefix = "income"
+    year = forms.IntegerField()
+
+
 class IncomeForm(RowForm):
     """One year's income, prefilled from an existing survey."""
 
@@ -111,4 +118,5 @@ class VisitForm(RowForm):
 
 
 class DoneForm(forms.Form):
+    measure: PlanMeasure | None = None  # the one that the form was posted for
     done_on = DayField(label="落实时间", initial=timezone.localdate)

@@ -28,7 +28,13 @@ from daibiao.registers.masking import ANONYMOUS, mask_value
 from daibiao.registers.row_creation import record
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.households.forms import DoneForm, IncomeForm, PairingForm, VisitForm
+from daibiao.web.desk.households.forms import (
+    DoneForm,
+    IncomeForm,
+    PairingForm,
+    SurveyYearForm,
+    VisitForm,
+)
 from daibiao.web.desk.rows.access import get_row, is_unmasked, lookups_for, must_write
 from daibiao.web.desk.settings.form_saving import add_form_errors
 
@@ -123,10 +129,11 @@ def new_visit(row: Household) -> Visit:
     )
 
 
-def get_or_new_survey(row: Household, year: str) -> IncomeSurvey:
-    """The survey of that year, a new one where none was made."""
-    known = IncomeSurvey.objects.filter(household=row, year=year) if year.isdecimal() else None
-    return (known.first() if known else None) or IncomeSurvey(household=row)
+def get_or_new_survey(row: Household, form: SurveyYearForm) -> IncomeSurvey:
+    """The survey of the form's year; a new one where none was made, or the year is invalid."""
+    surveys = IncomeSurvey.objects.filter(household=row)
+    known = surveys.filter(year=form.cleaned_data["year"]).first() if form.is_valid() else None
+    return known or IncomeSurvey(household=row)
 
 
 # POST handlers of the forms on a household's page.
@@ -177,7 +184,7 @@ def save_pairing(request: HttpRequest, pk: int) -> HttpResponse:
 @require_POST
 def save_income(request: HttpRequest, pk: int) -> HttpResponse:
     home = _writable_household(request, pk)
-    survey = get_or_new_survey(home.row, request.POST.get("income-year", ""))
+    survey = get_or_new_survey(home.row, SurveyYearForm(request.POST))
     form = IncomeForm(request.POST, instance=survey)
     if not _try_save(form, lambda: survey_income(survey=form.instance, by=home.desk.author)):
         return render_household_page(request, home, income_form=form)
@@ -205,7 +212,8 @@ def complete_measure(request: HttpRequest, pk: int, measure: int) -> HttpRespons
     row = PlanMeasure.objects.filter(plan__household=home.row, pk=measure).first()
     if row is None:
         raise Http404
-    form = DoneForm(request.POST)
+    form = DoneForm(request.POST, auto_id=f"done-{row.pk}-%s")
+    form.measure = row
 
     def write() -> None:
         carry_out(measure=row, on=form.cleaned_data["done_on"], by=home.desk.author)

@@ -19,6 +19,7 @@ from daibiao.exchange.detect.unknown_sheets import EMPTY
 from daibiao.exchange.jobs import lifecycle
 from daibiao.exchange.jobs.answers import (
     SKIPPED,
+    NotUnderstood,
     answer,
     answer_everywhere,
     answer_missing,
@@ -49,18 +50,33 @@ from daibiao.figures.unfilled_columns import unfilled_warnings
 from daibiao.lib.refusal import Refused
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
+from daibiao.registers.author import Author
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.imports.access import get_job, get_job_status
 from daibiao.web.desk.imports.column_mapping import column_questions
+from daibiao.web.desk.imports.forms import (
+    AnswerFileForm,
+    AnswerForm,
+    BulkAnswerForm,
+    ContinueForm,
+    QuestionAnswerForm,
+    ReturnForm,
+    RowAnswerForm,
+)
+from daibiao.web.desk.imports.mapping_forms import ColumnQuestionsForm
 from daibiao.web.desk.imports.photo_crops import find_crop
 from daibiao.web.desk.imports.preview import StateTally, build_tables, count_states, select_rows
 from daibiao.web.desk.imports.question_text import add_question_texts
 from daibiao.web.desk.imports.views import STEPS, summarise_batch
+from daibiao.web.desk.rejected_forms import render_rejected
+from daibiao.web.form_input import (
+    cleaned_or_refused,
+    describe_errors,
+)
 
 WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 SILENT_SECONDS = 60
 QUESTIONS_SHOWN = 40
-MAX_ANSWER_FILE_BYTES = 20 * 1024 * 1024
 
 
 # Figures of the imported registers that are 0 only because a column is empty.
@@ -154,7 +170,7 @@ def _preview_context(request: HttpRequest, job: ImportJob) -> dict[str, object]:
             for sheet in sheets.values()
             if not sheet.register and sheet.why not in (EMPTY, EXPLAINED, CONTENTS)
         ],
-        "unsure": column_questions(job, recognised),
+        "unsure": ColumnQuestionsForm(None, column_questions(job, recognised)),
         "asked": pending[:QUESTIONS_SHOWN],
         "more_asked": len(pending[QUESTIONS_SHOWN:]),
         "backed": len(backed),
@@ -240,7 +256,7 @@ def commit_job(request: HttpRequest, pk: int) -> HttpResponse:
 def continue_job(request: HttpRequest, pk: int) -> HttpResponse:
     """Continue with unknown sheets deferred, or preview the workbooks again for the likely year."""
     _, job, by = get_job(request, pk)
-    if "year" in request.POST and job.likely_year:
+    if cleaned_or_refused(ContinueForm(request.POST))["year"] and job.likely_year:
         lifecycle.change_year(job=job, year=job.likely_year, by=by)
     else:
         lifecycle.defer_unknown_sheets(job=job, by=by)
@@ -257,38 +273,36 @@ def commit_job_legacy(request: HttpRequest, pk: int) -> HttpResponse:
 def answer_question(request: HttpRequest, pk: int, row: int) -> HttpResponse:
     """Save an answer for one row; the preview may have been redone since the page was opened."""
     _, job, by = get_job(request, pk)
-    job_row = _find_current_row(request, job, row)
+    form = RowAnswerForm(request.POST)
+    back = form.return_url(pk)
+    job_row = _find_current_row(job, row, form)
     if job_row is None:
         messages.info(request, "这一行刚才重新核对过，已经没有疑问了。")
-        return redirect(_return_url(request, pk))
-    skip = "skip" in request.POST
-    cell = WHOLE_ROW if skip else request.POST.get("cell", "")
-    reply = SKIPPED if skip else request.POST.get("pick") or request.POST.get("said", "")
-    try:
-        row_count = answer(
-            row=job_row, cell=cell, reply=reply, alike="alike" in request.POST, by=by
-        )
-    except Refused as error:
-        messages.error(request, f"第{job_row.line}行：{error}")
-        return redirect(_return_url(request, pk))
-    rows = f"{row_count} 行" if row_count > 1 else f"第{job_row.line}行"
-    messages.success(request, f"{rows}{'不登记' if skip else f'记下“{reply}”'}。")
-    lifecycle.refresh_preview(job=job, by=by)
-    return redirect(_return_url(request, pk))
+        return redirect(back)
+    if form.is_valid():
+        skip, alike = form.cleaned_data["skip"], form.cleaned_data["alike"]
+        cell, reply = (WHOLE_ROW, SKIPPED) if skip else (form.cleaned_data["cell"], form.reply)
+        try:
+            row_count = answer(row=job_row, cell=cell, reply=reply, alike=alike, by=by)
+        except Refused as error:
+            _add_refusal(form, error)
+        else:
+            rows = f"{row_count} 行" if row_count > 1 else f"第{job_row.line}行"
+            return _answered(request, job, by, f"{rows}{'不登记' if skip else f'记下“{reply}”'}。")
+    asked = (p["message"] for p in job_row.problems if p["cell"] == form["cell"].data)
+    return _reject_answer(request, form, back, f"第{job_row.line}行：", next(asked, ""))
 
 
-def _find_current_row(request: HttpRequest, job: ImportJob, pk: int) -> JobRow | None:
+def _find_current_row(job: ImportJob, pk: int, form: RowAnswerForm) -> JobRow | None:
     """Return the row of the latest round by key, else by posted sheet and line, or None."""
     rows = JobRow.objects.select_related("sheet", "job").filter(job=job, round=job.round)
     if known := rows.filter(pk=pk).first():
         return known
-    numbers = [request.POST.get(name, "") for name in ("sheet", "line")]
-    if not all(number.isdecimal() for number in numbers):
+    key, line = form.cleaned_data.get("sheet"), form.cleaned_data.get("line")
+    sheet = job.sheets.filter(pk=key).first() if key else None
+    if sheet is None or line is None:
         return None
-    sheet = job.sheets.filter(pk=int(numbers[0])).first()
-    if sheet is None:
-        return None
-    same = rows.filter(sheet__file=sheet.file, sheet__sheet=sheet.sheet, line=int(numbers[1]))
+    same = rows.filter(sheet__file=sheet.file, sheet__sheet=sheet.sheet, line=line)
     return same.filter(sheet__register=sheet.register).first()
 
 
@@ -296,37 +310,57 @@ def _find_current_row(request: HttpRequest, job: ImportJob, pk: int) -> JobRow |
 def answer_all(request: HttpRequest, pk: int) -> HttpResponse:
     """Answer a question for all its rows, accept backed suggestions, or settle missing records."""
     _, job, by = get_job(request, pk)
-    reply = request.POST.get("pick") or request.POST.get("said", "")
     try:
-        if "backed" in request.POST:
-            questions, rows = take_suggestions(job=job, by=by)
-            message = f"{questions} 个疑问按建议答复，共 {rows} 行。"
-        elif "missing" in request.POST:
-            void = "void" in request.POST
-            rows = answer_missing(
-                job=job, question=request.POST.get("missing", ""), void=void, by=by
-            )
-            message = f"{rows} 条记录{'将在写入时作废' if void else '保留不动'}。"
-        else:
-            mark = request.POST.get("question", "")
-            rows = answer_everywhere(job=job, question=mark, reply=reply, by=by)
-            message = f"{rows} 行都记下“{reply}”。"
+        message = _answer_in_bulk(job, by, BulkAnswerForm(request.POST))
     except Refused as error:
         messages.error(request, str(error))
-        return redirect(_return_url(request, pk))
+        return redirect(ReturnForm(request.POST).return_url(pk))
+    if message:
+        return _answered(request, job, by, message)
+    form = QuestionAnswerForm(request.POST)
+    if form.is_valid():
+        mark = form.cleaned_data["question"]
+        try:
+            rows = answer_everywhere(job=job, question=mark, reply=form.reply, by=by)
+        except Refused as error:
+            _add_refusal(form, error)
+        else:
+            return _answered(request, job, by, f"{rows} 行都记下“{form.reply}”。")
+    asked = (q.told["message"] for q in open_questions(job) if q.mark == form["question"].data)
+    return _reject_answer(request, form, form.return_url(pk), "", next(asked, ""))
+
+
+def _answer_in_bulk(job: ImportJob, by: Author, form: BulkAnswerForm) -> str:
+    """Return what was done; "" if none of the form's buttons was pressed. Raises Refused."""
+    cleaned = cleaned_or_refused(form)
+    if cleaned["backed"]:
+        questions, rows = take_suggestions(job=job, by=by)
+        return f"{questions} 个疑问按建议答复，共 {rows} 行。"
+    if cleaned["missing"] is not None:
+        rows = answer_missing(job=job, question=cleaned["missing"], void=cleaned["void"], by=by)
+        return f"{rows} 条记录{'将在写入时作废' if cleaned['void'] else '保留不动'}。"
+    return ""
+
+
+def _answered(request: HttpRequest, job: ImportJob, by: Author, message: str) -> HttpResponse:
     messages.success(request, message)
     lifecycle.refresh_preview(job=job, by=by)
-    return redirect(_return_url(request, pk))
+    return redirect(ReturnForm(request.POST).return_url(job.pk))
 
 
-def _return_url(request: HttpRequest, pk: int) -> str:
-    params = {
-        name: request.POST[name] for name in ("state", "table", "page") if request.POST.get(name)
-    }
-    query = "&".join(f"{name}={value}" for name, value in params.items() if value.isalnum())
-    if (sheet := request.POST.get("grid", "")).isdecimal():
-        return f"/import/{pk}/sheets/{sheet}/grid/?{query}"
-    return f"/import/{pk}/?{query}" if query else f"/import/{pk}/"
+def _add_refusal(form: AnswerForm, error: Refused) -> None:
+    is_correctable = form.is_typed and isinstance(error, NotUnderstood)
+    form.add_error("said" if is_correctable else None, str(error))
+
+
+def _reject_answer(
+    request: HttpRequest, form: AnswerForm, back: str, place: str, question: str
+) -> HttpResponse:
+    """Give a typed answer back under its question; for a button, return with the reason."""
+    if form.has_error("said"):
+        return render_rejected(request, form, f"{place}{question}", back)
+    messages.error(request, f"{place}{describe_errors(form)}")
+    return redirect(back)
 
 
 @never_cache
@@ -342,10 +376,11 @@ def download_questions(request: HttpRequest, pk: int) -> HttpResponse:
 @require_POST
 def upload_answers(request: HttpRequest, pk: int) -> HttpResponse:
     _, job, by = get_job(request, pk)
-    upload = request.FILES.get("answers")
-    if upload is None or upload.size is None or upload.size > MAX_ANSWER_FILE_BYTES:
-        messages.error(request, "请选填好“答复”一栏的疑问表（不超过 20 MB）。")
+    form = AnswerFileForm(request.POST, request.FILES)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
         return redirect("import-job", pk=pk)
+    upload = form.cleaned_data["answers"]
     folder_name = new_name()
     try:
         stored, _ = store_upload(folder_name, upload.chunks())

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import secrets
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -34,8 +33,16 @@ from daibiao.exchange.write.unwritten_rows import close, files_of, left_by_year,
 from daibiao.lib.refusal import Refused
 from daibiao.places.models import Township
 from daibiao.registers.personal_data import PersonalData
-from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.imports.access import get_batch, get_writable_desk
+from daibiao.web.desk.imports.forms import (
+    OverwrittenForm,
+    SourcesForm,
+    UnwrittenRowsForm,
+    UploadForm,
+    new_ticket,
+)
+from daibiao.web.form_input import describe_errors, status_of
 from daibiao.web.paging import requested_page
 
 UNDO_DAYS = 7
@@ -45,11 +52,6 @@ TOO_LATE = f"已过 {UNDO_DAYS} 天，不能在这里撤销"
 BATCHES_A_PAGE = 20
 OVERWRITTEN_SHOWN = 20
 STEPS = ("选文件", "对列名", "核对", "写入")
-MIN_YEAR = 1980
-YEARS_AHEAD = 1
-
-MAX_DIGITS = 18
-
 SOURCES_A_PAGE = 20
 
 
@@ -116,6 +118,10 @@ def list_imports(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     if request.method == "POST":
         return _upload(request)
+    return _render_list(request, desk, UploadForm(initial={"year": desk.year}))
+
+
+def _render_list(request: HttpRequest, desk: Desk, form: UploadForm) -> HttpResponse:
     batches = ImportBatch.objects.filter(township=desk.town, going_since=None)
     page = requested_page(request, batches.count(), BATCHES_A_PAGE)
     overwrites = find_overwrites(desk.town.pk) if desk.may_write else ()
@@ -127,8 +133,7 @@ def list_imports(request: HttpRequest) -> HttpResponse:
         "desk": desk,
         "interrupted": [*filter(None, map(describe_incomplete, incomplete))],
         "steps": STEPS,
-        "ticket": secrets.token_urlsafe(24),
-        "year": desk.year,
+        "form": form,
         "limits": (
             lifecycle.MAX_FILES,
             lifecycle.MAX_FILE_BYTES >> 20,
@@ -141,16 +146,20 @@ def list_imports(request: HttpRequest) -> HttpResponse:
         "batches": [summarise_batch(batch) for batch in batches[page.bounds]],
         "page": page,
     }
-    return render(request, "desk/imports/list.html", context)
+    return render(request, "desk/imports/list.html", context, status=status_of(form))
 
 
 @require_POST
 def resume_unwritten(request: HttpRequest) -> HttpResponse:
     """Reimport the workbooks that have unwritten rows, or dismiss those rows."""
     desk, by = get_writable_desk(request)
-    year = _parse_year(request.POST.get("year", "")) or desk.year
+    form = UnwrittenRowsForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return redirect("import")
+    year = form.cleaned_data["year"] or desk.year
     left = left_in(desk.town, year)
-    if "close" in request.POST:
+    if form.cleaned_data["close"]:
         close(township=desk.town, year=year, by=by)
         messages.info(request, f"剩下的 {left.words}不再登记，不再提醒。")
         return redirect("import")
@@ -160,7 +169,7 @@ def resume_unwritten(request: HttpRequest) -> HttpResponse:
             Upload(name, len(content), _single_chunk(content)) for name, content in files_of(left)
         ]
         log_opened(left.workbooks, desk.town, by)
-        ticket = secrets.token_urlsafe(24)
+        ticket = new_ticket()
         job = lifecycle.start(township=desk.town, year=year, uploads=uploads, ticket=ticket, by=by)
     except Refused as error:
         messages.error(request, str(error))
@@ -174,28 +183,18 @@ def _single_chunk(content: bytes) -> Callable[[], list[bytes]]:
 
 def _upload(request: HttpRequest) -> HttpResponse:
     desk, by = get_writable_desk(request)
-    year = _parse_year(request.POST.get("year", ""))
-    if year is None:
-        messages.error(request, "年度要写四位数字，例如 2025。文件没有收下，请重新选。")
-        return redirect("import")
-    files = [*request.FILES.getlist("files"), *request.FILES.getlist("folder")]
-    uploads = [read_upload(file) for file in files]
-    ticket = request.POST.get("ticket", "")[:64] or secrets.token_urlsafe(24)
-    try:
-        job = lifecycle.start(township=desk.town, year=year, uploads=uploads, ticket=ticket, by=by)
-    except NotUploaded as error:
-        messages.error(request, str(error))
-        return redirect("import")
-    return redirect("import-job", pk=job.pk)
-
-
-def read_upload(file: Any) -> Upload:
-    return Upload(file.name or "没有名字的文件", file.size or 0, file.chunks)
-
-
-def _parse_year(text: str) -> int | None:
-    year = int(text) if text.isdecimal() and len(text) == len("2025") else 0
-    return year if MIN_YEAR <= year <= timezone.localdate().year + YEARS_AHEAD else None
+    form = UploadForm(request.POST, request.FILES)
+    if form.is_valid():
+        year, ticket = form.cleaned_data["year"], form.cleaned_data["ticket"]
+        try:
+            job = lifecycle.start(
+                township=desk.town, year=year, uploads=form.uploads, ticket=ticket, by=by
+            )
+        except NotUploaded as error:
+            form.add_error("files", str(error))
+        else:
+            return redirect("import-job", pk=job.pk)
+    return _render_list(request, desk, form)
 
 
 # Restore or dismiss the overwritten records listed on the import page.
@@ -205,10 +204,13 @@ def _parse_year(text: str) -> int | None:
 def review_overwritten(request: HttpRequest) -> HttpResponse:
     """Restore each posted `number` of the user's township, or dismiss it if `dismiss` is set."""
     desk, by = get_writable_desk(request)
-    posted = [n for n in request.POST.getlist("number") if n.isdecimal() and len(n) <= MAX_DIGITS]
-    own = changes().filter(batch__township=desk.town, pk__in=posted)
+    form = OverwrittenForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return redirect("import")
+    own = changes().filter(batch__township=desk.town, pk__in=form.cleaned_data["number"])
     numbers = list(own.values_list("pk", flat=True))
-    if "dismiss" in request.POST:
+    if form.cleaned_data["dismiss"]:
         count, failures = dismiss(numbers=numbers, by=by), list[str]()
         success = f"已确认{count}条记录无需恢复，不再提醒。"
     else:
@@ -232,15 +234,18 @@ def review_overwritten(request: HttpRequest) -> HttpResponse:
 def list_sources(request: HttpRequest) -> HttpResponse:
     desk, by = get_writable_desk(request)
     current = current_sources(desk.town).select_related("batch")
-    if (chosen := request.POST.get("source", "")[:18]).isdecimal():
+    form = SourcesForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+    elif (chosen := form.cleaned_data["source"]) is not None:
         desk.must_see(PersonalData.WORKBOOK)
         try:
-            job = reopen(source=get_object_or_404(current, pk=int(chosen)), by=by)
+            job = reopen(source=get_object_or_404(current, pk=chosen), by=by)
         except Refused as error:
             messages.error(request, str(error))
         else:
             return redirect("import-job", pk=job.pk)
-    elif key := request.POST.get("forget"):
+    elif key := form.cleaned_data["forget"]:
         forget(township=desk.town, key=key, by=by)
         messages.success(request, "已删除，下次导入不再采用。已写入的记录不变。")
     if request.method == "POST":

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
@@ -19,8 +20,16 @@ from daibiao.registers.register import Register
 from daibiao.registers.voiding import void_all
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.registers.access import get_register
+from daibiao.web.desk.registers.forms import (
+    SelectionForm,
+    VoidReasonForm,
+)
 from daibiao.web.desk.registers.list_query import ListQuery
 from daibiao.web.desk.registers.listing import all_keys, year_path
+from daibiao.web.form_input import (
+    describe_errors,
+    status_of,
+)
 
 MAX_VOID_ROWS = 2000
 ONLY_WRITERS = "您的账号只能看这个乡镇的台账，不能作废。"
@@ -51,14 +60,30 @@ def run_bulk_action(request: HttpRequest, slug: str) -> HttpResponse | FileRespo
     """Export or void the selected rows, or all that match."""
     desk, register = get_desk(request), get_register(slug)
     query = ListQuery.read(register, request.GET)
-    keys = _selected_keys(request, desk, register, query)
-    if request.POST.get("do") == "export" and keys:
+    back = redirect(f"{reverse('register', args=[slug])}{query.address}")
+    selected = SelectionForm(request.POST)
+    if not selected.is_valid():
+        messages.error(request, describe_errors(selected))
+        return back
+    selection = selected.cleaned_data
+    keys = _selected_keys(desk, register, query, selection)
+    if selection["do"] == "export" and keys:
         return _workbook(desk, register, query, keys)
     if request.method == "POST" and not desk.may_write:
         raise PermissionDenied(ONLY_WRITERS)
-    reason = request.POST.get("reason", "").strip()
-    if "sure" in request.POST and reason and 0 < len(keys) <= MAX_VOID_ROWS:
-        return _void(request, desk, register, query, keys)
+    form = VoidReasonForm(auto_id="%s")
+    if selection["sure"]:
+        form = VoidReasonForm(request.POST, auto_id="%s")
+    if form.is_valid() and 0 < len(keys) <= MAX_VOID_ROWS:
+        done = void_all(
+            register=register,
+            keys=keys,
+            reason=form.cleaned_data["reason"],
+            township=desk.town.pk,
+            by=desk.author,
+        )
+        messages.success(request, f"{register.name}已作废 {done} 条，不再计入数字。")
+        return back
     context = {
         "desk": desk,
         "register": register,
@@ -67,24 +92,10 @@ def run_bulk_action(request: HttpRequest, slug: str) -> HttpResponse | FileRespo
         "rows": len(keys),
         "most": MAX_VOID_ROWS,
         "too_many": len(keys) > MAX_VOID_ROWS,
-        "everything": "everything" in request.POST,
-        "wrong": "请写明作废原因，例如“重复登记”。" if "sure" in request.POST else "",
+        "everything": selection["everything"],
+        "form": form,
     }
-    return render(request, "desk/registers/void.html", context)
-
-
-def _void(
-    request: HttpRequest, desk: Desk, register: Register, query: ListQuery, keys: list[int]
-) -> HttpResponse:
-    done = void_all(
-        register=register,
-        keys=keys,
-        reason=request.POST["reason"],
-        township=desk.town.pk,
-        by=author_of(desk.user),
-    )
-    messages.success(request, f"{register.name}已作废 {done} 条，不再计入数字。")
-    return redirect(f"{reverse('register', args=[register.slug])}{query.address}")
+    return render(request, "desk/registers/void.html", context, status=status_of(form))
 
 
 def _year(desk: Desk, query: ListQuery) -> int | None:
@@ -92,17 +103,13 @@ def _year(desk: Desk, query: ListQuery) -> int | None:
 
 
 def _selected_keys(
-    request: HttpRequest, desk: Desk, register: Register, query: ListQuery
+    desk: Desk, register: Register, query: ListQuery, selection: dict[str, Any]
 ) -> list[int]:
     """Return only keys of this town's rows, whatever was posted."""
-    if request.method != "POST":
-        return []
-    if "everything" in request.POST:
+    if selection["everything"]:
         return all_keys(register, desk.town, _year(desk, query), query)
-    keys = request.POST.getlist("row")
-    requested = [int(key) for key in keys if key.isdecimal() and len(key) < len("1" * 18)]
     rows = register.model._default_manager.filter(**{register.township: desk.town})
-    return list(rows.filter(pk__in=requested).order_by("pk").values_list("pk", flat=True))
+    return list(rows.filter(pk__in=selection["row"]).order_by("pk").values_list("pk", flat=True))
 
 
 def _workbook(desk: Desk, register: Register, query: ListQuery, keys: list[int]) -> FileResponse:

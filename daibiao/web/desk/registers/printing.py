@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from typing import Any
 
 from django.http import FileResponse, HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -24,8 +25,15 @@ from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.registers.access import get_register
+from daibiao.web.desk.registers.forms import (
+    PrintForm,
+)
 from daibiao.web.desk.registers.list_query import ListQuery
 from daibiao.web.desk.registers.listing import all_keys, year_path
+from daibiao.web.form_input import (
+    posted_data,
+    status_of,
+)
 
 MAX_PRINTED_ROWS = 3000  # rows: about 150 sheets; nobody reads more on paper
 NUMBERED = PrintedColumn(heading="序号", is_number=True, is_key=True)
@@ -39,11 +47,12 @@ def print_register(request: HttpRequest, slug: str) -> HttpResponse | FileRespon
     desk, register = get_desk(request), get_register(slug)
     query = ListQuery.read(register, request.GET)
     keys = all_keys(register, desk.town, _year(desk, register, query), query)
-    ending = request.POST.get("as", "")
-    if ending in WRITERS and 0 < len(keys) <= MAX_PRINTED_ROWS:
-        return _file(request, desk, register, query, frozenset(keys))
+    form = PrintForm(posted_data(request))
+    if form.is_valid() and 0 < len(keys) <= MAX_PRINTED_ROWS:
+        return _file(desk, register, query, frozenset(keys), form.cleaned_data)
     context = {
         "desk": desk,
+        "form": form,
         "may_open": desk.may_unmask(register),
         "register": register,
         "wanted": query,
@@ -53,7 +62,7 @@ def print_register(request: HttpRequest, slug: str) -> HttpResponse | FileRespon
         "by_year": bool(year_path(register)),
         "private": "、".join(column.heading for column in register.columns if column.restricted),
     }
-    return render(request, "desk/registers/print.html", context)
+    return render(request, "desk/registers/print.html", context, status=status_of(form))
 
 
 @require_safe
@@ -70,10 +79,10 @@ def _year(desk: Desk, register: Register, query: ListQuery) -> int | None:
 
 
 def _file(
-    request: HttpRequest, desk: Desk, register: Register, query: ListQuery, keys: frozenset[int]
+    desk: Desk, register: Register, query: ListQuery, keys: frozenset[int], chosen: dict[str, Any]
 ) -> FileResponse:
-    year, ending = _year(desk, register, query), request.POST["as"]
-    unmasked = desk.may_unmask(register) and "private" in request.POST
+    year, ending = _year(desk, register, query), chosen["as"]
+    unmasked = desk.may_unmask(register) and chosen["private"]
     # Paper lies about, so it is printed for anybody's eyes unless the user asks otherwise.
     part = SheetPart(keys=keys, year=year, viewer=desk.author if unmasked else Author())
     rows = format_printed_rows(register, desk.town, part, desk.year)

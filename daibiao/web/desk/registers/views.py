@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from http import HTTPStatus
 
 from django.contrib import messages
-from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.exceptions import PermissionDenied
 from django.db.models import Count, Value
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -25,6 +24,10 @@ from daibiao.reminders.worklists import count_carried_over
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.registers.access import get_register
 from daibiao.web.desk.registers.filter_groups import build_filter_bar
+from daibiao.web.desk.registers.forms import (
+    ColumnsForm,
+    TopicsForm,
+)
 from daibiao.web.desk.registers.list_query import PAGE_SIZES, ListQuery
 from daibiao.web.desk.registers.list_query import sortable_columns as sortable
 from daibiao.web.desk.registers.listing import ListedRows, query_page, rows_of_town, year_path
@@ -36,6 +39,12 @@ from daibiao.web.desk.registers.table_rows import (
     shown_columns,
 )
 from daibiao.web.desk.registers.table_rows import hidden_in_large_print as spared
+from daibiao.web.desk.rejected_forms import write_if_valid
+from daibiao.web.form_input import (
+    describe_errors,
+    posted_data,
+    status_of,
+)
 
 COOKIE_MAX_AGE = 400 * 24 * 60 * 60  # seconds: the longest a browser keeps one
 
@@ -48,8 +57,6 @@ RELATED_PAGES = {
     "wall-boards": ("homes", "印展板", "board"),
     "plan-items": ("plans", "按季度看", "plan"),
 }
-
-MAX_KEY_DIGITS = 9
 
 
 # Which columns of a register are shown: chosen on this device, kept in a cookie.
@@ -72,10 +79,12 @@ def choose_columns(request: HttpRequest, slug: str) -> HttpResponse:
     register = get_register(slug)
     query = ListQuery.read(register, request.GET)
     response = redirect(f"{reverse('register', args=[slug])}{query.address}")
-    if request.method == "POST":
-        requested = request.POST.getlist("column")
-        fields = [column.field for column in shown_columns(register) if column.field in requested]
-        if fields and "usual" not in request.POST:
+    form = ColumnsForm(posted_data(request), shown_columns(register))
+    if form.is_valid():
+        fields = [
+            c.field for c in shown_columns(register) if c.field in form.cleaned_data["column"]
+        ]
+        if fields and not form.cleaned_data["usual"]:
             response.set_cookie(
                 _cookie_name(register),
                 ".".join(fields),
@@ -85,6 +94,8 @@ def choose_columns(request: HttpRequest, slug: str) -> HttpResponse:
             )
         else:
             response.delete_cookie(_cookie_name(register))
+    elif form.errors:
+        messages.error(request, describe_errors(form))
     return response
 
 
@@ -212,15 +223,14 @@ def review_suggestion_topics(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     if not desk.may_write:
         raise PermissionDenied("您的账号只能看，不能登记。")
-    chosen, error = _changed_topics(request), ""
-    if request.method == "POST":
-        try:
-            changed = confirm_topics(township=desk.town, topics=chosen, by=desk.author)
-        except ValidationError as invalid:
-            error = "没有保存：" + "；".join(invalid.messages)
-        else:
-            messages.success(request, f"已保存 {changed} 件建议的领域。")
-            return redirect("suggestion_fields")
+    form = TopicsForm(posted_data(request))
+
+    def write(_: object) -> None:
+        changed = confirm_topics(township=desk.town, topics=form.changed_topics(), by=desk.author)
+        messages.success(request, f"已保存 {changed} 件建议的领域。")
+
+    if write_if_valid(form, write):
+        return redirect("suggestion_fields")
     suggestions = Suggestion.objects.filter(
         township=desk.town,
         standing=Standing.CONFIRMED,
@@ -229,7 +239,7 @@ def review_suggestion_topics(request: HttpRequest) -> HttpResponse:
     villages = Village.objects.filter(township=desk.town).values_list("name", flat=True)
     places = [desk.town.name, *villages]
     rows = [
-        (row, chosen.get(row.pk, row.topic or propose_topic(row.title, places)))
+        (row, *form.shown_topic(row, row.topic or propose_topic(row.title, places) or ""))
         for row in sorted(suggestions, key=lambda row: bool(row.topic))
     ]
     context = {
@@ -238,18 +248,6 @@ def review_suggestion_topics(request: HttpRequest) -> HttpResponse:
         "rows": rows,
         "unconfirmed": sum(not row.topic for row in suggestions),
         "topics": SuggestionTopic.choices,
-        "error": error,
+        "form": form,
     }
-    status = HTTPStatus.UNPROCESSABLE_ENTITY if error else HTTPStatus.OK
-    return render(request, "desk/registers/suggestion_fields.html", context, status=status)
-
-
-def _changed_topics(request: HttpRequest) -> dict[int, str]:
-    """Each select is named `topic-KEY-STORED`, so an untouched one undoes nobody's later edit."""
-    changed = {}
-    for name in request.POST:
-        key, _, stored = name.removeprefix("topic-").partition("-")
-        topic = request.POST.get(name, "")
-        if key.isdecimal() and len(key) <= MAX_KEY_DIGITS and topic != stored:
-            changed[int(key)] = topic
-    return changed
+    return render(request, "desk/registers/suggestion_fields.html", context, status=status_of(form))

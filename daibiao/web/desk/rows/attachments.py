@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from http import HTTPStatus
 from typing import Any
 
+from django import forms
 from django.contrib import messages
-from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -19,14 +19,50 @@ from daibiao.files.actions import IncomingFile, attach, describe, detach
 from daibiao.files.models import Attachment
 from daibiao.files.queries import files_of
 from daibiao.files.rules import MAX_ATTACHMENT_BYTES, MAX_FILES_PER_ROW, FileRejected
-from daibiao.registers.voiding import NeedsReason
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.form_fields import TOO_LONG, ReasonField
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.rows.access import get_row, is_unmasked, must_write, title_of
 from daibiao.web.downloads import attachment_response
+from daibiao.web.form_input import (
+    ListField,
+    status_of,
+)
+from daibiao.web.lenient_fields import FilesInput
 
 COVERED = "这一条的照片和附件已隐藏。请回到这一条，按“显示个人信息”再看，查看会留痕。"
 NO_FILE_CHOSEN = "还没有选文件。请先选照片或文件，再按“上传”。"
 MAX_ERRORS_SHOWN = 8
+MAX_CAPTION_LENGTH = 100
+
+
+class UploadForm(forms.Form):
+    """Each file's content is checked as it is attached, so that one bad file stops no other."""
+
+    files = ListField(  # type: ignore[assignment]  # the metaclass moves the field to `fields`
+        forms.FileField(allow_empty_file=True),
+        widget=FilesInput,
+        error_messages={"required": NO_FILE_CHOSEN},
+    )
+
+
+class CaptionForm(forms.Form):
+    words = forms.CharField(
+        label="说明",
+        required=False,
+        max_length=MAX_CAPTION_LENGTH,
+        error_messages={"max_length": TOO_LONG},
+        widget=forms.TextInput(
+            {"placeholder": "例：代表在柳湾村果园听讲解", "autocomplete": "off"}
+        ),
+    )
+
+
+class RemovalForm(forms.Form):
+    use_required_attribute = False  # the page says what is missing
+    reason = ReasonField(
+        "移除原因", widget=forms.TextInput({"placeholder": "例：传错了", "autocomplete": "off"})
+    )
 
 
 @dataclass(frozen=True)
@@ -85,16 +121,17 @@ def add_attachments(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     desk = get_desk(request)
     must_write(desk)
     entry = get_row(desk, slug, pk)
-    uploads = request.FILES.getlist("files")
-    added, refused = _attach_all(desk, entry, uploads)
+    form = UploadForm(request.POST, request.FILES)
+    if form.is_valid():
+        added, refused = _attach_all(desk, entry, form.cleaned_data["files"])
+    else:
+        added, refused = 0, [str(error) for error in form["files"].errors]
     if added:
         messages.success(request, f"已加 {added} 个文件。")
     for sentence in refused[:MAX_ERRORS_SHOWN]:
         messages.error(request, sentence)
     if refused[MAX_ERRORS_SHOWN:]:
         messages.error(request, f"另有 {len(refused) - MAX_ERRORS_SHOWN} 个也没有加。")
-    if not uploads:
-        messages.error(request, NO_FILE_CHOSEN)
     return redirect(f"{reverse('row', args=[slug, pk])}#files")
 
 
@@ -122,8 +159,9 @@ def show_attachment(request: HttpRequest, slug: str, pk: int, file: int) -> Http
 
 
 def _page(
-    request: HttpRequest, desk: Desk, entry: RegisterRow, file: int, wrong: str = ""
+    request: HttpRequest, desk: Desk, entry: RegisterRow, file: int, **rejected: forms.BaseForm
 ) -> HttpResponse:
+    """Render the page; `rejected` is an invalid bound form, by context name."""
     files = list_attachments(request, desk, entry)
     if files.covered:
         raise PermissionDenied(COVERED)
@@ -138,14 +176,11 @@ def _page(
         "number": index + 1,
         "before": files.all[index - 1] if index else None,
         "after": files.all[index + 1] if index + 1 < len(files.all) else None,
-        "wrong": wrong,
+        "caption_form": CaptionForm(initial={"words": files.all[index].words}, auto_id="%s"),
+        "removal_form": RemovalForm(auto_id="%s"),
+        **rejected,
     }
-    return render(
-        request,
-        "desk/files/page.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if wrong else HTTPStatus.OK,
-    )
+    return render(request, "desk/files/page.html", context, status=status_of(*rejected.values()))
 
 
 @require_safe
@@ -163,10 +198,12 @@ def edit_caption(request: HttpRequest, slug: str, pk: int, file: int) -> HttpRes
     desk = get_desk(request)
     must_write(desk)
     entry, attachment = get_attachment(desk, slug, pk, file)
-    try:
-        describe(attachment=attachment, words=request.POST.get("words", ""), by=desk.author)
-    except ValidationError as error:
-        return _page(request, desk, entry, file, "；".join(error.messages))
+    form = CaptionForm(request.POST, auto_id="%s")
+    if not write_if_valid(
+        form,
+        lambda cleaned: describe(attachment=attachment, words=cleaned["words"], by=desk.author),
+    ):
+        return _page(request, desk, entry, file, caption_form=form)
     messages.success(request, "说明已改。")
     return redirect("row-file", slug=slug, pk=pk, file=file)
 
@@ -176,9 +213,9 @@ def remove_attachment(request: HttpRequest, slug: str, pk: int, file: int) -> Ht
     desk = get_desk(request)
     must_write(desk)
     entry, attachment = get_attachment(desk, slug, pk, file)
-    try:
-        detach(attachment=attachment, reason=request.POST.get("reason", ""), by=desk.author)
-    except NeedsReason:
-        return _page(request, desk, entry, file, "请写明移除原因，例如：传错了、有重复。")
+    form = RemovalForm(request.POST, auto_id="%s")
+    if not form.is_valid():
+        return _page(request, desk, entry, file, removal_form=form)
+    detach(attachment=attachment, reason=form.cleaned_data["reason"], by=desk.author)
     messages.success(request, f"已移除“{attachment}”，原因记在历史里。")
     return redirect("row", slug=slug, pk=pk)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from django import forms
 from django.contrib import messages
 from django.db.models import prefetch_related_objects
 from django.http import HttpRequest, HttpResponse
@@ -52,6 +53,9 @@ from daibiao.web.desk.rows.publicity import has_public_side
 from daibiao.web.desk.rows.related import related_links
 from daibiao.web.desk.rows.report_note import NoteForm
 from daibiao.web.desk.rows.suggestion_details import suggestion_context
+from daibiao.web.form_input import (
+    describe_errors,
+)
 from daibiao.web.handling.letters import required_letters
 
 
@@ -148,6 +152,16 @@ def _attendance(entry: RegisterRow) -> list[Attendance]:
     return list(rows.select_related("person__village").order_by("presence", "pk"))
 
 
+class UnmaskForm(forms.Form):
+    """`back` names the page to return to; without it, the row's own."""
+
+    back = forms.ChoiceField(
+        choices=[("household", "联系户"), ("edit", "修改")],
+        required=False,
+        widget=forms.HiddenInput,
+    )
+
+
 @require_POST
 def unmask_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     """Unmask the row's personal data, and log who did."""
@@ -155,10 +169,14 @@ def unmask_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     must_write(desk)
     entry = get_row(desk, slug, pk)
     desk.must_see(entry.register.personal_data)
+    form = UnmaskForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, describe_errors(form))
+        return redirect("row", slug=slug, pk=pk)
     open_row(entry=entry, by=author_of(request.user))
     remember_unmasked(request, entry)
     messages.info(request, "已显示个人信息，十分钟后自动隐藏。这次查看已记入操作记录。")
-    back = request.POST.get("back", "")
+    back = form.cleaned_data["back"]
     if back == "household":
         return redirect(back, pk=pk)
     return redirect("row-edit" if back == "edit" else "row", slug=slug, pk=pk)

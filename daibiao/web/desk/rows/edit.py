@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 from http import HTTPStatus
+from typing import Any
 from urllib.parse import urlencode
 
+from django import forms
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -41,9 +42,10 @@ from daibiao.people.models import MandateChange
 from daibiao.people.queries import author_of
 from daibiao.registers.number_reading import has_mask
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import NeedsReason
 from daibiao.web.date_fields import describe_completed
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.form_fields import ReasonField
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.rows import defaults
 from daibiao.web.desk.rows.access import (
     get_register,
@@ -57,26 +59,26 @@ from daibiao.web.desk.rows.access import (
 )
 from daibiao.web.desk.rows.figure_impact import figures_counting, missing_headings, preview_impact
 from daibiao.web.desk.rows.forms import (
-    USE,
+    RowForm,
     RowFormState,
     masked_texts,
     merge_concurrent_edit,
     new_ticket,
-    parse_form,
     render_form,
+    render_malformed,
     stored_form,
     with_errors,
-    with_proposal,
 )
-from daibiao.web.desk.rows.widgets import FormFeedback, posted_texts
+from daibiao.web.desk.rows.widgets import FormFeedback
+from daibiao.web.form_input import (
+    MALFORMED,
+    posted_data,
+    status_of,
+)
 
 RESTORED = "已恢复，重新计入统计。"
 VOIDED = "已作废，不再计入统计。"
 NOT_YET = "日子还没到，先记为计划，办过以后再计入统计。"
-PREVIEW_BUTTON = "look"
-ADD_ANOTHER_BUTTON = "again"
-ROLL = "roll"
-DRAFT = "draft"
 
 
 @require_http_methods(["GET", "POST"])
@@ -86,82 +88,94 @@ def create_row(request: HttpRequest, slug: str) -> HttpResponse:
     register = get_register(slug)
     known = lookups_for(desk)
     if request.method == "GET":
-        texts = _initial_texts(request, desk, slug, known)
-        shown = RowFormState(register, texts, ticket=new_ticket())
+        linked = RowForm(request.GET, slug)
+        texts = _initial_texts(request, desk, linked, known)
+        shown = RowFormState(register, texts, ticket=new_ticket(), source=linked.source)
         return render_form(request, desk, shown, known)
     return _handle_new(request, desk, slug, known)
 
 
 def _initial_texts(
-    request: HttpRequest, desk: Desk, slug: str, known: TownLookups
+    request: HttpRequest, desk: Desk, linked: RowForm, known: TownLookups
 ) -> dict[str, str]:
     """Return the form's defaults, overridden by values in the query string."""
+    slug = linked.slug
     if "like" in request.GET:
         texts = defaults.copy_last_row(slug, known)
     elif request.GET.get("after", "").isdecimal():
         texts = defaults.next_row_defaults(get_row(desk, slug, int(request.GET["after"])), known)
     else:
-        texts = defaults.default_values(slug, known) | _texts_from_source_row(
-            request, desk, slug, known
-        )
-    return texts | posted_texts(slug, request.GET)
+        texts = defaults.default_values(slug, known)
+        if linked.source:
+            texts |= build_prefill(_source_row(desk, linked.source), slug, known)
+    return texts | linked.texts
 
 
-def _texts_from_source_row(
-    request: HttpRequest, desk: Desk, slug: str, known: TownLookups
-) -> dict[str, str]:
-    """Return the values copied from the row named like `?from=trainings:12`."""
-    register, _, pk = request.GET.get("from", "").partition(":")
-    return build_prefill(get_row(desk, register, int(pk)), slug, known) if pk.isdecimal() else {}
+def _source_row(desk: Desk, source: str) -> RegisterRow:
+    """Return the row named like "trainings:12". Raises Http404."""
+    slug, _, pk = source.partition(":")
+    return get_row(desk, slug, int(pk))
 
 
 def _handle_new(request: HttpRequest, desk: Desk, slug: str, known: TownLookups) -> HttpResponse:
-    by = author_of(request.user)
-    is_draft = DRAFT in request.POST and bool(get_register(slug).draft_label)
-    form = replace(parse_form(slug, request.POST), is_draft=is_draft)
-    form = replace(form, texts=defaults.with_home(form.texts, slug, known))
-    shown = RowFormState(get_register(slug), form.texts, ticket=form.ticket or new_ticket())
-    if USE in request.POST:
-        return render_form(
-            request, desk, replace(shown, texts=with_proposal(form, request.POST)), known
-        )
-    if PREVIEW_BUTTON in request.POST:
+    by, register = author_of(request.user), get_register(slug)
+    posted = RowForm(request.POST, slug)
+    pressed = posted.cleaned_data
+    form = replace(
+        posted.submitted(),
+        texts=defaults.with_home(posted.texts, slug, known),
+        is_draft=pressed["draft"] and bool(register.draft_label),
+    )
+    shown = RowFormState(
+        register, form.texts, ticket=form.ticket or new_ticket(), source=posted.source
+    )
+    if not posted.is_valid():
+        return render_malformed(request, desk, shown, known)
+    if pressed["use"] is not None:
+        used = replace(shown, texts=posted.with_proposal(form.texts))
+        return render_form(request, desk, used, known)
+    if pressed["look"]:
         moves = preview_impact(form=form, known=known, by=by)
         return render_form(request, desk, replace(shown, moves=moves), known)
     try:
-        entry = register_row(form=_with_copied_numbers(request, desk, form), known=known, by=by)
+        copied = _with_copied_numbers(desk, form, posted.source)
+        entry = register_row(form=copied, known=known, by=by)
     except InvalidForm as error:
         sheet = with_errors(FormFeedback(), error, form)
         return render_form(
             request, desk, replace(shown, sheet=sheet), known, HTTPStatus.UNPROCESSABLE_ENTITY
         )
-    _link_to_opinion(request, desk, entry)
+    _link_to_opinion(desk, entry, posted.source)
     messages.success(request, _success_message(entry, desk))
     mark_draft_saved(request, f"{slug}:new")
-    if get_register(slug).event_kind and (ROLL in request.POST or store_pasted_list(request)):
+    return _redirect_after_new(request, entry, pressed)
+
+
+def _redirect_after_new(
+    request: HttpRequest, entry: RegisterRow, pressed: dict[str, Any]
+) -> HttpResponse:
+    slug = entry.slug
+    if entry.register.event_kind and (pressed["roll"] or store_pasted_list(request)):
         return redirect("roll", slug=slug, pk=entry.row.pk)
-    if ADD_ANOTHER_BUTTON in request.POST:
+    if pressed["again"]:
         return redirect(_address("row-new", slug, after=entry.row.pk))
     return redirect("row", slug=slug, pk=entry.row.pk)
 
 
-def _with_copied_numbers(request: HttpRequest, desk: Desk, form: SubmittedForm) -> SubmittedForm:
+def _with_copied_numbers(desk: Desk, form: SubmittedForm, source: str) -> SubmittedForm:
     """Give the masks in the form the numbers of the row that it was filled from."""
-    slug, _, pk = request.POST.get("from", "").partition(":")
-    if not (pk.isdecimal() and has_mask(dict(form.texts))):
+    if not (source and has_mask(dict(form.texts))):
         return form
-    return replace(form, texts=copy_numbers(get_row(desk, slug, int(pk)), form.texts))
+    return replace(form, texts=copy_numbers(_source_row(desk, source), form.texts))
 
 
-def _link_to_opinion(request: HttpRequest, desk: Desk, entry: RegisterRow) -> None:
+def _link_to_opinion(desk: Desk, entry: RegisterRow, source: str) -> None:
     """Tie the new suggestion to the opinion that it was made from."""
-    register, _, pk = request.POST.get("from", "").partition(":")
-    if not (register == "opinions" and pk.isdecimal() and isinstance(entry.row, Suggestion)):
+    if not (source.startswith("opinions:") and isinstance(entry.row, Suggestion)):
         return
-    opinion = get_row(desk, register, int(pk)).row
+    opinion = _source_row(desk, source).row
     if isinstance(opinion, Opinion):
-        by = author_of(request.user)
-        raise_to_suggestion(opinion=opinion, suggestion=entry.row, by=by)
+        raise_to_suggestion(opinion=opinion, suggestion=entry.row, by=desk.author)
 
 
 def _success_message(entry: RegisterRow, desk: Desk) -> str:
@@ -198,16 +212,16 @@ def _handle_edit(
 ) -> HttpResponse:
     stored, by = shown.register_row, author_of(request.user)
     assert stored is not None  # noqa: S101 - the form of a stored row
-    form = parse_form(stored.slug, request.POST, hidden=shown.sheet.hidden)
-    entry = request.POST.get("entry", "")
+    posted = RowForm(request.POST, stored.slug)
+    cleaned, form = posted.cleaned_data, posted.submitted(shown.sheet.hidden)
     texts = {**shown.texts, **form.texts}
-    shown = replace(
-        shown, texts=texts, seen=form.seen, entry=int(entry) if entry.isdecimal() else 0
-    )
-    if USE in request.POST:
-        used = replace(shown, texts={**texts, **with_proposal(form, request.POST)})
+    shown = replace(shown, texts=texts, seen=form.seen, entry=cleaned.get("entry") or 0)
+    if not posted.is_valid():
+        return render_malformed(request, desk, shown, known)
+    if cleaned["use"] is not None:
+        used = replace(shown, texts={**texts, **posted.with_proposal(form.texts)})
         return render_form(request, desk, used, known)
-    if PREVIEW_BUTTON in request.POST:
+    if cleaned["look"]:
         moves = preview_impact(form=form, known=known, by=by, entry=stored)
         return render_form(request, desk, replace(shown, moves=moves), known)
     try:
@@ -243,11 +257,14 @@ def show_figure_impact(request: HttpRequest, slug: str) -> HttpResponse:
     must_write(desk)
     register = get_register(slug)
     known = lookups_for(desk)
-    row = request.POST.get("row", "")
-    entry = get_row(desk, slug, int(row)) if row.isdecimal() else None
+    posted = RowForm(request.POST, slug)
+    if not posted.is_valid():
+        return HttpResponse(MALFORMED, status=HTTPStatus.UNPROCESSABLE_ENTITY)
+    row = posted.cleaned_data["row"]
+    entry = None if row is None else get_row(desk, slug, row)
     opened = entry is not None and is_unmasked(request, desk, entry)
     hidden = masked_texts(entry, build_form_texts(entry, known), opened=opened) if entry else {}
-    form = parse_form(slug, request.POST, hidden=hidden)
+    form = posted.submitted(hidden)
     with collect_completed_dates() as completed:
         moves = preview_impact(form=form, known=known, by=author_of(request.user), entry=entry)
     alike = find_similar_row(form, known) if entry is None else None
@@ -267,6 +284,18 @@ def show_figure_impact(request: HttpRequest, slug: str) -> HttpResponse:
     return render(request, "desk/rows/figure_preview.html", context)
 
 
+class VoidForm(forms.Form):
+    use_required_attribute = False  # the page says what is missing
+    do = forms.ChoiceField(
+        choices=[("void", "作废"), ("restore", "恢复")], required=False, widget=forms.HiddenInput
+    )
+    reason = ReasonField(
+        "原因",
+        help_text="例如：与第12号重复、日期登错。",
+        widget=forms.TextInput({"autofocus": True}),
+    )
+
+
 @require_http_methods(["GET", "POST"])
 def void_or_restore_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     """Void or restore a row; both require a reason."""
@@ -274,19 +303,16 @@ def void_or_restore_row(request: HttpRequest, slug: str, pk: int) -> HttpRespons
     must_write(desk)
     entry = get_row(desk, slug, pk)
     is_void = standing_of(entry) == Standing.VOID
-    error_message = ""
-    if request.method == "POST":
-        is_restore = request.POST.get("do") == "restore"
-        try:
-            act = restore_row if is_restore else void_row
-            act(entry=entry, reason=request.POST.get("reason", ""), by=author_of(request.user))
-        except NeedsReason as error:
-            error_message = str(error)
-        except ValidationError as error:  # the row predates a rule that it breaks
-            error_message = "；".join(error.messages)
-        else:
-            messages.success(request, RESTORED if is_restore else VOIDED)
-            return redirect("row", slug=slug, pk=pk)
+    form = VoidForm(posted_data(request), auto_id="%s")
+
+    def write(cleaned: dict[str, Any]) -> None:
+        is_restore = cleaned["do"] == "restore"
+        act = restore_row if is_restore else void_row
+        act(entry=entry, reason=cleaned["reason"], by=desk.author)
+        messages.success(request, RESTORED if is_restore else VOIDED)
+
+    if write_if_valid(form, write):
+        return redirect("row", slug=slug, pk=pk)
     _, shares = figures_counting(entry, desk)
     context = {
         "desk": desk,
@@ -294,13 +320,8 @@ def void_or_restore_row(request: HttpRequest, slug: str, pk: int) -> HttpRespons
         "row": entry.row,
         "title": title_of(entry),
         "is_void": is_void,
-        "wrong": error_message,
+        "form": form,
         "shares": shares,
         "today": timezone.localdate(),
     }
-    return render(
-        request,
-        "desk/rows/void.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
-    )
+    return render(request, "desk/rows/void.html", context, status=status_of(form))

@@ -1,12 +1,13 @@
-"""Render a row's form with its values, errors and concurrent edits."""
+"""A row's form: bind its input, and render it with its values, errors and concurrent edits."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from http import HTTPStatus
-from typing import Any
+from typing import Any, cast
 
+from django import forms
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import render
 from django.utils import timezone
@@ -27,19 +28,24 @@ from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
 from daibiao.registers.sealed import ENCRYPTED_LABEL
 from daibiao.web.desk.access import Desk
+from daibiao.web.desk.form_fields import KeyField
 from daibiao.web.desk.rows.access import pop_saved_draft, title_of
 from daibiao.web.desk.rows.figure_impact import FigureImpact
-from daibiao.web.desk.rows.widgets import EditConflict as Clash
 from daibiao.web.desk.rows.widgets import (
+    TICKED,
     FormFeedback,
     Widget,
     build_datalists,
-    posted_texts,
     register_widgets,
+)
+from daibiao.web.desk.rows.widgets import EditConflict as Clash
+from daibiao.web.form_input import (
+    MALFORMED,
+    ListField,
+    PresenceField,
 )
 
 TICKET_LENGTH = 32
-USE = "use"  # the name of the buttons that take a proposed correction
 CLEAR_MARK = "—"  # typed into a masked field to clear it
 
 
@@ -57,36 +63,83 @@ class RowFormState:
     ticket: str = ""
     meanwhile: tuple[HistoryEntry, ...] = ()
     moves: FigureImpact | None = None
+    source: str = ""  # the row that a new one is filled from, like "trainings:12"
 
 
 def new_ticket() -> str:
     return get_random_string(TICKET_LENGTH)
 
 
-def parse_form(
-    slug: str, sent: QueryDict, *, hidden: Mapping[str, str] | None = None
-) -> SubmittedForm:
-    """Parse the posted form; a masked field left empty keeps its stored value."""
-    texts = posted_texts(slug, sent)
-    for name in hidden or {}:
-        if texts.get(name, "").strip() in {"", CLEAR_MARK}:
-            text = texts.pop(name, "").strip()
-            if text == CLEAR_MARK:
-                texts[name] = ""
-    return SubmittedForm(
-        slug=slug,
-        texts=texts,
-        today=timezone.localdate(),
-        seen=sent.get("seen", ""),
-        ticket=sent.get("ticket", ""),
-        confirmed=frozenset(sent.getlist("confirmed")),
-    )
+class ColumnInput(forms.Widget):
+    """A column's text, after the names ticked for it; None if the column was not sent."""
+
+    def value_from_datadict(self, data: Mapping[str, Any], files: object, name: str) -> str | None:
+        ticks = cast(QueryDict, data).getlist(name + TICKED)
+        if name not in data and not ticks:
+            return None
+        typed = data.get(name, "")
+        return "、".join([*ticks, *([typed] if typed.strip() else [])])
 
 
-def with_proposal(form: SubmittedForm, sent: QueryDict) -> dict[str, str]:
-    """Return the form's texts with the proposed correction whose button was pressed."""
-    name, _, text = sent.get(USE, "").partition("=")
-    return {**form.texts, name: text} if name in form.texts else dict(form.texts)
+class RowForm(forms.Form):
+    """The buttons, versions and column texts of a row's form, or of a link that fills it.
+
+    The columns stay raw texts here: `daibiao.entries` validates them, as for the API and imports.
+    """
+
+    seen = forms.CharField(required=False, strip=False)
+    ticket = forms.CharField(required=False, strip=False)
+    confirmed = ListField(forms.CharField(required=False, strip=False), required=False)
+    row = KeyField(required=False)
+    entry = KeyField(required=False)  # the newest audit entry when the form was drawn
+    use = forms.Field(required=False)  # a proposed correction, as "column=text"
+    look = PresenceField()
+    again = PresenceField()
+    roll = PresenceField()
+    draft = PresenceField()
+
+    def __init__(self, data: QueryDict, slug: str) -> None:
+        super().__init__(data)
+        self.slug = slug
+        self.fields["from"] = forms.RegexField(r"^[\w-]+:\d{1,18}$", required=False)
+        self.columns = [column.name for column in get_form_fields(slug)]
+        self.fields |= {
+            name: forms.Field(required=False, widget=ColumnInput) for name in self.columns
+        }
+        # The columns are read even beside a malformed hidden field, so that they can come back.
+        self.full_clean()
+
+    @property
+    def texts(self) -> dict[str, str]:
+        """The texts of the columns that were sent."""
+        cleaned = self.cleaned_data
+        return {name: cleaned[name] for name in self.columns if cleaned[name] is not None}
+
+    @property
+    def source(self) -> str:
+        return str(self.cleaned_data.get("from", ""))
+
+    def submitted(self, hidden: Mapping[str, str] | None = None) -> SubmittedForm:
+        """Return the input for the parser; a `hidden` field left empty keeps its stored value."""
+        texts = self.texts
+        for name in hidden or {}:
+            if texts.get(name, "").strip() in {"", CLEAR_MARK}:
+                text = texts.pop(name, "").strip()
+                if text == CLEAR_MARK:
+                    texts[name] = ""
+        return SubmittedForm(
+            slug=self.slug,
+            texts=texts,
+            today=timezone.localdate(),
+            seen=self.cleaned_data.get("seen", ""),
+            ticket=self.cleaned_data.get("ticket", ""),
+            confirmed=frozenset(self.cleaned_data.get("confirmed", ())),
+        )
+
+    def with_proposal(self, texts: Mapping[str, str]) -> dict[str, str]:
+        """Return the texts with the proposed correction whose button was pressed."""
+        name, _, text = self.cleaned_data["use"].partition("=")
+        return {**texts, name: text} if name in texts else dict(texts)
 
 
 def masked_texts(entry: RegisterRow, texts: Mapping[str, str], *, opened: bool) -> dict[str, str]:
@@ -154,6 +207,16 @@ def with_errors(sheet: FormFeedback, error: InvalidForm, form: SubmittedForm) ->
     return replace(sheet, wrong=typed.wrong, questions=typed.questions, confirmed=form.confirmed)
 
 
+def render_malformed(
+    request: HttpRequest, desk: Desk, shown: RowFormState, known: TownLookups
+) -> HttpResponse:
+    """Give the input back when one of the form's hidden fields is invalid."""
+    sheet = replace(shown.sheet, wrong={NON_FIELD: FieldError(MALFORMED)})
+    return render_form(
+        request, desk, replace(shown, sheet=sheet), known, HTTPStatus.UNPROCESSABLE_ENTITY
+    )
+
+
 def render_form(
     request: HttpRequest,
     desk: Desk,
@@ -181,7 +244,7 @@ def render_form(
         "rest": rest,
         "is_folded": bool(shown.register.primary_fields)
         and not any(_must_be_visible(w, shown, focus_field) for w in rest),
-        "arises_from": request.POST.get("from") or request.GET.get("from", ""),
+        "arises_from": shown.source,
         "lists": build_datalists(shown.register.slug, known),
         "wrong": invalid,
         "title": title_of(shown.register_row) if shown.register_row else "",

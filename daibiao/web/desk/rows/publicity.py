@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from http import HTTPStatus
+from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.exceptions import PermissionDenied
 from django.db.models import Model
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.cache import never_cache
@@ -27,11 +27,18 @@ from daibiao.ops.erasure import erase_speakers
 from daibiao.people.models import Person
 from daibiao.places.models import Home
 from daibiao.registers.masking import ANONYMOUS
-from daibiao.registers.voiding import NeedsReason
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.erasure_form import ErasureForm
+from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.rows.access import ONLY_READ, get_register, get_row, title_of
 from daibiao.web.desk.rows.attachments import owner_of
+from daibiao.web.form_input import (
+    describe_errors,
+    status_of,
+)
+
+SPEAKER = "反映人"
 
 
 @dataclass(frozen=True)
@@ -52,12 +59,34 @@ class PublishablePart:
         return self.row.pk if self.part == Part.PICTURE else 0
 
 
+class ButtonForm(forms.Form):
+    """The pressed button, and the mark of the part that it is about."""
+
+    act = forms.ChoiceField(
+        choices=[("read", "已阅，公开"), ("back", "撤回同意"), ("forget", "删除个人信息")],
+        required=False,
+        widget=forms.HiddenInput,
+    )
+    what = forms.CharField(required=False, widget=forms.HiddenInput)
+
+
 class ConsentForm(forms.Form):
+    """A new consent for one of the parts that have none."""
+
     given_on = DayField(label="哪天同意的", help_text="口头同意也算")
     with_child = forms.BooleanField(label="照片里有不满14岁的孩子", required=False)
     given_by = forms.CharField(
         label="监护人", max_length=40, required=False, help_text="有孩子的才填；要监护人同意"
     )
+
+    def __init__(self, data: QueryDict | None, parts: list[PublishablePart]) -> None:
+        super().__init__(data, initial={"given_on": timezone.localdate()})
+        self.parts = {part.mark: part for part in parts if part.consent is None}
+        self.fields["what"] = forms.ChoiceField(
+            label="公开哪一样",
+            choices=[("", "请选"), *((mark, part.title) for mark, part in self.parts.items())],
+            error_messages=dict.fromkeys(("required", "invalid_choice"), "请选要公开的内容。"),
+        )
 
 
 def has_public_side(entry: RegisterRow) -> bool:
@@ -107,70 +136,63 @@ def edit_consent(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         raise PermissionDenied(ONLY_READ)
     if not has_public_side(entry):
         raise Http404
-    form, error_message = (
-        ConsentForm(request.POST or None, initial={"given_on": timezone.localdate()}),
-        "",
-    )
-    if request.method == "POST":
-        error_message = _handle_post(request, desk, entry, form)
-        if not error_message:
-            return redirect("row-public", slug, pk)
     parts = publishable_parts(entry)
+    rejected = _handle_post(request, desk, entry, parts) if request.method == "POST" else {}
+    if request.method == "POST" and not rejected:
+        return redirect("row-public", slug, pk)
     context = {
         "desk": desk,
         "register": entry.register,
         "row": entry.row,
         "title": title_of(entry),
         "showables": parts,
-        "may_add": any(showable.consent is None for showable in parts),
-        "form": form,
-        "wrong": error_message,
+        "form": ConsentForm(None, parts),
+        "erasure_form": ErasureForm(None, SPEAKER),
+        **rejected,
         "is_opinion": isinstance(entry.row, Opinion),
         "is_nobody": getattr(entry.row, "speaker", "").startswith(ANONYMOUS),
     }
-    return render(
-        request,
-        "desk/rows/consent.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if error_message else HTTPStatus.OK,
-    )
+    return render(request, "desk/rows/consent.html", context, status=status_of(*rejected.values()))
 
 
-def _handle_post(request: HttpRequest, desk: Desk, entry: RegisterRow, form: ConsentForm) -> str:
-    """Return an error message, or "" on success."""
-    if request.POST.get("act") == "forget" and isinstance(entry.row, Opinion):
-        try:
-            erase_speakers([entry.row], request.POST.get("reason", ""), desk.author)
-        except NeedsReason:
-            return "请写明提出人和日期，例如：反映人11月18日来电要求。"
+def _handle_post(
+    request: HttpRequest, desk: Desk, entry: RegisterRow, parts: list[PublishablePart]
+) -> dict[str, forms.BaseForm]:
+    """Return the form that must be shown again by its context name, or nothing."""
+    buttons, today = ButtonForm(request.POST), timezone.localdate()
+    if not buttons.is_valid():
+        messages.error(request, describe_errors(buttons))
+        return {}
+    act = buttons.cleaned_data["act"]
+    part = next((part for part in parts if part.mark == buttons.cleaned_data["what"]), None)
+    if act == "forget" and isinstance(entry.row, Opinion):
+        erasure = ErasureForm(request.POST, SPEAKER)
+        if not erasure.is_valid():
+            return {"erasure_form": erasure}
+        erase_speakers([entry.row], erasure.cleaned_data["reason"], desk.author)
         messages.success(request, "姓名、电话、照片和录音已删除，这件事照常办理和统计。")
-        return ""
-    showable = next(
-        (o for o in publishable_parts(entry) if o.mark == request.POST.get("what")), None
-    )
-    if showable is None:
-        return "请选要公开的内容。"
-    today = timezone.localdate()
-    if request.POST.get("act") == "back":
-        withdraw_consent(row=showable.row, part=showable.part, on=today, by=desk.author)
+    elif part and act == "back":
+        withdraw_consent(row=part.row, part=part.part, on=today, by=desk.author)
         messages.success(request, "已撤回，网页上马上看不到了。印在墙上的，请换下来。")
-        return ""
-    if showable.consent is not None:
-        mark_reviewed(consent=showable.consent, on=today, by=desk.author)
+    elif part and part.consent is not None:
+        mark_reviewed(consent=part.consent, on=today, by=desk.author)
         messages.success(request, "已公开。办结后显示在代表之家和接待代表的扫码页面上。")
-        return ""
-    return _record_consent(desk, showable, form)
+    else:
+        form = ConsentForm(request.POST, parts)
+        if not write_if_valid(form, lambda cleaned: _record_consent(desk, form, cleaned)):
+            return {"form": form}
+    return {}
 
 
-def _record_consent(desk: Desk, showable: PublishablePart, form: ConsentForm) -> str:
-    if not form.is_valid():
-        return "同意的日期看不懂，请改正。"
-    cleaned = form.cleaned_data
+def _record_consent(desk: Desk, form: ConsentForm, cleaned: dict[str, Any]) -> None:
+    """Raises ValidationError."""
+    part = form.parts[cleaned["what"]]
     consent = Consent(
-        township=desk.town, part=showable.part, read_on=timezone.localdate(), **cleaned
+        township=desk.town,
+        part=part.part,
+        read_on=timezone.localdate(),
+        given_on=cleaned["given_on"],
+        with_child=cleaned["with_child"],
+        given_by=cleaned["given_by"],
     )
-    try:
-        grant_consent(consent=consent, row=showable.row, by=desk.author)
-    except ValidationError as error:
-        return "；".join(error.messages)
-    return ""
+    grant_consent(consent=consent, row=part.row, by=desk.author)

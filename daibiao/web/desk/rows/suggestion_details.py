@@ -22,7 +22,11 @@ from daibiao.registers.actions import delete, save
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.access import get_row, must_write
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import (
+    PresenceField,
+    cleaned_or_refused,
+    posted_data,
+)
 from daibiao.web.handling.letters import build_letter
 
 # Contact records (沟通和督办记录): add, correct or remove one.
@@ -37,6 +41,10 @@ class ContactForm(forms.ModelForm[Contact]):
         widgets = {"notes": forms.Textarea({"rows": 4})}
 
 
+class ContactRemovalForm(forms.Form):
+    remove = PresenceField()
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 def edit_contact(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
@@ -47,7 +55,7 @@ def edit_contact(request: HttpRequest, pk: int) -> HttpResponse:
         contact = get_object_or_404(
             Contact, suggestion=paper, pk=int(key) if key.isdecimal() else 0
         )
-        if "remove" in request.POST:
+        if cleaned_or_refused(ContactRemovalForm(request.POST))["remove"]:
             delete(rows=[contact], township=desk.town.pk, by=desk.author, verb="drop")
             return redirect("row", "suggestions", pk)
     form = ContactForm(posted_data(request), instance=contact)

@@ -219,14 +219,3 @@ def _teams(text: str, known: TownLookups) -> tuple[tuple[CheckboxGroup, ...], st
         ticks = (Checkbox(name, name in ticked) for name in map(known.called, team.persons))
         teams.append(CheckboxGroup(team.name, tuple(ticks)))
     return tuple(teams), "、".join(others)
-
-
-def posted_texts(slug: str, sent: Any) -> dict[str, str]:
-    """Return the posted texts by field, joining ticked and typed names into one list."""
-    texts = {}
-    for blank in get_form_fields(slug):
-        ticks = sent.getlist(blank.name + TICKED)
-        if blank.name in sent or ticks:
-            typed = sent.get(blank.name, "")
-            texts[blank.name] = "、".join([*ticks, *([typed] if typed.strip() else [])])
-    return texts

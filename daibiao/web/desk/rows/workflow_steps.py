@@ -7,6 +7,7 @@ from datetime import date
 from http import HTTPStatus
 from typing import Any
 
+from django import forms
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
@@ -33,19 +34,18 @@ from daibiao.places.limits import limits_of
 from daibiao.reading.values import first_of
 from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.form_fields import TOO_LONG
 from daibiao.web.desk.rows.access import get_row, is_unmasked, lookups_for, must_write, title_of
-from daibiao.web.desk.rows.forms import USE, masked_texts, with_errors, with_proposal
-from daibiao.web.desk.rows.forms import parse_form as form_of
+from daibiao.web.desk.rows.forms import RowForm, masked_texts, with_errors
 from daibiao.web.desk.rows.opinion_details import feedback_contact
 from daibiao.web.desk.rows.widgets import FormFeedback, build_datalists, widgets_for
-from daibiao.web.form_input import posted_data
+from daibiao.web.form_input import MALFORMED, posted_data
 from daibiao.web.handling.opinion_forms import FORMS as OF_OPINIONS
 from daibiao.web.handling.opinion_forms import OpinionForm, OpinionStepContext
 from daibiao.web.handling.steps import build_step_form, try_step
 from daibiao.web.handling.suggestion_forms import StepContext, StepForm
 from daibiao.web.handling.unit_forms import PATTERNS
 
-FIELD = "decided_by"
 QUERY_FLAG = "paper"
 DECIDER_MISSING = "请写明批示人，例如：苏文海主席。"
 MAX_NAME_LENGTH = 30
@@ -59,44 +59,47 @@ CHANGED_MEANWHILE = "您填写的时候，这条记录已被别人改过。您�
 # Decisions that the presidium signed on paper and the office enters.
 
 
-def is_on_paper(request: HttpRequest, desk: Desk, step: Step) -> bool:
-    """Whether the user only writes down what the presidium has decided."""
-    return step.presidium_only and not desk.decides
+class PaperApprovalForm(forms.Form):
+    decided_by = forms.CharField(
+        label="批示人",
+        max_length=MAX_NAME_LENGTH,
+        help_text="主席团已在纸上批示的，由您登记；操作记录里写明批示人和登记人。",
+        error_messages={"required": DECIDER_MISSING, "max_length": TOO_LONG},
+        widget=forms.TextInput({"autocomplete": "off"}),
+    )
 
 
-def deciding_author(request: HttpRequest, desk: Desk, step: Step) -> Author:
-    """The author of the step, with whoever decided it on paper."""
-    who = request.POST.get(FIELD, "").strip()[:MAX_NAME_LENGTH]
-    if is_on_paper(request, desk, step) and who:
-        return desk.author.on_paper(desk.town.pk, who)
-    return desk.author
-
-
-def refuse_unless_presidium(
-    request: HttpRequest, desk: Desk, entry: RegisterRow, step: Step
-) -> HttpResponse | None:
-    """Return None if the user may take the step, else a redirect with an explanation.
+def approval_form(request: HttpRequest, desk: Desk, step: Step) -> PaperApprovalForm | None:
+    """Return the form if the user only writes down what the presidium has decided.
 
     Raises PermissionDenied for a post that lacks the decider's field.
     """
-    if not is_on_paper(request, desk, step) or request.POST.get(FIELD, "").strip():
+    if not step.presidium_only or desk.decides:
         return None
-    if request.method != "POST":
-        if QUERY_FLAG in request.GET:
-            return None
-        messages.info(request, ONLY_THE_PRESIDIUM)
-        return redirect("row", slug=entry.slug, pk=entry.row.pk)
-    if FIELD not in request.POST:
+    form = PaperApprovalForm(posted_data(request), auto_id="%s")
+    if form.is_bound and form["decided_by"].data is None:
         raise PermissionDenied(ONLY_THE_PRESIDIUM)
-    messages.error(request, DECIDER_MISSING)
-    return redirect(f"{request.path}?{QUERY_FLAG}=1")
+    return form
+
+
+def deciding_author(desk: Desk, approval: PaperApprovalForm | None) -> Author | None:
+    """Return the step's author, with whoever decided on paper; None until that one is named."""
+    if approval is None:
+        return desk.author
+    if not approval.is_valid():
+        return None
+    return desk.author.on_paper(desk.town.pk, approval.cleaned_data["decided_by"])
 
 
 # Workflow steps that have their own form, because they need more than the register's columns.
 
 
 def handle_custom_step(
-    request: HttpRequest, desk: Desk, entry: RegisterRow, chosen: Step
+    request: HttpRequest,
+    desk: Desk,
+    entry: RegisterRow,
+    chosen: Step,
+    approval: PaperApprovalForm | None,
 ) -> HttpResponse:
     known, today = lookups_for(desk), timezone.localdate()
     back = redirect("row", slug=entry.slug, pk=entry.row.pk)
@@ -115,8 +118,9 @@ def handle_custom_step(
         )
         form = build_step_form(request, chosen.verb, step_context)
         requests = list(open_requests(entry.row))
+    by = deciding_author(desk, approval)
     try:
-        if try_step(request, form, deciding_author(request, desk, chosen)):
+        if by and try_step(request, form, by):
             messages.success(request, chosen.success_message)
             return back
     except StepUnavailable as error:
@@ -130,7 +134,7 @@ def handle_custom_step(
         "step": chosen,
         "form": form,
         "units": known.units,
-        "on_paper": is_on_paper(request, desk, chosen),
+        "approval": approval,
         "requests": requests,
         "patterns": PATTERNS if chosen.verb == "reply" else (),
         "others": [step for step in steps if step is not chosen and desk.may_take_step(step)],
@@ -151,6 +155,7 @@ class StepFormState:
     texts: dict[str, str]
     seen: str
     sheet: FormFeedback = field(default_factory=FormFeedback)
+    approval: PaperApprovalForm | None = None
     whole: str = ""
 
 
@@ -162,28 +167,25 @@ def run_step(request: HttpRequest, slug: str, pk: int, verb: str) -> HttpRespons
     if step is None:
         raise Http404
     entry, known = get_row(desk, slug, pk), lookups_for(desk)
-    if refusal := refuse_unless_presidium(request, desk, entry, step):
-        return refusal
+    approval = approval_form(request, desk, step)
+    if approval and not approval.is_bound and QUERY_FLAG not in request.GET:
+        messages.info(request, ONLY_THE_PRESIDIUM)
+        return redirect("row", slug=slug, pk=pk)
     if step.form_labels:
-        return handle_custom_step(request, desk, entry, step)
+        return handle_custom_step(request, desk, entry, step, approval)
     texts = build_form_texts(entry, known)
     hidden = masked_texts(entry, texts, opened=is_unmasked(request, desk, entry))
+    shown_step = StepFormState(
+        entry, step, {}, digest_fields(texts), FormFeedback(hidden=hidden), approval
+    )
     if request.method == "POST":
-        shown_step = StepFormState(
-            entry, step, {}, request.POST.get("seen", ""), FormFeedback(hidden=hidden)
-        )
         return _handle_post(request, desk, shown_step, known)
     if step not in WORKFLOWS[slug].next_steps(entry.row):
         messages.info(request, StepUnavailable.__doc__ or "")
         return redirect("row", slug=slug, pk=pk)
     shown = texts | dict.fromkeys(hidden, "")
     initial = _initial_texts(entry, step, shown, timezone.localdate())
-    return _page(
-        request,
-        desk,
-        StepFormState(entry, step, initial, digest_fields(texts), FormFeedback(hidden=hidden)),
-        known,
-    )
+    return _page(request, desk, replace(shown_step, texts=initial), known)
 
 
 def _initial_texts(
@@ -206,14 +208,17 @@ def _initial_texts(
 def _handle_post(
     request: HttpRequest, desk: Desk, shown_step: StepFormState, known: TownLookups
 ) -> HttpResponse:
-    entry, form = (
-        shown_step.register_row,
-        form_of(shown_step.register_row.slug, request.POST, hidden=shown_step.sheet.hidden),
-    )
-    if USE in request.POST:
-        return _page(
-            request, desk, replace(shown_step, texts=with_proposal(form, request.POST)), known
-        )
+    entry = shown_step.register_row
+    posted = RowForm(request.POST, entry.slug)
+    form = posted.submitted(shown_step.sheet.hidden)
+    shown_step = replace(shown_step, texts=dict(form.texts), seen=form.seen)
+    if posted.cleaned_data["use"] is not None:
+        used = replace(shown_step, texts=posted.with_proposal(form.texts))
+        return _page(request, desk, used, known)
+    by = deciding_author(desk, shown_step.approval)
+    if by is None or not posted.is_valid():
+        shown_step = replace(shown_step, whole=MALFORMED if posted.errors else "")
+        return _page(request, desk, shown_step, known, HTTPStatus.UNPROCESSABLE_ENTITY)
     form = _adjust_deadline(shown_step, form, known)
     shown_step = replace(shown_step, texts=dict(form.texts))
     try:
@@ -222,7 +227,7 @@ def _handle_post(
             step=shown_step.step,
             form=_add_to_hidden_remark(shown_step, form),
             known=known,
-            by=deciding_author(request, desk, shown_step.step),
+            by=by,
         )
     except StepUnavailable as error:
         messages.error(request, str(error))
@@ -302,7 +307,7 @@ def _page(
         "lists": build_datalists(entry.slug, known),
         "focus": next((w.id for w in widgets if w.wrong or not w.text), widgets[0].id),
         "others": others,
-        "on_paper": is_on_paper(request, desk, step),
+        "approval": shown_step.approval,
         "call": feedback_contact(desk, entry.row)
         if isinstance(entry.row, Opinion) and step.verb == "tell"
         else None,

@@ -1,0 +1,170 @@
+"""The forms that upload workbooks, act on earlier imports and answer an import's questions."""
+
+from __future__ import annotations
+
+import secrets
+from typing import Any
+from urllib.parse import urlencode
+
+from django import forms
+from django.urls import reverse
+from django.utils import timezone
+
+from daibiao.exchange.jobs.answers import MAX_REPLY_CHARS
+from daibiao.exchange.jobs.lifecycle import Upload
+from daibiao.web.desk.form_fields import TOO_LONG, KeyField
+from daibiao.web.form_input import ListField, PresenceField
+from daibiao.web.lenient_fields import FilesInput, PastedTextField
+
+MIN_YEAR = 1980
+YEARS_AHEAD = 1
+MAX_TICKET_LENGTH = 64
+MAX_ANSWER_FILE_BYTES = 20 * 1024 * 1024
+WRONG_YEAR = "年度要写四位数字，例如 2025。"
+NO_ANSWER_FILE = "请选填好“答复”一栏的疑问表（不超过 20 MB）。"
+
+
+def new_ticket() -> str:
+    return secrets.token_urlsafe(24)
+
+
+class YearField(forms.IntegerField):
+    """A year that workbooks can be imported for."""
+
+    default_error_messages = dict.fromkeys(("required", "invalid"), WRONG_YEAR)
+
+    def validate(self, value: int | None) -> None:
+        super().validate(value)
+        last = timezone.localdate().year + YEARS_AHEAD
+        if value is not None and not MIN_YEAR <= value <= last:
+            raise forms.ValidationError(f"年度要写四位数字，在 {MIN_YEAR} 到 {last} 之间。")
+
+
+def _files_field() -> ListField:
+    """An empty file is taken, so that the import names it beside the others."""
+    return ListField(forms.FileField(allow_empty_file=True), required=False, widget=FilesInput)
+
+
+class UploadForm(forms.Form):
+    year = YearField(label="台账的年度")
+    files = _files_field()  # type: ignore[assignment]  # the metaclass moves it to `fields`
+    folder = _files_field()
+    ticket = PastedTextField(required=False, strip=False, initial=new_ticket)
+
+    def clean_ticket(self) -> str:
+        return str(self.cleaned_data["ticket"])[:MAX_TICKET_LENGTH] or new_ticket()
+
+    @property
+    def uploads(self) -> list[Upload]:
+        files = [*self.cleaned_data["files"], *self.cleaned_data["folder"]]
+        return [Upload(file.name, file.size or 0, file.chunks) for file in files]
+
+
+class UnwrittenRowsForm(forms.Form):
+    """Import the unwritten rows of a year, by default the desk's, again or `close` them."""
+
+    year = YearField(required=False, widget=forms.HiddenInput)
+    close = PresenceField()
+
+
+class OverwrittenForm(forms.Form):
+    number = ListField(KeyField(), required=False)
+    dismiss = PresenceField()
+
+
+class SourcesForm(forms.Form):
+    """Reopen the workbook `source`, or `forget` the remembered answer with that key."""
+
+    source = KeyField(required=False)
+    forget = forms.CharField(required=False, strip=False, widget=forms.HiddenInput)
+
+
+class ContinueForm(forms.Form):
+    year = PresenceField()
+
+
+class AnswerFileForm(forms.Form):
+    answers = forms.FileField(
+        label="疑问表",
+        error_messages=dict.fromkeys(("required", "invalid", "empty"), NO_ANSWER_FILE),
+    )
+
+    def clean_answers(self) -> Any:
+        upload = self.cleaned_data["answers"]
+        if upload.size > MAX_ANSWER_FILE_BYTES:
+            raise forms.ValidationError(NO_ANSWER_FILE)
+        return upload
+
+
+class BulkAnswerForm(forms.Form):
+    """Accept the `backed` suggestions, or void or keep a `missing` record ("" for all of them)."""
+
+    backed = PresenceField()
+    missing = forms.Field(required=False, widget=forms.HiddenInput)  # None if it was not sent
+    void = PresenceField()
+
+
+class ReturnForm(forms.Form):
+    """The place in the preview, or in the sheet `grid`, from which an answer was sent."""
+
+    state = forms.SlugField(required=False, widget=forms.HiddenInput)
+    table = KeyField(required=False)
+    page = KeyField(required=False)
+    grid = KeyField(required=False)
+
+    def return_url(self, job: int) -> str:
+        """Return the address of that place, as far as it is valid."""
+        self.is_valid()
+        place = {name: self.cleaned_data.get(name) for name in ("state", "table", "page")}
+        query = urlencode({name: value for name, value in place.items() if value not in (None, "")})
+        grid = self.cleaned_data.get("grid")
+        path = (
+            reverse("import-grid", args=[job, grid]) if grid else reverse("import-job", args=[job])
+        )
+        return f"{path}?{query}" if query else path
+
+
+class AnswerForm(ReturnForm):
+    """An answer that was picked with a button or typed; the button wins."""
+
+    pick = forms.CharField(required=False, widget=forms.HiddenInput)
+    said = PastedTextField(
+        label="正确的内容", required=False, widget=forms.TextInput({"autocomplete": "off"})
+    )
+    said.one_of_two = True  # type: ignore[attr-defined]  # read by parts/field.html
+
+    @property
+    def reply(self) -> str:
+        return str(self.cleaned_data["pick"] or self.cleaned_data["said"])
+
+    @property
+    def is_typed(self) -> bool:
+        return not self["pick"].data
+
+    def clean_said(self) -> str:
+        # Beside a pressed button the input still holds the cell's text, which may be longer.
+        said: str = self.cleaned_data["said"]
+        if self.is_typed and len(said) > MAX_REPLY_CHARS:
+            lengths = {"limit_value": MAX_REPLY_CHARS, "show_value": len(said)}
+            raise forms.ValidationError(TOO_LONG, params=lengths)
+        return said
+
+
+class QuestionAnswerForm(AnswerForm):
+    """An answer for all rows that ask the `question`."""
+
+    question = forms.CharField(required=False, widget=forms.HiddenInput)
+
+
+class RowAnswerForm(AnswerForm):
+    """An answer for one row; `sheet` and `line` find the row again after a new preview."""
+
+    sheet = KeyField(required=False)
+    line = KeyField(required=False)
+    cell = forms.CharField(required=False, widget=forms.HiddenInput)
+    skip = PresenceField()
+    alike = PresenceField()
+
+    @property
+    def is_typed(self) -> bool:
+        return super().is_typed and not self["skip"].data

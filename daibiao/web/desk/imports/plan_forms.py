@@ -1,0 +1,298 @@
+"""The forms of the import plan editor: one for each change, named by the button `do`."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from typing import Any
+
+from django import forms
+
+from daibiao.catalogue import REGISTERS
+from daibiao.exchange.execute.operators import OPERATORS, column_letter
+from daibiao.exchange.plan.files import MAX_HEADER_SIZE
+from daibiao.exchange.plan.model import Edit, Step, TablePlan
+from daibiao.exchange.review.editor.changes import Frame, PlanEditor
+from daibiao.exchange.review.editor.overlay import Overlay
+from daibiao.lib.sheets.formulas import column_of
+from daibiao.reading.lines import cell_name
+from daibiao.web.desk.form_fields import TOO_LONG, KeyField
+from daibiao.web.desk.imports.mapping_forms import NO_REGISTER, NOT_OFFERED
+from daibiao.web.form_input import ListField, PresenceField
+from daibiao.web.lenient_fields import PastedTextField
+
+LAYOUTS = {
+    "table": "一行一条记录",
+    "sideways": "一列一条记录",
+    "forms": "一张登记表一条记录",
+    "cards": "一段一个小组",
+    "chain": "群里的接龙",
+    "months": "按月排列",
+}
+USUAL_LAYOUTS = ("table", "sideways", "forms")
+BLOCKS = {"none": "各列不重复", "beside": "同样的列左右并排", "timed": "同样的列按轮次或年度重复"}
+EMPTY_MEANING = "留空"
+MAX_TEXT = 5000
+MAX_ROW = 9_999_999
+NOT_A_NUMBER = "行数请填数字，例如 3。"
+
+
+class CellTextField(PastedTextField):
+    """Text as it stands in a sheet, where a line end is one character."""
+
+    default_error_messages = {"max_length": TOO_LONG}
+
+    def __init__(self, *, strip: bool = False, **options: Any) -> None:
+        super().__init__(required=False, strip=strip, **options)
+
+    def to_python(self, value: Any) -> str:
+        return (super().to_python(value) or "").replace("\r\n", "\n")
+
+
+class RowNumberField(forms.IntegerField):
+    default_error_messages = {
+        "invalid": NOT_A_NUMBER,
+        "min_value": "最小是 %(limit_value)s。",
+        "max_value": "最大是 %(limit_value)s。",
+    }
+
+    def __init__(self, *, min_value: int = 1, max_value: int = MAX_ROW, **options: Any) -> None:
+        super().__init__(required=False, min_value=min_value, max_value=max_value, **options)
+
+
+class ColumnLetterField(forms.Field):
+    """A column's letters, cleaned to its number from 1; None if empty."""
+
+    def to_python(self, value: Any) -> int | None:
+        letters = (value or "").strip().upper()
+        if not re.fullmatch(r"[A-Z]{0,2}", letters):
+            raise forms.ValidationError("列请填字母，例如 B。")
+        return column_of(letters) + 1 if letters else None
+
+
+def _register_field(**options: Any) -> forms.ChoiceField:
+    return forms.ChoiceField(
+        label="台账",
+        choices=[("", "请选一本"), *((register.code, register.name) for register in REGISTERS)],
+        error_messages=dict.fromkeys(("required", "invalid_choice"), NO_REGISTER),
+        **options,
+    )
+
+
+class ChangeForm(forms.Form):
+    """One change to a plan. `leave` goes back to the import afterwards."""
+
+    leave = PresenceField()
+
+    def apply(self, editor: PlanEditor) -> None:
+        """Make the change of a valid form. Raises PlanError."""
+        raise NotImplementedError
+
+    @property
+    def error_texts(self) -> list[str]:
+        return [str(error) for errors in self.errors.values() for error in errors]
+
+    def show_input(self, overlay: Overlay) -> None:
+        """Put rejected input into the parts of the page that are drawn from the overlay."""
+
+
+class ConfirmForm(ChangeForm):
+    def apply(self, editor: PlanEditor) -> None:
+        editor.confirm()
+
+
+class SkipForm(ChangeForm):
+    def apply(self, editor: PlanEditor) -> None:
+        editor.skip()
+
+
+class ResetForm(ChangeForm):
+    def apply(self, editor: PlanEditor) -> None:
+        editor.reset()
+
+
+class AddTableForm(ChangeForm):
+    def apply(self, editor: PlanEditor) -> None:
+        editor.add_table()
+
+
+class FrameForm(ChangeForm):
+    register = _register_field()
+    layout = forms.ChoiceField(label="排法", choices=LAYOUTS, error_messages=NOT_OFFERED)
+    first_row = RowNumberField(label="表头起始行")
+    header_size = RowNumberField(label="表头层数", min_value=0, max_value=MAX_HEADER_SIZE)
+    last_row = RowNumberField(label="结束行", widget=forms.NumberInput({"placeholder": "末行"}))
+    first_column = ColumnLetterField(
+        label="起始列", required=False, widget=forms.TextInput({"maxlength": 2})
+    )
+    last_column = ColumnLetterField(
+        label="结束列",
+        required=False,
+        widget=forms.TextInput({"maxlength": 2, "placeholder": "末列"}),
+    )
+
+    def fit_to(self, plan: TablePlan) -> FrameForm:
+        """Start from the plan's frame, and offer an unusual layout only if it is the plan's."""
+        self.initial = {
+            **{name: getattr(plan, name) for name in self.fields if name != "leave"},
+            "first_column": column_letter(plan.first_column - 1),
+            "last_column": column_letter(plan.last_column - 1) if plan.last_column else "",
+        }
+        offered = (*USUAL_LAYOUTS, plan.layout)
+        self.fields["layout"].widget.choices = [one for one in LAYOUTS.items() if one[0] in offered]
+        return self
+
+    def apply(self, editor: PlanEditor) -> None:
+        cleaned = self.cleaned_data
+        frame = Frame(
+            layout=cleaned["layout"],
+            first_row=cleaned["first_row"] or 1,
+            last_row=cleaned["last_row"],
+            first_column=cleaned["first_column"] or 1,
+            last_column=cleaned["last_column"],
+            header_size=cleaned["header_size"] or 0,
+        )
+        editor.set_frame(frame)
+        editor.set_register(cleaned["register"])
+
+
+class AlternativeForm(ChangeForm):
+    register = _register_field(widget=forms.HiddenInput)
+    layout = forms.ChoiceField(choices=LAYOUTS, widget=forms.HiddenInput)
+
+    def apply(self, editor: PlanEditor) -> None:
+        editor.choose_alternative(self.cleaned_data["register"], self.cleaned_data["layout"])
+
+
+class WordsForm(ChangeForm):
+    """The meaning of each word in a column; an empty one leaves the word to the parser."""
+
+    column = CellTextField(widget=forms.HiddenInput)
+    word = ListField(CellTextField(), required=False)
+    meaning = ListField(CellTextField(strip=True), required=False)
+
+    @property
+    def meanings(self) -> dict[str, str | None]:
+        pairs = zip(self.cleaned_data["word"], self.cleaned_data["meaning"], strict=False)
+        return {word: "" if text == EMPTY_MEANING else text or None for word, text in pairs}
+
+    def apply(self, editor: PlanEditor) -> None:
+        editor.set_words(self.cleaned_data["column"], self.meanings)
+
+    def show_input(self, overlay: Overlay) -> None:
+        meanings = self.meanings
+        for column in overlay.columns.values():
+            for word in column.words if column.plan.name == self.cleaned_data["column"] else ():
+                word.chosen = meanings.get(word.text, word.chosen)
+
+
+class UsesForm(ChangeForm):
+    """What each column is read as."""
+
+    column = ListField(CellTextField(), required=False)
+    use = ListField(CellTextField(strip=True), required=False)
+
+    @property
+    def uses(self) -> dict[str, str]:
+        return dict(zip(self.cleaned_data["column"], self.cleaned_data["use"], strict=False))
+
+    def apply(self, editor: PlanEditor) -> None:
+        editor.set_columns(self.uses)
+
+    def show_input(self, overlay: Overlay) -> None:
+        uses = self.uses
+        for column in overlay.columns.values():
+            column.plan = replace(column.plan, use=uses.get(column.plan.name, column.plan.use))
+
+
+class SwitchesForm(ChangeForm):
+    on = ListField(CellTextField(), required=False)
+    blocks = forms.ChoiceField(label="列是否重复", choices=BLOCKS, error_messages=NOT_OFFERED)
+
+    def apply(self, editor: PlanEditor) -> None:
+        editor.set_switches(self.cleaned_data["on"])
+        editor.set_blocks(self.cleaned_data["blocks"])
+
+
+class ConstantForm(ChangeForm):
+    """A text for one field of every row; an empty one removes it."""
+
+    field = forms.CharField(label="表里没写的栏目")
+    text = CellTextField(label="统一填", strip=True, max_length=MAX_TEXT)
+
+    def apply(self, editor: PlanEditor) -> None:
+        editor.set_constant(self.cleaned_data["field"], self.cleaned_data["text"])
+
+
+class StepForm(ChangeForm):
+    op = forms.ChoiceField(
+        label="加一步",
+        choices=[(name, operator.label) for name, operator in OPERATORS.items()],
+        error_messages=NOT_OFFERED,
+    )
+    column = ListField(CellTextField(), required=False)
+    text = CellTextField(label="分隔符或筛选的词", max_length=MAX_TEXT)
+
+    def apply(self, editor: PlanEditor) -> None:
+        cleaned = self.cleaned_data
+        editor.add_step(Step(cleaned["op"], cleaned["column"], cleaned["text"]))
+
+
+class StepRemovalForm(ChangeForm):
+    step = KeyField()
+
+    def apply(self, editor: PlanEditor) -> None:
+        editor.remove_step(self.cleaned_data["step"])
+
+
+class CellForm(ChangeForm):
+    row = KeyField()
+    column = KeyField()
+    text = CellTextField(label="这一格", strip=True, max_length=MAX_TEXT)
+
+    def apply(self, editor: PlanEditor) -> None:
+        cleaned = self.cleaned_data
+        editor.edit(Edit(cleaned["row"], cleaned["column"], cleaned["text"]))
+
+    @property
+    def cell(self) -> str:
+        """The name of the cell, such as B3; "" if its place is invalid."""
+        row, column = self.cleaned_data.get("row"), self.cleaned_data.get("column")
+        return cell_name(row, column - 1) if row and column else ""
+
+
+class SkipRowForm(ChangeForm):
+    row = KeyField()
+
+    def apply(self, editor: PlanEditor) -> None:
+        editor.edit(Edit(self.cleaned_data["row"], action="skip"))
+
+
+class RecordRowForm(SkipRowForm):
+    def apply(self, editor: PlanEditor) -> None:
+        editor.edit(Edit(self.cleaned_data["row"], action="record"))
+
+
+FORMS: dict[str, type[ChangeForm]] = {
+    "confirm": ConfirmForm,
+    "skip": SkipForm,
+    "reset": ResetForm,
+    "add_table": AddTableForm,
+    "frame": FrameForm,
+    "alternative": AlternativeForm,
+    "words": WordsForm,
+    "columns": UsesForm,
+    "switches": SwitchesForm,
+    "constant": ConstantForm,
+    "add_step": StepForm,
+    "remove_step": StepRemovalForm,
+    "cell": CellForm,
+    "skip_row": SkipRowForm,
+    "record_row": RecordRowForm,
+}
+
+
+class ButtonForm(forms.Form):
+    """The pressed button, cleaned to the key of its form in `FORMS`."""
+
+    do = forms.ChoiceField(choices=[(name, name) for name in FORMS], widget=forms.HiddenInput)
