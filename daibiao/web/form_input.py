@@ -7,12 +7,17 @@ from http import HTTPStatus
 from typing import Any
 
 from django import forms
+from django.core.exceptions import BadRequest
 from django.http import HttpRequest, QueryDict
 from django.utils.safestring import SafeString
 
 from daibiao.lib.refusal import Refused
 
 MALFORMED = "收到的内容不完整或有误，没有改动。请刷新页面后再试。"
+
+
+class InvalidInput(Refused, BadRequest):
+    """A form without a page of its own is invalid. If no view catches it, the answer is 400."""
 
 
 class _PresenceInput(forms.HiddenInput):
@@ -51,9 +56,9 @@ def posted_data(request: HttpRequest) -> QueryDict | None:
 
 
 def cleaned_or_refused(form: forms.BaseForm) -> dict[str, Any]:
-    """Return the cleaned data of a form that has no page to go back to. Raises Refused."""
+    """Return the cleaned data of a form that has no page to go back to. Raises InvalidInput."""
     if not form.is_valid():
-        raise Refused(describe_errors(form))
+        raise InvalidInput(describe_errors(form))
     return form.cleaned_data
 
 
