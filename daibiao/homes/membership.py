@@ -1,4 +1,7 @@
-"""Who belongs to a home: the members of its groups; without a group the deputies of its village."""
+"""Who belongs to a home: the members of its groups.
+
+Without a group, a town-level home has all deputies, and any other those of its village.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +16,7 @@ from daibiao.people.kinds.groups import GroupPart
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import GroupRole, Mandate, Person
 from daibiao.people.queries import mandates_in_office
-from daibiao.places.models import Home
+from daibiao.places.models import Home, HomeLevel
 from daibiao.registers.standing import Standing
 
 LEVELS = (Level.PROVINCE, Level.CITY, Level.COUNTY, Level.TOWNSHIP)
@@ -47,7 +50,7 @@ def members_of(homes: Sequence[Home], on: date) -> dict[int, list[Member]]:
         mandates[mandate.person_id].append(mandate)
     from_groups = _group_members(homes, on, mandates)
     by_home = {
-        home.pk: from_groups.get(home.pk) or _village_members(home, mandates) for home in homes
+        home.pk: from_groups.get(home.pk) or _default_members(home, mandates) for home in homes
     }
     return {home: _deduplicate(members) for home, members in by_home.items()}
 
@@ -72,12 +75,18 @@ def _group_members(
     return by_home
 
 
-def _village_members(home: Home, mandates: dict[int, list[Mandate]]) -> list[Member]:
+def _default_members(home: Home, mandates: dict[int, list[Mandate]]) -> list[Member]:
     return [
         Member(held[0].person, _levels(held))
         for held in mandates.values()
-        if home.village_id and held[0].person.village_id == home.village_id
+        if _is_served_by(home, held[0].person)
     ]
+
+
+def _is_served_by(home: Home, person: Person) -> bool:
+    if home.level == HomeLevel.TOWNSHIP:
+        return person.township_id == home.township_id
+    return home.village_id is not None and person.village_id == home.village_id
 
 
 def _levels(mandates: Iterable[Mandate]) -> tuple[str, ...]:

@@ -6,6 +6,7 @@ from calendar import monthrange
 from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from datetime import date
+from itertools import groupby
 from typing import TypeVar
 
 from daibiao.lib.date_ranges import format_days
@@ -86,9 +87,20 @@ def _week_and_weekday(day: date) -> tuple[int, int]:
     return (day.day - 1) // DAYS_OF_A_WEEK, day.weekday()
 
 
-def describe_days(days: Iterable[date]) -> str:
-    """List the days (3月15日、7月20日), or summarise them if there are many."""
+def describe_days(days: Iterable[date], year: int | None = None) -> str:
+    """List the days (3月15日、7月20日), or summarise them if there are many.
+
+    `year` is the reader's; days of another year are given theirs.
+    """
     dates = sorted(set(days))
     if len(dates) > MAX_LISTED_DAYS:
-        return describe_pattern(dates) or f"{format_days(dates[:MAX_LISTED_DAYS])}等{len(dates)}天"
-    return format_days(dates)
+        listed = _list_days(dates[:MAX_LISTED_DAYS], year)
+        return describe_pattern(dates) or f"{listed}等{len(dates)}天"
+    return _list_days(dates, year)
+
+
+def _list_days(dates: Sequence[date], year: int | None) -> str:
+    return "、".join(
+        format_days(days) if year in (None, own) else f"{own}年{format_days(days)}"
+        for own, days in groupby(dates, key=lambda day: day.year)
+    )

@@ -18,7 +18,7 @@ from daibiao.places.models import Door, Home
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
-from daibiao.walls.board_contents import digest_of, serialize_board
+from daibiao.walls.board_contents import COMING_ONLY, digest_of, serialize_board
 from daibiao.walls.queries import BOARD, boards_of, with_photos
 
 
@@ -77,7 +77,7 @@ def _record_printing(
         edition=edition,
         printed_on=on,
         digest=digest_of(contents),
-        contents=contents,
+        contents={**contents, COMING_ONLY: True},
     )
     save(row=row, township=home.township_id, by=by, verb="print")
     return row

@@ -13,6 +13,7 @@ from daibiao.documents.boards import Board
 
 Contents = Mapping[str, Any]
 _COMBINED_MONTHS = re.compile(r"((?:\d+、)+\d+)月(\d+)日")  # older boards wrote 3、7、11月15日
+COMING_ONLY = "coming_only"  # a key that older printings lack: they list their whole year
 MAX_NAMES = 3
 PARTS = (
     ("home", "名称"),

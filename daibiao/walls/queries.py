@@ -27,9 +27,10 @@ from daibiao.people.models import Person
 from daibiao.places.models import Door, Home, HomeState, Township
 from daibiao.plans.queries import year_plan
 from daibiao.registers.standing import Standing
-from daibiao.walls.board_contents import describe_changes, serialize_board
+from daibiao.walls.board_contents import COMING_ONLY, describe_changes, serialize_board
 
 BOARD = "代表公示栏"
+DAYS_OVER = "印的接待日都已过去"
 MAX_RULES = 5
 MAX_ITEMS_PER_MONTH = 3
 MAX_VILLAGES = 2
@@ -75,15 +76,25 @@ def boards_of(
 ) -> dict[int, Board]:
     """Return boards by home ID, for homes of one township, in a fixed number of queries.
 
-    `days` limits the receptions shown and defaults to the whole year.
+    `days` limits the receptions shown and defaults to all from `on` onwards.
     """
     if not homes:
         return {}
+    days = days or _onwards(on)
+    sources = _read_sources(homes, on, days)
+    return {home.pk: _board(home, on, site, sources, days) for home in homes}
+
+
+def _onwards(day: date) -> Period:
+    return Period(day, date.max)
+
+
+def _read_sources(homes: Sequence[Home], on: date, days: Period) -> _BoardSources:
     town = homes[0].township
     members, public = members_of(homes, on), shown_in(town)
-    sources = _BoardSources(
+    return _BoardSources(
         members=members,
-        days=_receptions_by_home(homes, days or Period.year(on.year)),
+        days=_receptions_by_home(homes, days),
         paired=_household_counts(members.values(), on),
         plan=_plan(town, on),
         rules=rules_on(town, on),
@@ -91,19 +102,29 @@ def boards_of(
         public=public,
         faces=_portrait_digests(public),
     )
-    return {home.pk: _board(home, on, site, sources) for home in homes}
 
 
-def _board(home: Home, on: date, site: str, sources: _BoardSources) -> Board:
-    door, town = sources.doors.get(home.pk), str(home.township)
+def _receptions_in(period: Period, home: Home, sources: _BoardSources) -> list[Reception]:
     days = sources.days.get(home.pk, [])
+    return [d for d in days if d.event.held_on and period.first <= d.event.held_on <= period.last]
+
+
+def _dates_of(days: Iterable[Reception]) -> list[date]:
+    return [day.event.held_on for day in days if day.event.held_on]
+
+
+def _board(home: Home, on: date, site: str, sources: _BoardSources, period: Period) -> Board:
+    door, town = sources.doors.get(home.pk), str(home.township)
+    days, year = _receptions_in(period, home, sources), period.first.year
     rules = [rule for rule in sources.rules if rule.home_id in (None, home.pk)]
     return Board(
         town=town,
         home=home.name,
         year=on.year,
-        deputies=tuple(_deputy(member, town, days, sources) for member in sources.members[home.pk]),
-        ways=tuple(_contact_methods(home, days)),
+        deputies=tuple(
+            _deputy(member, town, days, year, sources) for member in sources.members[home.pk]
+        ),
+        ways=tuple(_contact_methods(home, days, year)),
         plan=sources.plan,
         rules=tuple((str(rule), rule.gist) for rule in rules[:MAX_RULES]),
         address=f"{site}{door.path}" if door and site else "",
@@ -111,14 +132,16 @@ def _board(home: Home, on: date, site: str, sources: _BoardSources) -> Board:
     )
 
 
-def _deputy(member: Member, town: str, days: Iterable[Reception], sources: _BoardSources) -> Deputy:
-    own = [day.event.held_on for day in days if member.person in day.on_duty.all()]
+def _deputy(
+    member: Member, town: str, days: Iterable[Reception], year: int, sources: _BoardSources
+) -> Deputy:
+    own = _dates_of(day for day in days if member.person in day.on_duty.all())
     return Deputy(
         name=member.person.name,
         mandate=member.mandate(town),
         post=member.part or member.person.post,
         area=_describe_households(sources.paired.get(member.person.pk, Counter())),
-        duty=describe_days(day for day in own if day),
+        duty=describe_days(own, year),
         phone=member.person.phone
         if sources.public.may_show(Part.PHONE, Person, member.person.pk)
         else "",
@@ -157,9 +180,9 @@ def _describe_households(paired: Counter[str]) -> str:
     return "联系" + "、".join(f"{village}{number}户" for village, number in paired.most_common())
 
 
-def _contact_methods(home: Home, days: Sequence[Reception]) -> Iterable[tuple[str, str]]:
-    held = [day.event.held_on for day in days if day.event.held_on]
-    when = describe_pattern(held) or describe_days(held)
+def _contact_methods(home: Home, days: Sequence[Reception], year: int) -> Iterable[tuple[str, str]]:
+    held = _dates_of(days)
+    when = describe_pattern(held) or describe_days(held, year)
     hours = Counter(day.hours for day in days if day.hours).most_common(1)
     reception = f"接待日 {when} {hours[0][0] if hours else ''}".rstrip() if when else ""
     if reception or home.address:
@@ -232,21 +255,36 @@ def stale_boards(town: Township, on: date, site: str) -> list[Stale]:
         .select_related("board__home__township")
         .order_by("pk")
     )
-    newest = {printed.board.home_id: printed for printed in prints}
-    current = boards_of([printed.board.home for printed in newest.values()], on, site or "//unset")
-    if not site:  # a board without a code is right, and a printed code is judged by its door
-        for home, board in current.items():
-            path = urlsplit(board.address).path if newest[home].contents["address"] else ""
-            current[home] = replace(board, address=path)
-    boards = [
-        Stale(
-            printed.board.home,
-            printed,
-            describe_changes(printed.contents, serialize_board(current[home])),
-        )
-        for home, printed in newest.items()
-    ]
+    newest = list({printed.board.home_id: printed for printed in prints}.values())
+    if not newest:
+        return []
+    since = min(on, *(_printed_period(printed).first for printed in newest))
+    sources = _read_sources([printed.board.home for printed in newest], on, _onwards(since))
+    boards = [Stale(one.board.home, one, _changes(one, on, site, sources)) for one in newest]
     return [stale for stale in boards if stale.changes]
+
+
+def _printed_period(printed: BoardPrint) -> Period:
+    day = printed.printed_on
+    return _onwards(day) if printed.contents.get(COMING_ONLY) else Period.year(day.year)
+
+
+def _changes(printed: BoardPrint, on: date, site: str, sources: _BoardSources) -> tuple[str, ...]:
+    """Return why the printing is outdated; that some of its days have passed is no reason."""
+    home, period = printed.board.home, _printed_period(printed)
+
+    def compare(days: Period) -> tuple[str, ...]:
+        board = _board(home, on, site or "//unset", sources, days)
+        if not site:  # a board without a code is right, and a printed code is judged by its door
+            path = urlsplit(board.address).path if printed.contents["address"] else ""
+            board = replace(board, address=path)
+        return describe_changes(printed.contents, serialize_board(board))
+
+    if not compare(_onwards(on)):  # a new printing would look the same
+        return ()
+    dates = _dates_of(_receptions_in(period, home, sources))
+    is_over = bool(dates) and max(dates) < on and not describe_pattern(dates)
+    return compare(period) or ((DAYS_OVER,) if is_over else ())
 
 
 def home_named(town: Township, words: str) -> Home:

@@ -13,6 +13,7 @@ from daibiao.places.models import Home
 from daibiao.walls.queries import is_private
 
 WEEKDAYS = "一二三四五六日"
+COLUMN_SHARES = (8, 5, 7)
 INVITATION = (
     "为方便群众反映意见建议，{home}安排人大代表接待群众，时间和代表如下。欢迎前来，不用预约。"
 )
@@ -22,11 +23,8 @@ CHANGE_NOTE = "时间如有变动，以扫描代表之家门前二维码显示�
 def build_reception_notice(home: Home, days: Sequence[Reception], ahead: int) -> bytes:
     """`ahead`: how many days before the first one the notice is dated."""
     held = [day.event.held_on for day in days if day.event.held_on]
-    rows = [("日期", "时间", "接待代表")] + [
-        (_format_with_weekday(day.event.held_on), day.hours, "、".join(map(str, day.on_duty.all())))
-        for day in days
-    ]
-    table = Block(Kind.TABLE, rows=tuple(tuple(line(cell) for cell in row) for row in rows))
+    issued_on = min(held) - timedelta(days=ahead)
+    table = build_rota_table(days, issued_on.year)
     more = [f"地点：{home.address}。"] if home.address else []
     if home.phone and not is_private(home.phone):
         more.append(f"电话：{home.phone}。")
@@ -35,10 +33,23 @@ def build_reception_notice(home: Home, days: Sequence[Reception], ahead: int) ->
             title=line(f"{home}\n接待日公告"),
             blocks=(body(INVITATION.format(home=home)), table, *map(body, [*more, CHANGE_NOTE])),
             issuer=line(f"{home.township}人民代表大会主席团"),
-            issued_on=line(format_day(min(held) - timedelta(days=ahead))),
+            issued_on=line(format_day(issued_on)),
         )
     )
 
 
-def _format_with_weekday(day: date | None) -> str:
-    return f"{format_month_day(day)} 星期{WEEKDAYS[day.weekday()]}" if day else ""
+def build_rota_table(days: Sequence[Reception], year: int | None = None) -> Block:
+    """Return the table of days, hours and deputies; dates in `year` are written without it."""
+    rows = [("日期", "时间", "接待代表")] + [
+        (_format_date(day.event.held_on, year), day.hours, "、".join(map(str, day.on_duty.all())))
+        for day in days
+    ]
+    cells = tuple(tuple(line(cell) for cell in row) for row in rows)
+    return Block(Kind.TABLE, rows=cells, widths=COLUMN_SHARES)
+
+
+def _format_date(day: date | None, year: int | None) -> str:
+    if day is None:
+        return ""
+    text = format_month_day(day) if day.year == year else format_day(day)
+    return f"{text} 星期{WEEKDAYS[day.weekday()]}"

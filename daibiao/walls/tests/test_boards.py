@@ -13,12 +13,14 @@ from daibiao.homes.actions import hang_board
 from daibiao.homes.models import BoardPrint, HouseRule, WallBoard
 from daibiao.homes.reception_days import arrange_rota
 from daibiao.households.models import Household, Pairing
-from daibiao.people.models import Mandate
-from daibiao.places.models import Door, Home
+from daibiao.lib.periods import Period
+from daibiao.people.models import Mandate, Person
+from daibiao.places.models import Door, Home, HomeLevel
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.row_creation import record_all
 from daibiao.walls.actions import print_board
-from daibiao.walls.queries import UnknownHome, boards_of, home_named, stale_boards
+from daibiao.walls.board_contents import serialize_board
+from daibiao.walls.queries import DAYS_OVER, UnknownHome, boards_of, home_named, stale_boards
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, a_village, an_end
 
 pytestmark = pytest.mark.django_db
@@ -135,3 +137,47 @@ def test_home_is_found_by_partial_name(home: Home) -> None:
         home_named(home.township, "柳湾村")
     with pytest.raises(UnknownHome, match="没有叫“马家”"):
         home_named(home.township, "马家")
+
+
+def plan(home: Home, *days: date) -> None:
+    deputies = list(Person.objects.all())
+    arrange_rota(home=home, days=[(day, deputies) for day in days], hours="9:00", by=OPERATOR)
+
+
+def test_a_town_level_home_has_the_deputies_of_all_villages(home: Home) -> None:
+    Person.objects.filter(pk=a_deputy(home.township, "李玉梅").pk).update(village=None)
+    assert [deputy.name for deputy in shown(home).deputies] == ["王建国"]
+    home.level = HomeLevel.TOWNSHIP
+    assert [deputy.name for deputy in shown(home).deputies] == ["王建国", "李玉梅"]
+
+
+def test_only_coming_days_are_printed_and_next_year_is_named(home: Home) -> None:
+    plan(home, date(2025, 3, 10), date(2026, 1, 20))
+    board = shown(home)
+    assert board.deputies[0].duty == "12月15日、2026年1月20日"
+    assert board.ways == (("来这里", "接待日 12月15日、2026年1月20日 9:00，不用预约"),)
+    assert shown(home, date(2026, 1, 2)).deputies[0].duty == "1月20日"
+    assert shown(home, date(2026, 1, 21)).ways == ()
+
+
+def test_a_board_stays_good_until_its_last_day_has_passed(home: Home) -> None:
+    plan(home, date(2026, 1, 20))
+    print_board(home=home, on=DAY, site=SITE, by=OPERATOR)
+    assert changes(home, date(2026, 1, 20)) == []
+    assert changes(home, date(2026, 1, 21)) == [DAYS_OVER]
+    print_board(home=home, on=date(2026, 1, 21), site=SITE, by=OPERATOR)
+    assert changes(home, date(2026, 1, 21)) == []
+
+
+def test_days_planned_for_next_year_make_the_board_stale(home: Home) -> None:
+    print_board(home=home, on=DAY, site=SITE, by=OPERATOR)
+    plan(home, date(2026, 1, 20))
+    assert changes(home) == ["王建国的职务、联系户或接待日有变", "接待时间或电话有变"]
+
+
+def test_an_older_printing_of_the_whole_year_stays_good(home: Home) -> None:
+    plan(home, date(2025, 3, 10))
+    print_board(home=home, on=DAY, site=SITE, by=OPERATOR)
+    whole_year = boards_of([home], DAY, SITE, Period.year(DAY.year))[home.pk]
+    BoardPrint.objects.update(contents=serialize_board(whole_year))
+    assert changes(home) == []
