@@ -43,6 +43,11 @@ def rules_on(township: Township, on: date) -> list[HouseRule]:
     )
 
 
+def rules_of_home(home: Home, on: date) -> list[HouseRule]:
+    """Return the rules that hold in one home on a day: its own and those of all homes."""
+    return [rule for rule in rules_on(home.township, on) if rule.home_id in (None, home.pk)]
+
+
 def standards_for(township: Township) -> QuerySet[HomeStandard]:
     """Return the standards in force: the county's mandatory ones, then the town's own."""
     fixed = Q(county__isnull=False, county=township.county_id, is_fixed=True)

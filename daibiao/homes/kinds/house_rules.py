@@ -8,7 +8,7 @@ from django.db.models import F, Q
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Home, Township
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.import_hints import RegisterImportHints
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 
@@ -20,6 +20,7 @@ class HouseRule(Row):
     name = models.CharField("制度名称", max_length=80)
     version = models.CharField("版本", max_length=40, blank=True)
     gist = models.CharField("要点", max_length=200, blank=True)
+    text = models.TextField("全文", blank=True)
     adopted_by = models.CharField("通过机关", max_length=80, blank=True)
     valid_from = models.DateField("施行时间", null=True, blank=True)
     replaced_on = models.DateField("废止时间", null=True, blank=True)
@@ -85,6 +86,13 @@ REGISTER = Register(
             kind=Kind.HOME,
             aliases=("适用代表之家",),
             help="不填，就是全镇各家都适用",
+        ),
+        Column(
+            field="text",
+            heading="全文",
+            hidden_in_list=True,
+            help="一条写一行，印在展板页的 Word 文件里",
+            import_hints=ColumnImportHints(needs_heading=True),
         ),
         Column(field="remark", heading="备注", aliases=("说明",)),
     ),

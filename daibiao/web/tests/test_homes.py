@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date
+from html import unescape
+from io import BytesIO
+from zipfile import ZipFile
 
 import pytest
 from django.test import Client
@@ -13,7 +17,7 @@ from daibiao.homes.actions import demand_equipment
 from daibiao.homes.models import BoardPrint, HomeCheck, Reception, StandardItem
 from daibiao.homes.queries import coming_days
 from daibiao.people.models import Role
-from daibiao.places.models import Door, Home
+from daibiao.places.models import Door, Home, HomeLevel
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, an_account
 
 pytestmark = pytest.mark.django_db
@@ -154,3 +158,31 @@ def test_a_misused_code_is_ended_and_another_hung(clerk: Client, home: Home) -> 
         f"{old.path}say/", {"words": "灯不亮"}, headers={"Accept": "application/json"}
     )
     assert "已经停用" in sent.json()["error"]
+
+
+def test_the_rota_of_a_town_level_home_offers_all_deputies(clerk: Client, home: Home) -> None:
+    home.township.person_set.update(village=None)
+    path = f"/homes/{home.pk}/rota/{ROTA_QUERY}"
+    assert "这里还没有代表" in read(clerk, path)
+    Home.objects.update(level=HomeLevel.TOWNSHIP)
+    assert "2 名代表轮流" in read(clerk, path)
+
+
+def test_an_edited_template_replaces_the_model_text_in_the_word_file(
+    clerk: Client, home: Home
+) -> None:
+    path = f"/homes/{home.pk}/board/"
+    links = re.findall(r'href="(/registers/house-rules/new/[^"]+)"', read(clerk, path))
+    texts = dict(clerk.get(unescape(links[2])).context["shown"].texts)
+    assert texts["name"] == "接待选民制度"
+    texts["text"] = texts["text"].replace("按值班表轮流接待", "每逢集日接待")
+    clerk.post("/registers/house-rules/new/", texts)
+    assert read(clerk, path).count("/house-rules/new/") == len(links) - 1
+    form = {"day-0": f"{NEXT_YEAR}-01-15", "who-0-0": home.township.person_set.earliest("pk").pk}
+    clerk.post(f"/homes/{home.pk}/rota/{ROTA_QUERY}", form)
+    with ZipFile(BytesIO(clerk.get(f"{path}texts/").getvalue())) as file:
+        words = re.sub("<[^>]+>", "", file.read("word/document.xml").decode())
+    assert "每逢集日接待" in words
+    assert "按值班表轮流接待" not in words
+    assert "人大代表职责（范本" in words
+    assert f"{NEXT_YEAR}年1月15日 星期四9:00王建国" in words

@@ -4,26 +4,32 @@ from __future__ import annotations
 
 from functools import partial
 from http import HTTPStatus
+from io import BytesIO
 
 from django import forms
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from daibiao.documents import docx
 from daibiao.documents.boards import SIZES, Size, preview, write
 from daibiao.documents.pdf import NoChineseFont
+from daibiao.files.rules import MEDIA, FileKind
 from daibiao.homes.actions import hang_board
 from daibiao.homes.models import BoardPrint
+from daibiao.homes.queries import rules_of_home
+from daibiao.homes.rule_templates import unused_templates
 from daibiao.ops.network import site_address
 from daibiao.places.models import Door, Home, HomeState
 from daibiao.registers.standing import Standing
 from daibiao.walls.actions import change_code, create_wall_codes, print_board
 from daibiao.walls.qr_labels import build_home_labels
 from daibiao.walls.queries import boards_of, is_private, stale_boards, with_photos
+from daibiao.walls.wall_texts import build_wall_texts
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.homes.access import get_desk_and_home
 from daibiao.web.desk.homes.pdf_responses import labels_response, pdf_response
@@ -60,6 +66,7 @@ def show_board(request: HttpRequest, home: int) -> HttpResponse:
     desk, home_row = get_desk_and_home(request, home)
     today, site = timezone.localdate(), site_url(request)
     prints = BoardPrint.objects.filter(board__home=home_row).exclude(board__standing=Standing.VOID)
+    rules = rules_of_home(home_row, today)
     context = {
         "desk": desk,
         "home": home_row,
@@ -68,6 +75,8 @@ def show_board(request: HttpRequest, home: int) -> HttpResponse:
             (s for s in stale_boards(desk.town, today, site_address()) if s.home == home_row), None
         ),
         "site": site,
+        "rules": rules,
+        "templates": unused_templates(rules),
         "private_phone": is_private(home_row.phone),
     }
     return render(request, "desk/homes/board.html", context)
@@ -106,6 +115,17 @@ def download_board(request: HttpRequest, home: int) -> HttpResponseBase:
         messages.error(request, str(error))
         return redirect("home-board", home=home_row.pk)
     return pdf_response(data, f"{home_row}展板第{printed.row.edition}版")
+
+
+@require_safe
+def download_wall_texts(request: HttpRequest, home: int) -> HttpResponseBase:
+    """Download the rota, rules and duties as one Word file."""
+    _, home_row = get_desk_and_home(request, home)
+    content = docx.write(build_wall_texts(home_row, timezone.localdate()))
+    name = f"{home_row}制度和值班表.docx"
+    return FileResponse(
+        BytesIO(content), as_attachment=True, filename=name, content_type=MEDIA[FileKind.WORD]
+    )
 
 
 @require_POST

@@ -17,6 +17,7 @@ urlpatterns = [
     path("<int:home>/board/", boards.show_board, name="home-board"),
     path("<int:home>/board/picture/", boards.preview_board, name="home-board-picture"),
     path("<int:home>/board/print/", boards.download_board, name="home-board-print"),
+    path("<int:home>/board/texts/", boards.download_wall_texts, name="home-board-texts"),
     path("<int:home>/board/hang/", boards.mark_board_hung, name="home-board-hang"),
     path("<int:home>/code/", boards.replace_qr_code, name="home-code"),
     path("<int:home>/code/print/", boards.print_code, name="home-code-print"),

@@ -25,7 +25,7 @@ from daibiao.events.models import Event, EventKind
 from daibiao.homes.actions import retire_home
 from daibiao.homes.membership import members_of
 from daibiao.homes.models import Equipment, WallBoard
-from daibiao.homes.queries import Checked, coming_days, last_checks, rules_on
+from daibiao.homes.queries import Checked, coming_days, last_checks, rules_of_home
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
@@ -274,9 +274,7 @@ def show_home(request: HttpRequest, home: int) -> HttpResponse:
         "equipment": Equipment.objects.filter(home=home_row, standing=Standing.CONFIRMED),
         "boards": hanging.select_related("printed"),
         "stale": next((board for board in stale if board.home == home_row), None),
-        "rules": [
-            rule for rule in rules_on(desk.town, today) if rule.home_id in (None, home_row.pk)
-        ],
+        "rules": rules_of_home(home_row, today),
         "merged": Home.objects.filter(merged_into=home_row),
     }
     return render(request, "desk/homes/detail.html", context)
