@@ -5,12 +5,17 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
+from django.utils import timezone
+
 from daibiao.catalogue import BY_SLUG
+from daibiao.entries.duty_credit import find_receivers
 from daibiao.entries.form_fields import FormField, InputType, get_form_fields
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
+from daibiao.homes.models import Reception
 from daibiao.lib.date_text import format_day
+from daibiao.matters.kinds.opinion_choices import Channel
 from daibiao.registers.register import Register
 from daibiao.supervision.kinds.livelihood_projects import OPINION_MARK
 
@@ -25,7 +30,18 @@ SEVERAL = {
 
 def build_prefill(entry: RegisterRow, slug: str, known: TownLookups) -> dict[str, str]:
     """Return the initial texts that a new form of register `slug` takes from the row."""
-    return _build_initial_texts(entry, slug, build_form_texts(entry, known))
+    texts = _build_initial_texts(entry, slug, build_form_texts(entry, known))
+    if isinstance(entry.row, Reception):
+        texts |= _reception_texts(entry.row, slug, known)
+    return texts
+
+
+def _reception_texts(reception: Reception, slug: str, known: TownLookups) -> dict[str, str]:
+    """Return who received the visitors. An opinion has room for one deputy, and gets the first."""
+    names = [known.called(person) for person in find_receivers(reception, timezone.localdate())]
+    if slug == "opinions":
+        return {"channel": Channel.RECEPTION.value, "deputy": next(iter(names), "")}
+    return {"deputies": "、".join(names)} if slug == "disputes" and names else {}
 
 
 def follow_up_registers(slug: str) -> list[Register]:

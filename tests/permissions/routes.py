@@ -34,6 +34,7 @@ from tests.support.url_examples import (
     a_paper_in_hand,
     a_plan_item,
     a_promise,
+    a_reception,
     a_standard,
     a_suggestion,
     a_token,
@@ -156,6 +157,7 @@ WHO: dict[str, Who] = {
     "homes/<int:home>/rota/notice/": replace(A_HOME, answer=302),  # no day, no notice
     "homes/<int:home>/board/": A_HOME,
     "homes/<int:home>/board/picture/": A_HOME,
+    "homes/<int:home>/board/texts/": A_HOME,
     "homes/<int:home>/board/print/": OF_A_HOME_BY_POST,
     "homes/<int:home>/board/hang/": OF_A_HOME_BY_POST,
     "homes/<int:home>/code/": OF_A_HOME,
@@ -203,6 +205,9 @@ WHO: dict[str, Who] = {
     "registers/<slug:slug>/<int:pk>/edit/": replace(WRITTEN, examples=ROW),
     "registers/<slug:slug>/<int:pk>/public/": replace(WRITTEN, examples=ROW),
     "registers/<slug:slug>/<int:pk>/void/": replace(WRITTEN, examples=ROW),
+    "registers/receptions/<int:pk>/came/": replace(
+        WRITTEN_BY_POST, examples={"<int:pk>": of_town(a_reception)}
+    ),
     "registers/<slug:slug>/<int:pk>/show/": replace(WRITTEN_BY_POST, examples=ROW),
     "registers/<slug:slug>/<int:pk>/letter/<slug:kind>/": Who(
         reads=WRITERS, examples=A_PAPER | {"<slug:kind>": "urge"}

@@ -63,6 +63,7 @@ BY_POST = frozenset(
         "my-leave",
         "home-board-print",
         "home-board-hang",
+        "reception-came",
         "token-revoke",
         "plan-match",
         "plan-undo",
@@ -196,6 +197,7 @@ NO_PAGE = frozenset(
         "handover-file",
         "home-notice",
         "home-board-picture",
+        "home-board-texts",
         # behind the doors of deputies and units: test_suggestion_pages.py
         "my-home",
         "my-facts",

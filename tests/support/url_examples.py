@@ -14,11 +14,12 @@ from daibiao.api.models import Scope
 from daibiao.demo.reports import build_county_workbook
 from daibiao.dossier.models import Objection
 from daibiao.events.actions import Mark, call_roll
-from daibiao.events.models import Attendance
+from daibiao.events.models import Attendance, Event, EventKind
 from daibiao.files.actions import IncomingFile, attach
 from daibiao.files.models import Attachment
 from daibiao.homes.actions import set_standard
 from daibiao.homes.kinds.standards import HomeStandard
+from daibiao.homes.models import Reception
 from daibiao.households.models import AssistancePlan, Household, Pairing, PlanMeasure
 from daibiao.matters.drafts import save_draft
 from daibiao.matters.models import Commitment, Dispute, Opinion, Suggestion
@@ -251,6 +252,13 @@ def an_edition(town: Township) -> Edition:
     a_training(town, date(2025, 4, 2))
     report = a_report(town, f"{town}2025年工作报告\n组织培训XX场次。")
     return sign_off(report=report, wish=SignOff(version=report.version), by=OPERATOR)
+
+
+def a_reception(town: Township) -> Reception:
+    """The same one whenever it is asked for."""
+    known = Reception.objects.filter(event__township=town).first()
+    event = Event(township=town, kind=EventKind.RECEPTION, title="接待日", held_on=date(2025, 4, 1))
+    return known or record(row=Reception(event=event), by=OPERATOR)
 
 
 def a_group(town: Township) -> Group:

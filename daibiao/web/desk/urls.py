@@ -54,6 +54,7 @@ from daibiao.web.desk.rows import (
     edit,
     group_members,
     publicity,
+    reception_details,
     similar_rows,
     suggestion_details,
     workflow_steps,
@@ -150,6 +151,11 @@ urlpatterns = [
     path("registers/<slug:slug>/<int:pk>/public/", publicity.edit_consent, name="row-public"),
     path("registers/<slug:slug>/<int:pk>/void/", edit.void_or_restore_row, name="row-void"),
     path("registers/<slug:slug>/<int:pk>/same/", similar_rows.list_similar_rows, name="row-same"),
+    path(
+        "registers/receptions/<int:pk>/came/",
+        reception_details.credit_on_duty,
+        name="reception-came",
+    ),
     path("registers/<slug:slug>/<int:pk>/show/", detail.unmask_row, name="row-show"),
     path(
         "registers/<slug:slug>/<int:pk>/step/<slug:verb>/", workflow_steps.run_step, name="row-step"

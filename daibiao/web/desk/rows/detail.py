@@ -50,6 +50,7 @@ from daibiao.web.desk.rows.figure_impact import figures_counting, missing_headin
 from daibiao.web.desk.rows.opinion_details import build_opinion_card
 from daibiao.web.desk.rows.progress import build_progress
 from daibiao.web.desk.rows.publicity import has_public_side
+from daibiao.web.desk.rows.reception_details import reception_details
 from daibiao.web.desk.rows.related import related_links
 from daibiao.web.desk.rows.report_note import NoteForm
 from daibiao.web.desk.rows.suggestion_details import suggestion_context
@@ -105,6 +106,7 @@ def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "ground": _legal_ground(entry),
         "kin": related_links(entry),
         "warning": warning_of_row(entry, timezone.localdate()),
+        "reception": reception_details(entry, known, today) if desk.may_write else None,
         "paper": suggestion_context(entry),
         "way": build_progress(desk, entry, texts, today),
         "card": build_opinion_card(request, desk, entry),

@@ -69,6 +69,7 @@ from daibiao.web.desk.rows.forms import (
     stored_form,
     with_errors,
 )
+from daibiao.web.desk.rows.reception_details import describe_missing_credit
 from daibiao.web.desk.rows.widgets import FormFeedback
 from daibiao.web.form_input import (
     MALFORMED,
@@ -146,7 +147,7 @@ def _handle_new(request: HttpRequest, desk: Desk, slug: str, known: TownLookups)
             request, desk, replace(shown, sheet=sheet), known, HTTPStatus.UNPROCESSABLE_ENTITY
         )
     _link_to_opinion(desk, entry, posted.source)
-    messages.success(request, _success_message(entry, desk))
+    messages.success(request, _success_message(entry, desk) + describe_missing_credit(entry))
     mark_draft_saved(request, f"{slug}:new")
     return _redirect_after_new(request, entry, pressed)
 

@@ -1,0 +1,45 @@
+"""Credit the deputies on duty for a reception day that has taken place."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import date
+
+from daibiao.entries.roll import presences
+from daibiao.entries.roll_call import SubmittedRoll, save_roll
+from daibiao.events.actions import Mark
+from daibiao.events.models import Presence, Way
+from daibiao.homes.models import Reception
+from daibiao.people.models import Person
+from daibiao.registers.author import Author
+from daibiao.registers.standing import Standing
+
+
+def find_uncredited(reception: Reception, today: date) -> list[Person]:
+    """Return those on duty to ask about: the day has come, and nobody is recorded as present.
+
+    A deputy who is recorded as excused or absent is left out.
+    """
+    event = reception.event
+    is_due = event.standing == Standing.PLANNED and event.held_on and event.held_on <= today
+    if not (is_due or event.standing == Standing.CONFIRMED):
+        return []
+    marks = presences(event)
+    if Presence.PRESENT in marks.values():
+        return []
+    return [person for person in reception.on_duty.order_by("pk") if person.pk not in marks]
+
+
+def find_receivers(reception: Reception, today: date) -> list[Person]:
+    """Return those who came or, until that is recorded, those on duty."""
+    return list(reception.received_by.order_by("pk")) or find_uncredited(reception, today)
+
+
+def credit_deputies(*, reception: Reception, persons: Iterable[Person], by: Author) -> None:
+    """Record the persons as present; a planned day becomes a held one.
+
+    Raises RollConflict if one of them is recorded as away, or NotAllowed.
+    """
+    mark = Mark(presence=Presence.PRESENT, way=Way.CALLED)
+    roll = SubmittedRoll(marks={person.pk: mark for person in persons}, seen={})
+    save_roll(event=reception.event, roll=roll, by=by)
