@@ -65,7 +65,9 @@ def test_saving_credits_nobody_until_the_question_is_answered(
     assert "王建国、李玉梅都到了吗？" in page
     assert "确认到岗后" in page
     assert not day.received_by.exists()
-    assert "到了吗" not in answer(clerk, day, two)
+    page = answer(clerk, day, two)
+    assert "到了吗" not in page
+    assert "还没有点名" not in page
     assert set(day.received_by.all()) == set(two)
 
 

@@ -28,7 +28,7 @@ from daibiao.places.models import Door, Home, HomeState
 from daibiao.registers.standing import Standing
 from daibiao.walls.actions import change_code, create_wall_codes, print_board
 from daibiao.walls.qr_labels import build_home_labels
-from daibiao.walls.queries import boards_of, is_private, stale_boards, with_photos
+from daibiao.walls.queries import MAX_RULES, boards_of, is_private, stale_boards, with_photos
 from daibiao.walls.wall_texts import build_wall_texts
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.homes.access import get_desk_and_home
@@ -76,6 +76,7 @@ def show_board(request: HttpRequest, home: int) -> HttpResponse:
         ),
         "site": site,
         "rules": rules,
+        "max_rules": MAX_RULES,
         "templates": unused_templates(rules),
         "private_phone": is_private(home_row.phone),
     }
