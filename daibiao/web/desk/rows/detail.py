@@ -106,7 +106,7 @@ def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "ground": _legal_ground(entry),
         "kin": related_links(entry),
         "warning": warning_of_row(entry, timezone.localdate()),
-        "reception": reception_details(entry, known, today) if desk.may_write else None,
+        "reception": reception_details(entry, known, today),
         "paper": suggestion_context(entry),
         "way": build_progress(desk, entry, texts, today),
         "card": build_opinion_card(request, desk, entry),

@@ -13,7 +13,7 @@ from django.shortcuts import redirect
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from daibiao.entries.duty_credit import credit_deputies, find_receivers, find_uncredited
+from daibiao.entries.duty_credit import credit_deputies, find_uncredited
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
 from daibiao.entries.roll_call import RollConflict
@@ -41,9 +41,11 @@ def reception_details(
     """Return what the page of a reception day adds, or None for any other row."""
     if not isinstance(entry.row, Reception):
         return None
+    came = list(entry.row.received_by.all())
+    asked = [] if came else find_uncredited(entry.row, today)
     return ReceptionDetails(
-        [(person.pk, known.called(person)) for person in find_uncredited(entry.row, today)],
-        [known.called(person) for person in find_receivers(entry.row, today)],
+        [(person.pk, known.called(person)) for person in asked],
+        [known.called(person) for person in came or asked],
     )
 
 
