@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import date
 
-from daibiao.entries.roll import presences
 from daibiao.entries.roll_call import SubmittedRoll, save_roll
 from daibiao.events.actions import Mark
-from daibiao.events.models import Presence, Way
+from daibiao.events.models import Attendance, Presence, Way
 from daibiao.homes.models import Reception
 from daibiao.people.models import Person
 from daibiao.registers.author import Author
@@ -24,15 +23,16 @@ def find_uncredited(reception: Reception, today: date) -> list[Person]:
     is_due = event.standing == Standing.PLANNED and event.held_on and event.held_on <= today
     if not (is_due or event.standing == Standing.CONFIRMED):
         return []
-    marks = presences(event)
-    if Presence.PRESENT in marks.values():
+    if reception.received_by.all():
         return []
-    return [person for person in reception.on_duty.order_by("pk") if person.pk not in marks]
+    marks = Attendance.objects.filter(event=event, standing=Standing.CONFIRMED)
+    away = set(marks.values_list("person", flat=True))
+    return [person for person in reception.on_duty.all() if person.pk not in away]
 
 
 def find_receivers(reception: Reception, today: date) -> list[Person]:
     """Return those who came or, until that is recorded, those on duty."""
-    return list(reception.received_by.order_by("pk")) or find_uncredited(reception, today)
+    return list(reception.received_by.all()) or find_uncredited(reception, today)
 
 
 def credit_deputies(*, reception: Reception, persons: Iterable[Person], by: Author) -> None:

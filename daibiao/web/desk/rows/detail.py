@@ -25,6 +25,7 @@ from daibiao.entries.sealed_numbers import numbers_of, unsealed_texts
 from daibiao.events.models import Attendance, Event
 from daibiao.events.queries import CALLED
 from daibiao.exchange.queries import find_source_lines
+from daibiao.homes.models import Reception
 from daibiao.lib.laws import cited
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.similarity import TABLES as COMPARED
@@ -68,6 +69,8 @@ def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     known = lookups_for(desk)
     if isinstance(entry.row, Opinion):  # four parts of the page read its rounds
         prefetch_related_objects([entry.row], "reworks")
+    if isinstance(entry.row, Reception):
+        prefetch_related_objects([entry.row], "on_duty", "received_by")
     texts = build_form_texts(_in_latest_round(entry), known)
     numbers = numbers_of(entry) if desk.may_unmask(entry.register) else []
     shown = unsealed_texts(_in_latest_round(entry), known) if opened and numbers else texts
