@@ -53,8 +53,8 @@ def _from_chat(chat: tuple[ChatMessage, ...], known: TownLookups) -> MatchedChai
         is_about_others = any(
             p.name in message.text and p.name not in message.speaker for p in known.persons
         )
-        is_clear = entry.kind is not ReplyKind.COMES or _ARRIVAL.search(message.text)
-        is_clear = is_clear and not is_about_others and not re.search("[吗？?]", message.text)
+        is_answer = entry.kind is not ReplyKind.COMES or _ARRIVAL.search(message.text)
+        is_clear = is_answer and not is_about_others and not re.search("[吗？?]", message.text)
         (clear if is_clear else unclear)[message.speaker] = entry
     matched = match_entries(list(clear.values()), known)
     asked = [

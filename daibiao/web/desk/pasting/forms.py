@@ -54,7 +54,7 @@ class PasteForm(forms.Form):
     """The box. Once events are being confirmed, `event` holds the prefixes of their forms."""
 
     text = MultilineField(label="文字", required=False, max_length=MAX_CHARACTERS)
-    files = FilesField(label="文件、照片", most=MAX_FILES + 1)
+    files = FilesField(label="文件、照片", most=MAX_FILES + 1)  # type: ignore[assignment]  # a released name
     event = ListField(forms.SlugField(), required=False, validators=[MaxLengthValidator(MAX_TEXTS)])
 
     def clean(self) -> None:
@@ -271,7 +271,8 @@ class EventForm(forms.Form):
         ticked = {*data["present"], *data["excused"]}
         attendees = [m for m in proposal.attendees.meant if str(m.person.pk) in ticked]
         attendees += [ChainMatch(person, Presence.PRESENT) for person in data["others"]]
-        persons, nicknames = {str(person.pk): person for person in self.known.persons}, {}
+        persons = {str(person.pk): person for person in self.known.persons}
+        nicknames: dict[str, Person] = {}
         for number, question in enumerate(self.name_questions):
             if person := persons.get(data[f"who-{number}"]):
                 offered = next((match for match in question.may_be if match.person == person), None)
