@@ -125,6 +125,7 @@ class Activities:
     households: tuple[Household, ...]
     shared: DossierRecords = ()
     on_duty: DossierRecords = ()
+    last_opinion_on: date | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,8 +1,8 @@
-"""The dossier as a printed form of exactly one page."""
+"""The dossier as a printed form (履职登记表) of exactly one page."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from datetime import date
 
 from daibiao.documents.printed_form import (
@@ -13,6 +13,7 @@ from daibiao.documents.printed_form import (
     fit_items,
     truncate,
 )
+from daibiao.dossier import counts
 from daibiao.dossier.parts import Basics, Dossier, DossierRecord
 from daibiao.dossier.queries import AROUND
 from daibiao.lib.date_text import format_day, format_month, format_month_day
@@ -31,7 +32,7 @@ def build_dossier_form(dossier: Dossier, town: str) -> PrintedForm:
         PART_NUMERALS, dossier.parts[1:], part_summaries(dossier), LINES_PER_PART, strict=True
     )
     return PrintedForm(
-        title=f"{town}人大代表履职档案",
+        title=f"{town}人大代表履职登记表",
         under=(f"{format_day(first)}—{format_day(last)}", "由台账汇总；不打分，不排名"),
         rows=(
             *_basics_rows(dossier.basics),
@@ -55,12 +56,12 @@ def part_summaries(dossier: Dossier) -> tuple[str, ...]:
     )
     part_summaries = (
         f"本届人代会{len(meetings.sessions)}次，出席{meetings.present}次{leave}{absent}。",
-        f"参加{_count_attended(dossier.inspections.deeds)}次。",
-        f"参加{_count_attended(dossier.trainings.deeds)}场次。",
+        f"参加{counts.INSPECTIONS.of(dossier)}次。",
+        f"参加{counts.TRAININGS.of(dossier)}场次。",
         f"{together}，收到群众意见{activities.opinions}条；联系户{len(activities.households)}户。",
         f"领衔{suggestions.led}件，附议{suggestions.cosponsored}件。",
-        f"向选民述职{len(dossier.reports.deeds)}次，本届共{dossier.reports.in_term}次。",
-        f"{len(dossier.awards.deeds)}项。",
+        f"向选民述职{counts.REPORTS.of(dossier)}次，本届共{dossier.reports.in_term}次。",
+        f"{counts.AWARDS.of(dossier)}项。",
     )
     always_shown = (meetings, activities)  # these count what has no row of its own
     parts = (part for _, part in dossier.parts[1:])
@@ -68,10 +69,6 @@ def part_summaries(dossier: Dossier) -> tuple[str, ...]:
         sentence if part.deeds or part in always_shown else NO_RECORDS
         for sentence, part in zip(part_summaries, parts, strict=True)
     )
-
-
-def _count_attended(deeds: Iterable[DossierRecord]) -> int:
-    return sum(deed.was_there for deed in deeds)
 
 
 def _part_row(label: str, summary: str, deeds: Sequence[DossierRecord], lines: int) -> FormRow:

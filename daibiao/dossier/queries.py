@@ -1,8 +1,8 @@
-"""Assemble one deputy's dossier from the registers; nothing is entered in it directly."""
+"""Assemble deputies' dossiers from the registers; nothing is entered in them directly."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -26,10 +26,10 @@ from daibiao.dossier.parts import (
     Trainings,
     newest_first,
 )
+from daibiao.dossier.records import by_person
 from daibiao.events.models import EventKind
 from daibiao.households.models import Pairing
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import GroupRole, Mandate, Person
 from daibiao.registers.standing import Standing
@@ -57,9 +57,22 @@ class HeldMandates:
 
 def mandates_of(person: Person, today: date) -> HeldMandates:
     """Return the deputy's mandates, newest first, and their current term; one query."""
-    rows = person.mandates.filter(standing=Standing.CONFIRMED).select_related("term", "district")
-    mandates = tuple(sorted(rows, key=lambda mandate: mandate.started_on or AROUND, reverse=True))
-    return HeldMandates(mandates, _current_term(mandates, today))
+    return mandates_of_all([person], today)[person]
+
+
+def mandates_of_all(persons: Sequence[Person], today: date) -> dict[Person, HeldMandates]:
+    """Return `mandates_of` each deputy, in the given order; one query."""
+    rows = Mandate.objects.filter(person__in=persons, standing=Standing.CONFIRMED)
+    newest = sorted(
+        rows.select_related("term", "district"),
+        key=lambda mandate: mandate.started_on or AROUND,
+        reverse=True,
+    )
+    held = by_person((mandate.person_id, mandate) for mandate in newest)
+    return {
+        person: HeldMandates(tuple(held[person.pk]), _current_term(held[person.pk], today))
+        for person in persons
+    }
 
 
 def _current_term(mandates: Iterable[Mandate], today: date) -> Period:
@@ -73,18 +86,60 @@ def _current_term(mandates: Iterable[Mandate], today: date) -> Period:
 
 def dossier_of(person: Person, period: Period, held: HeldMandates) -> Dossier:
     """Return the dossier for a period, in a fixed number of queries."""
-    span = Period(min(period.first, held.term.first), max(period.last, held.term.last))
-    attended = records.read_attendance(person, span)
-    reports = tuple(newest_first(records.read_voter_reports(person, span)))
-    suggested = list(records.read_suggestions(person, period))
+    return dossiers_of({person: held}, period)[0]
+
+
+def dossiers_of(deputies: Mapping[Person, HeldMandates], period: Period) -> list[Dossier]:
+    """Return the dossiers in the given order, in as many queries as one takes."""
+    if not deputies:
+        return []
+    read = _RegisterRows(deputies, period)
+    return [_build_dossier(person, period, held, read) for person, held in deputies.items()]
+
+
+class _RegisterRows:
+    """What the registers hold about some deputies, by person key; sessions by township key."""
+
+    def __init__(self, deputies: Mapping[Person, HeldMandates], period: Period) -> None:
+        keys = [person.pk for person in deputies]
+        periods = [period, *(held.term for held in deputies.values())]
+        span = Period(min(one.first for one in periods), max(one.last for one in periods))
+        self.attended = by_person(records.read_attendance(keys, period, span))
+        self.reports = by_person(records.read_voter_reports(keys, span))
+        self.suggested = by_person(records.read_suggestions(keys, period))
+        self.awards = by_person(records.read_awards(keys, period))
+        self.receptions = by_person(records.read_receptions(keys, period))
+        self.visits = by_person(records.read_visits(keys, period))
+        self.disputes = by_person(records.read_disputes(keys, period))
+        self.opinion_days = by_person(records.read_opinion_days(keys, period))
+        townships = {person.township_id for person in deputies}
+        self.session_days = by_person(records.read_session_days(townships))
+        roles = GroupRole.objects.filter(
+            person__in=keys, left=False, group__standing=Standing.CONFIRMED
+        ).select_related("group__home")
+        self.roles = by_person((role.person_id, role) for role in roles)
+        pairings = Pairing.objects.filter(
+            Q(since=None) | Q(since__lte=period.last),
+            Q(until=None) | Q(until__gte=period.first),
+            deputy__in=keys,
+            household__standing=Standing.CONFIRMED,
+        ).select_related("household__village")
+        self.pairings = by_person((pairing.deputy_id, pairing) for pairing in pairings)
+
+
+def _build_dossier(
+    person: Person, period: Period, held: HeldMandates, read: _RegisterRows
+) -> Dossier:
+    attended, suggested = read.attended[person.pk], read.suggested[person.pk]
+    reports = tuple(newest_first(read.reports[person.pk]))
     return Dossier(
         person=person.pk,
         period=period,
-        basics=_build_basics(person, held.mandates),
-        meetings=_build_meetings(person, period, held, attended),
+        basics=_build_basics(person, held.mandates, read.roles[person.pk]),
+        meetings=_build_meetings(period, held, attended, read.session_days[person.township_id]),
         inspections=Inspections(deeds=_filter_by_kind(attended, EventKind.INSPECTION, period)),
         trainings=Trainings(deeds=_filter_by_kind(attended, EventKind.TRAINING, period)),
-        activities=_build_activities(person, period, attended),
+        activities=_build_activities(person.pk, period, read),
         suggestions=Suggestions(
             deeds=tuple(newest_first(suggestion.deed for suggestion in suggested)),
             led=sum(suggestion.leads for suggestion in suggested),
@@ -95,13 +150,14 @@ def dossier_of(person: Person, period: Period, held: HeldMandates) -> Dossier:
             deeds=_filter_by_period(period, reports),
             in_term=len(_filter_by_period(held.term, reports)),
         ),
-        awards=Awards(deeds=tuple(newest_first(records.read_awards(person, period)))),
+        awards=Awards(deeds=tuple(newest_first(read.awards[person.pk]))),
     )
 
 
-def _build_basics(person: Person, mandates: Sequence[Mandate]) -> Basics:
-    roles = GroupRole.objects.filter(person=person, left=False, group__standing=Standing.CONFIRMED)
-    groups = [role.group for role in roles.select_related("group__home")]
+def _build_basics(
+    person: Person, mandates: Sequence[Mandate], roles: Iterable[GroupRole]
+) -> Basics:
+    groups = [role.group for role in roles]
     missing = [label for name, label in NEEDED if getattr(person, name) in {"", None}]
     return Basics(
         name=person.name,
@@ -134,13 +190,11 @@ def _describe_seat(mandate: Mandate) -> MandateSummary:
 
 
 def _build_meetings(
-    person: Person, period: Period, held: HeldMandates, attended: Attended
+    period: Period, held: HeldMandates, attended: Attended, session_days: Iterable[date]
 ) -> Meetings:
     seats = [mandate for mandate in held.mandates if mandate.level == Level.TOWNSHIP][:1]
     sessions = _filter_by_kind(attended, EventKind.SESSION, held.term)
-    session_count = records.count_sessions_held(
-        person, [(mandate.started_on, mandate.ended_on) for mandate in seats]
-    )
+    session_count = sum(_is_in_office(day, seat) for day in session_days for seat in seats)
     return Meetings(
         deeds=_filter_by_kind(
             attended, (EventKind.SESSION, EventKind.PRESIDIUM, EventKind.OTHER), period
@@ -150,21 +204,18 @@ def _build_meetings(
     )
 
 
-def _build_activities(person: Person, period: Period, attended: Attended) -> Activities:
-    receptions = list(records.read_receptions(person, period))
+def _is_in_office(day: date, seat: Mandate) -> bool:
+    since, until = seat.started_on, seat.ended_on
+    return (since is None or since <= day) and (until is None or day < until)
+
+
+def _build_activities(person: int, period: Period, read: _RegisterRows) -> Activities:
+    attended, receptions = read.attended[person], read.receptions[person]
     on_duty = {deed.key for deed in receptions}
     activities = _filter_by_kind(attended, EventKind.ACTIVITY, period)
     others = _filter_by_kind(attended, (EventKind.RECEPTION, EventKind.DEPUTY_REPORT), period)
-    visits = records.read_visits(person, period)
-    opinions = Opinion.objects.filter(
-        records.within(period, "received_on"), deputy=person, standing=Standing.CONFIRMED
-    )
-    deeds = [
-        *activities,
-        *receptions,
-        *(deed for _, deed in visits),
-        *records.read_disputes(person, period),
-    ]
+    visits, opinion_days = read.visits[person], read.opinion_days[person]
+    deeds = [*activities, *receptions, *(deed for _, deed in visits), *read.disputes[person]]
     deeds += [deed for deed in others if deed.key not in on_duty]
     return Activities(
         deeds=tuple(newest_first(deeds)),
@@ -173,23 +224,18 @@ def _build_activities(person: Person, period: Period, attended: Attended) -> Act
         shared=tuple(newest_first(activities)),
         on_duty=tuple(newest_first(receptions)),
         visits=len(visits),
-        opinions=opinions.count(),
-        households=_build_households(person, period, visits),
+        opinions=len(opinion_days),
+        last_opinion_on=max(opinion_days, default=None),
+        households=_build_households(read.pairings[person], visits),
     )
 
 
 def _build_households(
-    person: Person, period: Period, visits: Sequence[tuple[int | None, DossierRecord]]
+    pairings: Iterable[Pairing], visits: Sequence[tuple[int | None, DossierRecord]]
 ) -> tuple[Household, ...]:
     """Return the households paired with the deputy in the period, numbered in register order."""
-    rows = Pairing.objects.filter(
-        Q(since=None) | Q(since__lte=period.last),
-        Q(until=None) | Q(until__gte=period.first),
-        deputy=person,
-        household__standing=Standing.CONFIRMED,
-    ).select_related("household__village")
     households = []
-    for number, pairing in enumerate(rows, start=1):
+    for number, pairing in enumerate(pairings, start=1):
         days = [deed.day for household, deed in visits if household == pairing.household_id]
         village = str(pairing.household.village or "")
         last = max(filter(None, days), default=None)

@@ -1,13 +1,16 @@
-"""Read one deputy's rows from each register as dossier records, one query per register."""
+"""Read deputies' rows from each register as dossier records, in a fixed number of queries.
+
+Each reader takes the keys of persons and yields (person key, what was read).
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
-from datetime import date
-from typing import Any
+from typing import Any, TypeVar
 
-from django.db.models import Q
+from django.db.models import F, Q
 
 from daibiao.catalogue import EVENT_REGISTERS
 from daibiao.congress.models import DeputyReport
@@ -17,7 +20,7 @@ from daibiao.homes.models import Reception
 from daibiao.households.models import Visit
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.suggestions import ResultClass
-from daibiao.matters.models import Dispute, Suggestion
+from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.matters.steps.suggestions import FATES
 from daibiao.people.models import Award, Person
 from daibiao.registers.due import shorten
@@ -29,39 +32,57 @@ REGISTERS_BY_EVENT_KIND = {
 OWN_ROWS = tuple(register.event_relation for register in REGISTERS_BY_EVENT_KIND.values())
 RATING_TEMPLATE = "满意{}票、基本满意{}票、不满意{}票"
 
+T = TypeVar("T")
+Persons = Collection[int]
+Deeds = Iterator[tuple[int, DossierRecord]]
+
+
+def by_person(pairs: Iterable[tuple[int, T]]) -> defaultdict[int, list[T]]:
+    grouped: defaultdict[int, list[T]] = defaultdict(list)
+    for person, value in pairs:
+        grouped[person].append(value)
+    return grouped
+
 
 def within(period: Period, path: str) -> Q:
     return Q(**{f"{path}__gte": period.first, f"{path}__lte": period.last})
 
 
-def read_attendance(person: Person, period: Period) -> list[tuple[EventKind, DossierRecord]]:
-    """Return (event kind, deed) for each attendance row, except at the deputy's own 述职."""
+def read_attendance(
+    persons: Persons, period: Period, terms: Period
+) -> Iterator[tuple[int, tuple[EventKind, DossierRecord]]]:
+    """Yield (event kind, deed) for the period's events and the sessions during `terms`.
+
+    A deputy's own 述职 is left out.
+    """
+    sessions = within(terms, "event__held_on") & Q(event__kind=EventKind.SESSION)
     rows = Attendance.objects.filter(
-        within(period, "event__held_on"),
-        person=person,
+        within(period, "event__held_on") | sessions,
+        person__in=persons,
         standing=Standing.CONFIRMED,
         event__standing=Standing.CONFIRMED,
-    )
-    rows = rows.exclude(event__deputy_report__deputy=person)
-    related = [f"event__{name}" for name in OWN_ROWS]
-    return [
-        (EventKind(attendance.event.kind), _attendance_deed(attendance))
-        for attendance in rows.select_related(*related)
-    ]
-
-
-def _attendance_deed(attendance: Attendance) -> DossierRecord:
-    register, row = find_register_row(attendance.event) or ("attendance", attendance.pk)
-    return DossierRecord(
-        day=attendance.event.held_on,
-        kind=attendance.event.get_kind_display(),
-        title=attendance.event.title,
-        register=register,
-        row=row,
-        note=_describe_absence(attendance),
-        was_there=attendance.presence == Presence.PRESENT,
-        is_absence=attendance.presence == Presence.ABSENT,
-    )
+    ).annotate(reporter=F("event__deputy_report__deputy"))
+    # Many deputies share an event, which is therefore loaded and described once.
+    events = Event.objects.filter(pk__in=rows.values("event")).select_related(*OWN_ROWS)
+    described = {
+        event.pk: (event, event.get_kind_display(), find_register_row(event)) for event in events
+    }
+    for attendance in rows:
+        if attendance.reporter == attendance.who or attendance.event_id not in described:
+            continue
+        event, kind, key = described[attendance.event_id]
+        register, row = key or ("attendance", attendance.pk)
+        deed = DossierRecord(
+            day=event.held_on,
+            kind=kind,
+            title=event.title,
+            register=register,
+            row=row,
+            note=_describe_absence(attendance),
+            was_there=attendance.presence == Presence.PRESENT,
+            is_absence=attendance.presence == Presence.ABSENT,
+        )
+        yield attendance.who, (EventKind(event.kind), deed)
 
 
 def find_register_row(event: Event) -> tuple[str, int] | None:
@@ -88,20 +109,25 @@ def _describe_absence(attendance: Attendance) -> str:
     )
 
 
-def read_receptions(person: Person, period: Period) -> Iterator[DossierRecord]:
+def read_receptions(persons: Persons, period: Period) -> Deeds:
     """Yield the receptions at which the deputy received voters."""
     rows = Reception.objects.filter(
-        within(period, "event__held_on"), received_by=person, event__standing=Standing.CONFIRMED
-    )
+        within(period, "event__held_on"),
+        received_by__in=persons,
+        event__standing=Standing.CONFIRMED,
+    ).annotate(who=F("received_by"))
     for reception in rows.select_related("event__home"):
         note = f"接待{reception.visitors}人次" if reception.visitors else ""
-        yield DossierRecord(
-            day=reception.event.held_on,
-            kind="接待选民",
-            title=str(reception.event.home or reception.event.title),
-            register="receptions",
-            row=reception.pk,
-            note=note,
+        yield (
+            reception.who,
+            DossierRecord(
+                day=reception.event.held_on,
+                kind="接待选民",
+                title=str(reception.event.home or reception.event.title),
+                register="receptions",
+                row=reception.pk,
+                note=note,
+            ),
         )
 
 
@@ -111,24 +137,31 @@ def visited_by(person: Person) -> Q:
     return Q(deputy=person) | Q(pk__in=accompanied.values("visit"))
 
 
-def read_visits(person: Person, period: Period) -> list[tuple[int | None, DossierRecord]]:
-    """Return (household key, deed) for each visit. Names and addresses stay out of dossiers."""
-    rows = Visit.objects.filter(
-        visited_by(person), within(period, "visited_on"), standing=Standing.CONFIRMED
-    )
-    return [
-        (
-            visit.household_id,
-            DossierRecord(
-                day=visit.visited_on,
-                kind=visit.get_form_display() or "走访联系",
-                title=f"{visit.village or '本乡镇'}1户",
-                register="visits",
-                row=visit.pk,
-            ),
+def read_visits(
+    persons: Persons, period: Period
+) -> Iterator[tuple[int, tuple[int | None, DossierRecord]]]:
+    """Yield (household key, deed) for each visit. Names and addresses stay out of dossiers."""
+    rows = Visit.objects.filter(within(period, "visited_on"), standing=Standing.CONFIRMED)
+    rows = rows.select_related("village")
+    led = rows.filter(deputy__in=persons).annotate(who=F("deputy"))
+    joined = rows.filter(companions__in=persons).annotate(who=F("companions"))
+    for visit in (*led, *(visit for visit in joined if visit.who != visit.deputy_id)):
+        deed = DossierRecord(
+            day=visit.visited_on,
+            kind=visit.get_form_display() or "走访联系",
+            title=f"{visit.village or '本乡镇'}1户",
+            register="visits",
+            row=visit.pk,
         )
-        for visit in rows.select_related("village")
-    ]
+        yield visit.who, (visit.household_id, deed)
+
+
+def read_opinion_days(persons: Persons, period: Period) -> Iterable[tuple[Any, Any]]:
+    """Return the day of each opinion that a deputy received."""
+    rows = Opinion.objects.filter(
+        within(period, "received_on"), deputy__in=persons, standing=Standing.CONFIRMED
+    )
+    return rows.values_list("deputy", "received_on")
 
 
 @dataclass(frozen=True)
@@ -140,95 +173,102 @@ class SignedSuggestion:
     is_settled: bool
 
 
-def read_suggestions(person: Person, period: Period) -> Iterator[SignedSuggestion]:
-    """Yield the suggestions that the deputy led or co-signed, including withdrawn ones."""
-    rows = Suggestion.objects.filter(
-        Q(lead=person) | Q(cosponsors=person),
-        within(period, "received_on"),
-        standing=Standing.CONFIRMED,
-    )
-    for suggestion in rows.distinct():
-        leads = suggestion.lead_id == person.pk
+def read_suggestions(persons: Persons, period: Period) -> Iterator[tuple[int, SignedSuggestion]]:
+    """Yield the suggestions that a deputy led or co-signed, including withdrawn ones."""
+    rows = Suggestion.objects.filter(within(period, "received_on"), standing=Standing.CONFIRMED)
+    led = rows.filter(lead__in=persons).annotate(who=F("lead"))
+    signed = rows.filter(cosponsors__in=persons).annotate(who=F("cosponsors"))
+    for suggestion in (*led, *(row for row in signed if row.who != row.lead_id)):
+        leads = suggestion.lead_id == suggestion.who
         result = (
             FATES.get(suggestion.fate)
             or suggestion.get_result_class_display()
             or ("已答复" if suggestion.replied_on else "办理中")
         )
         notes = (result, suggestion.get_satisfaction_display())
-        yield SignedSuggestion(
-            DossierRecord(
-                day=suggestion.received_on,
-                kind="领衔建议" if leads else "附议建议",
-                title=shorten(suggestion.title),
-                register="suggestions",
-                row=suggestion.pk,
-                note="，".join(filter(None, notes)),
+        yield (
+            suggestion.who,
+            SignedSuggestion(
+                DossierRecord(
+                    day=suggestion.received_on,
+                    kind="领衔建议" if leads else "附议建议",
+                    title=shorten(suggestion.title),
+                    register="suggestions",
+                    row=suggestion.pk,
+                    note="，".join(filter(None, notes)),
+                ),
+                leads=leads,
+                is_settled=suggestion.result_class == ResultClass.A,
             ),
-            leads=leads,
-            is_settled=suggestion.result_class == ResultClass.A,
         )
 
 
-def read_disputes(person: Person, period: Period) -> Iterator[DossierRecord]:
+def read_disputes(persons: Persons, period: Period) -> Deeds:
     """Disputes that the deputy helped with, by village and kind and never by their parties."""
     rows = Dispute.objects.filter(
-        within(period, "found_on"), deputies=person, standing=Standing.CONFIRMED
-    )
+        within(period, "found_on"), deputies__in=persons, standing=Standing.CONFIRMED
+    ).annotate(who=F("deputies"))
     for case in rows.select_related("village"):
-        yield DossierRecord(
-            day=case.found_on,
-            kind=case.get_part_display() or "参与调解",
-            title=case.called,
-            register="disputes",
-            row=case.pk,
-            note=case.get_outcome_display(),
+        yield (
+            case.who,
+            DossierRecord(
+                day=case.found_on,
+                kind=case.get_part_display() or "参与调解",
+                title=case.called,
+                register="disputes",
+                row=case.pk,
+                note=case.get_outcome_display(),
+            ),
         )
 
 
-def read_voter_reports(person: Person, period: Period) -> Iterator[DossierRecord]:
+def read_voter_reports(persons: Persons, period: Period) -> Deeds:
     """Yield the deputy's reports to voters, with their ratings."""
     rows = DeputyReport.objects.filter(
-        within(period, "event__held_on"), deputy=person, event__standing=Standing.CONFIRMED
-    )
+        within(period, "event__held_on"), deputy__in=persons, event__standing=Standing.CONFIRMED
+    ).annotate(who=F("deputy"))
     for report in rows.select_related("event"):
         voters = f"{report.voters}名选民参加" if report.voters else ""
         votes = (report.satisfied, report.basically, report.dissatisfied)
         ballot = "" if None in votes else RATING_TEMPLATE.format(*votes)
-        yield DossierRecord(
-            day=report.event.held_on,
-            kind="述职",
-            title=report.event.place or "向选民述职",
-            register="deputy-reports",
-            row=report.pk,
-            note="，".join(filter(None, (voters, ballot))),
+        yield (
+            report.who,
+            DossierRecord(
+                day=report.event.held_on,
+                kind="述职",
+                title=report.event.place or "向选民述职",
+                register="deputy-reports",
+                row=report.pk,
+                note="，".join(filter(None, (voters, ballot))),
+            ),
         )
 
 
-def read_awards(person: Person, period: Period) -> Iterator[DossierRecord]:
+def read_awards(persons: Persons, period: Period) -> Deeds:
     """Yield the deputy's awards."""
     rows = Award.objects.filter(
-        within(period, "awarded_on"), deputy=person, standing=Standing.CONFIRMED
-    )
+        within(period, "awarded_on"), deputy__in=persons, standing=Standing.CONFIRMED
+    ).annotate(who=F("deputy"))
     for award in rows:
-        yield DossierRecord(
-            day=award.awarded_on,
-            kind="表彰奖励",
-            title=award.title,
-            register="awards",
-            row=award.pk,
-            note=award.body,
+        yield (
+            award.who,
+            DossierRecord(
+                day=award.awarded_on,
+                kind="表彰奖励",
+                title=award.title,
+                register="awards",
+                row=award.pk,
+                note=award.body,
+            ),
         )
 
 
-def count_sessions_held(person: Person, seats: list[tuple[date | None, date | None]]) -> int:
-    """How many sessions of the township were held while the deputy was in office."""
+def read_session_days(townships: Collection[int]) -> Iterable[tuple[Any, Any]]:
+    """Return (township key, day) for each session that was held."""
     held = Event.objects.filter(
-        township=person.township_id, kind=EventKind.SESSION, standing=Standing.CONFIRMED
+        township__in=townships,
+        kind=EventKind.SESSION,
+        standing=Standing.CONFIRMED,
+        held_on__isnull=False,
     )
-    days = [day for day in held.values_list("held_on", flat=True) if day]
-    return sum(any(_is_in_office(day, seat) for seat in seats) for day in days)
-
-
-def _is_in_office(day: date, seat: tuple[date | None, date | None]) -> bool:
-    since, until = seat
-    return (since is None or since <= day) and (until is None or day < until)
+    return held.values_list("township", "held_on")

@@ -105,6 +105,7 @@ DOSSIERS_AND_PLANS: dict[str, Who] = {
         answer=405, writes=("presidium",), examples={"<int:pk>": of_town(a_leave)}
     ),
     "longer/<slug:slug>/<int:pk>/": Who(answer=405, writes=("presidium",), examples=A_PAPER),
+    "dossier/all/<str:ending>/": A_DOSSIER,
     "dossier/rules/": SCORING_IS_OFF,
     "dossier/codes/": Who(answer=405, writes=WRITERS),
     "dossier/<int:person>/": A_DOSSIER,

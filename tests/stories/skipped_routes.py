@@ -187,6 +187,7 @@ NO_PAGE = frozenset(
         "screen",  # of one size and one look: test_hall_screen.py
         "evidence",
         "dossier-export",
+        "dossiers-export",
         "calendar-feed",
         "score-rules",
         "score",

@@ -106,6 +106,7 @@ urlpatterns = [
     path("import/batches/<int:pk>/undo/", import_undoing.undo_import, name="import-undo"),
     path("dossier/", dossier.list_dossiers, name="dossiers"),
     path("dossier/unreached/", views.list_unreached, name="unreached"),
+    path("dossier/all/<str:ending>/", dossier.export_all_dossiers, name="dossiers-export"),
     path("dossier/rules/", scores.edit_score_rules, name="score-rules"),
     path("dossier/codes/", dossier_codes.print_qr_labels, name="deputy-codes"),
     path("dossier/<int:person>/", dossier.show_dossier, name="dossier"),

@@ -3,6 +3,8 @@ from __future__ import annotations
 from datetime import date
 from io import BytesIO
 
+import docx
+import openpyxl
 import pytest
 from django.test import Client
 
@@ -160,3 +162,23 @@ def test_plan_month_is_displayed_in_common_wording(clerk: Client) -> None:
         clerk.post(address, {"content": "养牛培训", "due": typed, "owner": ""})
         item.refresh_from_db()
         assert (item.content, item.due) == ("养牛培训", stored)
+
+
+def test_all_forms_are_one_word_file(clerk: Client, deputy: Person) -> None:
+    other = a_deputy(deputy.township, name="白杨")
+    assert "/dossier/all/docx/" in text(clerk, "/dossier/")
+    tables = docx.Document(BytesIO(clerk.get("/dossier/all/docx/").content)).tables
+    assert [table.cell(0, 4).text for table in tables] == [deputy.name, other.name]
+
+
+def test_the_list_and_the_workbook_give_the_same_counts(clerk: Client, deputy: Person) -> None:
+    assert 'data-h="学习培训">1</td>' in text(clerk, "/dossier/")
+    sheet = openpyxl.load_workbook(BytesIO(clerk.get("/dossier/all/xlsx/").getvalue())).active
+    rows = list(sheet.values)
+    heads = next(row for row in rows if row[0] == "序号")
+    cells = dict(zip(heads, next(row for row in rows if row[0] == 1), strict=True))
+    assert (cells["姓名"], cells["学习培训（场次）"], cells["述职（次）"]) == (deputy.name, 1, 0)
+
+
+def test_an_empty_roster_prints_nothing(clerk: Client) -> None:
+    assert "没有在任的代表" in clerk.get("/dossier/all/pdf/", follow=True).content.decode()

@@ -24,11 +24,20 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from daibiao.activities.models import Campaign
 from daibiao.documents import form_docx, form_pdf
 from daibiao.documents.pdf import NoChineseFont
+from daibiao.documents.printed_form import PrintedForm
+from daibiao.dossier import counts
 from daibiao.dossier.actions import answer, object_to
 from daibiao.dossier.coverage import Way, reached
 from daibiao.dossier.heat_map import build_heat_maps
 from daibiao.dossier.models import Objection, Outcome
-from daibiao.dossier.overview import DOSSIER_GAPS, DossierGap, OverviewRow, build_overview
+from daibiao.dossier.overview import (
+    DOSSIER_GAPS,
+    DossierGap,
+    OverviewRow,
+    build_all_forms,
+    build_count_table,
+    build_overview,
+)
 from daibiao.dossier.parts import Basics, Dossier, DossierRecord
 from daibiao.dossier.printed_form import build_dossier_form
 from daibiao.dossier.queries import objections_of
@@ -44,6 +53,7 @@ from daibiao.walls.qr_labels import build_deputy_labels
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.dossier.access import DossierAccess, get_dossier_access, year_period
 from daibiao.web.desk.dossier.scores import is_scored
+from daibiao.web.desk.figures.workbooks import workbook_response
 from daibiao.web.desk.homes.pdf_responses import labels_response
 from daibiao.web.desk.settings.list_views import must_write
 from daibiao.web.form_input import posted_data
@@ -66,13 +76,14 @@ WRITERS = {
 def list_dossiers(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
     today = timezone.localdate()
-    lines = build_overview(desk.town, year_period(desk, today))
+    lines = build_overview(desk.town, year_period(desk, today), today)
     search = request.GET.get("q", "").strip()
     chosen = request.GET.get("lack", "")
     context = {
         "desk": desk,
         "lines": [line for line in lines if _matches_filters(line, search, chosen)],
         "total": len(lines),
+        "counts": counts.COUNTS,
         "composition": composition(desk.town, year_period(desk, today).last)
         if "composition" in request.GET
         else {},
@@ -139,22 +150,20 @@ def show_dossier(request: HttpRequest, person: int) -> HttpResponse:
 
 def headline_figures(dossier: Dossier) -> list[tuple[str, str, str, int]]:
     """Return the eight headline figures as (label, value, unit, chapter number)."""
-    done, papers = dossier.activities, dossier.suggestions
-    sessions = [deed for deed in dossier.meetings.deeds if deed.register == "sessions"]
+
+    def figure(count: counts.Count, chapter: int) -> tuple[str, str, str, int]:
+        return count.label, str(count.of(dossier)), count.unit, chapter
+
     return [
-        ("出席人代会", str(attended(sessions)), "次", 2),
-        ("学习培训", str(attended(dossier.trainings.deeds)), "场次", 4),
-        ("代表活动", str(done.together), "次", 5),
-        ("视察调研", str(attended(dossier.inspections.deeds)), "次", 3),
-        ("接待选民", str(done.receptions), "次", 5),
-        ("领衔＋附议", f"{papers.led}＋{papers.cosponsored}", "件", 6),
-        ("走访联系", str(done.visits), "户次", 5),
-        ("述职", str(len(dossier.reports.deeds)), "次", 7),
+        figure(counts.SESSIONS, 2),
+        figure(counts.TRAININGS, 4),
+        figure(counts.ACTIVITIES, 5),
+        figure(counts.INSPECTIONS, 3),
+        figure(counts.RECEPTIONS, 5),
+        ("领衔＋附议", f"{counts.LED.of(dossier)}＋{counts.COSPONSORED.of(dossier)}", "件", 6),
+        figure(counts.VISITS, 5),
+        figure(counts.REPORTS, 7),
     ]
-
-
-def attended(deeds: Iterable[DossierRecord]) -> int:
-    return sum(deed.was_there for deed in deeds)
 
 
 def build_chapters(dossier: Dossier, objections: Iterable[Objection]) -> list[Chapter]:
@@ -167,7 +176,7 @@ def build_chapters(dossier: Dossier, objections: Iterable[Objection]) -> list[Ch
             number,
             title,
             tuple(DeedRow(deed, tuple(against[deed.key])) for deed in part.deeds),
-            attended(part.deeds),
+            counts.attended(part.deeds),
         )
         for number, (title, part) in zip(NUMBERS, dossier.parts, strict=True)
         if not isinstance(part, Basics)
@@ -223,7 +232,7 @@ def print_qr_labels(request: HttpRequest) -> HttpResponseBase:
     )
 
 
-# Export of a one-page dossier, for Word or printing.
+# Export of one-page forms, for Word or printing, and of the table of counts.
 
 
 @require_safe
@@ -231,17 +240,42 @@ def export_dossier(request: HttpRequest, person: int, ending: str) -> HttpRespon
     access = get_dossier_access(request, person)
     if ending not in WRITERS:
         raise Http404
-    write, content_type, disposition = WRITERS[ending]
     if "training" in request.GET:
         title, form = "学时证明", training_certificate(access.person, access.period)
     else:
-        title, form = "履职档案", build_dossier_form(access.dossier(), str(access.desk.town))
+        title, form = "履职登记表", build_dossier_form(access.dossier(), str(access.desk.town))
+    name = f"{access.person}{title}（{access.period_label}）"
+    return _forms_response(request, [form], name, ending) or redirect("dossier", person=person)
+
+
+@require_safe
+def export_all_dossiers(request: HttpRequest, ending: str) -> HttpResponseBase:
+    """Every deputy's form for the year in one file; as `xlsx`, the table of their counts."""
+    desk, today = get_desk(request), timezone.localdate()
+    period, name = year_period(desk, today), f"{desk.town}{desk.year}年人大代表"
+    if ending == "xlsx":
+        table = build_count_table(desk.town, period, today)
+        return workbook_response(table, f"{name}履职情况汇总表")
+    if ending not in WRITERS:
+        raise Http404
+    pages = build_all_forms(desk.town, period, today)
+    if not pages:
+        messages.warning(request, "这一年没有在任的代表。请先登记代表名册。")
+        return redirect("dossiers")
+    return _forms_response(request, pages, f"{name}履职登记表", ending) or redirect("dossiers")
+
+
+def _forms_response(
+    request: HttpRequest, pages: Iterable[PrintedForm], name: str, ending: str
+) -> HttpResponse | None:
+    """Return the forms as one file; None, with a message, if there is no font for a PDF."""
+    write, content_type, disposition = WRITERS[ending]
     try:
-        data = write(form)
+        data = write(*pages)
     except NoChineseFont as error:
         messages.error(request, str(error))
-        return redirect("dossier", person=person)
-    name = quote(f"{access.person}{title}（{access.period_label}）.{ending}")
+        return None
+    name = quote(f"{name}.{ending}")
     response = HttpResponse(data, content_type=content_type)
     response["Content-Disposition"] = (
         f"{disposition}; filename=\"dossier.{ending}\"; filename*=UTF-8''{name}"
