@@ -17,6 +17,7 @@ from daibiao.session_papers import advance_papers, decisions
 from daibiao.session_papers.catalogue import Content, Section
 from daibiao.session_papers.drafts import Draft, day_or_blank, numbered
 from daibiao.session_papers.facts import MeetingFacts
+from daibiao.session_papers.hand_over_letters import build_hand_over_letters
 from daibiao.session_papers.versions import PaperState, paper_states
 
 ENDINGS = ("docx", "pdf")
@@ -40,7 +41,8 @@ def find_paper(
 ) -> tuple[str, Content | Paper] | None:
     """The name and content of a paper or one of its versions; None if there is no such paper.
 
-    `booklet` is the bound materials, `script` the scripts of all sittings.
+    `booklet` is the bound materials, `script` the scripts of all sittings, `hand-over` the
+    covering letters to all units.
     """
     if version:
         rows = facts.event.issued_papers.filter(version=version)
@@ -56,6 +58,9 @@ def find_paper(
             [state for state in states.values() if state.section is Section.SCRIPTS]
         )
         return "主持词", replace(first, annexes=tuple(others))
+    if key == "hand-over":
+        letters = [draft.paper() for draft in build_hand_over_letters(facts)]
+        return ("交办函", replace(letters[0], annexes=tuple(letters[1:]))) if letters else None
     name, build = ALWAYS_SERVED.get(key, ("", None))
     return (name, build(facts)) if build else None
 

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import re
 from datetime import date
+from io import BytesIO
 
+import docx
 import pytest
 from django.test import Client
 
@@ -68,6 +70,56 @@ def test_all_are_handed_over_with_one_press(town: Township, session: Event, cler
     assert (road.handed_over_on, road.due_on) == (date(2026, 1, 22), date(2026, 4, 22))
     assert "待交办 1 件" in clerk.get(here).content.decode()
     assert later.handed_over_on is None
+
+
+def test_each_unit_gets_one_letter_with_its_parts_and_deadlines(
+    town: Township, session: Event, clerk: Client
+) -> None:
+    road, lamps = a_paper(town, "修路", lead=a_deputy(town, name="白杨")), a_paper(town, "路灯")
+    a_paper(town, "水渠")
+    here = f"/meetings/{session.pk}/"
+    assert clerk.get(f"{here}paper/hand-over/docx/").status_code == 404
+    form = {
+        f"unit-{road.pk}": "交通站",
+        f"assisting-{road.pk}": "供电所、财政所",
+        f"term-{road.pk}": "difficult",
+        f"unit-{lamps.pk}": "供电所",
+        "on": "2026年1月22日",
+        "decided_by": "苏文海主席",
+    }
+    page = clerk.post(f"{here}suggestions/", form, follow=True).content.decode()
+    assert f"{here}paper/hand-over/docx/" in page
+    file = docx.Document(BytesIO(clerk.get(f"{here}paper/hand-over/docx/").content))
+    text = "".join(paragraph.text for paragraph in file.paragraphs)
+    roads, power, finance = text.split("关于交办代表建议的函")[1:]
+    assert "领衔代表白杨），你单位主办，答复期限为2026年7月22日。" in roads
+    assert power.startswith("供电所：")
+    assert "2件建议" in power
+    assert "你单位主办，答复期限为2026年4月22日。" in power
+    assert "交通站主办，你单位协办" in finance
+    assert "水渠" not in text
+
+
+@pytest.mark.parametrize(
+    ("typed", "wrong"),
+    [
+        ({"unit-{}": "供电所", "assisting-{}": "供电所"}, "assisting-{}"),
+        ({"assisting-{}": "供电所"}, "unit-{}"),
+        ({"unit-{}": "供电所", "term-{}": "never"}, "term-{}"),
+        ({"on": "2026年1月19日"}, "on"),
+    ],
+)
+def test_one_wrong_field_hands_nothing_over(
+    town: Township, session: Event, clerk: Client, typed: dict[str, str], wrong: str
+) -> None:
+    road, lamps = a_paper(town, "修路"), a_paper(town, "路灯")
+    form = {f"unit-{road.pk}": "交通站", "decided_by": "苏文海主席"}
+    form |= {name.format(lamps.pk): text for name, text in typed.items()}
+    answer = clerk.post(f"/meetings/{session.pk}/suggestions/", form)
+    assert answer.status_code == 422
+    assert list(answer.context["form"].errors) == [wrong.format(lamps.pk)]
+    assert 'value="交通站"' in answer.content.decode()
+    assert not Suggestion.objects.exclude(handed_over_on=None).exists()
 
 
 def test_a_bill_that_became_a_suggestion_goes_on_as_one(

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
@@ -14,11 +16,16 @@ from django.utils.text import Truncator
 from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.actions import sitting_of
-from daibiao.entries.lookups import TownLookups, UnknownName
+from daibiao.entries.lookups import TownLookups
 from daibiao.matters.assignments import Assignment, assign_units
+from daibiao.matters.deadlines import DIFFICULT_MONTHS, REPLY_MONTHS
+from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.models import Suggestion
+from daibiao.matters.selectors import STATE_RELATIONS
 from daibiao.matters.session_suggestions import suggestions_of_session
 from daibiao.matters.steps.suggestions import AWAITING_HAND_OVER, state_of_suggestion
+from daibiao.people.models import HandlingUnit
+from daibiao.places.limits import limits_of
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.form_fields import text_input
@@ -29,16 +36,27 @@ from daibiao.web.form_input import (
     posted_data,
     status_of,
 )
+from daibiao.web.handling.fields import UnitField, UnitsField
 
-MAX_UNIT_NAME_LENGTH = 60
 MAX_DECIDER_LENGTH = 60
 MAX_TITLE_IN_LABEL = 30
 NO_UNIT = "先写主办单位，再交办。"
 DECIDER_MISSING = "请写明批示人，例如：苏文海主席。"
+USUAL = "usual"
+DIFFICULT = "difficult"
+
+
+@dataclass(frozen=True)
+class RowFields:
+    """The inputs of one suggestion."""
+
+    lead: BoundField
+    assisting: BoundField
+    term: BoundField
 
 
 class HandOverForm(forms.Form):
-    """A unit for any of the `waiting` suggestions. The office also names who decided."""
+    """Units and a term for any of the `waiting` suggestions. The office also names who decided."""
 
     on = DayField(
         label="交办日期", initial="今天", required=False, widget=text_input("交办日期", "half-day")
@@ -54,39 +72,55 @@ class HandOverForm(forms.Form):
         self, waiting: list[Suggestion], desk: Desk, known: TownLookups, data: QueryDict | None
     ) -> None:
         super().__init__(data, auto_id="%s")
-        self.known = known
-        self.papers = {f"unit-{paper.pk}": paper for paper in waiting}
+        self.waiting = waiting
         if desk.decides:
             del self.fields["decided_by"]
-        for name, paper in self.papers.items():
-            label = f"{Truncator(paper.title).chars(MAX_TITLE_IN_LABEL)}的主办单位"
-            self.fields[name] = forms.CharField(
-                label=label,
+        limits = limits_of(desk.town, timezone.localdate())
+        terms = [
+            (USUAL, f"{limits[REPLY_MONTHS].number}个月"),
+            (DIFFICULT, f"{limits[DIFFICULT_MONTHS].number}个月"),
+        ]
+        for paper in waiting:
+            title = Truncator(paper.title).chars(MAX_TITLE_IN_LABEL)
+            lead, assisting, term = (
+                f"{title}的{name}" for name in ("主办单位", "协办单位", "答复期限")
+            )
+            self.fields[f"unit-{paper.pk}"] = UnitField(
+                known=known,
+                label=lead,
                 required=False,
-                max_length=MAX_UNIT_NAME_LENGTH,
-                validators=[self._validate_unit],
-                widget=text_input(label, list="units", placeholder="主办单位"),
+                initial=str(paper.lead_unit or ""),
+                widget=text_input(lead, list="units", placeholder="主办单位"),
+            )
+            self.fields[f"assisting-{paper.pk}"] = UnitsField(
+                known=known,
+                label=assisting,
+                required=False,
+                initial=str(paper.assist_unit or ""),
+                widget=text_input(assisting, list="units", placeholder="协办，可不填"),
+            )
+            self.fields[f"term-{paper.pk}"] = forms.ChoiceField(
+                label=term, required=False, choices=terms, widget=forms.Select({"aria-label": term})
             )
 
-    def _validate_unit(self, name: str) -> None:
-        try:
-            self.known.unit(name)
-        except UnknownName as error:
-            near = f"：{'、'.join(error.near)}" if error.near else ""
-            raise ValidationError(f"{error.message}{near}") from error
-
     def clean(self) -> None:
-        if not self.errors and not self.unit_names:
+        for paper in self.waiting:
+            lead = f"unit-{paper.pk}"
+            is_empty = lead not in self.errors and not self.cleaned_data[lead]
+            if is_empty and self.cleaned_data.get(f"assisting-{paper.pk}"):
+                self.add_error(lead, "写了协办单位，也要写主办单位。")
+        if not self.errors and not self.chosen:
             raise ValidationError(NO_UNIT)
 
     @property
-    def unit_names(self) -> dict[Suggestion, str]:
-        cleaned = self.cleaned_data
-        return {paper: cleaned[name] for name, paper in self.papers.items() if cleaned[name]}
+    def chosen(self) -> list[Suggestion]:
+        """The suggestions that were given a lead unit."""
+        return [paper for paper in self.waiting if self.cleaned_data[f"unit-{paper.pk}"]]
 
-    def unit_field(self, paper: Suggestion) -> BoundField | None:
-        name = f"unit-{paper.pk}"
-        return self[name] if name in self.papers else None
+    def fields_of(self, paper: Suggestion) -> RowFields | None:
+        if f"unit-{paper.pk}" not in self.fields:
+            return None
+        return RowFields(*(self[f"{name}-{paper.pk}"] for name in ("unit", "assisting", "term")))
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -94,7 +128,9 @@ def hand_over_suggestions(request: HttpRequest, pk: int) -> HttpResponse:
     desk = get_desk(request)
     event = get_meeting(desk, pk)
     papers = (
-        suggestions_of_session(event).select_related("lead", "lead_unit").prefetch_related("rounds")
+        suggestions_of_session(event)
+        .select_related("lead", "lead_unit", "assist_unit")
+        .prefetch_related(*STATE_RELATIONS)
     )
     states = {paper: state_of_suggestion(paper) for paper in papers}
     waiting = [paper for paper, state in states.items() if state in AWAITING_HAND_OVER]
@@ -103,15 +139,19 @@ def hand_over_suggestions(request: HttpRequest, pk: int) -> HttpResponse:
     if form.is_bound:
         get_writable_meeting(request, pk)
     if write_if_valid(form, lambda _: _hand_over(form, desk)):
-        messages.success(request, f"已交办{len(form.unit_names)}件，承办单位会收到通知。")
+        messages.success(request, f"已交办{len(form.chosen)}件，可以打印交办函了。")
         return redirect("meeting-suggestions", pk=pk)
     context = {
         "desk": desk,
         "event": event,
         "here": "after",
         "sitting": sitting_of(event),
-        "rows": [(paper, str(state), form.unit_field(paper)) for paper, state in states.items()],
+        "rows": [(paper, str(state), form.fields_of(paper)) for paper, state in states.items()],
         "waiting": len(waiting),
+        "has_letters": any(
+            paper.handed_over_on and paper.lead_unit and paper.fate == Fate.ACCEPTED
+            for paper in states
+        ),
         "units": known.units,
         "form": form,
     }
@@ -127,6 +167,26 @@ def _hand_over(form: HandOverForm, desk: Desk) -> None:
     cleaned = form.cleaned_data
     by = desk.author if desk.decides else desk.author.on_paper(desk.town.pk, cleaned["decided_by"])
     on = cleaned["on"] or timezone.localdate()
-    units = {name: form.known.unit(name) for name in form.unit_names.values()}
-    for paper, name in form.unit_names.items():
-        assign_units(paper=paper, hands=Assignment(lead=units[name]), on=on, by=by)
+    units: dict[str, HandlingUnit] = {}
+    for paper in form.chosen:
+        named = (cleaned[f"unit-{paper.pk}"], *cleaned[f"assisting-{paper.pk}"])
+        lead, *assisting = (units.setdefault(unit.name, unit) for unit in named)
+        try:
+            assign_units(
+                paper=paper,
+                hands=Assignment(lead=lead, assisting=assisting),
+                on=on,
+                is_difficult=cleaned[f"term-{paper.pk}"] == DIFFICULT,
+                by=by,
+            )
+        except ValidationError as error:
+            raise _at_its_fields(error, paper) from error
+
+
+def _at_its_fields(error: ValidationError, paper: Suggestion) -> ValidationError:
+    """Key the step's errors by this form's fields; those without one stand at the lead unit."""
+    fields = {"on": "on", "assisting": f"assisting-{paper.pk}"}
+    errors: dict[str, list[ValidationError]] = {}
+    for name, problems in error.update_error_dict({}).items():
+        errors.setdefault(fields.get(name, f"unit-{paper.pk}"), []).extend(problems)
+    return ValidationError(errors)

@@ -1,0 +1,76 @@
+"""交办函: a covering letter to each unit for the session's suggestions that it was given."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from daibiao.matters.kinds.handlings import Part
+from daibiao.matters.kinds.suggestions import Fate
+from daibiao.matters.models import Suggestion
+from daibiao.matters.session_suggestions import suggestions_of_session
+from daibiao.people.models import HandlingUnit
+from daibiao.session_papers.drafts import Draft, day_or_blank
+from daibiao.session_papers.facts import MeetingFacts
+
+
+@dataclass(frozen=True)
+class _Task:
+    """One unit's part in one suggestion."""
+
+    paper: Suggestion
+    part: Part
+    handed_over_on: date | None
+
+
+def build_hand_over_letters(facts: MeetingFacts) -> list[Draft]:
+    """Return a letter for each lead or assisting unit; none before anything is handed over."""
+    papers = (
+        suggestions_of_session(facts.event)
+        .filter(fate=Fate.ACCEPTED, handed_over_on__isnull=False)
+        .select_related("lead", "lead_unit", "assist_unit")
+        .prefetch_related("handlings__unit")
+    )
+    tasks: defaultdict[HandlingUnit, list[_Task]] = defaultdict(list)
+    for paper in papers:
+        for unit, task in _tasks_of(paper):
+            tasks[unit].append(task)
+    return [_letter(facts, unit, its_tasks) for unit, its_tasks in tasks.items()]
+
+
+def _tasks_of(paper: Suggestion) -> Iterator[tuple[HandlingUnit, _Task]]:
+    """An imported suggestion names its units in its own columns and has no handlings."""
+    active = {row.unit: row for row in paper.handlings.all() if row.ended_on is None}
+    assisting = [unit for unit, row in active.items() if row.part == Part.ASSIST]
+    for unit in dict.fromkeys((paper.lead_unit, paper.assist_unit, *assisting)):
+        if unit is not None:
+            day = active[unit].handed_over_on if unit in active else paper.handed_over_on
+            yield unit, _Task(paper, Part.LEAD if unit == paper.lead_unit else Part.ASSIST, day)
+
+
+def _letter(facts: MeetingFacts, unit: HandlingUnit, tasks: Sequence[_Task]) -> Draft:
+    listed = "\n".join(f"{number}.{_describe(task)}" for number, task in enumerate(tasks, 1))
+    return Draft(
+        title="关于交办代表建议的函",
+        addressee=f"{unit}：",
+        body=facts.text("hand_over", {"件数": len(tasks), "建议": listed}),
+        issuer=facts.issuer,
+        dated=day_or_blank(
+            max(filter(None, (task.handed_over_on for task in tasks)), default=None)
+        ),
+    )
+
+
+def _describe(task: _Task) -> str:
+    paper = task.paper
+    title = " ".join(paper.title.split()).removeprefix("《").removesuffix("》")
+    number = f"第{paper.number}号" if paper.number.isdecimal() else paper.number
+    details = "，".join(filter(None, (number, f"领衔代表{paper.lead}" if paper.lead else "")))
+    lead = f"{paper.lead_unit}主办，" if paper.lead_unit else ""
+    role = "你单位主办" if task.part == Part.LEAD else f"{lead}你单位协办"
+    return (
+        f"《{title}》{f'（{details}）' if details else ''}，{role}，"
+        f"答复期限为{day_or_blank(paper.due_on)}。"
+    )
