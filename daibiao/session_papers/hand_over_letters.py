@@ -66,7 +66,7 @@ def _letter(facts: MeetingFacts, unit: HandlingUnit, tasks: Sequence[_Task]) -> 
 def _describe(task: _Task) -> str:
     paper = task.paper
     title = " ".join(paper.title.split()).removeprefix("《").removesuffix("》")
-    number = f"第{paper.number}号" if paper.number.isdecimal() else paper.number
+    number = f"建议号{paper.number}" if paper.number else ""
     details = "，".join(filter(None, (number, f"领衔代表{paper.lead}" if paper.lead else "")))
     lead = f"{paper.lead_unit}主办，" if paper.lead_unit else ""
     role = "你单位主办" if task.part == Part.LEAD else f"{lead}你单位协办"
