@@ -25,6 +25,13 @@ def is_in_session(township: Township, on: date) -> bool:
     return sessions.filter(until, held_on__lte=on).exists()
 
 
+def sessions_of_year(township: Township, year: int) -> QuerySet[Event]:
+    """Return the year's sessions, newest first."""
+    return Event.objects.filter(
+        township=township, kind=EventKind.SESSION, standing__in=ACTIVE_STANDINGS, held_on__year=year
+    ).order_by("-held_on")
+
+
 def suggestions_of_session(event: Event) -> QuerySet[Suggestion]:
     """Return the suggestions received during the session, except those marked 会下."""
     first = event.held_on or date.min

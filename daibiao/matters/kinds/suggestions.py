@@ -217,7 +217,13 @@ REGISTER = Register(
             aliases=("建议人", "提出代表"),
             import_hints=ColumnImportHints(overflow_field="cosponsors"),
         ),
-        Column(field="cosponsors", heading="附议代表", kind=Kind.PERSONS, aliases=("联名代表",)),
+        Column(
+            field="cosponsors",
+            heading="附议代表",
+            kind=Kind.PERSONS,
+            aliases=("联名代表",),
+            hidden_in_list=True,
+        ),
         Column(field="reviewed_on", heading="审核日期", kind=Kind.DATE, aliases=("审核时间",)),
         Column(
             field="lead_unit",

@@ -122,6 +122,24 @@ def test_one_wrong_field_hands_nothing_over(
     assert not Suggestion.objects.exclude(handed_over_on=None).exists()
 
 
+@pytest.mark.today("2026-04-25")
+def test_the_list_shows_state_and_days_left_and_leads_to_the_table(
+    town: Township, session: Event, clerk: Client
+) -> None:
+    handed = {"lead_unit": a_unit(town), "handed_over_on": DAY}
+    a_paper(town, "修路", **handed, due_on=date(2026, 4, 20))
+    a_paper(town, "路灯", **handed, due_on=date(2026, 4, 20), fate="withdrawn")
+    answer = clerk.get("/registers/suggestions/")
+    headings = {head.column.heading for head in answer.context["heads"]}
+    assert headings >= {"领衔代表", "主办单位", "进度", "期限"}
+    cells = {line.title: line.after for line in answer.context["lines"]}
+    assert "办理中" in cells["修路"]
+    assert "逾期 5 天" in cells["修路"]
+    assert "代表已撤回" in cells["路灯"]
+    assert "逾期" not in cells["路灯"]
+    assert f"/meetings/{session.pk}/suggestions/" in answer.content.decode()
+
+
 def test_a_bill_that_became_a_suggestion_goes_on_as_one(
     town: Township, session: Event, clerk: Client
 ) -> None:

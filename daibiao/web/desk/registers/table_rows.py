@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, lru_cache
 from html import escape
 from typing import Any
 
@@ -14,11 +14,19 @@ from django.utils.safestring import SafeString
 
 from daibiao.entries.register_row import link_of
 from daibiao.files.queries import file_count_annotation
+from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.query_helpers import Keys
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.registers.cells import field_path, format_cell, is_shown
+from daibiao.web.desk.registers.status_columns import (
+    STATUS_WIDTHS,
+    TIME_LEFT,
+    attach_statuses,
+    status_columns,
+    urgency_badge,
+)
 from daibiao.web.states import WRITTEN
 
 NUMBERS = {Kind.NUMBER, Kind.MONEY}
@@ -54,22 +62,25 @@ class ListRow:
     heading: str = ""
 
 
-def _render_cell(text: str, column: Column, css: str) -> str:
+def _render_cell(row: Any, text: str, column: Column, css: str) -> str:
     """Render a cell as plain text or as a state badge."""
     state = WRITTEN.get(text, "") if column.choices else ""
+    if column is TIME_LEFT:
+        state = urgency_badge(row.list_status)
     inside = _render_state(state, text) if state else escape(text)
     needs_label = column.kind in NUMBERS or text in YES_OR_NO  # meaningless without a heading
     heading = f' data-h="{escape(column.heading)}"' if needs_label else ""
     return f'<td class="{css}"{heading}>{inside}</td>'
 
 
-@cache
+@lru_cache(maxsize=1024)
 def _render_state(state: str, label: str) -> str:
     return render_to_string("parts/state.html", {"state": state, "words": label}).strip()
 
 
 def shown_columns(register: Register) -> tuple[Column, ...]:
-    return tuple(c for c in register.columns if is_shown(register.model, c))
+    stored = (column for column in register.columns if is_shown(register.model, column))
+    return (*stored, *status_columns(register))
 
 
 @cache
@@ -93,7 +104,8 @@ def hidden_in_large_print(register: Register, columns: tuple[Column, ...]) -> fr
 
 
 def _fit_columns(register: Register, columns: Sequence[Column], width: float) -> tuple[Column, ...]:
-    essential = {register.day, register.state, title_column(register, columns)}
+    states = [column.field for column in status_columns(register)] or [register.state]
+    essential = {register.day, *states, title_column(register, columns)}
     remaining = width - MIN_FLEXIBLE_WIDTH
     included = set()
     for column in sorted(
@@ -108,6 +120,8 @@ def _fit_columns(register: Register, columns: Sequence[Column], width: float) ->
 
 def _width(column: Column) -> float:
     """Estimate a column's width in characters."""
+    if column.field in STATUS_WIDTHS:
+        return STATUS_WIDTHS[column.field] + COLUMN_GAP
     longest = column.heading
     if column.choices:
         longest = max([longest, *map(str, column.choices.labels)], key=len)
@@ -145,11 +159,17 @@ def title_column(register: Register, columns: Sequence[Column]) -> str:
 
 
 def build_rows(
-    register: Register, columns: Sequence[Column], keys: Sequence[int], year: int | None
+    register: Register,
+    columns: Sequence[Column],
+    keys: Sequence[int],
+    year: int | None,
+    town: Township,
 ) -> list[ListRow]:
     by_key = {
         row.pk: row for row in _base_queryset(register, tuple(columns)).filter(pk__in=Keys(keys))
     }
+    if any(column in columns for column in status_columns(register)):
+        attach_statuses(list(by_key.values()), town)
     looks = _styled_columns(register, columns)
     title = [column.field for column in columns].index(title_column(register, columns))
     return [_line(register, looks, title, by_key[key], year) for key in keys if key in by_key]
@@ -192,7 +212,7 @@ def _line(
         "" if standing == Standing.CONFIRMED else register.standing_label(Standing(str(standing)))
     )
     texts = [format_cell(row, column, year) for column, _ in looks]
-    cells = [_render_cell(text, *look) for text, look in zip(texts, looks, strict=True)]
+    cells = [_render_cell(row, text, *look) for text, look in zip(texts, looks, strict=True)]
     return ListRow(
         row=row.pk,
         title=texts[title],

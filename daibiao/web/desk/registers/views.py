@@ -15,6 +15,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.catalogue import REGISTERS
 from daibiao.matters.kinds.suggestions import REGISTER, Suggestion, SuggestionTopic
+from daibiao.matters.session_suggestions import sessions_of_year
 from daibiao.matters.topics import confirm_topics, propose_topic
 from daibiao.places.models import Village
 from daibiao.registers.columns import Column
@@ -199,7 +200,8 @@ def _context(
         "heads": build_headings(
             definition, query, columns, sorts=not listed.is_many and listed.total <= MANY
         ),
-        "lines": build_rows(definition, columns, listed.keys, year),
+        "lines": build_rows(definition, columns, listed.keys, year, desk.town),
+        "sessions": sessions_of_year(desk.town, desk.year) if definition is REGISTER else (),
         "shelves": build_filter_bar(definition, query, listed),
         "hint": search_hint(definition),
         "columns": [(column, column in columns) for column in shown_columns(definition)],

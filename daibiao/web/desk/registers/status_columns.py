@@ -1,0 +1,46 @@
+"""The list's columns for a matter's state and time left, which depend on the day."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from django.db.models import prefetch_related_objects
+from django.utils import timezone
+
+from daibiao.matters.models import Suggestion
+from daibiao.matters.selectors import STATE_RELATIONS
+from daibiao.matters.status import DeadlineContext, status_of
+from daibiao.places.models import Township
+from daibiao.registers.columns import Column
+from daibiao.registers.due import SOON
+from daibiao.registers.register import Register
+from daibiao.registers.status import Status
+
+# Not declared in the register, because no form, import, export or API has them.
+STATE = Column(field="progress", heading="进度", list_text=lambda row: str(row.list_status.state))
+TIME_LEFT = Column(
+    field="time_left", heading="期限", list_text=lambda row: row.list_status.time_left
+)
+STATUS_WIDTHS = {STATE.field: 11.0, TIME_LEFT.field: 7.0}  # characters
+
+
+def status_columns(register: Register) -> tuple[Column, ...]:
+    return (STATE, TIME_LEFT) if register.model is Suggestion else ()
+
+
+def attach_statuses(rows: Sequence[Any], town: Township) -> None:
+    """Set `list_status` on each suggestion, in a fixed number of queries."""
+    if not rows:
+        return
+    prefetch_related_objects(rows, "lead", "lead_unit", *STATE_RELATIONS)
+    terms = DeadlineContext.load(town, timezone.localdate())
+    for row in rows:
+        row.list_status = status_of(row, terms)
+
+
+def urgency_badge(status: Status) -> str:
+    """Return the key in `STATES` for a deadline that is missed or near, else ""."""
+    if status.is_late:
+        return "late"
+    return "soon" if status.deadline <= status.today + SOON else ""
