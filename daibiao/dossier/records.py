@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
-from django.db.models import F, Q
+from django.db.models import Case, F, Q, QuerySet, When
 
 from daibiao.catalogue import EVENT_REGISTERS
 from daibiao.congress.models import DeputyReport
@@ -56,33 +56,38 @@ def read_attendance(
     A deputy's own 述职 is left out.
     """
     sessions = within(terms, "event__held_on") & Q(event__kind=EventKind.SESSION)
+    own_row = (
+        When(event__kind=kind, then=F(f"event__{register.event_relation}__pk"))
+        for kind, register in REGISTERS_BY_EVENT_KIND.items()
+    )
+    # Columns instead of related objects, which are slow to build for a whole roster.
     rows = Attendance.objects.filter(
         within(period, "event__held_on") | sessions,
         person__in=persons,
         standing=Standing.CONFIRMED,
         event__standing=Standing.CONFIRMED,
-    ).annotate(reporter=F("event__deputy_report__deputy"))
-    # Many deputies share an event, which is therefore loaded and described once.
-    events = Event.objects.filter(pk__in=rows.values("event")).select_related(*OWN_ROWS)
-    described = {
-        event.pk: (event, event.get_kind_display(), find_register_row(event)) for event in events
-    }
+    ).annotate(
+        event_day=F("event__held_on"),
+        event_kind=F("event__kind"),
+        event_title=F("event__title"),
+        own_row=Case(*own_row),
+        reporter=F("event__deputy_report__deputy"),
+    )
     for attendance in rows:
-        if attendance.reporter == attendance.who or attendance.event_id not in described:
+        if attendance.reporter == attendance.who:
             continue
-        event, kind, key = described[attendance.event_id]
-        register, row = key or ("attendance", attendance.pk)
+        kind = EventKind(attendance.event_kind)
         deed = DossierRecord(
-            day=event.held_on,
-            kind=kind,
-            title=event.title,
-            register=register,
-            row=row,
+            day=attendance.event_day,
+            kind=kind.label,
+            title=attendance.event_title,
+            register=REGISTERS_BY_EVENT_KIND[kind].slug if attendance.own_row else "attendance",
+            row=attendance.own_row or attendance.pk,
             note=_describe_absence(attendance),
             was_there=attendance.presence == Presence.PRESENT,
             is_absence=attendance.presence == Presence.ABSENT,
         )
-        yield attendance.who, (EventKind(event.kind), deed)
+        yield attendance.who, (kind, deed)
 
 
 def find_register_row(event: Event) -> tuple[str, int] | None:
@@ -137,15 +142,28 @@ def visited_by(person: Person) -> Q:
     return Q(deputy=person) | Q(pk__in=accompanied.values("visit"))
 
 
+def _by_participant(
+    rows: QuerySet[Any], persons: Persons, lead: str, others: str
+) -> list[tuple[int, Any]]:
+    """Return (person, row) once for each person named in the field `lead` or `others`."""
+    joined = rows.annotate(other=F(others))
+    joined = joined.filter(Q(**{f"{lead}__in": persons}) | Q(other__in=persons))
+    found = {
+        (person, row.pk): (person, row)
+        for row in joined
+        for person in (getattr(row, f"{lead}_id"), row.other)
+        if person in persons
+    }
+    return list(found.values())
+
+
 def read_visits(
     persons: Persons, period: Period
 ) -> Iterator[tuple[int, tuple[int | None, DossierRecord]]]:
     """Yield (household key, deed) for each visit. Names and addresses stay out of dossiers."""
     rows = Visit.objects.filter(within(period, "visited_on"), standing=Standing.CONFIRMED)
     rows = rows.select_related("village")
-    led = rows.filter(deputy__in=persons).annotate(who=F("deputy"))
-    joined = rows.filter(companions__in=persons).annotate(who=F("companions"))
-    for visit in (*led, *(visit for visit in joined if visit.who != visit.deputy_id)):
+    for person, visit in _by_participant(rows, persons, "deputy", "companions"):
         deed = DossierRecord(
             day=visit.visited_on,
             kind=visit.get_form_display() or "走访联系",
@@ -153,7 +171,7 @@ def read_visits(
             register="visits",
             row=visit.pk,
         )
-        yield visit.who, (visit.household_id, deed)
+        yield person, (visit.household_id, deed)
 
 
 def read_opinion_days(persons: Persons, period: Period) -> Iterable[tuple[Any, Any]]:
@@ -176,10 +194,8 @@ class SignedSuggestion:
 def read_suggestions(persons: Persons, period: Period) -> Iterator[tuple[int, SignedSuggestion]]:
     """Yield the suggestions that a deputy led or co-signed, including withdrawn ones."""
     rows = Suggestion.objects.filter(within(period, "received_on"), standing=Standing.CONFIRMED)
-    led = rows.filter(lead__in=persons).annotate(who=F("lead"))
-    signed = rows.filter(cosponsors__in=persons).annotate(who=F("cosponsors"))
-    for suggestion in (*led, *(row for row in signed if row.who != row.lead_id)):
-        leads = suggestion.lead_id == suggestion.who
+    for person, suggestion in _by_participant(rows, persons, "lead", "cosponsors"):
+        leads = suggestion.lead_id == person
         result = (
             FATES.get(suggestion.fate)
             or suggestion.get_result_class_display()
@@ -187,7 +203,7 @@ def read_suggestions(persons: Persons, period: Period) -> Iterator[tuple[int, Si
         )
         notes = (result, suggestion.get_satisfaction_display())
         yield (
-            suggestion.who,
+            person,
             SignedSuggestion(
                 DossierRecord(
                     day=suggestion.received_on,
