@@ -125,6 +125,7 @@ def _join(
     if event.day and held_on and event.day != held_on and not movable:
         raise Refused(f"已登记的是{format_day(held_on)}。是同一件事的，请把日期改成这一天。")
     new = {n: text for n, text in texts.items() if text and (n in movable or not stored.get(n))}
+    new = {n: text for n, text in new.items() if text not in {stored.get(n), str(held_on)}}
     # Saving confirms a plan whose day has come, so a mere notice or photograph must not save it.
     if new or event.news:
         seen = digest_fields(stored)
