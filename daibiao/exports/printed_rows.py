@@ -10,7 +10,7 @@ from decimal import Decimal
 
 from daibiao.exports.cell_formatter import NOBODY, CellFormatter
 from daibiao.exports.cells import follow_path, make_cell_reader, shown_columns
-from daibiao.exports.rows import namesakes, rows_of, stream
+from daibiao.exports.rows import hide_confidential, namesakes, rows_of, stream
 from daibiao.exports.sheet import SheetPart
 from daibiao.exports.status_marks import is_struck, status_marks
 from daibiao.lib.sheets.table import Cell
@@ -43,7 +43,8 @@ def format_printed_rows(
     standing = register.standing.split("__")
     unmasked = may_unmask(part.viewer, register, township.pk)
     rows = []
-    for row in stream(register, rows_of(register, township, part.year)):
+    stored = stream(register, rows_of(register, township, part.year))
+    for row in hide_confidential(stored, part.viewer, township.pk):
         row_standing = follow_path(row, standing)
         if row.pk not in part.keys or is_struck(row_standing):
             continue

@@ -11,10 +11,13 @@ from django.db.models import Count, F, Model, Q, QuerySet
 
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person
+from daibiao.people.visibility import may_see
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
+from daibiao.registers.author import Author
 from daibiao.registers.columns import Kind
 from daibiao.registers.number_reading import Unsealer
+from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
 
 CHUNK_SIZE = 2000
@@ -110,3 +113,12 @@ def namesakes(township: Township) -> frozenset[str]:
     named = Person.objects.filter(township=township).order_by().values("name")
     shared = named.annotate(holders=Count("pk")).filter(holders__gt=1)
     return frozenset(shared.values_list("name", flat=True))
+
+
+def hide_confidential(rows: Iterable[Model], viewer: Author, township: int) -> Iterator[Model]:
+    """Yield the rows; a confidential one keeps its remark only if the viewer may know who spoke."""
+    is_allowed = may_see(viewer, PersonalData.CONFIDENTIAL_SPEAKER, township)
+    for row in rows:
+        if not is_allowed and getattr(row, "secret", False):
+            vars(row)["remark"] = ""
+        yield row

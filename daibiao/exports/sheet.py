@@ -13,7 +13,7 @@ from django.db.models import Model
 from daibiao.catalogue import BY_CODE, BY_SLUG
 from daibiao.exports.cell_formatter import CellFormatter
 from daibiao.exports.cells import Reader, follow_path, make_cell_reader, shown_columns
-from daibiao.exports.rows import namesakes, rows_of, stream, unseal_rows
+from daibiao.exports.rows import hide_confidential, namesakes, rows_of, stream, unseal_rows
 from daibiao.exports.status_marks import is_struck, status_marks
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
@@ -143,6 +143,7 @@ def _table(
     unmasked = may_unmask(viewer, register, township.pk)
     columns = [column for column in shown_columns(register) if unmasked or not column.restricted]
     reader = viewer if unmasked else Author()
+    rows = hide_confidential(rows, viewer, township.pk)
     if may_see_numbers(reader, township.pk):
         rows = unseal_rows(rows)
     showing = CellFormatter(year=year, namesakes=namesakes(township))

@@ -154,6 +154,7 @@ class PlantedTown:
             "opinions", **opinion, **self._speaker("form"), content=self._free_text("form")
         )
         secret = self._speaker("secret", CLERK_ONLY)
+        secret["remark"] = f"{secret['speaker']}电话另告"
         self._submit("opinions", **opinion, **secret, content="村干部收钱", secret="是")  # noqa: S106
         self._submit(
             "households",

@@ -105,6 +105,7 @@ REGISTER = Register(
             heading="联系事项",
             aliases=("主要事项",),
             example="了解秋收和用工情况",
+            help="主席团和县人大也看得到，不要写户主姓名和家里的难处",
             name_of="errand",
         ),
         Column(field="needs", heading="需要帮助的事", aliases=("群众需求",), restricted=True),
