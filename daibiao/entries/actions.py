@@ -35,6 +35,7 @@ from daibiao.entries.row_writer import (
 )
 from daibiao.entries.sealed_numbers import fill_items, unsealed_texts
 from daibiao.lib.id_numbers import has_id_number_in
+from daibiao.lib.number_masks import MASK
 from daibiao.matters.history import date_changes
 from daibiao.registers.actions import save_new
 from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
@@ -153,6 +154,7 @@ def change_row(
         typed = parse_form(form.slug, changed, known, form.today, stored)
         typed.texts.update(form.texts)
         _check_not_emptied(form.slug, typed, changed)
+        _check_masks_are_whole(typed, changed, before)
         if not by.decides(known.township.pk):
             _check_presidium_fields(form.slug, typed, changed)
         if not typed.is_right:
@@ -166,6 +168,16 @@ def change_row(
             _log_related_changes(stored, before, known, by)
             update_posts(stored.shared, by)
     return tuple(changed)
+
+
+def _check_masks_are_whole(
+    typed: ParsedForm, changed: dict[str, str], stored: dict[str, str]
+) -> None:
+    """Refuse an edit inside a masked number, which would cut it off from the sealed one."""
+    known = {mask for text in stored.values() for mask in MASK.findall(text)}
+    for name, text in changed.items():
+        if MASK.search(stored[name]) and not known.issuperset(MASK.findall(text)):
+            typed.wrong.setdefault(name, FieldError("带 * 的号码不能只改几位，请写完整的号码"))
 
 
 def _texts_to_change(form: SubmittedForm, stored: dict[str, str]) -> dict[str, str]:

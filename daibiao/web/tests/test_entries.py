@@ -16,6 +16,7 @@ from daibiao.people.models import Mandate, Person, Role
 from daibiao.places.models import Township, Village
 from daibiao.registers.row_creation import record
 from tests.support.builders import OPERATOR, a_township, an_account, some_opinions
+from tests.support.forms import open_form
 from tests.support.html import unindented
 
 pytestmark = pytest.mark.django_db
@@ -276,3 +277,14 @@ def test_reader_gets_403_on_entry_forms(town: Township, clerk: Client) -> None:
         assert system_admin.post(page, FORM_DATA).status_code == 403
     assert system_admin.post(f"{address}show/").status_code == 403
     assert Opinion.objects.count() == 1
+
+
+def test_an_edit_inside_a_masked_number_is_refused(clerk: Client) -> None:
+    clerk.post(NEW, FORM_DATA | {"content": "低保没批，身份证11010519491231002X"})
+    form = open_form(
+        clerk, f"/registers/opinions/{Opinion.objects.latest('pk').pk}/edit/", "content"
+    )
+    answer = form.send(clerk, content=form.value("content").replace("002X", "003X"))
+    assert answer.status_code == 422
+    assert "请写完整的号码" in answer.text
+    assert form.send(clerk, content=f"{form.value('content')}，请查").status_code == 302
