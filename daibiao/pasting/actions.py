@@ -45,6 +45,7 @@ class ConfirmedEvent:
     """What the clerk confirmed. `same` is the recorded event that it belongs to, if any.
 
     `news` is a report of the event, kept as material. `photos` are stored but not yet linked.
+    `rejected` were proposed and unticked, which also takes back an equal earlier mark.
     `nicknames` maps what a deputy is called in the group to the deputy.
     """
 
@@ -52,6 +53,7 @@ class ConfirmedEvent:
     day: date | None
     same: RecordedEvent | None = None
     attendees: Sequence[ChainMatch] = ()
+    rejected: Sequence[ChainMatch] = ()
     news: str = ""
     photos: Sequence[Attachment] = ()
     nicknames: Mapping[str, Person] = field(default_factory=dict)
@@ -77,7 +79,7 @@ def record_event(event: ConfirmedEvent, known: TownLookups, today: date, by: Aut
             else register_row(form=form, known=known, by=by)
         )
     if entry.slug != "deputy-reports":
-        _mark_attendees(entry, event.attendees, today, by)
+        _mark_attendees(entry, event, today, by)
     _keep_news(entry, event.news, by)
     attached = {file.digest for file in files_of(entry.shared)}
     for photo in {p.digest: p for p in event.photos if p.digest not in attached}.values():
@@ -158,21 +160,26 @@ def _register_reports(
     return entries[0]
 
 
-def _mark_attendees(
-    entry: RegisterRow, attendees: Sequence[ChainMatch], today: date, by: Author
-) -> None:
-    """Add to the roll. A mark that is already there keeps its details, such as an approval."""
+def _mark_attendees(entry: RegisterRow, event: ConfirmedEvent, today: date, by: Author) -> None:
+    """Update the roll. A mark that is already there keeps its details, such as an approval."""
     held_on, seen = entry.shared.held_on, presences(entry.shared)
     is_ahead = held_on is not None and held_on > today
     longest = Attendance._meta.get_field("reason").max_length
-    marks = {
-        match.person.pk: Mark(
-            presence=match.presence, reason=match.reason[:longest], way=Way.PASTED
-        )
-        for match in attendees
-        if seen.get(match.person.pk) != match.presence
-        and not (is_ahead and match.presence == Presence.PRESENT)
+    marks: dict[int, Mark | None] = {
+        match.person.pk: None
+        for match in event.rejected
+        if seen.get(match.person.pk) == match.presence
     }
+    for match in event.attendees:
+        key = match.person.pk
+        if is_ahead and match.presence == Presence.PRESENT:
+            marks |= {key: None} if key in seen else {}  # signing up withdraws an earlier leave
+        elif seen.get(key) == match.presence:
+            marks.pop(key, None)
+        else:
+            marks[key] = Mark(
+                presence=match.presence, reason=match.reason[:longest], way=Way.PASTED
+            )
     if marks:
         save_roll(event=entry.shared, roll=SubmittedRoll(marks=marks, seen=seen), by=by)
 

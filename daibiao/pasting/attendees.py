@@ -59,7 +59,9 @@ def _from_chat(chat: tuple[ChatMessage, ...], known: TownLookups) -> MatchedChai
     matched = match_entries(list(clear.values()), known)
     asked = [
         ChainQuestion(
-            entry.line, "没有说到没到，到了吗？", (replace(match, presence=Presence.PRESENT),)
+            entry.line,
+            "没有说清到没到；到了的选姓名，请假的到点名页上写。",
+            (replace(match, presence=Presence.PRESENT),),
         )
         for speaker, entry in unclear.items()
         if speaker not in clear

@@ -15,10 +15,13 @@ LEADING_SENTENCES = 3  # later ones tell of other things than the event itself
 # 述职报告 and 培训经费 name a paper or money, and 视察的建议 an earlier event.
 _NOT_AN_EVENT = r"(?!报告|材料|心得|计划|经费|资料|笔记|手册|的建议|中提出|时提出|发现的)"
 _PURPOSE = re.compile(r"(?:^|(?<=[，。]))(?:为了?|根据|按照|贯彻|落实|继)[^，。]*，")
-_PLACE_LABEL = re.compile(r"地点[：:]([^，。；\n]+)")
+_FORMER = re.compile(
+    r"原(?:定|计划)[^，。]*(?=，[^。]*改[在到为][^，。\d]*[村室心校])"
+)  # a former venue
+_PLACE_LABEL = re.compile(r"地点(?:[：:]|改[在到为]|调整[为到至]|变更为)([^，。；\n]+)")
 _PLACE = re.compile(
     r"(?=(?:在|到|赴|去|深入|走进|前往)([^，。；：\n在到赴]{2,30}?)"
-    r"(?:集合|举[办行]|开展|召开|进行|值班|视察|调研|走访|学习|向|就|对|参[加观]|组织|检查|慰问|接待"
+    r"(?:集合|举[办行]|开(?!发区)|召开|进行|值班|视察|调研|走访|学习|学(?=代表法|《)|向|就|对|参[加观]|组织|检查|慰问|接待"
     r"|查看|察看|了解|实地|现场|集中|专题|宣[讲传]|述职|[，。；]|$))"
 )
 _VENUE = re.compile(
@@ -113,7 +116,7 @@ def _find_type(text: str) -> str | None:
 def _find_place(prose: str, villages: Sequence[str]) -> str:
     if labelled := _PLACE_LABEL.search(prose):
         return labelled[1] if len(labelled[1]) <= MAX_PLACE_LENGTH else ""
-    for match in _PLACE.finditer(prose):
+    for match in _PLACE.finditer(_FORMER.sub("", prose)):
         place = match[1]
         names_village = (
             any(map(place.__contains__, villages)) if villages else _VILLAGE.match(place)

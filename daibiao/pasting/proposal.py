@@ -68,13 +68,14 @@ def propose(text: str, known: TownLookups, today: date) -> Proposal:
     source = split_source(text, frozenset(person.name for person in known.persons))
     found = find_day(source, today, known.year)
     description = describe(source, found.sentence, [village.name for village in known.villages])
-    if not (description.type or description.place or source.chain):  # the day may be of anything
-        found = FoundDay()
+    attendees = find_attendees(source, known)
+    if not (description.type or description.place or source.chain or source.chat):
+        found, attendees = FoundDay(), MatchedChain((), ())  # its days and names may be of anything
     proposal = Proposal(
         text=text,
         description=description,
         found=found,
-        attendees=find_attendees(source, known),
+        attendees=attendees,
         is_planned=found.day is not None and found.day > today,
         is_news=source.is_news,
     )

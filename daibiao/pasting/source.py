@@ -20,6 +20,8 @@ _SMILEY = re.compile(r"\[[^\[\]\s]{1,6}\]")
 _CREDIT = re.compile(r"[（(](?:通讯员|记者|供稿|撰稿|图|文|摄影)[^）)]*[）)]")
 _NOTICE = re.compile(r"@所有人|通知|接龙|定于|拟于|将于|改到|改在|改为|集合|请[^假，。]|能去|能来")
 _NEWS = re.compile(r"代表们|近日|日前|下一步|据悉|会上|此次|[^加不]了[^，。的]")
+# From such a word to the end of its sentence, a text tells of another day's place and people.
+_OTHER_TIMES = re.compile(r"(?:下一?次|上一?次|此前|之前，|早在)[^。！\n]*")
 _SENTENCE_END = re.compile(r"(?<=[。！!\n])")
 _DIGITS = str.maketrans("０１２３４５６７８９", "0123456789")
 
@@ -62,7 +64,7 @@ def split_source(text: str, names: frozenset[str]) -> Source:
     issued_on = sent_on or next(filter(None, map(_full_date, dated)), None)
     body = [kept for line in lines if (kept := _without_furniture(line))]
     has_headline = len(body) > 1 and not re.search(r"[。，：:]", body[0])
-    prose = "\n".join(body[has_headline:])
+    prose = _OTHER_TIMES.sub("", "\n".join(body[has_headline:]))
     is_notice = bool(_NOTICE.search(lead)) and (
         "通知" in "".join(lines[:2]) or not _NEWS.search(prose)
     )

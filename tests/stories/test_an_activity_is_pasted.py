@@ -50,4 +50,4 @@ def test_a_planned_activity_gives_a_notice_to_copy(desk: Desk) -> None:
     page.keyboard.insert_text("王建国 请假")
     desk.submit("下一步")
     desk.submit("登记", exact=True)
-    desk.reads("已并入“冬季供暖”，请假1人。")
+    desk.reads("已并入“冬季供暖”。现在登记的是：11月22日上午9点 柳湾村，请假1人。")

@@ -41,7 +41,7 @@ def run(args: argparse.Namespace) -> int:
             description=proposal.description,
             day=proposal.found.day,
             same=proposal.same,
-            attendees=[*proposal.present, *proposal.excused],
+            attendees=proposal.attendees.meant,
             news=text if proposal.is_news else "",
         )
         try:

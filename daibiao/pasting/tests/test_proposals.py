@@ -57,7 +57,7 @@ def judge(field: str, found: Any, case: dict[str, Any]) -> str:
     return "right" if is_right.get(field, lambda: found == wanted)() else "wrong"
 
 
-@pytest.mark.parametrize(("samples", "most_empty"), [("cases.jsonl", 0), ("more.jsonl", 2)])
+@pytest.mark.parametrize(("samples", "most_empty"), [("cases.jsonl", 0), ("more.jsonl", 5)])
 def test_no_proposed_field_is_wrong(known: TownLookups, samples: str, most_empty: int) -> None:
     verdicts, faults = Counter[str](), []
     for line in (SAMPLES / samples).read_text("utf-8").splitlines():

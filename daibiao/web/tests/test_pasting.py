@@ -202,3 +202,16 @@ def test_only_deputies_whom_a_notice_can_reach_count_as_notified(
     answer = clerk.post("/to-deputies/", {"text": "周五视察"}, headers={"Host": host})
     assert answer.status_code == 302
     assert said in clerk.get("/to-deputies/").text
+
+
+def test_pasting_again_corrects_the_roll(clerk: Client) -> None:
+    text = f"{TRAINING}1. 王建国\n2. 马占林"
+    paste(clerk, text).send(clerk)
+    paste(clerk, text).send(clerk, **{"e0-present": [key_of("马占林")]})
+    assert (roll(), Training.objects.get().deputies) == ({"马占林": "present"}, 1)
+
+
+def test_a_plan_follows_a_new_venue_and_a_withdrawn_leave(clerk: Client) -> None:
+    paste(clerk, f"{NOTICE}\n1. 王建国\n2. 马占林 请假").send(clerk)
+    paste(clerk, f"{NOTICE}地点改在镇政府会议室。\n1. 王建国\n2. 马占林").send(clerk)
+    assert (Event.objects.get().place, roll()) == ("镇政府会议室", {})

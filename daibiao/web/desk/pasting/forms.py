@@ -269,7 +269,9 @@ class EventForm(forms.Form):
     def _confirmed_event(self) -> ConfirmedEvent:
         data, proposal = self.cleaned_data, self.proposal
         ticked = {*data["present"], *data["excused"]}
-        attendees = [m for m in proposal.attendees.meant if str(m.person.pk) in ticked]
+        shown = [*proposal.present, *proposal.excused]
+        rejected = [match for match in shown if str(match.person.pk) not in ticked]
+        attendees = [match for match in proposal.attendees.meant if match not in rejected]
         attendees += [ChainMatch(person, Presence.PRESENT) for person in data["others"]]
         persons = {str(person.pk): person for person in self.known.persons}
         nicknames: dict[str, Person] = {}
@@ -286,6 +288,7 @@ class EventForm(forms.Form):
             day=data["day"],
             same=data["same"],
             attendees=attendees,
+            rejected=rejected,
             news=data["text"] if self.keeps_text else "",
             photos=data["photos"],
             nicknames=nicknames,

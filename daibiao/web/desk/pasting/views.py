@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods
 from daibiao.entries.event_standing import is_planned
 from daibiao.entries.register_row import RegisterRow
 from daibiao.entries.roll import tally_of
+from daibiao.lib.date_text import format_month_day
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.pasting.forms import EventForm, PasteForm
 from daibiao.web.desk.pasting.uploads import sort_uploads
@@ -91,7 +92,14 @@ def _describe(form: EventForm, entry: RegisterRow) -> str:
     facts = "".join(f"，{words.format(count)}" for words, count in counts.items() if count)
     ahead = "现在是计划，不计入统计；办完以后把接龙或信息稿粘贴进来，或者点名。" * is_planned(entry)
     news = "原文已存为报告素材。" * form.keeps_text
-    return f"{done}“{entry.shared.title}”{facts}。{ahead}{news}"
+    event = entry.shared
+    now = (
+        f"现在登记的是：{format_month_day(event.held_on)}{event.hours} {event.place}".strip()
+        if event.held_on
+        else ""
+    )
+    details = f"。{now}{facts}" if form.cleaned_data["same"] and now else facts
+    return f"{done}“{event.title}”{details}。{ahead}{news}"
 
 
 @require_http_methods(["GET", "POST"])
