@@ -39,7 +39,7 @@ def announced() -> Session:
 
 
 def prepare(desk: Desk, here: str) -> None:
-    """The usual agenda, one election more; those with an account are told."""
+    """The usual agenda, one election more; a deputy is notified by telephone."""
     page = desk.page
     desk.open(f"{here}agenda/")
     desk.log_in("maxiaoyun")
@@ -54,6 +54,8 @@ def prepare(desk: Desk, here: str) -> None:
     expect(page.get_by_text("应选 3，候选 4")).to_be_visible()
     page.get_by_role("link", name="通知", exact=True).click()
     page.get_by_role("button", name="发送通知").click()
+    desk.reads("代表在手机上看不到")  # no phone can open this server
+    page.locator("button[name=told][value^=phone]").first.click()
     expect(page.locator(".told").first).to_be_visible()
 
 
