@@ -174,9 +174,6 @@ def send_invitations(request: HttpRequest, pk: int) -> HttpResponse:
     inbox = Notice(township=event.township, key=key, words=text, link="/m/")
     notify_users(users=accounts, notice=inbox)
     deliveries = send_out(notice=Notice(township=event.township, key=key, words=text))
-    if not (deliveries or accounts):
-        messages.warning(request, "代表在手机上看不到本系统的消息。请打电话或发书面通知。")
-        return redirect("meeting-notice", pk=pk)
     reached = Identity.objects.filter(user__in=accounts, role=Role.DEPUTY)
     at = timezone.now()
     count = record_invitations(
@@ -187,6 +184,9 @@ def send_invitations(request: HttpRequest, pk: int) -> HttpResponse:
         by=desk.author,
     )
     issue_paper(facts=facts, key="notice", on=timezone.localdate(), by=desk.author)
+    if not (deliveries or accounts):
+        messages.warning(request, "代表在手机上看不到本系统的消息。请打电话或发书面通知。")
+        return redirect("meeting-notice", pk=pk)
     also = f"，并发往{len(deliveries)}个渠道" if deliveries else ""
     rest = "其余的请打电话或发书面通知。"
     messages.success(request, f"通知已发给{count}位有账号的代表{also}。{rest}")
