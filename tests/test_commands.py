@@ -276,6 +276,19 @@ def test_board(office: Installation, tmp_path: Path) -> None:
     assert file.read_bytes().startswith(b"%PDF")
 
 
+def test_paste(office: Installation, tmp_path: Path) -> None:
+    file = tmp_path / "通知.txt"
+    file.write_text("通知：明天上午9点在双峪村集合，视察河道治理。", encoding="utf-8")
+    proposal = office.json("paste", file, *TOWN, "--as-of", "2023-05-10")
+    assert [proposal[key] for key in ("register", "date", "place", "title", "planned")] == [
+        "inspections",
+        "2023-05-11",
+        "双峪村",
+        "河道治理",
+        True,
+    ]
+
+
 def test_backup(backup: Any) -> None:
     with ZipFile(backup["file"]) as archive:
         assert b"qingsui" in archive.read("tables/places_township.jsonl")
