@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Browser
 
 from daibiao.matters.models import Suggestion
@@ -67,7 +66,6 @@ def handed_over(chair: Desk) -> None:
     chair.reads("办理中")
 
 
-@pytest.mark.everyday
 def test_suggestion_from_draft_to_improved_reply(desk: Desk, browser: Browser) -> None:
     hands = RoleBrowsers(browser, desk.address)
     here = f"/registers/suggestions/{dictated(desk).pk}/"

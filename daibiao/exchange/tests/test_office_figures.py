@@ -13,11 +13,12 @@ import pytest
 from tests.support import towns, truth
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite"), pytest.mark.slow]
-EVERYDAY_OFFICES = ("choumutang", "duanliang", "lingwang")
+EVERYDAY_OFFICES = ("duanliang",)
 OTHER_OFFICES = (
     "banan", "chahuaqing", "chaqing", "chunxi", "dingao", "duanshupao", "fengmuao", "gudang",
     "huaibo", "huaixian", "huapidian", "jianquangou", "jinyuan", "liao", "maiduoying", "mayingqing",
     "nanqi", "nongtong", "qinggangya", "qitang", "ruoxiban", "suoyiping", "xianyong", "zhaopu",
+    "choumutang", "lingwang",
 )  # fmt: skip
 # the facts of the first six towns in the books of other clerks
 AGAIN = ("jiyuan2", "jiyuan3", "qingsui2", "wanglong2", "wanglong3", "weihe2", "weihe3", "yannao2")
