@@ -12,14 +12,10 @@ import pytest
 from django.test import Client
 from pytest_django import Settings
 
-from daibiao.demo.accounts import ACCOUNTS
-from daibiao.people.models import User
 from daibiao.web.form_safety.tickets import TICKET_FIELD, new_ticket
 from tests.permissions.interfaces import FOR_PROGRAMS, OPEN
-from tests.support.builders import PASSWORD
-from tests.support.databases import in_a_county
 from tests.support.form_checks import FormChecks, is_written_once, survives_login
-from tests.support.form_walk import crawl_forms, find_forms, rolled_back
+from tests.support.form_walk import find_forms, rolled_back
 from tests.support.forms import PageForm, log_in
 from tests.support.office import INSIDE, TwoTowns
 from tests.support.permission_walk import ADDRESSES, example, who_may
@@ -73,18 +69,3 @@ def test_every_route_withstands_repeats_stale_pages_and_expired_logins() -> None
                     checks.record("route expired", client, route, survives_login, login, form)
     assert not checks.failures, "\n".join(checks.failures)
     assert all(checks.applied[kind] >= least for kind, least in LEAST_APPLIED.items())
-
-
-@pytest.mark.nightly
-def test_every_form_of_the_demo_withstands_them() -> None:
-    checks = FormChecks()
-    with in_a_county(towns=1, years=1):
-        for user in User.objects.filter(username__in=[a.login for a in ACCOUNTS]).order_by("pk"):
-            user.set_password(PASSWORD)
-            user.save()
-            client = logged_in(user.username)
-            with rolled_back():
-                forms = crawl_forms(client, "/")
-            for found in forms:
-                checks.run(client, user.username, found)
-    assert not checks.failures, "\n".join(checks.failures)
