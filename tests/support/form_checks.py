@@ -11,6 +11,7 @@ from typing import Any
 from django.test import Client
 
 from daibiao.web.form_safety.restoring import INPUT_RESTORED
+from tests.permissions.interfaces import OPEN
 from tests.support.form_walk import FoundForm, plausible_input, rolled_back, text_boxes
 from tests.support.forms import PageForm, forms_in, send_after_expiry
 from tests.support.permission_walk import written
@@ -36,7 +37,7 @@ class FormChecks:
         self.record("twice", client, found.route, is_written_once, form, plausible_input(form))
         for name in text_boxes(form)[:BOXES_TRIED]:
             self.record("stale", client, found.route, keeps_newer_work, found, name)
-        if text_boxes(form):
+        if text_boxes(form) and found.route not in OPEN:  # those need no login
             self.restored_routes.add(found.route)
             self.record("expired", client, found.route, returns_after_login, login, form)
 
