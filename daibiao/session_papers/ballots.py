@@ -18,8 +18,6 @@ from daibiao.documents.printed_form import (
     FormCell,
     FormRow,
     PrintedForm,
-    cell_capacity,
-    text_width,
 )
 from daibiao.lib.strokes import sort_by_strokes
 from daibiao.session_papers.drafts import (
@@ -27,30 +25,13 @@ from daibiao.session_papers.drafts import (
     day_or_blank,
 )
 from daibiao.session_papers.facts import MeetingFacts
+from daibiao.session_papers.form_rows import UNDATED, form_row
 
 Forms = tuple[PrintedForm, ...]
 NAME_SIZE = 16.0
-TEXT_SIZE = 12.0
 SIGNATURE_LINES = 12
 VOTES_PER_LINE = 50
 TALLY_LINE = "□" * 10
-UNDATED = "　　年　　月　　日"
-
-
-def _row(
-    *cells: tuple[object, int], lines: int = 1, is_label: bool = False, size: float = TEXT_SIZE
-) -> FormRow:
-    """A row of (text, width) cells, high enough for the longest text."""
-    scale = size / SIZE
-    needed = max(
-        sum(
-            ceil(text_width(part) * scale / cell_capacity(width, 1))
-            for part in str(text).split("\n")
-        )
-        for text, width in cells
-    )
-    form_cells = tuple(FormCell(str(text), width, is_label, size) for text, width in cells)
-    return FormRow(form_cells, max(lines, round(needed * scale * 1.15)))
 
 
 def ballot_order(item: AgendaItem, candidates: Sequence[Candidate]) -> list[str]:
@@ -88,13 +69,13 @@ def _nomination(facts: MeetingFacts, item: AgendaItem, candidate: Candidate) -> 
     names = nominators_of(candidate)
     names += [""] * (SIGNATURE_LINES - len(names))
     rows = (
-        _row(
+        form_row(
             ("候选人", 4), (candidate.name, 6), ("现任职务", 4), (candidate.occupation, 10), lines=2
         ),
-        _row(("情况介绍", 4), ("", 20), lines=5),
-        _row(("序号", 4), ("提名代表", 8), ("本人签名", 12), is_label=True),
-        *(_row((at, 4), (name, 8), ("", 12), lines=2) for at, name in enumerate(names, 1)),
-        _row((facts.text("nomination"), COLUMNS), size=SIZE),
+        form_row(("情况介绍", 4), ("", 20), lines=5),
+        form_row(("序号", 4), ("提名代表", 8), ("本人签名", 12), is_label=True),
+        *(form_row((at, 4), (name, 8), ("", 12), lines=2) for at, name in enumerate(names, 1)),
+        form_row((facts.text("nomination"), COLUMNS), size=SIZE),
     )
     return PrintedForm(
         f"{item.post}候选人代表联名提名表",
@@ -119,25 +100,25 @@ def ballot(facts: MeetingFacts, result: VoteResult, due: NextVote) -> Forms:
 
 
 def _choice_rows(facts: MeetingFacts, item: AgendaItem, due: NextVote) -> Iterator[FormRow]:
-    yield _row(
+    yield form_row(
         ("候选人（按姓名笔画排列）" if item.post else "候选项目", 18), ("画票处", 6), is_label=True
     )
     for name in ballot_order(item, due.candidates):
-        yield _row((name, 18), ("", 6), lines=2, is_label=True, size=NAME_SIZE)
+        yield form_row((name, 18), ("", 6), lines=2, is_label=True, size=NAME_SIZE)
     if item.post and due.turn is not Turn.TIE:
-        yield from [_row(("另选他人（写姓名并画“○”）：", 18), ("", 6), lines=2)] * due.places
-    yield _row(
+        yield from [form_row(("另选他人（写姓名并画“○”）：", 18), ("", 6), lines=2)] * due.places
+    yield form_row(
         (facts.text("ballot" if item.post else "project_ballot", {"名额": due.places}), COLUMNS)
     )
 
 
 def _question_rows(item: AgendaItem) -> Iterator[FormRow]:
-    yield _row((item.decision or item.title, COLUMNS), lines=3, is_label=True, size=NAME_SIZE)
-    yield _row(*((label, 8) for label in CHOICES.values()), is_label=True)
-    yield _row(*[("", 8)] * len(CHOICES), lines=3)
-    yield _row(("请在一个空格内画“○”，多画的作废。", COLUMNS))
+    yield form_row((item.decision or item.title, COLUMNS), lines=3, is_label=True, size=NAME_SIZE)
+    yield form_row(*((label, 8) for label in CHOICES.values()), is_label=True)
+    yield form_row(*[("", 8)] * len(CHOICES), lines=3)
+    yield form_row(("请在一个空格内画“○”，多画的作废。", COLUMNS))
     if item.way == VoteWay.NAMED:
-        yield _row(("代表签名：", COLUMNS), lines=3)
+        yield form_row(("代表签名：", COLUMNS), lines=3)
 
 
 def count_sheet(facts: MeetingFacts, result: VoteResult, due: NextVote) -> Forms:
@@ -145,18 +126,18 @@ def count_sheet(facts: MeetingFacts, result: VoteResult, due: NextVote) -> Forms
     names = ballot_order(item, due.candidates) or [item.title]
     names += ["另选："] * (due.places if item.post and due.turn is not Turn.TIE else 0)
     boxes = FormCell("\n".join([TALLY_LINE] * lines), 9, size=NAME_SIZE)
-    labels = (_row((name, 6), lines=2 * lines) for name in names)
+    labels = (form_row((name, 6), lines=2 * lines) for name in names)
     rows = (
-        _row(("□首次计票　□重新计票，原因：", COLUMNS), lines=2),
-        _row(*((f"{label}　　　　张", 8) for label in ("发出", "收回", "废票")), lines=2),
-        _row(
+        form_row(("□首次计票　□重新计票，原因：", COLUMNS), lines=2),
+        form_row(*((f"{label}　　　　张", 8) for label in ("发出", "收回", "废票")), lines=2),
+        form_row(
             ("候选人" if item.post else "项目", 6),
             ("赞成票画“正”字", 9),
             *((label, 3) for label in CHOICES.values()),
             is_label=True,
         ),
         *(FormRow((*row.cells, boxes, *[FormCell("", 3)] * 3), row.lines) for row in labels),
-        _row((facts.text("count"), COLUMNS), size=SIZE),
+        form_row((facts.text("count"), COLUMNS), size=SIZE),
     )
     return (
         PrintedForm(
@@ -175,19 +156,19 @@ def result_report(facts: MeetingFacts, result: VoteResult, due: NextVote, index:
     numbers = (vote.present, vote.issued, vote.returned, vote.void) if vote else (None,) * 4
     present, issued, returned, void = (BLANK if number is None else number for number in numbers)
     rows = (
-        _row((f"全体{facts.who}{facts.due}人", 12), (f"在场{present}人", 12), lines=2),
-        _row((f"发出{issued}张", 8), (f"收回{returned}张", 8), (f"废票{void}张", 8), lines=2),
-        _row(
+        form_row((f"全体{facts.who}{facts.due}人", 12), (f"在场{present}人", 12), lines=2),
+        form_row((f"发出{issued}张", 8), (f"收回{returned}张", 8), (f"废票{void}张", 8), lines=2),
+        form_row(
             ("候选人" if item.post else "项目", 12),
             *((label, 4) for label in CHOICES.values()),
             is_label=True,
         ),
         *(
-            _row((name, 12), *((number, 4) for number in votes), lines=2)
+            form_row((name, 12), *((number, 4) for number in votes), lines=2)
             for name, *votes in _counts(item, due, vote)
         ),
-        _row((f"结果：{_verdict(result, index) if vote else ''}", COLUMNS), lines=3),
-        _row((facts.text("result"), COLUMNS), size=SIZE),
+        form_row((f"结果：{_verdict(result, index) if vote else ''}", COLUMNS), lines=3),
+        form_row((facts.text("result"), COLUMNS), size=SIZE),
     )
     signs = ("监票人：", "计票人：", day_or_blank(facts.timetable.decided_on(result)))
     kind = "选举" if item.post else "票决" if item.chooses else "表决"

@@ -14,7 +14,7 @@ from daibiao.money.models import Subsidy
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.row_creation import record
-from daibiao.supervision.models import Inspection, SpecialReport
+from daibiao.supervision.models import Appraisal, Inspection, SpecialReport
 from tests.permissions.access import Example, Who
 from tests.support.builders import OPERATOR, a_session
 from tests.support.office import WRITERS, TwoTowns
@@ -56,6 +56,12 @@ def a_report_heard(town: Township) -> SpecialReport:
     return SpecialReport.objects.filter(township=town).first() or record(row=row, by=OPERATOR)
 
 
+def an_appraisal(town: Township) -> Appraisal:
+    """The same one whenever it is asked for."""
+    row = Appraisal(township=town, unit="水利站", held_on=date(2025, 10, 9))
+    return Appraisal.objects.filter(township=town).first() or record(row=row, by=OPERATOR)
+
+
 def an_inspection(town: Township) -> Inspection:
     event = Event(township=town, kind="inspection", title="视察水渠", held_on=date(2025, 4, 2))
     known = Inspection.objects.filter(event__township=town).first()
@@ -86,6 +92,12 @@ REPORT: dict[str, Example] = {
     "<int:pk>": lambda office: a_report_heard(office.town).pk,
 }
 ROUTE: dict[str, Example] = {"<int:pk>": lambda office: an_inspection(office.town).pk}
+RATING: dict[str, Example] = {
+    "<slug:slug>": "appraisals",
+    "<int:pk>": lambda office: an_appraisal(office.town).pk,
+    "<slug:paper>": "ballot",
+}
+RATED = {"day": "2025-10-10", "others": "林业站"}
 HERE = "meetings/<int:pk>/"
 MEETINGS: dict[str, Who] = {
     "registers/<slug:slug>/<int:pk>/follow/": Who(
@@ -94,6 +106,9 @@ MEETINGS: dict[str, Who] = {
     "inspections/<int:pk>/stops/": Who(
         writes=WRITERS, examples=ROUTE, posts={"route": "柳湾村水渠：是否畅通"}
     ),
+    "ratings/<slug:slug>/": Who(writes=WRITERS, examples=RATING, posts=RATED),
+    "ratings/<slug:slug>/<int:pk>/": Who(writes=WRITERS, examples=RATING, posts=RATED),
+    "ratings/<slug:slug>/<int:pk>/<slug:paper>/<str:ending>/": Who(examples=RATING),
     "inspections/<int:pk>/stops/sheet/": Who(examples=ROUTE),
     **{
         f"{HERE}{page}": SEEN

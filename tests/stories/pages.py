@@ -24,7 +24,7 @@ from daibiao.reports.signing.editions import frozen_figures_of
 from daibiao.rollup.models import Receipt
 from daibiao.slips.models import Slip
 from tests.permissions.elections import a_recall, a_small_election, one_elected
-from tests.permissions.meetings import a_meeting, a_report_heard, an_inspection
+from tests.permissions.meetings import a_meeting, a_report_heard, an_appraisal, an_inspection
 from tests.stories.skipped_routes import BY_POST, NO_PAGE
 from tests.support.builders import a_report
 from tests.support.desk import opinions, write_workbook
@@ -146,6 +146,8 @@ class StoryOffice:
         candidate = meeting.agenda.get(deciding="election").candidates.first()
         yield from (sitting, f"{sitting}roll/", f"{here}candidates/{candidate.pk}/")
         yield f"/registers/special-reports/{a_report_heard(self.town).pk}/follow/"
+        yield "/ratings/deputy-reports/"
+        yield f"/ratings/appraisals/{an_appraisal(self.town).pk}/"
         yield f"/inspections/{an_inspection(self.town).pk}/stops/"
 
     def reports(self) -> Iterator[str]:

@@ -175,6 +175,7 @@ NO_PAGE = frozenset(
         "report-poster-picture",
         "report-table-file",
         "stop-sheet",
+        "rating-paper",
         "meeting-sending",
         "meeting-worker",
         "meeting-part",

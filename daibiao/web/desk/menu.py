@@ -18,11 +18,15 @@ CACHE_SECONDS = 60  # seconds
 
 @dataclass(frozen=True)
 class MenuPart:
-    """One page of the menu; `view` is its URL name and arguments."""
+    """One page of the menu; `view` is its URL name and arguments.
+
+    The search also finds it by `keywords`.
+    """
 
     label: str
     view: tuple[str, ...]
     only_for: str = ""
+    keywords: str = ""
 
     @property
     def address(self) -> str:
@@ -49,8 +53,8 @@ class MenuSection:
     around: tuple[str, ...] = ()
 
 
-def part(label: str, *view: str, only_for: str = "") -> MenuPart:
-    return MenuPart(label, view, only_for)
+def part(label: str, *view: str, only_for: str = "", keywords: str = "") -> MenuPart:
+    return MenuPart(label, view, only_for, keywords)
 
 
 def _register_prefixes(*slugs: str) -> tuple[str, ...]:
@@ -101,11 +105,18 @@ MENU = (
         (
             part("人代会", "register", "sessions"),
             part("主席团会议", "register", "presidium-meetings"),
+            part(
+                "述职评议",
+                "rating-new",
+                "deputy-reports",
+                keywords="代表述职会 工作评议会 测评票 计票单 反馈函 民生实事年终测评 年底测评",
+            ),
             part("民生实事票决", "register", "livelihood-projects"),
             part("换届选举", "elections"),
         ),
         around=(
             "/meetings/",
+            "/ratings/",
             *_register_prefixes(
                 "attendance", "bills", "special-reports", "appraisals", "inquiries", "fiscal-lines"
             ),

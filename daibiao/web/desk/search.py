@@ -260,7 +260,8 @@ def _menu_pages(terms: Sequence[str]) -> list[Hit]:
         Hit(title=part.label, note=f"菜单：{entry.label}", other=part.address)
         for entry in MENU
         for part in entry.parts
-        if part.view[0] != "register" and all(word in part.label for word in terms)
+        if part.view[0] != "register"
+        and all(word in part.label or word in part.keywords for word in terms)
     ][:SHOWN]
 
 

@@ -59,7 +59,7 @@ from daibiao.web.desk.rows import (
     suggestion_details,
     workflow_steps,
 )
-from daibiao.web.desk.supervision import follow_up, inspection_stops
+from daibiao.web.desk.supervision import follow_up, inspection_stops, rating_meetings
 
 urlpatterns = [
     path("", home.show_dashboard, name="home"),
@@ -230,6 +230,13 @@ urlpatterns = [
         "inspections/<int:pk>/stops/sheet/",
         inspection_stops.download_score_sheet,
         name="stop-sheet",
+    ),
+    path("ratings/<slug:slug>/", rating_meetings.edit_meeting, name="rating-new"),
+    path("ratings/<slug:slug>/<int:pk>/", rating_meetings.edit_meeting, name="rating"),
+    path(
+        "ratings/<slug:slug>/<int:pk>/<slug:paper>/<str:ending>/",
+        rating_meetings.download_paper,
+        name="rating-paper",
     ),
     path("paste/", pasting.paste_event, name="paste"),
     path("chain/", pasting.paste_sign_up_list, name="chain"),

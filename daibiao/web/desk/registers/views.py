@@ -14,6 +14,7 @@ from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.catalogue import REGISTERS
+from daibiao.entries.rating_meetings import KINDS
 from daibiao.matters.kinds.suggestions import REGISTER, Suggestion, SuggestionTopic
 from daibiao.matters.session_suggestions import sessions_of_year
 from daibiao.matters.topics import confirm_topics, propose_topic
@@ -202,6 +203,7 @@ def _context(
         ),
         "lines": build_rows(definition, columns, listed.keys, year, desk.town),
         "sessions": sessions_of_year(desk.town, desk.year) if definition is REGISTER else (),
+        "rating_kind": KINDS.get(definition.slug),
         "shelves": build_filter_bar(definition, query, listed),
         "hint": search_hint(definition),
         "columns": [(column, column in columns) for column in shown_columns(definition)],
