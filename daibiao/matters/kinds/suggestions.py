@@ -150,6 +150,7 @@ REGISTER = Register(
     title="title",
     listable_by_title=True,
     auto_numbered=True,
+    primary_fields=("received_on", "lead", "title", "content"),
     rules=(
         *none_before(
             "收到时间", handed_over_on="交办日期", replied_on="答复时间", concluded_on="办结日期"

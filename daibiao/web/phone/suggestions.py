@@ -33,6 +33,7 @@ from daibiao.matters.steps.suggestions import (
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status
 from daibiao.web.form_input import posted_data
+from daibiao.web.handling.spoken_suggestion import SpokenSuggestionForm
 from daibiao.web.handling.steps import try_step
 from daibiao.web.handling.suggestion_forms import RateForm, StepContext, StepForm, SubmitForm
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
@@ -58,7 +59,7 @@ class DraftForm(forms.ModelForm[Suggestion]):
     class Meta:
         model = Suggestion
         fields = ("title", "content", "cosign_until")
-        labels = {"title": "标题", "content": "什么问题，在哪里，建议怎么办"}
+        labels = {"title": "标题", "content": "正文"}
         help_texts = {
             "content": "一件建议只说一件事",
             "cosign_until": "想请其他代表一起提的，定一个日子；不填就自己提",
@@ -68,9 +69,21 @@ class DraftForm(forms.ModelForm[Suggestion]):
             "cosign_until": forms.DateInput({"type": "date"}, "%Y-%m-%d"),
         }
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, spoken: SpokenSuggestionForm | None, **kwargs: Any) -> None:
+        """With `spoken`, an empty title or text is composed from its answers."""
         super().__init__(*args, **kwargs)
-        self.fields["content"].required = True
+        self.composed = spoken.compose() if spoken else None
+        is_answered = spoken is not None and (not spoken.is_bound or spoken.has_changed())
+        for name in ("title", "content"):
+            self.fields[name].required = not is_answered
+        if spoken:
+            self.fields["title"].help_text = "标题和正文不填的，按上面写的生成，保存后还可以修改"
+
+    def clean_title(self) -> str:
+        return str(self.cleaned_data["title"] or (self.composed.title if self.composed else ""))
+
+    def clean_content(self) -> str:
+        return str(self.cleaned_data["content"] or (self.composed.content if self.composed else ""))
 
 
 class DatedTodayForm(StepForm):
@@ -169,8 +182,9 @@ def edit_draft(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         row = get_suggestion(seat, pk)
         if not may_change(seat, row):
             raise Http404
-    form = DraftForm(posted_data(request), instance=row)
-    if request.method == "POST" and form.is_valid():
+    spoken = SpokenSuggestionForm(posted_data(request), town=seat.town) if pk is None else None
+    form = DraftForm(posted_data(request), instance=row, spoken=spoken)
+    if form.is_valid() and (spoken is None or spoken.is_valid()):
         paper = save_draft(paper=form.instance, on=seat.today, by=seat.author)
         messages.success(request, "草稿已记下。看一遍，签名以后才算提出。")
         return redirect(f"{reverse('my-paper', args=[paper.pk])}?written={pk or 'new'}")
@@ -179,6 +193,7 @@ def edit_draft(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         "seat": seat,
         "here": seat,
         "form": form,
+        "spoken": spoken,
         "draft": _draft_storage_key(seat, pk or "new"),
     }
     return render(request, "phone/write_suggestion.html", context, status=status)

@@ -106,3 +106,12 @@ def test_deputy_relays_a_residents_opinion(town: Township, deputy: Client) -> No
     heard = Opinion.objects.get()
     assert (heard.deputy, heard.channel, heard.route) == (me(town), "deputy", "")
     assert deputy.post("/m/opinions/new/", {"content": " ", "end": "yes"}).status_code == 422
+
+
+def test_three_answers_become_a_draft(deputy: Client) -> None:
+    said = {"problem": "晚上看不见", "place": "东沟村", "request": "希望安装路灯"}
+    refused = deputy.post("/m/suggestions/new/", said | {"request": ""})
+    assert (refused.status_code, "晚上看不见" in refused.text) == (422, True)
+    page = deputy.post("/m/suggestions/new/", said, follow=True).text
+    assert "关于在东沟村安装路灯的建议" in page
+    assert "东沟村存在以下问题：晚上看不见。" in page

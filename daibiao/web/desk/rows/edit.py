@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import asdict, replace
 from http import HTTPStatus
 from typing import Any
 from urllib.parse import urlencode
@@ -76,6 +76,7 @@ from daibiao.web.form_input import (
     posted_data,
     status_of,
 )
+from daibiao.web.handling.spoken_suggestion import MISSING, SpokenSuggestionForm
 
 RESTORED = "已恢复，重新计入统计。"
 VOIDED = "已作废，不再计入统计。"
@@ -92,8 +93,26 @@ def create_row(request: HttpRequest, slug: str) -> HttpResponse:
         linked = RowForm(request.GET, slug)
         texts = _initial_texts(request, desk, linked, known)
         shown = RowFormState(register, texts, ticket=new_ticket(), source=linked.source)
+        shown = replace(shown, spoken=_spoken_form(request, desk, linked))
         return render_form(request, desk, shown, known)
     return _handle_new(request, desk, slug, known)
+
+
+def _spoken_form(request: HttpRequest, desk: Desk, form: RowForm) -> SpokenSuggestionForm | None:
+    """Return the three questions for a new suggestion, unless another row gives its text."""
+    if form.slug != "suggestions" or form.source:
+        return None
+    return SpokenSuggestionForm(posted_data(request), town=desk.town)
+
+
+def _composed_texts(posted: RowForm, spoken: SpokenSuggestionForm | None) -> dict[str, str]:
+    """Return the composed title and text: both on request, otherwise those left empty."""
+    composed = spoken.compose() if spoken else None
+    return {
+        name: text
+        for name, text in (asdict(composed) if composed else {}).items()
+        if posted.cleaned_data["compose"] or not posted.texts.get(name, "").strip()
+    }
 
 
 def _initial_texts(
@@ -121,17 +140,25 @@ def _source_row(desk: Desk, source: str) -> RegisterRow:
 def _handle_new(request: HttpRequest, desk: Desk, slug: str, known: TownLookups) -> HttpResponse:
     by, register = author_of(request.user), get_register(slug)
     posted = RowForm(request.POST, slug)
-    pressed = posted.cleaned_data
+    pressed, spoken = posted.cleaned_data, _spoken_form(request, desk, posted)
     form = replace(
         posted.submitted(),
-        texts=defaults.with_home(posted.texts, slug, known),
+        texts=defaults.with_home(posted.texts | _composed_texts(posted, spoken), slug, known),
         is_draft=pressed["draft"] and bool(register.draft_label),
     )
     shown = RowFormState(
-        register, form.texts, ticket=form.ticket or new_ticket(), source=posted.source
+        register,
+        form.texts,
+        ticket=form.ticket or new_ticket(),
+        source=posted.source,
+        spoken=spoken,
     )
     if not posted.is_valid():
         return render_malformed(request, desk, shown, known)
+    if spoken and (pressed["compose"] or spoken.errors):
+        if spoken.is_valid() and not spoken.cleaned_data["problem"]:
+            spoken.add_error("problem", MISSING["problem"])
+        return render_form(request, desk, shown, known, status_of(spoken))
     if pressed["use"] is not None:
         used = replace(shown, texts=posted.with_proposal(form.texts))
         return render_form(request, desk, used, known)

@@ -44,7 +44,9 @@ from daibiao.web.form_input import (
     ListField,
     PresenceField,
 )
+from daibiao.web.handling.spoken_suggestion import SpokenSuggestionForm
 
+COMPOSED_FIELDS = ("title", "content")
 TICKET_LENGTH = 32
 CLEAR_MARK = "—"  # typed into a masked field to clear it
 
@@ -64,6 +66,7 @@ class RowFormState:
     meanwhile: tuple[HistoryEntry, ...] = ()
     moves: FigureImpact | None = None
     source: str = ""  # the row that a new one is filled from, like "trainings:12"
+    spoken: SpokenSuggestionForm | None = None  # only on a new suggestion
 
 
 def new_ticket() -> str:
@@ -97,6 +100,7 @@ class RowForm(forms.Form):
     again = PresenceField()
     roll = PresenceField()
     draft = PresenceField()
+    compose = PresenceField()
 
     def __init__(self, data: QueryDict, slug: str) -> None:
         super().__init__(data)
@@ -228,8 +232,13 @@ def render_form(
     if not desk.decides:
         widgets = [w for w in widgets if w.wrong or not w.blank.column.presidium_only]
     first, rest = _split_widgets(shown, widgets)
+    composed = [w for w in first if shown.spoken and w.name in COMPOSED_FIELDS]
+    first = [w for w in first if w not in composed]
     invalid = [widget for widget in widgets if widget.wrong]
     focus_field = request.GET.get("at", "")
+    focusable = [*first, *(w for w in composed if w.wrong or w.name == focus_field), *rest]
+    if composed and all(w.text for w in composed):
+        focusable = [*composed, *first, *rest]  # they were just composed, and are to be read
     context: dict[str, Any] = {
         "desk": desk,
         "shown": shown,
@@ -241,6 +250,7 @@ def render_form(
         "has_come": shown.register_row is not None
         and is_day_reached(shown.register_row, timezone.localdate()),
         "first": first,
+        "composed": composed,
         "rest": rest,
         "is_folded": bool(shown.register.primary_fields)
         and not any(_must_be_visible(w, shown, focus_field) for w in rest),
@@ -248,7 +258,7 @@ def render_form(
         "lists": build_datalists(shown.register.slug, known),
         "wrong": invalid,
         "title": title_of(shown.register_row) if shown.register_row else "",
-        "focus": "" if shown.sheet.questions else _focus_id([*first, *rest], focus_field),
+        "focus": "" if shown.sheet.questions else _focus_id(focusable, focus_field),
         "questions": shown.sheet.questions,
         "confirmed": shown.sheet.confirmed,
         "whole": shown.sheet.wrong.get(NON_FIELD, FieldError("")).message,
