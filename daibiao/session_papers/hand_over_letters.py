@@ -57,6 +57,7 @@ def _letter(facts: MeetingFacts, unit: HandlingUnit, tasks: Sequence[_Task]) -> 
         addressee=f"{unit}：",
         body=facts.text("hand_over", {"件数": len(tasks), "建议": listed}),
         issuer=facts.issuer,
+        letterhead=facts.text("letterhead"),
         dated=day_or_blank(
             max(filter(None, (task.handed_over_on for task in tasks)), default=None)
         ),
@@ -70,7 +71,8 @@ def _describe(task: _Task) -> str:
     details = "，".join(filter(None, (number, f"领衔代表{paper.lead}" if paper.lead else "")))
     lead = f"{paper.lead_unit}主办，" if paper.lead_unit else ""
     role = "你单位主办" if task.part == Part.LEAD else f"{lead}你单位协办"
+    whose = "" if task.part == Part.LEAD else "主办单位的"
     return (
         f"《{title}》{f'（{details}）' if details else ''}，{role}，"
-        f"答复期限为{day_or_blank(paper.due_on)}。"
+        f"{whose}答复期限为{day_or_blank(paper.due_on)}。"
     )

@@ -94,7 +94,7 @@ def test_each_unit_gets_one_letter_with_its_parts_and_deadlines(
     roads, power, finance = text.split("关于交办代表建议的函")[1:]
     assert "领衔代表白杨），你单位主办，答复期限为2026年7月22日。" in roads
     assert power.startswith("供电所：")
-    assert "2件建议" in power
+    assert "有2件涉及你单位" in power
     assert "你单位主办，答复期限为2026年4月22日。" in power
     assert "交通站主办，你单位协办" in finance
     assert "水渠" not in text
@@ -138,6 +138,28 @@ def test_the_list_shows_state_and_days_left_and_leads_to_the_table(
     assert "代表已撤回" in cells["路灯"]
     assert "逾期" not in cells["路灯"]
     assert f"/meetings/{session.pk}/suggestions/" in answer.content.decode()
+
+
+def test_the_table_sorts_by_field_with_or_without_handing_over(
+    town: Township, session: Event, clerk: Client
+) -> None:
+    road, lamps = a_paper(town, "修路"), a_paper(town, "路灯")
+    page = f"/meetings/{session.pk}/suggestions/"
+    assert clerk.get(page).context["form"][f"topic-{road.pk}"].value() == "roads"
+    assert clerk.post(page, {f"topic-{lamps.pk}": "power"}).status_code == 302
+    form = {f"topic-{road.pk}": "roads", f"unit-{road.pk}": "交通站", "decided_by": "苏文海主席"}
+    assert clerk.post(page, form).status_code == 302
+    stored = Suggestion.objects.order_by("pk").values_list("topic", "lead_unit__name")
+    assert [*stored] == [("roads", "交通站"), ("power", None)]
+
+
+def test_each_letter_has_the_letterhead(town: Township, session: Event, clerk: Client) -> None:
+    here, papers = f"/meetings/{session.pk}/", (a_paper(town, "修路"), a_paper(town, "路灯"))
+    clerk.post(f"{here}texts/", {"key": "letterhead", "text": "人大主席团文件"})
+    units = {f"unit-{papers[0].pk}": "交通站", f"unit-{papers[1].pk}": "供电所"}
+    clerk.post(f"{here}suggestions/", units | {"decided_by": "苏文海主席"})
+    file = docx.Document(BytesIO(clerk.get(f"{here}paper/hand-over/docx/").content))
+    assert "".join(paragraph.text for paragraph in file.paragraphs).count("人大主席团文件") == 2
 
 
 def test_a_bill_that_became_a_suggestion_goes_on_as_one(

@@ -19,11 +19,12 @@ from daibiao.congress.actions import sitting_of
 from daibiao.entries.lookups import TownLookups
 from daibiao.matters.assignments import Assignment, assign_units
 from daibiao.matters.deadlines import DIFFICULT_MONTHS, REPLY_MONTHS
-from daibiao.matters.kinds.suggestions import Fate
+from daibiao.matters.kinds.suggestions import Fate, SuggestionTopic
 from daibiao.matters.models import Suggestion
 from daibiao.matters.selectors import STATE_RELATIONS
 from daibiao.matters.session_suggestions import suggestions_of_session
 from daibiao.matters.steps.suggestions import AWAITING_HAND_OVER, state_of_suggestion
+from daibiao.matters.topics import confirm_topics, propose_topic
 from daibiao.people.models import HandlingUnit
 from daibiao.places.limits import limits_of
 from daibiao.web.date_fields import DayField
@@ -50,22 +51,23 @@ DIFFICULT = "difficult"
 class RowFields:
     """The inputs of one suggestion."""
 
+    topic: BoundField
     lead: BoundField
     assisting: BoundField
     term: BoundField
 
 
 class HandOverForm(forms.Form):
-    """Units and a term for any of the `waiting` suggestions. The office also names who decided."""
+    """A field, units and a term for any of the `waiting` suggestions. The office also names who decided."""
 
     on = DayField(
         label="交办日期", initial="今天", required=False, widget=text_input("交办日期", "half-day")
     )
     decided_by = forms.CharField(
         label="批示人",
+        required=False,
         max_length=MAX_DECIDER_LENGTH,
         widget=text_input("批示人", "half-day", placeholder="苏文海主席"),
-        error_messages={"required": DECIDER_MISSING},
     )
 
     def __init__(
@@ -80,10 +82,18 @@ class HandOverForm(forms.Form):
             (USUAL, f"{limits[REPLY_MONTHS].number}个月"),
             (DIFFICULT, f"{limits[DIFFICULT_MONTHS].number}个月"),
         ]
+        places = [desk.town.name, *(village.name for village in known.villages)] if waiting else []
         for paper in waiting:
             title = Truncator(paper.title).chars(MAX_TITLE_IN_LABEL)
-            lead, assisting, term = (
-                f"{title}的{name}" for name in ("主办单位", "协办单位", "答复期限")
+            topic, lead, assisting, term = (
+                f"{title}的{name}" for name in ("领域", "主办单位", "协办单位", "答复期限")
+            )
+            self.fields[f"topic-{paper.pk}"] = forms.ChoiceField(
+                label=topic,
+                required=False,
+                choices=[("", "未分类"), *SuggestionTopic.choices],
+                initial=paper.topic or propose_topic(paper.title, places),
+                widget=forms.Select({"aria-label": topic}),
             )
             self.fields[f"unit-{paper.pk}"] = UnitField(
                 known=known,
@@ -109,8 +119,20 @@ class HandOverForm(forms.Form):
             is_empty = lead not in self.errors and not self.cleaned_data[lead]
             if is_empty and self.cleaned_data.get(f"assisting-{paper.pk}"):
                 self.add_error(lead, "写了协办单位，也要写主办单位。")
-        if not self.errors and not self.chosen:
+        has_units = any(self.cleaned_data.get(f"unit-{paper.pk}") for paper in self.waiting)
+        if has_units and self.cleaned_data.get("decided_by") == "":
+            self.add_error("decided_by", DECIDER_MISSING)
+        if not self.errors and not has_units and not self.changed_topics:
             raise ValidationError(NO_UNIT)
+
+    @property
+    def changed_topics(self) -> dict[int, str]:
+        """The fields that were sent and differ from the stored ones, by suggestion key."""
+        return {
+            paper.pk: self.cleaned_data[name]
+            for paper in self.waiting
+            if (name := f"topic-{paper.pk}") in self.data and self.cleaned_data[name] != paper.topic
+        }
 
     @property
     def chosen(self) -> list[Suggestion]:
@@ -120,7 +142,9 @@ class HandOverForm(forms.Form):
     def fields_of(self, paper: Suggestion) -> RowFields | None:
         if f"unit-{paper.pk}" not in self.fields:
             return None
-        return RowFields(*(self[f"{name}-{paper.pk}"] for name in ("unit", "assisting", "term")))
+        return RowFields(
+            *(self[f"{name}-{paper.pk}"] for name in ("topic", "unit", "assisting", "term"))
+        )
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -139,7 +163,8 @@ def hand_over_suggestions(request: HttpRequest, pk: int) -> HttpResponse:
     if form.is_bound:
         get_writable_meeting(request, pk)
     if write_if_valid(form, lambda _: _hand_over(form, desk)):
-        messages.success(request, f"已交办{len(form.chosen)}件，可以打印交办函了。")
+        handed = f"已交办{len(form.chosen)}件，可以打印交办函了。"
+        messages.success(request, handed if form.chosen else "已保存领域，还没有交办。")
         return redirect("meeting-suggestions", pk=pk)
     context = {
         "desk": desk,
@@ -160,11 +185,14 @@ def hand_over_suggestions(request: HttpRequest, pk: int) -> HttpResponse:
 
 @transaction.atomic
 def _hand_over(form: HandOverForm, desk: Desk) -> None:
-    """Assign all or none. A new unit named in several rows is created once.
+    """Save the fields, and assign all or none. A new unit is created once.
 
     Raises ValidationError, StepUnavailable.
     """
     cleaned = form.cleaned_data
+    confirm_topics(township=desk.town, topics=form.changed_topics, by=desk.author)
+    if not form.chosen:
+        return
     by = desk.author if desk.decides else desk.author.on_paper(desk.town.pk, cleaned["decided_by"])
     on = cleaned["on"] or timezone.localdate()
     units: dict[str, HandlingUnit] = {}
