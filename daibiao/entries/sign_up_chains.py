@@ -1,17 +1,27 @@
-"""Match the lines of a pasted sign-up chain (接龙) to deputies, asking about unclear ones."""
+"""Match a pasted sign-up chain (接龙) or chat to deputies, asking about unclear ones."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from daibiao.entries.lookups import TownLookups, UnknownName
 from daibiao.events.models import Presence
 from daibiao.lib.names import Name, read_names
-from daibiao.lib.sign_up_chain import ChainEntry, ReplyKind, read_chain
+from daibiao.lib.sign_up_chain import (
+    ChainEntry,
+    ChatMessage,
+    ReplyKind,
+    parse_entry,
+    read_chain,
+    split_chat,
+)
 from daibiao.people.kinds.nicknames import MAX_NICKNAME_LENGTH
-from daibiao.people.models import Person
+from daibiao.people.models import Nickname, Person
+from daibiao.places.models import Township
+from daibiao.registers.actions import save
+from daibiao.registers.author import Author
 
 PRESENCES = {
     ReplyKind.COMES: Presence.PRESENT,
@@ -23,6 +33,8 @@ PRESENCES = {
 _SURNAME = re.compile(
     r"[老小](.)|(.)(?:主任|书记|支书|代表|主席|老师|医生|大夫|会计|组长|师傅|[总姐哥叔])"
 )
+_ARRIVAL = re.compile(r"^我?(?:已经?到|到了|到$|来了|参加|准时|报名|能[来去]|[+加]1|1$)|已到")
+_NO_ANSWER = re.compile(r"[吗？?]|@所有人|各位|通知[：:]")  # a question, or the notice itself
 # words that people write around a name and that name nobody
 FILLER_WORDS = (
     "已到",
@@ -78,8 +90,44 @@ class MatchedChain:
 
 
 def match_chain(text: str, known: TownLookups) -> MatchedChain:
-    """Return the deputies that the chain clearly names, and questions about the other lines."""
+    """Return the deputies that a chain or chat clearly names, and questions about the rest."""
+    if chat := split_chat(text):
+        return match_chat([message for message in chat if message.speaker], known)
     return match_entries(read_chain(text), known)
+
+
+def as_leave(entry: ChainEntry) -> ChainEntry:
+    """Whoever writes 去不了 has given notice; the clerk confirms the leave on the page."""
+    return replace(entry, kind=ReplyKind.LEAVE) if entry.kind is ReplyKind.STAYS_AWAY else entry
+
+
+def match_chat(chat: Sequence[ChatMessage], known: TownLookups) -> MatchedChain:
+    """A person's last clear message counts. Whoever only wrote 收到 is asked about."""
+    clear: dict[str, ChainEntry] = {}
+    unclear: dict[str, ChainEntry] = {}
+    for message in chat:
+        entry = parse_entry(f"{message.speaker} {message.text}")
+        if entry is None:
+            continue
+        entry = replace(as_leave(entry), names=message.speaker, by_proxy=False)
+        is_about_others = any(
+            p.name in message.text and p.name not in message.speaker for p in known.persons
+        )
+        is_answer = entry.kind is not ReplyKind.COMES or _ARRIVAL.search(message.text)
+        is_clear = is_answer and not is_about_others and not _NO_ANSWER.search(message.text)
+        (clear if is_clear else unclear)[message.speaker] = entry
+    matched = match_entries(list(clear.values()), known)
+    asked = [
+        ChainQuestion(
+            entry.line,
+            "没有说清到没到；到了的选姓名，请假的到点名页上写。",
+            (replace(match, presence=Presence.PRESENT),),
+        )
+        for speaker, entry in unclear.items()
+        if speaker not in clear
+        for match in match_entries([entry], known).meant
+    ]
+    return replace(matched, asked=(*matched.asked, *asked))
 
 
 def match_entries(links: Sequence[ChainEntry], known: TownLookups) -> MatchedChain:
@@ -180,3 +228,13 @@ def _strip_places_and_fillers(text: str, known: TownLookups) -> str:
     for word in sorted((*places, *short, *FILLER_WORDS), key=len, reverse=True):
         text = text.replace(word, "") if word else text
     return text.strip("组村-—_·")
+
+
+def remember_nicknames(nicknames: Mapping[str, Person], township: Township, by: Author) -> None:
+    """Store whom each nickname means, replacing an earlier answer. Raises NotAllowed."""
+    for name, person in nicknames.items():
+        stored = Nickname.objects.filter(township=township, name=name).first()
+        row = stored or Nickname(township=township, name=name)
+        if row.person_id != person.pk:
+            row.person = person
+            save(row=row, township=township.pk, by=by)

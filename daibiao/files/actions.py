@@ -13,7 +13,7 @@ from django.db.models import Model
 from daibiao.audit.actions import Note
 from daibiao.audit.actions import note as note_in_audit
 from daibiao.files import store
-from daibiao.files.models import Attachment
+from daibiao.files.models import SIGN_IN_SHEET, Attachment
 from daibiao.files.pictures import SHORT_SIDE, Picture, make_thumbnail
 from daibiao.files.pictures import normalize_picture as made_fit
 from daibiao.files.rules import (
@@ -51,6 +51,24 @@ def attach(*, row: Model, township: int, file: IncomingFile, by: Author) -> Atta
     attachment = store_file(file)
     link_attachment(attachment=attachment, row=row, township=township, by=by)
     return attachment
+
+
+def attach_sign_in_sheet(*, row: Model, township: int, file: IncomingFile, by: Author) -> None:
+    """Attach a picture captioned as the sign-in sheet; one that is there only gets the caption.
+
+    Raises NotAllowed, or FileRejected with a message meant to follow the file name.
+    """
+    by.must_write(township)
+    attachment = store_file(file)
+    if not attachment.is_picture:
+        raise FileRejected("不是照片，请选 JPG 或 PNG 图片")
+    same = Attachment.objects.filter(table=row._meta.label, row=row.pk, digest=attachment.digest)
+    if stored := same.first():
+        if not stored.is_sign_in_sheet:
+            describe(attachment=stored, words=SIGN_IN_SHEET, by=by)
+        return
+    attachment.words = SIGN_IN_SHEET
+    link_attachment(attachment=attachment, row=row, township=township, by=by)
 
 
 def store_file(file: IncomingFile, side: int = SHORT_SIDE) -> Attachment:

@@ -9,6 +9,8 @@ from daibiao.files.rules import MAX_NAME_LENGTH, FileKind
 from daibiao.places.models import Township
 from daibiao.registers.sealing_model import SealingModel
 
+SIGN_IN_SHEET = "签到表"
+
 
 class Attachment(SealingModel):
     """`digest` hashes the stored bytes, `brought` the upload. County rows have no township."""
@@ -49,6 +51,11 @@ class Attachment(SealingModel):
     @property
     def is_picture(self) -> bool:
         return self.kind == FileKind.PICTURE
+
+    @property
+    def is_sign_in_sheet(self) -> bool:
+        """Whether the picture is captioned as a sign-in sheet: evidence, but no illustration."""
+        return self.is_picture and SIGN_IN_SHEET in self.words
 
     @property
     def is_voice(self) -> bool:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Iterator
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -115,23 +114,8 @@ def _split_entries(text: str) -> list[str]:
     if is_chain(text):
         parts = _NUMBER.split(bare)[2::2]
         return [" ".join(part.split("\n")).strip() for part in parts]
-    lines = [_NUMBER.sub("", line).strip() for line in _with_speakers(bare.splitlines())]
+    lines = [_NUMBER.sub("", line).strip() for line in bare.splitlines()]
     return [line for line in lines if line and not line.startswith(("#", "例"))]
-
-
-def _with_speakers(lines: list[str]) -> Iterator[str]:
-    """Join each chat message to the speaker's name on the line above it."""
-    speakers = [_SPEAKER.match(line.strip()) for line in lines]
-    is_chat, who = sum(map(bool, speakers)) > 1, ""
-    for line, speaker in zip(lines, speakers, strict=True):
-        if speaker and is_chat:
-            if who:
-                yield who
-            who = speaker[1]
-        elif line.strip():
-            yield f"{who} {line}"
-            who = ""
-    yield who
 
 
 def parse_entry(line: str) -> ChainEntry | None:

@@ -18,7 +18,7 @@ from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
 from daibiao.entries.roll import presences
 from daibiao.entries.roll_call import SubmittedRoll, save_roll
-from daibiao.entries.sign_up_chains import ChainMatch
+from daibiao.entries.sign_up_chains import ChainMatch, remember_nicknames
 from daibiao.events.actions import Mark
 from daibiao.events.models import Attendance, Presence, Way
 from daibiao.files.actions import link_attachment
@@ -29,9 +29,8 @@ from daibiao.lib.refusal import Refused
 from daibiao.pasting.description import Description
 from daibiao.pasting.event_types import EVENT_TYPES
 from daibiao.pasting.queries import RecordedEvent
-from daibiao.people.models import Nickname, Person
+from daibiao.people.models import Person
 from daibiao.reading.lookups.homes import Homes
-from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
 from daibiao.reports.material import note_of, save_note
@@ -84,12 +83,7 @@ def record_event(event: ConfirmedEvent, known: TownLookups, today: date, by: Aut
     attached = {file.digest for file in files_of(entry.shared)}
     for photo in {p.digest: p for p in event.photos if p.digest not in attached}.values():
         link_attachment(attachment=photo, row=entry.shared, township=known.township.pk, by=by)
-    for name, person in event.nicknames.items():
-        stored = Nickname.objects.filter(township=known.township, name=name).first()
-        row = stored or Nickname(township=known.township, name=name)
-        if row.person_id != person.pk:
-            row.person = person
-            save(row=row, township=known.township.pk, by=by)
+    remember_nicknames(event.nicknames, known.township, by)
     return entry
 
 

@@ -4,15 +4,20 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
 
 from daibiao.entries.lookups import TownLookups
-from daibiao.entries.sign_up_chains import ChainMatch, ChainQuestion, MatchedChain, match_entries
+from daibiao.entries.sign_up_chains import (
+    ChainMatch,
+    ChainQuestion,
+    MatchedChain,
+    as_leave,
+    match_chat,
+    match_entries,
+)
 from daibiao.events.models import Presence
-from daibiao.lib.sign_up_chain import ChainEntry, ChatMessage, ReplyKind, parse_entry, read_chain
+from daibiao.lib.sign_up_chain import read_chain
 from daibiao.pasting.source import Source
 
-_ARRIVAL = re.compile(r"^我?(?:已经?到|到了|到$|来了|参加|准时|报名|能[来去]|[+加]1|1$)|已到")
 _RESIDENT = re.compile(
     r"(?:村民|居民|群众|户主?|老人|联系人|负责人|通讯员|记者|慰问了?|看望了?)[：:]?$"
 )
@@ -27,47 +32,13 @@ def find_attendees(source: Source, known: TownLookups) -> MatchedChain:
     A notice names those who are invited or in charge, so only the replies to it count.
     """
     if source.chain:
-        return match_entries([*map(_as_leave, read_chain(source.chain))], known)
+        return match_entries([*map(as_leave, read_chain(source.chain))], known)
     if source.chat:
-        return _from_chat(source.chat, known)
+        return match_chat(source.chat, known)
     readings = [] if source.is_notice else list(_from_prose(source.sentences, known))
     matches = {one.person.pk: one for one in readings if isinstance(one, ChainMatch)}
     questions = {one.line: one for one in readings if isinstance(one, ChainQuestion)}
     return MatchedChain(tuple(matches.values()), tuple(questions.values()))
-
-
-def _as_leave(entry: ChainEntry) -> ChainEntry:
-    """Whoever writes 去不了 has given notice; the clerk confirms the leave on the page."""
-    return replace(entry, kind=ReplyKind.LEAVE) if entry.kind is ReplyKind.STAYS_AWAY else entry
-
-
-def _from_chat(chat: tuple[ChatMessage, ...], known: TownLookups) -> MatchedChain:
-    """A person's last clear message counts. Whoever only wrote 收到 is asked about."""
-    clear: dict[str, ChainEntry] = {}
-    unclear: dict[str, ChainEntry] = {}
-    for message in chat:
-        entry = parse_entry(f"{message.speaker} {message.text}")
-        if entry is None:
-            continue
-        entry = replace(_as_leave(entry), names=message.speaker, by_proxy=False)
-        is_about_others = any(
-            p.name in message.text and p.name not in message.speaker for p in known.persons
-        )
-        is_answer = entry.kind is not ReplyKind.COMES or _ARRIVAL.search(message.text)
-        is_clear = is_answer and not is_about_others and not re.search("[吗？?]", message.text)
-        (clear if is_clear else unclear)[message.speaker] = entry
-    matched = match_entries(list(clear.values()), known)
-    asked = [
-        ChainQuestion(
-            entry.line,
-            "没有说清到没到；到了的选姓名，请假的到点名页上写。",
-            (replace(match, presence=Presence.PRESENT),),
-        )
-        for speaker, entry in unclear.items()
-        if speaker not in clear
-        for match in match_entries([entry], known).meant
-    ]
-    return replace(matched, asked=(*matched.asked, *asked))
 
 
 def _from_prose(

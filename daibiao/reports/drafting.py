@@ -134,7 +134,8 @@ def events_for(form: ReportForm, scope: Scope) -> list[EventChoice]:
 def _pictures(scope: Scope) -> list[Attachment]:
     row = confirmed(scope.register_slug, scope).get(pk=scope.row)
     holders = filter(None, (getattr(row, "event", None), row))
-    return [file for holder in holders for file in files_of(holder) if file.is_picture]
+    files = (file for holder in holders for file in files_of(holder))
+    return [file for file in files if file.is_picture and not file.is_sign_in_sheet]
 
 
 def _photo(file: Attachment, facts: Facts) -> list[Paragraph]:

@@ -86,3 +86,13 @@ def test_repeated_reply_counts_once_and_a_conflict_is_asked_about() -> None:
 
 def test_an_empty_chain_asks_nothing() -> None:
     assert read("#接龙\n")[0] == MatchedChain((), ())
+
+
+def test_a_chat_is_read_by_its_senders_and_a_notice_is_no_answer() -> None:
+    notice = "下河村陈小满 8:01\n各位代表，不能参加的请假。"
+    chain, _ = read(f"{notice}\n王春生:\n+1\n\n李二梅 2025/12/20 8:13\n请假，去县城")
+    assert [(m.person.name, m.presence) for m in chain.meant] == [
+        ("王春生", "present"),
+        ("李二梅", "leave"),
+    ]
+    assert [question.may_be[0].person.name for question in chain.asked] == ["陈小满"]

@@ -9,6 +9,7 @@ import logging
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from importlib.util import find_spec
 from itertools import pairwise
 from statistics import median
 from typing import Any
@@ -25,8 +26,8 @@ from daibiao.lib.sheets.model import (
 
 PICTURES = (b"\x89PNG", b"\xff\xd8\xff")
 MISSING = (
-    "这是照片。要从照片里读出表格，请先在这台电脑上装识别组件："
-    "pip install 'daibiao[scan]'；或者用原来的 Excel 表格导入。"
+    "这是照片，这台电脑没有装识别组件，读不出里面的表格。"
+    "请用原来的 Excel 表格导入，或者请管理员按安装说明添加识别组件。"
 )
 NO_TABLE = "照片里没有认出表格。请把纸放平、光线亮一些重拍，整张表都拍进去。"
 MIN_CONFIDENCE = 0.85  # cells below this are flagged for review
@@ -54,6 +55,11 @@ class Word:
     @property
     def middle(self) -> tuple[float, float]:
         return (self.left + self.right) / 2, (self.top + self.bottom) / 2
+
+
+def is_installed() -> bool:
+    """Return whether the optional libraries that read photographs are there."""
+    return all(find_spec(name) for name in ("cv2", "numpy", "rapidocr"))
 
 
 def read(data: bytes, name: str) -> Workbook:

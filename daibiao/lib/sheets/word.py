@@ -9,7 +9,7 @@ from lxml import etree
 
 from daibiao.lib.sheets.model import NotAWorkbook, Sheet, Workbook, trim_rows
 
-NO_TABLE = "这份 Word 文档里没有表格，没有读入。如果是简报，可以在“报告 › 报告素材”里上传。"
+NO_TABLE = "这份 Word 文档里没有表格，没有读入。如果是简报，请单独上传，或者放进“记一次活动”。"
 BODY = "word/document.xml"
 MAX_TITLE_LINES = 3
 MAX_TITLE_LENGTH = 60

@@ -72,9 +72,3 @@ def test_a_list_of_names_is_no_chain() -> None:
     assert is_chain(PASTED)
     assert not is_chain("王建国、李玉梅")
     assert not is_chain("2025.3.4 王建国")
-
-
-def test_chat_messages_are_attributed_to_their_senders() -> None:
-    text = "许志刚:\n+1\n\n王建国 2026/12/20 8:13\n请假，去县城\n\n宋志刚 8:15\n收到"
-    links = [(link.names, link.kind) for link in read_chain(text)]
-    assert links == [("许志刚", "comes"), ("王建国", "leave"), ("宋志刚", "comes")]

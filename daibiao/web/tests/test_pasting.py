@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from datetime import date
+from io import BytesIO
 from pathlib import Path
 from typing import Any
 
@@ -11,15 +12,19 @@ import pytest
 import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
+from docx import Document
 from pytest_django import Settings
 
 from daibiao.activities.models import Training
 from daibiao.congress.models import DeputyReport
+from daibiao.documents import docx
+from daibiao.documents.text_to_paper import paper_from_text
 from daibiao.entries.roll import presences
 from daibiao.events.models import Event
 from daibiao.files.queries import files_of
 from daibiao.files.tests.samples import a_photo
 from daibiao.homes.models import Reception
+from daibiao.lib.sheets import ocr
 from daibiao.ops.commands import paste as command
 from daibiao.ops.parser import Parser
 from daibiao.people.models import Identity, Person, Role, User
@@ -27,6 +32,7 @@ from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 from daibiao.reports.models import RecordNote
 from daibiao.supervision.models import Inspection
+from daibiao.web.desk.pasting.uploads import news_items_among
 from tests.support.builders import a_deputy, a_home, a_township
 from tests.support.forms import PageForm, form_having, open_form
 from tests.support.html import complaints
@@ -215,3 +221,54 @@ def test_a_plan_follows_a_new_venue_and_a_withdrawn_leave(clerk: Client) -> None
     paste(clerk, f"{NOTICE}\n1. 王建国\n2. 马占林 请假").send(clerk)
     paste(clerk, f"{NOTICE}地点改在镇政府会议室。\n1. 王建国\n2. 马占林").send(clerk)
     assert (Event.objects.get().place, roll()) == ("镇政府会议室", {})
+
+
+def a_roll_page(clerk: Client) -> str:
+    paste(clerk, f"{TRAINING}1. 王建国").send(clerk)
+    return f"/registers/trainings/{Training.objects.get().pk}/roll/"
+
+
+@pytest.mark.slow
+def test_the_roll_page_takes_anyone_for_a_nickname_and_remembers_it(clerk: Client) -> None:
+    page, chain = a_roll_page(clerk), "1. 天道酬勤 请假\n2. 秀英 收到"
+    asked = open_form(clerk, page, "chain").send(clerk, chain=chain, read="1")
+    assert list(complaints(asked.text)) == []
+    answers = {"who-0": key_of("马学文"), "ask-1": key_of("李秀英")}
+    assert form_having(asked, page, "chain").send(clerk, **answers).status_code == 302
+    assert roll() == {"王建国": "present", "马学文": "leave", "李秀英": "present"}
+    again = open_form(clerk, page, "chain").send(clerk, chain=chain, read="1")
+    assert (again.context["questions"], again.context["recognised"]) == ([], 2)
+
+
+@pytest.mark.skipif(ocr.is_installed(), reason="the photograph would be read")
+@pytest.mark.slow
+def test_a_sign_in_sheet_that_cannot_be_read_is_shown_beside_the_names(clerk: Client) -> None:
+    page = a_roll_page(clerk)
+    for content in (a_photo(), a_photo(), b"not a picture"):
+        sent = {"signed": SimpleUploadedFile("签到.jpg", content)}
+        shown = clerk.post(f"{page}signed/", sent, follow=True).text
+    (sheet,) = files_of(Event.objects.get())
+    assert f"/files/{sheet.pk}/content/" in shown
+    assert "没有保存" in shown
+    assert "自动勾选" not in shown
+
+
+@pytest.mark.slow
+def test_a_news_item_dropped_on_the_import_is_proposed_at_once(clerk: Client) -> None:
+    news = "11月18日，镇人大组织代表到柳湾村视察冬季供暖工作。王建国代表提出意见建议4条。"
+    files = [
+        SimpleUploadedFile("简报.docx", docx.write(paper_from_text(f"简报\n{news}"))),
+        SimpleUploadedFile("Thumbs.db", b"x"),
+    ]
+    answer = clerk.post("/import/", {"year": "2025", "folder": files})
+    form_having(answer, "/paste/", "event").send(clerk)
+    assert (Inspection.objects.count(), roll()) == (1, {"王建国": "present"})
+
+
+def test_a_word_table_stays_with_the_import() -> None:
+    document, saved = Document(), BytesIO()
+    document.add_paragraph("以下为代表名单。")
+    for cell in document.add_table(2, 2)._cells:
+        cell.text = "姓名"
+    document.save(saved)
+    assert news_items_among([SimpleUploadedFile("名册.docx", saved.getvalue())]) == []

@@ -42,6 +42,8 @@ from daibiao.web.desk.imports.forms import (
     UploadForm,
     new_ticket,
 )
+from daibiao.web.desk.pasting.uploads import news_items_among
+from daibiao.web.desk.pasting.views import propose_from_files
 from daibiao.web.form_input import describe_errors, status_of
 from daibiao.web.paging import requested_page
 
@@ -185,6 +187,8 @@ def _upload(request: HttpRequest) -> HttpResponse:
     desk, by = get_writable_desk(request)
     form = UploadForm(request.POST, request.FILES)
     if form.is_valid():
+        if news := news_items_among([*form.cleaned_data["files"], *form.cleaned_data["folder"]]):
+            return propose_from_files(request, desk, news)
         year, ticket = form.cleaned_data["year"], form.cleaned_data["ticket"]
         try:
             job = lifecycle.start(

@@ -58,7 +58,7 @@ class RowFields:
 
 
 class HandOverForm(forms.Form):
-    """A field, units and a term for any of the `waiting` suggestions. The office also names who decided."""
+    """A field, units and a term for any `waiting` suggestion. The office names who decided."""
 
     on = DayField(
         label="交办日期", initial="今天", required=False, widget=text_input("交办日期", "half-day")

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import re
 from base64 import b64encode
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 
 from django.core import signing
@@ -24,12 +26,16 @@ from daibiao.files.rules import (
     kind_of,
 )
 from daibiao.lib.refusal import Refused
+from daibiao.lib.sheets.detection import read_bytes
+from daibiao.lib.sheets.model import UnreadableFile
 from daibiao.pasting.proposal import MAX_CHARACTERS
 
 SALT = "daibiao.web.pasting"
 MAX_TEXTS = 30
 PHOTO_FIELDS = ("name", "brought", "digest", "size", "width", "height")
 PICTURE_ENDINGS = (".jpg", ".jpeg", ".png", ".webp", ".heic", ".gif", ".bmp")
+WORD_ENDINGS = (".docx", ".doc", ".wps")
+_LEFT_BY_PROGRAMS = re.compile(r"\.|~\$|Thumbs\.db$|desktop\.ini$")
 
 
 @dataclass
@@ -66,6 +72,27 @@ def sort_uploads(text: str, files: Sequence[UploadedFile[bytes]]) -> Uploads:
     elif photos:
         uploads.warnings.append(f"{len(photos)}张照片看不出属于哪一件，请登记后到各条记录里添加。")
     return uploads
+
+
+def news_items_among(files: Sequence[UploadedFile[bytes]]) -> list[UploadedFile[bytes]]:
+    """Return the files if they are Word documents without tables and their photographs, else []."""
+    wanted = [file for file in files if not _LEFT_BY_PROGRAMS.match(file.name or "")]
+    documents = [f for f in wanted if not (f.name or "").lower().endswith(PICTURE_ENDINGS)]
+    return wanted if documents and all(map(_is_prose, documents)) else []
+
+
+def _is_prose(file: UploadedFile[bytes]) -> bool:
+    if not (file.name or "").lower().endswith(WORD_ENDINGS):
+        return False
+    content = file.read(MAX_ATTACHMENT_BYTES + 1)
+    file.seek(0)
+    with suppress(UnreadableFile):
+        read_bytes(content)
+        return False  # it has a table
+    try:
+        return bool(parse_document(content).text.strip())
+    except Refused:
+        return False
 
 
 def _is_picture(content: bytes) -> bool:

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from django.contrib import messages
+from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
+from django.utils.datastructures import MultiValueDict
 from django.views.decorators.http import require_http_methods
 
 from daibiao.entries.event_standing import is_planned
@@ -34,6 +38,14 @@ def paste_event(request: HttpRequest) -> HttpResponse:
     if prefixes := form.cleaned_data["event"]:
         return _record(request, desk, prefixes)
     return _propose(request, desk, form)
+
+
+def propose_from_files(
+    request: HttpRequest, desk: Desk, files: Sequence[UploadedFile[bytes]]
+) -> HttpResponse:
+    """Answer as the box does, for files that were sent to another page."""
+    form = PasteForm({}, MultiValueDict({"files": [*files]}))
+    return _propose(request, desk, form) if form.is_valid() else _render_box(request, desk, form)
 
 
 def _render_box(request: HttpRequest, desk: Desk, form: PasteForm) -> HttpResponse:

@@ -12,13 +12,13 @@ from daibiao.entries.sign_up_chains import ChainQuestion
 from daibiao.events.models import EventKind, Presence, Way
 from daibiao.web.desk.roll_call.submission import HERE, RollSubmission, hash_pasted_list
 
-WAY_BADGES = {Way.SCANNED: "码", Way.PASTED: "龙", Way.PAPER: "笔"}
+WAY_BADGES = {Way.SCANNED: "扫码", Way.PASTED: "接龙", Way.PAPER: "签名"}
 ABSENCE_CHOICES = tuple(choice for choice in Presence.choices if choice[0] != HERE)
 
 
 @dataclass(frozen=True)
 class AttendanceCheckbox:
-    """One name; `sign` says in one character how they signed in, `off` why they are away."""
+    """One name; `sign` says how they signed in, `off` why they are away."""
 
     seat: RollPerson
     here: bool
@@ -139,7 +139,14 @@ def _question_context(roll: Roll, question: ChainQuestion) -> dict[str, Any]:
         }
         for match in question.may_be
     ]
-    return {"line": question.line, "why": question.why, "may_be": candidates}
+    proposed = {match.person.pk for match in question.may_be}
+    anyone = [(str(pk), name) for pk, name in names.items() if pk not in proposed]
+    return {
+        "line": question.line,
+        "why": question.why,
+        "may_be": candidates,
+        "anyone": anyone if question.nickname else [],
+    }
 
 
 def page_context(roll: Roll, sent_roll: RollSubmission) -> dict[str, Any]:

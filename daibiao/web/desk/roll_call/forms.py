@@ -20,6 +20,7 @@ ABSENCE_LABELS = {
     "approved_on": "批准日期",
 }
 ANSWER_PREFIX = "ask-"
+ANYONE_PREFIX = "who-"  # an answer that was not among those proposed
 NEW_EVENT_REGISTERS = ("trainings", "activities", "presidium-meetings", "inspections")
 MAX_PHOTO_BYTES = 20_000_000
 CHOOSE_PHOTO = "请选签到表的照片（不超过20 MB）。"
@@ -53,7 +54,7 @@ class RollForm(forms.Form):
                     label=f"{seat.name}的{label}", required=False
                 )
         for name in self.data:
-            if name.startswith(ANSWER_PREFIX):
+            if name.startswith((ANSWER_PREFIX, ANYONE_PREFIX)):
                 self.fields[name] = KeyField(required=False)
 
     @property

@@ -16,7 +16,8 @@ from daibiao.entries.sign_up_chains import ChainMatch, ChainQuestion, match_chai
 from daibiao.events.actions import Mark
 from daibiao.events.models import Presence, Way
 from daibiao.lib.date_text import format_day
-from daibiao.web.desk.roll_call.forms import ABSENCE_LABELS, ANSWER_PREFIX, RollForm
+from daibiao.people.models import Person
+from daibiao.web.desk.roll_call.forms import ABSENCE_LABELS, ANSWER_PREFIX, ANYONE_PREFIX, RollForm
 
 HERE = str(Presence.PRESENT)
 
@@ -35,6 +36,7 @@ class RollSubmission:
     wrong: dict[int, str] = field(default_factory=dict)
     asked: tuple[ChainQuestion, ...] = ()
     answers: dict[int, str] = field(default_factory=dict)
+    nicknames: dict[str, Person] = field(default_factory=dict)
     text: str = ""
     just_read: bool = False
     guests: int = 0
@@ -128,14 +130,17 @@ def _read_chain(roll: RollSubmission, sent: Mapping[str, Any], known: TownLookup
         for meant in chain.meant:
             roll.take(meant)
         return
+    persons = {person.pk: person for person in known.persons}
     for number, question in enumerate(chain.asked):
-        name = f"{ANSWER_PREFIX}{number}"
-        if name not in sent:
+        anyone = persons.get(sent.get(f"{ANYONE_PREFIX}{number}", 0)) if question.nickname else None
+        if anyone is None and f"{ANSWER_PREFIX}{number}" not in sent:
             continue
-        roll.answers[number] = str(sent[name] or "")
-        for meant in question.may_be:
-            if meant.person.pk == sent[name]:
-                roll.take(meant)
+        key = anyone.pk if anyone else sent[f"{ANSWER_PREFIX}{number}"]
+        roll.answers[number] = str(key or "")
+        others = [ChainMatch(anyone, question.presence)] if anyone else []
+        if meant := next((m for m in (*question.may_be, *others) if m.person.pk == key), None):
+            roll.take(meant)
+            roll.nicknames |= {question.nickname: meant.person} if question.nickname else {}
 
 
 def hash_pasted_list(text: str) -> str:

@@ -17,8 +17,13 @@ from daibiao.entries.queries import standing_of
 from daibiao.entries.register_row import RegisterRow
 from daibiao.entries.roll import Roll, RollTally, presences, roll_of
 from daibiao.entries.roll_call import RollConflict, SubmittedRoll, is_closed, save_roll
+from daibiao.entries.sign_up_chains import remember_nicknames
 from daibiao.events.models import Presence
+from daibiao.files.actions import IncomingFile, attach_sign_in_sheet
 from daibiao.files.deskew import deskew_picture
+from daibiao.files.queries import files_of
+from daibiao.files.rules import FileRejected
+from daibiao.lib.sheets import ocr
 from daibiao.lib.sheets.model import UnreadableFile
 from daibiao.lib.sheets.sign_in import read_signed_names
 from daibiao.people.queries import author_of
@@ -48,6 +53,7 @@ from daibiao.web.saved_input import pop_saved_input
 NOT_HELD = "这一条{standing}，不点名。先恢复，再点名。"
 
 
+PHOTO_KEPT = "签到表已存为附件。请对照照片勾选，再按“登记到会”。"
 NOBODY = "照片里的签到表没有人签名。"
 PHOTO_READ_MESSAGE = "照片上有{number}人签名，已勾选。请核对后按“登记到会”。"
 
@@ -106,6 +112,7 @@ def _handle_post(
     except RollConflict as error:
         state.seen = presences(entry.shared)
         return page(HTTPStatus.CONFLICT, theirs=_concurrent_changes(roll, error))
+    remember_nicknames(state.nicknames, desk.town, desk.author)
     messages.success(request, _success_message(tally, state))
     if state.text:
         mark_draft_saved(request, CHAIN)
@@ -150,6 +157,8 @@ def _page(
         "row": entry.row,
         "event": entry.shared,
         "is_closed": is_closed(entry.shared),
+        "sheets": [file for file in files_of(entry.shared) if file.is_sign_in_sheet],
+        "reads_photos": ocr.is_installed(),
         **shown,
     }
     return render(
@@ -173,16 +182,26 @@ def show_live_tally(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
 
 @require_POST
 def read_signed_sheet(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    """Tick names from a photograph of the signed sign-in sheet (签到表)."""
+    """Keep a photograph of the signed sheet (签到表), and tick its names if it can be read."""
     desk = get_desk(request)
     must_write(desk)
-    get_event_row(desk, slug, pk)
+    event = get_event_row(desk, slug, pk).shared
     form = SignedSheetForm(request.POST, request.FILES)
     if not form.is_valid():
         messages.error(request, describe_errors(form))
         return redirect("roll", slug=slug, pk=pk)
+    upload = form.cleaned_data["signed"]
+    photo = IncomingFile(upload.name, upload.read())
     try:
-        names = read_signed_names(deskew_picture(form.cleaned_data["signed"].read()))
+        attach_sign_in_sheet(row=event, township=desk.town.pk, file=photo, by=desk.author)
+    except FileRejected as error:
+        messages.error(request, f"“{photo.name}”没有保存：{str(error).rstrip('。')}。")
+        return redirect("roll", slug=slug, pk=pk)
+    if not ocr.is_installed():
+        messages.success(request, PHOTO_KEPT)
+        return redirect(reverse("roll", args=[slug, pk], query={"source": "paper"}))
+    try:
+        names = read_signed_names(deskew_picture(photo.content))
     except UnreadableFile as error:
         messages.error(request, str(error))
         return redirect("roll", slug=slug, pk=pk)
