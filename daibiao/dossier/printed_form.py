@@ -18,7 +18,13 @@ from daibiao.dossier.parts import Basics, Dossier, DossierRecord
 from daibiao.dossier.queries import AROUND
 from daibiao.lib.date_text import format_day, format_month, format_month_day
 
-PART_NUMERALS = "二三四五六七八"
+# How a record reads in a list, where its title alone would not say what the deputy did.
+DEED_PATTERNS = {
+    "receptions": "{kind}（{title}）",
+    "disputes": "{kind}（{title}）",
+    "deputy-reports": "{kind}（{title}）",
+    "suggestions": "{kind}《{title}》",
+}
 NO_RECORDS = "没有记录。"
 # columns of the grid
 LABEL_WIDTH = 4
@@ -28,17 +34,15 @@ LINES_PER_PART = (5, 3, 5, 8, 6, 3, 3)  # of the parts two to eight
 
 def build_dossier_form(dossier: Dossier, town: str) -> PrintedForm:
     first, last = dossier.period.first, dossier.period.last
-    parts = zip(
-        PART_NUMERALS, dossier.parts[1:], part_summaries(dossier), LINES_PER_PART, strict=True
-    )
+    parts = zip(dossier.parts[1:], part_summaries(dossier), LINES_PER_PART, strict=True)
     return PrintedForm(
         title=f"{town}人大代表履职登记表",
-        under=(f"{format_day(first)}—{format_day(last)}", "由台账汇总；不打分，不排名"),
+        under=(f"{format_day(first)}—{format_day(last)}", "根据台账汇总"),
         rows=(
             *_basics_rows(dossier.basics),
             *(
-                _part_row(f"{number}、{title}", sentence, part.deeds, lines)
-                for number, (title, part), sentence, lines in parts
+                _part_row(title, sentence, part.deeds, lines)
+                for (title, part), sentence, lines in parts
             ),
         ),
         signs=("核对人：", "代表本人：", "　　年　　月　　日"),
@@ -83,7 +87,10 @@ def _part_row(label: str, summary: str, deeds: Sequence[DossierRecord], lines: i
 def _format_deed(deed: DossierRecord, *, with_year: bool) -> str:
     day = format_month_day(deed.day) if deed.day else ""
     year = f"{deed.day.year}年" if deed.day and with_year else ""
-    return f"{year}{day}{deed.title}{'' if deed.was_there else f'（{deed.note}）'}"
+    pattern = DEED_PATTERNS.get(deed.register, "{title}")
+    is_quoted = deed.title.startswith("《") and deed.title.endswith("》")
+    words = pattern.format(kind=deed.kind, title=deed.title[1:-1] if is_quoted else deed.title)
+    return f"{year}{day}{words}{'' if deed.was_there else f'（{deed.note}）'}"
 
 
 def _basics_rows(basics: Basics) -> tuple[FormRow, ...]:
@@ -92,9 +99,10 @@ def _basics_rows(basics: Basics) -> tuple[FormRow, ...]:
         + (f"，{_format_month(seat.until)}离任" if seat.until else "")
         for seat in basics.seats
     )
+    birth = basics.birth.replace("-", ".")
     district = next((seat.district for seat in basics.seats if seat.district), "")
     return (
-        _label_value_row(("姓名", basics.name), ("性别", basics.sex), ("出生年月", basics.birth)),
+        _label_value_row(("姓名", basics.name), ("性别", basics.sex), ("出生年月", birth)),
         _label_value_row(
             ("民族", basics.ethnicity), ("政治面貌", basics.party), ("文化程度", basics.education)
         ),

@@ -56,3 +56,17 @@ def test_the_file_is_one_page_whatever_the_deputy_did(
 def test_an_empty_part_says_so(dossier: Dossier) -> None:
     texts = [row.cells[1].text for row in build_dossier_form(dossier, "青山镇").rows]
     assert texts.count("没有记录。") == 5
+
+
+def test_a_listed_record_says_what_the_deputy_did(dossier: Dossier) -> None:
+    deed = DossierRecord(
+        day=date(2025, 6, 15), kind="接待选民", title="上堡村代表之家", register="receptions", row=1
+    )
+    changed = replace(
+        dossier,
+        activities=replace(dossier.activities, deeds=(deed,)),
+        basics=replace(dossier.basics, birth="1981-08"),
+    )
+    text = "".join(c.text for row in build_dossier_form(changed, "青山镇").rows for c in row.cells)
+    assert "6月15日接待选民（上堡村代表之家）" in text
+    assert "1981.08" in text
