@@ -21,11 +21,12 @@ from daibiao.session_papers.drafts import BLANK, Draft, day_or_blank
 from daibiao.session_papers.form_rows import UNDATED, form_row
 from daibiao.session_papers.standing_texts import fill, own_texts
 
-ROWS_PER_PAGE = 10  # fit even if each name takes three lines
-NUMBER_WIDTH = 2
+ROWS_PER_PAGE = 10  # leaves room for names that wrap
+NUMBER_WIDTH = 3
 GRADE_WIDTH = 4
 COUNT_WIDTH = 3
 LAST_WIDTH = 4
+OPINION_LINES = 5
 BALLOT_NOTE = "说明：本票不记名。每行选一项，在相应的空格内画“○”；多选的，该行无效。"
 CLOSINGS = {
     DEPUTIES: "请认真对待选民的评价和意见，继续密切联系群众，依法履行代表职责。",
@@ -47,13 +48,18 @@ class Sheet:
         return [UNITS.heading(grade) for grade in self.meeting.grades]
 
     def pages(
-        self, name: str, head: FormRow, rows: list[FormRow], foot: FormRow, signs: tuple[str, ...]
+        self,
+        name: str,
+        head: FormRow,
+        rows: list[FormRow],
+        foot: list[FormRow],
+        signs: tuple[str, ...],
     ) -> tuple[PrintedForm, ...]:
         meeting = self.meeting
         title = f"{self.town}{meeting.kind.name.removesuffix('测评')}测评{name}"
         under = (day_or_blank(meeting.day), meeting.shared_value(PLACE) or "")
         return tuple(
-            PrintedForm(title, under, (head, *rows[start : start + ROWS_PER_PAGE], foot), signs)
+            PrintedForm(title, under, (head, *rows[start : start + ROWS_PER_PAGE], *foot), signs)
             for start in range(0, len(rows), ROWS_PER_PAGE)
         )
 
@@ -68,7 +74,10 @@ def build_ballot(sheet: Sheet) -> tuple[PrintedForm, ...]:
         _cells((number, name, *[""] * len(labels)), widths_of_all)
         for number, name in enumerate(sheet.names, 1)
     ]
-    foot = form_row((f"意见和建议：\n\n\n\n{BALLOT_NOTE}", COLUMNS), size=SIZE)
+    foot = [
+        form_row(("意见和建议：", COLUMNS), lines=OPINION_LINES),
+        form_row((BALLOT_NOTE, COLUMNS), lines=2, size=SIZE),
+    ]
     return sheet.pages("票", head, rows, foot, ())
 
 
@@ -88,12 +97,12 @@ def build_tally_sheet(sheet: Sheet) -> tuple[PrintedForm, ...]:
     )
     present = f"参加选民{voters}人，" if kind is DEPUTIES else ""
     foot = form_row((f"{present}发出测评票{issued}张，收回{returned}张。", COLUMNS), lines=2)
-    head = _cells((kind.subject_label, *labels), widths, size=SIZE)
-    return sheet.pages("计票单", head, rows, foot, ("监票人：", "计票人：", UNDATED))
+    head = _cells((kind.subject_label, *labels), widths)
+    return sheet.pages("计票单", head, rows, [foot], ("监票人：", "计票人：", UNDATED))
 
 
-def _cells(texts: Sequence[object], widths: Sequence[int], size: float = SIZE + 1) -> FormRow:
-    return form_row(*zip(texts, widths, strict=True), lines=2, is_label=True, size=size)
+def _cells(texts: Sequence[object], widths: Sequence[int]) -> FormRow:
+    return form_row(*zip(texts, widths, strict=True), lines=2, is_label=True, size=SIZE)
 
 
 def _result(entry: RegisterRow, column: str) -> object:

@@ -199,7 +199,7 @@ def read_signed_sheet(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         return redirect("roll", slug=slug, pk=pk)
     if not ocr.is_installed():
         messages.success(request, PHOTO_KEPT)
-        return redirect(reverse("roll", args=[slug, pk], query={"source": "paper"}))
+        return redirect("roll", slug=slug, pk=pk)
     try:
         names = read_signed_names(deskew_picture(photo.content))
     except UnreadableFile as error:

@@ -236,9 +236,9 @@ def render_form(
     first = [w for w in first if w not in composed]
     invalid = [widget for widget in widgets if widget.wrong]
     focus_field = request.GET.get("at", "")
-    focusable = [*first, *(w for w in composed if w.wrong or w.name == focus_field), *rest]
-    if composed and all(w.text for w in composed):
-        focusable = [*composed, *first, *rest]  # they were just composed, and are to be read
+    # An empty title is composed later; a filled text is brought into view, to be read.
+    wanted = [w for w in reversed(composed) if w.text or _must_be_visible(w, shown, focus_field)]
+    focusable = [*wanted, *first, *rest]
     context: dict[str, Any] = {
         "desk": desk,
         "shown": shown,
