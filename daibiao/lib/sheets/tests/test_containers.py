@@ -28,7 +28,7 @@ def test_a_word_table_keeps_its_title_and_merged_cells(tmp_path: Path) -> None:
     document, path = docx.Document(), str(tmp_path / "a.docx")
     document.add_paragraph("走访记录")
     document.save(path)
-    with pytest.raises(NotAWorkbook, match=r"没有表格.*报告 › 报告素材"):
+    with pytest.raises(NotAWorkbook, match=r"没有表格.*记一次活动"):
         read(path)
     table = document.add_table(2, 3)
     table.cell(0, 0).merge(table.cell(1, 0)).text = "甲"

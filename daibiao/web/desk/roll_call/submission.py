@@ -138,9 +138,9 @@ def _read_chain(roll: RollSubmission, sent: Mapping[str, Any], known: TownLookup
         key = anyone.pk if anyone else sent[f"{ANSWER_PREFIX}{number}"]
         roll.answers[number] = str(key or "")
         others = [ChainMatch(anyone, question.presence)] if anyone else []
-        if meant := next((m for m in (*question.may_be, *others) if m.person.pk == key), None):
-            roll.take(meant)
-            roll.nicknames |= {question.nickname: meant.person} if question.nickname else {}
+        if chosen := next((m for m in (*question.may_be, *others) if m.person.pk == key), None):
+            roll.take(chosen)
+            roll.nicknames |= {question.nickname: chosen.person} if question.nickname else {}
 
 
 def hash_pasted_list(text: str) -> str:
