@@ -142,7 +142,7 @@ def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
     if placed is None:
         raise Gone
     shown = next(s for s in review_of(report).chips if s.placed == placed)
-    is_name = placed.chip.cites_record and not placed.chip.is_number
+    is_name = placed.chip.cites_record and not placed.chip.is_quantity
     pieces = (placed.chip.text, shown.unit, "" if is_name else UNCHECKED)
     changed = draft.changed(placed.start, placed.end + len(shown.unit), pieces)
     write_draft(

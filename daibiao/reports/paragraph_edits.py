@@ -12,6 +12,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
 from daibiao.reports.drafts.draft import Draft, Paragraph, merge_text
 from daibiao.reports.drafts.recipe import Length, Recipe
+from daibiao.reports.drafts.rounding import with_forms_of
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG, outline
@@ -98,7 +99,7 @@ def with_added_subjects(draft: Draft, form: str, keys: Collection[str], facts: F
 
 def _refreshed(old: Paragraph, recipe: Recipe, facts: Facts) -> Paragraph:
     """An accepted proposal that now says something new has to be accepted again."""
-    new = rewrite_paragraph(old, recipe, facts)
+    new = with_forms_of(old, rewrite_paragraph(old, recipe, facts))
     if new.recipe and {*new.recipe.written} - {*recipe.written}:
         is_proposal = new_recipe(recipe.subjects).is_proposal
         return replace(new, recipe=new.recipe.changed(is_proposal=is_proposal))

@@ -31,6 +31,7 @@ from daibiao.reports.drafts.draft import Draft, chip
 from daibiao.reports.drafts.from_earlier import EarlierReport
 from daibiao.reports.drafts.language_model import cached_model_results
 from daibiao.reports.drafts.review import Review, needs_binding, review
+from daibiao.reports.drafts.rounding import with_bare_numbers
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.evidence.parts import all_named_parts
 from daibiao.reports.facts.name_check import unrecorded_names
@@ -212,7 +213,7 @@ def draft_of_report(report: Report) -> Draft:
 
 
 def earlier_of(report: Report) -> EarlierReport:
-    return EarlierReport(draft_of_report(report), period_of(report))
+    return EarlierReport(with_bare_numbers(draft_of_report(report)), period_of(report))
 
 
 def wanted_of(

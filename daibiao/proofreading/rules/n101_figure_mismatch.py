@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from decimal import Decimal
 
+from daibiao.lib.round_numbers import QUANTITY, is_rounded, is_true_form
 from daibiao.proofreading.facts import BoundNumber, Facts
 from daibiao.proofreading.helpers.printed_numbers import PrintedNumber, parse_printed_number
 from daibiao.proofreading.page import Page
@@ -16,7 +17,7 @@ from daibiao.prose.quantities.values import format_number
 def check(page: Page) -> Iterator[Hit]:
     for bound in page.facts.numbers:
         number = parse_printed_number(page.text, bound)
-        if number and not number.agrees(Decimal(str(bound.value))):
+        if number and not number.agrees(Decimal(str(bound.value))) and not _is_near(page, bound):
             fact = f"{format_number(Decimal(str(bound.value)))}{bound.unit}"
             params = {
                 "name": bound.name,
@@ -24,6 +25,16 @@ def check(page: Page) -> Iterator[Hit]:
                 "taken_for": _explain_mix_up(page, bound, number),
             }
             yield Hit.replacing(bound.start, bound.end, params, fact)
+
+
+def _is_near(page: Page, bound: BoundNumber) -> bool:
+    """Whether the text rounds the figure truly: 近300 for 298, 800多 for 834."""
+    forms = (
+        match[0]
+        for match in QUANTITY.finditer(page.text, max(0, bound.start - 1), bound.end)
+        if not page.text.startswith(("万", "亿"), match.end())
+    )
+    return any(is_rounded(f) and is_true_form(f, Decimal(str(bound.value))) for f in forms)
 
 
 def _explain_mix_up(page: Page, bound: BoundNumber, printed: PrintedNumber) -> str:
@@ -66,6 +77,7 @@ RULE = Rule(
     good=(
         _example("组织代表培训12场次。", 12, "场次", "12场次"),
         _example("提出意见190多条。", 196, "条", "190多条"),
+        _example("接待选民近300人次。", 298, "人次", "300人次"),
         _example("开了十五次会议。", 15, "次", "十五次"),
         _example("筹资2.5万元。", 25000, "元", "2.5万元"),
         _example("筹资2.5万元。", 2.5, "万元", "2.5万元"),

@@ -17,6 +17,7 @@ from daibiao.reports.drafts.draft import (
     chip,
     piece_text,
 )
+from daibiao.reports.drafts.rounding import following, says_truly
 from daibiao.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE
 from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.values import MULTIPLES, format_number
@@ -38,14 +39,19 @@ class ChipChange:
 
 
 def current_text(draft: Draft, placed: Placed, context: ReportContext) -> str | None:
-    """Return the chip's text by today's registers, or None if they have no value."""
+    """Return the chip's text by today's registers, or None if they have no value.
+
+    A true form of the figure, such as 近300 for 298, is returned as it stands.
+    """
     if placed.chip.code == TOWN_FIGURE:
         return context.known.town
     if placed.chip.code == HOMES_FIGURE:
         return _home_names(draft, placed, context)
     if _is_exact_amount(placed.chip, context):
         return placed.chip.text
-    return number_of(placed.chip.code, placed.chip.per, context)
+    exact = number_of(placed.chip.code, placed.chip.per, context)
+    is_true = exact is not None and says_truly(placed.chip.text, Chip(placed.chip.code, exact))
+    return placed.chip.text if is_true else exact
 
 
 def _is_exact_amount(stored: Chip, context: ReportContext) -> bool:
@@ -100,7 +106,7 @@ def _refresh_pieces(
         else:
             text = current[at]
             at += len(piece.text)
-            yield piece if text is None else Chip(piece.code, text, piece.per)
+            yield piece if text is None else following(piece, text)
 
 
 def _changes(
@@ -135,4 +141,4 @@ def _verify_pieces(
             yield piece
         else:
             text = current[start]
-            yield "XX" if text is None else Chip(piece.code, text, piece.per)
+            yield "XX" if text is None else following(piece, text)

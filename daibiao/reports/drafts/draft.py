@@ -16,6 +16,7 @@ from itertools import accumulate
 from typing import ClassVar
 
 from daibiao.lib.refusal import Refused
+from daibiao.lib.round_numbers import QUANTITY
 from daibiao.reports.drafts.recipe import Recipe
 
 # A code may carry filters: opinions.received@village=清水村
@@ -85,6 +86,11 @@ class Chip:
     @property
     def is_number(self) -> bool:
         return _NUMBER.fullmatch(self.text) is not None
+
+    @property
+    def is_quantity(self) -> bool:
+        """Whether it is a number, be it rounded or in words: 298, 近300, 两."""
+        return QUANTITY.fullmatch(self.text) is not None
 
 
 @dataclass(frozen=True)

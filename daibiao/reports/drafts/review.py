@@ -199,7 +199,7 @@ def _current_chips(
 ) -> Iterator[ShownChip]:
     units = {slot.start: slot for slot in slots}
     for placed in draft.chips:
-        slot = units.get(placed.start)
+        slot = units.get(placed.start) or units.get(placed.start + placed.chip.is_quantity)  # 近300
         unit = slot.unit if slot and slot.end >= placed.end else ""
         yield ShownChip(placed, current_text(draft, placed, context), unit)
 

@@ -39,7 +39,7 @@ def _mask_chips(paragraph: Paragraph) -> Iterator[Edit]:
     at = 0
     for piece in paragraph.pieces:
         start, at = at, at + len(piece_text(piece))
-        if isinstance(piece, Chip) and (piece.is_number or names_person(piece.code)):
+        if isinstance(piece, Chip) and (piece.is_quantity or names_person(piece.code)):
             yield Edit(start=start, end=at, text=MASK)
         elif isinstance(piece, Inset) and piece.key:
             yield Edit(start=at, end=at, text=NO_PICTURE)

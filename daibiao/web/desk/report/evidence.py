@@ -36,7 +36,8 @@ from daibiao.registers.columns import Column
 from daibiao.registers.columns import Kind as Holds
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.conversion import NAME_FIGURES
-from daibiao.reports.drafts.draft import Draft, Placed
+from daibiao.reports.drafts.draft import Chip, Draft, Placed
+from daibiao.reports.drafts.rounding import says_truly
 from daibiao.reports.drafts.sentences import written_spans
 from daibiao.reports.facts.citations import Citation
 from daibiao.reports.facts.scope import Scope
@@ -287,7 +288,9 @@ def _chip_context(
     binding = None if is_written else _binding_at(text, placed.start, names)
     claim = binding.claim.description if binding and binding.claim else ""
     context["claim"] = claim if town else to_county_wording(claim)
-    context["is_old"] = not placed.chip.per and placed.chip.text != listed(counted)
+    context["is_old"] = not placed.chip.per and not says_truly(
+        placed.chip.text, Chip(figure.code, listed(counted))
+    )
     if not may_write:
         return context
     context["narrows"] = build_filters(figure, report.towns, period)
