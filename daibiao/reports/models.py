@@ -295,9 +295,10 @@ class Publication(models.Model):
 
 
 class RecordNote(SealingModel):
-    """What the clerk keeps with one record (`book`, `row`) for later reports.
+    """The star and the story of one record (`book`, `row`); `stories/story.py` reads the story.
 
-    `year` places a record that has no date. `material` is the text of a bulletin about it.
+    `year` places a record that has no date. `material` is the text of a news item about it.
+    `verdicts` says, by part of the story, which proposal was confirmed or declined.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
@@ -309,6 +310,8 @@ class RecordNote(SealingModel):
     problems = models.CharField("发现的问题", max_length=1000, blank=True)
     proposals = models.CharField("意见建议", max_length=1000, blank=True)
     material = models.TextField("简报原文", blank=True)
+    situation = models.CharField("基本情况", max_length=1000, blank=True, default="")
+    verdicts = models.JSONField("已核对的事例", default=dict, blank=True)
 
     class Meta:
         verbose_name = "报告素材"
@@ -328,7 +331,8 @@ class RecordNote(SealingModel):
 class StatedFact(SealingModel):
     """A number or an event that the clerk states because no register holds it.
 
-    `code` is a figure's code, `event.<subject>` or `speech.<detail>`.
+    `code` is a figure's code, `event.<subject>`, `speech.<detail>`, `year.<question>` or
+    `deputy.<key>.<question>`.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from itertools import chain
 
 from django.db.models import QuerySet
 
@@ -11,6 +12,7 @@ from daibiao.lib.surnames import SURNAMES
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Kind
+from daibiao.reports.stories.anonymizing import named_residents
 
 NAME_LENGTHS = range(2, 5)
 _SEPARATORS = re.compile("[^\u4e00-\u9fff]+|[与等]")
@@ -48,7 +50,12 @@ class ResidentNames:
     def find(self, text: str) -> str:
         """Return a resident's name in the text, or "" if it has none."""
         windows = (text[at : at + size] for size in NAME_LENGTHS for at in range(len(text) - 1))
-        return next((w for w in windows if w in self.names and self._stands_alone(w, text)), "")
+        recorded = (w for w in windows if w in self.names and self._stands_alone(w, text))
+        return next(chain(recorded, (match["name"] for match in self.introduced(text))), "")
+
+    def introduced(self, text: str) -> list[re.Match[str]]:
+        """Return the places where 村民 or the like stands before a name that is no deputy's."""
+        return [match for match in named_residents(text) if match["name"] not in self._public]
 
     def _stands_alone(self, name: str, text: str) -> bool:
         """The resident 王建 is not meant by the deputy 王建国."""
