@@ -21,10 +21,11 @@ from daibiao.reports.drafts.subject_tracking import reassign_recipes
 from daibiao.reports.facts.queries import confirmed
 from daibiao.reports.facts.scope import DEPUTY, Scope
 from daibiao.reports.facts.store import Facts
+from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.forms.last_year_marks import with_edits_unmarked
 from daibiao.reports.models import KeptFinding, Report
 from daibiao.reports.paper.letterhead import Dress
-from daibiao.reports.paragraph_edits import rewrite_generated, with_added_subjects
+from daibiao.reports.paragraph_edits import replanned, rewrite_generated, with_added_subjects
 from daibiao.reports.phrase_meanings import remember_figure
 from daibiao.reports.queries import draft_of_report, review_of, wanted_of
 from daibiao.reports.renewing.edits import UNCHECKED
@@ -182,12 +183,13 @@ def refresh(*, report: Report, version: int, by: Author) -> int:
 
 @transaction.atomic
 def take_in_statements(*, report: Report, codes: Collection[str], by: Author) -> None:
-    """Bring newly stated facts into the report, with the paragraphs that they need."""
+    """Bring newly stated facts, or its event's story, into the report with their paragraphs."""
     facts, old = Facts(Scope.of_report(report)), draft_of_report(report)
-    keys = [
-        key for key, subject in subjects().items() if {f"event.{key}", *subject.asks} & {*codes}
-    ]
-    draft = with_added_subjects(rewrite_generated(old, facts), report.form, keys, facts)
+    keys = [key for key, subject in subjects().items() if subject.stated_codes(key) & {*codes}]
+    draft = replanned(old, report.form, facts) if any(c.startswith("year.") for c in codes) else old
+    if report.book:  # each paragraph of a paper on one record follows its story or its answers
+        keys = BY_SLUG[report.form].subjects if report.form in BY_SLUG else []
+    draft = with_added_subjects(rewrite_generated(draft, facts), report.form, keys, facts)
     if draft != old:
         write_draft(
             report,

@@ -1,7 +1,8 @@
-"""Draft a built-in paper: settle its period and its record, then write it with its photograph."""
+"""Draft a built-in paper: settle its period and its record, then write it with its photographs."""
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass, field, replace
 from datetime import date
 
@@ -9,12 +10,14 @@ from daibiao.catalogue import BY_SLUG as REGISTERS
 from daibiao.files.models import Attachment
 from daibiao.files.queries import files_of
 from daibiao.lib.date_text import format_month_day
+from daibiao.lib.numerals import to_number
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.people.models import Person
 from daibiao.people.term_change import terms_until
-from daibiao.reports.drafts.draft import BODY, Draft, Inset, Paragraph
+from daibiao.reports.drafts.draft import BODY, Draft, Inset, Paragraph, chip
 from daibiao.reports.drafts.recipe import Length
+from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.facts.details import value_at
 from daibiao.reports.facts.queries import confirmed
 from daibiao.reports.facts.scope import DEPUTY, Scope
@@ -23,12 +26,22 @@ from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.forms.composer import compose_paper
 from daibiao.reports.forms.form import OutlineLine, ReportForm
 from daibiao.reports.material import main_record
+from daibiao.reports.models import Report
+from daibiao.reports.paper.insets import may_be_caption
 from daibiao.reports.periods import first_half
 from daibiao.reports.picture_edits import LANDSCAPE_WIDTH_MM, PORTRAIT_WIDTH_MM
+from daibiao.reports.renewing.names import TOWN_FIGURE
+from daibiao.reports.sentences.rendering import Renderer
 from daibiao.reports.uploads.reader import PICTURE_KEY_CHARS
 
 YEARS_OF_A_TERM = 5
+MAX_PHOTOS = 3
 MAX_EVENTS_OFFERED = 20  # of each register
+_ISSUE = re.compile("(?:^|(?<!总)第)([0-9一二三四五六七八九十]{1,3})(?:期|$)")
+_USUAL_CAPTION = (
+    "图为<{inspection:way}|{?training:count}培训|{?reception:count}接待"
+    "|{?session:count}会议|活动>现场"
+)
 # What a bulletin says of a period in which no event is recorded.
 _DIGEST = BY_SLUG["bulletin"].model_copy(
     update={
@@ -65,9 +78,11 @@ def draft_paper(form: ReportForm, scope: Scope, length: Length = Length.USUAL) -
     facts = Facts(scope)
     if form.books and not scope.register_slug:
         return DraftedPaper(compose_paper(_DIGEST, facts, length), facts)
-    pictures = _pictures(scope)[:1] if any(line.photo for line in form.lines) else []
+    pictures = _pictures(scope)[:MAX_PHOTOS] if any(line.photo for line in form.lines) else []
     photo = [paragraph for file in pictures for paragraph in _photo(file, facts)]
-    return DraftedPaper(compose_paper(form, facts, length, photo), facts, pictures)
+    draft = compose_paper(form, facts, length, photo)
+    masthead = _masthead(scope) if form.slug == _DIGEST.slug else ()
+    return DraftedPaper(draft.spliced(0, 0, masthead), facts, pictures)
 
 
 def period_for(form: ReportForm, scope: Scope) -> Period:
@@ -80,6 +95,22 @@ def period_for(form: ReportForm, scope: Scope) -> Period:
     # A term that has only just begun is not the one to look back on.
     terms = (days for _, days in terms_until(scope.town, last) if days.first.year < scope.year)
     return next(terms, Period(date(scope.year - YEARS_OF_A_TERM + 1, 1, 1), last))
+
+
+def news_text(draft: Draft) -> str:
+    """Return a bulletin as a news item: its title and text, without masthead and captions."""
+    above = (None, *draft.paragraphs)
+    return "\n".join(
+        paragraph.text
+        for paragraph, before in zip(draft.paragraphs, above, strict=False)
+        if (paragraph.kind in {"title", BODY} or paragraph.level) and paragraph.text
+        if not (before and before.is_pictured and may_be_caption(paragraph.text))
+    )
+
+
+def opens_new_term(facts: Facts) -> bool:
+    """Whether the session that hears the report is the first of a term."""
+    return Renderer(facts).placeholder("new_term") is not None
 
 
 def _with_record(form: ReportForm, scope: Scope) -> Scope:
@@ -131,6 +162,25 @@ def events_for(form: ReportForm, scope: Scope) -> list[EventChoice]:
     return [*choices.values()]
 
 
+def _masthead(scope: Scope) -> tuple[Paragraph, ...]:
+    """An event keeps the number of its bulletin; another takes the year's next free one."""
+    drafts = Report.objects.filter(township=scope.town, form=_DIGEST.slug, first__year=scope.year)
+    issues = {
+        (slug, row): paragraph.text
+        for slug, row, stored in drafts.order_by("pk").values_list("book", "row", "paragraphs")
+        for paragraph in from_stored(stored).paragraphs
+        if paragraph.kind == "number"
+    }
+    registered = confirmed("bulletins", replace(scope, period=Period.year(scope.year)))
+    taken = [*issues.values(), *registered.values_list("issue", flat=True)]
+    numbers = (to_number(match[1]) for issue in taken if (match := _ISSUE.search(issue)))
+    following = f"{scope.year}年第{int(max(filter(None, numbers), default=0)) + 1}期"
+    return (
+        Paragraph("mark", (chip(TOWN_FIGURE, scope.place.name), "人大工作简报")),
+        Paragraph("number", (issues.get((scope.register_slug, scope.row), following),)),
+    )
+
+
 def _pictures(scope: Scope) -> list[Attachment]:
     row = confirmed(scope.register_slug, scope).get(pk=scope.row)
     holders = filter(None, (getattr(row, "event", None), row))
@@ -143,5 +193,6 @@ def _photo(file: Attachment, facts: Facts) -> list[Paragraph]:
         file.brought[:PICTURE_KEY_CHARS],
         LANDSCAPE_WIDTH_MM if file.width >= file.height else PORTRAIT_WIDTH_MM,
     )
-    has_caption = file.words and not facts.residents.find(file.words)
-    return [Paragraph(BODY, (inset,)), *([Paragraph(BODY, (file.words,))] if has_caption else [])]
+    is_usable = file.words and not facts.residents.find(file.words)
+    caption = (file.words,) if is_usable else Renderer(facts).render(_USUAL_CAPTION)
+    return [Paragraph(BODY, (inset,)), Paragraph(BODY, caption)]

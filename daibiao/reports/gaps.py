@@ -1,4 +1,4 @@
-"""Find what a draft omits: unused subjects, registers not kept and towns without records."""
+"""Find what a draft omits: subjects, starred records, registers not kept and silent towns."""
 
 from __future__ import annotations
 
@@ -10,9 +10,11 @@ from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.forms.composer import subjects_in
-from daibiao.reports.sentences.catalogue import offered_subjects, subjects
+from daibiao.reports.forms.composer import paper_recipe, subjects_in
+from daibiao.reports.models import RecordNote
+from daibiao.reports.sentences.catalogue import covered_by, highlight_of, offered_subjects, subjects
 from daibiao.reports.sentences.paragraphs import new_recipe, write_paragraph
+from daibiao.reports.text_suggestions import sentences_about
 
 
 def usual_subjects(form: str, scope: Scope) -> list[str]:
@@ -25,14 +27,34 @@ def usual_subjects(form: str, scope: Scope) -> list[str]:
 def unused_subjects(draft: Draft, form: str, facts: Facts) -> dict[str, str]:
     """Return what the records could say of each subject that no paragraph is written on."""
     present = subjects_in(draft)
+    present |= covered_by(present)
     missing = [key for key in usual_subjects(form, facts.scope) if key not in present]
-    texts = {key: write_paragraph(new_recipe([key]), facts).text for key in missing}
+    usual = paper_recipe(BY_SLUG[form]) if form in BY_SLUG else new_recipe(())
+    usual = usual.changed(highlights=tuple(filter(highlight_of, present)))
+    texts = {key: write_paragraph(usual.changed(subjects=(key,)), facts).text for key in missing}
     return {key: text for key, text in texts.items() if text and not _has_sentence_in(text, draft)}
 
 
 def _has_sentence_in(text: str, draft: Draft) -> bool:
     """Whether a sentence of it was pasted or inserted there."""
     return any(f"{sentence}。" in draft.text for sentence in text.split("。") if sentence)
+
+
+def unwritten_stars(draft: Draft, facts: Facts) -> list[tuple[RecordNote, str]]:
+    """Return the starred records that the draft does not quote, each with the reason."""
+    stars = [note for note in facts.notes.values() if note.is_starred]
+    written = facts.cited_addresses(placed.chip for placed in draft.chips) if stars else set()
+    return [
+        (note, _why_unwritten(note, facts))
+        for note in stars
+        if (note.book, note.row) not in written
+    ]
+
+
+def _why_unwritten(note: RecordNote, facts: Facts) -> str:
+    if sentences_about(note, facts):
+        return "按“刷新数字”写入；删掉过的，在那一段的“调整本段”里加回"
+    return "记录里没有可以引用的话（如要求保密、写有群众姓名），请打开记录补写事例"
 
 
 def unknown_subjects(keys: list[str], facts: Facts) -> list[str]:

@@ -1,8 +1,8 @@
-"""Store the material that the clerk collects for reports: starred records and stated facts."""
+"""Store the material that the clerk collects for reports: stars, stories and stated facts."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from django.db import transaction
@@ -12,10 +12,13 @@ from daibiao.entries.register_row import RegisterRow
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
+from daibiao.reports.drafts.draft import Chip
 from daibiao.reports.facts.privacy import ResidentNames
 from daibiao.reports.facts.queries import statements
 from daibiao.reports.facts.scope import Scope
+from daibiao.reports.facts.store import Facts
 from daibiao.reports.models import RecordNote, StatedFact, towns_of
+from daibiao.reports.stories.story import COLUMNS, confirm_part
 
 
 class NamesResident(Refused):
@@ -42,13 +45,31 @@ def note_of(entry: RegisterRow) -> RecordNote:
 def save_note(*, note: RecordNote, by: Author) -> None:
     """Store a note, or remove one with nothing in it. Raises NamesResident, NotAllowed."""
     by.must_write(note.township_id)
-    quoted = f"{note.outcome} {note.problems} {note.proposals}".strip()
-    if name := ResidentNames(towns_of(note.township)).find(quoted):
+    quoted = "\n".join(getattr(note, column) for column in COLUMNS.values()).strip()
+    if quoted and (name := ResidentNames(towns_of(note.township)).find(quoted)):
         raise NamesResident(name)
-    if note.is_starred or quoted or note.material:
+    if note.is_starred or quoted or note.material or note.verdicts:
         save(row=note, township=note.township_id, by=by)
     elif note.pk:
         delete(rows=[note], township=note.township_id, by=by, verb="withdraw")
+
+
+@transaction.atomic
+def confirm_stories(*, chips: Iterable[Chip], facts: Facts, by: Author) -> None:
+    """Confirm the proposed stories that these chips quote, for all later papers too."""
+    town, notes = facts.scope.place.pk, dict(facts.notes)
+    changed = {}
+    for record, part in facts.unconfirmed_parts(chips):
+        slug, key = record.address
+        note = changed[slug, key] = notes.setdefault(
+            (slug, key),
+            RecordNote(
+                township_id=town, book=slug, row=key, year=facts.scope.year, is_starred=False
+            ),
+        )
+        confirm_part(note, part, facts.story(record)[part])
+    for note in changed.values():
+        save(row=note, township=town, by=by)
 
 
 @transaction.atomic
@@ -62,8 +83,9 @@ def state_facts(*, scope: Scope, values: Mapping[str, str], by: Author) -> list[
     stored = {fact.code: fact for fact in statements(scope)}
     changed = []
     for code, value in values.items():
+        is_half_year = scope.is_half_year and not code.startswith(("year.", "deputy."))
         fact = stored.get(code) or StatedFact(
-            township_id=town, year=scope.year, is_half_year=scope.is_half_year, code=code
+            township_id=town, year=scope.year, is_half_year=is_half_year, code=code
         )
         if fact.value == value:
             continue
@@ -74,3 +96,9 @@ def state_facts(*, scope: Scope, values: Mapping[str, str], by: Author) -> list[
         else:
             delete(rows=[fact], township=town, by=by, verb="withdraw")
     return changed
+
+
+def last_years_answers(scope: Scope) -> dict[str, str]:
+    """Return the answers to the yearly questions of the year before, by code."""
+    stated = StatedFact.objects.filter(township=scope.town, year=scope.year - 1)
+    return dict(stated.filter(code__startswith="year.").values_list("code", "value"))

@@ -13,12 +13,20 @@ from daibiao.registers.author import Author
 from daibiao.reports.drafts.draft import Draft, Paragraph, merge_text
 from daibiao.reports.drafts.recipe import Length, Recipe
 from daibiao.reports.drafts.rounding import with_forms_of
+from daibiao.reports.drafts.sentences import chips_of
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG, outline
-from daibiao.reports.forms.composer import follows_outline, subjects_in, with_subjects
+from daibiao.reports.forms.composer import (
+    follows_outline,
+    subjects_in,
+    with_present_highlights,
+    with_subjects,
+    with_year_plan,
+)
 from daibiao.reports.forms.headings import without_paragraph
 from daibiao.reports.forms.sections import place_for
+from daibiao.reports.material import confirm_stories
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.sentences.catalogue import offered_subjects, subjects
@@ -29,10 +37,9 @@ from daibiao.reports.sentences.paragraphs import (
     slotted_sentences,
     write_paragraph,
 )
-from daibiao.reports.sentences.planning import CASE_SEPARATOR, plan_sentences
+from daibiao.reports.sentences.planning import CASE_SEPARATOR, WORDING_TURNS, plan_sentences
 from daibiao.reports.storage import Conflict, UndoableAction, write_draft
 
-MAX_WORDINGS = 3
 NOT_THERE = "这一段已经变了，没有改动。请重新点选。"
 
 
@@ -62,6 +69,10 @@ def decide(*, report: Report, version: int, decision: Decision, by: Author) -> s
     changed = act(editor)
     if changed == editor.draft:
         raise NothingToDo("没有可以写入或更换的内容，正文没有改动。")
+    if decision.action in {"accept", "accept_all"}:
+        accepted = (p for p in changed.paragraphs if p not in editor.draft.paragraphs)
+        chips = [chip for paragraph in accepted for chip in chips_of(paragraph.pieces)]
+        confirm_stories(chips=chips, facts=editor.facts, by=by)
     write_draft(report, version, changed, by, UndoableAction(words=done), is_verified=True)
     return done
 
@@ -76,6 +87,7 @@ def with_paragraph(draft: Draft, index: int, paragraph: Paragraph) -> Draft:
 
 def rewrite_generated(draft: Draft, facts: Facts) -> Draft:
     """Return the draft with every written paragraph following today's records."""
+    draft = with_present_highlights(draft)
     index = len(draft.paragraphs)
     while index > 0:
         index -= 1
@@ -97,11 +109,17 @@ def with_added_subjects(draft: Draft, form: str, keys: Collection[str], facts: F
     return draft
 
 
+def replanned(draft: Draft, form: str, facts: Facts) -> Draft:
+    """Return the draft with the highlights and directions that are chosen now."""
+    is_ours = form in BY_SLUG and follows_outline(draft, BY_SLUG[form])
+    return with_year_plan(draft, BY_SLUG[form], facts) if is_ours else draft
+
+
 def _refreshed(old: Paragraph, recipe: Recipe, facts: Facts) -> Paragraph:
     """An accepted proposal that now says something new has to be accepted again."""
     new = with_forms_of(old, rewrite_paragraph(old, recipe, facts))
     if new.recipe and {*new.recipe.written} - {*recipe.written}:
-        is_proposal = new_recipe(recipe.subjects).is_proposal
+        is_proposal = new.recipe.is_proposal or new_recipe(recipe.subjects).is_proposal
         return replace(new, recipe=new.recipe.changed(is_proposal=is_proposal))
     return new
 
@@ -155,7 +173,7 @@ class _Editor:
         )
 
     def another_wording(self) -> Draft:
-        turns = range(self.recipe.wording + 1, self.recipe.wording + MAX_WORDINGS)
+        turns = range(self.recipe.wording + 1, self.recipe.wording + WORDING_TURNS)
         recipes = (self.recipe.changed(wording=turn) for turn in turns)
         return self._first_that_differs(recipes, "这一段没有其他说法了，可以直接在正文里修改。")
 

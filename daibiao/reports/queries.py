@@ -34,7 +34,7 @@ from daibiao.reports.drafts.review import Review, needs_binding, review
 from daibiao.reports.drafts.rounding import with_bare_numbers
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.evidence.parts import all_named_parts
-from daibiao.reports.facts.name_check import unrecorded_names
+from daibiao.reports.facts.name_check import resident_names, unrecorded_names
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms.sections import outlook_start
@@ -235,7 +235,7 @@ def wanted_for_draft(
     return replace(
         counted,
         lists={**counted.lists, **facts.current_words(named)},
-        unrecorded=tuple(unrecorded_names(draft, facts, outlook)),
+        unrecorded=(*unrecorded_names(draft, facts, outlook), *resident_names(draft, facts)),
     )
 
 

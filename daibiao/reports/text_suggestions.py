@@ -6,8 +6,7 @@ import re
 
 from daibiao.reports.drafts.draft import BODY, MARKS, Draft, Paragraph
 from daibiao.reports.drafts.recipe import Length
-from daibiao.reports.drafts.sentences import Pieces, chips_of, plain_text, split_sentences
-from daibiao.reports.facts.citations import Citation
+from daibiao.reports.drafts.sentences import chips_of, plain_text, split_sentences
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.models import RecordNote, Report
 from daibiao.reports.queries import draft_of_report, reports_until
@@ -61,14 +60,8 @@ def sentences_about(note: RecordNote, facts: Facts) -> str:
     return "".join(
         plain_text(sentence.pieces)
         for sentence in plan_sentences(recipe, facts)
-        if (note.book, note.row) in _cited_addresses(sentence.pieces, facts)
+        if (note.book, note.row) in facts.cited_addresses(chips_of(sentence.pieces))
     )
-
-
-def _cited_addresses(sentence: Pieces, facts: Facts) -> set[tuple[str, int]]:
-    citations = (Citation.parse(chip.code) for chip in chips_of(sentence))
-    single = (citation for citation in citations if citation and citation.key is not None)
-    return {record.address for citation in single for record in facts.cited_records(citation)}
 
 
 def sentences_for(words: str, draft: Draft, facts: Facts) -> list[tuple[str, Paragraph]]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import argparse
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any
@@ -15,14 +15,16 @@ from daibiao.ops.output import print_json, print_line, progress
 from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
 from daibiao.people.models import Person
 from daibiao.places.models import Township
-from daibiao.reports.drafting import DraftedPaper, draft_paper
+from daibiao.reports.drafting import draft_paper
+from daibiao.reports.drafts.draft import Paragraph
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.drafts.review import review
 from daibiao.reports.drafts.sentences import chips_of, plain_text, split_sentences
 from daibiao.reports.facts.citations import Citation
 from daibiao.reports.facts.scope import DEPUTY, Scope
-from daibiao.reports.facts.store import STATED
+from daibiao.reports.facts.store import STATED, Facts
 from daibiao.reports.forms import BY_SLUG
+from daibiao.reports.forms.composer import table_start
 from daibiao.reports.forms.form import ReportForm
 from daibiao.reports.gaps import missing_towns
 from daibiao.reports.paper.exporting import export, writer_for
@@ -65,10 +67,11 @@ def run(args: argparse.Namespace) -> int:
     reviewed = review(draft, wanted_for_draft(draft, drafted.facts, scope.year))
     opens = [(place.start, place.end) for place in reviewed.open]
     export(paper_of(draft, opens, pictures=read_pictures(drafted.pictures)), args.out)
-    left = left_in(town, args.year)
+    left, table = left_in(town, args.year), table_start(draft)
     document = {
         "out": str(args.out),
-        "sentences": [*_sentences(drafted)],
+        "sentences": [*_sentences(draft.paragraphs[:table], drafted.facts)],
+        "attached": [*_sentences(draft.paragraphs[table:], drafted.facts)],
         "open": [
             {"start": p.start, "end": p.end, "text": p.text, "why": p.why} for p in reviewed.open
         ],
@@ -115,12 +118,12 @@ def _deputy(town: Township, name: str) -> int:
     return keys[0]
 
 
-def _sentences(drafted: DraftedPaper) -> Iterator[dict[str, Any]]:
-    for paragraph in drafted.draft.paragraphs:
+def _sentences(paragraphs: Sequence[Paragraph], facts: Facts) -> Iterator[dict[str, Any]]:
+    for paragraph in paragraphs:
         for sentence in filter(plain_text, split_sentences(paragraph.pieces)):
             chips = chips_of(sentence)
             citations = filter(None, (Citation.parse(chip.code) for chip in chips))
-            records = [r for citation in citations for r in drafted.facts.cited_records(citation)]
+            records = [r for citation in citations for r in facts.cited_records(citation)]
             rows = dict.fromkeys(record.address for record in records)
             yield {
                 "text": plain_text(sentence),
@@ -141,7 +144,7 @@ def _summarise(document: dict[str, Any]) -> None:
     print_line(f"已写好：{document['out']}")
     print_line(f"共{sum(len(sentence['text']) for sentence in sentences)}字，引用记录{len(rows)}条")
     if any(sentence["proposed"] for sentence in sentences):
-        print_line("不足和下一步的任务按逾期、未完成的事项拟出，请审定")
+        print_line("事例、不足和下一步的任务是按记录拟出的，请审定")
     for place in document["open"]:
         progress(f"空着  {place['text']}  {place['why']}")
     for finding in document["findings"]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from enum import IntEnum
+from enum import IntEnum, StrEnum
 from typing import Any, Self
 
 from pydantic import BaseModel, ConfigDict, Field
@@ -17,12 +17,21 @@ class Length(IntEnum):
     FULL = 3  # only single paragraphs are made this long
 
 
+class Reader(StrEnum):
+    """For whom a paragraph selects: the file copy holds everything."""
+
+    FILE = "file"
+    HALL = "hall"
+    COUNTY = "county"
+
+
 class Recipe(BaseModel):
     """The clerk's choices for one paragraph. It travels through the editor, so it is validated.
 
     A *slot* names one sentence pattern, and for a case also its record. `written` pairs each slot
     with the fingerprint of its sentence: a sentence with another fingerprint is the clerk's own.
-    `pinned` slots are written at any length; `skipped` cases are chosen last.
+    `pinned` slots are written at any length; `skipped` cases are chosen last. `highlights` are
+    those of the paper: what they tell is not told here again.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -35,6 +44,8 @@ class Recipe(BaseModel):
     skipped: tuple[str, ...] = ()
     has_lead: bool = True  # not where the clerk's own opening stands
     is_proposal: bool = False
+    reader: Reader = Reader.FILE
+    highlights: tuple[str, ...] = Field((), max_length=MAX_SUBJECTS)
 
     @property
     def slots(self) -> list[str]:

@@ -13,6 +13,7 @@ from daibiao.congress.kinds.fiscal import budget_of
 from daibiao.events.models import Presence
 from daibiao.figures.codes import require_figure
 from daibiao.figures.rounding import scale_amount
+from daibiao.lib.date_text import format_day
 from daibiao.registers.standing import Standing
 from daibiao.reports.facts import phrases
 from daibiao.reports.facts.scope import Scope
@@ -20,6 +21,7 @@ from daibiao.reports.values import format_number
 
 MYRIAD = 10_000
 MAX_LISTED = 3
+MAX_ATTENDEES = 6
 
 
 @dataclass(frozen=True)
@@ -27,11 +29,13 @@ class Detail:
     """`write` gets the record and returns its words, or "" where they are not known.
 
     `path` is the lookup path of the column. `is_person` marks a deputy's or an official's name.
+    With `part`, `write` gets that part of the record's story instead of the record.
     """
 
     path: str
     write: Callable[[Any, Scope], str]
     is_person: bool = False
+    part: str = ""
 
 
 def value_at(row: Any, path: str) -> Any:
@@ -43,6 +47,10 @@ def value_at(row: Any, path: str) -> Any:
 
 def text(path: str, phrase: Callable[[str], str] = phrases.short) -> Detail:
     return Detail(path, lambda row, _: phrase(str(value_at(row, path) or "")))
+
+
+def story(part: str, phrase: Callable[[str], str] = phrases.clauses) -> Detail:
+    return Detail("", lambda words, _: phrase(words), part=part)
 
 
 def person(path: str) -> Detail:
@@ -111,6 +119,26 @@ def month(path: str) -> Detail:
     return Detail(path, write)
 
 
+def later_month(path: str, earlier: str) -> Detail:
+    """The month, for a sentence that has named the month of `earlier`: 当月 if it is the same."""
+
+    def write(row: Any, scope: Scope) -> str:
+        words = month(path).write(row, scope)
+        return "当月" if words and words == month(earlier).write(row, scope) else words
+
+    return Detail(path, write)
+
+
+def latest_day(*paths: str) -> Detail:
+    """The last of these days that has come: the date of a paper that tells of all of them."""
+
+    def write(row: Any, scope: Scope) -> str:
+        days = [day for path in paths if (day := value_at(row, path)) and day <= scope.cut_off]
+        return format_day(max(days)) if days else ""
+
+    return Detail("", write)
+
+
 def event_day(*, with_year: bool = False) -> Detail:
     def write(row: Any, _: Scope) -> str:
         on = row.event.held_on
@@ -141,8 +169,10 @@ def resolution_forms(session: Any, _: Scope) -> str:
 
 def attendees(row: Any, _: Scope) -> str:
     present = row.event.attendances.filter(presence=Presence.PRESENT, standing=Standing.CONFIRMED)
-    names = [*present.exclude(person=None).values_list("person__name", flat=True)[: MAX_LISTED + 1]]
-    return "、".join(names[:MAX_LISTED]) + "等" * (len(names) > MAX_LISTED)
+    names = [
+        *present.exclude(person=None).values_list("person__name", flat=True)[: MAX_ATTENDEES + 1]
+    ]
+    return "、".join(names[:MAX_ATTENDEES]) + "等" * (len(names) > MAX_ATTENDEES)
 
 
 def month_of_plan(due: str) -> str:

@@ -2,7 +2,7 @@
 
 Most kinds are the rows of a figure, so a case and the total beside it share one definition. A
 record that leaves its kind (a solved suggestion is reopened) no longer backs its sentence.
-Only what is listed here can reach a paper: nothing that a resident said or is called.
+Only what is listed here can reach a paper. A resident's words reach it only as a story.
 """
 
 from __future__ import annotations
@@ -25,6 +25,8 @@ from daibiao.reports.facts.details import (
     choice,
     counted_in,
     event_day,
+    later_month,
+    latest_day,
     listing,
     money,
     month,
@@ -33,11 +35,13 @@ from daibiao.reports.facts.details import (
     person,
     planned_task,
     resolution_forms,
+    story,
     text,
     when,
 )
 from daibiao.reports.facts.queries import Rows
 from daibiao.reports.facts.scope import Scope
+from daibiao.reports.stories.from_columns import INTIMATE_DISPUTES
 
 
 @dataclass(frozen=True)
@@ -46,7 +50,8 @@ class RecordKind:
 
     `order` puts the weightiest first; `varied` are the details in which chosen cases should differ.
     `parent` leads from a row of a child table to the register's row. `of_deputy` narrows the set in
-    a deputy's own report.
+    a deputy's own report. `field_detail` names the detail by which a record belongs to a field
+    such as roads. An `is_related` set is not narrowed to the event of a paper: its query does that.
     """
 
     label: str
@@ -57,6 +62,9 @@ class RecordKind:
     varied: tuple[str, ...] = ()
     parent: str = "pk"
     of_deputy: Callable[[int], Q] | None = None
+    field_detail: str = ""
+    is_related: bool = False
+    prefetched: tuple[str, ...] = ()
 
     def subset(self, label: str, rows: Callable[[Scope], Rows]) -> RecordKind:
         return replace(self, label=label, rows=rows)
@@ -68,6 +76,18 @@ def figure(code: str, *conditions: Q, **lookups: object) -> Callable[[Scope], Ro
 
 def register(slug: str, **lookups: object) -> Callable[[Scope], Rows]:
     return lambda scope: queries.confirmed(slug, scope).filter(**lookups)
+
+
+def still(code: str, ended: str) -> Callable[[Scope], Rows]:
+    return partial(queries.still_open, code, ended)
+
+
+def related(kind: RecordKind, label: str, rows: Callable[[Scope], Rows]) -> RecordKind:
+    return replace(kind, label=label, rows=rows, is_related=True)
+
+
+def planned(*words: str) -> Callable[[Scope], Rows]:
+    return lambda scope: queries.coming_plan_items(scope).filter(content__regex="|".join(words))
 
 
 def linked(path: str) -> Callable[[int], Q]:
@@ -84,6 +104,7 @@ EVENT = {
     "attendees": Detail("event__attendances", attendees, is_person=True),
     "town": text("event__township__name"),
 }
+STORY = {f"story_{part}": story(part) for part in ("problem", "action", "result")}
 BALLOTS = {name: number(name) for name in ("satisfied", "basically", "dissatisfied")}
 event_kind = partial(RecordKind, of_deputy=queries.took_part)
 
@@ -93,6 +114,10 @@ SESSION = event_kind(
         "name": text("event__title", phrases.session_name),
         "ordinal": text("event__title", phrases.session_ordinal),
         "following": Detail("event__title", queries.following_session),
+        "opening": text("event__title", queries.opens_term),
+        "next_opening": Detail(
+            "event__title", lambda *last: queries.opens_term(queries.following_session(*last))
+        ),
         "present": number("present"),
         "resolutions": listing("resolutions", lambda row: phrases.resolution_topic(row.title)),
         "decided": Detail("resolutions", resolution_forms),
@@ -114,9 +139,11 @@ INSPECTION = event_kind(
         "opinions": number("opinions"),
         "forwarded": month("forwarded_on"),
         "fed_back": month("fed_back_on"),
+        "fed_back_then": later_month("fed_back_on", "event__held_on"),
         "stops": listing("stops", lambda stop: phrases.short(stop.name)),
+        "dated": latest_day("event__held_on", "forwarded_on", "fed_back_on"),
     },
-    order=("-opinions", "-deputies"), varied=("topic", "way", "month"),
+    order=("-opinions", "-deputies"), varied=("topic", "way", "month"), field_detail="title",
 )  # fmt: skip
 SPECIAL_REPORT = RecordKind(
     "专项工作报告", "special-reports", figure("special_reports.heard"),
@@ -129,11 +156,11 @@ SPECIAL_REPORT = RecordKind(
         "forwarded": month("forwarded_on"),
         "followed_up": month("followed_up_on"),
     },
-    order=("-followed_up_on", "-opinions"), varied=("topic", "month"),
+    order=("-followed_up_on", "-opinions"), varied=("topic", "month"), field_detail="title",
 )  # fmt: skip
 SUGGESTION = RecordKind(
     "代表建议", "suggestions", figure("suggestions.received"),
-    {
+    STORY | {
         "request": text("title", phrases.request),
         "title": text("title", phrases.clean),
         "deputy": person("lead__name"),
@@ -147,7 +174,7 @@ SUGGESTION = RecordKind(
         "town": text("township__name"),
     },
     order=("-is_key", "-concluded_on"), varied=("request", "deputy", "unit"),
-    of_deputy=linked("lead"),
+    of_deputy=linked("lead"), field_detail="title", prefetched=("letters",),
 )  # fmt: skip
 PROJECT = RecordKind(
     "票决的民生实事", "livelihood-projects", figure("livelihood.chosen"),
@@ -173,17 +200,24 @@ TRAINING = event_kind(
 )  # fmt: skip
 OPINION = RecordKind(
     "群众意见", "opinions", figure("opinions.received", secret=False),
-    {
+    STORY | {
         "month": month("received_on"),
         "village": text("village__name"),
+        "unnamed_village": Detail(
+            "village__name",
+            lambda row, _: row.village.name if row.village and row.village.name not in row.content
+            else "",
+        ),
         "topic": choice("topic"),
         "deputy": person("deputy__name"),
         "unit": text("unit__name"),
         "closed": month("resulted_on"),
+        "closed_then": later_month("resulted_on", "received_on"),
         "rating": counted_in("satisfaction", {"opinions.satisfied": "满意"}),
     },
-    order=("-satisfaction", "unit", "deputy"), varied=("topic", "village", "month", "unit"),
-    of_deputy=linked("deputy"),
+    order=("-satisfaction", "unit", "deputy"),
+    varied=("story_problem", "topic", "village", "month", "unit"),
+    of_deputy=linked("deputy"), field_detail="topic",
 )  # fmt: skip
 HOME = RecordKind(
     "代表之家", "homes", figure("homes.built"),
@@ -209,8 +243,8 @@ PLAN_ITEM = RecordKind(
     },
     order=("due",), varied=("content", "due"),
 )  # fmt: skip
-# Village and month are enough for neighbours to recognise a family's quarrel.
-NOT_INTIMATE = ~Q(kind__in=("marriage", "medical"))
+NOT_INTIMATE = ~Q(kind__in=INTIMATE_DISPUTES)
+NO_OCCUPATION = frozenset({"务农", "群众", "在家", "退休"})  # these cannot follow 我是
 NOT_DISSATISFIED = ~Q(satisfaction="dissatisfied")
 
 KINDS: dict[str, RecordKind] = {
@@ -241,6 +275,7 @@ KINDS: dict[str, RecordKind] = {
             "organ": text("organ"),
             "question": text("question", lambda words: phrases.short(words.rstrip("？?"))),
             "answered": month("answered_on"),
+            "answered_then": later_month("answered_on", "asked_on"),
         },
         order=("answered_on",), varied=("organ", "deputy"), of_deputy=linked("deputy"),
     ),
@@ -256,6 +291,7 @@ KINDS: dict[str, RecordKind] = {
         EVENT | {
             "present": number("present"),
             "topics": listing("topics", lambda row: phrases.agenda_topic(row.text)),
+            "decision": text("decision", phrases.clauses),
         },
     ),
     "presidium_topic": RecordKind(
@@ -309,6 +345,11 @@ KINDS: dict[str, RecordKind] = {
         lambda scope: figure("livelihood.chosen", rating="satisfied")(scope)
         .exclude(appraised_on__gt=scope.cut_off),
     ),
+    "later_project": PROJECT.subset("统计截止后完工的民生实事", queries.lately_finished_projects),
+    "related_project": related(
+        PROJECT, "同一领域的民生实事",
+        partial(queries.on_inspected_field, "livelihood.chosen", "collected_on"),
+    ),
     "unfinished_project": PROJECT.subset("尚未完工的民生实事", queries.unfinished_projects),
     "suggestion": SUGGESTION,
     "key_suggestion": SUGGESTION.subset("重点督办建议", figure("suggestions.key")),
@@ -316,7 +357,15 @@ KINDS: dict[str, RecordKind] = {
         "已经解决的代表建议", figure("suggestions.class_a", NOT_DISSATISFIED)
     ),
     "pending_suggestion": SUGGESTION.subset(
-        "正在解决或列入计划的代表建议", figure("suggestions.class_b+suggestions.class_c")
+        "正在解决或列入计划的代表建议",
+        still("suggestions.class_b+suggestions.class_c", "concluded_on"),
+    ),
+    "overdue_suggestion": SUGGESTION.subset(
+        "到期仍未答复的代表建议", still("suggestions.overdue", "replied_on")
+    ),
+    "related_suggestion": related(
+        SUGGESTION, "同一领域的代表建议",
+        partial(queries.on_inspected_field, "suggestions.received", "received_on"),
     ),
     "late_suggestion": SUGGESTION.subset("超过期限才答复的代表建议", queries.late_replies),
     "cosigned_suggestion": replace(SUGGESTION, label="附议的建议", of_deputy=linked("cosponsors")),
@@ -360,6 +409,16 @@ KINDS: dict[str, RecordKind] = {
     "closed_opinion": OPINION.subset(
         "已办结的群众意见", figure("opinions.closed", NOT_DISSATISFIED, secret=False)
     ),
+    "waiting_opinion": OPINION.subset(
+        "仍在办理的群众意见",
+        lambda scope: still("opinions.open", "resulted_on")(scope).filter(secret=False),
+    ),
+    "related_opinion": related(
+        OPINION, "同一领域的群众意见",
+        lambda scope: queries.on_inspected_field("opinions.received", "received_on", scope)
+        .filter(secret=False),
+    ),
+    "heard_opinion": related(OPINION, "接待日当天的群众意见", queries.heard_at_reception),
     "visit": RecordKind(
         "入户走访", "visits", figure("visits.household_visits"),
         {
@@ -372,7 +431,7 @@ KINDS: dict[str, RecordKind] = {
     "dispute": RecordKind(
         "代表参与化解的纠纷", "disputes",
         figure("disputes.settled_with_deputies", NOT_INTIMATE),
-        {
+        STORY | {
             "month": month("settled_on"),
             "village": text("village__name"),
             "kind": choice("kind"),
@@ -428,30 +487,61 @@ KINDS: dict[str, RecordKind] = {
     ),
     "finding": FINDING,
     "closed_finding": FINDING.subset("已整改的问题", figure("findings.closed")),
-    "open_finding": FINDING.subset("正在整改的问题", figure("findings.open")),
+    "open_finding": FINDING.subset("正在整改的问题", still("findings.open", "closed_on")),
     "plan_item": PLAN_ITEM,
+    "supervision_plan": PLAN_ITEM.subset(
+        "监督方面的计划事项", planned("视察", "调研", "听取", "评议", "检查", "监督")
+    ),
+    "suggestion_plan": PLAN_ITEM.subset("建议办理方面的计划事项", planned("建议")),
+    "contact_plan": PLAN_ITEM.subset(
+        "联系群众方面的计划事项", planned("接待", "走访", "之家", "联络站", "述职", "纠纷")
+    ),
+    "learning_plan": PLAN_ITEM.subset("学习培训方面的计划事项", planned("培训", "学习")),
+    "unserved_village": RecordKind(
+        "还没有代表之家的村", "", queries.villages_without_home, {"name": text("name")}
+    ),
     "missed_plan_item": PLAN_ITEM.subset("没有按期完成的计划事项", queries.missed_plan_items),
     "unreached_village": RecordKind(
         "没有代表活动和走访的村", "", queries.unreached_villages, {"name": text("name")}
     ),
     "deputy": RecordKind(
         "代表", "", lambda scope: Person.objects.filter(township__in=scope.towns),
-        {"name": person("name"), "village": text("village__name")}, of_deputy=linked("pk"),
+        {
+            "name": person("name"),
+            "village": text("village__name"),
+            "post": text("post", lambda post: "" if post in NO_OCCUPATION else phrases.short(post)),
+        },
+        of_deputy=linked("pk"),
     ),
     "missed_event": RecordKind(
         "请假或缺席", "attendance", figure("attendance.due", ~Q(presence=Presence.PRESENT)),
         of_deputy=linked("person"),
     ),
     "note": RecordKind(
-        "人大干事补记", "", queries.notes,
+        "记录的事例", "", queries.notes,
         {
-            "outcome": text("outcome", phrases.sentences),
-            "problems": text("problems", phrases.enumeration),
-            "proposals": text("proposals", phrases.enumeration),
+            "situation": story("situation", phrases.sentences),
+            "problems": story("problem", phrases.enumeration),
+            "seen": story("problem", phrases.sentences),
+            "attributed_problems": story("problem", phrases.attributed),
+            "first_seen": story("problem", phrases.first_statement),
+            "first_problem": story("problem", phrases.first_item),
+            "proposals": story("action", phrases.enumeration),
+            "done": story("action", phrases.sentences),
+            "attributed_proposals": story("action", phrases.attributed),
+            "first_done": story("action", phrases.first_statement),
+            "first_proposal": story("action", phrases.first_item),
+            "outcome": story("result", phrases.sentences),
+            "accomplished": story("result", phrases.accomplished),
         },
     ),
     "stated": RecordKind(
         "人工填报", "", queries.statements,
-        {"value": text("value", phrases.sentences), "name": person("value")},
+        {
+            "value": text("value", phrases.sentences),
+            "name": person("value"),
+            "names": text("value", phrases.names_only),
+            "motto": text("value", lambda words: phrases.clean(words).strip("“”\"")),
+        },
     ),
 }  # fmt: skip

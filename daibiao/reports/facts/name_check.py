@@ -1,4 +1,4 @@
-"""Check the names in typed or kept sentences against this period's records."""
+"""Check the names in typed or kept sentences: are they on record, and is one a resident's."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from daibiao.proofreading.rule import Finding
 from daibiao.reports.drafts.draft import MARKS, Draft
 from daibiao.reports.facts.kinds import KINDS
 from daibiao.reports.facts.store import Facts
+from daibiao.reports.stories.anonymizing import SOMEBODY, named_residents
 
 CODE = "R003"
 KIND = "name_not_in_records"
@@ -45,6 +46,15 @@ def unrecorded_names(draft: Draft, facts: Facts, end: int) -> Iterator[Finding]:
             is_marked = MARKS.search(draft.text[match.end() :].partition("。")[0])
             if not is_marked and not draft.chips_in(*match.span("names")):
                 yield from _unrecorded(check, match, facts)
+
+
+def resident_names(draft: Draft, facts: Facts) -> Iterator[Finding]:
+    """Yield a finding for each name that follows 村民 or the like."""
+    for match in facts.residents.introduced(draft.text) if named_residents(draft.text) else ():
+        message = "这里可能是群众的姓名，未经本人同意请改成“一位村民”等说法"
+        yield Finding(
+            *match.span(), "resident_name", "R007", "error", match[0], message, SOMEBODY, SOMEBODY
+        )
 
 
 def _unrecorded(check: NameList, match: re.Match[str], facts: Facts) -> Iterator[Finding]:

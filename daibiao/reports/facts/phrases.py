@@ -12,6 +12,7 @@ from daibiao.lib.numerals import in_chinese, to_number
 
 MIN_PHRASE = 2
 MAX_PHRASE = 26
+MAX_STATEMENT = 70
 _ACT = "(?:集中|专题|专项|实地)?(?:视察|调研|执法检查|检查|督查)"
 _ACTOR = "(?:.{0,4}[镇乡]人大(?:主席团)?)?(?:组织)?(?:部分|全体)?[市县镇乡]*(?:人大)?(?:代表)?"
 _NUMERAL = "[0-9一二三四五六七八九十]{1,3}"
@@ -19,6 +20,13 @@ _NUMERAL = "[0-9一二三四五六七八九十]{1,3}"
 _SPOKEN = "咋|怎么|啥|一遍|一下|的事$|^(?:在(?!建)|[赴到去挨把给看查听说议]|定(?!点)|审(?!计))"
 _SERIAL = re.compile(r"[（(]第?[一二三四五六七八九十\d]{1,3}[期次批场]?[）)]$")
 _CLAUSES = re.compile("[，,。；;：:！？\n]")
+_ATTRIBUTED = re.compile(
+    "(?:代表们?|群众|村民|大家|主席|负责人).{0,6}(?:反映|建议|指出|认为|表示|提出|发现|要求)"
+)
+_AHEAD = re.compile("下一步|今后|将(?![近军])")
+_TELLS_SOMETHING = re.compile(
+    "[0-9了，。；]|已|开展|组织|召开|举办|完成|完工|建成|办结|参加|配合|进行"
+)
 _NOTHING = frozenset(
     {"无", "暂无", "没有", "否", "是", "同上", "其他", "待定", "略", "未发现", "无问题"}
 )
@@ -143,6 +151,39 @@ def enumeration(text: str) -> str:
     return "；".join(
         f"{in_chinese(n)}是{re.sub(label, '', item)}" for n, item in enumerate(items, 1)
     )
+
+
+def clauses(text: str) -> str:
+    """Return the clerk's lines as the clauses of one sentence."""
+    return "；".join(filter(None, map(sentences, text.splitlines())))
+
+
+def attributed(text: str) -> str:
+    """Return the lines if they say who spoke, and so need no 代表们建议 before them."""
+    return sentences(text) if _ATTRIBUTED.search(text) else ""
+
+
+def first_statement(text: str) -> str:
+    """Return the first line or sentence without its label, if it is short enough for a speech."""
+    first = re.split("[。；\n]", text.strip())[0]
+    bare = clean(re.sub(rf"^[（(]?{_NUMERAL}(?:[是、）)]|[.．](?!\d))\s*", "", first))
+    return bare if len(bare) <= MAX_STATEMENT else ""
+
+
+def first_item(text: str) -> str:
+    """Return the first problem or proposal, to follow 代表们发现 or 建议."""
+    first = first_statement(text)
+    return "" if _ATTRIBUTED.search(first) else re.sub("^建议(?![办答的])", "", first)
+
+
+def accomplished(text: str) -> str:
+    """Return the sentences that announce nothing; by the year's end a 下一步 is out of date."""
+    return "。".join(s for s in sentences(text).split("。") if not _AHEAD.search(s))
+
+
+def names_only(text: str) -> str:
+    """Return a text that only lists topics or names, and so is no sentence; else nothing."""
+    return "" if _TELLS_SOMETHING.search(clean(text)) else clean(text)
 
 
 def event_name(title: str) -> str:

@@ -9,25 +9,25 @@ from django.db.models import F, Q, QuerySet
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.congress.kinds.fiscal import Side
-from daibiao.congress.models import ElectionResult, Session, Tenure
+from daibiao.congress.models import ElectionResult, Tenure
 from daibiao.congress.queries import office_holders
 from daibiao.dossier.coverage import Way, reached
 from daibiao.events.models import Attendance, Event, Presence
 from daibiao.figures.codes import require_figure
 from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
+from daibiao.matters.topics import propose_topic
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Term
-from daibiao.places.models import Village
+from daibiao.places.models import Home, Village
 from daibiao.plans.kinds.plan_items import PlanState
 from daibiao.plans.models import PlanItem
 from daibiao.registers.standing import Standing
 from daibiao.reports.facts.phrases import full_session_name, session_numbers
-from daibiao.reports.facts.scope import Scope
+from daibiao.reports.facts.scope import DEPUTY, MAX_WAIT_FOR_SESSION, Scope
 from daibiao.reports.models import RecordNote, StatedFact
 
 Rows = QuerySet[Any]
-MAX_WAIT_FOR_SESSION = timedelta(days=200)
 CHAIR = r"人大(主席团)?主席($|[^团])"
 
 
@@ -51,10 +51,24 @@ def late_replies(scope: Scope) -> Rows:
     return counted("suggestions.due_replied", scope).exclude(pk__in=on_time)
 
 
+def after_cut_off(column: str, scope: Scope) -> Q:
+    """What happened between the end of the counting and the day of the speech."""
+    return Q(**{f"{column}__gt": scope.cut_off, f"{column}__lte": scope.speech_day})
+
+
+def still_open(code: str, ended: str, scope: Scope) -> Rows:
+    """The rows of a figure whose column `ended` has got no day by the day of the speech."""
+    return counted(code, scope).exclude(after_cut_off(ended, scope))
+
+
+def lately_finished_projects(scope: Scope) -> Rows:
+    return counted("livelihood.chosen", scope).filter(after_cut_off("completed_on", scope))
+
+
 def unfinished_projects(scope: Scope) -> Rows:
     """An empty date means "unfinished" only beside a progress, or where others have a date."""
     done = counted("livelihood.completed", scope)
-    rest = counted("livelihood.chosen", scope).exclude(pk__in=done.values("pk"))
+    rest = still_open("livelihood.chosen", "completed_on", scope).exclude(pk__in=done.values("pk"))
     rest = rest.exclude(completed_on=None, progress__gte=100)
     return rest if done.exists() else rest.exclude(completed_on=None, progress=None)
 
@@ -62,7 +76,7 @@ def unfinished_projects(scope: Scope) -> Rows:
 def awaiting_feedback(scope: Scope) -> Rows:
     """Nothing where the office never notes feedback: unknown is not "none"."""
     done = counted("special_reports.followed_up", scope)
-    rest = counted("special_reports.heard", scope).filter(opinions__gt=0)
+    rest = still_open("special_reports.heard", "followed_up_on", scope).filter(opinions__gt=0)
     return rest.exclude(pk__in=done.values("pk")) if done.exists() else rest.none()
 
 
@@ -94,18 +108,51 @@ def unreached_villages(scope: Scope) -> Rows:
     return Village.objects.filter(pk__in=[v.pk for v in villages.without], retired_on=None)
 
 
+def villages_without_home(scope: Scope) -> Rows:
+    """Nothing unless the homes are kept, each village's with its village."""
+    homes = counted("homes.built", scope).exclude(level="township").exclude(level="industry")
+    if not homes.exists() or homes.filter(village=None).exists():
+        return Village.objects.none()
+    served = Home.objects.filter(township__in=scope.towns, closed_on=None).exclude(village=None)
+    villages = Village.objects.filter(township__in=scope.towns, retired_on=None)
+    return villages.exclude(pk__in=served.exclude(standing=Standing.VOID).values("village"))
+
+
+def on_inspected_field(code: str, day: str, scope: Scope) -> Rows:
+    """The rows of a figure in the field of the paper's inspection, up to the day of it."""
+    inspections = confirmed("inspections", scope).filter(pk=scope.row or 0)
+    found = inspections.values_list("event__title", "event__held_on").first()
+    rows = counted(code, scope)
+    if scope.register_slug != "inspections" or found is None:
+        return rows.none()
+    villages = [*Village.objects.filter(township__in=scope.towns).values_list("name", flat=True)]
+    field = propose_topic(found[0], villages)
+    rows = rows.filter(**{f"{day}__lte": found[1]}) if field else rows.none()
+    if code.startswith("opinions."):
+        return rows.filter(topic=field)
+    titles = rows.values_list("pk", "title" if code.startswith("suggestions.") else "name")
+    return rows.filter(
+        pk__in=[pk for pk, title in titles if propose_topic(title, villages) == field]
+    )
+
+
+def heard_at_reception(scope: Scope) -> Rows:
+    """The opinions taken in the home, and on the day, of the paper's reception day."""
+    days = confirmed("receptions", scope).filter(pk=scope.row or 0).exclude(event__home=None)
+    found = days.values_list("event__home", "event__held_on").first()
+    rows = counted("opinions.received", scope).filter(secret=False)
+    if scope.register_slug != "receptions" or found is None:
+        return rows.none()
+    return rows.filter(home=found[0], received_on=found[1])
+
+
 def _first(rows: Rows) -> Rows:
     return rows.filter(pk__in=[*rows.values_list("pk", flat=True)[:1]])
 
 
 def coming_session(scope: Scope) -> Rows:
     """The session that hears the report: the first one from the cut-off day on."""
-    sessions = Session.objects.filter(
-        event__township__in=scope.towns,
-        event__standing__in=(Standing.PLANNED, Standing.CONFIRMED),
-        event__held_on__range=(scope.cut_off, scope.period.last + MAX_WAIT_FOR_SESSION),
-    )
-    return _first(sessions.order_by("event__held_on"))
+    return _first(scope.coming_sessions)
 
 
 def last_session(scope: Scope) -> Rows:
@@ -122,6 +169,11 @@ def following_session(session: Any, scope: Scope) -> str:
     is_new_term = counted("elections.elected", since).exists()
     term, number = (term + 1, 1) if is_new_term else (term, number + 1)
     return full_session_name(term, number)
+
+
+def opens_term(title: str) -> str:
+    """Return the name of a session if it is the first of its term; else nothing."""
+    return title if session_numbers(title)[1] == 1 else ""
 
 
 def late_first_event(scope: Scope) -> Rows:
@@ -179,7 +231,14 @@ def notes(scope: Scope) -> Rows:
 
 
 def statements(scope: Scope) -> Rows:
-    stated = StatedFact.objects.filter(
-        township=scope.town, year=scope.year, is_half_year=scope.is_half_year
-    )
-    return stated if scope.takes_statements else stated.none()
+    """What was stated for the period. The yearly answers also hold for a part of it or a term."""
+    stated = StatedFact.objects.filter(township=scope.town, year=scope.year)
+    if scope.register_slug:
+        own = stated.filter(code__startswith=scope.deputy_prefix)
+        return own if scope.register_slug == DEPUTY else stated.none()
+    wanted = Q(code__startswith="year.", is_half_year=False)
+    if scope.takes_statements:
+        wanted |= Q(is_half_year=scope.is_half_year)
+    elif scope.is_several_years:
+        wanted |= Q(code__startswith="speech.", is_half_year=False)
+    return stated.filter(wanted)

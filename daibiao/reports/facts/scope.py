@@ -2,19 +2,25 @@
 
 from __future__ import annotations
 
+import re
+from contextlib import suppress
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
+from functools import cached_property
 
 from django.db.models import QuerySet
 
+from daibiao.congress.models import Session
 from daibiao.figures.cut_off import counted_until
 from daibiao.lib.compat import with_old_names
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
-from daibiao.reports.models import Report, towns_of
+from daibiao.registers.standing import Standing
+from daibiao.reports.models import Report, StatedFact, towns_of
 from daibiao.reports.periods import first_half
 
 DEPUTY = "deputies"
+MAX_WAIT_FOR_SESSION = timedelta(days=200)
 
 
 @with_old_names({"book": "register_slug"})
@@ -40,12 +46,41 @@ class Scope:
         return self.place if isinstance(self.place, Township) else None
 
     @property
+    def place_word(self) -> str:
+        return "乡" if self.place.name.endswith("乡") else "镇"
+
+    @property
     def year(self) -> int:
         return self.period.book_year
 
     @property
     def cut_off(self) -> date:
         return counted_until(self.period)
+
+    @property
+    def coming_sessions(self) -> QuerySet[Session]:
+        """The sessions from the cut-off day on; the first one hears the report."""
+        return Session.objects.filter(
+            event__township__in=self.towns,
+            event__standing__in=(Standing.PLANNED, Standing.CONFIRMED),
+            event__held_on__range=(self.cut_off, self.period.last + MAX_WAIT_FOR_SESSION),
+        ).order_by("event__held_on")
+
+    @cached_property
+    def speech_day(self) -> date:
+        """The day on which it is judged what is unfinished; totals end on `cut_off`.
+
+        It is the day that the clerk stated, or else that of the session, or else the latest day on
+        which that session can be. A half-year's paper is judged on its cut-off day.
+        """
+        if self.town is None or self.is_half_year:
+            return self.cut_off
+        stated = StatedFact.objects.filter(township=self.town, year=self.year, code="speech.day")
+        for text in stated.filter(is_half_year=False).values_list("value", flat=True):
+            with suppress(TypeError, ValueError):
+                return max(self.cut_off, date(*map(int, re.findall("[0-9]{1,4}", text))))
+        held_on: date | None = self.coming_sessions.values_list("event__held_on", flat=True).first()
+        return held_on or self.period.last + MAX_WAIT_FOR_SESSION
 
     @property
     def is_several_years(self) -> bool:
@@ -67,6 +102,11 @@ class Scope:
         return (
             self.town is not None and not self.register_slug and (self.is_year or self.is_half_year)
         )
+
+    @property
+    def deputy_prefix(self) -> str:
+        """How the codes of the answers of a deputy's report begin."""
+        return f"deputy.{(self.row or 0) - self.key_origin}."
 
     @property
     def key_origin(self) -> int:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 
 from rapidfuzz import fuzz
@@ -30,6 +30,32 @@ def most_varied(
         del likeness[best]
         latest = [best]
         yield best
+
+
+def best_told_first(
+    records: Sequence[Record], facts: Facts, chosen: Sequence[Record]
+) -> Iterator[Record]:
+    """Yield the records as `most_varied` does, but those with fuller stories first.
+
+    One that tells the same story as an earlier one is left out.
+    """
+    fullness = {record: _fullness(record, facts) for record in records}
+    earlier = [*chosen]
+    for level in sorted({*fullness.values()}, reverse=True):
+        for record in most_varied((r for r in records if fullness[r] == level), facts, earlier):
+            problem = facts.story(record)["problem"]
+            if not (
+                problem and any(_is_alike(problem, facts.story(r)["problem"]) for r in earlier)
+            ):
+                earlier.append(record)
+                yield record
+
+
+def _fullness(record: Record, facts: Facts) -> int:
+    """How many of a problem and a result can be quoted."""
+    if "story_problem" in KINDS[record.kind].details:
+        return sum(bool(facts.words(record, f"story_{part}")) for part in ("problem", "result"))
+    return sum(bool(facts.story(record)[part]) for part in ("problem", "result"))
 
 
 def _likeness(first: Record, second: Record, facts: Facts) -> int:

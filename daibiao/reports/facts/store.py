@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from datetime import timedelta
 from decimal import Decimal
 from functools import cached_property
 from typing import Any
@@ -14,6 +15,9 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import figure_of, require_figure
 from daibiao.figures.count import Counts
 from daibiao.figures.unfilled_columns import unfilled_warnings
+from daibiao.lib.periods import Period
+from daibiao.matters.topics import propose_topic
+from daibiao.places.models import ReportYear, Village
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Chip, chip
 from daibiao.reports.facts.citations import COUNT, Citation
@@ -22,10 +26,13 @@ from daibiao.reports.facts.privacy import ResidentNames
 from daibiao.reports.facts.queries import Rows
 from daibiao.reports.facts.scope import DEPUTY, Scope
 from daibiao.reports.models import RecordNote, StatedFact
+from daibiao.reports.stories.story import Story, story_of
 
 MAX_CANDIDATES = 60  # the weightiest of a kind; cases are chosen among them
 NOTE = "note"
 STATED = "stated"
+RESTRICTED_STORIES = frozenset({"disputes"})  # not every reader of a draft may see their columns
+FIRST_MONTHS = timedelta(days=120)
 
 
 @dataclass(frozen=True)
@@ -69,6 +76,7 @@ class Facts:
         self._candidates: dict[str, list[Record]] = {}
         self._cited: dict[tuple[str, int], Record | None] = {}
         self._words: dict[tuple[Record, str], str] = {}
+        self._stories: dict[Record, Story] = {}
 
     @cached_property
     def residents(self) -> ResidentNames:
@@ -81,6 +89,29 @@ class Facts:
     @cached_property
     def stated(self) -> dict[str, StatedFact]:
         return {fact.code: fact for fact in self.rows(STATED)}
+
+    @cached_property
+    def villages(self) -> list[str]:
+        return [
+            *Village.objects.filter(township__in=self.scope.towns).values_list("name", flat=True)
+        ]
+
+    @cached_property
+    def has_last_year(self) -> bool:
+        scope = self.scope
+        years = ReportYear.objects.filter(township=scope.town, year=scope.year - 1)
+        return not scope.is_several_years and years.exists()
+
+    def answer(self, code: str) -> str:
+        return self.stated[code].value if code in self.stated else ""
+
+    def is_comparable(self, code: str) -> bool:
+        """Whether last year's figure is whole: its register was already kept in that spring."""
+        if not self.has_last_year or code in self.stated:
+            return False
+        first = self.scope.period.a_year_earlier.first
+        spring = Period(first, first + FIRST_MONTHS)
+        return require_figure(code).source.rows(self.scope.towns, spring).exists()
 
     def count_figures(self, codes: Iterable[str]) -> None:
         """Count these together: one query for each table instead of one for each figure."""
@@ -120,7 +151,7 @@ class Facts:
         rows = kind.rows(scope)
         if scope.register_slug == DEPUTY and scope.row:
             rows = rows.filter(kind.of_deputy(scope.row)) if kind.of_deputy else rows
-        elif scope.register_slug and kind.register_slug:
+        elif scope.register_slug and kind.register_slug and not kind.is_related:
             is_own = kind.register_slug == scope.register_slug
             rows = rows.filter(**{kind.parent: scope.row}) if is_own else rows.none()
         links = {detail.path.rpartition("__")[0] for detail in kind.details.values()} - {""}
@@ -128,7 +159,8 @@ class Facts:
             F(path[1:]).desc(nulls_last=True) if path[0] == "-" else F(path).asc(nulls_last=True)
             for path in kind.order
         )
-        return (rows.select_related(*links) if links else rows).order_by(*order, "pk")
+        rows = rows.select_related(*links) if links else rows
+        return rows.prefetch_related(*kind.prefetched).order_by(*order, "pk")
 
     def candidates(self, name: str) -> list[Record]:
         """Return the weightiest records of a kind, and all that the clerk has a note on."""
@@ -150,6 +182,36 @@ class Facts:
         note = self.notes.get(record.address)
         return note is not None and note.is_starred
 
+    def field_of(self, record: Record) -> str:
+        """Return the field (roads, water) that a record has, or else that its title names."""
+        kind = KINDS[record.kind]
+        if not kind.field_detail:
+            return ""
+        if kind.register_slug in {"opinions", "suggestions"} and record.row.topic:
+            return str(record.row.topic)
+        return propose_topic(self.words(record, kind.field_detail), self.villages) or ""
+
+    def story(self, record: Record) -> Story:
+        """Return the record's story. A county's paper gets only what its towns have confirmed."""
+        if record not in self._stories:
+            row = None if record.kind == NOTE else record.row
+            story = story_of(row, self.notes.get(record.address), self.scope.cut_off)
+            may_propose = self.scope.town and record.address[0] not in RESTRICTED_STORIES
+            self._stories[record] = story if may_propose else story.confirmed
+        return self._stories[record]
+
+    def unconfirmed_parts(self, chips: Iterable[Chip]) -> list[tuple[Record, str]]:
+        """Return the records and parts of the stories that the chips quote unconfirmed."""
+        citations = filter(None, (valid_citation(chip.code) for chip in chips))
+        return [
+            (record, part)
+            for citation in citations
+            if citation.key is not None
+            and (part := KINDS[citation.kind].details[citation.detail].part)
+            for record in self.cited_records(citation)
+            if part in self.story(record).proposed
+        ]
+
     def key(self, record: Record) -> int:
         return int(record.row.pk) - self.scope.key_origin
 
@@ -159,7 +221,8 @@ class Facts:
             if name not in KINDS[record.kind].details:
                 raise KeyError(f"{record.kind} has no detail {name} in reports/facts/kinds.py")
             detail = KINDS[record.kind].details[name]
-            words = chip("", detail.write(record.row, self.scope)).text
+            source = self.story(record)[detail.part] if detail.part else record.row
+            words = chip("", detail.write(source, self.scope)).text
             is_private = not detail.is_person and self.residents.find(words)
             self._words[record, name] = "" if is_private else words
         return self._words[record, name]
@@ -177,7 +240,19 @@ class Facts:
         record = self._cited[kind, citation.key]
         return [record] if record else []
 
+    def cited_addresses(self, chips: Iterable[Chip]) -> set[tuple[str, int]]:
+        """Return the addresses of the single records that the chips quote."""
+        citations = [c for chip in chips if (c := valid_citation(chip.code)) and c.key is not None]
+        self._load_all(citations)
+        return {record.address for c in citations for record in self.cited_records(c)}
+
+    def _load_all(self, citations: Sequence[Citation]) -> None:
+        for kind in {citation.kind for citation in citations}:
+            self._load(kind, {c.key for c in citations if c.kind == kind and c.key is not None})
+
     def _load(self, kind: str, keys: set[int]) -> None:
+        if all((kind, key) in self._cited for key in keys):
+            return
         self._cited |= {
             (kind, self.key(record)): record for record in self._candidates.get(kind, ())
         }
@@ -190,8 +265,7 @@ class Facts:
     def current_words(self, codes: Iterable[str]) -> dict[str, str]:
         """Return what each citation among the codes says now; unbacked ones are left out."""
         citations = [*filter(None, map(valid_citation, dict.fromkeys(codes)))]
-        for kind in {citation.kind for citation in citations}:
-            self._load(kind, {c.key for c in citations if c.kind == kind and c.key is not None})
+        self._load_all(citations)
         return {c.code: words for c in citations if (words := self._current(c))}
 
     def _current(self, citation: Citation) -> str:

@@ -7,17 +7,22 @@ from itertools import chain
 
 from daibiao.reports.drafts.draft import BODY, MARKS, Draft, Paragraph, merge_text
 from daibiao.reports.drafts.from_earlier import EarlierReport
+from daibiao.reports.drafts.recipe import Reader
 from daibiao.reports.drafts.sentences import Pieces, chips_of, plain_text, split_sentences
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms.composer import (
     compose_paper,
     follows_outline,
+    paper_recipe,
     subjects_in,
     with_subjects,
+    with_table,
+    with_year_plan,
 )
 from daibiao.reports.forms.form import ReportForm
 from daibiao.reports.forms.headings import heading_words, without_paragraph
 from daibiao.reports.forms.last_year_marks import mark_sentence
+from daibiao.reports.forms.year_plan import planned_form
 from daibiao.reports.sentences.catalogue import figures_in, subjects
 from daibiao.reports.sentences.paragraphs import OWN, new_recipe, slotted_sentences, write_paragraph
 from daibiao.reports.sentences.rendering import Renderer
@@ -40,6 +45,7 @@ def carry_over(
         list(renewed.paragraphs),
         _fixed_lines(form, old_facts, facts) if form else {},
     )
+    highlights = paper_recipe(planned_form(form, facts)).highlights if form else ()
     for before, index in zip(old, places, strict=True):
         words = heading_words(before)
         if before.recipe is None and words in fixed:
@@ -47,7 +53,7 @@ def carry_over(
                 before.kind, merge_text((before.text.removesuffix(words), *fixed[words]))
             )
         else:
-            paragraphs[index] = _carry(before, paragraphs[index], facts)
+            paragraphs[index] = _carry(before, paragraphs[index], facts, highlights)
     draft = Draft(tuple(paragraphs))
     while empty := [n for n, paragraph in enumerate(draft.paragraphs) if not paragraph.pieces]:
         draft = without_paragraph(draft, empty[-1])
@@ -56,7 +62,10 @@ def carry_over(
     # What she could have had then and left out stays out; proposals are made anew each time.
     left_out = subjects_in(compose_paper(form, old_facts)) - subjects_in(earlier.draft)
     keys = [key for key in form.subjects if key not in left_out or subjects()[key].proposal]
-    return with_subjects(draft, form, keys, facts)
+    draft = with_subjects(draft, form, keys, facts)
+    if any(p.recipe and p.recipe.reader is not Reader.FILE for p in draft.paragraphs):
+        draft = with_year_plan(draft, form, facts)
+    return with_table(draft, form, facts)
 
 
 def _fixed_lines(form: ReportForm, then: Facts, now: Facts) -> dict[str, Pieces]:
@@ -67,13 +76,16 @@ def _fixed_lines(form: ReportForm, then: Facts, now: Facts) -> dict[str, Pieces]
     return {plain_text(Renderer(then).render(p)): Renderer(now).render(p) for p in patterns}
 
 
-def _carry(before: Paragraph, renewed: Paragraph, facts: Facts) -> Paragraph:
+def _carry(
+    before: Paragraph, renewed: Paragraph, facts: Facts, highlights: tuple[str, ...]
+) -> Paragraph:
     if before.recipe is None and not _cites_record(before.pieces):
         return renewed
     own = _own_sentences(before, renewed)
     if before.recipe is None:
         return replace(renewed, pieces=merge_text(chain(*own)))
-    choices = before.recipe.model_dump(include={"length", "wording", "has_lead"})
+    choices = before.recipe.model_dump(include={"length", "wording", "has_lead", "reader"})
+    choices["highlights"] = () if before.recipe.reader is Reader.FILE else highlights
     fresh = write_paragraph(
         new_recipe(before.recipe.subjects).changed(**choices), facts, before.kind
     )

@@ -6,13 +6,22 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from daibiao.reports.drafts.draft import BODY, Draft, Paragraph, merge_text
-from daibiao.reports.drafts.recipe import Length
+from daibiao.reports.drafts.recipe import Length, Reader, Recipe
+from daibiao.reports.drafts.sentences import chips_of
 from daibiao.reports.facts.store import Facts
-from daibiao.reports.forms.form import OutlineLine, ReportForm
-from daibiao.reports.forms.headings import FIRST_LABELS, heading_words, renumber_headings
-from daibiao.reports.sentences.catalogue import figures_in, subjects
-from daibiao.reports.sentences.paragraphs import new_recipe, write_paragraph
+from daibiao.reports.forms.form import TABLE_HEADER, OutlineLine, ReportForm
+from daibiao.reports.forms.headings import (
+    FIRST_LABELS,
+    heading_words,
+    renumber_headings,
+    without_paragraph,
+)
+from daibiao.reports.forms.year_plan import is_chosen_yearly, planned_form
+from daibiao.reports.sentences.catalogue import covered_by, figures_in, highlight_of, subjects
+from daibiao.reports.sentences.paragraphs import OWN, new_recipe, slotted_sentences, write_paragraph
 from daibiao.reports.sentences.rendering import Renderer
+
+MIN_ATTACHED_FIGURES = 8  # fewer are no table; the text has room for them
 
 
 def compose_paper(
@@ -21,15 +30,55 @@ def compose_paper(
     """Return the paper as the records give it. What they know nothing of is left out."""
     fixed = figures_in(line.text for line in form.lines)
     facts.count_figures(fixed.union(*(subjects()[key].figures for key in form.subjects)))
-    return renumber_headings(_paragraphs(form, facts, length, photo))
+    form = planned_form(form, facts)
+    usual = paper_recipe(form, length + facts.scope.is_several_years)
+    text = _paragraphs([line for line in form.lines if not line.is_of_table], facts, usual, photo)
+    return renumber_headings((*text, *_table(form, facts)))
+
+
+def _table(form: ReportForm, facts: Facts) -> list[Paragraph]:
+    """The attached table of the figures that are known."""
+    lines = (line for line in form.lines if line.is_of_table)
+    written = (Paragraph(line.kind, Renderer(facts).render(line.text)) for line in lines)
+    table = [paragraph for paragraph in written if paragraph.pieces]
+    return table if sum(bool(chips_of(row.pieces)) for row in table) >= MIN_ATTACHED_FIGURES else []
+
+
+def table_start(draft: Draft) -> int:
+    """Return where the attached table of figures begins; the paper's end if it has none."""
+    kinds, end = [paragraph.kind for paragraph in draft.paragraphs], len(draft.paragraphs)
+    start = kinds.index("annex") if "annex" in kinds else end
+    is_table = kinds[start + 1 : start + 2] == ["annex_title"] and {*kinds[start + 2 :]} == {"row"}
+    return start if is_table and draft.paragraphs[start + 2].text == TABLE_HEADER else end
+
+
+def with_table(draft: Draft, form: ReportForm, facts: Facts) -> Draft:
+    """Return the draft with its attached table made anew: another year knows other figures."""
+    start = table_start(draft)
+    if start == len(draft.paragraphs) or not any(line.is_of_table for line in form.lines):
+        return draft
+    return draft.spliced(start, len(draft.paragraphs), _table(form, facts))
+
+
+def paper_recipe(form: ReportForm, length: int = Length.USUAL) -> Recipe:
+    """Return what all paragraphs of a planned form share. The county gets the second wordings."""
+    is_file_copy = form.reader is Reader.FILE
+    return Recipe(
+        subjects=(),
+        length=Length(length),
+        wording=int(form.reader is Reader.COUNTY),
+        has_lead=is_file_copy,
+        reader=form.reader,
+        highlights=() if is_file_copy else tuple(filter(highlight_of, form.subjects)),
+    )
 
 
 def _paragraphs(
-    form: ReportForm, facts: Facts, length: Length, photo: Sequence[Paragraph]
+    lines: Sequence[OutlineLine], facts: Facts, usual: Recipe, photo: Sequence[Paragraph]
 ) -> Iterator[Paragraph]:
     waiting: list[Paragraph] = []  # headings under which nothing stands yet
-    for line in form.lines:
-        paragraph = _write_line(line, facts, length)
+    for line in lines:
+        paragraph = _write_line(line, facts, usual)
         if line.closing or line.kind not in {BODY, *FIRST_LABELS}:
             waiting = []
         if paragraph.level:
@@ -37,17 +86,18 @@ def _paragraphs(
         if paragraph.level and not line.subjects:
             waiting.append(paragraph)
         elif paragraph.pieces:
-            yield from (*waiting, paragraph, *(photo if line.photo else ()))
+            yield from (*waiting, paragraph)
             waiting = []
+        yield from photo if line.photo else ()
 
 
-def _write_line(line: OutlineLine, facts: Facts, length: Length) -> Paragraph:
+def _write_line(line: OutlineLine, facts: Facts, usual: Recipe) -> Paragraph:
     fixed = merge_text((FIRST_LABELS.get(line.kind, ""), *Renderer(facts).render(line.text)))
     if not line.subjects:
         return Paragraph(line.kind, fixed)
-    recipe = new_recipe(
-        line.subjects, Length(length + (line.longer or facts.scope.is_several_years))
-    )
+    length = Length(min(Length.FULL, max(Length.SHORT, usual.length + line.longer - line.shorter)))
+    is_proposal = new_recipe(line.subjects).is_proposal
+    recipe = usual.changed(subjects=line.subjects, length=length, is_proposal=is_proposal)
     written = write_paragraph(recipe, facts, line.kind)
     return (
         replace(written, pieces=merge_text((*fixed, *written.pieces)))
@@ -75,6 +125,8 @@ def with_subjects(draft: Draft, form: ReportForm, keys: Collection[str], facts: 
     paragraphs = list(draft.paragraphs)
     at, depth = len(paragraphs), 0  # headings up to this depth are needed above
     for fresh in reversed(compose_paper(form, facts).paragraphs):
+        if fresh.kind in {"row", "annex_title"}:  # an attached table is found by its label
+            continue
         own = set(fresh.recipe.subjects) if fresh.recipe else set()
         is_needed = not own and 0 < (fresh.level or 0) <= depth
         if (found := _find(fresh, paragraphs)) is not None:
@@ -83,6 +135,40 @@ def with_subjects(draft: Draft, form: ReportForm, keys: Collection[str], facts: 
             paragraphs.insert(at, fresh)
             depth = (fresh.level or len(FIRST_LABELS) + 1) - 1
     return renumber_headings(paragraphs) if len(paragraphs) > len(draft.paragraphs) else draft
+
+
+def with_year_plan(draft: Draft, form: ReportForm, facts: Facts) -> Draft:
+    """Return the draft with today's choice of highlights and directions.
+
+    One that is no longer chosen goes, unless the clerk has written in it. The other paragraphs
+    take back or give up its matter when they are next written.
+    """
+    planned = planned_form(form, facts)
+    if planned is form:
+        return draft
+    freed: set[str] = set()
+    for index, paragraph in reversed([*enumerate(draft.paragraphs)]):
+        keys = {*paragraph.recipe.subjects} if paragraph.recipe else set()
+        is_dropped = any(map(is_chosen_yearly, keys)) and not keys & {*planned.subjects}
+        own = [s for slot, s in slotted_sentences(paragraph)[1:] if slot == OWN]  # but its heading
+        if is_dropped and not own:
+            draft, freed = without_paragraph(draft, index), freed | covered_by(keys)
+    wanted = {*filter(is_chosen_yearly, planned.subjects), *freed}
+    return with_present_highlights(with_subjects(draft, form, wanted, facts))
+
+
+def with_present_highlights(draft: Draft) -> Draft:
+    """Tell each paragraph of a speech or briefing which highlights the paper has now."""
+    present = (key for p in draft.paragraphs if p.recipe for key in p.recipe.subjects)
+    keys = tuple(filter(highlight_of, present))
+    return Draft(
+        tuple(
+            replace(p, recipe=p.recipe.changed(highlights=keys))
+            if p.recipe and p.recipe.reader is not Reader.FILE
+            else p
+            for p in draft.paragraphs
+        )
+    )
 
 
 def _find(fresh: Paragraph, paragraphs: Sequence[Paragraph]) -> int | None:

@@ -13,6 +13,7 @@ from pydantic import BaseModel, ConfigDict
 
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.reports.drafts.draft import BODY
+from daibiao.reports.drafts.recipe import Reader
 
 FIGURES_BY_SECTION = (
     ("代表和小组", ("deputies.persons", "deputies.township", "deputies.women", "groups.count")),
@@ -46,19 +47,26 @@ FIGURES_BY_SECTION = (
     ("经费和补贴", ("funds.appropriated", "funds.spent", "subsidies.payments", "subsidies.amount")),
 )  # fmt: skip
 
+TABLE_HEADER = "类别\t项目\t单位\t数量"
+
 Lines = list[dict[str, Any]]
 
 
 # The statistics table (统计表) for the county: one line per figure, then its maker and reviewer.
 
 
-def figure_rows() -> Iterator[str]:
-    """Yield the pattern of each row; a register that was never kept gives 未登记, not 0."""
-    yield "类别\t项目\t单位\t数量"
+def figure_rows(*, only_known: bool = False) -> Iterator[str]:
+    """Yield the pattern of each row; a register that was never kept gives 未登记, not 0.
+
+    With `only_known`, the pattern of a figure that is zero or not known cannot be filled.
+    """
+    yield TABLE_HEADER
     for subject, codes in FIGURES_BY_SECTION:
         for figure in (BY_CODE[code] for code in codes):
             name = figure.name.replace("镇人大", "{$place}人大")
-            yield f"{subject}\t{name}\t{figure.unit}\t<{{cell {figure.code}}}|未登记>"
+            cell = f"{{cell {figure.code}}}"
+            value = f"{{?{figure.code}}}{cell}" if only_known else f"<{cell}|未登记>"
+            yield f"{subject}\t{name}\t{figure.unit}\t{value}"
 
 
 # Kinds of paper.
@@ -79,7 +87,8 @@ class RequiredPart:
 class OutlineLine(BaseModel):
     """One paragraph. `longer`: one step above the paper's length. `closing`: belongs to no heading.
 
-    `photo`: the event's photograph follows it.
+    `photo`: the event's photographs follow it. `highlights` (their groups) and `directions` stand
+    for the paragraphs that `forms/year_plan.py` chooses. `is_of_table`: part of the attached table.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -90,6 +99,10 @@ class OutlineLine(BaseModel):
     longer: bool = False
     closing: bool = False
     photo: bool = False
+    shorter: bool = False
+    highlights: tuple[str, ...] = ()
+    directions: bool = False
+    is_of_table: bool = False
 
 
 class ReportForm(BaseModel):
@@ -105,6 +118,7 @@ class ReportForm(BaseModel):
     scope: Literal["town", "event", "deputy", "county"] = "town"
     books: tuple[str, ...] = ()
     span: Literal["", "half-year", "term"] = ""
+    reader: Reader = Reader.FILE
 
     @property
     def subjects(self) -> list[str]:
@@ -113,7 +127,13 @@ class ReportForm(BaseModel):
 
 def load_forms() -> dict[str, ReportForm]:
     data = tomllib.loads(Path(__file__).with_name("forms.toml").read_text(encoding="utf-8"))
-    sections = data["sections"] | {"figures": [{"kind": "row", "text": r} for r in figure_rows()]}
+    sections = data["sections"] | {
+        "figures": [{"kind": "row", "text": row} for row in figure_rows()],
+        "known_figures": [
+            {"kind": "row", "text": row, "is_of_table": True}
+            for row in figure_rows(only_known=True)
+        ],
+    }
     return {
         slug: ReportForm.model_validate(
             form

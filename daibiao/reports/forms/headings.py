@@ -7,11 +7,14 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from daibiao.lib.numerals import ONE_TO_TEN, in_chinese
-from daibiao.reports.drafts.draft import Draft, Paragraph, merge_text
+from daibiao.reports.drafts.draft import BODY, Draft, Paragraph, merge_text
+from daibiao.reports.drafts.recipe import Reader
+from daibiao.reports.sentences.catalogue import subjects
 
-CLOSING = "closing"
+CLOSINGS = frozenset({"closing", "thanks"})  # subjects that belong to no heading
 FIRST_LABELS = {"heading1": "一、", "heading2": "（一）"}
 _LABEL = re.compile(f"^(?:[{ONE_TO_TEN}]+、|（[{ONE_TO_TEN}]+）)")
+_ITEM = re.compile(f"^[{ONE_TO_TEN}]是")
 
 
 def heading_words(paragraph: Paragraph) -> str:
@@ -19,12 +22,12 @@ def heading_words(paragraph: Paragraph) -> str:
 
 
 def renumber_headings(paragraphs: Iterable[Paragraph]) -> Draft:
-    """Return the draft with its 一、 and （一） counted through; other labels stay."""
+    """Return the draft with its 一、, （一） and directions counted through; other labels stay."""
     return Draft(tuple(_renumber(paragraphs)))
 
 
 def _renumber(paragraphs: Iterable[Paragraph]) -> Iterator[Paragraph]:
-    counts = dict.fromkeys(FIRST_LABELS, 0)
+    counts, items = dict.fromkeys(FIRST_LABELS, 0), 0
     for paragraph in paragraphs:
         kind, (first, *rest) = paragraph.kind, paragraph.pieces or ("",)
         if kind == "annex_title":
@@ -34,20 +37,31 @@ def _renumber(paragraphs: Iterable[Paragraph]) -> Iterator[Paragraph]:
         if kind in counts and isinstance(first, str) and _LABEL.match(first):
             counts[kind] += 1
             first = _LABEL.sub(FIRST_LABELS[kind].replace("一", in_chinese(counts[kind])), first)
+        items += bool(kind == BODY and _is_direction(paragraph))
+        if kind == BODY and _is_direction(paragraph) and isinstance(first, str):
+            first = _ITEM.sub(f"{in_chinese(items)}是", first)
         yield replace(paragraph, pieces=merge_text((first, *rest)))
+
+
+def _is_direction(paragraph: Paragraph) -> bool:
+    """Whether it is one of next year's directions as the program numbered them."""
+    recipe = paragraph.recipe
+    first = recipe.subjects[:1] if recipe and recipe.reader is not Reader.FILE else ()
+    return any(key in subjects() and subjects()[key].direction for key in first)
 
 
 def without_paragraph(draft: Draft, index: int) -> Draft:
     """Return the draft without a paragraph, and without the headings that only it stood under."""
     paragraphs, start = draft.paragraphs, index
     below = next(iter(paragraphs[index + 1 :]), None)
-    is_end = below is None or below.kind == "issuer"
-    is_end |= bool(below and below.recipe and CLOSING in below.recipe.subjects)
+    is_end = below is None or below.kind in {"issuer", "annex"}
+    is_end |= bool(below and below.recipe and CLOSINGS & {*below.recipe.subjects})
     depth = 1 if is_end else below and below.level
     while depth and start and _is_bare_heading(paragraphs[start - 1], depth):
         start -= 1
     left = draft.spliced(start, index + 1, ())
-    return renumber_headings(left.paragraphs) if paragraphs[start].level else left
+    is_numbered = paragraphs[start].level or _is_direction(paragraphs[start])
+    return renumber_headings(left.paragraphs) if is_numbered else left
 
 
 def _is_bare_heading(paragraph: Paragraph, depth: int) -> bool:

@@ -7,11 +7,12 @@ import tomllib
 from collections.abc import Iterable
 from functools import cache, cached_property
 from pathlib import Path
+from typing import Any
 
 from pydantic import BaseModel, ConfigDict
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.reports.drafts.recipe import Length
+from daibiao.reports.drafts.recipe import Length, Reader
 
 OTHER = "other"  # takes the starred records of registers that no subject claims
 _FIGURE_CODE = re.compile(r"[a-z_]+(?:\.[a-z_]+)+")
@@ -24,6 +25,10 @@ class SentencePattern(BaseModel):
     in a short, usual and long paper. `fallback` is used if no wording can be filled. Papers shorter
     than `from_length` omit it. A `lead` appears only if other sentences follow; a `frame` needs no
     fact.
+
+    A speech prefers the `spoken` wordings; if that list is empty, it leaves the sentence to the
+    attached table. Only the `readers` get it at all. One that stands `alone` is written where its
+    subject has nothing else to say. `item` opens a numbered item (一是…) of a highlight.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -35,9 +40,33 @@ class SentencePattern(BaseModel):
     from_length: Length = Length.SHORT
     lead: bool = False
     frame: bool = False
+    spoken: tuple[str, ...] | None = None
+    readers: tuple[Reader, ...] = tuple(Reader)
+    alone: bool = False
+    item: str = ""
+
+    @property
+    def all_wordings(self) -> tuple[str, ...]:
+        return (*self.wordings, *(self.spoken or ()), self.fallback)
 
     def cases_at(self, length: Length) -> int:
         return self.cases[-1] + 2 if length is Length.FULL else self.cases[length]
+
+
+class Highlight(BaseModel):
+    """What makes a subject one of the year's highlights, with a `heading` of its own.
+
+    It takes over the subjects that it `covers`, or else the cases of one `field`. `group` places it
+    in an outline, and a change of its `figure` against last year speaks for it.
+    """
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    heading: str
+    group: str
+    covers: tuple[str, ...] = ()
+    field: str = ""
+    figure: str = ""
 
 
 class Subject(BaseModel):
@@ -45,7 +74,8 @@ class Subject(BaseModel):
 
     `keywords` recognise it in last year's report; only subjects that have some are offered to the
     clerk. Starred records of its `registers` are told here. `asks` are the figures that an office
-    without these registers is asked for, and `example` shows how to state an event.
+    without these registers is asked for, and `example` shows how to state an event. `listed` words
+    an answer that only lists names. A `direction` is a heading among next year's tasks.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -56,11 +86,20 @@ class Subject(BaseModel):
     registers: tuple[str, ...] = ()
     asks: tuple[str, ...] = ()
     example: str = ""
+    listed: str = ""
     proposal: bool = False
+    highlight: Highlight | None = None
+    direction: str = ""
 
     @cached_property
     def figures(self) -> set[str]:
-        return figures_in(w for s in self.sentences.values() for w in (*s.wordings, s.fallback))
+        return figures_in(w for s in self.sentences.values() for w in s.all_wordings)
+
+    def stated_codes(self, key: str) -> set[str]:
+        """Return the codes of the stated facts that can give this subject something to say."""
+        patterns = (w for sentence in self.sentences.values() for w in sentence.all_wordings)
+        answers = {code for p in patterns for code in re.findall(r"year\.\w+", p)}
+        return {f"event.{key}", *self.asks, *answers}
 
 
 def figures_in(patterns: Iterable[str]) -> set[str]:
@@ -71,11 +110,38 @@ def figures_in(patterns: Iterable[str]) -> set[str]:
 @cache
 def subjects() -> dict[str, Subject]:
     """Return all subjects by key, in the order of their files."""
-    return {
-        key: Subject.model_validate(table)
-        for path in sorted(Path(__file__).with_name("subjects").glob("*.toml"))
-        for key, table in tomllib.loads(path.read_text(encoding="utf-8")).items()
-    }
+    tables: dict[str, Any] = {}
+    for path in sorted(Path(__file__).with_name("subjects").glob("*.toml")):
+        tables |= tomllib.loads(_for_each_field(path.read_text(encoding="utf-8")))
+    for table in tables.values():
+        for name, sentence in table.get("sentences", {}).items():
+            if original := sentence.pop("like", ""):
+                key, _, other = original.partition(".")
+                table["sentences"][name] = tables[key]["sentences"][other] | sentence
+    return {key: Subject.model_validate(table) for key, table in tables.items()}
+
+
+def _for_each_field(source: str) -> str:
+    """Repeat a file that begins with a table [fields] for each of its lines."""
+    if not (start := re.search(r"^\[FIELD_KEY]", source, re.MULTILINE)):
+        return source
+    fields, template = tomllib.loads(source[: start.start()])["fields"], source[start.start() :]
+    return "".join(
+        template.replace("FIELD_KEY", f"field_{field}")
+        .replace("FIELD_NAME", name)
+        .replace("FIELD_HEADING", heading)
+        .replace("FIELD", field)
+        for field, (name, heading) in fields.items()
+    )
+
+
+def highlight_of(key: str) -> Highlight | None:
+    return subjects()[key].highlight if key in subjects() else None
+
+
+def covered_by(keys: Iterable[str]) -> set[str]:
+    """Return the subjects that the highlights among these keys take over."""
+    return {covered for key in keys if (found := highlight_of(key)) for covered in found.covers}
 
 
 def offered_subjects() -> dict[str, Subject]:

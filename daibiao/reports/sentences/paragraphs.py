@@ -7,10 +7,10 @@ from itertools import chain
 
 from daibiao.reports.drafts.draft import BODY, RECORD_PREFIX, Paragraph, merge_text
 from daibiao.reports.drafts.recipe import Length, Recipe
-from daibiao.reports.drafts.sentences import Pieces, fingerprint, split_sentences
+from daibiao.reports.drafts.sentences import Pieces, chips_of, fingerprint, split_sentences
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.sentences.catalogue import subjects
-from daibiao.reports.sentences.planning import Sentence, plan_sentences
+from daibiao.reports.sentences.planning import ITEM_SUFFIX, Sentence, plan_sentences
 
 OWN = ""  # the slot of a sentence that the clerk wrote or changed
 
@@ -43,6 +43,7 @@ def rewrite_paragraph(paragraph: Paragraph, recipe: Recipe, facts: Facts) -> Par
     """Return the paragraph as `recipe` and today's records give it.
 
     The clerk's sentences stay where they are. What she changed or deleted is not written again.
+    A paragraph that quotes an unconfirmed story is a proposal.
     """
     current = slotted_sentences(paragraph)
     present = {slot for slot, _ in current}
@@ -57,11 +58,10 @@ def rewrite_paragraph(paragraph: Paragraph, recipe: Recipe, facts: Facts) -> Par
             merged.insert(at, (slot, new[slot]))
     written = {slot: fingerprint(pieces) for slot, pieces in new.items()} | overruled
     sentences = [*(_closed(pieces) for _, pieces in merged[:-1]), *(p for _, p in merged[-1:])]
-    return Paragraph(
-        paragraph.kind,
-        merge_text(chain(*sentences)),
-        recipe.changed(written=tuple(written.items())),
-    )
+    pieces = merge_text(chain(*sentences))
+    is_proposal = recipe.is_proposal or bool(facts.unconfirmed_parts(chips_of(pieces)))
+    changed = recipe.changed(written=tuple(written.items()), is_proposal=is_proposal)
+    return Paragraph(paragraph.kind, pieces, changed)
 
 
 def _closed(sentence: Pieces) -> Pieces:
@@ -82,6 +82,7 @@ def unused_sentences(paragraph: Paragraph, facts: Facts) -> list[Sentence]:
         if sentence.slot not in present
         and RECORD_PREFIX not in sentence.slot  # a note comes with its case
         and not sentence.is_lead
+        and not sentence.slot.endswith(ITEM_SUFFIX)
         and not any(piece in own for piece in sentence.pieces if not isinstance(piece, str))
     ]
     return sorted(unused, key=lambda sentence: sentence.case is None)

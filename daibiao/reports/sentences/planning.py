@@ -1,4 +1,4 @@
-"""Decide which sentences a paragraph has: totals, chosen cases, the clerk's notes."""
+"""Decide which sentences a paragraph has for its reader: totals, chosen cases, their stories."""
 
 from __future__ import annotations
 
@@ -6,16 +6,29 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from itertools import chain, islice
 
-from daibiao.reports.drafts.recipe import Recipe
+from daibiao.lib.numerals import in_chinese
+from daibiao.reports.drafts.recipe import Length, Reader, Recipe
 from daibiao.reports.drafts.sentences import Pieces, chips_of
+from daibiao.reports.facts.kinds import KINDS
 from daibiao.reports.facts.scope import DEPUTY
-from daibiao.reports.facts.selection import day_of, most_varied
-from daibiao.reports.facts.store import NOTE, STATED, Facts, Record
-from daibiao.reports.sentences.catalogue import SentencePattern, subject_of_register, subjects
+from daibiao.reports.facts.selection import best_told_first, day_of
+from daibiao.reports.facts.store import NOTE, STATED, Facts, Record, valid_citation
+from daibiao.reports.sentences.catalogue import (
+    SentencePattern,
+    covered_by,
+    highlight_of,
+    subject_of_register,
+    subjects,
+)
 from daibiao.reports.sentences.rendering import Renderer
+from daibiao.reports.stories.story import INSPECTIONS
 
 MIN_SENTENCES_AFTER_LEAD = 2
+MIN_NUMBERED_ITEMS = 2
+WORDING_TURNS = 3  # after so many changes of wording a speech has its spoken ones again
 CASE_SEPARATOR = "#"
+ITEM_SUFFIX = ".item"
+STORY = "story"  # the subject that words the story after a case
 
 
 @dataclass(frozen=True)
@@ -28,59 +41,114 @@ class Sentence:
     is_lead: bool = False
 
 
+@dataclass(frozen=True)
+class _Item:
+    """The sentences of a subject from one pattern with an `item` up to the next."""
+
+    slot: str
+    label: str
+    sentences: list[Sentence]
+
+
 def plan_sentences(recipe: Recipe, facts: Facts) -> list[Sentence]:
     """Return the paragraph's sentences in order; none where the records have nothing to tell."""
+    elsewhere = [key for key in recipe.highlights if key not in recipe.subjects]
     known = [key for key in dict.fromkeys(recipe.subjects) if key in subjects()]
+    known = [key for key in known if key not in covered_by(elsewhere)]
     facts.count_figures(code for key in known for code in subjects()[key].figures)
-    planner = _Planner(recipe, facts)
+    planner = _Planner(recipe, facts, elsewhere)
     return [sentence for key in known for sentence in planner.subject(key)]
 
 
 class _Planner:
-    def __init__(self, recipe: Recipe, facts: Facts) -> None:
+    def __init__(self, recipe: Recipe, facts: Facts, elsewhere: list[str]) -> None:
         self.recipe, self.facts = recipe, facts
         self.cited: set[tuple[str, int]] = set()
         self.declined: set[tuple[str, int]] = set()
+        self.fields_elsewhere = {h.field for h in map(highlight_of, elsewhere) if h and h.field}
+        # The town's own practice has a heading, but is no area of work.
+        self.emphases = [
+            subjects()[key].name
+            for key in recipe.highlights
+            if (found := highlight_of(key)) and (found.field or found.covers)
+        ]
+        self.field = ""
+        self.is_spoken = False
 
     def subject(self, key: str) -> list[Sentence]:
-        sentences: list[Sentence] = []
-        for name, pattern in subjects()[key].sentences.items():
-            write = self._cases if pattern.each else self._single
-            sentences += write(f"{key}.{name}", pattern)
-        sentences += self._clerks_additions(key)
+        subject = subjects()[key]
+        own = [key, *(subject.highlight.covers if subject.highlight else ())]
+        self.field = subject.highlight.field if subject.highlight else ""
+        # A figure that she typed for the speech must be in it.
+        is_stated = any(code in self.facts.stated for k in own for code in subjects()[k].asks)
+        self.is_spoken = self.recipe.reader is Reader.HALL and not is_stated
+        items = [_Item("", "", [])]
+        for name, pattern in subject.sentences.items():
+            items += [_Item(f"{key}.{name}", pattern.item, [])] if pattern.item else []
+            is_needless = pattern.alone and any(item.sentences for item in items)
+            if self.recipe.reader in pattern.readers and not is_needless:
+                write = self._cases if pattern.each else self._single
+                items[-1].sentences.extend(write(f"{key}.{name}", pattern))
+        sentences = [*_numbered(items)]
+        for other in own:
+            sentences += self._clerks_additions(key, other, is_first=not sentences)
         body = [sentence for sentence in sentences if not sentence.is_lead]
         has_lead = len(body) >= MIN_SENTENCES_AFTER_LEAD and key == self.recipe.subjects[0]
         return sentences if has_lead and self.recipe.has_lead else body
+
+    def _renderer(self, case: Record | None) -> Renderer:
+        return Renderer(self.facts, self.recipe.length, case, self.cited, self.field, self.emphases)
 
     def _render(
         self, pattern: SentencePattern, case: Record | None = None, turn: int = 0
     ) -> Pieces:
         """Consecutive cases take turns among the wordings."""
-        renderer = Renderer(self.facts, self.recipe.length, case, self.cited)
-        first = (self.recipe.wording + turn) % len(pattern.wordings)
-        wordings = (*pattern.wordings[first:], *pattern.wordings[:first], pattern.fallback)
+        is_spoken = self.is_spoken and self.recipe.wording % WORDING_TURNS == 0
+        spoken = _rotated(pattern.spoken or (), turn) if is_spoken else ()
+        wordings = (*spoken, *_rotated(pattern.wordings, self.recipe.wording + turn))
         needs_fact = not (pattern.lead or pattern.frame)
-        filled = filter(None, map(renderer.render, wordings))
+        filled = filter(None, map(self._renderer(case).render, (*wordings, pattern.fallback)))
         return next((pieces for pieces in filled if chips_of(pieces) or not needs_fact), ())
 
+    def _is_left_to_table(self, pattern: SentencePattern) -> bool:
+        return self.is_spoken and pattern.spoken == () and self.recipe.length < Length.LONG
+
     def _single(self, slot: str, pattern: SentencePattern) -> Iterator[Sentence]:
-        is_wanted = pattern.from_length <= self.recipe.length or slot in self.recipe.pinned
-        if is_wanted and (pieces := self._render(pattern)):
+        is_wanted = pattern.from_length <= self.recipe.length
+        is_wanted &= not self._is_left_to_table(pattern)
+        if (is_wanted or slot in self.recipe.pinned) and (pieces := self._render(pattern)):
             yield Sentence(slot, pieces, is_lead=pattern.lead)
 
     def _cases(self, name: str, pattern: SentencePattern) -> Iterator[Sentence]:
         slots = {
             record: f"{name}{CASE_SEPARATOR}{self.facts.key(record)}"
             for record in self.facts.candidates(pattern.each)
-            if record.address not in self.cited and record.address not in self.declined
+            if record.address not in self.cited
+            and record.address not in self.declined
+            and self._belongs_here(record)
         }
         chosen = self._choose(pattern, slots)
         for turn, record in enumerate(sorted(chosen, key=lambda r: (day_of(r), r.row.pk))):
             self.cited.add(record.address)
-            yield Sentence(slots[record], self._render(pattern, record, turn), record)
-            if self.facts.scope.register_slug in {"", DEPUTY}:  # a paper on one event ends with it
-                yield from self._outcome(name.partition(".")[0], record.address)
+            pieces = self._render(pattern, record, turn)
+            yield Sentence(slots[record], pieces, record)
+            if self._has_room_for_story(record) and not _quotes_story(pieces):
+                yield from self._story(name.partition(".")[0], record.address)
         self.declined |= {r.address for r, slot in slots.items() if slot in self.recipe.skipped}
+
+    def _has_room_for_story(self, record: Record) -> bool:
+        """A paper on one event has paragraphs for it, and an event's story is no deputy's own."""
+        about = self.facts.scope.register_slug
+        return not about or (about == DEPUTY and not hasattr(record.row, "event"))
+
+    def _belongs_here(self, record: Record) -> bool:
+        """A case of a highlighted field is told in that highlight and nowhere else."""
+        if self.field:
+            return self.facts.field_of(record) == self.field
+        if self.fields_elsewhere and self.facts.field_of(record) in self.fields_elsewhere:
+            self.cited.add(record.address)
+            return False
+        return True
 
     def _choose(self, pattern: SentencePattern, slots: dict[Record, str]) -> list[Record]:
         """Pinned and starred cases first; then those already written, fresh ones, skipped ones."""
@@ -94,30 +162,55 @@ class _Planner:
         retained = [record for record in written if record in free and record not in starred]
         fresh = [record for record in free if record not in starred and record not in retained]
         ranked = chain(
-            starred, retained, most_varied(fresh, self.facts, starred + retained), skipped
+            starred, retained, best_told_first(fresh, self.facts, starred + retained), skipped
         )
+        usual = 0 if self._is_left_to_table(pattern) else pattern.cases_at(recipe.length)
         # A county's paper would grow with every town's stars, so there they only rank first.
-        count = max(pattern.cases_at(recipe.length), len(starred) if self.facts.scope.town else 0)
+        count = max(usual, len(starred) if self.facts.scope.town else 0)
         renderable = (record for record in ranked if self._render(pattern, record))
         return [*islice(renderable, count), *(r for r in pinned if self._render(pattern, r))]
 
-    def _outcome(self, subject: str, address: tuple[str, int], *opening: str) -> Iterator[Sentence]:
-        note = self.facts.notes.get(address)
-        if note and (cited := self.facts.cite(Record(NOTE, note), "outcome")):
-            yield Sentence(f"{subject}.{cited.code}", (*opening, cited, "。"))
+    def _story(self, subject: str, address: tuple[str, int], *opening: str) -> Iterator[Sentence]:
+        """What the note on a record tells: its problem and action, then its result."""
+        if (note := self.facts.notes.get(address)) is None:
+            return
+        patterns = subjects()[STORY].sentences
+        for name in ("findings" if note.book == INSPECTIONS else "course", "result"):
+            if pieces := self._render(patterns[name], Record(NOTE, note)):
+                yield Sentence(f"{subject}.{chips_of(pieces)[0].code}", (*opening, *pieces))
+                opening = ()
 
-    def _clerks_additions(self, subject: str) -> Iterator[Sentence]:
-        """Her line on a starred record that no pattern tells, and the events that she stated."""
-        notes = (
-            self.facts.notes if self.facts.scope.town and not self.facts.scope.register_slug else {}
-        )
-        for address, note in notes.items():
-            is_here = note.is_starred and subject_of_register(note.book) == subject
-            if is_here and address not in self.cited and address not in self.declined:
+    def _clerks_additions(self, key: str, about: str, *, is_first: bool) -> Iterator[Sentence]:
+        """The story of a starred record that no pattern tells, and the events that she stated."""
+        scope, subject = self.facts.scope, subjects()[about]
+        for address, note in self.facts.notes.items() if scope.town else ():
+            is_here = not scope.register_slug and subject_of_register(note.book) == about
+            if is_here and note.is_starred and address not in self.cited | self.declined:
                 # Without an opening it would read as the end of the case before it.
-                yield from self._outcome(
-                    subject, address, f"{subjects()[subject].name}方面，另有一事："
-                )
-        event = self.facts.stated.get(f"event.{subject}")
-        if event and (cited := self.facts.cite(Record(STATED, event), "value")):
-            yield Sentence(f"{subject}.stated", (cited, "。"))
+                yield from self._story(key, address, f"{subject.name}方面，另有一事：")
+        if event := self.facts.stated.get(f"event.{about}"):
+            listed = f"{subject.name}方面，" * is_first + subject.listed if subject.listed else ""
+            renderer = self._renderer(Record(STATED, event))
+            if pieces := renderer.render(listed) or renderer.render("{value}。"):
+                yield Sentence(f"{key}.stated", pieces)
+
+
+def _rotated(wordings: tuple[str, ...], turn: int) -> tuple[str, ...]:
+    first = turn % len(wordings) if wordings else 0
+    return (*wordings[first:], *wordings[:first])
+
+
+def _quotes_story(pieces: Pieces) -> bool:
+    citations = filter(None, (valid_citation(chip.code) for chip in chips_of(pieces)))
+    return any(c.key is not None and KINDS[c.kind].details[c.detail].part for c in citations)
+
+
+def _numbered(items: list[_Item]) -> Iterator[Sentence]:
+    """Yield the sentences, with 一是 and 二是 before the items if there are several."""
+    unnumbered, *rest = items
+    filled = [item for item in rest if item.sentences]
+    yield from unnumbered.sentences
+    for number, item in enumerate(filled, 1):
+        if len(filled) >= MIN_NUMBERED_ITEMS:
+            yield Sentence(item.slot + ITEM_SUFFIX, (f"{in_chinese(number)}是{item.label}。",))
+        yield from item.sentences

@@ -15,10 +15,12 @@ from functools import cache
 from typing import Any, ClassVar
 
 from daibiao.figures.codes import filter_columns, filtered_code, require_figure
+from daibiao.figures.comparisons import AGAINST, GROWTH, MORE
 from daibiao.figures.contributions import share_code
 from daibiao.figures.rounding import scale_amount
 from daibiao.reports.drafts.draft import Chip, Piece, chip, merge_text
 from daibiao.reports.drafts.recipe import Length
+from daibiao.reports.drafts.rounding import spoken
 from daibiao.reports.drafts.sentences import Pieces
 from daibiao.reports.facts.citations import COUNT, Citation
 from daibiao.reports.facts.details import MYRIAD
@@ -38,7 +40,9 @@ MAX_ITEMS_WITHOUT_ETC = 2
 MIN_SORTED_SHARE = Decimal("0.8")  # with fewer rows sorted, the largest group is not known
 _FIGURE = r"(\w+(?:\.\w+)+)"
 _COMPARISONS = {"=": operator.eq, ">": operator.gt}
-_DOUBLED_STOPS = re.compile("[，、；]+(?=[，；。])|(?<=[：；])[，、；]+")
+_DOUBLED_STOPS = re.compile("[，、；：。]{2,}")
+_STOPS_BY_WEIGHT = "、，；：。"
+MIN_TELLING_GROWTH = 10  # per cent
 
 
 # Parse a sentence pattern. The placeholders are listed in docs/howto/add-a-report.md.
@@ -95,18 +99,23 @@ def placeholders(node: Node) -> Iterator[str]:
 
 @dataclass
 class Renderer:
-    """Bare placeholders refer to the record `case`; `cited` are the earlier cases."""
+    """Bare placeholders refer to the record `case`; `cited` are the earlier cases.
+
+    With `field`, lists hold only the records of that field. `highlights` are their names.
+    """
 
     facts: Facts
     length: Length = Length.USUAL
     case: Record | None = None
     cited: Collection[tuple[str, int]] = ()
+    field: str = ""
+    highlights: Sequence[str] = ()
     _takes_etc: bool = False  # whether the latest list ends in 等
 
     def render(self, pattern: str) -> Pieces:
         """Return the filled pattern; nothing if a required fact is not known."""
         filled = merge_text(self._fill(parse(pattern)) or ())
-        tidy = [_DOUBLED_STOPS.sub("", p) if isinstance(p, str) else p for p in filled]
+        tidy = [_DOUBLED_STOPS.sub(_heaviest, p) if isinstance(p, str) else p for p in filled]
         if tidy and isinstance(tidy[0], str):
             tidy[0] = tidy[0].lstrip("，、；")
         return merge_text(tidy)
@@ -150,6 +159,34 @@ class Renderer:
     def _word(self, name: str) -> Filled:
         word = scope_words(self.facts.scope)[name]
         return [word] if word else None
+
+    def _highlights(self) -> Filled:
+        *first, last = self.highlights or ("",)
+        return ["、".join(first) + "和" * bool(first) + last] if last else None
+
+    def _rounded(self, code: str) -> Filled:
+        filled = self._figure(code)
+        is_counted = filled and code not in self.facts.stated
+        return (
+            [spoken(p) if isinstance(p, Chip) else p for p in filled or ()]
+            if is_counted
+            else filled
+        )
+
+    def _increase(self, code: str) -> Filled:
+        """Only a clear rise over a whole last year is worth a clause."""
+        if not self.facts.is_comparable(code):
+            return None
+        growth, more = (f"{code}{AGAINST}{change}" for change in (GROWTH, MORE))
+        self.facts.count_figures([growth, more])
+        return (
+            self._figure(more) if (self.facts.number(growth) or 0) >= MIN_TELLING_GROWTH else None
+        )
+
+    def _new_term(self) -> Filled:
+        """Nothing, on condition that the session which hears the report is a term's first."""
+        first = "<{coming_session:opening}|{!coming_session:count}{last_session:next_opening}>"
+        return None if self._fill(parse(first)) is None else []
 
     def _etc(self) -> Filled:
         return ["等"] if self._takes_etc else None
@@ -216,6 +253,7 @@ class Renderer:
 
     def _list(self, only_new: str, kind: str, detail: str, limit: str | None) -> Filled:
         facts, records = self.facts, self.facts.candidates(kind)
+        records = [r for r in records if not self.field or facts.field_of(r) == self.field]
         if detail not in KINDS[kind].details:
             raise KeyError(detail)
         earlier = [r for r in records if only_new and r.address in self.cited]
@@ -236,6 +274,9 @@ class Renderer:
         fact = self.facts.stated.get(code)
         return self._cite(Record(STATED, fact) if fact else None, detail)
 
+    def _deputys_answer(self, question: str) -> Filled:
+        return self._stated("value", self.facts.scope.deputy_prefix + question)
+
     def _note(self, detail: str) -> Filled:
         scope = self.facts.scope
         note = self.facts.notes.get((scope.register_slug, scope.row or 0))
@@ -251,10 +292,15 @@ class Renderer:
     _SYNTAX: ClassVar[tuple[tuple[re.Pattern[str], Callable[..., Filled]], ...]] = (
         (re.compile(r"\?([\w.:]+)([=>])([\w.:]+)"), _comparison),
         (re.compile(r"([?!])(.+)"), _condition),
+        (re.compile(r"\$highlights"), _highlights),
         (re.compile(r"\$(\w+)"), _word),
         (re.compile("等"), _etc),
+        (re.compile("new_term"), _new_term),
         (re.compile(re.escape(TOWN_FIGURE)), _town),
         (re.compile(_FIGURE), _figure),
+        (re.compile(f"about {_FIGURE}"), _rounded),
+        (re.compile(f"more {_FIGURE}"), _increase),
+        (re.compile(r"answer (\w+)"), _deputys_answer),
         (re.compile(f"cell {_FIGURE}"), _cell),
         (re.compile(f"{_FIGURE}%{_FIGURE}"), _share),
         (re.compile(rf"{_FIGURE}@(\w+)=(\w+)"), _figure_of_case),
@@ -265,6 +311,11 @@ class Renderer:
         (re.compile(r"(other )?(\w+):(\w+)(?:\*(\d))?"), _list),
         (re.compile(r"(\w+)"), _detail),
     )
+
+
+def _heaviest(stops: re.Match[str]) -> str:
+    """Where an optional clause is left out, two stops meet."""
+    return max(stops[0], key=_STOPS_BY_WEIGHT.index)
 
 
 def _enumerate(items: Sequence[Sequence[Piece]]) -> Filled:

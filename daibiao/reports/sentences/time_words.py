@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date, timedelta
+
 from daibiao.lib.date_text import format_day
 from daibiao.lib.numerals import in_chinese
 from daibiao.reports.facts.scope import Scope
@@ -14,23 +16,32 @@ DECEMBER = 12
 
 def scope_words(scope: Scope) -> dict[str, str]:
     """Return each word by its name; an empty one leaves its clause out."""
-    name, period = scope.place.name, scope.period
+    period = scope.period
     county = scope.town.county if scope.town else scope.place
     above = county.name[-1] if county and county.name[-1] in "区市旗" else "县"
     title, since, whole, ahead = _time(scope)
     return {
-        "place": ("乡" if name.endswith("乡") else "镇") if scope.town else above,
+        "place": scope.place_word if scope.town else above,
         "county": above,
         "title": title,
         "since": since,
         "whole": whole,
         "ahead": ahead,
         "stretch": f"{format_day(period.first)}至{format_day(period.last)}",
+        "as_of": _as_of(
+            scope.cut_off, with_year=scope.is_several_years or scope.cut_off.year != scope.year
+        ),
         "day": format_day(max(period.first, scope.cut_off)),
         # conditions for `{?$…}` and `{!$…}`; never printed
         "term": "是" if scope.is_several_years else "",
         "ended": "是" if scope.is_year or scope.is_several_years else "",
     }
+
+
+def _as_of(day: date, *, with_year: bool) -> str:
+    is_months_end = (day + timedelta(days=1)).day == 1
+    year = f"{day.year}年" * with_year
+    return f"截至{year}{day.month}月" + ("底" if is_months_end else f"{day.day}日")
 
 
 def _time(scope: Scope) -> tuple[str, str, str, str]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from datetime import date
 
@@ -90,7 +91,7 @@ def star(town: Township, slug: str, row: int, outcome: str = "") -> None:
 
 
 def test_sparse_year_gives_a_short_report_of_recorded_facts(town: Township) -> None:
-    text = text_of(drafted(town))
+    text = text_of(drafted(town, "summary"))
     assert "3月，组织18名代表到柳湾村视察农村饮水工程情况，提出意见9条。" in text
     assert "周林代表提出的硬化柳湾村产业路的建议，所提问题已经解决。" in text
     assert "\n（一）紧盯群众关切，依法开展监督\n" in text
@@ -148,7 +149,7 @@ def test_budget_inquiries_and_appraised_projects_are_included(town: Township) ->
         ),
     ):
         record(row=row, by=OPERATOR)
-    text = text_of(drafted(town))
+    text = text_of(drafted(town, "summary"))
     assert "年初支出预算为420万元，调整后为470万元。" in text
     assert "2月，代表就“补贴何时到账”询问财政所，3月得到答复。" in text
     assert "路灯安装获得满意评价" in text
@@ -189,7 +190,7 @@ def test_a_corrected_record_flags_its_words_and_a_refresh_follows(town: Township
 
 @pytest.mark.slow
 def test_user_edits_survive_refresh_and_paragraph_actions(town: Township) -> None:
-    report = drafted(town)
+    report = drafted(town, "summary")
     retype(report, "监督既要听汇报，更要到现场看实情。", OWN_WORDS)
     retype(report, "名代表深入", "名代表冒雨深入")
     Inspection.objects.update(deputies=20)
@@ -203,7 +204,7 @@ def test_user_edits_survive_refresh_and_paragraph_actions(town: Township) -> Non
 
 
 def test_an_edited_sentence_whose_record_is_void_stays_flagged(town: Township) -> None:
-    report = drafted(town)
+    report = drafted(town, "summary")
     retype(report, "名代表深入", "名代表冒雨深入")
     Event.objects.filter(held_on__month=4).update(standing="void")
     assert "冒雨" in refreshed(report)
@@ -211,7 +212,7 @@ def test_an_edited_sentence_whose_record_is_void_stays_flagged(town: Township) -
 
 
 def test_cases_are_exchanged_added_and_kept(town: Township) -> None:
-    report = drafted(town)
+    report = drafted(town, "summary")
     steer(report, "shorter", "组织视察")
     assert cases(report) == ["3月"]
     steer(report, "case", "组织视察")
@@ -226,7 +227,7 @@ def test_cases_are_exchanged_added_and_kept(town: Township) -> None:
 
 
 def test_starred_record_is_included_with_its_note(town: Township) -> None:
-    report = drafted(town)
+    report = drafted(town, "summary")
     star(town, "inspections", Inspection.objects.latest("pk").pk, "果农用上了防雹网。")
     assert "提出意见5条。果农用上了防雹网。" in refreshed(report)
     assert "7月" in cases(report)
@@ -240,8 +241,8 @@ def test_no_resident_is_named(town: Township) -> None:
     with pytest.raises(NamesResident, match="赵金锁"):
         star(town, "opinions", opinion.pk, "赵金锁很满意")
     star(town, "opinions", opinion.pk, "路灯已经修好")
-    text = text_of(drafted(town))
-    assert "柳湾村群众反映了道路交通方面的问题。路灯已经修好。" in text
+    text = text_of(drafted(town, "summary"))
+    assert re.search("柳湾村群众反映，.{5,20}；路灯已经修好。", text)
     assert "赵金锁" not in text
 
 
@@ -256,10 +257,10 @@ def test_a_subject_recorded_later_is_added_under_its_heading(town: Township) -> 
 
 @pytest.mark.slow
 def test_next_years_draft_has_new_cases_and_carries_user_text(town: Township) -> None:
-    old = drafted(town)
+    old = drafted(town, "summary")
     retype(old, "看实情。", f"看实情。{OWN_WORDS}")
     an_inspection(town, "视察冷库建设", date(2026, 6, 1))
-    fresh = drafted(town, year=2026)
+    fresh = drafted(town, "summary", 2026)
     draft = draft_of_report(fresh)
     assert last_years_words(fresh, draft, draft.paragraphs[index_of(fresh, "冷库")]) == [OWN_WORDS]
     carried = text_of(drafted(town, year=2026, earlier=old))
@@ -346,7 +347,7 @@ def test_retained_name_is_checked_against_the_records(town: Township) -> None:
 def test_starred_case_and_its_note_are_added_or_removed_together(town: Township) -> None:
     row = Inspection.objects.earliest("pk")
     star(town, "inspections", row.pk, "水压正常了")
-    report = drafted(town)
+    report = drafted(town, "summary")
     assert "提出意见9条。水压正常了。" in steer(report, "case", "组织视察")
     assert "水压" not in steer(
         report, "case", "组织视察", f"inspections.inspection#{row.pk - town.pk}"
@@ -388,7 +389,7 @@ def test_a_third_session_is_reported_with_its_election(town: Township) -> None:
         held = a_session(town, date(2025, month, 10))
         Event.objects.filter(pk=held.event_id).update(standing="confirmed")
         ElectionResult.objects.create(session=held, name=name, post="副镇长")
-    text = text_of(drafted(town))
+    text = text_of(drafted(town, "summary"))
     assert all(f"选举{name}为副镇长" in text for name in ("高岚", "李明", "赵海"))
 
 

@@ -30,6 +30,7 @@ from daibiao.reports.facts.citations import Citation
 from daibiao.reports.facts.details import value_at
 from daibiao.reports.facts.kinds import KINDS
 from daibiao.reports.facts.scope import Scope
+from daibiao.reports.models import RecordNote
 from daibiao.reports.paragraph_edits import Decision, NothingToDo, decide
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.tests.drafting import drafted
@@ -63,7 +64,9 @@ def damage(changes: list[Any]) -> None:
 def assert_is_stored(words: str, row: Any, path: str, scope: Scope) -> None:
     """Compare with the stored column, without the code that worded it."""
     value = value_at(row, path)
-    if isinstance(value, date):
+    if words == "当月":
+        assert value <= scope.period.last
+    elif isinstance(value, date):
         assert words in f"{value.year}年{value.month}月{value.day}日"
         assert words.startswith((f"{value.year}年", f"{value.month}月"))
         assert value <= scope.period.last or "日" in words
@@ -76,6 +79,14 @@ def assert_is_stored(words: str, row: Any, path: str, scope: Scope) -> None:
     else:
         label = getattr(row, f"get_{path}_display", lambda: value)()
         assert re.sub(r"^(\d+年)?\d+月|^已", "", words) in "".join(label.split())
+
+
+def assert_is_quoted(words: str, row: Any) -> None:
+    """Each clause of a story stands in the record, its reply or its note."""
+    notes = RecordNote.objects.filter(row=getattr(row, "row", row.pk)).values()
+    letters = row.letters.values() if isinstance(row, Suggestion) else ()
+    stored = str([vars(row), *notes, *letters])
+    assert all(clause in stored for clause in re.split("[，。；]", words))
 
 
 def assert_is_backed(chip: Chip, scope: Scope) -> None:
@@ -91,7 +102,9 @@ def assert_is_backed(chip: Chip, scope: Scope) -> None:
     if citation.kind == "solved_suggestion":
         assert "A" in {row.result_class, row.first_result_class}
         assert row.replied_on <= scope.period.last
-    if citation.kind not in {"last_session", "term", "budget"}:  # derived: see test_drafting.py
+    if kind.details[citation.detail].part:
+        assert_is_quoted(chip.text, row)
+    elif citation.kind not in {"last_session", "term", "budget"}:  # derived: see test_drafting.py
         assert_is_stored(chip.text, row, kind.details[citation.detail].path, scope)
 
 
@@ -137,18 +150,23 @@ def test_every_fact_is_in_the_records_it_cites(
 
 def assert_all_is_backed(draft: Any, scope: Scope) -> None:
     chips = {placed.chip for placed in draft.chips}
-    numbers = [chip for chip in chips if chip.is_number and not chip.cites_record]
+    numbers = [chip for chip in chips if chip.is_quantity and not chip.cites_record]
     counts = count(scope.towns, scope.period, [require_figure(chip.code) for chip in numbers])
     for chip in numbers:
         exact = Decimal(counts[chip.code].value) / (10_000 if chip.per else 1)
-        assert abs(Decimal(chip.text) - exact) <= Decimal("0.005")
+        if chip.is_number:
+            assert abs(Decimal(chip.text) - exact) <= Decimal("0.005")
+        else:  # 近300, 290余
+            said = Decimal(chip.text.strip("近余多"))
+            assert (said > exact) == chip.text.startswith("近")
+            assert 0 < abs(said - exact) < exact / 10
     for chip in chips:
         if chip.cites_record:
             assert_is_backed(chip, scope)
     unlinked = " ".join(
         x for p in draft.paragraphs if p.recipe for x in p.pieces if isinstance(x, str)
     )
-    assert not re.search(r"\d", re.sub("202[56]年", "", unlinked))
+    assert not re.search(r"\d", re.sub(r"202[56]年|截至\d+月(?:\d+日)?", "", unlinked))
     assert not [name for name in Person.objects.values_list("name", flat=True) if name in unlinked]
     assert RESIDENT not in draft.text
 

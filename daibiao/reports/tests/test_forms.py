@@ -28,6 +28,7 @@ from daibiao.reports.sentences.catalogue import subjects
 from daibiao.reports.sentences.paragraphs import new_recipe, write_paragraph
 from daibiao.reports.sentences.rendering import Renderer, parse, placeholders
 from daibiao.reports.sentences.time_words import scope_words
+from daibiao.reports.signing.overlap import shared_share
 
 BROKEN = re.compile(
     r"[{}\[\]<>|]|[，、；：。][，、；。]|^[，、；。]|(?<![\d.])0[次件项条名]", re.MULTILINE
@@ -50,7 +51,7 @@ def scope_for(form: ReportForm, scope: Scope) -> Scope:
 def patterns() -> Iterator[tuple[str, str]]:
     for subject in subjects().values():
         for sentence in subject.sentences.values():
-            yield from ((sentence.each, words) for words in (*sentence.wordings, sentence.fallback))
+            yield from ((sentence.each, words) for words in sentence.all_wordings)
     yield from (("", line.text) for form in FORMS for line in form.lines)
 
 
@@ -58,7 +59,7 @@ def test_every_placeholder_names_something_that_exists(scope: Scope) -> None:
     renderer = Renderer(Facts(scope))
     for kind, pattern in patterns():
         for name in placeholders(parse(pattern)):
-            if re.fullmatch("[?!]?[a-z_]+", name):
+            if re.fullmatch("[?!]?[a-z_]+", name) and name != "?new_term":
                 assert name.lstrip("?!") in KINDS[kind].details, pattern
             renderer.placeholder(name)
 
@@ -91,10 +92,7 @@ def test_built_in_paper_has_its_parts_and_no_findings(form: ReportForm, scope: S
     ] == []
     assert [remark.finding.message for remark in reviewed.remarks] == []
     assert (reviewed.changed, reviewed.loose) == ((), ())
-    # What the deputies found has to be typed; the register only counts it.
-    assert {place.text for place in reviewed.open} == (
-        {"XXX"} if form.slug == "inspection" else set()
-    )
+    assert reviewed.open == ()
 
 
 def test_every_wording_at_every_length_is_whole_sentences(scope: Scope) -> None:
@@ -111,7 +109,8 @@ def test_every_wording_at_every_length_is_whole_sentences(scope: Scope) -> None:
 
 def test_the_speech_tells_of_concrete_matters_at_three_lengths(scope: Scope) -> None:
     short, usual, long = (draft_paper(BY_SLUG["presidium"], scope, Length(n)) for n in range(3))
-    assert len(short.draft.text) < 2500 < len(usual.draft.text) < 3500 < len(long.draft.text)
+    sizes = [len(paper.draft.text.partition("\n附件\n")[0]) for paper in (short, usual, long)]
+    assert sizes[0] < 2900 < sizes[1] < 4000 < sizes[2]
     citations = filter(None, (Citation.parse(placed.chip.code) for placed in usual.draft.chips))
     cited = {
         r.address for c in citations if c.key is not None for r in usual.facts.cited_records(c)
@@ -120,7 +119,7 @@ def test_the_speech_tells_of_concrete_matters_at_three_lengths(scope: Scope) -> 
     assert len({cited_register for cited_register, _ in cited}) >= 6
     assert "换届选举" in usual.draft.text
     assert usual.draft.paragraphs[1].text == "——在青山镇第十九届人民代表大会第一次会议上"
-    assert "主要集中在" in usual.draft.text
+    assert "主要集中在" in long.draft.text
     assert draft_paper(BY_SLUG["presidium"], scope).draft == usual.draft
 
 
@@ -150,7 +149,8 @@ def test_a_bulletin_is_about_its_one_event(scope: Scope) -> None:
             BY_SLUG["bulletin"], replace(scope, register_slug=event.register_slug, row=event.row)
         )
         citations = filter(None, (Citation.parse(placed.chip.code) for placed in paper.draft.chips))
-        assert {r.address for c in citations for r in paper.facts.cited_records(c)} == {
+        own = (citation for citation in citations if not KINDS[citation.kind].is_related)
+        assert {r.address for c in own for r in paper.facts.cited_records(c)} == {
             (event.register_slug, event.row)
         }
         assert "工作简报" not in paper.draft.title
@@ -166,3 +166,15 @@ def test_a_missing_part_is_named() -> None:
     missing = [part.name for part, is_in in parts_in("summary", BY_SLUG, "一、会议") if not is_in]
     assert missing == ["存在的问题", "下一步工作"]
     assert parts_in("", BY_SLUG, "一、会议") == []
+
+
+def test_the_three_yearly_papers_differ_and_only_two_attach_the_table(scope: Scope) -> None:
+    papers = [
+        draft_paper(BY_SLUG[form], scope).draft.text.partition("\n附件\n")
+        for form in ("presidium", "summary", "briefing")
+    ]
+    speech, summary, briefing = (text for text, *_ in papers)
+    assert shared_share(summary, [speech]) < 0.4
+    assert shared_share(briefing, [speech]) < 0.4
+    assert ["举办培训\t场次" in table for *_, table in papers] == [True, True, False]
+    assert not any(words in speech for words in ("制度牌", "学习资料", "副组长", "简报信息"))

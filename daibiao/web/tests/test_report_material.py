@@ -12,6 +12,7 @@ from django.test import Client
 from daibiao.activities.models import Training
 from daibiao.documents import docx
 from daibiao.documents.text_to_paper import paper_from_text
+from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.reports.models import RecordNote, Report, StatedFact
 from daibiao.reports.queries import draft_of_report
@@ -112,7 +113,7 @@ def test_an_inspection_report_quotes_what_was_noted(clerk: Client, town: Townshi
     )
     report = Report.objects.get()
     assert report.name == "关于水厂情况的视察报告"
-    assert "2个：一是水压不足；二是水表老化。\n三、意见建议\n代表们建议：更换水泵。" in text_of(
+    assert "问题：一是水压不足；二是水表老化。\n三、意见建议\n代表们建议：更换水泵。" in text_of(
         report
     )
     assert f"/registers/inspections/{row.pk}/" in evidence(clerk, report, "5月12日")
@@ -154,7 +155,7 @@ def test_a_bulletin_proposes_one_event_and_is_kept_as_material(
     for _ in range(2):
         assert clerk.post("/report/material/bulletins/", values).status_code == 302
     assert Inspection.objects.get().event.held_on == date(2025, 5, 12)
-    report = drafted(town)
+    report = drafted(town, "summary")
     assert "5月，组织18名代表到柳湾村、上堡村视察农村饮水工程情况。" in text_of(report)
     panel = clerk.get(f"/report/{report.pk}/paragraph/", {"index": index_of(report, "饮水")})
     assert "代表们逐户拧开水龙头查看水压。" in panel.text
@@ -165,3 +166,60 @@ def test_a_bulletin_of_a_recorded_day_asks_before_it_doubles(clerk: Client, town
     assert "就是已登记的“饮水安全”" in clerk.post("/report/material/bulletins/", values).text
     clerk.post("/report/material/bulletins/", values | {"e0-same": row.pk})
     assert RecordNote.objects.get().row == Inspection.objects.get().pk
+
+
+def test_the_star_in_the_heading_leaves_the_story_alone(clerk: Client) -> None:
+    row = Training.objects.get()
+    page = f"/report/material/trainings/{row.pk}/"
+    clerk.post(page, {"note-outcome": "果农当场学会了"})
+    for starred in ({"note-is_starred": "on"}, {}):
+        clerk.post(page, {"note-only_star": "on"} | starred)
+        note = RecordNote.objects.get()
+        assert (note.is_starred, note.outcome) == (bool(starred), "果农当场学会了")
+
+
+def test_a_proposed_story_is_shown_and_confirmed_without_being_copied(clerk: Client) -> None:
+    row = Opinion.objects.get()
+    page = f"/registers/opinions/{row.pk}/"
+    assert "按记录拟出" in clerk.get(page).text
+    clerk.post(f"/report/material/opinions/{row.pk}/", {"note-problems": row.content})
+    assert "已核对" in clerk.get(page).text
+    assert RecordNote.objects.get().problems == ""
+
+
+@pytest.mark.slow
+def test_a_news_item_asks_for_what_it_lacks_and_keeps_its_number(
+    clerk: Client, town: Township
+) -> None:
+    first, second = (
+        an_inspection(town, f"视察{what}", date(2025, 6, 17)) for what in ("水厂", "冷库")
+    )
+    page = f"/report/material/inspections/{first.pk}/"
+    clerk.post(page, {"note-paper": "bulletin"})
+    report = Report.objects.get()
+    assert "还可以补充：看了什么；发现的问题；意见建议" in clerk.get(f"/report/{report.pk}/").text
+    assert 'name="note-situation"' in clerk.get(f"/report/material/?report={report.pk}").text
+    answers = {"note-situation": "代表们查看了水泵", "note-proposals": "冯春生代表建议换泵"}
+    clerk.post(page, answers | {"note-paper": "bulletin", "note-report": report.pk})
+    assert text_of(report).startswith("青山镇人大工作简报\n2025年第1期\n")
+    assert text_of(report).endswith(
+        "\n代表们查看了水泵。\n冯春生代表建议换泵。\n青山镇人大主席团\n2025年6月17日"
+    )
+    assert "第2期" in text_of(drafted(town, "bulletin", book="inspections", row=second.pk))
+    assert "第1期" in text_of(drafted(town, "bulletin", book="inspections", row=first.pk))
+
+
+@pytest.mark.slow
+def test_the_yearly_answers_are_written_in_and_offered_again(clerk: Client, town: Township) -> None:
+    StatedFact.objects.create(township=town, year=2024, code="year.goal", value="果畜强镇")
+    StatedFact.objects.create(township=town, year=2025, code="speech.speaker", value="陈志远")
+    report = drafted(town)
+    page = f"/report/material/?report={report.pk}"
+    assert 'value="果畜强镇"' in clerk.get(page).text
+    assert "果畜强镇" not in text_of(report)
+    assert clerk.post(page, {"questions": "on", "year.pride": "赵金锁很高兴"}).status_code == 422
+    clerk.post(page, {"questions": "on", "year.goal": "果畜强镇", "year.practice": "板凳议事会"})
+    assert all(words in text_of(report) for words in ("果畜强镇", "用好“板凳议事会”", "陈志远"))
+    clerk.post(page, {"questions": "on"})
+    assert not any(words in text_of(report) for words in ("果畜强镇", "板凳"))
+    assert 'value="果畜强镇"' not in clerk.get(page).text

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import cached_property
 from pathlib import PurePath
 from typing import Any
 
@@ -15,9 +16,10 @@ from daibiao.files.queries import files_of
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
 from daibiao.reports.creation import Start
-from daibiao.reports.drafting import EventChoice, events_for
+from daibiao.reports.drafting import EventChoice, events_for, opens_new_term
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.facts.scope import Scope
+from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.models import Report, Template
 from daibiao.reports.periods import Span, custom_span
@@ -72,10 +74,11 @@ class NewReportForm(forms.Form):
         }
 
     def _likeliest(self, asked: str) -> Iterator[str]:
-        """Yield default sources: the requested one, last year's of like length, the newest
-        template.
+        """Yield default sources: the requested one, the term's review before a first session,
+        last year's of like length, the newest template.
         """
-        yield from [asked] if asked in self.reports else []
+        yield from [asked] if asked in self.reports or asked in BY_SLUG else []
+        yield from ["term"] if self.is_first_session else []
         for key, report in self.reports.items():
             if report.year == self.desk.year - 1 and period_of(report).is_about_as_long_as(
                 self.desk.period
@@ -83,6 +86,10 @@ class NewReportForm(forms.Form):
                 yield key
         yield from (key for key, template in self.templates.items() if template.county_id is None)
         yield "presidium"
+
+    @cached_property
+    def is_first_session(self) -> bool:
+        return opens_new_term(Facts(Scope(self.desk.town, self.desk.period)))
 
     @property
     def events(self) -> list[EventChoice]:

@@ -1,8 +1,7 @@
-"""报告素材: numbers and events stated by the clerk, starred records, and bulletins to read."""
+"""报告素材: the yearly questions, numbers and events stated by the clerk, and starred records."""
 
 from __future__ import annotations
 
-from http import HTTPStatus
 from typing import Any
 
 from django import forms
@@ -16,7 +15,7 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
 from daibiao.reports.actions import take_in_statements
 from daibiao.reports.facts.phrases import full_session_name, session_numbers
-from daibiao.reports.facts.scope import Scope
+from daibiao.reports.facts.scope import DEPUTY, Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.gaps import unknown_subjects
 from daibiao.reports.material import NamesResident, state_facts
@@ -25,7 +24,11 @@ from daibiao.reports.sentences.catalogue import offered_subjects, subject_of_reg
 from daibiao.reports.text_suggestions import sentences_about
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
-from daibiao.web.desk.rows.access import must_write
+from daibiao.web.desk.report.paragraphs import render_part
+from daibiao.web.desk.report.question_forms import DeputyAnswersForm, YearQuestionsForm
+from daibiao.web.desk.rows.access import get_row, must_write
+from daibiao.web.desk.rows.report_note import NoteForm
+from daibiao.web.form_input import posted_data, status_of
 
 MAX_STATED_NUMBER = 999_999
 MAX_NOTES_SHOWN = 60
@@ -127,9 +130,12 @@ def _scope(request: HttpRequest) -> tuple[Desk, Report | None, Scope]:
         own = Scope(desk.town, desk.period)
         return desk, None, own if own.is_year else Scope(desk.town, Period.year(desk.year))
     desk, report = get_desk_and_report(request, parse_number(request.GET["report"]))
-    if not Scope.of_report(report).takes_statements:
+    scope = Scope.of_report(report)
+    if scope.town and scope.is_several_years and not scope.register_slug:
+        return desk, report, Scope(scope.place, Period.year(scope.year))
+    if not (scope.takes_statements or (scope.town and scope.register_slug)):
         raise Http404
-    return desk, report, Scope.of_report(report)
+    return desk, report, scope
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -137,31 +143,59 @@ def edit_material(request: HttpRequest) -> HttpResponse:
     desk, report, scope = _scope(request)
     must_write(desk)
     facts = Facts(scope)
-    form = StatementsForm(request.POST or None, facts)
+    if report and report.book:
+        return _ask_beside_paper(request, desk, report, facts)
+    data = posted_data(request)
+    is_answering = data is not None and "questions" in data
+    questions = YearQuestionsForm(data if is_answering else None, facts)
+    form = StatementsForm(None if is_answering else data or None, facts)
+    if questions.is_valid():
+        return _save(request, desk, report, facts, questions.values)
     if form.is_valid():
-        values = {
-            code: "" if value is None else str(value) for code, value in form.cleaned_data.items()
-        }
-        changed = state_facts(scope=scope, values=values, by=desk.author)
-        if report is None:
-            messages.success(request, "已保存。新起草的报告会写入；已有的报告请按“刷新数字”。")
-            return redirect("report-material")
-        take_in_statements(report=report, codes=changed, by=desk.author)
-        messages.success(request, "已保存，并写入了报告。")
-        return redirect("report-page", report.pk)
+        values = {code: "" if v is None else str(v) for code, v in form.cleaned_data.items()}
+        return _save(request, desk, report, facts, values)
     starred = [note for note in facts.notes.values() if note.is_starred][-MAX_NOTES_SHOWN:]
     context = {
         "desk": desk,
         "report": report,
         "scope": scope,
         "form": form,
+        "questions": None if scope.is_half_year else questions,
         "starred": [
             (note, BY_SLUG[note.book].name, sentences_about(note, facts)) for note in starred
         ],
     }
-    return render(
-        request,
-        "desk/report/material.html",
-        context,
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK,
+    return render(request, "desk/report/material.html", context, status=status_of(form, questions))
+
+
+def _ask_beside_paper(
+    request: HttpRequest, desk: Desk, report: Report, facts: Facts
+) -> HttpResponse:
+    """Ask what a paper on one record lacks: the story of its event, or the deputy's own words."""
+    context: dict[str, Any] = {"desk": desk, "report": report, "title": "补充内容"}
+    if report.book != DEPUTY:
+        entry = get_row(desk, report.book, report.row or 0)
+        context |= {"register": entry.register, "row": entry.row}
+        return render_part(
+            request, "material_card", context | {"report_note": NoteForm(entry=entry)}
+        )
+    questions = DeputyAnswersForm(posted_data(request), facts)
+    if questions.is_valid():
+        return _save(request, desk, report, facts, questions.values)
+    return render_part(
+        request, "answers", context | {"questions": questions, "why": questions.errors}
     )
+
+
+def _save(
+    request: HttpRequest, desk: Desk, report: Report | None, facts: Facts, values: dict[str, str]
+) -> HttpResponse:
+    changed = state_facts(scope=facts.scope, values=values, by=desk.author)
+    if report is None:
+        messages.success(request, "已保存。新起草的报告会写入；已有的报告请按“刷新数字”。")
+        return redirect("report-material")
+    # The answers may have been saved earlier, without this report.
+    codes = [*changed, *(code for code in values if code.startswith("year."))]
+    take_in_statements(report=report, codes=codes, by=desk.author)
+    messages.success(request, "已保存，并写入了报告。")
+    return redirect("report-page", report.pk)

@@ -11,22 +11,34 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_POST, require_safe
 
+from daibiao.catalogue import BY_SLUG as REGISTERS
 from daibiao.registers.author import Author
+from daibiao.reports.drafting import news_text, opens_new_term
 from daibiao.reports.drafts.draft import MARKS, ROWS, Draft
 from daibiao.reports.drafts.review import Review
-from daibiao.reports.drafts.sentences import plain_text
-from daibiao.reports.facts.scope import Scope
+from daibiao.reports.drafts.sentences import chips_of, plain_text
+from daibiao.reports.facts.scope import DEPUTY, Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.forms.composer import follows_outline, subjects_in
 from daibiao.reports.forms.outline import outdated_paragraphs
-from daibiao.reports.gaps import missing_towns, unknown_subjects, unused_subjects, usual_subjects
+from daibiao.reports.forms.year_plan import DIRECTIONS
+from daibiao.reports.gaps import (
+    missing_towns,
+    unknown_subjects,
+    unused_subjects,
+    unwritten_stars,
+    usual_subjects,
+)
 from daibiao.reports.models import Report
 from daibiao.reports.paragraph_edits import decide
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.sentences.catalogue import offered_subjects, subjects
 from daibiao.reports.sentences.paragraphs import slotted_sentences, unused_sentences
 from daibiao.reports.sentences.planning import CASE_SEPARATOR
+from daibiao.reports.sentences.rendering import Renderer
+from daibiao.reports.stories.questions import questions_for
+from daibiao.reports.stories.story import story_of
 from daibiao.reports.text_suggestions import bulletin_sentences, last_years_words
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.edit_forms import (
@@ -43,6 +55,7 @@ class DecisionCard:
     quote: str
     subjects: tuple[str, ...] = ()
     replacement: str = ""
+    has_story: bool = False
 
     @property
     def subject_names(self) -> str:
@@ -69,10 +82,24 @@ def decisions_context(report: Report, review: Review, facts: Facts) -> dict[str,
     # Any other report lacks nearly every subject; writing them all waits until she asks.
     is_built_in = report.form in BY_SLUG and follows_outline(draft, BY_SLUG[report.form])
     expected = usual_subjects(report.form, scope) if is_built_in and scope.takes_statements else []
+    is_yearly = is_built_in and "opening" in BY_SLUG[report.form].subjects
     return {
         "outdated": outdated,
         "replaceable": sum(bool(card.replacement) for card in outdated),
-        "proposals": [DecisionCard(index, quotes[index]) for index in review.proposals],
+        "proposals": [
+            DecisionCard(index, quotes[index], has_story=_has_new_story(draft, index, facts))
+            for index in review.proposals
+        ],
+        "invitation": _invitation(report, draft, facts) if is_built_in else "",
+        "news": news_text(draft) if report.form == "bulletin" else "",
+        "is_first_session": report.form == "presidium" and opens_new_term(facts),
+        "unwritten_stars": [
+            (note, REGISTERS[note.book].name, why)
+            for note, why in (unwritten_stars(draft, facts) if is_yearly else ())
+        ],
+        "first_year": plain_text(Renderer(facts).render("{first_event:year}"))
+        if scope.is_several_years
+        else "",
         "subjects": offered_subjects() if scope.town else {},
         "is_built_in": is_built_in,
         "unused": _unused(report, draft, facts) if is_built_in else [],
@@ -83,6 +110,28 @@ def decisions_context(report: Report, review: Review, facts: Facts) -> dict[str,
         if scope.town and "suggestions" in subjects_in(draft)
         else 0,
     }
+
+
+def _has_new_story(draft: Draft, index: int, facts: Facts) -> bool:
+    return bool(facts.unconfirmed_parts(chips_of(draft.paragraphs[index].pieces)))
+
+
+def _invitation(report: Report, draft: Draft, facts: Facts) -> str:
+    """Say what the paper lacks that only a person can tell; nothing if it takes no answers."""
+    scope = facts.scope
+    if scope.register_slug == DEPUTY:
+        return "已写入代表自己的话。" if facts.stated else "请代表说说办成的事和明年的打算。"
+    if scope.register_slug:
+        story = story_of(None, facts.notes.get((scope.register_slug, scope.row or 0)))
+        questions = questions_for(scope.register_slug)
+        missing = [label.partition("（")[0] for p, (label, _) in questions.items() if not story[p]]
+        size = f"现有{len(draft.text)}字，信息稿一般350至600字。" * (report.form == "bulletin")
+        return size + (f"还可以补充：{'；'.join(missing)}。" if missing else "") or "事例已写入。"
+    is_asked = scope.town and (scope.is_year or scope.is_several_years)
+    if not is_asked or "opening" not in BY_SLUG[report.form].subjects:
+        return ""
+    is_answered = DIRECTIONS in facts.stated
+    return "可以改选亮点和明年的方向。" if is_answered else "目标、做法和明年的方向，台账里没有。"
 
 
 def _unused(report: Report, draft: Draft, facts: Facts) -> list[tuple[str, str, str]]:

@@ -1,4 +1,4 @@
-"""On a record's page: star it for the report, add a line, or draft a paper about it."""
+"""On a record's page: star it for the report, confirm its story, and draft a paper about it."""
 
 from __future__ import annotations
 
@@ -14,34 +14,86 @@ from django.views.decorators.http import require_POST
 from daibiao.entries.register_row import RegisterRow
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
+from daibiao.registers.author import Author
+from daibiao.reports.actions import take_in_statements
+from daibiao.reports.creation import Start, start_report
 from daibiao.reports.facts.details import value_at
 from daibiao.reports.facts.scope import Scope
-from daibiao.reports.facts.store import Facts
+from daibiao.reports.facts.store import RESTRICTED_STORIES, Facts
 from daibiao.reports.forms import FORMS
 from daibiao.reports.material import note_of, save_note
-from daibiao.reports.models import RecordNote
+from daibiao.reports.models import RecordNote, Report
+from daibiao.reports.stories.questions import questions_for
+from daibiao.reports.stories.story import COLUMNS, set_parts, story_of
 from daibiao.reports.text_suggestions import sentences_about
-from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.rows.access import get_row, must_write
+from daibiao.web.form_input import PresenceField
 
 
-class NoteForm(forms.ModelForm):  # type: ignore[type-arg]
-    class Meta:
-        model = RecordNote
-        fields = ("is_starred", "outcome", "problems", "proposals", "material")
-        widgets = {name: forms.Textarea({"rows": 2}) for name in fields[1:]}
-        help_texts = {
-            "outcome": "一句完整的话，会照原样写进报告；不写群众姓名。",
-            "problems": "一行一条，写入这次活动的简报和视察调研报告。",
-        }
+class NoteForm(forms.Form):
+    """A record's star and story. The button `only_star` leaves the story alone.
 
-    def __init__(self, data: Any = None, *, entry: RegisterRow) -> None:
-        super().__init__(data, instance=note_of(entry), prefix="note")
-        self.papers = [f for f in FORMS if f.scope == "event" and self.instance.book in f.books]
-        if self.instance.book != "inspections":
-            del self.fields["problems"], self.fields["proposals"]
-        if not self.instance.material:
-            del self.fields["material"]
+    The button `paper` names the kind of paper to open afterwards, and `report` the one that asked.
+    """
+
+    prefix = "note"
+
+    is_starred = forms.BooleanField(label="写进年度报告", required=False)
+    only_star = PresenceField()
+    paper = forms.ChoiceField(required=False)
+    report = forms.IntegerField(required=False, widget=forms.HiddenInput, max_value=2**53)
+
+    def __init__(self, data: Any = None, *, entry: RegisterRow, is_opened: bool = False) -> None:
+        self.entry, self.note = entry, note_of(entry)
+        story = story_of(entry.row, self.note)
+        is_hidden = self.note.book in RESTRICTED_STORIES and not is_opened
+        self.story = story.confirmed if is_hidden else story
+        initial = {column: self.story[part] for part, column in COLUMNS.items()}
+        super().__init__(data, initial=initial | {"is_starred": self.note.is_starred})
+        self.papers = [f for f in FORMS if f.scope == "event" and self.note.book in f.books]
+        self.fields["paper"] = forms.ChoiceField(
+            choices=[(paper.slug, paper.name) for paper in self.papers], required=False
+        )
+        self.questions = questions_for(self.note.book)
+        for part, (label, example) in self.questions.items():
+            self._add_box(COLUMNS[part], label, f"如：{example}")
+        if self.note.material:
+            self._add_box("material", "简报原文", "")
+            self.initial["material"] = self.note.material
+
+    def _add_box(self, column: str, label: str, placeholder: str) -> None:
+        self.fields[column] = forms.CharField(
+            label=label,
+            max_length=getattr(RecordNote._meta.get_field(column), "max_length", None),
+            required=False,
+            widget=forms.Textarea({"rows": 2, "placeholder": placeholder}),
+        )
+
+    @property
+    def boxes(self) -> list[forms.BoundField]:
+        return [self[COLUMNS[part]] for part in self.questions]
+
+    @property
+    def is_shown(self) -> bool:
+        """Most records of a register need no story, so the card waits for a star or a proposal."""
+        return bool(self.papers or self.story.parts or self.note.pk)
+
+    def save(self, by: Author) -> None:
+        """Raises NamesResident, NotAllowed."""
+        note, values = self.note, self.cleaned_data
+        note.is_starred = values["is_starred"]
+        if not values["only_star"]:
+            texts = {part: values[COLUMNS[part]] for part in self.questions}
+            # A box that was shown empty, or was not sent, declines no proposal.
+            unseen = [p for p in texts if not (self.story[p] and self[COLUMNS[p]].data is not None)]
+            for part in unseen:
+                setattr(note, COLUMNS[part], "")
+            set_parts(
+                note, self.entry.row, {p: t for p, t in texts.items() if t or p not in unseen}
+            )
+            note.material = "\n".join(values.get("material", "").splitlines())
+        save_note(note=note, by=by)
 
 
 @require_POST
@@ -52,16 +104,38 @@ def save_report_note(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     form = NoteForm(request.POST, entry=entry)
     try:
         if form.is_valid():
-            save_note(note=form.instance, by=desk.author)
-            _confirm(request, form.instance, entry)
+            form.save(desk.author)
+            if form.cleaned_data["paper"]:
+                return redirect("report-page", _paper_about(form, desk).pk)
+            _confirm(request, form.note, entry)
             return redirect("row", slug, pk)
     except Refused as error:
-        form.add_error("outcome", str(error))
+        form.add_error(None, str(error))
     context = {"desk": desk, "register": entry.register, "row": entry.row, "report_note": form}
-    context |= {"title": "写进报告", "part": "desk/report/material_card.html"}
+    context |= {"title": "事例", "part": "desk/report/material_card.html"}
     return render(
         request, "desk/report/drawer_page.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY
     )
+
+
+def _paper_about(form: NoteForm, desk: Desk) -> Report:
+    """Return the event's paper of the chosen kind, new or with the story written in."""
+    note, kind, asker = form.note, form.cleaned_data["paper"], form.cleaned_data["report"]
+    papers = Report.objects.filter(township=desk.town, form=kind, book=note.book, row=note.row)
+    if report := (papers.filter(pk=asker) if asker else papers).order_by("pk").last():
+        take_in_statements(report=report, codes=(), by=desk.author)
+        return report
+    year = _year_of(form.entry, note)
+    start = Start(
+        township=desk.town, year=year, period=Period.year(year), form=kind, book=note.book,
+        row=note.row,
+    )  # fmt: skip
+    return start_report(start=start, by=desk.author)
+
+
+def _year_of(entry: RegisterRow, note: RecordNote) -> int:
+    day = value_at(entry.row, entry.register.day) if entry.register.day else None
+    return int(day.year if day else note.year)
 
 
 def _confirm(request: HttpRequest, note: RecordNote, entry: RegisterRow) -> None:
@@ -69,11 +143,8 @@ def _confirm(request: HttpRequest, note: RecordNote, entry: RegisterRow) -> None
     if not note.is_starred:
         messages.success(request, "已保存，这条记录没有标为写进报告。")
         return
-    day = value_at(entry.row, entry.register.day) if entry.register.day else None
-    facts = Facts(Scope(entry.township, Period.year(day.year if day else note.year)))
+    facts = Facts(Scope(entry.township, Period.year(_year_of(entry, note))))
     if text := sentences_about(note, facts):
         messages.success(request, f"已标为写进报告，起草或刷新时会写入：{text}")
     else:
-        messages.warning(
-            request, "已标为写进报告。这条记录还写不成句子，请在“结果或成效”里写一句。"
-        )
+        messages.warning(request, "已标为写进报告。这条记录还写不成句子，请在“事例”里写一句。")

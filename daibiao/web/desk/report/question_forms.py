@@ -1,0 +1,138 @@
+"""The questions that no register answers: the town's five each year, and a deputy's two."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django import forms
+
+from daibiao.reports.facts.store import Facts
+from daibiao.reports.forms import year_plan
+from daibiao.reports.material import NamesResident, last_years_answers
+from daibiao.reports.sentences.catalogue import subjects
+
+MAX_NAME_LENGTH = 30
+MAX_ANSWER_LENGTH = 300
+MAX_HIGHLIGHTS = 4
+MAX_HIGHLIGHTS_OFFERED = 8
+# These are proposed again as they are; the others are of their year and only shown.
+STANDING_ANSWERS = ("year.goal", "year.practice")
+
+
+def _name(label: str, example: str) -> forms.CharField:
+    widget = forms.TextInput({"placeholder": f"如：{example}"})
+    return forms.CharField(label=label, max_length=MAX_NAME_LENGTH, required=False, widget=widget)
+
+
+def _answer(label: str, example: str) -> forms.CharField:
+    widget = forms.Textarea({"rows": 2, "placeholder": f"如：{example}"})
+    return forms.CharField(label=label, max_length=MAX_ANSWER_LENGTH, required=False, widget=widget)
+
+
+def _ticks(label: str, choices: dict[str, str]) -> forms.MultipleChoiceField:
+    return forms.MultipleChoiceField(
+        label=label, choices=choices, required=False, widget=forms.CheckboxSelectMultiple
+    )
+
+
+class AnswersForm(forms.Form):
+    """Each field is named by the code of its stated fact. `groups` are (heading, fields)."""
+
+    def __init__(self, data: Any, facts: Facts) -> None:
+        super().__init__(data, initial={code: fact.value for code, fact in facts.stated.items()})
+        self.facts = facts
+        self.groups: list[tuple[str, list[forms.BoundField]]] = []
+
+    def _add(self, heading: str, fields: dict[str, forms.Field]) -> None:
+        self.fields.update(fields)
+        self.groups.append((heading, [self[code] for code in fields]))
+
+    def clean(self) -> None:
+        for code, value in [*self.cleaned_data.items()]:
+            if isinstance(value, str) and (name := self.facts.residents.find(value)):
+                self.add_error(code, str(NamesResident(name)))
+
+    @property
+    def values(self) -> dict[str, str]:
+        return {
+            code: "\n".join(value.splitlines())
+            if isinstance(value, str)
+            else " ".join(value) or year_plan.NONE_CHOSEN
+            for code, value in self.cleaned_data.items()
+        }
+
+
+class DeputyAnswersForm(AnswersForm):
+    def __init__(self, data: Any, facts: Facts) -> None:
+        super().__init__(data, facts)
+        deeds = _answer("办成的一两件事", "我多次到水利站反映，三组的水管8月换成了新的")
+        intention = _answer("明年想办的一件事", "明年我想把村口到学校的路灯装起来")
+        prefix = facts.scope.deputy_prefix
+        self._add("请代表用自己的话说", {f"{prefix}deeds": deeds, f"{prefix}intention": intention})
+
+
+class YearQuestionsForm(AnswersForm):
+    """Highlights and directions are ticked as proposed until the clerk has chosen."""
+
+    def __init__(self, data: Any, facts: Facts) -> None:
+        super().__init__(data, facts)
+        chosen = [key for key in year_plan.chosen_highlights(facts) if key != year_plan.PRACTICE]
+        self._add(f"1. 全{facts.scope.place_word}的目标和今年的提法", {
+            "year.goal": _name("发展目标", "果畜强镇、和美青山"),
+            "year.wording": _answer("今年的政治提法", "深入学习贯彻党的二十大和二十届历次全会精神"),
+        })  # fmt: skip
+        self._add("2. 自己的做法", {
+            "year.practice": _name("做法的名称", "板凳议事会"),
+            "year.practice_note": _answer("今年怎么做的", "每月15日，代表搬着板凳到村口听意见"),
+        })  # fmt: skip
+        self._add("3. 今年的亮点", {
+            year_plan.HIGHLIGHTS: _ticks("重点写哪两三项", self._highlights(chosen)),
+            "year.pride": _answer("最满意的事", "柳湾村产业路赶在苹果下树前通了车"),
+        })  # fmt: skip
+        self._add("4. 困难和请求", {
+            "year.difficulty": _answer("最难的事", "外出务工的代表多，活动不容易凑齐人"),
+            "year.request": _answer("请上级帮助的事", "为新任代表安排一次集中培训"),
+        })  # fmt: skip
+        directions = {
+            key: subject.direction
+            for key, subject in subjects().items()
+            if subject.direction and key != year_plan.OWN_DIRECTION
+        }
+        self._add("5. 明年的方向", {
+            year_plan.DIRECTIONS: _ticks("选三四项", directions),
+            "year.direction": _answer("另外要抓的事", "让板凳议事会走进每个村"),
+        })  # fmt: skip
+        self.initial |= {
+            year_plan.HIGHLIGHTS: chosen,
+            year_plan.DIRECTIONS: [
+                k for k in year_plan.chosen_directions(facts) if k in directions
+            ],
+        }
+        self._offer_last_years()
+
+    def _highlights(self, chosen: list[str]) -> dict[str, str]:
+        found = year_plan.candidates(self.facts)
+        offered = {
+            one.key: f"{subjects()[one.key].name}（{'、'.join(one.reasons)}）"
+            for rank, one in enumerate(found)
+            if rank < MAX_HIGHLIGHTS_OFFERED or one.key in chosen
+        }
+        return offered | {key: subjects()[key].name for key in chosen if key not in offered}
+
+    def _offer_last_years(self) -> None:
+        is_unanswered = year_plan.DIRECTIONS not in self.facts.stated
+        for code, value in last_years_answers(self.facts.scope).items():
+            if isinstance(self.fields.get(code), forms.CharField) and code not in self.facts.stated:
+                is_carried = is_unanswered and code in STANDING_ANSWERS
+                self.initial |= {code: value} if is_carried else {}
+                self.fields[code].help_text = (
+                    "沿用去年的；今年不再用的，请清空。" if is_carried else f"去年写的是：{value}"
+                )
+
+    def clean(self) -> None:
+        super().clean()
+        values = self.cleaned_data
+        if len(values.get(year_plan.HIGHLIGHTS, ())) > MAX_HIGHLIGHTS:
+            self.add_error(year_plan.HIGHLIGHTS, f"最多选{MAX_HIGHLIGHTS}项，多了就不突出了。")
+        if values.get("year.practice_note") and values.get("year.practice") == "":
+            self.add_error("year.practice", "请给这个做法写个名称，它要用作小标题。")
