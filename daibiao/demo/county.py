@@ -53,6 +53,7 @@ from daibiao.demo.places import generate_places
 from daibiao.demo.plans import generate_plan, plan_next_year
 from daibiao.demo.reports import generate_published_report, generate_report
 from daibiao.demo.slips import generate_slips
+from daibiao.demo.stories import generate_stories
 from daibiao.demo.supervision import generate_supervision
 from daibiao.demo.town_profiles import (
     DEFAULT_RECORD_KEEPING,
@@ -133,6 +134,7 @@ def _add_showcase(builder: DemoBuilder) -> None:
     generate_handling_states(builder, YEAR)
     generate_published_report(builder, YEAR)
     plan_next_year(builder, YEAR)
+    generate_stories(builder, YEAR)
     generate_report(builder, YEAR)
     generate_photos(builder, YEAR)
     generate_submissions(builder, YEAR)
