@@ -19,11 +19,12 @@ from daibiao.documents.word_xml import Element, el, paragraph, run, val
 _SEPARATORS = (("separator", -1), ("continuationSeparator", 0))
 
 
-def pitch(words: Line) -> tuple[Element, ...]:
+def pitch(words: Line, before: int = 0) -> tuple[Element, ...]:
     """Line spacing that grows with a picture; at the sheet's fixed spacing only a strip of it
     shows."""
     has_picture = any(piece.picture for piece in words)
-    return (el("spacing", before=0, after=0, line=240, lineRule="auto"),) if has_picture else ()
+    spacing = el("spacing", before=before, after=0, line=240, lineRule="auto")
+    return (spacing,) if has_picture else ()
 
 
 class Insets:

@@ -124,10 +124,10 @@
 
 #let block-of(given, last, below) = {
   if given.kind == "chart" { chart(given) }
-  else if given.kind == "picture" { block(width: 100%, sticky: below == "caption", align(center, words(given.runs))) }
+  else if given.kind == "picture" { block(width: 100%, inset: (top: 3mm, bottom: 1mm), sticky: below == "caption", align(center, words(given.runs))) }
   else if given.kind == "caption" {
     set text(size: sheet.table_size * 1pt, tracking: 0pt, ..pitch(sheet.table_pitch, sheet.table_size))
-    block(width: 100%, sticky: below == "table", align(center, words(given.runs)))
+    block(width: 100%, inset: (bottom: if below == "table" { 0mm } else { 3mm }), sticky: below == "table", align(center, words(given.runs)))
   }
   else if given.kind == "table" { if given.table != none { table-of(given.table, given.ruled) } }
   else if given.level == none { block(sticky: last, indented(words(given.runs))) }
