@@ -11,7 +11,6 @@ from typing import Any
 
 from daibiao.congress.kinds.fiscal import budget_of
 from daibiao.events.models import Presence
-from daibiao.figures.codes import require_figure
 from daibiao.figures.rounding import scale_amount
 from daibiao.lib.date_text import format_day
 from daibiao.registers.standing import Standing
@@ -98,10 +97,7 @@ def counted_in(path: str, words: dict[str, str]) -> Detail:
     """The words of the first figure that counts the record: its state on the cut-off day."""
 
     def write(row: Any, scope: Scope) -> str:
-        for code, word in words.items():
-            if require_figure(code).rows(scope.towns, scope.period).filter(pk=row.pk).exists():
-                return word
-        return ""
+        return next((word for code, word in words.items() if scope.counts(code, row.pk)), "")
 
     return Detail(path, write)
 

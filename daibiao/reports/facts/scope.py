@@ -11,6 +11,7 @@ from functools import cached_property
 from django.db.models import QuerySet
 
 from daibiao.congress.models import Session
+from daibiao.figures.codes import require_figure
 from daibiao.figures.cut_off import counted_until
 from daibiao.lib.compat import with_old_names
 from daibiao.lib.periods import Period
@@ -81,6 +82,17 @@ class Scope:
                 return max(self.cut_off, date(*map(int, re.findall("[0-9]{1,4}", text))))
         held_on: date | None = self.coming_sessions.values_list("event__held_on", flat=True).first()
         return held_on or self.period.last + MAX_WAIT_FOR_SESSION
+
+    @cached_property
+    def _keys_by_figure(self) -> dict[str, frozenset[int]]:
+        return {}
+
+    def counts(self, code: str, key: int) -> bool:
+        """Whether a figure counts the row. Its keys are read once: building the query is slow."""
+        if code not in self._keys_by_figure:
+            rows = require_figure(code).rows(self.towns, self.period)
+            self._keys_by_figure[code] = frozenset(rows.values_list("pk", flat=True))
+        return key in self._keys_by_figure[code]
 
     @property
     def is_several_years(self) -> bool:

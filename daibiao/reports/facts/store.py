@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from decimal import Decimal
 from functools import cached_property
@@ -70,12 +70,13 @@ class Facts:
     """Make one for each request: it does not notice later changes to the registers."""
 
     def __init__(self, scope: Scope) -> None:
-        self.scope = scope
+        self.scope = replace(scope)  # without what the given one has cached
         self._counts: Counts = {}
         self._rows: dict[str, Rows] = {}
         self._candidates: dict[str, list[Record]] = {}
         self._cited: dict[tuple[str, int], Record | None] = {}
         self._words: dict[tuple[Record, str], str] = {}
+        self._fields: dict[str, str] = {}
         self._stories: dict[Record, Story] = {}
 
     @cached_property
@@ -189,7 +190,10 @@ class Facts:
             return ""
         if kind.register_slug in {"opinions", "suggestions"} and record.row.topic:
             return str(record.row.topic)
-        return propose_topic(self.words(record, kind.field_detail), self.villages) or ""
+        title = self.words(record, kind.field_detail)
+        if title not in self._fields:
+            self._fields[title] = propose_topic(title, self.villages) or ""
+        return self._fields[title]
 
     def story(self, record: Record) -> Story:
         """Return the record's story. A county's paper gets only what its towns have confirmed."""

@@ -32,7 +32,7 @@ _IN_A_FIELD = {
     "inspection": (2, 2, "视察调研{}次"),
     "special_report": (1, 2, "审议报告{}项"),
     "solved_suggestion": (3, 3, "解决建议{}件"),
-    "closed_opinion": (1, 6, "办结群众意见多条"),
+    "closed_opinion": (1, 6, "有办结的群众意见"),
 }
 _FINISHED_WORK = {
     "highlight_election": ("elections.elected", _DECISIVE, "选出代表{}名"),

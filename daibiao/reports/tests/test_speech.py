@@ -171,9 +171,8 @@ def test_a_deputy_tells_of_own_deeds_and_ends_in_own_words(town: Township) -> No
 
 
 def test_a_rise_is_told_only_against_a_whole_last_year(town: Township) -> None:
-    ReportYear.objects.get_or_create(
-        township=town, year=2024, defaults={"first": date(2024, 1, 1), "cut_off": date(2024, 12, 31)}
-    )
+    days = {"first": date(2024, 1, 1), "cut_off": date(2024, 12, 31)}
+    ReportYear.objects.get_or_create(township=town, year=2024, defaults=days)
     some_visits(town, 8)
     some_visits(town, 2, date(2024, 11, 5))
     assert "比上年" not in text_of(drafted(town))

@@ -79,8 +79,7 @@ STEPS = (
     OnboardingStep(
         code="report",
         name="第一份报告",
-        description="放一份去年的报告进来，数字自动换成今年的。"
-        "每个数点开都能看到依据，最后导出 Word。",
+        description="按台账起草，事例和数字都取自记录。每个数点开都能看到依据，最后导出 Word。",
         view=("report",),
         action_label="写报告",
     ),

@@ -22,7 +22,6 @@ from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.forms.composer import follows_outline, subjects_in
 from daibiao.reports.forms.outline import outdated_paragraphs
-from daibiao.reports.forms.year_plan import DIRECTIONS
 from daibiao.reports.gaps import (
     missing_towns,
     unknown_subjects,
@@ -130,7 +129,7 @@ def _invitation(report: Report, draft: Draft, facts: Facts) -> str:
     is_asked = scope.town and (scope.is_year or scope.is_several_years)
     if not is_asked or "opening" not in BY_SLUG[report.form].subjects:
         return ""
-    is_answered = DIRECTIONS in facts.stated
+    is_answered = any(code.startswith("year.") for code in facts.stated)
     return "可以改选亮点和明年的方向。" if is_answered else "目标、做法和明年的方向，台账里没有。"
 
 

@@ -67,7 +67,7 @@ class NoteForm(forms.Form):
             label=label,
             max_length=getattr(RecordNote._meta.get_field(column), "max_length", None),
             required=False,
-            widget=forms.Textarea({"rows": 2, "placeholder": placeholder}),
+            widget=forms.Textarea({"rows": 3, "placeholder": placeholder}),
         )
 
     @property
