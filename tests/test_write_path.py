@@ -28,6 +28,7 @@ WRITERS = {
     "documents/word_page.py": "a part of a Word file, no row",
     "documents/form_docx.py": "a Word file, no row",
     "documents/word_register.py": "a Word file, no row",
+    "documents/volume_docx.py": "a Word file, no row",
     "lib/qr.py": "a picture, no row",
     "ops/static_files.py": "static files, no row",
     "messages/tasks.py": "keeps what was sent and what was not, no register row",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from copy import deepcopy
 from io import BytesIO
 
@@ -24,7 +24,7 @@ def write(*forms: PrintedForm) -> bytes:
     document = docx.Document(BytesIO(blank_document()))
     end = document.element.body.sectPr
     for number, printed in enumerate(forms):
-        for element in _page(printed, is_first=number == 0):
+        for element in page_elements(printed, is_first=number == 0):
             end.addprevious(element)
     end.clear()
     side, top = twips(printed_form.SIDE), twips(printed_form.TOP)
@@ -36,16 +36,19 @@ def write(*forms: PrintedForm) -> bytes:
     return buffer.getvalue()
 
 
-def _page(printed: PrintedForm, *, is_first: bool) -> Iterator[Element]:
-    tab = el("tabs", el("tab", val="right", pos=twips(printed_form.WIDTH)))
-    page_break = () if is_first else (el("pageBreakBefore"),)
-    yield line(
-        printed.title, page_standard.TITLE_FONT, TITLE_SIZE, *page_break, val("jc", "center")
-    )
-    yield line("\t".join(printed.under), page_standard.SONG_FONT, printed_form.SIZE, tab)
-    yield table(printed)
+def page_elements(printed: PrintedForm, *, is_first: bool) -> Iterator[Element]:
+    yield from head(printed.title, printed.under, is_first=is_first)
+    yield table(printed.rows)
     yield line("", page_standard.SONG_FONT, printed_form.SIZE)
     yield line("　　　　　　　　".join(printed.signs), page_standard.SONG_FONT, printed_form.SIZE)
+
+
+def head(title: str, under: tuple[str, str], *, is_first: bool = True) -> Iterator[Element]:
+    """The title, and the line below it; any but the first begins a page."""
+    tab = el("tabs", el("tab", val="right", pos=twips(printed_form.WIDTH)))
+    page_break = () if is_first else (el("pageBreakBefore"),)
+    yield line(title, page_standard.TITLE_FONT, TITLE_SIZE, *page_break, val("jc", "center"))
+    yield line("\t".join(under), page_standard.SONG_FONT, printed_form.SIZE, tab)
 
 
 def twips(mm: float) -> int:
@@ -80,7 +83,7 @@ def _run_properties(font: Font, size: float) -> Element:
     return el("rPr", fonts(font), val("spacing", 0), val("sz", round(size * 2)))
 
 
-def table(printed: PrintedForm) -> Element:
+def table(rows: Sequence[FormRow]) -> Element:
     width = twips(printed_form.WIDTH)
     rules = (el(side, val="single", sz=4, space=0, color="000000") for side in SIDES)
     inset = twips(printed_form.INSET)
@@ -97,7 +100,7 @@ def table(printed: PrintedForm) -> Element:
         "tblGrid",
         *(el("gridCol", w=width // printed_form.COLUMNS) for _ in range(printed_form.COLUMNS)),
     )
-    return el("tbl", formatting, grid, *(_row(row) for row in printed.rows))
+    return el("tbl", formatting, grid, *(_row(row) for row in rows))
 
 
 def _row(row: FormRow) -> Element:

@@ -9,27 +9,28 @@ from daibiao.documents.pdf import available_families, system_fonts, typeset
 from daibiao.documents.pdf_data import Json
 from daibiao.documents.printed_form import PrintedForm
 
+SHEET: dict[str, Json] = {
+    "columns": printed_form.COLUMNS,
+    "side": printed_form.SIDE,
+    "top": printed_form.TOP,
+    "size": printed_form.SIZE,
+    "pitch": printed_form.PITCH,
+    "inset": printed_form.INSET,
+}
+
 
 def write(*forms: PrintedForm) -> bytes:
     """Each form on a page of its own. Raises NoChineseFont."""
     fonts = system_fonts()
-    sheet = {
-        "columns": printed_form.COLUMNS,
-        "side": printed_form.SIDE,
-        "top": printed_form.TOP,
-        "size": printed_form.SIZE,
-        "pitch": printed_form.PITCH,
-        "inset": printed_form.INSET,
-    }
     data = {
-        "pages": [_page(printed) for printed in forms],
-        "sheet": sheet,
+        "pages": [page_data(printed) for printed in forms],
+        "sheet": SHEET,
         "fonts": available_families(fonts),
     }
     return typeset("form.typ", {"form": data}, fonts)
 
 
-def _page(printed: PrintedForm) -> dict[str, Json]:
+def page_data(printed: PrintedForm) -> dict[str, Json]:
     return asdict(printed) | {
         "rows": [{**asdict(row), "points": row.points} for row in printed.rows]
     }

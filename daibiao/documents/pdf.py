@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 import sys
 from functools import lru_cache
 from pathlib import Path
@@ -60,6 +61,27 @@ def typeset(template: str, inputs: dict[str, Json], fonts: typst.Fonts | None = 
     return _require_bytes(
         _compiler(template, fonts).compile(format="pdf", sys_inputs=_json_inputs(inputs))
     )
+
+
+def typeset_in(folder: Path, template: str, inputs: dict[str, Json]) -> bytes:
+    """Like `typeset`, for a long document that reads its pictures from `folder`."""
+    for file in TEMPLATES.glob("*.typ"):
+        shutil.copyfile(file, folder / file.name)
+    compiler = typst.Compiler(folder / template, root=folder, font_paths=system_fonts())
+    # Tags for screen readers cost more memory than the pages, and this is for the printer.
+    output = compiler.compile(format="pdf", sys_inputs=_json_inputs(inputs), pdf_tags=False)
+    return _require_bytes(output)
+
+
+def query(template: str, inputs: dict[str, Json], label: str) -> Json:
+    """Lay the template out, and return the value of its metadata with that label."""
+    compiler = typst.Compiler(
+        TEMPLATES / template,
+        root=TEMPLATES,
+        font_paths=system_fonts(),
+        sys_inputs=_json_inputs(inputs),
+    )
+    return json.loads(compiler.query(label, field="value", one=True))
 
 
 def render_first_page(template: str, inputs: dict[str, Json], ppi: float) -> bytes:

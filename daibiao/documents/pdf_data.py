@@ -99,13 +99,17 @@ def _line(words: Line) -> list[Json]:
 
 def _picture(picture: Picture) -> dict[str, Json]:
     """Inside a drawing: JSON carries no bytes."""
-    wide, high = picture.width, picture.height
     inside = f"data:image/jpeg;base64,{b64encode(picture.content).decode()}"
-    drawn = (
+    return {"drawn": wrap_in_svg(picture, inside), "width": picture.width}
+
+
+def wrap_in_svg(picture: Picture, address: str) -> str:
+    """Return a drawing of the picture at `address`. The engine embeds it without unpacking it."""
+    wide, high = picture.width, picture.height
+    return (
         f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {wide} {high}">'
-        f'<image width="{wide}" height="{high}" href="{inside}"/></svg>'
+        f'<image width="{wide}" height="{high}" href="{address}"/></svg>'
     )
-    return {"drawn": drawn, "width": wide}
 
 
 def _block(block: Block) -> dict[str, Json]:

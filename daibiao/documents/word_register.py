@@ -17,13 +17,15 @@ from daibiao.documents.word_xml import Element, clean, el, field, fonts, off, te
 
 _SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
 _FOOTER_SIZE = 9.0
+_CELL_PITCH = 1.22  # of the size
+_CELL_GAP = 42  # twips above and below a cell's lines
 
 
 def write(register: PrintedRegister) -> bytes:
     data = build_register_data(register)
     document = docx.Document(BytesIO(blank_document()))
     end = document.element.body.sectPr
-    for element in _elements(data):
+    for element in elements_of(data):
         end.addprevious(element)
     _set_page(end, data)
     section = document.sections[0]
@@ -37,15 +39,16 @@ def write(register: PrintedRegister) -> bytes:
     return buffer.getvalue()
 
 
-def _elements(data: dict[str, Any]) -> Iterator[Element]:
+def elements_of(data: dict[str, Any]) -> Iterator[Element]:
     for number, table in enumerate(data["tables"]):
         title = f"{data['title']}{table['part']}"
         fresh = (el("pageBreakBefore"),) if number else ()
         yield _line(title, page_standard.TITLE_FONT, 18, "center", *fresh)
         yield _line("　　".join(data["lines"]), page_standard.SONG_FONT, 10.5, "left")
         yield _table(table)
-    yield _line("", page_standard.SONG_FONT, 10.5, "left")
-    yield _line("　　　　　　　　".join(data["signed"]), page_standard.SONG_FONT, 10.5, "left")
+    if data["signed"]:
+        yield _line("", page_standard.SONG_FONT, 10.5, "left")
+        yield _line("　　　　　　　　".join(data["signed"]), page_standard.SONG_FONT, 10.5, "left")
 
 
 def _set_page(properties: CT_SectPr, data: dict[str, Any]) -> None:
@@ -69,6 +72,13 @@ def _line(words: str, font: Font, size: float, align: str, *first: Element) -> E
 def _paragraph(align: str, *first: Element) -> Element:
     spacing = el("spacing", before=20, after=20, line=240, lineRule="auto")
     return el("pPr", *first, off("snapToGrid"), spacing, val("jc", align))
+
+
+def _cell_paragraph(size: float, align: str) -> Element:
+    """Rows are as high as in the PDF, whatever font stands in, so that the pages break alike."""
+    pitch = round(size * _CELL_PITCH * TWIPS_PER_POINT)
+    spacing = el("spacing", before=_CELL_GAP, after=_CELL_GAP, line=pitch, lineRule="exact")
+    return el("pPr", off("snapToGrid"), spacing, val("jc", align))
 
 
 def _run(words: str, font: Font, size: float) -> Element:
@@ -119,7 +129,8 @@ def _row(
     for words, width, column in zip(cells, widths, values["columns"], strict=True):
         align = "center" if is_head or column["centred"] else "left"
         place = el("tcPr", el("tcW", w=width, type="dxa"), val("vAlign", "center"))
-        elements.append(el("tc", place, _line(words, font, values["size"], align)))
+        look = _cell_paragraph(values["size"], align)
+        elements.append(el("tc", place, el("p", look, _run(words, font, values["size"]))))
     return el("tr", el("trPr", *no_split, *repeated), *elements)
 
 

@@ -68,9 +68,9 @@ def page_number() -> list[Element]:
     return field("PAGE")
 
 
-def field(name: str) -> list[Element]:
-    """A field such as PAGE in its parts."""
+def field(name: str, shown: str = "1") -> list[Element]:
+    """A field such as PAGE in its parts; `shown` is its value until it is updated."""
     instruction = el("instrText")
     instruction.text = f" {name} "
     kinds = [el("fldChar", fldCharType=kind) for kind in ("begin", "separate", "end")]
-    return [kinds[0], instruction, kinds[1], text("1"), kinds[2]]
+    return [kinds[0], instruction, kinds[1], text(shown), kinds[2]]

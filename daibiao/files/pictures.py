@@ -25,6 +25,7 @@ THUMBNAIL_SIDE = 480
 QUALITY = 85
 THUMBNAIL_QUALITY = 78
 NO_SUBSAMPLING = 0  # keeps red seals sharp
+HALF_COLOUR_RESOLUTION = 2
 _LARGE_DECODE_LOCK = Lock()
 # what the decoders raise for bytes that are not what they seem
 DECODER_ERRORS = (
@@ -108,6 +109,15 @@ def make_thumbnail(content: bytes) -> bytes:
         return _as_jpeg(image, THUMBNAIL_QUALITY).content
 
 
+def shrink_picture(content: bytes, side: int) -> Picture:
+    """Return a stored picture with a short side of at most `side`, for a printed page."""
+    with _open_image(content) as image:
+        size = fit_size(image.size, side)
+        image.draft(None, size)
+        image.thumbnail(size, Image.Resampling.BICUBIC)
+        return _as_jpeg(image, THUMBNAIL_QUALITY, HALF_COLOUR_RESOLUTION)
+
+
 DAMAGED = "已损坏，打不开，请重新拍一张或重新存一份"
 
 
@@ -138,10 +148,10 @@ def _on_white(image: Image.Image) -> Image.Image:
     return paper
 
 
-def _as_jpeg(image: Image.Image, quality: int) -> Picture:
+def _as_jpeg(image: Image.Image, quality: int, subsampling: int = NO_SUBSAMPLING) -> Picture:
     """Only the colour profile goes along: position, time, camera and remarks stay out."""
     profile = image.info.get("icc_profile") if image.mode == "RGB" else None
     image.info.clear()
     written = BytesIO()
-    image.save(written, "JPEG", quality=quality, subsampling=NO_SUBSAMPLING, icc_profile=profile)
+    image.save(written, "JPEG", quality=quality, subsampling=subsampling, icc_profile=profile)
     return Picture(written.getvalue(), image.width, image.height)

@@ -1,0 +1,138 @@
+// A bound volume: cover, contents and leaves. Every length, font and word comes in as data.
+#import "form_page.typ": form-head, form-page
+#import "register_tables.typ": register-tables
+#let volume = json(bytes(sys.inputs.volume))
+#let (fonts, sheet) = (volume.fonts, volume.sheet)
+
+#set document(title: volume.title, date: none)
+#set page(paper: "a4", margin: (x: sheet.side * 1mm, y: sheet.top * 1mm), footer-descent: 2mm)
+#set text(
+  lang: "zh", region: "cn", font: fonts.song, size: sheet.size * 1pt, cjk-latin-spacing: none,
+  top-edge: 0.88em, bottom-edge: -0.12em, hyphenate: false,
+)
+#set par(leading: (sheet.pitch - sheet.size) * 1pt, spacing: 0pt)
+// Headings only make the bookmarks.
+#show heading: none
+
+#let anchor(at) = label("leaf-" + str(at))
+#let first-page(at) = counter(page).at(anchor(at)).first()
+#let picture-of(given) = box(
+  width: given.width * 1mm, height: given.height * 1mm,
+  if given.file != none { image(given.file, width: 100%, height: 100%, fit: "stretch") },
+)
+
+#let text-of(lines) = for line in lines {
+  let gap = (sheet.text_pitch - line.size) * 1pt
+  if line.picture != none {
+    block(width: 100%, spacing: gap, align(center, picture-of(line.picture)))
+  } else if line.rows.len() > 0 {
+    block(spacing: gap, table(
+      columns: (1fr,) * line.rows.first().len(), stroke: 0.5pt, align: center + horizon,
+      ..line.rows.flatten(),
+    ))
+  } else {
+    let is-title = line.font == "title"
+    set text(font: fonts.at(line.font), size: line.size * 1pt)
+    set text(weight: "bold") if is-title
+    set par(leading: gap, justify: line.is_indented)
+    block(
+      width: 100%, spacing: if is-title { 16pt } else { gap }, sticky: line.font != "song",
+      align((left: left, center: center, right: right).at(line.align), {
+        if line.is_indented { h(2em) }
+        line.text
+      }),
+    )
+  }
+}
+
+#let sheet-of(given) = {
+  form-head(given, fonts)
+  table(
+    columns: (sheet.label * 1fr, (sheet.columns / 2 - sheet.label) * 1fr) * 2, stroke: 0.5pt + black,
+    inset: (x: sheet.inset * 1mm, y: (sheet.gap + sheet.pitch - sheet.size) / 2 * 1pt),
+    ..given.cells.map(cell => table.cell(
+      colspan: if cell.wide > sheet.columns / 2 { 3 } else { 1 },
+      align: horizon + if cell.is_label { center } else { left },
+      if cell.is_label { text(font: fonts.hei, cell.text) } else { cell.text },
+    )),
+  )
+  for row in given.photos {
+    let across = given.photos.first().len()
+    block(width: 100%, above: sheet.photo_gap * 1mm, breakable: false, align(center, grid(
+      columns: (100% / across,) * row.len(), row-gutter: 1.5mm, inset: (x: 1mm),
+      ..row.map(photo => align(bottom, picture-of(photo.picture))),
+      ..row.map(photo => text(size: sheet.caption * 1pt, photo.caption)),
+    )))
+  }
+  if given.news != none {
+    if given.photos.len() > 0 { pagebreak() } else { v(5mm) }
+    text-of(given.news)
+  }
+  for scan in given.scans {
+    pagebreak()
+    block(below: 4mm, text(font: fonts.hei, size: 12pt, scan.caption))
+    align(center, picture-of(scan.picture))
+  }
+}
+
+#if volume.cover != none {
+  let cover = volume.cover
+  page(align(center, {
+    v(55mm)
+    text(font: fonts.title, weight: "bold", size: 26pt, cover.owner)
+    v(16mm)
+    text(font: fonts.title, weight: "bold", size: 42pt, cover.title)
+    v(14mm)
+    text(font: fonts.hei, size: 20pt, cover.subtitle)
+    v(1fr)
+    set par(leading: 14pt)
+    text(size: 15pt, cover.lines.join("\n"))
+    v(35mm)
+  }))
+  page({
+    block(width: 100%, below: 7mm, align(center, text(
+      font: fonts.title, weight: "bold", size: 20pt, "目　录",
+    )))
+    for line in volume.contents {
+      set text(size: (13pt, 12pt, 10.5pt).at(line.level - 1))
+      set text(font: fonts.hei) if line.level == 1
+      block(
+        width: 100%, above: (16pt, 10pt, 7pt).at(line.level - 1), sticky: line.level == 1,
+        inset: (left: (line.level - 1) * 7mm),
+        if line.leaf == none { line.text + h(1fr) + text(size: 10.5pt, line.note) } else {
+          link(anchor(line.leaf), {
+            line.text
+            box(width: 1fr, inset: (x: 1mm), repeat(gap: 2pt, "."))
+            context str(first-page(line.leaf))
+          })
+        },
+      )
+    }
+  })
+}
+
+#for (at, leaf) in volume.leaves.enumerate() {
+  let footer = if volume.cover != none {
+    text(size: 9pt, grid(
+      columns: (1fr, auto, 1fr), leaf.part, context [— #counter(page).display() —],
+    ))
+  }
+  let is-wide = leaf.kind == "register"
+  let margin = if is-wide {
+    (x: leaf.data.side * 1mm, top: leaf.data.top * 1mm, bottom: leaf.data.bottom * 1mm)
+  } else { (x: sheet.side * 1mm, y: sheet.top * 1mm) }
+  page(flipped: is-wide, margin: margin, footer: footer, {
+    if at == 0 { counter(page).update(1) }
+    [#metadata(at)#anchor(at)]
+    for line in volume.contents.filter(line => line.leaf == at) {
+      heading(level: line.level, line.text)
+    }
+    if is-wide { register-tables(leaf.data, fonts) }
+    else if leaf.kind == "form" { form-page(leaf.data, sheet, fonts) }
+    else if leaf.kind == "sheet" { sheet-of(leaf.data) }
+    else { text-of(leaf.data) }
+    if at == volume.leaves.len() - 1 {
+      context [#metadata(range(volume.leaves.len()).map(first-page))<first-pages>]
+    }
+  })
+}
