@@ -17,10 +17,13 @@ from django.db.models import Max, Min, QuerySet
 
 from daibiao.catalogue import REGISTERS
 from daibiao.documents.docx import write as as_word
+from daibiao.dossier.records import REGISTERS_BY_EVENT_KIND
+from daibiao.events.models import Event, EventKind
 from daibiao.exports.audit_log import log_export
 from daibiao.exports.sheet import sheet_of
 from daibiao.files.models import Attachment
 from daibiao.files.queries import content_of
+from daibiao.lib.file_names import safe_file_name
 from daibiao.lib.sheets.table import write
 from daibiao.matters.models import Opinion
 from daibiao.ops.archive_index import ArchivedFile, build_html_index, build_text_index
@@ -147,8 +150,11 @@ def _attachments(township: Township, viewer: Author) -> Iterator[ArchiveDocument
     """Yield attachments in a folder per register. All years are included: rows may be undated."""
     folders = {register.model._meta.label: register.name for register in REGISTERS}
     folders |= {Report._meta.label: "报告", Template._meta.label: "往年报告"}
+    event_folders = _event_folders(township)
     for attachment in _visible_attachments(township, viewer).order_by("table", "row", "pk"):
         folder = _UNSAFE_FILENAME_CHARS.sub("", folders.get(attachment.table, "其他"))
+        if attachment.table == Event._meta.label:
+            folder = event_folders.get(attachment.row, folder)
         with suppress(FileNotFoundError):  # doctor names the lost ones
             name = _UNSAFE_FILENAME_CHARS.sub("", attachment.name)
             yield ArchiveDocument(
@@ -156,6 +162,17 @@ def _attachments(township: Township, viewer: Author) -> Iterator[ArchiveDocument
                 content_of(attachment),
                 None,
             )
+
+
+def _event_folders(township: Township) -> dict[int, str]:
+    """Return each event's folder inside its register's: 视察调研登记簿/2025-06-12 河道."""
+    folders = {}
+    for event in Event.objects.filter(township=township):
+        register = REGISTERS_BY_EVENT_KIND.get(EventKind(event.kind))
+        day = f"{event.held_on:%Y-%m}" if event.held_on and event.month_only else event.held_on
+        name = safe_file_name(f"{day or '未定日期'} {event.title}")
+        folders[event.pk] = f"{register.name if register else '会议活动'}/{name}"
+    return folders
 
 
 def _visible_attachments(township: Township, viewer: Author) -> QuerySet[Attachment]:
