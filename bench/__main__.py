@@ -18,6 +18,7 @@ BENCHMARKS = {
     "session_kit": ("python-docx", ""),
     "saving": ("the same forms without the shared form layer", ""),
     "pasting": ("the empty form of a register", ""),
+    "binder": ("Pillow scaling the same photographs", ""),
     "writers": ("Django's default SQLite settings", ""),
     "shortcuts": ("Django without them", ""),
 }

@@ -270,6 +270,14 @@ def test_archive(office: Installation, tmp_path: Path) -> None:
 
 
 @pytest.mark.needs("fonts")
+def test_binder(office: Installation, tmp_path: Path) -> None:
+    file = tmp_path / "迎检.pdf"
+    printed = office.run("binder", *TOWN_YEAR, "--home", "双峪村", "-o", file, code=1)
+    assert "项材料不足" in printed
+    assert file.read_bytes().startswith(b"%PDF")
+
+
+@pytest.mark.needs("fonts")
 def test_board(office: Installation, tmp_path: Path) -> None:
     file = tmp_path / "展板.pdf"
     assert "双峪村人大代表之家展板第1版" in office.run("board", "双峪村", *TOWN, "-o", file)

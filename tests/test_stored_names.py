@@ -30,11 +30,12 @@ TASKS = {
     "daibiao.exchange.tasks.look": ["job"],
     "daibiao.exchange.tasks.write": ["job"],
     "daibiao.messages.tasks.deliver": ["delivery"],
+    "daibiao.ops.binding.bind": ["town", "year", "home", "ending"],
     "daibiao.ops.fetching.fetch_model": [],
     "daibiao.ops.packing.pack": ["town", "years", "with_files", "user", "name"],
 }
 LABELLED_BY_PACKAGE = """
-activities api audit congress consents dossier elections entries events exchange files homes
+activities api audit binder congress consents dossier elections entries events exchange files homes
 households jottings matters money ops people places plans registers reminders reports rollup
 slips supervision web
 """

@@ -5,6 +5,7 @@ Nobody is ranked: the order is the roster's, and counts are never added up to a 
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
@@ -63,7 +64,7 @@ class OverviewRow:
 
 def build_overview(township: Township, period: Period, today: date) -> list[OverviewRow]:
     """Return a line per holder of a township seat in the period, in a fixed number of queries."""
-    seats = _seats(township, period)
+    seats = seats_in(township, period)
     dossiers = dossiers_of(mandates_of_all([seat.person for seat in seats], today), period)
     return [_build_line(seat, dossier) for seat, dossier in zip(seats, dossiers, strict=True)]
 
@@ -76,6 +77,11 @@ def build_all_forms(township: Township, period: Period, today: date) -> list[Pri
 
 def build_count_table(township: Township, period: Period, today: date) -> SheetTable:
     """Return the overview as a sheet, with a row per deputy and a column per count."""
+    return count_table_of(build_overview(township, period, today), township, period)
+
+
+def count_table_of(lines: Sequence[OverviewRow], township: Township, period: Period) -> SheetTable:
+    """Return the sheet of counts for some lines of the overview."""
     number = CellFormat.NUMBER
     columns = (
         SheetColumn(heading="序号", cell_format=number, width=6),
@@ -96,7 +102,7 @@ def build_count_table(township: Township, period: Period, today: date) -> SheetT
                 f"{format_day(line.ended_on)}离任" if line.ended_on else "",
             )
         )
-        for index, line in enumerate(build_overview(township, period, today), start=1)
+        for index, line in enumerate(lines, start=1)
     ]
     days = f"{format_day(period.first)}—{format_day(period.last)}"
     return SheetTable(
@@ -108,7 +114,7 @@ def build_count_table(township: Township, period: Period, today: date) -> SheetT
     )
 
 
-def _seats(township: Township, period: Period) -> list[Mandate]:
+def seats_in(township: Township, period: Period) -> list[Mandate]:
     """One seat a person, by district and then by the order of the roster."""
     rows = Mandate.objects.filter(
         Q(started_on=None) | Q(started_on__lte=period.last),

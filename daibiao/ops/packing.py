@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import logging
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
@@ -21,6 +22,7 @@ from daibiao.exchange.write import job_files
 from daibiao.exchange.write.job_files import Interrupted, Progress, Reporter, Stopped
 from daibiao.files.models import Attachment
 from daibiao.lib.atomic_write import atomic_file, write_atomically
+from daibiao.lib.refusal import Refused
 from daibiao.ops.archive import write_archive
 from daibiao.people.models import Role
 from daibiao.people.visibility import may_see_all
@@ -38,39 +40,81 @@ FAILURE_MESSAGE = "没有装成，请看看磁盘还有没有空间，再装一�
 
 @dataclass(frozen=True)
 class ArchiveStatus:
-    """An archive's state; `made_at` is None until it is ready."""
+    """An archive's state; `made_at` is None until it is ready, and `name` then its file's."""
 
     progress: Progress
     made_at: datetime | None = None
     size: int = 0
     failed: str = ""
     is_silent: bool = False
+    name: str = ""
+
+    @property
+    def is_running(self) -> bool:
+        return not (self.made_at or self.failed or self.is_silent)
 
 
 def folder(township: Township, viewer: Author) -> Path:
     """Return where the viewer's archive is; a partial one never shares a place with a whole one."""
     suffix = "" if may_see_all(viewer, township.pk) else f"-{viewer.role}"
-    return _archives() / f"{township.pk}{suffix}"
+    return archives_folder() / f"{township.pk}{suffix}"
 
 
-def _archives() -> Path:
+def archives_folder() -> Path:
     return Path(settings.CONFIGURATION.data) / "archives"
 
 
 def archive_status(township: Township, viewer: Author) -> ArchiveStatus | None:
-    workdir = folder(township, viewer)
+    return read_status(folder(township, viewer), FILE)
+
+
+def read_status(workdir: Path, result: str) -> ArchiveStatus | None:
+    """Return the state of the job that writes the file `result` there, or None without a job."""
     if not (workdir / BEGUN).is_file():
         return None
     if (failed := workdir / FAILED).is_file():
         return ArchiveStatus(Progress(), failed=failed.read_text(encoding="utf-8"))
-    if (file := workdir / FILE).is_file():
+    if (file := workdir / result).is_file():
         status = file.stat()
         made = timezone.localtime(datetime.fromtimestamp(status.st_mtime, UTC))
-        return ArchiveStatus(Progress(), made, status.st_size)
+        name = (workdir / BEGUN).read_text(encoding="utf-8")
+        return ArchiveStatus(Progress(), made, status.st_size, name=name)
     silent = min(
         job_files.silent_for(str(workdir)), time.time() - (workdir / BEGUN).stat().st_mtime
     )
     return ArchiveStatus(job_files.progress_of(str(workdir)), is_silent=silent > STALL_SECONDS)
+
+
+def begin_job(workdir: Path, name: str = "") -> None:
+    """Replace the folder by an empty one; `name` is that under which the result is downloaded."""
+    job_files.remove(str(workdir))
+    workdir.mkdir(parents=True, mode=0o700)
+    write_atomically(workdir / BEGUN, name.encode())
+
+
+def end_job(workdir: Path, current: ArchiveStatus | None) -> None:
+    """Ask a running job to stop, or delete what any other has left."""
+    if current and current.is_running:
+        job_files.ask_to_stop(str(workdir))
+    else:
+        job_files.remove(str(workdir))
+
+
+@contextmanager
+def recording_failure(workdir: Path) -> Iterator[None]:
+    """Clear a stopped job away, and leave the page a message about a failed one."""
+    try:
+        yield
+    except Stopped:
+        job_files.remove(str(workdir))
+    except Interrupted:
+        raise
+    except Refused as error:
+        write_atomically(workdir / FAILED, str(error).encode())
+    except Exception:
+        log.exception("job in %s", workdir.name)
+        if workdir.is_dir():  # an erasure deletes it
+            write_atomically(workdir / FAILED, FAILURE_MESSAGE.encode())
 
 
 def start_archive(
@@ -82,12 +126,9 @@ def start_archive(
     """
     by.must_write(township.pk)
     current = archive_status(township, by)
-    if current and not (current.made_at or current.failed or current.is_silent):
+    if current and current.is_running:
         return
-    delete_archive(township=township, by=by)
-    workdir = folder(township, by)
-    workdir.mkdir(parents=True, mode=0o700)
-    write_atomically(workdir / BEGUN, b"")
+    begin_job(folder(township, by))
     role = Role.CLERK.value if may_see_all(by, township.pk) else by.role
     pack.enqueue(township.pk, list(years), with_files, by.user, by.name, role)
 
@@ -95,21 +136,12 @@ def start_archive(
 def cancel_archive(*, township: Township, by: Author) -> None:
     """Cancel a running archive or delete a finished one. Raises NotAllowed."""
     by.must_write(township.pk)
-    current = archive_status(township, by)
-    if current and not (current.made_at or current.failed or current.is_silent):
-        job_files.ask_to_stop(str(folder(township, by)))
-    else:
-        delete_archive(township=township, by=by)
-
-
-def delete_archive(*, township: Township, by: Author) -> None:
-    by.must_write(township.pk)
-    job_files.remove(str(folder(township, by)))
+    end_job(folder(township, by), archive_status(township, by))
 
 
 def delete_archives_of(township: int) -> None:
     """Delete the town's archives, whoever made them."""
-    for place in (_archives() / str(township), *_archives().glob(f"{township}-*")):
+    for place in (archives_folder() / str(township), *archives_folder().glob(f"{township}-*")):
         job_files.remove(str(place))
 
 
@@ -117,7 +149,7 @@ def delete_old_archives() -> int:
     """Delete archives older than a day and return their number."""
     old = [
         begun.parent
-        for begun in _archives().glob(f"*/{BEGUN}")
+        for begun in archives_folder().glob(f"*/{BEGUN}")
         if begun.stat().st_mtime < time.time() - RETENTION_SECONDS
     ]
     for place in old:
@@ -140,15 +172,8 @@ def pack(
     workdir = folder(township, by)
     if not workdir.is_dir():
         return  # taken back before it began
-    try:
+    with recording_failure(workdir):
         _pack(township, years, by, with_files=with_files)
-    except Stopped:
-        job_files.remove(str(workdir))
-    except Interrupted:
-        raise
-    except Exception:
-        log.exception("archive of %s", town)
-        write_atomically(workdir / FAILED, FAILURE_MESSAGE.encode())
 
 
 def _pack(township: Township, years: list[int], by: Author, *, with_files: bool) -> None:

@@ -97,6 +97,7 @@ ABOVE: dict[str, Who] = {
     "above/notices/<int:pk>/": Who(writes=WRITERS, examples=A_NOTICE),
     "county/rules/": SET,
     "county/rules/words/": SET,
+    "county/rules/checklist/": SET,
     "county/rules/numbers/<str:parameter>/": SET,
     "county/rules/standards/new/": SET,
     "county/rules/standards/<int:pk>/": OF_A_STANDARD,

@@ -266,6 +266,16 @@ WHO: dict[str, Who] = {
     "handover/pack/progress/": Who(reads=WRITERS),
     "handover/pack/end/": WRITTEN_BY_POST,
     "handover/pack/file/": Who(reads=WRITERS, answer=404),
+    "binder/start/": WRITTEN_BY_POST,
+    "binder/progress/": Who(reads=WRITERS),
+    "binder/end/": WRITTEN_BY_POST,
+    "binder/file/": Who(reads=WRITERS, answer=404),
+    "binder/checklist/": WRITTEN,
+    "registers/<slug:slug>/<int:pk>/sheet/<str:ending>/": Who(examples=EVENT_EXAMPLES),
+    "registers/<slug:slug>/<int:pk>/photos/": Who(examples=EVENT_EXAMPLES),
+    "registers/<slug:slug>/<int:pk>/platform/": replace(
+        WRITTEN, examples=EVENT_EXAMPLES, posts={"reported": "yes"}
+    ),
     "settings/town/": Who(writes=WRITERS),
     "settings/proofreading/": Who(writes=WRITERS),
     **{

@@ -118,7 +118,9 @@ class StoryOffice:
         yield from (f"/households/{household}/{more}" for more in ("", "copy/", "forget/"))
         for slug in ("sessions", "trainings"):
             held = BY_SLUG[slug].model._default_manager.filter(event__standing="confirmed")
-            yield f"/registers/{slug}/{held.filter(event__township=self.town)[0].pk}/roll/"
+            event = f"/registers/{slug}/{held.filter(event__township=self.town)[0].pk}"
+            yield f"{event}/roll/"
+        yield f"{event}/platform/"
         yield from self.reports()
         yield from self.dossiers_and_plans()
         yield from (

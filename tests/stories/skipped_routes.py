@@ -70,6 +70,8 @@ BY_POST = frozenset(
         "calendar-link",
         "handover-archive",
         "handover-end",
+        "binder-start",
+        "binder-end",
         "opinion-apart",
         "opinion-slip",
         "opinion-speaker",
@@ -197,6 +199,10 @@ NO_PAGE = frozenset(
         "handover-pack",  # leads back where nothing is being packed
         "handover-progress",
         "handover-file",
+        "binder-progress",
+        "binder-file",
+        "row-sheet",
+        "row-photos",
         "home-notice",
         "home-board-picture",
         "home-board-texts",
@@ -265,6 +271,7 @@ NO_PAGE = frozenset(
         "county-rules",
         "county-number",
         "county-words",
+        "county-checklist",
         "county-standard-new",
         "county-standard",
     ]

@@ -37,6 +37,7 @@ COMMANDS = (
     Command("registers", "列出全部台账和它们的栏目", Needs.DJANGO),
     Command("export", "把一本台账写成 Excel，可以原样再导入", Needs.DATABASE),
     Command("archive", "把几年的全部台账和报告装进一个文件，不用本系统也能打开", Needs.DATABASE),
+    Command("binder", "把一年的台账按迎检清单装订成一册，写成 PDF、Word", Needs.DATABASE),
     Command("slots", "找出文稿里的数量：写着什么、数的是什么、对应哪个指标", Needs.DJANGO),
     Command("proofread", "", Needs.DATABASE, module="proofread_town", only_with="--town"),
     Command("proofread", "校对文稿；加 --town 还拿台账来对数字", Needs.NOTHING),

@@ -161,6 +161,7 @@ ROW_ADAPTERS: dict[str, Callable[[StoredRow, TownMove], bool]] = {
     "places_township": _adapt_town,
     "people_user": _adapt_user,
     "people_identity": _is_town_identity,
+    "binder_checklist": _reassign_to_town,
     "homes_homestandard": _reassign_to_town,
     "places_localvalue": _reassign_to_town,
     "reports_template": _reassign_to_town,

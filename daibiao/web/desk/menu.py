@@ -155,6 +155,7 @@ MENU = (
             part("统计数据", "figures"),
             part("统计图表", "charts"),
             part("上级报表", "report-tables"),
+            part("迎检台账", "binder", keywords="年终考核 考评细则 检查 归档 装订 装盒"),
             part("县里的通知", "above-notices"),
             part("上报文件", "sealed-files"),
         ),

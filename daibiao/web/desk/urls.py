@@ -10,6 +10,8 @@ from daibiao.web.desk import calendar as calendar_feed
 from daibiao.web.desk import deadlines as due
 from daibiao.web.desk import design_gallery as design
 from daibiao.web.desk import onboarding as first_day
+from daibiao.web.desk.binder import event_papers
+from daibiao.web.desk.binder import views as binder
 from daibiao.web.desk.dossier import announcements, scores, views
 from daibiao.web.desk.dossier import views as dossier
 from daibiao.web.desk.dossier import views as dossier_codes
@@ -258,6 +260,23 @@ urlpatterns = [
     path("handover/pack/end/", handover_views.cancel_export, name="handover-end"),
     path("handover/pack/file/", handover_views.download_export, name="handover-file"),
     path("handover/archive/", handover.download_archive, name="handover-archive"),
+    path("binder/", binder.show_binder, name="binder"),
+    path("binder/start/", binder.start_volume, name="binder-start"),
+    path("binder/progress/", binder.show_progress, name="binder-progress"),
+    path("binder/end/", binder.cancel_volume, name="binder-end"),
+    path("binder/file/", binder.download_volume, name="binder-file"),
+    path("binder/checklist/", binder.edit_checklist, name="binder-checklist"),
+    path(
+        "registers/<slug:slug>/<int:pk>/sheet/<str:ending>/",
+        event_papers.download_sheet,
+        name="row-sheet",
+    ),
+    path("registers/<slug:slug>/<int:pk>/photos/", event_papers.download_photos, name="row-photos"),
+    path(
+        "registers/<slug:slug>/<int:pk>/platform/",
+        event_papers.show_platform_fields,
+        name="row-platform",
+    ),
     path("first-day/", first_day.show_onboarding, name="first-day"),
     path("help/", help_pages.show_help_page, name="help"),
     path("help/<slug:page>/", help_pages.show_help_page, name="help-page"),

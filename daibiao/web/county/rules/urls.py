@@ -9,6 +9,7 @@ from daibiao.web.county.rules import views
 urlpatterns = [
     path("", views.list_rules, name="county-rules"),
     path("templates/<int:pk>/drop/", views.delete_template, name="county-template-drop"),
+    path("checklist/", views.edit_checklist, name="county-checklist"),
     path("words/", views.share_vocabulary, name="county-words"),
     path("numbers/<str:parameter>/", views.edit_parameter, name="county-number"),
     path("standards/new/", views.edit_standard, name="county-standard-new"),

@@ -15,6 +15,7 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
+from daibiao.binder.queries import own_checklists
 from daibiao.documents.reader import MAX_FILE_BYTES
 from daibiao.exchange.models import CountyPlan
 from daibiao.exchange.resolve.word_meanings import (
@@ -39,9 +40,10 @@ from daibiao.registers.actions import StillUsed
 from daibiao.reports.queries import templates_given_by
 from daibiao.reports.templates import save_county_template, withdraw_template
 from daibiao.reports.uploads.reader import read_uploaded_report
+from daibiao.web.checklist_form import ChecklistForm
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField
-from daibiao.web.form_input import ListField, describe_errors, posted_data
+from daibiao.web.form_input import ListField, describe_errors, posted_data, status_of
 from daibiao.web.parameter_field import value_field
 
 OPEN = "open"
@@ -94,6 +96,7 @@ def list_rules(request: HttpRequest) -> HttpResponse:
         ],
         "others": [parameter for parameter in PARAMETERS if parameter.code not in county_values],
         "standards": standards_given_by(office.county).prefetch_related("items"),
+        "has_checklist": own_checklists(office.county).exists(),
         "templates": templates_given_by(office.county),
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
@@ -258,6 +261,19 @@ def delete_standard(request: HttpRequest, pk: int) -> HttpResponse:
         return redirect("county-standard", pk)
     messages.success(request, f"“{name}”已删。")
     return redirect("county-rules")
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def edit_checklist(request: HttpRequest) -> HttpResponse:
+    """The checklist by which the towns bind their ledgers for the county's inspection."""
+    office = get_county_context(request)
+    form = ChecklistForm(request, office.county)
+    if form.is_valid():
+        form.apply(office.author)
+        return redirect("county-rules")
+    context = {"here": office, "form": form}
+    return render(request, "county/rules/checklist.html", context, status=status_of(form))
 
 
 # Share one township's import plans and word meanings with the whole county.

@@ -7,21 +7,17 @@ from typing import Any
 
 from django.http import FileResponse, HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
+from daibiao.binder.tables import build_printout
 from daibiao.documents import pdf, word_register
-from daibiao.documents.printed_register import PrintedColumn, PrintedRegister
 from daibiao.exports.audit_log import log_export
 from daibiao.exports.blank_sheet import build_blank_sheet
-from daibiao.exports.printed_rows import PrintedRows, format_printed_rows
+from daibiao.exports.printed_rows import format_printed_rows
 from daibiao.exports.sheet import SheetPart
-from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets.table import write
 from daibiao.people.queries import author_of
-from daibiao.places.models import Township
 from daibiao.registers.author import Author
-from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.registers.access import get_register
@@ -36,8 +32,6 @@ from daibiao.web.form_input import (
 )
 
 MAX_PRINTED_ROWS = 3000  # rows: about 150 sheets; nobody reads more on paper
-NUMBERED = PrintedColumn(heading="序号", is_number=True, is_key=True)
-FORM_SUFFIXES = ("簿", "账", "登记", "表", "名册", "记录", "计划", "安排")
 WRITERS = {"pdf": pdf.write_register, "docx": word_register.write}
 
 
@@ -91,31 +85,3 @@ def _file(
         log_export(register, desk.town, year, len(rows.rows), author_of(desk.user))
     filename = f"{desk.town}{f'{year}年' if year else ''}{register.name}.{ending}"
     return FileResponse(io.BytesIO(content), as_attachment=True, filename=filename)
-
-
-def build_printout(
-    register: Register, town: Township, year: int | None, printed: PrintedRows
-) -> PrintedRegister:
-    """Add the title, header lines and row numbers to the printed rows."""
-    when = f"年度：{year}年" if year else f"截至：{format_day(timezone.localdate())}"
-    names = (register.day, register.title, register.title.rpartition("__")[0])
-    return PrintedRegister(
-        title=f"{town.name}{f'{year}年' if year else ''}{form_title(register.name)}",
-        lines=(f"填报单位：{town.name}人大主席团", when, f"共{len(printed.rows)}条"),
-        columns=(NUMBERED, *(_column(column, names) for column in printed.columns)),
-        rows=tuple((str(number), *row) for number, row in enumerate(printed.rows, start=1)),
-    )
-
-
-def form_title(name: str) -> str:
-    """Return the form's title: 人代会 becomes 人代会登记表."""
-    return name if name.endswith(FORM_SUFFIXES) else f"{name}登记表"
-
-
-def _column(column: Column, names: tuple[str, ...]) -> PrintedColumn:
-    unit = column.unit or ("元" if column.kind is Kind.MONEY else "")
-    return PrintedColumn(
-        heading=f"{column.heading}（{unit}）" if unit else column.heading,
-        is_number=column.kind in {Kind.NUMBER, Kind.MONEY, Kind.DATE},
-        is_key=column.field in names,
-    )

@@ -1,0 +1,176 @@
+"""Assemble the volume: for each item its tables, record sheets and papers, each bound once."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from itertools import groupby
+from typing import Any
+
+from daibiao.binder.checklist import DOSSIERS, Item
+from daibiao.binder.evidence import ROUTINE_EVENTS, Evidence, Proof, Scope, deputies_proof
+from daibiao.binder.sheets import build_record_sheet
+from daibiao.binder.tables import build_bound_table
+from daibiao.catalogue import EVENT_REGISTERS
+from daibiao.documents.printed_register import PrintedColumn, PrintedRegister
+from daibiao.documents.record_sheet import RecordSheet
+from daibiao.documents.volume import Content, ContentsLine, Cover, Leaf, Volume
+from daibiao.dossier.overview import build_overview, count_table_of
+from daibiao.dossier.printed_form import build_dossier_form
+from daibiao.dossier.records import find_register_row
+from daibiao.entries.register_row import RegisterRow, wrap_row
+from daibiao.events.models import Event
+from daibiao.exports.cell_formatter import CellFormatter
+from daibiao.exports.rows import namesakes, rows_of
+from daibiao.files.models import Attachment
+from daibiao.lib.date_text import format_day, format_month_day
+from daibiao.lib.sheets.table import CellFormat
+from daibiao.registers.register import Register
+from daibiao.reports.drafts.serialization import from_stored
+from daibiao.reports.models import Edition, RecordNote
+from daibiao.reports.paper.typeset import paper_of
+from daibiao.reports.pictures import pictures_of
+
+Progress = Callable[[int, int, str], None]  # steps done, steps in all, and the present one
+TITLE = "工作台账"
+NOT_BOUND = "本册未收"
+APPENDIX = Item("附录", "代表履职档案", (DOSSIERS,))
+LAYOUT_SHARE = 0.5  # of the time for the steps before it
+
+
+def assemble_volume(scope: Scope, evidence: Sequence[Evidence], progress: Progress) -> Volume:
+    """Return the volume. The deputies' forms are appended unless an item names them."""
+    if not any(DOSSIERS in found.item.proofs for found in evidence):
+        evidence = [*evidence, Evidence(APPENDIX, (deputies_proof(scope),))]
+    binding = _Binding(scope, [proof for found in evidence for proof in found.proofs], progress)
+    contents = []
+    for part, its_evidence in groupby(evidence, key=lambda found: found.item.part):
+        lines = [line for found in its_evidence for line in binding.bind_item(found)]
+        contents += [ContentsLine(part, 1), *lines] if part else lines
+    binding.step("排版，编页码")
+    period = scope.period
+    lines_of_cover = (
+        f"{format_day(period.first)}—{format_day(period.last)}",
+        f"{scope.township.name}人大主席团",
+        f"{format_day(scope.today)}汇编",
+    )
+    return Volume(
+        title=volume_title(scope),
+        leaves=tuple(binding.leaves),
+        cover=Cover(scope.owner, TITLE, f"{scope.year}年度", lines_of_cover),
+        contents=tuple(contents),
+    )
+
+
+def volume_title(scope: Scope) -> str:
+    return f"{scope.owner}{scope.year}年度{TITLE}"
+
+
+class _Binding:
+    """The leaves so far, and where each proof was bound."""
+
+    def __init__(self, scope: Scope, proofs: Sequence[Proof], progress: Progress) -> None:
+        self.scope, self.progress = scope, progress
+        self.leaves: list[Leaf] = []
+        self.keys = {proof.code: proof.keys for proof in proofs}
+        self.lines: dict[str, list[ContentsLine]] = {}
+        self.showing = CellFormatter(year=scope.year, namesakes=namesakes(scope.township))
+        events = sum(len(keys) for code, keys in self.keys.items() if code in EVENT_REGISTERS)
+        self.done, self.total = 0, round((len(self.keys) + events + 1) * (1 + LAYOUT_SHARE))
+
+    def step(self, message: str) -> None:
+        self.done += 1
+        self.progress(self.done, self.total, message)
+
+    def bind_item(self, found: Evidence) -> list[ContentsLine]:
+        """Bind what is not bound yet, and return the item's lines of the contents."""
+        item, lines = found.item, []
+        for proof in found.proofs:
+            if proof.code not in self.lines:
+                self.step(proof.name)
+                self.lines[proof.code] = list(self._bind_proof(proof, item.part or item.heading))
+            lines += self.lines[proof.code]
+        if not lines:
+            return [ContentsLine(item.heading, 2, note=NOT_BOUND)]
+        is_heading_enough = len(lines) == len(found.proofs) == 1
+        return [ContentsLine(item.heading, 2, lines[0].leaf), *(() if is_heading_enough else lines)]
+
+    def _bind_proof(self, proof: Proof, part: str) -> Iterator[ContentsLine]:
+        for name, content in self._contents_of(proof) if proof.keys else ():
+            self.leaves.append(Leaf(content, part))
+            if name:
+                yield ContentsLine(name, 3, len(self.leaves) - 1)
+
+    def _contents_of(self, proof: Proof) -> Iterator[tuple[str, Content]]:
+        """Yield each leaf with its name in the contents, or "" to leave it out of them."""
+        if proof.register:
+            yield proof.name, build_bound_table(proof.register, self.scope, proof.keys)
+            yield from self._sheets(proof.register, proof.keys) if proof.register.event_kind else ()
+        elif proof.code == DOSSIERS:
+            yield from _dossiers(self.scope, proof.keys)
+        else:
+            yield from _signed_papers(proof.keys)
+
+    def _sheets(
+        self, register: Register, keys: frozenset[int]
+    ) -> Iterator[tuple[str, RecordSheet]]:
+        town, year = self.scope.township, self.scope.year
+        rows: list[Any] = [row for row in rows_of(register, town, year) if row.pk in keys]
+        enriched = _enriched_rows(register, rows)
+        for row in rows:
+            entry = wrap_row(register.slug, row, town, year)
+            self.step(row.event.title)
+            is_bare = register.event_kind in ROUTINE_EVENTS and row.pk not in enriched
+            if not is_bare and not self._is_bound_elsewhere(entry):
+                yield _name_of(row.event), build_record_sheet(entry, self.showing)
+
+    def _is_bound_elsewhere(self, entry: RegisterRow) -> bool:
+        """A training is also listed as an activity; its sheet goes with the trainings."""
+        slug, row = find_register_row(entry.shared) or (entry.slug, 0)
+        return slug != entry.slug and row in self.keys.get(slug, ())
+
+
+def _enriched_rows(register: Register, rows: Sequence[Any]) -> set[int]:
+    """The rows with files or a story; the sheet of any other would repeat its line of the table."""
+    if not rows:
+        return set()
+    town = rows[0].event.township_id
+    files = Attachment.objects.filter(township=town, table=Event._meta.label)
+    with_files = set(files.values_list("row", flat=True))
+    notes = RecordNote.objects.filter(township=town, book=register.slug)
+    told = notes.exclude(problems="", proposals="", outcome="", material="")
+    return {*told.values_list("row", flat=True), *(r.pk for r in rows if r.event_id in with_files)}
+
+
+def _name_of(event: Any) -> str:
+    day = f"{event.held_on.month}月" if event.month_only else format_month_day(event.held_on)
+    return f"{day}　{event.title}"
+
+
+def _dossiers(scope: Scope, persons: frozenset[int]) -> Iterator[tuple[str, Content]]:
+    overview = build_overview(scope.township, scope.period, scope.today)
+    lines = [line for line in overview if line.person in persons]
+    counts = count_table_of(lines, scope.township, scope.period)
+    columns = (
+        PrintedColumn(heading=column.heading, is_number=column.cell_format is CellFormat.NUMBER)
+        for column in counts.columns
+    )
+    table = PrintedRegister(
+        title=counts.title,
+        lines=tuple(counts.lines),
+        columns=tuple(columns),
+        rows=tuple(tuple(map(str, row.cells)) for row in counts.rows),
+        signed=(),
+    )
+    yield "履职情况汇总表", table
+    for number, line in enumerate(lines):
+        name = "" if number else f"履职登记表（{len(lines)}人，按汇总表的顺序）"
+        yield name, build_dossier_form(line.dossier, str(scope.township))
+
+
+def _signed_papers(reports: frozenset[int]) -> Iterator[tuple[str, Content]]:
+    """The latest edition of each report, as it was signed."""
+    editions = Edition.objects.filter(report__in=reports).select_related("report")
+    latest = {edition.report_id: edition for edition in editions.order_by("report", "number")}
+    for edition in latest.values():
+        draft = from_stored(edition.paragraphs)
+        yield edition.name, paper_of(draft, pictures=pictures_of(edition.report, draft))

@@ -1,0 +1,228 @@
+"""The rows and papers that prove a checklist's items, and what is missing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from django.db.models import Exists, Max, OuterRef, Q, QuerySet
+
+from daibiao.binder.checklist import DOSSIERS, PAPERS, PROOF_NAMES, Item
+from daibiao.catalogue import BY_SLUG
+from daibiao.dossier.overview import seats_in
+from daibiao.events.models import Attendance, Event, EventKind
+from daibiao.files.models import Attachment
+from daibiao.files.rules import FileKind
+from daibiao.homes.membership import members_of
+from daibiao.lib.periods import Period
+from daibiao.places.models import Home, Township
+from daibiao.places.queries import period_of
+from daibiao.registers.register import Register
+from daibiao.registers.standing import Standing
+from daibiao.reports.models import Report
+
+# The days between which a row of a permanent list holds.
+LIFETIMES = {
+    "deputies": ("started_on", "ended_on"),
+    "homes": ("opened_on", ""),
+    "equipment": ("bought_on", ""),
+    "groups": ("founded_on", "dissolved_on"),
+    "wall-boards": ("put_up_on", "taken_down_on"),
+    "house-rules": ("valid_from", "replaced_on"),
+    "campaigns": ("began_on", "ended_on"),
+    "posts": ("started_on", "ended_on"),
+}
+# Projects are proposed at the end of one year and carried out in the next.
+FURTHER_DAYS = {"livelihood-projects": ("completed_on", "appraised_on")}
+# These name their deputies in their own columns, and are seldom photographed.
+ROUTINE_EVENTS = (EventKind.RECEPTION, EventKind.DEPUTY_REPORT)
+
+
+@dataclass(frozen=True)
+class Scope:
+    """What a volume covers: a town's year up to `today`, or one home's part of it."""
+
+    township: Township
+    year: int
+    today: date
+    home: Home | None = None
+
+    @cached_property
+    def period(self) -> Period:
+        return period_of(self.township, self.year).until(self.today)
+
+    @property
+    def owner(self) -> str:
+        return self.home.name if self.home else f"{self.township.name}人大"
+
+
+@dataclass(frozen=True)
+class Proof:
+    """What there is under one of PROOF_NAMES: the keys of rows, signed reports or deputies."""
+
+    code: str
+    keys: frozenset[int]
+    unsigned: int = 0
+
+    @property
+    def name(self) -> str:
+        return PROOF_NAMES[self.code]
+
+    @property
+    def register(self) -> Register | None:
+        return BY_SLUG.get(self.code)
+
+
+@dataclass(frozen=True)
+class Evidence:
+    """An item with its proofs."""
+
+    item: Item
+    proofs: tuple[Proof, ...]
+
+    @property
+    def count(self) -> int:
+        return sum(len(proof.keys) for proof in self.proofs)
+
+    @property
+    def gap(self) -> str:
+        """What is missing, or "" if there is enough."""
+        least, unit = self.item.least, self.item.unit
+        if not self.proofs:
+            return "没有指定台账，请另备材料"
+        if self.count >= max(least, 1):
+            return ""
+        if self.count:
+            return f"现有{self.count}{unit}，要求至少{least}{unit}，还差{least - self.count}{unit}"
+        if any(proof.unsigned for proof in self.proofs):
+            return "只有草稿，定稿后才装订"
+        return f"没有记录，要求至少{least}{unit}" if least else "没有记录"
+
+
+@dataclass(frozen=True)
+class ThinEvent:
+    """An event whose record sheet `lacks` photographs or names."""
+
+    slug: str
+    row: int
+    title: str
+    day: date
+    lacks: tuple[str, ...]
+
+
+def gather_evidence(scope: Scope, items: Sequence[Item]) -> list[Evidence]:
+    """Return each item's evidence, with one query for each register.
+
+    A home has only the items that its records can prove, and the town's least numbers do not apply.
+    """
+    codes = dict.fromkeys(code for item in items for code in item.proofs)
+    proofs = {code: Proof(code, _keys(rows)) for code, rows in _rows_by_code(scope, codes).items()}
+    proofs[DOSSIERS] = deputies_proof(scope)
+    if scope.home:
+        items = [replace(item, least=0) for item in items if proofs.keys() & set(item.proofs)]
+    else:
+        proofs |= _paper_proofs(scope)
+    return [
+        Evidence(item, tuple(proofs[code] for code in item.proofs if code in proofs))
+        for item in items
+    ]
+
+
+def find_thin_events(scope: Scope, evidence: Sequence[Evidence]) -> list[ThinEvent]:
+    """Return the bound events without photographs or names, by day."""
+    registers = {
+        proof.code: (proof.register, proof.keys)
+        for found in evidence
+        for proof in found.proofs
+        if proof.keys and proof.register and proof.register.event_kind not in {"", *ROUTINE_EVENTS}
+    }
+    photos = Attachment.objects.filter(
+        table=Event._meta.label, row=OuterRef("event"), kind=FileKind.PICTURE
+    )
+    names = Attendance.objects.filter(event=OuterRef("event"), standing=Standing.CONFIRMED)
+    thin: dict[int, ThinEvent] = {}
+    for slug, (register, _) in registers.items():
+        rows = _confirmed(register, scope).annotate(photos=Exists(photos), names=Exists(names))
+        columns = ("pk", "event", "event__title", "event__held_on", "photos", "names")
+        for key, event, title, day, has_photos, has_names in rows.values_list(*columns):
+            lacks = (*(() if has_photos else ("照片",)), *(() if has_names else ("参加人员名单",)))
+            if lacks:
+                thin.setdefault(event, ThinEvent(slug, key, title, day, lacks))
+    return sorted(thin.values(), key=lambda event: event.day)
+
+
+def deputies_proof(scope: Scope) -> Proof:
+    """The deputies who held a seat in the period; for a home, those of them who belong to it."""
+    persons = {seat.person_id for seat in seats_in(scope.township, scope.period)}
+    if scope.home:
+        members = members_of([scope.home], scope.period.last)[scope.home.pk]
+        persons &= {member.person.pk for member in members}
+    return Proof(DOSSIERS, frozenset(persons))
+
+
+def _keys(rows: QuerySet[Any]) -> frozenset[int]:
+    return frozenset(rows.order_by().values_list("pk", flat=True))
+
+
+def _rows_by_code(scope: Scope, codes: Iterable[str]) -> dict[str, QuerySet[Any]]:
+    registers = [BY_SLUG[code] for code in codes if code in BY_SLUG]
+    return {
+        register.slug: _confirmed(register, scope)
+        for register in registers
+        if scope.home is None or _of_home(register, scope.home) is not None
+    }
+
+
+def _confirmed(register: Register, scope: Scope) -> QuerySet[Any]:
+    conditions = {register.township: scope.township, register.standing: Standing.CONFIRMED}
+    rows = register.model._default_manager.filter(_in_period(register, scope), **conditions)
+    return rows.filter(_of_home(register, scope.home) or Q()) if scope.home else rows
+
+
+def _in_period(register: Register, scope: Scope) -> Q:
+    """A dated register's row without a day proves nothing about any year."""
+    first, last = scope.period.first, scope.period.last
+    if register.day:
+        days = (register.day, *FURTHER_DAYS.get(register.slug, ()))
+        return Q(*((f"{day}__range", (first, last)) for day in days), _connector=Q.OR)
+    if _has_field(register, "year"):
+        return Q(year=scope.year)
+    start, end = LIFETIMES.get(register.slug, ("", ""))
+    began = ~Q(**{f"{start}__gt": last}) if start else Q()
+    return began & ~Q(**{f"{end}__lt": first}) if end else began
+
+
+def _of_home(register: Register, home: Home) -> Q | None:
+    """Return the condition on a home's rows, or None if the register knows no homes."""
+    if register.model is Home:
+        return Q(pk=home.pk)
+    if register.home_field == "event__home":
+        return Q(event__home=home) | Q(event__home=None, event__group__home=home)
+    if register.slug == "house-rules":  # a rule without a home holds in all of them
+        return Q(home=home) | Q(home=None)
+    return Q(home=home) if _has_field(register, "home") else None
+
+
+def _has_field(register: Register, name: str) -> bool:
+    return any(field.name == name for field in register.model._meta.concrete_fields)
+
+
+def _paper_proofs(scope: Scope) -> dict[str, Proof]:
+    """A report that was renewed from last year's has no form, and is known by its name."""
+    reports = Report.objects.filter(township=scope.township, year=scope.year).order_by()
+    rows = list(
+        reports.annotate(signed=Max("editions__number")).values_list("pk", "form", "name", "signed")
+    )
+    proofs = {}
+    for code, paper in PAPERS.items():
+        is_signed = {
+            key: bool(signed)
+            for key, form, name, signed in rows
+            if (code == f"paper:{form}" if form else paper.removeprefix("主席团") in name)
+        }
+        keys = frozenset(filter(is_signed.__getitem__, is_signed))
+        proofs[code] = Proof(code, keys, unsigned=len(is_signed) - len(keys))
+    return proofs

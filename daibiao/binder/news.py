@@ -1,0 +1,59 @@
+"""An event's story and news item, as they were stored."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+
+from daibiao.entries.register_row import RegisterRow
+from daibiao.reports.drafts.draft import BODY, MARKS
+from daibiao.reports.material import note_of
+from daibiao.reports.models import RecordNote, Report
+from daibiao.reports.queries import draft_of_report
+
+_HEADLINE = re.compile("[^。；：]{4,50}")
+_BLANK = re.compile("[XxＸ×]{2,}")
+
+
+@dataclass(frozen=True)
+class Narrative:
+    """`story` has labels and texts; `headline` and the paragraphs of `news` may be empty."""
+
+    story: tuple[tuple[str, str], ...]
+    headline: str
+    news: tuple[str, ...]
+
+
+def narrative_of(entry: RegisterRow) -> Narrative:
+    """Return the story, with the newest drafted news item that is complete, else the pasted one."""
+    note = note_of(entry)
+    parts = (
+        ("了解的情况", note.problems),
+        ("意见和做法", note.proposals),
+        ("结果和打算", note.outcome),
+    )
+    story = tuple((label, text) for label, text in parts if text)
+    return Narrative(story, *(_drafted_news(note) or _pasted_news(note.material)))
+
+
+def _pasted_news(material: str) -> tuple[str, tuple[str, ...]]:
+    lines = tuple(filter(None, map(str.strip, material.splitlines())))
+    has_headline = len(lines) > 1 and _HEADLINE.fullmatch(lines[0])
+    return (lines[0], lines[1:]) if has_headline else ("", lines)
+
+
+def _drafted_news(note: RecordNote) -> tuple[str, tuple[str, ...]] | None:
+    reports = Report.objects.filter(
+        township=note.township_id, form="bulletin", book=note.book, row=note.row
+    )
+    for report in reports:
+        paragraphs = draft_of_report(report).paragraphs
+        title = "".join(paragraph.text for paragraph in paragraphs if paragraph.kind == "title")
+        body = tuple(
+            paragraph.text
+            for paragraph in paragraphs
+            if paragraph.text.strip() and paragraph.kind.startswith((BODY, "heading"))
+        )
+        if body and not any(_BLANK.search(text) or MARKS.search(text) for text in (title, *body)):
+            return title, body
+    return None

@@ -1,0 +1,56 @@
+"""An event's texts and photographs, for retyping into the province's platform (报上级平台)."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from io import BytesIO
+from zipfile import ZipFile
+
+from daibiao.binder.news import narrative_of
+from daibiao.binder.sheets import describe_day, roll_names
+from daibiao.entries.register_row import RegisterRow
+from daibiao.events.models import Event
+from daibiao.exports.cell_formatter import CellFormatter
+from daibiao.files.models import Attachment
+from daibiao.files.queries import content_of, files_of
+from daibiao.homes.models import Reception
+from daibiao.lib.file_names import safe_file_name
+
+TEXT = "正文"
+
+
+def platform_fields(entry: RegisterRow) -> dict[str, str]:
+    """Return the texts by label. The main text is the news item, or else the story."""
+    event, narrative = entry.shared, narrative_of(entry)
+    story = [f"{label}：{text}" for label, text in narrative.story]
+    fields = {
+        "标题": narrative.headline or event.title,
+        "日期": describe_day(event),
+        "地点": event.place or str(event.home or ""),
+        TEXT: "\n".join(narrative.news or story) or getattr(entry.row, "outcome", ""),
+        "参加人员名单": _own_deputies(entry),
+        **dict(roll_names(event, CellFormatter(year=entry.year, namesakes=frozenset()))),
+    }
+    return {label: text for label, text in fields.items() if text}
+
+
+def _own_deputies(entry: RegisterRow) -> str:
+    """The deputies whom the row itself names, where no roll is called."""
+    if isinstance(entry.row, Reception):
+        return "、".join(person.name for person in entry.row.received_by.all())
+    return entry.row.deputy.name if entry.slug == "deputy-reports" else ""
+
+
+def photos_of(event: Event) -> list[Attachment]:
+    return [file for file in files_of(event) if file.is_picture]
+
+
+def pack_photos(event: Event) -> bytes:
+    """Return a zip of the event's pictures, numbered and named by their captions."""
+    packed = BytesIO()
+    with ZipFile(packed, "w") as archive:
+        for number, photo in enumerate(photos_of(event), 1):
+            name = safe_file_name(photo.words or event.title)
+            with suppress(FileNotFoundError):  # doctor names the lost ones
+                archive.writestr(f"{number:02d} {name}.jpg", content_of(photo))
+    return packed.getvalue()

@@ -1,0 +1,34 @@
+"""The checklist that holds for a place, and an event's mark of having been reported."""
+
+from __future__ import annotations
+
+from django.db.models import Q, QuerySet
+
+from daibiao.binder.checklist import EXAMPLE, Item, from_stored, parse_checklist
+from daibiao.binder.models import Checklist, PlatformMark
+from daibiao.events.models import Event
+from daibiao.places.models import County, Township
+
+
+def own_checklists(place: Township | County) -> QuerySet[Checklist]:
+    """Return what the place itself has stored, and may change."""
+    if isinstance(place, County):
+        return Checklist.objects.filter(county=place)
+    return Checklist.objects.filter(township=place)
+
+
+def checklists_for(place: Township | County) -> list[Checklist]:
+    """Return the stored checklists that apply, the one in force first: the town's own."""
+    if isinstance(place, County):
+        return list(own_checklists(place))
+    rows = Checklist.objects.filter(Q(township=place) | Q(county=place.county_id or 0))
+    return sorted(rows, key=lambda row: (row.is_handed_down, row.county_id is None))
+
+
+def items_in_force(checklists: list[Checklist]) -> list[Item]:
+    """Return the items of the first of `checklists_for`, or else those of the example."""
+    return from_stored(checklists[0].items) if checklists else parse_checklist(EXAMPLE)
+
+
+def platform_mark_of(event: Event) -> PlatformMark | None:
+    return PlatformMark.objects.filter(event=event).first()

@@ -1,0 +1,72 @@
+"""Bind a town's volume for an inspection in the background, as `packing.py` builds its archive."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from django.utils import timezone
+from django_tasks import task
+
+from daibiao.binder.assembly import volume_title
+from daibiao.binder.evidence import Scope, gather_evidence
+from daibiao.binder.output import write_volume
+from daibiao.binder.queries import checklists_for, items_in_force
+from daibiao.exchange.write.job_files import Reporter
+from daibiao.lib.atomic_write import write_atomically
+from daibiao.lib.file_names import safe_file_name
+from daibiao.ops import packing
+from daibiao.ops.packing import ArchiveStatus
+from daibiao.places.models import Home, Township
+from daibiao.registers.author import Author
+
+FILE = "volume"
+
+
+def folder(township: Township) -> Path:
+    """It lies among the town's archives, so that it is erased and expires with them."""
+    return packing.archives_folder() / f"{township.pk}-binder"
+
+
+def binding_status(township: Township) -> ArchiveStatus | None:
+    """Return the state of the town's volume, whose `name` is that of its file."""
+    return packing.read_status(folder(township), FILE)
+
+
+def start_binding(*, scope: Scope, ending: str, by: Author) -> bool:
+    """Queue a volume in place of the last one; False if one is in progress. Raises NotAllowed."""
+    town = scope.township
+    by.must_write(town.pk)
+    current = binding_status(town)
+    if current and current.is_running:
+        return False
+    packing.begin_job(folder(town), f"{safe_file_name(volume_title(scope))}.{ending}")
+    bind.enqueue(town.pk, scope.year, scope.home.pk if scope.home else None, ending)
+    return True
+
+
+def cancel_binding(*, township: Township, by: Author) -> None:
+    """Stop the volume in progress, or delete the finished one. Raises NotAllowed."""
+    by.must_write(township.pk)
+    packing.end_job(folder(township), binding_status(township))
+
+
+@task()
+def bind(town: int, year: int, home: int | None, ending: str) -> None:
+    """Write the volume, or a message for the page on failure."""
+    township = Township.objects.get(pk=town)
+    workdir = folder(township)
+    if not workdir.is_dir():
+        return  # taken back before it began
+    with packing.recording_failure(workdir):
+        reporter = Reporter(str(workdir))
+
+        def report_progress(done: int, total: int, message: str) -> None:
+            reporter.done, reporter.total = done, total
+            reporter.report_status(message)
+
+        chosen = Home.objects.get(pk=home, township=township) if home else None
+        scope = Scope(township, year, timezone.localdate(), chosen)
+        evidence = gather_evidence(scope, items_in_force(checklists_for(township)))
+        content = write_volume(scope, evidence, ending, report_progress)
+        reporter.report_status("存盘")  # a stop that was asked for during the layout
+        write_atomically(workdir / FILE, content)

@@ -1,0 +1,1 @@
+"""迎检台账: the bound volume, its checklist, and the papers of one event."""

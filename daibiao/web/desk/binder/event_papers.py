@@ -1,0 +1,93 @@
+"""What an event gives back: its record sheet, and its fields for the province's platform."""
+
+from __future__ import annotations
+
+from io import BytesIO
+
+from django import forms
+from django.contrib import messages
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils import timezone
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_safe
+
+from daibiao.binder.actions import mark_reported
+from daibiao.binder.output import WRITERS, write_record_sheet
+from daibiao.binder.platform import TEXT, pack_photos, photos_of, platform_fields
+from daibiao.binder.queries import platform_mark_of
+from daibiao.entries.queries import standing_of
+from daibiao.entries.register_row import RegisterRow
+from daibiao.lib.file_names import safe_file_name
+from daibiao.lib.refusal import Refused
+from daibiao.registers.standing import Standing
+from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.roll_call.access import get_event_row
+from daibiao.web.desk.rows.access import must_write
+from daibiao.web.form_input import cleaned_or_refused
+
+
+class MarkForm(forms.Form):
+    reported = forms.ChoiceField(
+        choices=[("yes", "已报"), ("no", "撤回")], widget=forms.HiddenInput
+    )
+
+
+def _held_event(desk: Desk, slug: str, pk: int) -> RegisterRow:
+    """Raises Http404 unless the event has taken place: a plan gets no record."""
+    entry = get_event_row(desk, slug, pk)
+    if standing_of(entry) != Standing.CONFIRMED:
+        raise Http404
+    return entry
+
+
+@never_cache
+@require_safe
+def download_sheet(
+    request: HttpRequest, slug: str, pk: int, ending: str
+) -> FileResponse | HttpResponse:
+    entry = _held_event(get_desk(request), slug, pk)
+    if ending not in WRITERS:
+        raise Http404
+    try:
+        content = write_record_sheet(entry, ending)
+    except Refused as error:
+        messages.error(request, str(error))
+        return redirect("row", slug, pk)
+    name = f"记录表 {safe_file_name(entry.shared.title)}.{ending}"
+    return FileResponse(BytesIO(content), as_attachment=ending != "pdf", filename=name)
+
+
+@never_cache
+@require_safe
+def download_photos(request: HttpRequest, slug: str, pk: int) -> FileResponse:
+    event = _held_event(get_desk(request), slug, pk).shared
+    name = f"照片 {safe_file_name(event.title)}.zip"
+    return FileResponse(BytesIO(pack_photos(event)), as_attachment=True, filename=name)
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def show_platform_fields(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    """The panel as a page, from which the event's page takes it. POST sets or clears 已报."""
+    desk = get_desk(request)
+    must_write(desk)
+    entry = _held_event(desk, slug, pk)
+    if request.method == "POST":
+        is_reported = cleaned_or_refused(MarkForm(request.POST))["reported"] == "yes"
+        today = timezone.localdate()
+        mark_reported(event=entry.shared, is_reported=is_reported, on=today, by=desk.author)
+        messages.success(request, "已标为“已报”。" if is_reported else "“已报”已撤回。")
+        return redirect("row", slug, pk)
+    fields = platform_fields(entry)
+    context = {
+        "desk": desk,
+        "register": entry.register,
+        "row": entry.row,
+        "fields": fields.items(),
+        "has_text": TEXT in fields,
+        "photos": len(photos_of(entry.shared)),
+        "mark": platform_mark_of(entry.shared),
+        "is_folded": "HX-Request" in request.headers,
+    }
+    return render(request, "desk/binder/platform.html", context)
