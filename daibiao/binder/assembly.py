@@ -8,6 +8,7 @@ from typing import Any
 
 from daibiao.binder.checklist import DOSSIERS, Item
 from daibiao.binder.evidence import ROUTINE_EVENTS, Evidence, Proof, Scope, deputies_proof
+from daibiao.binder.news import narrative_of
 from daibiao.binder.sheets import build_record_sheet
 from daibiao.binder.tables import build_bound_table
 from daibiao.catalogue import EVENT_REGISTERS
@@ -18,15 +19,14 @@ from daibiao.dossier.overview import build_overview, count_table_of
 from daibiao.dossier.printed_form import build_dossier_form
 from daibiao.dossier.records import find_register_row
 from daibiao.entries.register_row import RegisterRow, wrap_row
-from daibiao.events.models import Event
 from daibiao.exports.cell_formatter import CellFormatter
 from daibiao.exports.rows import namesakes, rows_of
-from daibiao.files.models import Attachment
+from daibiao.files.queries import files_of
 from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.lib.sheets.table import CellFormat
 from daibiao.registers.register import Register
 from daibiao.reports.drafts.serialization import from_stored
-from daibiao.reports.models import Edition, RecordNote
+from daibiao.reports.models import Edition
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.pictures import pictures_of
 
@@ -115,11 +115,10 @@ class _Binding:
     ) -> Iterator[tuple[str, RecordSheet]]:
         town, year = self.scope.township, self.scope.year
         rows: list[Any] = [row for row in rows_of(register, town, year) if row.pk in keys]
-        enriched = _enriched_rows(register, rows)
         for row in rows:
             entry = wrap_row(register.slug, row, town, year)
             self.step(row.event.title)
-            is_bare = register.event_kind in ROUTINE_EVENTS and row.pk not in enriched
+            is_bare = register.event_kind in ROUTINE_EVENTS and not _has_more_than_its_row(entry)
             if not is_bare and not self._is_bound_elsewhere(entry):
                 yield _name_of(row.event), build_record_sheet(entry, self.showing)
 
@@ -129,16 +128,10 @@ class _Binding:
         return slug != entry.slug and row in self.keys.get(slug, ())
 
 
-def _enriched_rows(register: Register, rows: Sequence[Any]) -> set[int]:
-    """The rows with files or a story; the sheet of any other would repeat its line of the table."""
-    if not rows:
-        return set()
-    town = rows[0].event.township_id
-    files = Attachment.objects.filter(township=town, table=Event._meta.label)
-    with_files = set(files.values_list("row", flat=True))
-    notes = RecordNote.objects.filter(township=town, book=register.slug)
-    told = notes.exclude(problems="", proposals="", outcome="", material="")
-    return {*told.values_list("row", flat=True), *(r.pk for r in rows if r.event_id in with_files)}
+def _has_more_than_its_row(entry: RegisterRow) -> bool:
+    """Without files or a story, a sheet would only repeat the event's line of the table."""
+    narrative = narrative_of(entry)
+    return bool(narrative.story or narrative.news or files_of(entry.shared))
 
 
 def _name_of(event: Any) -> str:

@@ -14,7 +14,7 @@ from daibiao.binder.checklist import DOSSIERS, PAPERS, PROOF_NAMES, Item
 from daibiao.catalogue import BY_SLUG
 from daibiao.dossier.overview import seats_in
 from daibiao.events.models import Attendance, Event, EventKind
-from daibiao.files.models import Attachment
+from daibiao.files.models import SIGN_IN_SHEET, Attachment
 from daibiao.files.rules import FileKind
 from daibiao.homes.membership import members_of
 from daibiao.lib.periods import Period
@@ -141,7 +141,7 @@ def find_thin_events(scope: Scope, evidence: Sequence[Evidence]) -> list[ThinEve
     }
     photos = Attachment.objects.filter(
         table=Event._meta.label, row=OuterRef("event"), kind=FileKind.PICTURE
-    )
+    ).exclude(words__contains=SIGN_IN_SHEET)
     names = Attendance.objects.filter(event=OuterRef("event"), standing=Standing.CONFIRMED)
     thin: dict[int, ThinEvent] = {}
     for slug, (register, _) in registers.items():

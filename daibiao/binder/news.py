@@ -5,12 +5,20 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
+from daibiao.catalogue import BY_SLUG
 from daibiao.entries.register_row import RegisterRow
 from daibiao.reports.drafts.draft import BODY, MARKS
 from daibiao.reports.material import note_of
 from daibiao.reports.models import RecordNote, Report
 from daibiao.reports.queries import draft_of_report
+from daibiao.reports.stories.story import story_of
 
+LABELS = {
+    "situation": "基本情况",
+    "problem": "了解的情况",
+    "action": "意见和做法",
+    "result": "结果和打算",
+}
 _HEADLINE = re.compile("[^。；：]{4,50}")
 _BLANK = re.compile("[XxＸ×]{2,}")
 
@@ -25,14 +33,11 @@ class Narrative:
 
 
 def narrative_of(entry: RegisterRow) -> Narrative:
-    """Return the story, with the newest drafted news item that is complete, else the pasted one."""
+    """Return the confirmed story, and the newest complete drafted news item or the pasted one."""
     note = note_of(entry)
-    parts = (
-        ("了解的情况", note.problems),
-        ("意见和做法", note.proposals),
-        ("结果和打算", note.outcome),
-    )
-    story = tuple((label, text) for label, text in parts if text)
+    own_row = getattr(entry.shared, BY_SLUG[note.book].event_relation)
+    confirmed = story_of(own_row, note).confirmed
+    story = tuple((label, confirmed[part]) for part, label in LABELS.items() if confirmed[part])
     return Narrative(story, *(_drafted_news(note) or _pasted_news(note.material)))
 
 
