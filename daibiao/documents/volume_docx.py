@@ -99,12 +99,12 @@ def _section(
 
 def _add_footer(document: Document, part: str) -> str:
     """Add a footer with the part's name and the page number, and return its relation."""
-    footer, relation = document.part.add_footer_part()
+    footer, relation = document.part.add_footer_part()  # type: ignore[no-untyped-call]
     pieces = (text(clean(f"{part}　　— ")), *field("PAGE"), text(" —"))
     runs = _runs(pieces, SONG_FONT, FOOTER_SIZE)
     footer.element.clear()
     footer.element.append(el("p", el("pPr", _spacing(12), val("jc", "center")), *runs))
-    return relation
+    return str(relation)
 
 
 def _spacing(pitch: float, above: float = 0) -> Element:
