@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import sys
 from collections.abc import Mapping
@@ -25,6 +26,8 @@ YES = ("1", "yes", "true", "on")
 NO = ("0", "no", "false", "off", "")
 POOL_SIZE = 5  # PostgreSQL connections of one server process, at most
 POOL_TIMEOUT_SECONDS = 8
+POLISH_SECONDS = 45
+POLISH_SECONDS_RANGE = range(5, 111)  # the server package's proxy waits 120 seconds
 
 # FULL: what was recorded survives a power cut; measured, it costs little with WAL
 PRAGMAS = (
@@ -39,11 +42,16 @@ class InvalidSetting(Refused):
 
 @dataclass(frozen=True, slots=True)
 class PolishService:
-    """An OpenAI-compatible service; `url` ends before `/chat/completions`."""
+    """An OpenAI-compatible service; `url` ends before `/chat/completions`.
+
+    `extra` holds further fields of the request, such as `enable_thinking`.
+    """
 
     url: str
     model: str
     key: str = field(default="", repr=False)
+    extra: Mapping[str, Any] = field(default_factory=dict)
+    timeout_seconds: float = POLISH_SECONDS
 
 
 @dataclass(frozen=True, slots=True)
@@ -278,7 +286,27 @@ def _parse_polish_service(environ: Mapping[str, str]) -> PolishService | None:
             "DAIBIAO_POLISH_URL 要写成 https://llm.example.cn/v1 这样，"
             "并用 DAIBIAO_POLISH_MODEL 写明模型。不用润色就不设它。"
         )
-    return PolishService(url, model, environ.get("DAIBIAO_POLISH_KEY", "").strip()) if url else None
+    if not url:
+        return None
+    return PolishService(
+        url,
+        model,
+        environ.get("DAIBIAO_POLISH_KEY", "").strip(),
+        _parse_json_object("DAIBIAO_POLISH_EXTRA", environ.get("DAIBIAO_POLISH_EXTRA", "")),
+        _parse_int("DAIBIAO_POLISH_SECONDS", environ, POLISH_SECONDS_RANGE, POLISH_SECONDS),
+    )
+
+
+def _parse_json_object(name: str, text: str) -> dict[str, Any]:
+    try:
+        fields = json.loads(text.strip() or "{}")
+    except ValueError:
+        fields = None
+    if not isinstance(fields, dict):
+        raise InvalidSetting(
+            f'{name} 要写成 {{"enable_thinking": false}} 这样的 JSON，或者不设它。'
+        )
+    return fields
 
 
 def _parse_bool(name: str, text: str) -> bool:

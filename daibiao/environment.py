@@ -59,7 +59,8 @@ SETTINGS = (
     ),
     Setting(
         name="DAIBIAO_POLISH_URL",
-        description="报告“润色”所用的服务，须兼容 OpenAI 的接口，最多等45秒。只用本机的模拟服务试过"
+        description="报告“润色”所用的服务，须兼容 OpenAI 的接口，"
+        "可用 `daibiao doctor --polish` 试发一句。只用本机的模拟服务试过"
         "（超时、429、答复不全），没有接过真实的模型，文字质量和占位符能否保住都未经验证",
         default="不开通，不向外发送",
         example="https://llm.example.cn/v1",
@@ -70,6 +71,13 @@ SETTINGS = (
         default="不能开通",
     ),
     Setting(name="DAIBIAO_POLISH_KEY", description="润色服务的密钥", default="不带密钥"),
+    Setting(
+        name="DAIBIAO_POLISH_EXTRA",
+        description="润色请求里另加的字段，写成 JSON",
+        default="不另加",
+        example='{"enable_thinking": false}',
+    ),
+    Setting(name="DAIBIAO_POLISH_SECONDS", description="润色最多等多少秒，5到110", default="45"),
     Setting(
         name="DAIBIAO_ALLOWED_HOSTS",
         description="除本机外，可以用哪些主机名或 IP 打开，用逗号分开，不带 http:// 和端口",

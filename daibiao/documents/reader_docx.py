@@ -14,6 +14,7 @@ from lxml import etree
 
 from daibiao.documents.errors import UnreadableDocument
 from daibiao.documents.ooxml import Node, attribute, children, local_name
+from daibiao.documents.reader_comments import Comment, comments_in
 from daibiao.documents.reader_insets import InsetCollector, Omission
 from daibiao.documents.reader_numbering import ListNumbering
 from daibiao.documents.reader_paragraphs import lines
@@ -89,6 +90,17 @@ def docx_lines(data: bytes) -> tuple[list[str], InsetCollector]:
     except (zipfile.BadZipFile, zlib.error, etree.XMLSyntaxError, EOFError, OSError) as error:
         raise UnreadableDocument(_DAMAGED) from error
     except (NotImplementedError, UnicodeDecodeError, ValueError) as error:
+        raise UnreadableDocument(_DAMAGED) from error
+
+
+def docx_comments(data: bytes) -> list[Comment]:
+    """Return the comments of a readable .docx file. Raises Unreadable if they are damaged."""
+    try:
+        with zipfile.ZipFile(BytesIO(data)) as archive:
+            name = _main_part(archive)
+            part = _optional(archive, f"{name.rpartition('/')[0]}/comments.xml")
+            return [] if part is None else list(comments_in(_parse(archive, name), part))
+    except (zipfile.BadZipFile, zlib.error, etree.XMLSyntaxError, EOFError, OSError) as error:
         raise UnreadableDocument(_DAMAGED) from error
 
 
@@ -198,6 +210,7 @@ def _parse(archive: zipfile.ZipFile, name: str) -> Node:
         "Relationships",
         "numbering",
         "styles",
+        "comments",
         *_NOTES,
         *MARGIN_KINDS,
     }:

@@ -16,6 +16,8 @@ from daibiao.reports.drafts.chip_values import number_of, refresh_chips
 from daibiao.reports.drafts.conversion import chip_and_unit
 from daibiao.reports.drafts.draft import Chip, Draft, Piece, chip
 from daibiao.reports.drafts.findings import Remark
+from daibiao.reports.drafts.margin_notes import NoteKind, stored_notes
+from daibiao.reports.drafts.note_findings import note_remarks
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.drafts.subject_tracking import reassign_recipes
 from daibiao.reports.facts.queries import confirmed
@@ -35,6 +37,7 @@ from daibiao.reports.storage import UndoableAction, log_report_event, write_draf
 from daibiao.reports.values import FigureValue, format_for_slot
 
 MAX_FINDING_CHARS = 300
+SETTLED: dict[str, str] = {NoteKind.REWORDED: "已核对，与台账相符", NoteKind.COMMENT: "批注已处理"}
 _CHIP_MARKUP = re.compile("[【】#\\s]")
 
 
@@ -54,7 +57,7 @@ def save_text(*, report: Report, version: int, draft: Draft, by: Author) -> Repo
     """Save an edited draft. Raises Conflict if `version` is stale, NotAllowed or NoDraft."""
     before = draft_of_report(report)
     draft = reassign_recipes(with_edits_unmarked(draft, before), before)
-    write_draft(report, version, draft, by, None)
+    write_draft(report, version, draft, by, None, is_by_hand=True)
     return report
 
 
@@ -218,6 +221,27 @@ def keep_finding(*, report: Report, identity: str, reason: str, by: Author) -> K
     remark = next((r for r in review_of(report).remarks if r.identity == identity), None)
     if remark is None:
         raise Gone
+    return _dismiss(report, remark, reason, by)
+
+
+@transaction.atomic
+def settle_notes(*, report: Report, identities: Collection[str], by: Author) -> int:
+    """Confirm reworded clauses, or mark comments as dealt with, and return how many. Raises Gone.
+
+    `heed_finding` takes one back.
+    """
+    report.must_be_written_by(by)
+    noted = note_remarks(draft_of_report(report), stored_notes(report.paragraphs), ())
+    remarks = {remark.identity: remark for remark in noted if remark.identity in identities}
+    if not remarks:
+        raise Gone
+    for remark in remarks.values():
+        _dismiss(report, remark, SETTLED[remark.finding.kind], by)
+    return len(remarks)
+
+
+def _dismiss(report: Report, remark: Remark, reason: str, by: Author) -> KeptFinding:
+    identity = remark.identity
     KeptFinding.objects.filter(report=report, identity=identity).delete()
     dismissal = KeptFinding(
         report=report,

@@ -30,6 +30,7 @@ from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Draft, chip
 from daibiao.reports.drafts.from_earlier import EarlierReport
 from daibiao.reports.drafts.language_model import cached_model_results
+from daibiao.reports.drafts.margin_notes import stored_notes
 from daibiao.reports.drafts.review import Review, needs_binding, review
 from daibiao.reports.drafts.rounding import with_bare_numbers
 from daibiao.reports.drafts.serialization import from_stored
@@ -248,7 +249,11 @@ def review_of(report: Report, counted: ReportContext | None = None) -> Review:
     """Review the stored report against the current registers."""
     draft = draft_of_report(report)
     return review(
-        draft, counted or wanted_of(report), kept_of(report), cached_model_results(draft.text)
+        draft,
+        counted or wanted_of(report),
+        kept_of(report),
+        cached_model_results(draft.text),
+        stored_notes(report.paragraphs),
     )
 
 

@@ -9,22 +9,34 @@ from rapidfuzz import fuzz
 
 from daibiao.documents import docx
 from daibiao.documents.reader import parse_document
+from daibiao.documents.reader_comments import Comment
+from daibiao.documents.reader_docx import docx_comments
+from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
+from daibiao.people.models import Person
 from daibiao.registers.author import Author
+from daibiao.reports.drafts.clauses import note_rewordings
+from daibiao.reports.drafts.draft import Draft
+from daibiao.reports.drafts.findings import Remark
+from daibiao.reports.drafts.margin_notes import MarginNote, NoteKind, identity_of
+from daibiao.reports.drafts.note_findings import note_remarks
 from daibiao.reports.drafts.subject_tracking import reassign_recipes
+from daibiao.reports.facts.privacy import ResidentNames
 from daibiao.reports.forms.last_year_marks import with_edits_unmarked
 from daibiao.reports.models import Report, WordExport
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.pictures import pictures_of
 from daibiao.reports.queries import draft_of_report, dress_of
-from daibiao.reports.revisions.chip_restore import apply_revisions, relink
+from daibiao.reports.revisions.chip_restore import Revision, apply_revisions, relink
 from daibiao.reports.revisions.comparison import Change, Comparison, compare, lines_of
+from daibiao.reports.revisions.whole_paper import Placeholders, answer_lines, prose_lines
 from daibiao.reports.storage import Conflict, UndoableAction, write_draft
 
 MAX_EXPORTS_KEPT = 20
 MAX_RETURNED_CHARACTERS = 60_000
 MAX_RETURNED_LINES = 1500
 MIN_SAME_REPORT_RATIO = 40
+MIN_REWRITE_RATIO = 30
 
 
 class NotThisReport(Refused):
@@ -57,7 +69,44 @@ def compare_returned(report: Report, file: bytes) -> Comparison:
     pictures = sum(inset.picture is not None for inset in document.insets)
     if pictures != (own := sum(len(paragraph.pictures) for paragraph in draft.paragraphs)):
         comparison.elsewhere.append(f"文件里有{pictures}张图片，报告里有{own}张")
+    comments = docx_comments(document.package) if document.package else []
+    comparison.comments.extend(_as_note(comment, draft, comparison) for comment in comments)
     return comparison
+
+
+def _as_note(comment: Comment, draft: Draft, comparison: Comparison) -> MarginNote:
+    """Place the comment at the paragraph most like its own, as that is or as he rewrote it."""
+    last = len(draft.paragraphs) - 1
+    texts = [
+        *enumerate(paragraph.text for paragraph in draft.paragraphs),
+        *((min(change.index, last), change.text) for change in comparison.changes),
+    ]
+    index, _ = max(texts, key=lambda pair: fuzz.ratio(pair[1], comment.paragraph))
+    text = mask_id_numbers(comment.text + (f"（{comment.author}）" if comment.author else ""))
+    return MarginNote(NoteKind.COMMENT, identity_of(text, comment.paragraph), index, text)
+
+
+def placeholders_of(report: Report) -> Placeholders:
+    """Return what hides the deputies, officials and residents of the report's towns."""
+    roster = Person.objects.filter(township__in=report.towns).values_list("name", flat=True)
+    return Placeholders(draft_of_report(report), [*roster, *ResidentNames(report.towns).names])
+
+
+def compare_rewritten(report: Report, answer: str) -> Comparison:
+    """Return the changes in a pasted rewrite of the whole paper. Raises Refused."""
+    draft = draft_of_report(report)
+    sent, returned = prose_lines(draft), answer_lines(answer, placeholders_of(report))
+    is_alike = fuzz.ratio("".join(sent), "".join(returned)) >= MIN_REWRITE_RATIO
+    if not is_alike or len(returned) > MAX_RETURNED_LINES:
+        raise NotThisReport("粘贴的文字和本报告相差太大，没有比对。请粘贴改写后的全文。")
+    return compare(sent, returned, draft)
+
+
+def reworded_clauses(report: Report, revisions: Sequence[Revision]) -> list[Remark]:
+    """Return the clauses that will have to be confirmed if all the revisions are accepted."""
+    draft = draft_of_report(report)
+    new = apply_revisions(draft, revisions)
+    return list(note_remarks(new, note_rewordings(new, draft, (), is_by_hand=True), ()))
 
 
 def _as_exported(report: Report) -> list[str]:
@@ -84,5 +133,6 @@ def apply_changes(*, report: Report, version: int, changes: Sequence[Change], by
         by,
         UndoableAction(words=f"采用了{len(changes)}处修改"),
         is_verified=True,
+        is_by_hand=True,
     )
     return sum(len(revision.changed) for revision in revisions)

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict, dataclass, field
+from collections.abc import Iterable, Sequence
+from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
 from django.utils import timezone
@@ -13,12 +14,15 @@ from daibiao.figures.codes import figure_of
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
 from daibiao.reports.drafts.chip_values import ChipChange, verify_chips
+from daibiao.reports.drafts.clauses import note_rewordings
 from daibiao.reports.drafts.draft import Draft
+from daibiao.reports.drafts.margin_notes import MarginNote, stored_notes, with_notes
 from daibiao.reports.drafts.serialization import NoDraft, as_stored
 from daibiao.reports.facts.store import valid_citation
 from daibiao.reports.models import Report
 from daibiao.reports.pictures import picture_files
 from daibiao.reports.queries import draft_of_report, wanted_of
+from daibiao.reports.revisions.diffing import align
 
 MAX_NAME_CHARS = 100
 
@@ -40,7 +44,7 @@ class UndoableAction:
     changes: tuple[ChipChange, ...] = field(default=())
 
 
-def write_draft(
+def write_draft(  # noqa: PLR0913 - the last two say where the text comes from
     report: Report,
     version: int,
     draft: Draft,
@@ -48,10 +52,12 @@ def write_draft(
     action: UndoableAction | None,
     *,
     is_verified: bool = False,
+    is_by_hand: bool = False,
 ) -> None:
     """Raises NotAllowed, Conflict, NoDraft, ValidationError; then nothing is written.
 
     New chips are checked against the registers, unless the server made them (`is_verified`).
+    Words that a person changed around a chip (`is_by_hand`) have to be confirmed later.
     """
     report.must_be_written_by(by)
     if report.version != version:
@@ -60,7 +66,9 @@ def write_draft(
         raise NoDraft("正文全删光了，没有保存。按“撤销”可以找回来。")
     stored = draft_of_report(report)
     verified = draft if is_verified else _verify_draft(report, draft, stored)
-    report.paragraphs = as_stored(verified)
+    notes = _moved_notes(stored_notes(report.paragraphs), stored, verified)
+    notes += note_rewordings(verified, stored, notes, is_by_hand=is_by_hand)
+    report.paragraphs = with_notes(as_stored(verified), notes)
     report.name = verified.title[:MAX_NAME_CHARS] or report.name
     report.pressed = _undo_record(action, stored, version + 1)
     report.version, report.edited_by, report.edited_at = version + 1, by.name, timezone.now()
@@ -77,6 +85,32 @@ def write_draft(
         raise Conflict(Report.objects.get(pk=report.pk))
     words = action.words if action else "改正文"
     log_report_event(report, "change", by, {"version": report.version, "did": words})
+
+
+def _moved_notes(notes: Sequence[MarginNote], before: Draft, after: Draft) -> list[MarginNote]:
+    """A note follows its paragraph, or stays where that was deleted."""
+    old, new = ([paragraph.text for paragraph in draft.paragraphs] for draft in (before, after))
+    pairs = align(old, new) if notes else {}
+
+    def moved(index: int) -> int:
+        if index not in pairs and old[index] in new:
+            return new.index(old[index])
+        following = max((n + 1 for o, n in pairs.items() if o < index), default=0)
+        return pairs.get(index, min(following, len(new) - 1))
+
+    return [replace(note, paragraph=moved(note.paragraph)) for note in notes]
+
+
+def add_notes(report: Report, notes: Iterable[MarginNote], by: Author) -> None:
+    """Store the notes that are new. The text keeps its version. Raises NotAllowed, Conflict."""
+    report.must_be_written_by(by)
+    known = {note.identity for note in stored_notes(report.paragraphs)}
+    if new := {note.identity: note for note in notes if note.identity not in known}:
+        report.paragraphs = with_notes(report.paragraphs, new.values())
+        unchanged = Report.objects.filter(pk=report.pk, version=report.version)
+        if not unchanged.update(paragraphs=report.paragraphs):
+            raise Conflict(Report.objects.get(pk=report.pk))
+        log_report_event(report, "change", by, {"did": f"记下{len(new)}条批注"})
 
 
 def _undo_record(action: UndoableAction | None, before: Draft, version: int) -> dict[str, Any]:

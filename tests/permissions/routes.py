@@ -178,7 +178,7 @@ WHO: dict[str, Who] = {
     },
     **{
         f"report/<int:report>/{press}/": PRESSED
-        for press in ("steer", "rewrite", "polish", "revise")
+        for press in ("steer", "rewrite", "polish", "revise", "settle")
     },
     "report/<int:report>/word/": WRITTEN,
     "report/material/": WRITTEN,

@@ -44,6 +44,7 @@ BY_POST = frozenset(
         "report-undo",
         "report-keep",
         "report-heed",
+        "report-settle",
         "report-steer",
         "report-rewrite",
         "report-polish",

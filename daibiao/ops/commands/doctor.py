@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 from collections.abc import Iterator
 
+from django.conf import settings
 from django.db import DatabaseError
 
 from daibiao.exchange.review.recovery.detection import find_overwrites
@@ -14,6 +15,7 @@ from daibiao.ops.error_messages import describe_error
 from daibiao.ops.output import print_json, print_line, progress
 from daibiao.registers import search
 from daibiao.registers.author import Author
+from daibiao.reports.revisions.model_rewrite import PolishFailed, try_service
 
 EXIT_PROBLEMS = 1
 
@@ -34,6 +36,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         metavar="编号",
         help="确认这些记录是有意替换的，不再提醒",
     )
+    parser.add_argument("--polish", action="store_true", help="另向润色服务试发一句固定的话")
     parser.add_argument("--json", action="store_true", help="输出一个 JSON 文档")
 
 
@@ -42,7 +45,11 @@ def run(args: argparse.Namespace) -> int:
         progress(f"检索索引已按{search.build()}行台账重建。")
     _review_overwrites(args.restore_overwritten, args.dismiss_overwritten)
     results = []
-    for check in CHECKS:
+    checks = [
+        *CHECKS,
+        *[Check(code="polish", name="润色服务", problems=_polish_problems)] * args.polish,
+    ]
+    for check in checks:
         progress(f"检查{check.name}……")
         problems = list(run_check(check))
         sound = not problems or check.advises
@@ -51,13 +58,24 @@ def run(args: argparse.Namespace) -> int:
     if args.json:
         print_json({"ok": is_sound, "checks": results})
     else:
-        for check, result in zip(CHECKS, results, strict=True):
+        for check, result in zip(checks, results, strict=True):
             print_line(
                 f"{_mark(sound=bool(result['ok']), advises=bool(result['problems']))} {check.name}"
             )
             for problem in result["problems"] if isinstance(result["problems"], list) else ():
                 print_line(f"    {problem}")
     return 0 if is_sound else EXIT_PROBLEMS
+
+
+def _polish_problems() -> Iterator[str]:
+    service = settings.CONFIGURATION.polish
+    if service is None:
+        yield "没有开通润色服务。请设置 DAIBIAO_POLISH_URL 和 DAIBIAO_POLISH_MODEL。"
+        return
+    try:
+        try_service(service)
+    except PolishFailed as error:
+        yield f"{error}（{error.detail}）" if error.detail else str(error)
 
 
 def _review_overwrites(to_restore: list[int] | None, to_dismiss: list[int] | None) -> None:

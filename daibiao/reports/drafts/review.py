@@ -20,6 +20,8 @@ from daibiao.reports.drafts.chip_values import current_text
 from daibiao.reports.drafts.draft import MARKS, Chip, Draft, Placed
 from daibiao.reports.drafts.findings import Remark, remark_of
 from daibiao.reports.drafts.fixes import apply_fix, explain_mark, remove_marks
+from daibiao.reports.drafts.margin_notes import MarginNote, NoteKind
+from daibiao.reports.drafts.note_findings import note_remarks
 from daibiao.reports.drafts.sentences import written_spans
 from daibiao.reports.renewing.binding.original_text import bind_original
 from daibiao.reports.renewing.classifier.decision import apply_classifier
@@ -85,13 +87,17 @@ class ShownChip:
 
 @dataclass(frozen=True)
 class Review:
-    """`open` must be filled by somebody; `loose` are typed numbers without a figure."""
+    """`open` must be filled by somebody; `loose` are typed numbers without a figure.
+
+    `noted` are the remarks made from margin notes.
+    """
 
     draft: Draft
     chips: tuple[ShownChip, ...]
     open: tuple[OpenPlace, ...]
     loose: tuple[OpenPlace, ...]
     remarks: tuple[Remark, ...]
+    noted: tuple[Remark, ...] = ()
 
     @property
     def changed(self) -> tuple[ShownChip, ...]:
@@ -119,7 +125,27 @@ class Review:
 
     @property
     def kept(self) -> tuple[Remark, ...]:
-        return tuple(remark for remark in self.remarks if remark.is_kept)
+        return tuple(remark for remark in (*self.remarks, *self.noted) if remark.is_kept)
+
+    @property
+    def reworded(self) -> list[Remark]:
+        """The clauses whose facts nobody has confirmed since their words were changed."""
+        return [r for r in self.noted if r.finding.kind == NoteKind.REWORDED and not r.is_kept]
+
+    @property
+    def comments(self) -> list[Remark]:
+        """The comments that nobody has dealt with."""
+        return [r for r in self.noted if r.finding.kind == NoteKind.COMMENT and not r.is_kept]
+
+    @property
+    def agreeing(self) -> int:
+        """The number of chips that are as recorded, in words that are not in doubt."""
+        doubted = [range(r.finding.start, r.finding.end) for r in self.reworded]
+        return sum(
+            not (shown.is_changed or shown.placed.chip.code.startswith(_STATED))
+            and not any(shown.placed.start in span for span in doubted)
+            for shown in self.chips
+        )
 
 
 def review(
@@ -127,6 +153,7 @@ def review(
     context: ReportContext,
     dismissed: Collection[str] = (),
     model_results: TyposByParagraph = NO_MODEL_RESULTS,
+    notes: Sequence[MarginNote] = (),
 ) -> Review:
     """Review a draft. `dismissed` holds the identities of dismissed findings."""
     text = draft.text
@@ -159,7 +186,8 @@ def review(
         for finding in sorted(drop_redundant_findings(findings, blanks, loose))
         if not _is_backed(draft, finding)
     )
-    return Review(draft, chips, blanks, loose, tuple(remarks))
+    noted = tuple(note_remarks(draft, notes, dismissed))
+    return Review(draft, chips, blanks, loose, tuple(remarks), noted)
 
 
 @lru_cache(maxsize=8)

@@ -9,6 +9,7 @@ from pydantic import BaseModel
 from rapidfuzz import fuzz
 
 from daibiao.reports.drafts.draft import Draft
+from daibiao.reports.drafts.margin_notes import MarginNote
 from daibiao.reports.revisions.diffing import align, merge
 
 MIN_MOVED_RATIO = 70
@@ -33,6 +34,7 @@ class Comparison:
 
     changes: list[Change]
     elsewhere: list[str] = field(default_factory=list)
+    comments: list[MarginNote] = field(default_factory=list)
 
 
 def lines_of(text: str) -> list[str]:

@@ -6,6 +6,7 @@ Facts, numbers and known names leave the office only as placeholders.
 from __future__ import annotations
 
 import json
+import logging
 import re
 import time
 from collections import Counter
@@ -18,8 +19,11 @@ import requests
 from daibiao.configuration import PolishService
 from daibiao.lib.refusal import Refused
 from daibiao.reports.drafts.draft import Paragraph
+from daibiao.reports.revisions.whole_paper import without_reasoning
 
-TIMEOUT_SECONDS = 45
+log = logging.getLogger(__name__)
+
+MAX_LOGGED_CHARS = 300
 MAX_ANSWER_BYTES = 200_000
 INSTRUCTION = (
     "请把下面这段乡镇人大的公文改得通顺、朴实。{{1}}这样的占位符必须原样保留，每个只出现一次。"
@@ -30,10 +34,25 @@ _NUMBER = re.compile(
     r"\d+|百分之|[二两三四五六七八九十百千万][余多]?[个件次名条项人户起场元成倍月]"
 )
 UNREADABLE = "润色服务的答复不完整，正文没有改动。请再试一次。"
+TOO_SLOW = "润色服务连不上或者没有按时答复，正文没有改动。请稍后再试。"
+NO_BALANCE = "润色服务的余额或额度已用完，正文没有改动。请管理员充值。"
+BUSY = "润色服务繁忙，正文没有改动。请稍后再试。"
+CONTENT_REFUSED = "润色服务的内容审核没有通过这一段，正文没有改动。请直接在正文里修改。"
+# The error codes of OpenAI, Azure and DashScope, in lower case and without underscores.
+_MESSAGES_BY_CODE = {
+    "insufficientquota": NO_BALANCE,
+    "arrearage": NO_BALANCE,
+    "datainspectionfailed": CONTENT_REFUSED,
+    "contentfilter": CONTENT_REFUSED,
+}
 
 
 class PolishFailed(Refused):
-    """No usable answer came; the text is unchanged."""
+    """No usable answer came; the text is unchanged. `detail` is the service's own error."""
+
+    def __init__(self, message: str, detail: str = "") -> None:
+        super().__init__(message)
+        self.detail = detail
 
 
 @dataclass(frozen=True)
@@ -80,35 +99,69 @@ def mask(paragraph: Paragraph, names: Iterable[str]) -> Masked:
 def polish(masked: Masked, service: PolishService) -> str:
     """Return the reworded paragraph as plain text. Raises PolishFailed."""
     try:
-        choice = json.loads(_post(masked.text, service))["choices"][0]
-        answer = "".join(line.strip() for line in choice["message"]["content"].splitlines())
-        is_whole = choice["finish_reason"] == "stop"
+        status, body = _post(masked.text, service)
     except (requests.Timeout, requests.ConnectionError) as error:
-        raise PolishFailed("润色服务连不上或者没有按时答复，正文没有改动。请稍后再试。") from error
-    except (requests.RequestException, ValueError, LookupError, TypeError, AttributeError) as error:
-        raise PolishFailed(UNREADABLE) from error
-    if not is_whole or not answer:
-        raise PolishFailed(UNREADABLE)
+        raise _failure(TOO_SLOW, type(error).__name__) from error
+    except requests.RequestException as error:
+        raise _failure(UNREADABLE, type(error).__name__) from error
+    if status != HTTPStatus.OK:
+        raise _refusal(status, body, service)
+    try:
+        choice = json.loads(body)["choices"][0]
+        ending = choice["finish_reason"]
+        content = without_reasoning(choice["message"]["content"]) if ending == "stop" else ""
+    except (ValueError, LookupError, TypeError, AttributeError) as error:
+        raise _failure(UNREADABLE, "no chat completion") from error
+    if not (answer := "".join(line.strip() for line in content.splitlines())):
+        message = CONTENT_REFUSED if ending == "content_filter" else UNREADABLE
+        raise _failure(message, f"finish_reason {ending}")
     return masked.restored(answer)
 
 
-def _post(text: str, service: PolishService) -> bytes:
+def try_service(service: PolishService) -> str:
+    """Send a fixed sentence that holds nothing of the office's. Raises PolishFailed."""
+    return polish(Masked("今年我们一共搞了{{1}}次代表培训。", ("3",)), service)
+
+
+def _failure(message: str, detail: str) -> PolishFailed:
+    log.warning("polishing failed: %s", detail)
+    return PolishFailed(message, detail)
+
+
+def _refusal(status: int, body: bytes, service: PolishService) -> PolishFailed:
+    try:
+        reply = json.loads(body)
+        error = reply.get("error", reply)
+        code, words = str(error.get("code") or error.get("type") or ""), error.get("message", "")
+    except (ValueError, AttributeError):
+        code, words = "", body.decode(errors="replace")
+    message = _MESSAGES_BY_CODE.get(code.lower().replace("_", ""))
+    if status == HTTPStatus.PAYMENT_REQUIRED:
+        message = NO_BALANCE
+    elif status == HTTPStatus.TOO_MANY_REQUESTS or status >= HTTPStatus.INTERNAL_SERVER_ERROR:
+        message = message or BUSY
+    detail = " ".join(f"{status} {code} {words}".split())
+    if service.key:  # some services repeat a key that they refuse
+        detail = detail.replace(service.key, "***")
+    otherwise = f"润色服务拒绝了请求（{status}），请管理员检查设置。"
+    return _failure(message or otherwise, detail[:MAX_LOGGED_CHARS])
+
+
+def _post(text: str, service: PolishService) -> tuple[int, bytes]:
     messages = [{"role": "system", "content": INSTRUCTION}, {"role": "user", "content": text}]
-    deadline, body = time.monotonic() + TIMEOUT_SECONDS, b""
+    deadline, body = time.monotonic() + service.timeout_seconds, b""
     with requests.post(
         f"{service.url}/chat/completions",
-        json={"model": service.model, "messages": messages},
+        json={**service.extra, "model": service.model, "messages": messages},
         headers={"Authorization": f"Bearer {service.key}"} if service.key else {},
-        timeout=TIMEOUT_SECONDS,
+        timeout=service.timeout_seconds,
         allow_redirects=False,
         stream=True,
     ) as response:
-        if response.status_code == HTTPStatus.TOO_MANY_REQUESTS:
-            raise PolishFailed("润色服务繁忙或者额度已用完，正文没有改动。请稍后再试。")
-        if response.status_code != HTTPStatus.OK:
-            raise PolishFailed(f"润色服务拒绝了请求（{response.status_code}），请管理员检查设置。")
         for chunk in response.iter_content(1024):
             body += chunk
-            if len(body) > MAX_ANSWER_BYTES or time.monotonic() > deadline:
-                raise PolishFailed(UNREADABLE)
-    return body
+            if time.monotonic() > deadline:
+                raise requests.Timeout
+            if len(body) > MAX_ANSWER_BYTES:
+                raise _failure(UNREADABLE, "answer too long")
+    return response.status_code, body

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
@@ -17,11 +17,13 @@ from daibiao.places.queries import set_by
 from daibiao.registers.author import Author
 from daibiao.registers.number_sealing import take_numbers
 from daibiao.reports.drafts.review import Review
+from daibiao.reports.drafts.serialization import as_stored
 from daibiao.reports.facts.citations import Citation
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.models import Edition, Report
 from daibiao.reports.queries import kept_of, period_of, review_of
+from daibiao.reports.signing.caveats import Caveat, caveats_of
 from daibiao.reports.signing.editions import (
     SignOffBlockers,
     dump_figures,
@@ -45,6 +47,7 @@ class NotReady(Refused):
             f"{blockers.changed} 个数台账已变，请先刷新数字" if blockers.changed else "",
             f"{blockers.errors} 处错误还没有改" if blockers.errors else "",
             f"{blockers.proposals}段不足和任务还没有审定" if blockers.proposals else "",
+            f"{blockers.reworded}处改过说法，还没有核对" if blockers.reworded else "",
         ]
         super().__init__(f"还不能定稿：{'；'.join(filter(None, reasons))}。")
 
@@ -60,6 +63,13 @@ class NeedsAnother(Refused):
         super().__init__(f"本单位规定定稿要两个人：{editor}最后改过正文，请另一个人看过再定稿。")
 
 
+class NotAccepted(Refused):
+    """The signer has not accepted a caveat."""
+
+    def __init__(self, caveat: Caveat) -> None:
+        super().__init__(f"还不能定稿：{caveat.message}。请先处理，或者勾选后照此定稿。")
+
+
 class NoReason(Refused):
     """A typed number lacks its source, or a new edition its reason."""
 
@@ -69,19 +79,21 @@ class SignOff:
     """`version` is the text that was read; `sources` say where each typed number comes from.
 
     `source` stands for all that have no word of their own; `why` is what a later edition corrects.
+    `accepted` holds the identities of the caveats that the signer has read.
     """
 
     version: int
     source: str = ""
     sources: Sequence[str] = field(default=())
     why: str = ""
+    accepted: Collection[str] = ()
 
 
 @transaction.atomic
 def sign_off(*, report: Report, wish: SignOff, by: Author) -> Edition:
     """Freeze the report as its next edition.
 
-    Raises NotAllowed, Conflict, AlreadySigned, NeedsAnother, NotReady, NoReason.
+    Raises NotAllowed, Conflict, AlreadySigned, NeedsAnother, NotReady, NotAccepted, NoReason.
     """
     report.must_be_written_by(by)
     stored = (
@@ -101,6 +113,7 @@ def sign_off(*, report: Report, wish: SignOff, by: Author) -> Edition:
     if before and not wish.why.strip():
         raise NoReason("这是改过的一版，请写一句改了什么、为什么改。")
     edition = _build_edition(stored, review, wish, by)
+    edition.findings += _accepted_caveats(stored, review, wish, by)
     edition.number = before.number + 1 if before else 1
     take_numbers(edition)  # the seal covers the texts as they are stored
     edition.seal = seal_of(edition)
@@ -133,7 +146,7 @@ def _build_edition(report: Report, review: Review, request: SignOff, by: Author)
         name=report.name,
         first=report.first,
         last=report.last,
-        paragraphs=report.paragraphs,
+        paragraphs=as_stored(review.draft),
         figures=dump_figures(figures),
         findings=_findings(report, review),
         typed=[*_typed_sources(review, request), *_stated_sources(report, review)],
@@ -154,7 +167,21 @@ def _findings(report: Report, review: Review) -> list[dict[str, Any]]:
             "reason": dismissed[remark.identity].reason if remark.is_kept else "",
             "by": dismissed[remark.identity].kept_by if remark.is_kept else "",
         }
-        for remark in review.remarks
+        for remark in (*review.remarks, *(noted for noted in review.noted if noted.is_kept))
+    ]
+
+
+def _accepted_caveats(
+    report: Report, review: Review, request: SignOff, by: Author
+) -> list[dict[str, str]]:
+    """Return the caveats in the shape of findings. Raises NotAccepted."""
+    caveats = caveats_of(report, review)
+    for caveat in caveats:
+        if caveat.identity not in request.accepted:
+            raise NotAccepted(caveat)
+    return [
+        {"message": caveat.message, "quote": "", "reason": "已知悉，照此定稿", "by": by.name}
+        for caveat in caveats
     ]
 
 

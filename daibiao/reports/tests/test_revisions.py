@@ -53,7 +53,7 @@ def test_a_moved_paragraph_keeps_its_links() -> None:
 
 
 @pytest.mark.parametrize(
-    ("old", "new"), [("14", "140"), ("430", "400多"), ("2", "三"), ("2", "3"), ("柳湾村", "上堡村")]
+    ("old", "new"), [("14", "140"), ("430", "500多"), ("2", "三"), ("2", "3"), ("柳湾村", "上堡村")]
 )
 def test_a_changed_fact_keeps_its_link_with_the_new_words(old: str, new: str) -> None:
     draft, (revision,) = returned(DRAFT.text.replace(old, new))
@@ -72,7 +72,7 @@ def test_dropped_facts_and_new_numbers_are_named() -> None:
     (revision,) = relink(
         DRAFT, [Change(index=1, text="全年组织视察2次。代表们到柳湾村看了水厂，惠及600户。")]
     )
-    assert (revision.dropped, revision.new_numbers) == (["3次"], ["600"])
+    assert (revision.dropped, revision.new_numbers) == (["3次"], ["600户"])
 
 
 def test_the_clerks_later_edits_stay_and_a_clash_is_marked() -> None:
@@ -114,3 +114,35 @@ def test_user_sentence_follows_a_move_and_conflicts_with_a_deletion() -> None:
     assert returned(his, moved)[1] == []
     _, (deleted,) = returned(f"{first}\n{third}\n{last}", hers)
     assert deleted.change.is_conflict
+
+
+@pytest.mark.parametrize(
+    ("text", "said"),
+    [
+        ("举办培训14场次，参训400多人次。", "400多"),
+        ("共有400余人次参加了十四场次培训。", "400余"),
+    ],
+)
+def test_a_true_form_of_a_number_is_no_change(text: str, said: str) -> None:
+    (revision,) = relink(DRAFT, [Change(index=2, text=text)])
+    assert chips(Draft((revision.paragraph,)))["b.people"] == said
+    assert not (revision.changed or revision.dropped or revision.new_numbers)
+
+
+def test_a_rewrite_is_linked_across_measure_words_and_its_inventions_are_named() -> None:
+    line = (
+        "代表票决的【5#a.all】项民生实事中，【卫生室改造#record.a.name@id=1】等【3#a.done】项已经完工，"
+        "另有【2#a.open】项尚未完工。周林代表在上堡村看了【卫生室改造#record.a.name@id=1】，走访12户。"
+    )
+    text = (
+        "5件实事有3件建成，包括卫生室改造，其余2件也即将完工。"
+        "张大山代表和广大代表到红崖村察看，惠及群众数千人，群众拍手称快。"
+    )
+    draft = Draft((Paragraph("body", read_line(line)),))
+    (revision,) = relink(draft, [Change(index=0, text=text)], ["周林", "上堡村"])
+    assert chips(Draft((revision.paragraph,))) == chips(draft)
+    assert (revision.changed, revision.dropped) == ([], [])
+    assert revision.new_numbers == ["数千人"]
+    assert revision.new_names == ["红崖村", "张大山"]
+    assert revision.new_effects == ["惠及群众数千人", "群众拍手称快"]
+    assert revision.lost == ["12户", "周林", "上堡村"]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 import json
 import subprocess
 from collections.abc import Callable, Iterator
@@ -17,6 +18,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from daibiao.configuration import PolishService
+from daibiao.ops.commands import doctor
 from daibiao.places.models import Township
 from daibiao.reports.actions import add_chart
 from daibiao.reports.models import Report, Template
@@ -123,7 +125,9 @@ class Model(BaseHTTPRequestHandler):
             return
         message = {"content": mock.reword(sent["messages"][-1]["content"])}
         body = json.dumps(
-            {"choices": [{"message": message, "finish_reason": mock.finish}]}
+            {"error": mock.error}
+            if mock.error
+            else {"choices": [{"message": message, "finish_reason": mock.finish}]}
         ).encode()
         self.send_response(mock.status)
         self.send_header("Content-Length", str(len(body)))
@@ -139,16 +143,23 @@ def model(settings: Any) -> Iterator[Any]:
             status=200,
             finish="stop",
             cut=None,
+            error=None,
             is_silent=False,
             reword=str,
             done=Event(),
         )
-        service = PolishService(f"http://127.0.0.1:{mock.server_port}/v1", "test-model", "key")
+        service = PolishService(f"http://127.0.0.1:{mock.server_port}/v1", "test-model", "sk-test")
         settings.CONFIGURATION = replace(settings.CONFIGURATION, polish=service)
         Thread(target=mock.serve_forever, args=(0.01,), daemon=True).start()
         yield mock
         mock.done.set()
         mock.shutdown()
+
+
+def configure(settings: Any, **changes: Any) -> PolishService:
+    service: PolishService = replace(settings.CONFIGURATION.polish, **changes)
+    settings.CONFIGURATION = replace(settings.CONFIGURATION, polish=service)
+    return service
 
 
 def polisher(clerk: Client, report: Report) -> Callable[..., Any]:
@@ -174,7 +185,7 @@ def test_polish_request_is_previewed_and_contains_no_facts(
     ((path, key, sent),) = model.requests
     assert (path, key, sent["messages"][-1]["content"]) == (
         "/v1/chat/completions",
-        "Bearer key",
+        "Bearer sk-test",
         shown,
     )
     assert "先后" not in text_of(report)
@@ -189,6 +200,12 @@ def test_polish_request_is_previewed_and_contains_no_facts(
         ({"is_silent": True}, "没有按时答复"),
         ({"status": 429}, "繁忙"),
         ({"status": 401}, "401"),
+        ({"status": 402}, "余额"),
+        ({"status": 429, "error": {"code": "insufficient_quota"}}, "余额"),
+        ({"status": 503, "cut": 0}, "繁忙"),
+        ({"status": 400, "error": {"code": "data_inspection_failed"}}, "内容审核"),
+        ({"finish": "content_filter"}, "内容审核"),
+        ({"reword": lambda text: f"<think>{text}"}, "不完整"),
         ({"finish": "length"}, "不完整"),
         ({"cut": 40}, "不完整"),
         ({"reword": lambda _: None}, "不完整"),
@@ -198,13 +215,39 @@ def test_polish_request_is_previewed_and_contains_no_facts(
     ],
 )
 def test_a_bad_answer_is_refused(
-    clerk: Client, report: Report, model: Any, monkeypatch: pytest.MonkeyPatch, failure: Any
+    clerk: Client, report: Report, model: Any, settings: Any, failure: Any
 ) -> None:
     behaviour, message = failure
     vars(model).update(behaviour)
     if model.is_silent:
-        monkeypatch.setattr(model_rewrite, "TIMEOUT_SECONDS", 0.2)
+        configure(settings, timeout_seconds=0.2)
     polish = polisher(clerk, report)
     answer = polish(shown=polish().context["outgoing"])
     assert answer.status_code == 422
     assert message in answer.text
+
+
+@pytest.mark.parametrize("opening", ["<think>", ""])
+def test_reasoning_is_dropped_and_extra_fields_are_sent(
+    model: Any, settings: Any, opening: str
+) -> None:
+    model.reword = lambda _: opening + "要保留{{1}}。</think>\n\n全年培训{{1}}次。"
+    service = configure(settings, extra={"enable_thinking": False})
+    assert model_rewrite.try_service(service) == "全年培训3次。"
+    assert model.requests[0][2]["enable_thinking"] is False
+
+
+def test_doctor_shows_and_logs_the_services_own_error(
+    model: Any,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+    caplog: pytest.LogCaptureFixture,
+) -> None:
+    monkeypatch.setattr(doctor, "CHECKS", ())
+    doctor.add_arguments(parser := argparse.ArgumentParser())
+    assert (doctor.run(parser.parse_args([])), model.requests) == (0, [])
+    assert doctor.run(parser.parse_args(["--polish"])) == 0
+    model.status, model.error = 401, {"code": "invalid_api_key", "message": "Bad key sk-test"}
+    assert doctor.run(parser.parse_args(["--polish"])) == doctor.EXIT_PROBLEMS
+    assert "401 invalid_api_key Bad key ***" in capsys.readouterr().out
+    assert "401 invalid_api_key Bad key ***" in caplog.text

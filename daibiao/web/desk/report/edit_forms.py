@@ -10,6 +10,7 @@ from django import forms
 from daibiao.figures.codes import filtered_code
 from daibiao.reports.actions import VersionedSpan
 from daibiao.reports.paragraph_edits import ACTIONS, Decision
+from daibiao.reports.returned_files import MAX_RETURNED_CHARACTERS
 from daibiao.reports.revisions.comparison import Change
 from daibiao.web.form_input import ListField, PresenceField
 
@@ -59,6 +60,10 @@ class DismissalForm(FindingForm):
         max_length=MAX_REASON_LENGTH,
         error_messages={"required": "请写明保留原文的理由。"},
     )
+
+
+class NotesForm(forms.Form):
+    identity = ListField(forms.CharField(), label="要确认的内容")
 
 
 class SpanForm(VersionForm):
@@ -130,6 +135,15 @@ class RewriteForm(ParagraphForm):
         max_length=MAX_PASTED_CHARACTERS,
         widget=forms.Textarea(attrs={"rows": 6}),
         error_messages={"required": PASTE_AGAIN, "max_length": PASTE_AGAIN},
+    )
+
+
+class WholeRewriteForm(forms.Form):
+    text = forms.CharField(
+        label="改写后的全文",
+        max_length=MAX_RETURNED_CHARACTERS,
+        widget=forms.Textarea(attrs={"rows": 5}),
+        error_messages={"required": "请选择修改后的 Word 文件（.docx），或者粘贴改写后的全文。"},
     )
 
 

@@ -30,6 +30,7 @@ from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.pictures import pictures_of
 from daibiao.reports.queries import dress_of, review_of
 from daibiao.reports.returned_files import remember_export
+from daibiao.reports.signing.caveats import caveats_of
 from daibiao.reports.signing.editions import (
     changed_figures,
     find_drifts,
@@ -39,6 +40,7 @@ from daibiao.reports.signing.editions import (
     sign_off_blockers,
 )
 from daibiao.reports.signing.publishing import publish, unpublish
+from daibiao.reports.signing.repetition import repetitions_of
 from daibiao.reports.signing.sign_off import MAX_NOTE_CHARS, AlreadySigned, SignOff, sign_off
 from daibiao.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.web.desk.access import Desk
@@ -75,6 +77,7 @@ class SignOffForm(VersionForm):
         required=False,
     )
     why = forms.CharField(label="修改内容和原因", max_length=MAX_NOTE_CHARS, required=False)
+    accepted = ListField(forms.CharField(), label="已知悉的事项", required=False)
 
 
 def get_edition(request: HttpRequest, report: int, edition: int) -> tuple[Desk, Edition]:
@@ -234,6 +237,7 @@ def _handle_post(request: HttpRequest, desk: Desk, report: Report) -> HttpRespon
         source=cleaned["source"],
         sources=cleaned["own"],
         why=cleaned["why"],
+        accepted=cleaned["accepted"],
     )
     try:
         edition = sign_off(report=report, wish=submission, by=author_of(request.user))
@@ -256,6 +260,8 @@ def _page(request: HttpRequest, desk: Desk, report: Report, form: SignOffForm) -
         "before": report.editions.defer("paragraphs", "figures").first(),
         "reviewed": reviewed,
         "lacking": sign_off_blockers(reviewed),
+        "caveats": caveats_of(report, reviewed),
+        "repetitions": repetitions_of(report),
         "typed": [
             (p, sources[n] if n < len(sources) else "")
             for n, p in enumerate(numbers_needing_source(reviewed))

@@ -31,6 +31,7 @@ from daibiao.web.desk.report.edit_forms import (
     FillForm,
     FindingForm,
     FixForm,
+    NotesForm,
     SpanForm,
     VersionForm,
 )
@@ -175,6 +176,16 @@ def _dismiss_finding(form: DismissalForm, report: Report, by: Author) -> str:
     identity, reason = form.cleaned_data["identity"], form.cleaned_data["reason"]
     dismissed = actions.keep_finding(report=report, identity=identity, reason=reason, by=by)
     return f"“{dismissed.quote[:20]}”保留原文，理由已记录。"
+
+
+@require_POST
+def settle_notes(request: HttpRequest, report: int) -> HttpResponse:
+    return run_quick_edit(request, report, NotesForm(request.POST), _settle_notes)
+
+
+def _settle_notes(form: NotesForm, report: Report, by: Author) -> str:
+    settled = actions.settle_notes(report=report, identities=form.cleaned_data["identity"], by=by)
+    return f"已确认{settled}处。"
 
 
 @require_POST

@@ -15,16 +15,24 @@ from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.registers.author import Author
 from daibiao.reports.drafts.diff import compared_words
-from daibiao.reports.drafts.draft import Paragraph
+from daibiao.reports.drafts.draft import MARKS, Paragraph
+from daibiao.reports.drafts.note_findings import MEANING_CHANGED
 from daibiao.reports.facts.privacy import ResidentNames
 from daibiao.reports.models import Report
 from daibiao.reports.paragraph_edits import NOT_THERE
 from daibiao.reports.queries import draft_of_report, names_of
-from daibiao.reports.returned_files import apply_changes, compare_returned
+from daibiao.reports.returned_files import (
+    apply_changes,
+    compare_returned,
+    compare_rewritten,
+    placeholders_of,
+    reworded_clauses,
+)
 from daibiao.reports.revisions import model_rewrite
 from daibiao.reports.revisions.chip_restore import relink
 from daibiao.reports.revisions.comparison import Change, Comparison, lines_of
-from daibiao.reports.storage import Conflict, log_report_event
+from daibiao.reports.revisions.whole_paper import text_for_model
+from daibiao.reports.storage import Conflict, add_notes, log_report_event
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.edit_forms import (
     MAX_PASTED_CHARACTERS,
@@ -33,11 +41,13 @@ from daibiao.web.desk.report.edit_forms import (
     PolishForm,
     RevisionForm,
     RewriteForm,
+    WholeRewriteForm,
 )
 from daibiao.web.desk.report.paragraphs import render_part
 from daibiao.web.desk.report.quick_edits import run_quick_edit
 from daibiao.web.form_input import (
     cleaned_or_refused,
+    posted_data,
 )
 
 Context = dict[str, Any]
@@ -57,24 +67,52 @@ def _run_step(
 
 
 def _preview(report: Report, comparison: Comparison) -> Context:
-    revisions = relink(draft_of_report(report), comparison.changes)
+    draft = draft_of_report(report)
+    revisions = relink(draft, comparison.changes, names_of(report.place))
+    grave = [
+        remark.finding
+        for remark in reworded_clauses(report, revisions)
+        if remark.finding.code == MEANING_CHANGED
+    ]
     return {
         "comparison": comparison,
+        "comments": [(note, draft.paragraphs[note.paragraph].text) for note in comparison.comments],
         "revisions": [
-            (r, *compared_words(r.old.text if r.old else "", r.change.text)) for r in revisions
+            (
+                r,
+                *compared_words(r.old.text if r.old else "", r.change.text),
+                [finding for finding in grave if finding.quote in MARKS.sub("", r.change.text)],
+            )
+            for r in revisions
         ],
     }
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def upload_word_revision(request: HttpRequest, report: int) -> HttpResponse:
-    return _run_step(request, report, {"title": "上传修改稿", "takes_file": True}, _preview_upload)
+    """The whole paper comes back: as a Word file, or pasted from a language model."""
+    _, row = get_desk_and_report(request, report)
+    file = request.FILES.get("file")
+    form = WholeRewriteForm(None if file else posted_data(request))
+    context = {
+        "title": "上传修改稿",
+        "whole_form": form,
+        "for_model": text_for_model(draft_of_report(row), placeholders_of(row)),
+    }
+    step = _preview_upload if file else lambda _, row: _preview_whole(form, row)
+    return _run_step(request, report, context, step)
 
 
 def _preview_upload(request: HttpRequest, report: Report) -> Context:
-    if (file := request.FILES.get("file")) is None:
-        raise Refused("请选择修改后的 Word 文件（.docx）。")
-    return _preview(report, compare_returned(report, file.read(MAX_FILE_BYTES + 1)))
+    comparison = compare_returned(
+        report, request.FILES.getlist("file")[-1].read(MAX_FILE_BYTES + 1)
+    )
+    add_notes(report, comparison.comments, author_of(request.user))
+    return _preview(report, comparison)
+
+
+def _preview_whole(form: WholeRewriteForm, report: Report) -> Context:
+    return _preview(report, compare_rewritten(report, cleaned_or_refused(form)["text"]))
 
 
 @require_POST
@@ -103,7 +141,7 @@ def _preview_pasted(form: RewriteForm, report: Report) -> Context:
 def _preview_rewrite(report: Report, index: int, old: Paragraph, text: str) -> Context:
     if not text.strip() or len(text) > MAX_PASTED_CHARACTERS:
         raise Refused(PASTE_AGAIN)
-    first, *more = lines_of("\n".join(text.splitlines()))
+    first, *more = lines_of(placeholders_of(report).restore("\n".join(text.splitlines())))
     changes = [Change(index=index, text=first)] if first != old.text else []
     changes += [Change(index=index + 1, text=line, is_new=True) for line in more]
     return _preview(report, Comparison(changes))

@@ -11,6 +11,7 @@ from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.typos.bigrams import reduced_notice
 from daibiao.reports.drafts.draft import MARKS
 from daibiao.reports.drafts.findings import Remark
+from daibiao.reports.drafts.note_findings import MEANING_CHANGED
 from daibiao.reports.drafts.review import OpenPlace, Review
 from daibiao.reports.forms.sections import is_prose
 from daibiao.reports.models import KeptFinding
@@ -98,6 +99,8 @@ class Sidebar:
     dismissed: tuple[tuple[Remark, KeptFinding], ...]
     total: int
     changed: int
+    grave: Sequence[Remark] = ()  # reworded clauses that are confirmed one by one
+    slight: Sequence[Remark] = ()  # and those that may be confirmed together
     outdated: tuple[Finding, ...] = ()  # decided on with their paragraphs
     stays: tuple[tuple[str, str], ...] = LAST_YEAR_CHOICES
     typo_notice: str = ""
@@ -122,7 +125,11 @@ def build_sidebar(
         typo_notice=reduced_notice(),
         total=sum(item.remark.finding.level != "hint" for item in items)
         + len({item.remark.paragraph for item in by_paragraph})
-        + len(review.proposals),
+        + len(review.proposals)
+        + len(review.reworded)
+        + len(review.comments),
+        grave=[r for r in review.reworded if r.finding.code == MEANING_CHANGED],
+        slight=[r for r in review.reworded if r.finding.code != MEANING_CHANGED],
         changed=len(review.changed),
     )
 

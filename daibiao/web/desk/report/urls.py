@@ -54,6 +54,7 @@ urlpatterns = [
     path("<int:report>/refresh/", quick_edits.refresh_figures, name="report-refresh"),
     path("<int:report>/undo/", quick_edits.undo_edit, name="report-undo"),
     path("<int:report>/keep/", quick_edits.dismiss_finding, name="report-keep"),
+    path("<int:report>/settle/", quick_edits.settle_notes, name="report-settle"),
     path("<int:report>/heed/", quick_edits.restore_finding, name="report-heed"),
     path("<int:report>/export/<str:ending>/", exports.export_report, name="report-export"),
     path(

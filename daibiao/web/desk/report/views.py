@@ -23,6 +23,7 @@ from daibiao.reports.creation import start_report
 from daibiao.reports.drafting import NoSuchRecord
 from daibiao.reports.drafts.draft import Draft, chip
 from daibiao.reports.drafts.language_model import cached_model_results, queue_model_check
+from daibiao.reports.drafts.margin_notes import stored_notes
 from daibiao.reports.drafts.review import OpenPlace, review
 from daibiao.reports.drafts.sentences import written_spans
 from daibiao.reports.drafts.serialization import from_stored
@@ -208,7 +209,8 @@ def _editor_context(desk: Desk, report: Report) -> dict[str, Any]:
     counted, dismissed_findings = wanted_of(report, facts=facts), kept_of(report)
     draft = from_stored(report.paragraphs)
     unread = queue_model_check(draft.text)  # first, so that late results show next time
-    reviewed = review(draft, counted, dismissed_findings, cached_model_results(draft.text))
+    typos, notes = cached_model_results(draft.text), stored_notes(report.paragraphs)
+    reviewed = review(draft, counted, dismissed_findings, typos, notes)
     sheet = render_draft(report, evidence_url_builder(report), reviewed)
     pressed = report.pressed if report.pressed.get("version") == report.version else None
     return {

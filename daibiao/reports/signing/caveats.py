@@ -1,0 +1,109 @@
+"""What the signer must know and accept: rows not imported, implausible figures, open comments."""
+
+from __future__ import annotations
+
+import operator
+from collections import Counter
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+
+from daibiao.catalogue import REGISTERS
+from daibiao.exchange.kinds.unwritten import OPEN, LeftBook
+from daibiao.figures.codes import figure_of, require_figure
+from daibiao.prose.segmentation import SENTENCE
+from daibiao.reports.drafts.draft import Draft
+from daibiao.reports.drafts.margin_notes import identity_of
+from daibiao.reports.drafts.review import Review
+from daibiao.reports.facts.kinds import KINDS
+from daibiao.reports.facts.scope import Scope
+from daibiao.reports.facts.store import Facts, valid_citation
+from daibiao.reports.models import Report
+from daibiao.reports.values import format_number
+
+MIN_COMPARED = 4  # smaller counts are equal by chance
+# The first figure is implausible if it stands so to the second.
+_IMPLAUSIBLE = (
+    ("reception.visitors", operator.eq, "reception.days", "正好等于"),
+    ("reception.visitors", operator.lt, "reception.items", "少于"),
+    ("reception.visitors", operator.lt, "opinions.at_reception", "少于"),
+    ("training.attendances", operator.le, "training.sessions", "不多于"),
+)
+
+
+@dataclass(frozen=True)
+class Caveat:
+    """One line of the sign-off page. `sentences` are those that it affects."""
+
+    message: str
+    sentences: tuple[str, ...] = ()
+    is_about_import: bool = False
+
+    @property
+    def identity(self) -> str:
+        """Changes with the counts in the message, so that she accepts only what she has read."""
+        return identity_of(self.message)
+
+
+def caveats_of(report: Report, review: Review) -> list[Caveat]:
+    scope = Scope.of_report(report)
+    comments = (
+        Caveat(
+            f"第{remark.paragraph + 1}段“{remark.finding.quote}”的批注：{remark.finding.message}"
+        )
+        for remark in review.comments
+    )
+    return [
+        *_unwritten_rows(review.draft, scope),
+        *_implausible_figures(review.draft, Facts(scope)),
+        *comments,
+    ]
+
+
+def _unwritten_rows(draft: Draft, scope: Scope) -> Iterator[Caveat]:
+    """A paper on one event or deputy is told only of the registers that it quotes."""
+    workbooks = LeftBook.objects.filter(
+        batch__township__in=scope.towns, batch__year__range=scope.period.book_years, **OPEN
+    )
+    names = {register.slug: register.name for register in REGISTERS}
+    left = Counter(slug if slug in names else "" for w in workbooks for _, slug, _ in w.lines)
+    for slug, rows in left.items():
+        sentences = _sentences(draft, lambda code: _register_of(code) == slug)  # noqa: B023
+        if sentences or not scope.register_slug:
+            message = f"导入的{names.get(slug, '台账')}还有{rows}行没有写入，数字可能少了"
+            yield Caveat(message, sentences, is_about_import=True)
+    if not scope.register_slug and (sheets := sum(len(w.sheets) for w in workbooks)):
+        yield Caveat(f"导入的文件里还有{sheets}张表没有读入，数字可能少了", is_about_import=True)
+
+
+def _register_of(code: str) -> str | None:
+    if citation := valid_citation(code):
+        return KINDS[citation.kind].register_slug or None
+    figure = figure_of(code)
+    return figure.source.register.slug if figure and figure.source.register else None
+
+
+def _sentences(draft: Draft, is_affected: Callable[[str], bool]) -> tuple[str, ...]:
+    starts = [placed.start for placed in draft.chips if is_affected(placed.chip.code)]
+    return tuple(
+        match[0]
+        for match in SENTENCE.finditer(draft.text)
+        if any(match.start() <= start < match.end() for start in starts)
+    )
+
+
+def _implausible_figures(draft: Draft, facts: Facts) -> Iterator[Caveat]:
+    """Yield at most one caveat for each figure that the paper gives."""
+    unchecked = {placed.chip.code for placed in draft.chips}
+    facts.count_figures(c for a, _, b, _ in _IMPLAUSIBLE if a in unchecked for c in (a, b))
+    for code, is_implausible, other, relation in _IMPLAUSIBLE:
+        if code not in unchecked:
+            continue
+        value, base = facts.counted(code) or 0, facts.counted(other) or 0
+        if base >= MIN_COMPARED and is_implausible(value, base):
+            unchecked.remove(code)
+            first, second = (
+                f"{figure.name}{format_number(number)}{figure.unit}"
+                for figure, number in ((require_figure(code), value), (require_figure(other), base))
+            )
+            message = f"{first}，{relation}{second}，人数可能没有登全"
+            yield Caveat(message, _sentences(draft, code.__eq__))

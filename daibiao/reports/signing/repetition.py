@@ -1,0 +1,73 @@
+"""Compare a paper with the town's own of last year, and with those of the county's other towns."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.db.models import QuerySet
+
+from daibiao.prose.document import parse
+from daibiao.reports.drafts.draft import ROWS, Draft
+from daibiao.reports.drafts.serialization import from_stored
+from daibiao.reports.models import Report
+from daibiao.reports.queries import draft_of_report, newest_template, reports_until
+from daibiao.reports.signing.overlap import shared_share
+
+HIGH_PERCENT = 30  # no rule sets a limit; from here the share is marked
+
+
+@dataclass(frozen=True)
+class Repetition:
+    """Only the share leaves this module: another town's text is not for this one to read."""
+
+    against: str
+    percent: int
+
+    @property
+    def is_high(self) -> bool:
+        return self.percent >= HIGH_PERCENT
+
+
+def repetitions_of(report: Report) -> list[Repetition]:
+    """Return one share for each comparison that has a paper of the same kind."""
+    text, towns = _prose(draft_of_report(report)), _other_towns_papers(report)
+    compared = {
+        "去年的同类文稿": _last_years_paper(report),
+        f"本县其他{len(towns)}个乡镇的同类文稿": towns,
+    }
+    return [
+        Repetition(against, round(100 * shared_share(text, others)))
+        for against, others in compared.items()
+        if others
+    ]
+
+
+def _prose(draft: Draft) -> str:
+    """Tables repeat by their nature."""
+    return "\n".join(p.text for p in draft.paragraphs if p.kind not in ROWS)
+
+
+def _texts(reports: QuerySet[Report]) -> list[str]:
+    return [_prose(from_stored(text)) for text in reports.values_list("paragraphs", flat=True)]
+
+
+def _last_years_paper(report: Report) -> list[str]:
+    """The one written here, or else the uploaded report if it is of that year."""
+    earlier = reports_until(report.place, report.year - 1)
+    if texts := _texts(earlier.filter(year=report.year - 1, form=report.form)[:1]):
+        return texts
+    uploaded = newest_template(report.township) if report.township and not report.book else None
+    if uploaded is None or parse(uploaded.text).reported_year() != report.year - 1:
+        return []
+    return [uploaded.text]
+
+
+def _other_towns_papers(report: Report) -> list[str]:
+    """The paper that each town has edited last."""
+    if report.township is None or report.township.county_id is None:
+        return []
+    papers = Report.objects.filter(
+        township__county=report.township.county_id, year=report.year, form=report.form
+    ).exclude(township=report.township)
+    latest = dict(papers.order_by("edited_at", "pk").values_list("township", "pk"))
+    return _texts(Report.objects.filter(pk__in=latest.values()))

@@ -1,0 +1,230 @@
+"""What comes back from the chairperson or a model is checked, and sign-off says what is unsure."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+from io import BytesIO
+from typing import Any
+
+import docx
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
+
+from daibiao.events.models import Event, EventKind
+from daibiao.exchange.kinds.unwritten import LeftBook
+from daibiao.exchange.models import ImportBatch
+from daibiao.homes.kinds.receptions import Reception
+from daibiao.places.models import Home, Township
+from daibiao.registers.row_creation import record
+from daibiao.reports.actions import heed_finding, refresh, save_text
+from daibiao.reports.drafts.draft import Chip, Draft, Paragraph, read_line
+from daibiao.reports.drafts.rounding import spoken, with_forms_of
+from daibiao.reports.drafts.serialization import from_stored
+from daibiao.reports.models import Report
+from daibiao.reports.paper.masking import mask_draft
+from daibiao.reports.queries import draft_of_report, earlier_of, review_of
+from daibiao.reports.tests.drafting import drafted, retype, text_of
+from daibiao.reports.tests.word_files import edited_in_word
+from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, some_opinions
+
+pytestmark = pytest.mark.django_db
+
+LINES = (
+    "人大工作报告",
+    "一、主要工作",
+    "开展接待日【1#reception.days】次，接待选民【298#reception.visitors】人次。",
+    "群众意见都已交办，另有【2#opinions.open】条尚未办结。",
+    "我们将继续依法履行职责。",
+)
+
+
+def a_reception(town: Township, day: int, visitors: int, items: int = 0) -> None:
+    home = Home.objects.filter(township=town).first() or a_home(town)
+    held_on = date(2025, 3, day)
+    event = Event(
+        township=town, kind=EventKind.RECEPTION, title="接待日", held_on=held_on, home=home
+    )
+    record(row=Reception(event=event, visitors=visitors, items=items), by=OPERATOR)
+
+
+def a_paper(town: Township, *lines: str, year: int = 2025) -> Report:
+    report = drafted(town, "", year)
+    draft = Draft(tuple(Paragraph("body", read_line(line)) for line in lines))
+    return save_text(report=report, version=report.version, draft=draft, by=OPERATOR)
+
+
+@pytest.fixture
+def report(town: Township) -> Report:
+    a_reception(town, 1, visitors=298)
+    some_opinions(town, 2)  # said by 赵金锁
+    return a_paper(town, *LINES)
+
+
+def post(clerk: Client, report: Report, route: str, **fields: Any) -> Any:
+    response = clerk.post(f"/report/{report.pk}/{route}/", {"version": report.version} | fields)
+    report.refresh_from_db()
+    return response
+
+
+def exported(clerk: Client, report: Report) -> bytes:
+    return clerk.get(f"/report/{report.pk}/export/docx/?anyway=1").content
+
+
+def upload(clerk: Client, report: Report, file: bytes) -> Any:
+    return post(clerk, report, "word", file=SimpleUploadedFile("主席改.docx", file))
+
+
+def accept(clerk: Client, report: Report, preview: Any) -> None:
+    changes = [change.model_dump_json() for change in preview.context["comparison"].changes]
+    post(clerk, report, "revise", change=changes)
+
+
+def sign_off_page(clerk: Client, report: Report) -> Any:
+    return clerk.get(f"/report/{report.pk}/sign-off/")
+
+
+def reworded(report: Report) -> list[str]:
+    return [remark.finding.quote for remark in review_of(report).reworded]
+
+
+def test_a_reversed_meaning_does_not_agree_until_it_is_confirmed(
+    clerk: Client, report: Report
+) -> None:
+    file = edited_in_word(exported(clerk, report), {"另有2条尚未办结": "其余2条也已全部办结"})
+    preview = upload(clerk, report, file)
+    assert "原来是“另有2条尚未办结”，意思可能变了" in preview.text
+    accept(clerk, report, preview)
+    assert "2处数字和名称与台账一致" in sign_off_page(clerk, report).text
+    assert "1处改过说法" in post(clerk, report, "sign-off").text
+    assert "确认属实" in clerk.get(f"/report/{report.pk}/").text
+    (remark,) = review_of(report).reworded
+    post(clerk, report, "settle", identity=remark.identity)
+    assert "3处数字和名称与台账一致" in sign_off_page(clerk, report).text
+    post(clerk, report, "sign-off")
+    assert "其余2条也已全部办结" in [found["quote"] for found in report.editions.get().findings]
+    heed_finding(report=report, identity=remark.identity, by=OPERATOR)
+    assert reworded(report) == ["其余2条也已全部办结"]
+
+
+def test_the_doubt_follows_edits_and_recounts_and_ends_with_the_old_words(report: Report) -> None:
+    retype(report, "都已交办", "已经交办")
+    assert reworded(report) == []
+    retype(report, "人次。", "余户。")
+    retype(report, "余户。", "户。")
+    a_reception(report.towns.get(), 2, visitors=1)
+    refresh(report=report, version=report.version, by=OPERATOR)
+    (remark,) = review_of(report).reworded
+    assert remark.finding.quote == "接待选民299户"
+    assert "接待选民298人次" in remark.finding.message
+    retype(report, "户。", "人次。")
+    assert reworded(report) == []
+
+
+def test_a_rounded_number_stays_linked_and_follows_its_figure(
+    clerk: Client, report: Report, town: Township
+) -> None:
+    file = edited_in_word(exported(clerk, report), {"298": "近300"})
+    accept(clerk, report, upload(clerk, report, file))
+    review = review_of(report)
+    assert (review.agreeing, review.open, review.loose, review.noted) == (3, (), (), ())
+    assert not any(remark.finding.level == "error" for remark in review.remarks)
+    assert "接待选民XX人次" in mask_draft(review.draft, ()).text
+    assert "接待选民300人次" in earlier_of(report).draft.text
+    a_reception(town, 2, visitors=16)
+    changed = review_of(report).changed
+    assert ("近300", "314", "人次") in [(s.placed.chip.text, s.now, s.unit) for s in changed]
+    refresh(report=report, version=report.version, by=OPERATOR)
+    assert "接待选民310余人次" in text_of(report)
+
+
+def test_a_sentence_that_is_written_again_keeps_her_rounding() -> None:
+    exact = Chip("reception.visitors", "298")
+    old, new = (Paragraph("body", ("接待", chip, "人次")) for chip in (spoken(exact), exact))
+    assert with_forms_of(old, new).text == "接待近300人次"
+
+
+def test_comments_stay_beside_their_paragraph_until_dealt_with(
+    clerk: Client, report: Report
+) -> None:
+    document, saved = docx.Document(BytesIO(exported(clerk, report))), BytesIO()
+    paragraph = next(p for p in document.paragraphs if "群众意见" in p.text)
+    document.add_comment(paragraph.runs, "这一段要重写，加上防汛工作", author="周主席")
+    document.save(saved)
+    assert "加上防汛工作（周主席）" in upload(clerk, report, saved.getvalue()).text
+    draft = draft_of_report(report).spliced(1, 1, [Paragraph("body", ("各位代表：",))])
+    save_text(report=report, version=report.version, draft=draft, by=OPERATOR)
+    assert 'data-card="4"' in clerk.get(f"/report/{report.pk}/").text
+    assert re.search("第5段“群众意见.*加上防汛工作", post(clerk, report, "sign-off").text)
+    post(clerk, report, "settle", identity=review_of(report).comments[0].identity)
+    upload(clerk, report, saved.getvalue())
+    assert review_of(report).comments == []
+    post(clerk, report, "sign-off")
+    edition = report.editions.get()
+    assert from_stored(edition.paragraphs) == draft
+    assert "防汛" not in str(edition.paragraphs)
+
+
+def test_rows_not_imported_are_named_with_their_sentences_and_must_be_accepted(
+    clerk: Client, report: Report, town: Township
+) -> None:
+    batch = ImportBatch.objects.create(township=town, year=2025)
+    LeftBook.objects.create(batch=batch, file="意见.xlsx", lines=[["表", "opinions", 3]] * 9)
+    (caveat,) = sign_off_page(clerk, report).context["caveats"]
+    assert "还有9行没有写入" in caveat.message
+    assert caveat.sentences == ("群众意见都已交办，另有2条尚未办结。",)
+    assert post(clerk, report, "sign-off").status_code == 422
+    post(clerk, report, "sign-off", accepted=caveat.identity)
+    assert caveat.message in [found["message"] for found in report.editions.get().findings]
+
+
+@pytest.mark.parametrize(
+    ("visitors", "items", "words"), [(1, 0, ["正好等于"]), (2, 3, ["少于"]), (3, 2, [])]
+)
+def test_implausible_numbers_of_visitors_are_queried(
+    clerk: Client, town: Township, visitors: int, items: int, words: list[str]
+) -> None:
+    for day in range(1, 5):
+        a_reception(town, day, visitors, items)
+    caveats = sign_off_page(clerk, a_paper(town, *LINES[:3])).context["caveats"]
+    assert re.findall("正好等于|少于", "".join(caveat.message for caveat in caveats)) == words
+
+
+def test_overlap_is_shown_as_a_share_only(clerk: Client, town: Township) -> None:
+    other = a_township(county=town.county, name="石门镇", code="shimen")
+    a_paper(other, "深入开展代表活动。", "石门的秘密。")
+    a_paper(town, "深入开展代表活动。修好了下湾村水管。", year=2024)
+    page = sign_off_page(clerk, a_paper(town, "深入开展代表活动。修好了下湾村水管。"))
+    assert [one.percent for one in page.context["repetitions"]] == [100, 50]
+    assert "秘密" not in page.text
+
+
+def test_a_whole_paper_leaves_without_personal_data_and_comes_back_checked(
+    clerk: Client, report: Report, town: Township
+) -> None:
+    a_deputy(town, "周林")
+    retype(report, "我们将", "周林代表看望了赵金锁，电话138 0000 1234。我们将")
+    copied = clerk.get(f"/report/{report.pk}/word/").context["for_model"]
+    assert "接待选民：298人次" in copied
+    assert not any(private in copied for private in ("周林", "赵金锁", "138", "1234"))
+    text = copied.rpartition("正文：\n")[2]
+    assert "正文没有新的改动" in post(clerk, report, "word", text=text).text
+    answer = "<think>先想想</think>好的，以下是改写稿：\n# " + (
+        text.replace("接待日1次，接待选民298", "接待日3次，来访群众近300")
+        .replace("2条尚未办结", "2件正在办理，群众拍手称快")
+        .replace("看望了", "**走访**了")
+    )
+    preview = post(clerk, report, "word", text=answer)
+    assert all(words in preview.text for words in ("“1”被改成了“3”", "依据：群众拍手称快"))
+    accept(clerk, report, preview)
+    assert text_of(report).startswith("人大工作报告\n")
+    assert "周林代表走访了赵金锁，电话138 0000 1234。" in text_of(report)
+    assert [placed.chip.text for placed in draft_of_report(report).chips] == ["3", "近300", "2"]
+    assert reworded(report) == ["来访群众近300人次", "另有2件正在办理"]
+
+
+@pytest.mark.parametrize("text", ["明天放假。", "\n".join(LINES) + "[人名ZZZZZ]"])
+def test_a_refused_rewrite_stays_in_its_box(clerk: Client, report: Report, text: str) -> None:
+    answer = post(clerk, report, "word", text=text)
+    assert (answer.status_code, text in answer.text) == (422, True)
