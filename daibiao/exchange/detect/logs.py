@@ -47,6 +47,7 @@ def detect_log(
         not has_fields
         or not _holds_sentences(rows, opinions.columns["content"])
         or not _speakers_have_content(rows, opinions)
+        or _counts_without_speakers(opinions, receptions)
     ):
         return None
     of_open_days = (
@@ -67,6 +68,13 @@ def detect_log(
     ):
         return None
     return other, "log"
+
+
+def _counts_without_speakers(opinions: Match, receptions: Match) -> bool:
+    """Whether a column counts the visitors, and the only names are those on duty."""
+    duty_columns = {receptions.columns.get(name) for name in ON_DUTY}
+    has_counts = "visitors" in receptions.columns
+    return has_counts and opinions.columns["speaker"] in duty_columns
 
 
 def _is_only_opinions(match: Match, title: str) -> bool:

@@ -33,6 +33,19 @@ def test_one_report_with_an_opinion_in_each_line() -> None:
     assert [line.values["opinions"] for line in lines] == [3, 1]
 
 
+def test_days_with_counted_visitors_are_no_visitor_log() -> None:
+    hosts = ["秦风、朱来荣", "镇人大代表许红霞", "陈 宏伟", "王兰芳、邓新民"]
+    by_register = read_sheet(
+        ["值班日期", "接待地点", "排班人员", "到岗代表", "来访", "意见数", "上报否"],
+        *(
+            [f"2025-0{n}-15", "东沟村联络站", host, host, n + 4, 2, "是否"[n % 2]]
+            for n, host in enumerate(hosts, 1)
+        ),
+    )
+    assert list(by_register) == ["G14"]
+    assert [line.values["visitors"] for line in by_register["G14"]] == [5, 6, 7, 8]
+
+
 def test_a_visitor_log_feeds_two_registers() -> None:
     by_register = read_sheet(
         ["接待日期", "联络站", "进站代表", "来访选民", "同来人数", "反映事项", "结果"],
