@@ -7,7 +7,7 @@ from pathlib import Path
 
 from daibiao.documents.errors import UnreadableDocument
 from daibiao.documents.parsed_document import ParsedDocument, document_from_lines
-from daibiao.documents.reader_doc import convert_to_docx, read_plain_doc
+from daibiao.documents.reader_doc import convert_to_docx, read_plain_doc, with_cells_apart
 from daibiao.documents.reader_docx import docx_lines
 from daibiao.documents.reader_html import html_lines, is_html
 from daibiao.documents.reader_pdf import read_pdf
@@ -97,7 +97,7 @@ def _ole(data: bytes) -> ParsedDocument:
     if "WordDocument".encode("utf-16-le") not in data:
         raise UnreadableDocument(_ole_error_message(data))
     converted = convert_to_docx(data)
-    return _docx(converted) if converted else read_plain_doc(data)
+    return with_cells_apart(_docx(converted), data) if converted else read_plain_doc(data)
 
 
 def _ole_error_message(data: bytes) -> str:

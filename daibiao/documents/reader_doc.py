@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import subprocess
 from pathlib import Path
@@ -19,6 +20,7 @@ NOTICE = (
     "修订中删去的文字可能还在。有这些内容的，请另存为 .docx 后再试。"
 )
 _DAMAGED = "这个旧版 Word（.doc 或 .wps）文件读不了。请用 Word 或 WPS 打开，另存为 .docx 后再试。"
+_NUMBER_CELLS = re.compile(r"(?:^| )\d+ \d[^。]* ")
 # An uploaded file must not run macros or make the converter fetch what it links to.
 _PROFILE = """<oor:items xmlns:oor="http://openoffice.org/2001/registry">
 <item oor:path="/org.openoffice.Office.Common/Security/Scripting">
@@ -60,6 +62,22 @@ def convert_to_docx(data: bytes) -> bytes | None:
 def read_plain_doc(data: bytes) -> ParsedDocument:
     """Return the body text, with a notice of what that leaves out. Raises Unreadable."""
     try:
-        return ParsedDocument(extract_text(data).text + "\n", notice=NOTICE)
+        lines = extract_text(data).text.split("\n")
     except Exception as error:  # a damaged file also raises struct and index errors
         raise UnreadableDocument(_DAMAGED) from error
+    return ParsedDocument("".join(f"{_with_tabs(line)}\n" for line in lines), notice=NOTICE)
+
+
+def _with_tabs(line: str) -> str:
+    """The library gives a space for the end of a cell, and tidying would later remove that."""
+    return line.replace(" ", "\t") if _NUMBER_CELLS.search(line) else line
+
+
+def with_cells_apart(converted: ParsedDocument, data: bytes) -> ParsedDocument:
+    """Return the plain text instead where LibreOffice has run the cells of a table together."""
+    try:
+        plain = read_plain_doc(data)
+    except UnreadableDocument:
+        return converted
+    rows = (line.replace("\t", "") for line in plain.text.split("\n") if "\t" in line)
+    return plain if any(row in converted.text for row in rows) else converted

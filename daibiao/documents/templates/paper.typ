@@ -91,6 +91,8 @@
 #let table-of(given, ruled) = {
   set par(justify: false)
   show regex("\\p{Han}+(·\\p{Han}+)+"): it => parted(it.text)
+  // no number or identity card is this long, and a run of letters has no place to break
+  show regex("[!-~]{24,}"): run => run.text.clusters().map(box).join()
   set text(size: sheet.table_size * 1pt, tracking: 0pt, ..pitch(sheet.table_pitch, sheet.table_size))
   // a cell beside many rows may be higher than what is left of the page
   let made(cell) = table.cell(

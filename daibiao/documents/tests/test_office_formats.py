@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from email.message import EmailMessage
 from io import BytesIO
+from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
@@ -82,3 +83,12 @@ def test_html_keeps_table_columns_and_names_pictures() -> None:
         document = parse_document(data)
         assert document.text == "建议办理情况\n建议\t收到\t8\n\t办结\t7\n附后\n"
         assert describe_omissions(document.lost) == ("图片1张",)
+
+
+@pytest.mark.parametrize("has_converter", [False, pytest.param(True, marks=pytest.mark.slow)])
+def test_the_cells_of_a_doc_stay_apart(
+    monkeypatch: pytest.MonkeyPatch, *, has_converter: bool
+) -> None:
+    if not has_converter:
+        monkeypatch.setenv("PATH", "")
+    assert "\t1\t2025年3月6日\t赵有田\t" in read(Path(__file__).with_name("table-in-word-97.doc"))

@@ -64,3 +64,8 @@ def test_empty_paper_and_repeated_rendering_work(paper: Paper) -> None:
 
 def test_rare_name_characters_have_glyphs(words_of: Words) -> None:
     assert "赟䶮堃" in words_of(pdf.write(paper_from_text("名单\n代表赟䶮堃参加。\n")))
+
+
+def test_a_long_run_of_letters_wraps_in_its_cell(words_of: Words) -> None:
+    table = Block(Kind.TABLE, rows=((line("村"), line("网址")), (line("石桥村"), line("w" * 150))))
+    assert words_of(pdf.write(Paper(line("通知"), (table,)))).count("w") == 150
