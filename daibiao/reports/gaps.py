@@ -19,6 +19,8 @@ from daibiao.reports.text_suggestions import sentences_about
 
 def usual_subjects(form: str, scope: Scope) -> list[str]:
     """Return the subjects that such a report may have; one without a form may have any."""
+    if form in BY_SLUG and BY_SLUG[form].books and not scope.register_slug:
+        return []  # it would be filled from all events of the period at once
     if form in BY_SLUG:
         return [key for key in BY_SLUG[form].subjects if key not in {"occasion", "speaker"}]
     return [key for key in offered_subjects() if key != "opening"] if scope.town else []

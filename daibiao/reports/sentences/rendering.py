@@ -266,6 +266,8 @@ class Renderer:
                 items[record] = item
             if len(items) == int(limit or LISTED_ITEMS[self.length]):
                 break
+        if len(items) > 1 and all(item.is_number for item in items.values()):
+            return None  # 提出意见2、1条
         different = len({facts.words(record, detail) for record in rest})
         self._takes_etc = different > min(len(items), MAX_ITEMS_WITHOUT_ETC)
         return _enumerate([[items[record]] for record in rest if record in items])
