@@ -13,6 +13,7 @@ import statistics
 import sys
 import time
 from collections.abc import Callable
+from http import HTTPStatus
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
@@ -26,6 +27,9 @@ from bench.lists import log_in
 from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.ops.schema_setup import make_tables
 from daibiao.people.models import User
+from daibiao.registers.author import Author
+from daibiao.reports.actions import save_text
+from daibiao.reports.drafts.draft import Paragraph
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
 
@@ -40,7 +44,7 @@ def main() -> None:
     generate_county(DemoOptions(towns=1), lambda _: None)
     clerk = Client(headers={"host": "localhost"})
     log_in(clerk, User.objects.get(username="maxiaoyun"))
-    timed = {name: measure(request, times) for name, request in requests(clerk).items()}
+    timed = {name: measure(request, times) for name, request in requests(clerk, times).items()}
     for name, (wall, cpu) in timed.items():
         ratio = cpu / timed["page of figures"][1]
         print(
@@ -50,17 +54,32 @@ def main() -> None:
     FOLDER.cleanup()
 
 
-def requests(clerk: Client) -> dict[str, Request]:
+def requests(clerk: Client, times: int) -> dict[str, Request]:
     speech = Report.objects.get(form="presidium")
     page, paragraphs = f"/report/{speech.pk}/", draft_of_report(speech).paragraphs
     index = next(
         n for n, p in enumerate(paragraphs) if p.recipe and "inspections" in p.recipe.subjects
     )
 
-    def decide() -> HttpResponseBase:
-        sent = {"decision": "case", "index": index, "version": speech.version}
-        speech.version += 1
-        return clerk.post(f"{page}steer/", sent, headers={"accept": "application/json"})
+    def press(route: str, **sent: object) -> HttpResponseBase:
+        """One press, and the request for the side lists that the editor then makes."""
+        speech.refresh_from_db()
+        sent["version"] = speech.version
+        answer = clerk.post(f"{page}{route}/", sent, headers={"accept": "application/json"})
+        if answer.status_code != HTTPStatus.OK:
+            return answer
+        return clerk.get(f"{page}side/", headers={"hx-request": "1"})
+
+    def fill() -> HttpResponseBase:
+        """The first call, which only warms up, types a blank for each of the others."""
+        speech.refresh_from_db()
+        draft = draft_of_report(speech)
+        if "XX" not in draft.text:
+            blanks = Paragraph("body", ("新修水渠XX条。" * (times + 1),))
+            draft = draft.spliced(index + 1, index + 1, [blanks])
+            save_text(report=speech, version=speech.version, draft=draft, by=Author.operator())
+        start = draft_of_report(speech).text.index("XX条")
+        return press("fill", start=start, end=start + len("XX条"), said="3条")
 
     return {
         "page of figures": lambda: clerk.get("/figures/", {"year": speech.year}),
@@ -68,10 +87,9 @@ def requests(clerk: Client) -> dict[str, Request]:
             "/report/new/", {"source": "presidium", "span": "office"}
         ),
         "open it": lambda: clerk.get(page),
-        "decide: another case": decide,
-        "the lists after a decision": lambda: clerk.get(
-            f"{page}side/", headers={"hx-request": "1"}
-        ),
+        "another case, with the lists": lambda: press("steer", decision="case", index=index),
+        "refresh, with the lists": lambda: press("refresh"),
+        "fill a blank, with the lists": fill,
     }
 
 

@@ -21,6 +21,7 @@ from daibiao.reports.drafts.note_findings import note_remarks
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.drafts.subject_tracking import reassign_recipes
 from daibiao.reports.facts.queries import confirmed
+from daibiao.reports.facts.recent import recent_facts
 from daibiao.reports.facts.scope import DEPUTY, Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
@@ -115,7 +116,8 @@ def fill_place(*, report: Report, place: VersionedSpan, typed_text: str, by: Aut
     words = " ".join(_CHIP_MARKUP.sub(" ", typed_text).split())
     if not words:
         raise NoNumber("还没有写上，没有改动。请写明这里是多少。")
-    if (place.start, place.end) not in {(p.start, p.end) for p in review_of(report).open}:
+    counted = wanted_of(report, facts=recent_facts(Scope.of_report(report)))
+    if (place.start, place.end) not in {(p.start, p.end) for p in review_of(report, counted).open}:
         raise Gone
     end = place.end + len(UNCHECKED) * draft.text.startswith(UNCHECKED, place.end)
     pressed = UndoableAction(words=f"填上“{words}”")

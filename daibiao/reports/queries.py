@@ -31,7 +31,7 @@ from daibiao.reports.drafts.draft import Draft, chip
 from daibiao.reports.drafts.from_earlier import EarlierReport
 from daibiao.reports.drafts.language_model import cached_model_results
 from daibiao.reports.drafts.margin_notes import stored_notes
-from daibiao.reports.drafts.review import Review, needs_binding, review
+from daibiao.reports.drafts.review import Review, review, text_to_bind
 from daibiao.reports.drafts.rounding import with_bare_numbers
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.evidence.parts import all_named_parts
@@ -230,7 +230,7 @@ def wanted_for_draft(
 ) -> ReportContext:
     """The same for a draft that need not be stored."""
     named = [*(placed.chip.code for placed in draft.chips), *codes]
-    text = draft.text if needs_binding(draft) else ""
+    text = text_to_bind(draft)
     counted = wanted(facts.scope.place, year, facts.scope.period, named, text)
     outlook = (*draft.starts, len(draft.text))[outlook_start(draft)]
     return replace(

@@ -17,7 +17,7 @@ from daibiao.prose.document import parse
 from daibiao.prose.quantities.blanks import find_name_blanks
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.drafts.chip_values import current_text
-from daibiao.reports.drafts.draft import MARKS, Chip, Draft, Placed
+from daibiao.reports.drafts.draft import BODY, MARKS, Chip, Draft, Placed
 from daibiao.reports.drafts.findings import Remark, remark_of
 from daibiao.reports.drafts.fixes import apply_fix, explain_mark, remove_marks
 from daibiao.reports.drafts.margin_notes import MarginNote, NoteKind
@@ -157,11 +157,10 @@ def review(
 ) -> Review:
     """Review a draft. `dismissed` holds the identities of dismissed findings."""
     text = draft.text
-    is_bound = needs_binding(draft)
-    bindings, cells = _bind_text(text, context) if is_bound else ([], [])
-    slots = [binding.slot for binding in bindings] if is_bound else list(parse(text).slots)
-    chips = tuple(_current_chips(draft, context, slots))
-    free = _unbound_slots(draft, slots)
+    unread = text_to_bind(draft)
+    bindings, cells = _bind_text(unread, context) if unread else ([], [])
+    chips = tuple(_current_chips(draft, context, parse(text).slots))
+    free = _unbound_slots(draft, [binding.slot for binding in bindings])
     outliers = find_doubts(text, bindings, context)
     explained = [_with_objection(binding, context, outliers) for binding in bindings]
     blanks, loose = _open_and_loose_places(draft, explained, free, context.meant, cells)
@@ -191,9 +190,25 @@ def review(
 
 
 @lru_cache(maxsize=8)
-def needs_binding(draft: Draft) -> bool:
-    """Whether the text has a number or a mark whose meaning must be worked out; that is slow."""
-    return bool(MARKS.search(draft.text) or _unbound_slots(draft, parse(draft.text).slots))
+def text_to_bind(draft: Draft) -> str:
+    """Return the text in which numbers and marks need a meaning, or "" if none does.
+
+    Binding is slow, so what was written from the records is blanked, except in the paragraphs of
+    such numbers, the paragraphs before them and the headings. Offsets stay as they are.
+    """
+    slots = parse(draft.text).slots
+    starts = [slots[number].start for number in _unbound_slots(draft, slots)]
+    starts += [mark.start() for mark in MARKS.finditer(draft.text)]
+    if not starts:
+        return ""
+    kept = {draft.paragraph_at(start) - back for start in starts for back in (0, 1)}
+    signs = list(draft.text)
+    for start, end in written_spans(draft):
+        index = draft.paragraph_at(start)
+        is_heading = draft.paragraphs[index].kind != BODY and start == draft.starts[index]
+        if index not in kept and not is_heading:
+            signs[start:end] = "。".rjust(end - start, "…")
+    return "".join(signs)
 
 
 def _is_backed(draft: Draft, finding: Finding) -> bool:
@@ -234,9 +249,8 @@ def _current_chips(
 
 def open_places(draft: Draft) -> tuple[OpenPlace, ...]:
     """Return the unfilled places, without counting or proofreading."""
-    bindings = (
-        apply_classifier(draft.text, bind_original(draft.text)) if needs_binding(draft) else ()
-    )
+    text = text_to_bind(draft)
+    bindings = apply_classifier(text, bind_original(text)) if text else ()
     return _open_and_loose_places(
         draft, bindings, _unbound_slots(draft, [b.slot for b in bindings]), {}
     )[0]

@@ -52,7 +52,7 @@ def outdated_paragraphs(draft: Draft, facts: Facts) -> list[Outdated]:
     """Return the paragraphs that still tell of last year, each with what can replace it."""
     marked = [n for n, p in enumerate(draft.paragraphs) if is_prose(p) and MARKS.search(p.text)]
     is_of_town = facts.scope.town is not None and not facts.scope.register_slug
-    proposed = _propose_subjects(draft, marked) if is_of_town else {}
+    proposed = _propose_subjects(draft, marked) if is_of_town and marked else {}
     found = []
     for index in marked:
         paragraph = draft.paragraphs[index]

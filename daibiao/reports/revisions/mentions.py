@@ -17,9 +17,10 @@ _NUMBER = re.compile(
 _DIGITS = re.compile(r"\d+(?:\.\d+)?")
 _TITLED = re.compile("《[^《》]{2,40}》|“[^“”，。]{2,12}”")
 _PLACE = re.compile("[\u4e00-\u9fff]{2}(?:村|社区)(?![民级组干委庄])")
-_NO_PLACE = re.compile("[农乡全各本该每个到在入进走驻包联行政和及与的了等镇些一对为从向]")
-_PERSON = re.compile("[\u4e00-\u9fff]{2,4}(?=代表|同志|副?(?:主席|书记|镇长|乡长|主任))")
-_SELDOM_SURNAMES = frozenset("于向和从全常连同应计时安成明万方都任由为有是党代要关解")
+_NO_PLACE = re.compile("[农乡全各本该每个到在入进走驻包联行政和及与的了等镇些一对为从向由于两通]")
+_PERSON = re.compile("[\u4e00-\u9fff]{2,4}(?<!的)(?=代表|同志|副?(?:主席|书记|镇长|乡长|主任))")
+MAX_COMMON_RARITY = 11.5
+_SELDOM_SURNAMES = frozenset("于向和从全常连同应计时安成明万方都任由为有是党代要关解来年过家请")
 
 
 def numbers_in(text: str) -> dict[str, str]:
@@ -34,17 +35,25 @@ def numbers_in(text: str) -> dict[str, str]:
 def names_in(text: str, known: Iterable[str]) -> list[str]:
     """Return the `known` names in the text, and what looks like a person, village or title."""
     listed = [name for name in known if len(name) > 1 and name in text]
-    places = (place for place in _PLACE.findall(text) if not _NO_PLACE.search(place[:2]))
+    places = (
+        place
+        for place in _PLACE.findall(text)
+        if not _NO_PLACE.search(place[:2]) and not _is_common(place[:2])
+    )
     guessed = [*_TITLED.findall(text), *places, *_people(text)]
     unknown = (g for g in guessed if not any(g in name or name in g for name in listed))
     return list(dict.fromkeys([*listed, *unknown]))
 
 
 def _people(text: str) -> Iterator[str]:
-    """A surname that is part of an ordinary word begins no name: 广大代表, 主任代表."""
+    """A surname that is part of a common word begins no name: 农民代表, 提高代表."""
     for run in _PERSON.findall(text):
         for at in range(max(0, len(run) - 3), len(run) - 1):
-            is_in_word = any(run[n : n + 2] in rarity() for n in (at - 1, at) if n >= 0)
+            is_in_word = any(_is_common(run[n : n + 2]) for n in (at - 1, at) if n >= 0)
             if run[at] in SURNAMES and run[at] not in _SELDOM_SURNAMES and not is_in_word:
                 yield run[at:]
                 break
+
+
+def _is_common(word: str) -> bool:
+    return word in rarity() and rarity()[word] <= MAX_COMMON_RARITY

@@ -53,9 +53,12 @@ def _texts(reports: QuerySet[Report]) -> list[str]:
 
 def _last_years_paper(report: Report) -> list[str]:
     """The one written here, or else the uploaded report if it is of that year."""
-    earlier = reports_until(report.place, report.year - 1)
-    if texts := _texts(earlier.filter(year=report.year - 1, form=report.form)[:1]):
-        return texts
+    earlier = reports_until(report.place, report.year - 1).filter(year=report.year - 1)
+    # A paper that was written from an uploaded one has no form, and may be of any yearly kind.
+    yearly = earlier.filter(book="", form="") if report.form else earlier.filter(book="")
+    for papers in (earlier.filter(form=report.form), earlier.none() if report.book else yearly):
+        if texts := _texts(papers[:1]):
+            return texts
     uploaded = newest_template(report.township) if report.township and not report.book else None
     if uploaded is None or parse(uploaded.text).reported_year() != report.year - 1:
         return []

@@ -126,7 +126,7 @@ def test_user_sentence_follows_a_move_and_conflicts_with_a_deletion() -> None:
 def test_a_true_form_of_a_number_is_no_change(text: str, said: str) -> None:
     (revision,) = relink(DRAFT, [Change(index=2, text=text)])
     assert chips(Draft((revision.paragraph,)))["b.people"] == said
-    assert not (revision.changed or revision.dropped or revision.new_numbers)
+    assert (revision.changed, revision.dropped, revision.new_numbers) == ([], [], [])
 
 
 def test_a_rewrite_is_linked_across_measure_words_and_its_inventions_are_named() -> None:

@@ -202,7 +202,7 @@ def test_polish_request_is_previewed_and_contains_no_facts(
         ({"status": 401}, "401"),
         ({"status": 402}, "余额"),
         ({"status": 429, "error": {"code": "insufficient_quota"}}, "余额"),
-        ({"status": 503, "cut": 0}, "繁忙"),
+        ({"status": 503}, "繁忙"),
         ({"status": 400, "error": {"code": "data_inspection_failed"}}, "内容审核"),
         ({"finish": "content_filter"}, "内容审核"),
         ({"reword": lambda text: f"<think>{text}"}, "不完整"),

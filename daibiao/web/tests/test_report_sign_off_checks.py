@@ -22,10 +22,13 @@ from daibiao.reports.actions import heed_finding, refresh, save_text
 from daibiao.reports.drafts.draft import Chip, Draft, Paragraph, read_line
 from daibiao.reports.drafts.rounding import spoken, with_forms_of
 from daibiao.reports.drafts.serialization import from_stored
+from daibiao.reports.facts.scope import Scope
+from daibiao.reports.facts.store import Facts
 from daibiao.reports.models import Report
 from daibiao.reports.paper.masking import mask_draft
 from daibiao.reports.queries import draft_of_report, earlier_of, review_of
-from daibiao.reports.tests.drafting import drafted, retype, text_of
+from daibiao.reports.sentences.rendering import Renderer
+from daibiao.reports.tests.drafting import an_inspection, drafted, retype, text_of
 from daibiao.reports.tests.word_files import edited_in_word
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_township, some_opinions
 
@@ -228,3 +231,30 @@ def test_a_whole_paper_leaves_without_personal_data_and_comes_back_checked(
 def test_a_refused_rewrite_stays_in_its_box(clerk: Client, report: Report, text: str) -> None:
     answer = post(clerk, report, "word", text=text)
     assert (answer.status_code, text in answer.text) == (422, True)
+
+
+def test_the_side_lists_notice_a_record_written_between_two_requests(
+    clerk: Client, town: Township
+) -> None:
+    an_inspection(town, "视察农村饮水工程", date(2025, 5, 12))
+    report = a_paper(town, "视察【1#record.inspection.count】次。")
+
+    def changed() -> int:
+        side = clerk.get(f"/report/{report.pk}/side/", headers={"hx-request": "1"})
+        return len(side.context["reviewed"].changed)
+
+    assert changed() == 0
+    an_inspection(town, "视察养老院", date(2025, 6, 12))
+    assert changed() == 1
+
+
+def test_a_bulletin_without_its_event_offers_no_paragraph_on_events(
+    clerk: Client, town: Township
+) -> None:
+    for month in (5, 6):
+        an_inspection(town, f"视察{month}号水厂", date(2025, month, 12), opinions=month)
+    report = a_paper(town, "工作简报")
+    Report.objects.filter(pk=report.pk).update(form="bulletin")  # as an earlier release stored it
+    assert clerk.get(f"/report/{report.pk}/paragraph/?unused").context["unused"] == []
+    renderer = Renderer(Facts(Scope.of_report(report)))
+    assert renderer.render("提出意见{inspection:opinions}条") == ()

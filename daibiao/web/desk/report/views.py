@@ -29,6 +29,7 @@ from daibiao.reports.drafts.sentences import written_spans
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.editing_lock import holder_of
 from daibiao.reports.evidence.proofs import Ground, Sentence, assess_sentences
+from daibiao.reports.facts.recent import recent_facts
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG, FORMS
@@ -192,7 +193,8 @@ def _start(request: HttpRequest, form: NewReportForm) -> Report | None:
 @require_safe
 def show_editor(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_desk_and_report(request, report)
-    return render(request, "desk/report/page.html", _editor_context(desk, row))
+    context = _editor_context(desk, row, Facts(Scope.of_report(row)))
+    return render(request, "desk/report/page.html", context)
 
 
 @require_safe
@@ -201,11 +203,10 @@ def show_sidebar(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_desk_and_report(request, report)
     is_full_page = "HX-Request" not in request.headers
     name = "desk/report/page.html" if is_full_page else "desk/report/sidebar.html"
-    return render(request, name, _editor_context(desk, row))
+    return render(request, name, _editor_context(desk, row, recent_facts(Scope.of_report(row))))
 
 
-def _editor_context(desk: Desk, report: Report) -> dict[str, Any]:
-    facts = Facts(Scope.of_report(report))
+def _editor_context(desk: Desk, report: Report, facts: Facts) -> dict[str, Any]:
     counted, dismissed_findings = wanted_of(report, facts=facts), kept_of(report)
     draft = from_stored(report.paragraphs)
     unread = queue_model_check(draft.text)  # first, so that late results show next time
