@@ -32,6 +32,10 @@ def test_from_workbooks_through_the_chairpersons_edits_to_a_signed_speech(
     steer(desk)
     take_back_his_file(desk, tmp_path / "主席改.docx")
     desk.page.get_by_role("link", name="定稿", exact=True).click()
+    caveats = desk.page.get_by_role("group", name="请先处理")
+    expect(caveats).to_contain_text("没有写入")
+    for box in caveats.get_by_role("checkbox").all():
+        box.check()
     desk.submit("定稿，成为第 1 版")
     signed = from_stored(Edition.objects.get(report__township=town).paragraphs).text
     assert (

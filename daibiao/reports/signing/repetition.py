@@ -10,7 +10,7 @@ from daibiao.prose.document import parse
 from daibiao.reports.drafts.draft import ROWS, Draft
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.models import Report
-from daibiao.reports.queries import draft_of_report, newest_template, reports_until
+from daibiao.reports.queries import draft_of_report, newest_template, period_of, reports_until
 from daibiao.reports.signing.overlap import shared_share
 
 HIGH_PERCENT = 30  # no rule sets a limit; from here the share is marked
@@ -54,11 +54,16 @@ def _texts(reports: QuerySet[Report]) -> list[str]:
 def _last_years_paper(report: Report) -> list[str]:
     """The one written here, or else the uploaded report if it is of that year."""
     earlier = reports_until(report.place, report.year - 1).filter(year=report.year - 1)
-    # A paper that was written from an uploaded one has no form, and may be of any yearly kind.
-    yearly = earlier.filter(book="", form="") if report.form else earlier.filter(book="")
-    for papers in (earlier.filter(form=report.form), earlier.none() if report.book else yearly):
-        if texts := _texts(papers[:1]):
-            return texts
+    same = [paper for paper in earlier if paper.form == report.form]
+    # A paper written from an uploaded one has no form; only its period tells its kind.
+    alike = [
+        paper
+        for paper in earlier
+        if not (paper.book or report.book or (paper.form and report.form))
+        and period_of(paper).is_about_as_long_as(period_of(report))
+    ]
+    if papers := same or alike:
+        return [_prose(draft_of_report(papers[0]))]
     uploaded = newest_template(report.township) if report.township and not report.book else None
     if uploaded is None or parse(uploaded.text).reported_year() != report.year - 1:
         return []
