@@ -89,7 +89,9 @@ def _as_note(comment: Comment, draft: Draft, comparison: Comparison) -> MarginNo
 def placeholders_of(report: Report) -> Placeholders:
     """Return what hides the deputies, officials and residents of the report's towns."""
     roster = Person.objects.filter(township__in=report.towns).values_list("name", flat=True)
-    return Placeholders(draft_of_report(report), [*roster, *ResidentNames(report.towns).names])
+    draft, residents = draft_of_report(report), ResidentNames(report.towns)
+    introduced = (match["name"] for match in residents.introduced(draft.text))
+    return Placeholders(draft, [*roster, *residents.names, *introduced])
 
 
 def compare_rewritten(report: Report, answer: str) -> Comparison:

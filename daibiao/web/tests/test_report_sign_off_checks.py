@@ -207,10 +207,10 @@ def test_a_whole_paper_leaves_without_personal_data_and_comes_back_checked(
     clerk: Client, report: Report, town: Township
 ) -> None:
     a_deputy(town, "周林")
-    retype(report, "我们将", "周林代表看望了赵金锁，电话138 0000 1234。我们将")
+    retype(report, "我们将", "周林代表看望了赵金锁，电话138 0000 1234。村民刘长河说好。我们将")
     copied = clerk.get(f"/report/{report.pk}/word/").context["for_model"]
     assert "接待选民：298人次" in copied
-    assert not any(private in copied for private in ("周林", "赵金锁", "138", "1234"))
+    assert not any(private in copied for private in ("周林", "赵金锁", "刘长河", "138", "1234"))
     text = copied.rpartition("正文：\n")[2]
     assert "正文没有新的改动" in post(clerk, report, "word", text=text).text
     answer = "<think>先想想</think>好的，以下是改写稿：\n# " + (
