@@ -20,7 +20,10 @@ from django.test import Client
 from daibiao.configuration import PolishService
 from daibiao.ops.commands import doctor
 from daibiao.places.models import Township
-from daibiao.reports.actions import add_chart
+from daibiao.reports.actions import add_chart, save_text
+from daibiao.reports.drafts.draft import Draft, Paragraph, read_line
+from daibiao.reports.facts.scope import Scope
+from daibiao.reports.facts.store import Facts, Record
 from daibiao.reports.models import Report, Template
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.revisions import model_rewrite
@@ -33,9 +36,20 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def report(town: Township) -> Report:
-    an_inspection(town, "视察农村饮水工程", date(2025, 5, 12), deputies=18, opinions=4)
+    inspection = an_inspection(town, "视察农村饮水工程", date(2025, 5, 12), deputies=18, opinions=4)
     some_opinions(town, 1)  # said by 赵金锁
-    return drafted(town)
+    report = drafted(town)
+    title = draft_of_report(report).paragraphs[0]
+    key = Facts(Scope.of_report(report)).key(Record("inspection", inspection))
+    lines = (
+        "一年来，主席团扎实工作，完成了各项任务。",
+        (
+            "监督要到现场看实情。全年共组织视察【1#record.inspection.count】次。"
+            f"组织【18#record.inspection.deputies@id={key}】名代表视察了【农村饮水工程#record.inspection.topic@id={key}】。"
+        ),
+    )
+    draft = Draft((title, *(Paragraph("body", read_line(line)) for line in lines)))
+    return save_text(report=report, version=report.version, draft=draft, by=OPERATOR)
 
 
 def exported(clerk: Client, report: Report) -> bytes:
