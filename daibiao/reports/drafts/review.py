@@ -17,7 +17,7 @@ from daibiao.prose.document import parse
 from daibiao.prose.quantities.blanks import find_name_blanks
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.drafts.chip_values import current_text
-from daibiao.reports.drafts.draft import BODY, MARKS, Chip, Draft, Placed
+from daibiao.reports.drafts.draft import BODY, MARKS, ROWS, Chip, Draft, Placed
 from daibiao.reports.drafts.findings import Remark, remark_of
 from daibiao.reports.drafts.fixes import apply_fix, explain_mark, remove_marks
 from daibiao.reports.drafts.margin_notes import MarginNote, NoteKind
@@ -194,7 +194,8 @@ def text_to_bind(draft: Draft) -> str:
     """Return the text in which numbers and marks need a meaning, or "" if none does.
 
     Binding is slow, so what was written from the records is blanked, except in the paragraphs of
-    such numbers, the paragraphs before them and the headings. Offsets stay as they are.
+    such numbers, the paragraphs before them and the headings. So are tables without such a number.
+    Offsets stay as they are.
     """
     slots = parse(draft.text).slots
     starts = [slots[number].start for number in _unbound_slots(draft, slots)]
@@ -208,6 +209,10 @@ def text_to_bind(draft: Draft) -> str:
         is_heading = draft.paragraphs[index].kind != BODY and start == draft.starts[index]
         if index not in kept and not is_heading:
             signs[start:end] = "。".rjust(end - start, "…")
+    if not any(draft.paragraphs[draft.paragraph_at(start)].kind in ROWS for start in starts):
+        for at, row in zip(draft.starts, draft.paragraphs, strict=True):
+            if row.kind in ROWS and row.text:
+                signs[at : at + len(row.text)] = "。".rjust(len(row.text), "…")
     return "".join(signs)
 
 
