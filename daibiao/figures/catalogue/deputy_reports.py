@@ -70,12 +70,12 @@ FIGURES = (
     ),
     reports(
         code="deputy_reports.in_term",
-        name="换届以来述职代表",
+        name="期内述职的本届代表",
         unit="名",
         measure=distinct("deputy"),
         where=~exists(_new_term_since),
         counts="期内述职的代表，按人；期内换届的，只算换届以后述职的",
-        example="换届以来述职代表9名。",
+        example="期内述职的本届代表9名。",
     ),
     reports(
         code="deputy_reports.share",

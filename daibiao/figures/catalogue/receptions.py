@@ -45,6 +45,14 @@ FIGURES = (
         example="接待日收集意见71条。",
     ),
     reception(
+        code="reception.turns",
+        name="代表进站接待",
+        source=RECEIVED,
+        unit="人次",
+        counts="期内接待日实际到岗的代表，到岗一次算一人次；不含在代表之家参加的其他活动",
+        example="代表进站接待86人次。",
+    ),
+    reception(
         code="reception.deputies",
         name="参加接待的代表",
         source=RECEIVED,

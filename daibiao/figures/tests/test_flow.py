@@ -92,6 +92,7 @@ def test_deputy_on_two_reception_days_is_counted_once(office: Office) -> None:
     assert office.value("reception.days") == 2
     assert office.value("reception.visitors") == 3
     assert office.value("reception.deputies") == 1
+    assert office.value("reception.turns") == 2
 
 
 def test_a_household_visited_twice_is_one_household_and_two_visits(office: Office) -> None:

@@ -14,7 +14,7 @@ WITHOUT_WORDS = {
     "elections": "voters_counted",
     "homes": "names",
     "opinions": "closed",
-    "reception": "items",
+    "reception": "items turns",
     "disputes": "base",
     "deputy_reports": "in_term",
 }

@@ -1,5 +1,6 @@
 """Global search of a town's people, places, matters, events, attachments and registers.
 
+The same box finds pages (`page_search.py`) and answers questions about figures.
 Only texts open to every reader of the town are searched; people, villages and homes also match by
 pinyin. The number of queries is fixed.
 """
@@ -18,6 +19,7 @@ from django.views.decorators.http import require_safe
 
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.events.models import Event
+from daibiao.figures.everyday import HOW_MANY
 from daibiao.files.models import Attachment
 from daibiao.lib.date_text import format_day
 from daibiao.lib.pinyin import spells
@@ -27,13 +29,15 @@ from daibiao.reading.identifiers import is_id_number
 from daibiao.registers.register import Register
 from daibiao.registers.search import find_newest
 from daibiao.registers.search_schema import indexed_fields
+from daibiao.reports.figure_answers import answer_questions, sentence_to_copy
 from daibiao.web.desk.access import get_desk
-from daibiao.web.desk.menu import MENU
+from daibiao.web.desk.page_search import Page, find_in_guide, find_pages
 from daibiao.web.desk.registers.cells import format_cell
 from daibiao.web.desk.registers.facets import load_names
 from daibiao.web.desk.registers.list_query import MAX_SEARCH_LENGTH, MAX_SEARCH_TERMS
 
 SHOWN = 5
+MAX_QUESTION_LENGTH = 400  # a pasted message; records are searched by its beginning
 
 Place = tuple[Register, int]  # a register and a row key
 
@@ -150,7 +154,6 @@ def search_all(town: Township, terms: Sequence[str]) -> list[HitGroup]:
         *(_matters(BY_SLUG[slug], rows[BY_SLUG[slug].model], terms) for slug in MATTERS),
         HitGroup("活动和会议", "calendar", _events(rows[Event], terms)),
         HitGroup("照片和附件", "camera", search_attachments(rows[Attachment], terms)),
-        HitGroup("功能", "list", _menu_pages(terms)),
         HitGroup("台账", "book", _registers_by_name(terms) + _registers_by_content(rows, terms)),
     ]
     return [group for group in groups if group.hits]
@@ -245,7 +248,7 @@ def _events(keys: Sequence[int], terms: Sequence[str]) -> list[Hit]:
 
 def _registers_by_name(terms: Sequence[str]) -> list[Hit]:
     return [
-        Hit(title=register.name, note=f"台账 {register.code}", slug=register.slug)
+        Hit(title=register.name, note="台账", slug=register.slug)
         for register in REGISTERS
         if all(
             any(word in name for name in (register.name, *register.import_hints.aliases))
@@ -254,15 +257,8 @@ def _registers_by_name(terms: Sequence[str]) -> list[Hit]:
     ][:SHOWN]
 
 
-def _menu_pages(terms: Sequence[str]) -> list[Hit]:
-    """Match menu entries other than registers, which are matched by their own names."""
-    return [
-        Hit(title=part.label, note=f"菜单：{entry.label}", other=part.address)
-        for entry in MENU
-        for part in entry.parts
-        if part.view[0] != "register"
-        and all(word in part.label or word in part.keywords for word in terms)
-    ][:SHOWN]
+def _page_hits(pages: Sequence[Page]) -> list[Hit]:
+    return [Hit(title=page.name, note=page.note, other=page.address) for page in pages[:SHOWN]]
 
 
 def _registers_by_content(rows: dict[type[Model], list[int]], terms: Sequence[str]) -> list[Hit]:
@@ -308,9 +304,22 @@ def _all_words_condition(register: Register, terms: Sequence[str]) -> Q:
 @require_safe
 def show_results(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
-    terms = (
-        request.GET.get("q", "").replace("\0", "")[:MAX_SEARCH_LENGTH].split()[:MAX_SEARCH_TERMS]
-    )
-    groups = search_all(desk.town, terms) if terms else []
-    context = {"desk": desk, "words": " ".join(terms), "groups": groups}
+    words = " ".join(request.GET.get("q", "").replace("\0", "")[:MAX_QUESTION_LENGTH].split())
+    terms = words[:MAX_SEARCH_LENGTH].split()[:MAX_SEARCH_TERMS]
+    answers = answer_questions(words, desk.town, desk.year)
+    is_question = len(answers) > 1 or bool(answers and HOW_MANY.search(words))
+    groups = []
+    if terms and not is_question:
+        groups = [
+            HitGroup("功能", "list", _page_hits(find_pages(desk, terms))),
+            *search_all(desk.town, terms),
+            HitGroup("使用说明", "book", _page_hits(find_in_guide(terms))),
+        ]
+    context = {
+        "desk": desk,
+        "words": words,
+        "groups": [group for group in groups if group.hits],
+        "answers": answers,
+        "reply": sentence_to_copy(answers, desk.town),
+    }
     return render(request, "desk/search/page.html", context)

@@ -85,3 +85,45 @@ def test_search_hides_files_of_masked_households(clerk: Client, town: Township) 
     row = some_visits(town, 1)[0]
     attach(row=row, township=town.pk, file=IncomingFile("赵金锁身份证.jpg", a_photo()), by=BY)
     assert "没有找到" in search_page(clerk, "金锁")
+
+
+@pytest.mark.parametrize(
+    ("words", "address"),
+    [
+        ("怎么备份", "/settings/backups/"),
+        ("值班表", "/homes/"),
+        ("信息稿", "/report/new/?source=bulletin"),
+        ("预算", "/registers/fiscal-lines/"),
+        ("妇女代表", "/figures/deputies.women/"),
+        ("进站", "/figures/reception.turns/"),
+        ("恢复码", "/help/backups/"),
+    ],
+)
+def test_everyday_words_find_pages_figures_and_help(
+    clerk: Client, words: str, address: str
+) -> None:
+    hits = search_page(clerk, words).partition('id="hits"')[2]
+    assert f'href="{address}' in hits
+    assert "台账 G" not in hits
+
+
+def test_a_pasted_message_gets_its_numbers_and_a_reply(clerk: Client, town: Township) -> None:
+    some_opinions(town, 2)
+    some_opinions(town, 1, date(2025, 11, 3))
+    page = search_page(clerk, "请报1至10月的数：进站多少人次、收了多少条、办结多少，修路多少公里？")
+    assert (
+        "青山镇2025年1月1日至2025年10月31日：代表进站接待0人次，收集群众意见2条，办结群众意见0条。<"
+        in page
+    )
+    assert "opinions.received/?from=2025-01-01&amp;until=2025-10-31" in page
+    assert "“修路多少公里”" in page
+
+
+@pytest.mark.parametrize("question", ["办结多少", "柳湾村收了多少条意见", "本届述职多少人"])
+def test_an_unclear_question_gets_offers_and_no_reply(
+    clerk: Client, town: Township, question: str
+) -> None:
+    some_opinions(town, 1)
+    page = search_page(clerk, question)
+    assert "可能是下面的一项" in page
+    assert 'id="reply"' not in page

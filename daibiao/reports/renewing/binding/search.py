@@ -9,6 +9,7 @@ from itertools import pairwise
 
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.codes import AS, filter_columns, filtered_code, require_figure
+from daibiao.figures.everyday import figures_called
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.list_figures import DAYS, NAMES, forms_of
 from daibiao.figures.subperiods import TIME, Stretch
@@ -41,7 +42,8 @@ def search_figures(words: str, names: Names | None = None) -> list[Figure]:
     query, forms = _extract_list_forms(query)
     query, stretch = _extract_subperiod(query)
     by_code = {figure.code: figure for figure in FIGURES if figure.kind is not Kind.NAME}
-    codes = dict.fromkeys([*_search_as_sentence(query), *_search_by_bigrams(query)])
+    named = (figure.code for figure in figures_called(query))
+    codes = dict.fromkeys([*named, *_search_as_sentence(query), *_search_by_bigrams(query)])
     figures = [by_code[code] for code in codes if code in by_code][:MAX_RESULTS]
     parts = dict.fromkeys(
         code

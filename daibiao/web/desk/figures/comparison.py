@@ -10,6 +10,7 @@ from functools import cached_property
 from daibiao.audit.versions import Versions
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import FigureResult, count_periods
+from daibiao.figures.everyday import everyday_names
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.lib.periods import Period
@@ -90,9 +91,10 @@ def by_subject(lines: Iterable[FigureComparison]) -> list[SubjectComparison]:
 
 
 def matches_search(line: FigureComparison, search: str) -> bool:
-    """Return whether all search words occur in the figure's name, rule, subject or code."""
+    """Return whether all search words occur in the figure's names, rule, subject or code."""
     figure = line.figure
     text = f"{figure.name} {figure.counts} {figure.code} {subject_of(figure)}".lower()
+    text += " ".join(everyday_names(figure))
     return all(word in text for word in search.lower().split())
 
 

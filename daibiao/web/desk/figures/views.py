@@ -22,12 +22,15 @@ from django.views.decorators.http import require_safe
 from daibiao.audit.queries import newest_digest
 from daibiao.audit.versions import versions
 from daibiao.figures.codes import figure_of, require_figure
+from daibiao.figures.everyday import common_figures
 from daibiao.figures.figure import Figure
 from daibiao.figures.rows import ALL, counted_by
 from daibiao.figures.unfilled_columns import unfilled_warnings
 from daibiao.lib.cache import LruCache
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
+from daibiao.reports.figure_answers import Answer, Value, sentence_to_copy
+from daibiao.reports.values import format_value
 from daibiao.walls.queries import first_door
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.figures import workbooks
@@ -105,7 +108,11 @@ def _render_tables(
     lines = compare_figures(town, now, before, versions=versions())
     shown = [line for line in lines if matches_search(line, search)]
     subjects = by_subject(shown)
+    by_code = {line.figure.code: line.now.value for line in lines}
+    common = [Value(figure, format_value(by_code[figure.code])) for figure in common_figures()]
     return {
+        "common": [] if search else common,
+        "reply": sentence_to_copy([Answer("", now, (v,), is_sure=True) for v in common], town),
         "subjects": [{"name": subject.name} for subject in subjects],
         "tables": mark_safe("".join(map(_table, subjects, count(1)))),  # noqa: S308 - templates
         "number": len(shown),

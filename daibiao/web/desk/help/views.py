@@ -34,11 +34,13 @@ def show_help_page(request: HttpRequest, page: str = "") -> HttpResponse:
     desk = get_desk(request)
     if page and page not in PAGES:
         raise Http404
-    text = _text(page) if page else ""
+    text = guide_text(page) if page else ""
     context = {
         "desk": desk,
         "tasks": {
-            task: [(name, title_of(one), lead_of(one)) for name in names if (one := _text(name))]
+            task: [
+                (name, title_of(one), lead_of(one)) for name in names if (one := guide_text(name))
+            ]
             for task, names in TASKS.items()
         },
         "page": page,
@@ -49,7 +51,7 @@ def show_help_page(request: HttpRequest, page: str = "") -> HttpResponse:
     return render(request, "desk/help/page.html", context)
 
 
-def _text(page: str) -> str:
+def guide_text(page: str) -> str:
     folder = INSTALLED if INSTALLED.is_dir() else settings.BASE_DIR / "docs" / "manual" / "guide"
     file: Path = folder / f"{page}.md"
     return file.read_text(encoding="utf-8") if file.is_file() else ""

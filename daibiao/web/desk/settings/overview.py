@@ -50,6 +50,21 @@ def show_overview(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/settings/overview.html", {"desk": desk, "groups": groups})
 
 
+def settings_pages(desk: Desk) -> list[tuple[str, str, str]]:
+    """Return the name, address and description of each page that the user may open."""
+    own = (
+        ("乡镇", "settings-town", "名称 人口"),
+        ("代表之家标准", "settings-standards", ""),
+        ("本地参数", "settings-parameters", "期限 补贴标准"),
+        ("节假日", "settings-holidays", "放假 调休"),
+        *((section.name, f"settings-{section.slug}", "") for section in SECTIONS),
+    )
+    return [
+        *((name, reverse(view), words) for name, view, words in own),
+        *((part.name, part.address, part.state) for part in _system(desk, with_states=False)),
+    ]
+
+
 def _town(desk: Desk) -> SettingsPart:
     town = desk.town
     people = f"，{town.population:,}人" if town.population else "，人口没有填"
@@ -106,7 +121,7 @@ def _recovery_code_status() -> str:
     return "已打印；换了电脑，在这里录入" if key_ring.is_printed else NOT_PRINTED
 
 
-def _system(desk: Desk) -> list[SettingsPart]:
+def _system(desk: Desk, *, with_states: bool = True) -> list[SettingsPart]:
     parts = []
     is_allowed = {
         "accounts": can_manage_accounts(desk.author),
@@ -127,7 +142,7 @@ def _system(desk: Desk) -> list[SettingsPart]:
         ("操作记录", "list", "settings-log", "谁在什么时候做了什么，登录记录"),
         ("保存期限", "calendar", "settings-retention", "到期的个人信息，由您决定是否删除"),
         ("并入一个乡镇", "house", "settings-join", "把它在自己电脑上的台账接到这里"),
-        ("恢复码", "lock", "settings-id-key", _recovery_code_status()),
+        ("恢复码", "lock", "settings-id-key", _recovery_code_status() if with_states else ""),
         ("校对设置", "pen", "settings-proofreading", "停用校对规则，添加本地用词"),
         ("语义校对", "search", "settings-second-look", "按上下文查找错别字，需要另外安装"),
         ("起步", "flag", "first-day", "从空白到第一份报告的五步"),

@@ -1,0 +1,80 @@
+"""The everyday names of figures (`everyday.tsv`): 进站多少人次, 妇女代表, 收了多少条."""
+
+from __future__ import annotations
+
+import re
+from functools import cache
+from pathlib import Path
+
+from daibiao.figures.catalogue import BY_CODE, FIGURES
+from daibiao.figures.figure import Figure, Kind
+
+COMMON_COUNT = 20
+HOW_MANY = re.compile("多少|几(?![乎何])|[XＸx×_＿]{2,}")
+_SAME_THING = {"联络站": "代表之家", "选民": "群众", "村民": "群众", "人大代表": "代表"}
+_UNIT = "人次|场次|户次|[人名位条件次场期个项起户元]"
+_ASKED_UNIT = re.compile(
+    f"(?:{HOW_MANY.pattern})({_UNIT})?|[（(]({_UNIT})[）)]|({_UNIT})?数量?$|(人次)$"
+)
+_IDLE = re.compile(
+    "一?共|总共|累计|我们|咱们|你们|[全本我你][镇乡]|分别|已经?|现有|开展|请问|[有是了的吗呢\\s]"
+)
+# What people say for a figure's own measure word.
+_UNITS = {
+    "人": {"人", "名", "人次"}, "位": {"名"}, "名": {"名", "人"}, "场": {"场次", "次"},
+    "次": {"次", "场次", "户次"}, "期": {"期", "场次"}, "户": {"户", "户次"},
+    "个": {"个", "项", "名"}, "件": {"件", "起"},
+}  # fmt: skip
+
+
+@cache
+def _lines() -> dict[str, tuple[str, list[str]]]:
+    text = Path(__file__).with_suffix(".tsv").read_text(encoding="utf-8")
+    rows = (line.split("\t") for line in text.splitlines() if not line.startswith("#"))
+    return {code: (label, names.split()) for code, label, names in rows}
+
+
+@cache
+def _by_name() -> dict[str, list[Figure]]:
+    """An everyday name hides the same word as a catalogue name, such as the three called 办结."""
+    official: dict[str, list[Figure]] = {}
+    everyday: dict[str, list[Figure]] = {}
+    for figure in (figure for figure in FIGURES if figure.kind is not Kind.NAME):
+        official.setdefault(_bare(figure.name), []).append(figure)
+    for code, (_, names) in _lines().items():
+        for name in dict.fromkeys(map(_bare, names)):
+            everyday.setdefault(name, []).append(BY_CODE[code])
+    return official | everyday
+
+
+def _bare(words: str) -> str:
+    for word, usual in _SAME_THING.items():
+        words = words.replace(word, usual)
+    return _IDLE.sub("", words)
+
+
+def figures_called(words: str) -> list[Figure]:
+    """Return the figures that the whole of the words name, in a unit that fits the one asked for.
+
+    Any word that is left over, such as a village or a month, gives none.
+    """
+    if exact := _by_name().get(_bare(words)):
+        return exact
+    asked = _ASKED_UNIT.search(words)
+    unit = next(filter(None, asked.groups()), "") if asked else ""
+    named = _by_name().get(_bare(_ASKED_UNIT.sub("", words, count=1)), [])
+    fitting = [figure for figure in named if not unit or figure.unit in _UNITS.get(unit, {unit})]
+    return [figure for figure in fitting if figure.unit == unit] or fitting
+
+
+def everyday_label(figure: Figure) -> str:
+    """Return a name that is clear without the heading under which the catalogue lists it."""
+    return _lines()[figure.code][0] if figure.code in _lines() else figure.name
+
+
+def everyday_names(figure: Figure) -> list[str]:
+    return _lines()[figure.code][1] if figure.code in _lines() else []
+
+
+def common_figures() -> list[Figure]:
+    return [BY_CODE[code] for code in _lines()][:COMMON_COUNT]

@@ -1,0 +1,83 @@
+"""Find the desk's own pages by everyday words: actions, settings and the guide."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+
+from django.urls import reverse
+
+from daibiao.lib.markdown_html import title_of
+from daibiao.web.desk.access import Desk
+from daibiao.web.desk.help.views import PAGES, guide_text
+from daibiao.web.desk.menu import MENU
+from daibiao.web.desk.settings.overview import settings_pages
+
+MIN_WORD_LENGTH = 2
+MAX_GUIDE_PAGES = 3
+
+
+@dataclass(frozen=True)
+class Page:
+    """`words` are further names of it, separated by spaces."""
+
+    name: str
+    note: str
+    address: str
+    words: str = ""
+
+    def matches(self, term: str) -> bool:
+        """A term may be a part of a name, or a phrase around one: 怎么备份."""
+        names = (*self.name.split("和"), *self.words.split())
+        return term in f"{self.name} {self.words}" or any(
+            len(name) >= MIN_WORD_LENGTH and name in term for name in names
+        )
+
+
+def find_pages(desk: Desk, terms: Sequence[str]) -> list[Page]:
+    """Return the matching actions, menu entries and settings, one for each address."""
+    settings = (Page(name, "设置", address, about) for name, address, about in settings_pages(desk))
+    found: dict[str, Page] = {}
+    for page in (*_actions(), *_menu_entries(), *settings):
+        if all(map(page.matches, terms)):
+            found.setdefault(page.address, page)
+    return [*found.values()]
+
+
+def find_in_guide(terms: Sequence[str]) -> list[Page]:
+    """Return the pages of the guide that hold every term, those with most mentions first."""
+    texts = {name: text for name, text in _guide().items() if all(t in text for t in terms)}
+    ranked = sorted(texts, key=lambda name: -sum(map(texts[name].count, terms)))
+    is_wanted = all(len(term) >= MIN_WORD_LENGTH and not term.isascii() for term in terms)
+    return [
+        Page(title_of(texts[name]), "使用说明", reverse("help-page", args=[name]))
+        for name in (ranked[:MAX_GUIDE_PAGES] if is_wanted else ())
+    ]
+
+
+@cache
+def _guide() -> dict[str, str]:
+    return {name: guide_text(name) for name in PAGES}
+
+
+@cache
+def _actions() -> tuple[Page, ...]:
+    text = Path(__file__).with_name("search_words.tsv").read_text(encoding="utf-8")
+    rows = (line.split("\t") for line in text.splitlines() if not line.startswith("#"))
+    return tuple(Page(name, "", _address(view), words) for name, view, words in rows)
+
+
+def _address(view: str) -> str:
+    target, mark, query = view.partition("?")
+    name, *arguments = target.split()
+    return reverse(name, args=arguments) + mark + query
+
+
+def _menu_entries() -> Iterator[Page]:
+    """Registers are left out: they are found by their own names."""
+    for section in MENU:
+        for part in section.parts:
+            if part.view[0] != "register":
+                yield Page(part.label, f"菜单：{section.label}", part.address, part.keywords)
