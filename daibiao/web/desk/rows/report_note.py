@@ -79,7 +79,7 @@ class NoteForm(forms.Form):
         """Most records of a register need no story, so the card waits for a star or a proposal."""
         return bool(self.papers or self.story.parts or self.note.pk)
 
-    def save(self, by: Author) -> None:
+    def store(self, by: Author) -> None:
         """Raises NamesResident, NotAllowed."""
         note, values = self.note, self.cleaned_data
         note.is_starred = values["is_starred"]
@@ -104,7 +104,7 @@ def save_report_note(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     form = NoteForm(request.POST, entry=entry)
     try:
         if form.is_valid():
-            form.save(desk.author)
+            form.store(desk.author)
             if form.cleaned_data["paper"]:
                 return redirect("report-page", _paper_about(form, desk).pk)
             _confirm(request, form.note, entry)
