@@ -101,11 +101,15 @@ class ProofreadingSettings(SealingModel):
 
 
 class CountyTable(SealingModel):
-    """An Excel form to fill, attached to this row. `cells` lists [sheet, cell, figure code]."""
+    """An Excel form to fill, attached to this row. `cells` lists [sheet, cell, figure code].
+
+    `typed` lists [sheet, cell, first day, last day, number]: a typed number holds for one period.
+    """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
     name = models.CharField("名称", max_length=100)
     cells = models.JSONField("哪一格填哪个数", default=list, blank=True)
+    typed = models.JSONField("手填的数", default=list, blank=True)
     kept_at = models.DateTimeField("收入时间", auto_now_add=True)
 
     class Meta:

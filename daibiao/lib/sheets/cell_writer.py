@@ -1,4 +1,4 @@
-"""Write numbers into cells of an existing .xlsx file.
+"""Write numbers and texts into cells of an existing .xlsx file.
 
 Only cell values are edited in the XML, so styles, pictures, print settings and protection survive.
 """
@@ -19,7 +19,7 @@ from daibiao.lib.sheets.model import UnreadableFile
 from daibiao.lib.sheets.xlsx_package import Package
 
 Number = int | Decimal
-Cells = Mapping[str, Number | None]  # by place: B4; None empties the cell
+Cells = Mapping[str, Number | str | None]  # by place: B4; None empties the cell
 _CHAIN = "xl/calcChain.xml"
 _PLACE = re.compile(r"([A-Z]{1,3})([1-9]\d{0,6})")
 
@@ -68,12 +68,12 @@ def _rewrite_sheet(content: bytes, cells: Cells) -> bytes:
     data = root.find("{*}sheetData")
     if data is None:
         raise ValueError("a sheet without cells")
-    for place, number in cells.items():
-        _set_cell(data, place, number)
+    for place, new in cells.items():
+        _set_cell(data, place, new)
     return _serialize(root)
 
 
-def _set_cell(data: etree._Element, place: str, number: Number | None) -> None:
+def _set_cell(data: etree._Element, place: str, value: Number | str | None) -> None:
     match = _PLACE.fullmatch(place)
     if match is None:
         raise ValueError(place)
@@ -86,8 +86,11 @@ def _set_cell(data: etree._Element, place: str, number: Number | None) -> None:
     cell.attrib.pop("t", "")
     for old in list(cell):
         cell.remove(old)
-    if number is not None:
-        etree.SubElement(cell, _tag(data, "v")).text = format(Decimal(number), "f")
+    if isinstance(value, str):
+        cell.set("t", "inlineStr")
+        etree.SubElement(etree.SubElement(cell, _tag(data, "is")), _tag(data, "t")).text = value
+    elif value is not None:
+        etree.SubElement(cell, _tag(data, "v")).text = format(Decimal(value), "f")
 
 
 def _find_or_insert(

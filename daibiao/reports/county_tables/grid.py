@@ -7,19 +7,27 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from daibiao.figures.everyday import figures_called
+from daibiao.figures.figure import Figure
 from daibiao.lib.sheets import Sheet
+from daibiao.reports.renewing.binding.search import search_figures
 from daibiao.reports.renewing.tables.headings import figure_for_headings
 
 MAX_ROWS = 150
 MAX_COLUMNS = 40
 _NOT_COUNTED = re.compile(r"备注|说明|签|日期|合计|小计")
 _FORM_LABEL_ENDINGS = ("：", ":")  # 填报单位：
+_UNIT = "人次|场次|户次|[人名条件次场个项起户元%]"
+_SAYS_NOTHING = re.compile(f"数量|数值|数据|完成数|{_UNIT}")
 _TOWN = re.compile(r"[\u4e00-\u9fff]{1,6}(?:镇|乡|街道)")
 
 
 @dataclass(frozen=True)
 class TableCell:
-    """`place` is B4. Only a cell that is empty or a number can be bound."""
+    """`place` is B4. Only a cell that is empty or a number can be bound.
+
+    `labels` are the nearest headings to its left and above it.
+    """
 
     place: str
     text: str
@@ -27,6 +35,7 @@ class TableCell:
     high: int = 1
     is_free: bool = False
     suggestion: str = ""
+    labels: tuple[str, ...] = ()
 
 
 def column_letters(column: int) -> str:
@@ -99,6 +108,11 @@ class _CellHeadings:
         return bool(self.row_labels or self.column_labels) and not is_form_line
 
     @property
+    def own_labels(self) -> tuple[str, ...]:
+        nearest = (*self.row_labels[-3:], *self.column_labels[-3:])
+        return tuple(label for label in nearest if label != self.town)
+
+    @property
     def figure(self) -> str:
         if any(_TOWN.fullmatch(label) and label != self.town for label in self.row_labels):
             return ""
@@ -116,6 +130,7 @@ def _cell(
         high=end[0] - position[0] + 1,
         is_free=is_free,
         suggestion=headings.figure if is_free else "",
+        labels=headings.own_labels if is_free else (),
     )
 
 
@@ -132,4 +147,26 @@ def suggest_figure(row_labels: Sequence[str], column_labels: Sequence[str], town
     labels = [label for label in (*row_labels[-3:], *column_labels[-3:]) if label != town]
     if not row_labels or any(_NOT_COUNTED.search(label) for label in labels):
         return ""
-    return figure_for_headings(labels)[0]
+    if code := figure_for_headings(labels)[0]:
+        return code
+    named = [label for label in labels if not _SAYS_NOTHING.fullmatch(label)]
+    called = figures_called("".join(named))
+    units = {label for label in labels if re.fullmatch(_UNIT, label)}
+    is_plain = len(called) == 1 and (not units or called[0].unit in units)
+    return called[0].code if is_plain else ""
+
+
+def likely_figures(labels: Sequence[str]) -> list[Figure]:
+    """Return the figures that a cell under these headings may want, the likeliest first."""
+    named = [label for label in labels if not _SAYS_NOTHING.fullmatch(label)]
+    units = {label for label in labels if label not in named}
+    called = [figure for label in reversed(named) for figure in figures_called(label)]
+    similar = search_figures("".join(named)) if named else []
+    # Among those of one name, the group heading decides: 办结 under 代表建议.
+    found = [
+        *figures_called("".join(named)),
+        *(f for f in similar if f in called),
+        *called,
+        *similar,
+    ]
+    return sorted({f.code: f for f in found}.values(), key=lambda f: f.unit not in units)

@@ -23,6 +23,7 @@ from daibiao.places.models import Township
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
 from daibiao.reports.county_tables.grid import grid_of
+from daibiao.reports.county_tables.heading import office_cells
 from daibiao.reports.models import CountyTable
 
 MAX_WORKBOOK_BYTES = 5_000_000
@@ -36,7 +37,7 @@ class NotATable(Refused):
 
 @dataclass(frozen=True)
 class FilledCell:
-    """A bound cell's value in a period; None if the base of a rate is 0."""
+    """A cell's value in a period; None if the base of a rate is 0. A typed one has no `code`."""
 
     code: str
     number: Number | None
@@ -52,25 +53,38 @@ def bound_cells(table: CountyTable) -> dict[CellAddress, str]:
 
 
 def count_cells(table: CountyTable, period: Period) -> dict[CellAddress, FilledCell]:
-    """Every bound cell, counted in one pass."""
+    """Every bound cell, counted in one pass, and the numbers typed for this period."""
     cells = bound_cells(table)
     towns = Township.objects.filter(pk=table.township_id)
     counted = count(towns, period, [require_figure(code) for code in dict.fromkeys(cells.values())])
     values = {code: result.value for code, result in counted.items()}
-    return {
+    typed = {
+        (sheet, place): FilledCell("", Decimal(number))
+        for sheet, place, *days, number in table.typed
+        if days == _days(period)
+    }
+    filled = {
         address: FilledCell(
             code, value if isinstance(value := values[code], int | Decimal) else None
         )
         for address, code in cells.items()
     }
+    return filled | typed
+
+
+def _days(period: Period) -> list[str]:
+    return [period.first.isoformat(), period.last.isoformat()]
 
 
 def fill_workbook(table: CountyTable, period: Period, by: Author) -> bytes:
     """Return the filled workbook and log the export. Raises UnreadableFile."""
-    sheets: dict[str, dict[str, Number | None]] = {}
+    original, office = workbook_of(table), f"{table.township.name}人大"
+    sheets: dict[str, dict[str, Number | str | None]] = {
+        sheet.name: dict(office_cells(sheet, office)) for sheet in read_bytes(original)
+    }
     for (sheet, place), cell in count_cells(table, period).items():
         sheets.setdefault(sheet, {})[place] = cell.number
-    content = fill_cells(workbook_of(table), sheets)
+    content = fill_cells(original, sheets)
     change = {"name": table.name, "first": str(period.first), "last": str(period.last)}
     note = Note(
         verb="export",
@@ -122,6 +136,18 @@ def bind_cells(*, table: CountyTable, cells: Mapping[CellAddress, str], by: Auth
     known = bound_cells(table) | dict(cells)
     table.cells = [[sheet, place, code] for (sheet, place), code in known.items() if code]
     save(row=table, township=table.township_id, by=by)
+
+
+@transaction.atomic
+def type_number(
+    *, table: CountyTable, cell: CellAddress, period: Period, number: Decimal | None, by: Author
+) -> None:
+    """Put a number into a cell for one period, or take it out with None. Raises NotAllowed."""
+    where = [*cell, *_days(period)]
+    others = [entry for entry in table.typed if entry[:-1] != where]
+    if number is not None or others != table.typed:
+        table.typed = others if number is None else [*others, [*where, format(number, "f")]]
+        save(row=table, township=table.township_id, by=by)
 
 
 @transaction.atomic

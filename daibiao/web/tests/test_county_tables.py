@@ -1,5 +1,7 @@
 from __future__ import annotations
 
+from datetime import date
+
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
@@ -7,10 +9,11 @@ from django.test import Client
 from daibiao.demo.reports import build_county_workbook
 from daibiao.files.models import Attachment
 from daibiao.lib.sheets import read_bytes
+from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.reports.models import CountyTable
-from tests.support.builders import a_township, an_account
+from tests.support.builders import a_township, an_account, some_opinions
 
 pytestmark = pytest.mark.django_db
 
@@ -100,3 +103,41 @@ def test_only_a_writer_of_the_town_renames_and_deletes(clerk: Client, town: Town
         assert county.post(f"{at}{press}?town={town.code}", {"name": "乙"}).status_code == 403
         assert other.post(f"{at}{press}", {"name": "乙"}).status_code == 404
     assert CountyTable.objects.get().name == "县统计表"
+
+
+def a_form(title: str) -> bytes:
+    columns = [SheetColumn(heading=heading, width=12) for heading in ("类别", "项目", "数量")]
+    asked = (("", "收集群众意见"), ("", "办复率"), ("", "接待群众"), ("代表建议", "跨年度的"))
+    rows = [SheetRow(cells=(*labels, None)) for labels in asked]
+    lines = ("填报单位：　　　　填报日期：",)
+    return write(SheetTable(tab="表", title=title, lines=lines, columns=columns, rows=rows))
+
+
+def filled(clerk: Client, **query: str) -> list[list[object]]:
+    data = b"".join(clerk.get(f"/report/tables/{CountyTable.objects.get().pk}/file/", query))
+    return [list(row) for row in read_bytes(data).sheets[0].rows]
+
+
+def test_a_form_is_filled_for_the_time_in_its_title(clerk: Client, town: Township) -> None:
+    for count, day in ((1, date(2024, 3, 5)), (2, date(2024, 9, 5)), (5, date(2025, 3, 5))):
+        some_opinions(town, count, day)
+    page = upload_table(clerk, "表.xlsx", a_form("2024年上半年乡镇人大工作情况统计表"))
+    assert "表头写的是2024年" in page
+    assert "自动连上 3 格" in page
+    assert "opinions.received/?from=2024-01-01&amp;until=2024-06-30" in page
+    assert filled(clerk)[1][0] == "填报单位：青山镇人大　　填报日期："
+    totals = [filled(clerk, **query)[3][2] for query in ({}, {"span": "office"}, {"for": "2025"})]
+    assert totals == [1, 3, 5]
+
+
+def test_an_open_cell_offers_figures_or_takes_a_number_for_one_period(clerk: Client) -> None:
+    upload_table(clerk, "表.xlsx", a_form("乡镇人大工作情况统计表"))
+    at = f"/report/tables/{CountyTable.objects.get().pk}/"
+    page = clerk.get(at, {"cell": "表!C7"}).text
+    assert "（代表建议 · 跨年度的 · 数量）" in page
+    assert page.count('name="offer" value="suggestions.') >= 1
+    assert clerk.post(at, {"cell": "表!C7", "number": "十"}).status_code == 422
+    clerk.post(at, {"cell": "表!C7", "number": "12"})
+    assert (filled(clerk)[6][2], filled(clerk, span="q1")[6][2:]) in [(12, []), (12, [""])]
+    clerk.post(at, {"cell": "表!C7", "number": "12", "offer": "suggestions.class_a"})
+    assert filled(clerk)[6][2] == 0

@@ -20,7 +20,9 @@ from daibiao.figures.codes import figure_of, require_figure
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
-from daibiao.reports.county_tables.grid import TableCell, grid_of
+from daibiao.places.queries import period_of
+from daibiao.reports.county_tables.grid import TableCell, grid_of, likely_figures
+from daibiao.reports.county_tables.heading import time_in_title
 from daibiao.reports.county_tables.workbooks import (
     MAX_WORKBOOK_BYTES,
     CellAddress,
@@ -32,14 +34,15 @@ from daibiao.reports.county_tables.workbooks import (
     fill_workbook,
     rename_table,
     tables_of,
+    type_number,
     workbook_of,
 )
+from daibiao.reports.figure_answers import MAX_OFFERS, count_values
 from daibiao.reports.models import CountyTable
 from daibiao.reports.periods import Span
 from daibiao.reports.queries import spans
 from daibiao.reports.values import format_number
 from daibiao.web.desk.access import Desk, get_desk
-from daibiao.web.desk.report.access import get_span
 from daibiao.web.desk.report.views import figure_choices
 from daibiao.web.form_input import (
     describe_errors,
@@ -70,12 +73,17 @@ class RenameForm(forms.Form):
 
 
 class CellForm(forms.Form):
-    """`cell` is written 表一!B3; an empty `code` unbinds it."""
+    """`cell` is written 表一!B3; an empty `code` unbinds it.
+
+    The button `offer` is a code too. A `number` is typed in instead, for the period shown.
+    """
 
     cell = forms.RegexField(
         r"^.+![A-Z]{1,3}[1-9][0-9]{0,6}\Z", strip=False, widget=forms.HiddenInput
     )
     code = forms.CharField(label="指标", required=False)
+    offer = forms.CharField(required=False, widget=forms.HiddenInput)
+    number = forms.DecimalField(label="手填的数", max_digits=14, decimal_places=4, required=False)
 
     def __init__(self, *args: Any, table: CountyTable) -> None:
         super().__init__(*args)
@@ -88,7 +96,7 @@ class CellForm(forms.Form):
         return sheet, place
 
     def clean_code(self) -> str:
-        code: str = self.cleaned_data["code"]
+        code: str = self["offer"].data or self.cleaned_data["code"]
         if code and figure_of(code) is None:
             raise forms.ValidationError("没有这个指标，没有连上。请从列表里选一个。")
         return code
@@ -103,6 +111,24 @@ class ShownCell:
     code: str = ""
     name: str = ""
     number: str = ""
+
+
+@dataclass(frozen=True)
+class FormTime:
+    """The `year` and `span` that a form is filled for, and the year that its title names."""
+
+    year: int
+    titled: int | None
+    span: Span
+    spans: list[Span]
+
+    @property
+    def query(self) -> str:
+        return f"span={self.span.key}{self.year_query}"
+
+    @property
+    def year_query(self) -> str:
+        return f"&for={self.year}" if self.titled not in {None, self.year} else ""
 
 
 @require_http_methods(["GET", "POST"])
@@ -144,11 +170,27 @@ def edit_table(request: HttpRequest, pk: int) -> HttpResponse:
     if not form.is_valid():
         return _table_page(request, desk, row, binding=form)
     (sheet, place), code = form.cleaned_data["cell"], form.cleaned_data["code"]
-    bind_cells(table=row, cells={(sheet, place): code}, by=desk.author)
-    done = f"填“{require_figure(code).name}”" if code else "不再自动填"
+    time, number = _form_time(request, desk, row), form.cleaned_data["number"]
+    number = None if form.cleaned_data["offer"] else number
+    type_number(
+        table=row, cell=(sheet, place), period=time.span.period, number=number, by=desk.author
+    )
+    if number is None:
+        bind_cells(table=row, cells={(sheet, place): code}, by=desk.author)
+        done = f"填“{require_figure(code).name}”" if code else "不再自动填"
+    else:
+        done = f"填{format_number(number)}，只用于{time.span.title}"
     messages.success(request, f"{place} 格{done}。")
-    span = get_span(desk, request.GET.get("span", ""))
-    return redirect(f"{reverse('report-table', args=[row.pk])}?span={span.key}")
+    return redirect(f"{reverse('report-table', args=[row.pk])}?{time.query}")
+
+
+def _form_time(request: HttpRequest, desk: Desk, table: CountyTable) -> FormTime:
+    """The form is filled for the time in its title, unless `?for=` and `?span=` say otherwise."""
+    titled, part = time_in_title(read_bytes(workbook_of(table)))
+    year = desk.year if titled is None or request.GET.get("for") == str(desk.year) else titled
+    offered = spans(desk.town, year, period_of(desk.town, year))
+    key = request.GET.get("span") or part
+    return FormTime(year, titled, next((s for s in offered if s.key == key), offered[0]), offered)
 
 
 def _table_page(
@@ -160,17 +202,20 @@ def _table_page(
     renaming: RenameForm | None = None,
 ) -> HttpResponse:
     """Render the table, with the form that failed if there is one."""
-    span = get_span(desk, request.GET.get("span", ""))
+    time = _form_time(request, desk, row)
+    span = time.span
     selected = binding["cell"].value() if binding else request.GET.get("cell", "")
     counted = count_cells(row, span.period)
     sheets = [(sheet.name, list(_display_rows(sheet.name, grid_of(sheet, desk.town.name), counted)))
               for sheet in read_bytes(workbook_of(row)) if not sheet.hidden]  # fmt: skip
     cells = {cell.spot: cell for _, rows in sheets for line in rows for cell in line}
+    offers = likely_figures(cells[selected].cell.labels) if selected in cells else []
     context = {
         "desk": desk,
         "table": row,
         "span": span,
-        "spans": _spans(desk),
+        "time": time,
+        "offers": [*count_values(offers[:MAX_OFFERS], desk.town, span.period)],
         "sheets": sheets,
         "at": cells.get(selected),
         "choices": figure_choices() if selected in cells else [],
@@ -194,18 +239,15 @@ def _cell(sheet: str, cell: TableCell, filled_with: FilledCell | None) -> ShownC
     if filled_with is None:
         return ShownCell(cell, spot)
     number = "—" if filled_with.number is None else format_number(filled_with.number)
-    return ShownCell(cell, spot, filled_with.code, require_figure(filled_with.code).name, number)
-
-
-def _spans(desk: Desk) -> list[Span]:
-    return spans(desk.town, desk.year, desk.period)
+    name = require_figure(filled_with.code).name if filled_with.code else ""
+    return ShownCell(cell, spot, filled_with.code, name, number)
 
 
 @require_safe
 def download_table(request: HttpRequest, pk: int) -> FileResponse:
     """Download the filled workbook."""
     desk, row = get_table(request, pk)
-    span = get_span(desk, request.GET.get("span", ""))
+    span = _form_time(request, desk, row).span
     data = fill_workbook(row, span.period, desk.author)
     name = f"{row.name}（{desk.town}{span.title}）.xlsx"
     sheet = MEDIA[FileKind.SHEET]
