@@ -1,14 +1,19 @@
-"""A clerk records an activity from its sign-up list and a photograph in three presses."""
+"""A clerk records an activity from its sign-up list and a photograph in three presses,
+and gets its papers back.
+"""
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 from playwright.sync_api import expect
+from pypdf import PdfReader
 
 from daibiao.files.tests.samples import a_photo
 from tests.stories.conftest import Desk
 
+BINDING_MILLISECONDS = 180_000
 CHAIN = """#接龙
 昨天下午在柳湾村党群服务中心举办果树冬季修剪培训，参加的代表请接龙
 
@@ -51,3 +56,57 @@ def test_a_planned_activity_gives_a_notice_to_copy(desk: Desk) -> None:
     desk.submit("下一步")
     desk.submit("登记", exact=True)
     desk.reads("已并入“冬季供暖”。现在登记的是：11月22日上午9点 柳湾村，请假1人。")
+
+
+def paste_notice_then_replies(desk: Desk, photo: Path) -> None:
+    page = desk.page
+    notice = "通知：11月19日上午9点在柳湾村集合，视察冬季供暖工作。"
+    for pasted in (notice, f"#接龙\n{notice}\n1. 王建国\n2. 郭占林 请假"):
+        desk.open("/paste/")
+        page.get_by_label("粘贴文字").fill(pasted)
+        if pasted != notice:
+            page.get_by_label("照片，或者").set_input_files(photo)
+        desk.submit("下一步")
+        desk.submit("登记", exact=True)
+    desk.reads("已并入“冬季供暖”")
+
+
+def write_the_news_item(desk: Desk) -> None:
+    page = desk.page
+    page.get_by_label("看了什么").fill("代表们查看了小学和幸福院的锅炉")
+    desk.submit("写简报")
+    page.get_by_role("link", name="补充内容").click()
+    page.get_by_label("发现的问题").fill("幸福院的暖气不热")
+    desk.submit("保存并写入")
+    paper = page.locator("#paper")
+    expect(paper).to_contain_text("代表们查看了小学和幸福院的锅炉。")
+    expect(paper).to_contain_text("代表们发现的主要问题：幸福院的暖气不热。")
+    expect(paper.locator("img[src]")).to_have_count(1)
+    page.get_by_text("复制文字").click()
+    expect(page.get_by_label("标题和正文")).to_have_value(
+        re.compile("^青山镇人大.*冬季供暖\n11月19日")
+    )
+
+
+def test_from_a_notice_to_the_news_item_the_dossier_and_the_volume(
+    desk: Desk, tmp_path: Path
+) -> None:
+    (tmp_path / "现场.jpg").write_bytes(a_photo())
+    desk.open("/")
+    desk.log_in("maxiaoyun")
+    page = desk.page
+    paste_notice_then_replies(desk, tmp_path / "现场.jpg")
+    write_the_news_item(desk)
+
+    desk.open("/dossier/")
+    page.get_by_role("main").get_by_role("link", name="王建国").first.click()
+    expect(page.get_by_role("link", name="冬季供暖").first).to_be_visible()
+
+    desk.open("/binder/")
+    page.set_default_timeout(BINDING_MILLISECONDS)
+    desk.submit("装订成 PDF")
+    with page.expect_download() as coming:
+        page.locator("a[href$='/binder/file/']").click()
+    volume = PdfReader(coming.value.path())
+    assert any("幸福院的暖气不热" in sheet.extract_text() for sheet in volume.pages)
+    assert desk.complaints == []
