@@ -7,7 +7,8 @@ from dataclasses import dataclass
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.entries.register_row import RegisterRow
-from daibiao.reports.drafts.draft import BODY, MARKS
+from daibiao.reports.drafting import news_body
+from daibiao.reports.drafts.draft import MARKS
 from daibiao.reports.material import note_of
 from daibiao.reports.models import RecordNote, Report
 from daibiao.reports.queries import draft_of_report
@@ -52,13 +53,8 @@ def _drafted_news(note: RecordNote) -> tuple[str, tuple[str, ...]] | None:
         township=note.township_id, form="bulletin", book=note.book, row=note.row
     )
     for report in reports:
-        paragraphs = draft_of_report(report).paragraphs
-        title = "".join(paragraph.text for paragraph in paragraphs if paragraph.kind == "title")
-        body = tuple(
-            paragraph.text
-            for paragraph in paragraphs
-            if paragraph.text.strip() and paragraph.kind.startswith((BODY, "heading"))
-        )
+        draft = draft_of_report(report)
+        title, body = draft.title, news_body(draft)
         if body and not any(_BLANK.search(text) or MARKS.search(text) for text in (title, *body)):
             return title, body
     return None

@@ -97,13 +97,13 @@ def period_for(form: ReportForm, scope: Scope) -> Period:
     return next(terms, Period(date(scope.year - YEARS_OF_A_TERM + 1, 1, 1), last))
 
 
-def news_text(draft: Draft) -> str:
-    """Return a bulletin as a news item: its title and text, without masthead and captions."""
+def news_body(draft: Draft) -> tuple[str, ...]:
+    """Return a bulletin's paragraphs of text, without masthead, title, captions and signature."""
     above = (None, *draft.paragraphs)
-    return "\n".join(
+    return tuple(
         paragraph.text
         for paragraph, before in zip(draft.paragraphs, above, strict=False)
-        if (paragraph.kind in {"title", BODY} or paragraph.level) and paragraph.text
+        if (paragraph.kind == BODY or paragraph.level) and paragraph.text.strip()
         if not (before and before.is_pictured and may_be_caption(paragraph.text))
     )
 

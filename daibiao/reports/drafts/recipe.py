@@ -45,7 +45,7 @@ class Recipe(BaseModel):
     has_lead: bool = True  # not where the clerk's own opening stands
     is_proposal: bool = False
     reader: Reader = Reader.FILE
-    highlights: tuple[str, ...] = Field((), max_length=MAX_SUBJECTS)
+    highlights: tuple[str, ...] = Field(default=(), max_length=MAX_SUBJECTS)
 
     @property
     def slots(self) -> list[str]:

@@ -13,7 +13,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.catalogue import BY_SLUG as REGISTERS
 from daibiao.registers.author import Author
-from daibiao.reports.drafting import news_text, opens_new_term
+from daibiao.reports.drafting import news_body, opens_new_term
 from daibiao.reports.drafts.draft import MARKS, ROWS, Draft
 from daibiao.reports.drafts.review import Review
 from daibiao.reports.drafts.sentences import chips_of, plain_text
@@ -90,7 +90,7 @@ def decisions_context(report: Report, review: Review, facts: Facts) -> dict[str,
             for index in review.proposals
         ],
         "invitation": _invitation(report, draft, facts) if is_built_in else "",
-        "news": news_text(draft) if report.form == "bulletin" else "",
+        "news": "\n".join((draft.title, *news_body(draft))) if report.form == "bulletin" else "",
         "is_first_session": report.form == "presidium" and opens_new_term(facts),
         "unwritten_stars": [
             (note, REGISTERS[note.book].name, why)

@@ -102,7 +102,7 @@ class YearQuestionsForm(AnswersForm):
             year_plan.DIRECTIONS: _ticks("选三四项", directions),
             "year.direction": _answer("另外要抓的事", "让板凳议事会走进每个村"),
         })  # fmt: skip
-        self.initial |= {
+        self.initial = dict(self.initial) | {
             year_plan.HIGHLIGHTS: chosen,
             year_plan.DIRECTIONS: [
                 k for k in year_plan.chosen_directions(facts) if k in directions
@@ -124,7 +124,8 @@ class YearQuestionsForm(AnswersForm):
         for code, value in last_years_answers(self.facts.scope).items():
             if isinstance(self.fields.get(code), forms.CharField) and code not in self.facts.stated:
                 is_carried = is_unanswered and code in STANDING_ANSWERS
-                self.initial |= {code: value} if is_carried else {}
+                if is_carried:
+                    self.initial[code] = value
                 self.fields[code].help_text = (
                     "沿用去年的；今年不再用的，请清空。" if is_carried else f"去年写的是：{value}"
                 )
