@@ -190,7 +190,10 @@ def refresh(*, report: Report, version: int, by: Author) -> int:
 def take_in_statements(*, report: Report, codes: Collection[str], by: Author) -> None:
     """Bring newly stated facts, or its event's story, into the report with their paragraphs."""
     facts, old = Facts(Scope.of_report(report)), draft_of_report(report)
-    keys = [key for key, subject in subjects().items() if subject.stated_codes(key) & {*codes}]
+    # An uploaded report that names the goal or the practice needs no stock paragraphs for them.
+    said = {c for c in codes if c.startswith("year.") and facts.answer(c) in old.text}
+    new = {*codes} if report.form else {*codes} - said
+    keys = [key for key, subject in subjects().items() if subject.stated_codes(key) & new]
     draft = replanned(old, report.form, facts) if any(c.startswith("year.") for c in codes) else old
     if report.book:  # each paragraph of a paper on one record follows its story or its answers
         keys = BY_SLUG[report.form].subjects if report.form in BY_SLUG else []

@@ -2,19 +2,31 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import figure_of
 from daibiao.places.models import County
 from daibiao.reports.counting import towns_without_rows
 from daibiao.reports.drafts.draft import Draft
+from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.forms.composer import paper_recipe, subjects_in
+from daibiao.reports.forms.sections import outlook_start
 from daibiao.reports.models import RecordNote
+from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.sentences.catalogue import covered_by, highlight_of, offered_subjects, subjects
 from daibiao.reports.sentences.paragraphs import new_recipe, write_paragraph
 from daibiao.reports.text_suggestions import sentences_about
+
+# Events that a year's report must not pass over, each with its word and its figure.
+MAJOR_EVENTS = {
+    "election": ("换届", "elections.elected"),
+    "projects": ("实事", "livelihood.completed"),
+    "homes": ("代表之家", "homes.new"),
+}
 
 
 def usual_subjects(form: str, scope: Scope) -> list[str]:
@@ -35,6 +47,27 @@ def unused_subjects(draft: Draft, form: str, facts: Facts) -> dict[str, str]:
     usual = usual.changed(highlights=tuple(filter(highlight_of, present)))
     texts = {key: write_paragraph(usual.changed(subjects=(key,)), facts).text for key in missing}
     return {key: text for key, text in texts.items() if text and not _has_sentence_in(text, draft)}
+
+
+def unreported_events(draft: Draft, planned: Collection[str], facts: Facts) -> dict[str, str]:
+    """Return what the records say of each major event that the office's own outline lacks.
+
+    `planned` are the subjects that wait to replace last year's paragraphs.
+    """
+    if not (facts.scope.town and facts.scope.is_year and any(p.level for p in draft.paragraphs)):
+        return {}
+    review = Draft(draft.paragraphs[: outlook_start(draft)]).text
+    told = "。".join(sentence for sentence in review.split("。") if MARK not in sentence)
+    present = {*subjects_in(draft), *planned}
+    codes = {
+        key: code
+        for key, (word, code) in MAJOR_EVENTS.items()
+        if key not in present and word not in told
+    }
+    facts.count_figures(codes.values())
+    happened = (key for key, code in codes.items() if facts.number(code))
+    texts = {key: write_paragraph(new_recipe([key], Length.SHORT), facts).text for key in happened}
+    return {key: text for key, text in texts.items() if text}
 
 
 def _has_sentence_in(text: str, draft: Draft) -> bool:

@@ -13,7 +13,7 @@ from daibiao.registers.author import Author
 from daibiao.reports.drafts.draft import Draft, Paragraph, merge_text
 from daibiao.reports.drafts.recipe import Length, Recipe
 from daibiao.reports.drafts.rounding import with_forms_of
-from daibiao.reports.drafts.sentences import chips_of
+from daibiao.reports.drafts.sentences import chips_of, opens_item
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG, outline
@@ -24,7 +24,7 @@ from daibiao.reports.forms.composer import (
     with_subjects,
     with_year_plan,
 )
-from daibiao.reports.forms.headings import without_paragraph
+from daibiao.reports.forms.items import without_emptied_items, without_item_paragraph
 from daibiao.reports.forms.sections import place_for
 from daibiao.reports.material import confirm_stories
 from daibiao.reports.models import Report
@@ -81,7 +81,7 @@ def with_paragraph(draft: Draft, index: int, paragraph: Paragraph) -> Draft:
     """Return the draft with one paragraph exchanged; one with nothing left to say goes."""
     has_only_lead = paragraph.level and paragraph.recipe and not paragraph.recipe.written
     if not paragraph.pieces or (has_only_lead and len(slotted_sentences(paragraph)) == 1):
-        return without_paragraph(draft, index)
+        return without_item_paragraph(draft, index, draft.paragraphs[index])
     return draft.spliced(index, index + 1, [paragraph])
 
 
@@ -118,6 +118,7 @@ def replanned(draft: Draft, form: str, facts: Facts) -> Draft:
 def _refreshed(old: Paragraph, recipe: Recipe, facts: Facts) -> Paragraph:
     """An accepted proposal that now says something new has to be accepted again."""
     new = with_forms_of(old, rewrite_paragraph(old, recipe, facts))
+    new = without_emptied_items(old, new, facts)
     if new.recipe and {*new.recipe.written} - {*recipe.written}:
         is_proposal = new.recipe.is_proposal or new_recipe(recipe.subjects).is_proposal
         return replace(new, recipe=new.recipe.changed(is_proposal=is_proposal))
@@ -149,14 +150,18 @@ class _Editor:
     def _first_that_differs(self, recipes: Iterable[Recipe], otherwise: str) -> Draft:
         for recipe in recipes:
             new = rewrite_paragraph(self.paragraph, recipe, self.facts)
-            if new.pieces and new.text != self.paragraph.text:
+            is_whole = new.pieces and without_emptied_items(self.paragraph, new, self.facts) == new
+            if is_whole and new.text != self.paragraph.text:
                 return self._put(new)
         raise NothingToDo(otherwise)
 
     def _commented_cases(self) -> list[str]:
         """The cases that her own sentence follows; without them it would speak of another."""
-        slots = (slot for slot, _ in slotted_sentences(self.paragraph))
-        return [slot for slot, after in pairwise(slots) if CASE_SEPARATOR in slot and after == OWN]
+        return [
+            slot
+            for (slot, _), (after, words) in pairwise(slotted_sentences(self.paragraph))
+            if CASE_SEPARATOR in slot and after == OWN and not opens_item(words)
+        ]
 
     def another_case(self) -> Draft:
         """Exchange the case that she names, or all that she has not starred or commented on."""
@@ -245,7 +250,7 @@ class _Editor:
         draft, index = self.draft, self.decision.index
         for old in reversed(outline.outdated_paragraphs(draft, self.facts)):
             if index == old.index or (index < 0 and old.replacement is None):
-                left = outline.without_last_year(draft, old.index)
+                left = outline.without_last_year(draft, old.index, self.facts)
                 draft = with_paragraph(draft, old.index, left)
         return draft
 

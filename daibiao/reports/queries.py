@@ -35,6 +35,7 @@ from daibiao.reports.drafts.review import Review, review, text_to_bind
 from daibiao.reports.drafts.rounding import with_bare_numbers
 from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.evidence.parts import all_named_parts
+from daibiao.reports.evidence.proofs import contradictions
 from daibiao.reports.facts.name_check import resident_names, unrecorded_names
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
@@ -236,7 +237,13 @@ def wanted_for_draft(
     return replace(
         counted,
         lists={**counted.lists, **facts.current_words(named)},
-        unrecorded=(*unrecorded_names(draft, facts, outlook), *resident_names(draft, facts)),
+        unrecorded=(
+            *unrecorded_names(draft, facts, outlook),
+            *resident_names(draft, facts),
+            *contradictions(
+                draft.text, ((p.start, p.chip.code) for p in draft.chips), counted.values
+            ),
+        ),
     )
 
 

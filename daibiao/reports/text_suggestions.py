@@ -3,37 +3,69 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 
 from daibiao.reports.drafts.draft import BODY, MARKS, Draft, Paragraph
 from daibiao.reports.drafts.recipe import Length
-from daibiao.reports.drafts.sentences import chips_of, plain_text, split_sentences
+from daibiao.reports.drafts.sentences import (
+    Pieces,
+    chips_of,
+    opens_item,
+    plain_text,
+    split_sentences,
+)
 from daibiao.reports.facts.store import Facts
-from daibiao.reports.models import RecordNote, Report
-from daibiao.reports.queries import draft_of_report, reports_until
-from daibiao.reports.sentences.catalogue import offered_subjects, subject_of_register
+from daibiao.reports.forms.sections import fault_paragraphs, is_prose, outlook_start
+from daibiao.reports.forms.standing import standing_part, tells_event
+from daibiao.reports.models import RecordNote
+from daibiao.reports.past_texts import earlier_drafts, uploaded_texts
+from daibiao.reports.sentences.catalogue import (
+    covered_by,
+    offered_subjects,
+    subject_of_register,
+    subjects,
+)
 from daibiao.reports.sentences.paragraphs import new_recipe, own_sentences
 from daibiao.reports.sentences.planning import plan_sentences
 
-MAX_EARLIER_REPORTS = 5
 MAX_OFFERS = 12
 _AHEAD = re.compile("明年|下一步|来年|下半年的?(?:工作|计划)")
 
 
-def last_years_words(report: Report, draft: Draft, paragraph: Paragraph) -> list[str]:
-    """Return what she wrote on these subjects last year, unless it stated that year's facts."""
-    wanted = set(paragraph.recipe.subjects if paragraph.recipe else ())
-    earlier = reports_until(report.place, report.year - 1).filter(book=report.book, row=report.row)
-    found = []
-    for old in earlier.filter(year=report.year - 1).defer(None)[:MAX_EARLIER_REPORTS]:
-        subjects: set[str] = set()  # a paragraph of her own goes with the written one above it
-        for other in draft_of_report(old).paragraphs:
-            if other.recipe or other.kind != BODY:
-                subjects = set(other.recipe.subjects if other.recipe else ())
-            found += own_sentences(other) if subjects & wanted else []
-    texts = (plain_text(sentence) for sentence in found if not chips_of(sentence))
-    return [t for t in dict.fromkeys(texts) if t not in draft.text and not MARKS.search(t)][
+def last_years_words(draft: Draft, paragraph: Paragraph, facts: Facts) -> list[str]:
+    """Return the office's sentences of earlier years on these subjects that tell no event."""
+    scope, keys = facts.scope, paragraph.recipe.subjects if paragraph.recipe else ()
+    wanted = {*keys, *covered_by(keys)} & subjects().keys()
+    found = [s for old in earlier_drafts(scope, scope.year - 1) for s in _own_on(old, wanted)]
+    for text in () if scope.register_slug else uploaded_texts(scope):
+        lines = Draft(tuple(Paragraph(BODY, (line.strip(),)) for line in text.splitlines()))
+        review = Draft(lines.paragraphs[: outlook_start(lines)])
+        # No sentence of an upload is marked, so only what reads as a rule or a goal is offered.
+        found += (standing_part(sentence, facts) for sentence in _own_on(review, wanted))
+    texts = dict.fromkeys(plain_text(sentence) for sentence in found if not chips_of(sentence))
+    unused = (text for text in texts if text and text not in draft.text)
+    return [text for text in unused if not tells_event((text,), facts) and not MARKS.search(text)][
         :MAX_OFFERS
     ]
+
+
+def _own_on(draft: Draft, wanted: set[str]) -> Iterator[Pieces]:
+    """A sentence goes with the written paragraph that it is in or below, or by its keywords."""
+    above: set[str] = set()
+    outlook, faults = outlook_start(draft), {*fault_paragraphs(draft)}
+    for index, paragraph in enumerate(draft.paragraphs):
+        recipe = paragraph.recipe
+        if recipe or paragraph.kind != BODY:
+            above = set(recipe.subjects if recipe else ())
+        timely = (
+            subjects()[key] for key in wanted if subjects()[key].proposal == (index >= outlook)
+        )
+        words = [word for subject in timely for word in subject.keywords if index not in faults]
+        for sentence in own_sentences(paragraph) if is_prose(paragraph) else ():
+            text = plain_text(sentence)
+            is_on_subject = above & wanted or any(word in text for word in words)
+            if is_on_subject and text.endswith(("。", "！", "”")) and not opens_item(sentence):
+                yield sentence
 
 
 def bulletin_sentences(paragraph: Paragraph, facts: Facts) -> list[str]:

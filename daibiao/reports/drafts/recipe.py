@@ -43,6 +43,8 @@ class Recipe(BaseModel):
     pinned: tuple[str, ...] = ()
     skipped: tuple[str, ...] = ()
     has_lead: bool = True  # not where the clerk's own opening stands
+    is_embedded: bool = False  # in the office's own text, whose 一是 and 二是 are not ours
+    topics: tuple[tuple[str, str], ...] = ()  # a subject, and what its cases must be about
     is_proposal: bool = False
     reader: Reader = Reader.FILE
     highlights: tuple[str, ...] = Field(default=(), max_length=MAX_SUBJECTS)

@@ -7,11 +7,13 @@ from collections.abc import Iterable
 from functools import lru_cache
 from hashlib import sha256
 
+from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.reports.drafts.draft import Chip, Draft, Piece, merge_text, piece_text
 
 Pieces = tuple[Piece, ...]
 FINGERPRINT_LENGTH = 10
 _SENTENCE_END = re.compile("([。！？]+[”’」]?)")
+_ITEM = re.compile(f"(?:^|[：；])[{ONE_TO_TEN}]是")
 
 
 def split_sentences(pieces: Iterable[Piece]) -> list[Pieces]:
@@ -28,6 +30,11 @@ def split_sentences(pieces: Iterable[Piece]) -> list[Pieces]:
 
 def plain_text(pieces: Iterable[Piece]) -> str:
     return "".join(map(piece_text, pieces))
+
+
+def opens_item(sentence: Pieces) -> bool:
+    """Whether 一是, 二是 or the like begins in it."""
+    return bool(_ITEM.search(plain_text(sentence)))
 
 
 def chips_of(pieces: Iterable[Piece]) -> list[Chip]:

@@ -13,6 +13,7 @@ from django.db.models import TextChoices
 
 from daibiao.events.columns import CAMPAIGN
 from daibiao.figures.codes import base_of
+from daibiao.proofreading.rule import Finding
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
 from daibiao.prose.segmentation import SENTENCE
 from daibiao.reports.evidence.effects import OUTLOOK, find_effects
@@ -105,6 +106,20 @@ def assess_sentences(
             tuple(effect.quote for effect in claims),
             note,
         )
+
+
+def contradictions(
+    text: str, bound: Iterable[tuple[int, str]], values: Values
+) -> Iterator[Finding]:
+    """Yield a finding for each statement that the registers contradict despite its figure."""
+    placed = [(at, code) for at, code in bound if code in ALL_DEPUTIES]
+    for match in SENTENCE.finditer(text) if placed else ():
+        own = [(at, code) for at, code in placed if match.start() <= at < match.end()]
+        note = _overstated_visits(match[0], (code for _, code in own), values)
+        if note and (said := _ALL_VISITED.search(text, *match.span())):
+            start = max((at for at, _ in own if at <= said.start()), default=said.start())
+            quote = text[start : said.end()]
+            yield Finding(start, said.end(), "contradicted", "R009", "warning", quote, note, None)
 
 
 def _narrow(codes: Iterable[str], quote: str, names: Names) -> Iterator[str]:

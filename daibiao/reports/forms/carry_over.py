@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from itertools import chain
 
 from daibiao.reports.drafts.draft import BODY, MARKS, Draft, Paragraph, merge_text
 from daibiao.reports.drafts.from_earlier import EarlierReport
-from daibiao.reports.drafts.recipe import Reader
+from daibiao.reports.drafts.recipe import Reader, Recipe
 from daibiao.reports.drafts.sentences import Pieces, chips_of, plain_text, split_sentences
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms.composer import (
@@ -20,11 +21,20 @@ from daibiao.reports.forms.composer import (
     with_year_plan,
 )
 from daibiao.reports.forms.form import ReportForm
-from daibiao.reports.forms.headings import heading_words, without_paragraph
+from daibiao.reports.forms.headings import heading_words
+from daibiao.reports.forms.items import without_emptied_items, without_item_paragraph
 from daibiao.reports.forms.last_year_marks import mark_sentence
 from daibiao.reports.forms.year_plan import planned_form
 from daibiao.reports.sentences.catalogue import figures_in, subjects
-from daibiao.reports.sentences.paragraphs import OWN, new_recipe, slotted_sentences, write_paragraph
+from daibiao.reports.sentences.paragraphs import (
+    OWN,
+    new_recipe,
+    sentences_by_subject,
+    slotted_sentences,
+    subject_of,
+    write_paragraph,
+)
+from daibiao.reports.sentences.planning import CASE_SEPARATOR
 from daibiao.reports.sentences.rendering import Renderer
 
 
@@ -56,7 +66,7 @@ def carry_over(
             paragraphs[index] = _carry(before, paragraphs[index], facts, highlights)
     draft = Draft(tuple(paragraphs))
     while empty := [n for n, paragraph in enumerate(draft.paragraphs) if not paragraph.pieces]:
-        draft = without_paragraph(draft, empty[-1])
+        draft = without_item_paragraph(draft, empty[-1], renewed.paragraphs[empty[-1]])
     if form is None or not follows_outline(draft, form):
         return draft
     # What she could have had then and left out stays out; proposals are made anew each time.
@@ -84,6 +94,8 @@ def _carry(
     own = _own_sentences(before, renewed)
     if before.recipe is None:
         return replace(renewed, pieces=merge_text(chain(*own)))
+    if before.recipe.is_embedded:
+        return _carry_embedded(before, before.recipe, renewed, facts)
     choices = before.recipe.model_dump(include={"length", "wording", "has_lead", "reader"})
     choices["highlights"] = () if before.recipe.reader is Reader.FILE else highlights
     fresh = write_paragraph(
@@ -100,15 +112,41 @@ def _carry(
     return replace(fresh, pieces=merge_text(chain(*own[:leading], fresh.pieces, *own[leading:])))
 
 
+def _carry_embedded(
+    before: Paragraph, recipe: Recipe, renewed: Paragraph, facts: Facts
+) -> Paragraph:
+    """In the office's own text each subject is written where it stood, and no more fully."""
+    present = {slot for slot, _ in slotted_sentences(before)}
+    left_out = tuple(
+        w for w in recipe.written if w[0] not in present and CASE_SEPARATOR not in w[0]
+    )
+    is_proposal = new_recipe(recipe.subjects).is_proposal
+    recipe = recipe.changed(written=left_out, pinned=(), skipped=(), is_proposal=is_proposal)
+    fresh = write_paragraph(recipe, facts, before.kind)
+    written, old, new = sentences_by_subject(fresh), list[Pieces](), list[Pieces]()
+    for slot, sentences in _renewed_sentences(before, renewed):
+        old += sentences
+        new += sentences if slot == OWN else written.pop(subject_of(slot), [])
+    if before.level and len(new) == 1:
+        return replace(fresh, pieces=())
+    return without_emptied_items(
+        replace(fresh, pieces=merge_text(chain(*old))),
+        replace(fresh, pieces=merge_text(chain(*new, *chain(*written.values())))),
+        facts,
+    )
+
+
 def _own_sentences(before: Paragraph, renewed: Paragraph) -> list[Pieces]:
+    return [s for slot, found in _renewed_sentences(before, renewed) if slot == OWN for s in found]
+
+
+def _renewed_sentences(before: Paragraph, renewed: Paragraph) -> Iterator[tuple[str, list[Pieces]]]:
     """A quoted note may hold several sentences; renewed, they are plain text."""
-    remaining, own = split_sentences(renewed.pieces), []
+    remaining = split_sentences(renewed.pieces)
     for slot, sentence in slotted_sentences(before):
         size = len(split_sentences([Paragraph(BODY, sentence).text]))
         taken, remaining = remaining[:size], remaining[size:]
-        if slot == OWN:
-            own += [mark_sentence(s) if _cites_record(sentence) else s for s in taken]
-    return own
+        yield slot, [mark_sentence(s) if _cites_record(sentence) else s for s in taken]
 
 
 def _cites_record(pieces: Pieces) -> bool:

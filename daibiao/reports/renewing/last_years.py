@@ -266,6 +266,11 @@ def _detect_by_cues(
     )
 
 
+def has_dated_cue(words: str, year: int, town: str) -> bool:
+    """Whether they name a day, a prize, a person or a campaign that is not of `year`."""
+    return _detect_by_cues(0, words, year, {town}) is not None
+
+
 def _detect_continuation(start: int, sentence: str) -> DatedSentence | None:
     """A sentence that says nothing without the marked one before it: 群众对此有意见."""
     if not _LOOKS_BACK.search(sentence):

@@ -32,7 +32,7 @@ class ReportContext:
     meant: RememberedFigures = field(default_factory=dict)
     names: Names = field(default_factory=dict)
     hears: Callable[[str], str] = str  # rewrites a county's wording as a town's
-    unrecorded: tuple[Finding, ...] = ()  # names in the draft that the records contradict
+    unrecorded: tuple[Finding, ...] = ()  # words in the draft that the records contradict
     style: HouseStyle = field(default_factory=HouseStyle)
 
     @property

@@ -7,7 +7,13 @@ from itertools import chain
 
 from daibiao.reports.drafts.draft import BODY, RECORD_PREFIX, Paragraph, merge_text
 from daibiao.reports.drafts.recipe import Length, Recipe
-from daibiao.reports.drafts.sentences import Pieces, chips_of, fingerprint, split_sentences
+from daibiao.reports.drafts.sentences import (
+    Pieces,
+    chips_of,
+    fingerprint,
+    opens_item,
+    split_sentences,
+)
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.sentences.catalogue import subjects
 from daibiao.reports.sentences.planning import ITEM_SUFFIX, Sentence, plan_sentences
@@ -33,6 +39,20 @@ def slotted_sentences(paragraph: Paragraph) -> list[tuple[str, Pieces]]:
     return [(slots.pop(fingerprint(s), OWN), s) for s in split_sentences(paragraph.pieces)]
 
 
+def subject_of(slot: str) -> str:
+    return slot.partition(".")[0]
+
+
+def sentences_by_subject(paragraph: Paragraph) -> dict[str, list[Pieces]]:
+    """Return the sentences of a paragraph that was just written, by their subjects."""
+    found: dict[str, list[Pieces]] = {}
+    key = paragraph.recipe.subjects[0] if paragraph.recipe and paragraph.recipe.subjects else OWN
+    for slot, sentence in slotted_sentences(paragraph):
+        key = subject_of(slot) or key
+        found.setdefault(key, []).append(sentence)
+    return found
+
+
 def own_sentences(paragraph: Paragraph) -> list[Pieces]:
     """Return what the clerk wrote or changed, without a run-in heading."""
     sentences = slotted_sentences(paragraph)[bool(paragraph.level) :]
@@ -49,19 +69,32 @@ def rewrite_paragraph(paragraph: Paragraph, recipe: Recipe, facts: Facts) -> Par
     present = {slot for slot, _ in current}
     overruled = {slot: mark for slot, mark in recipe.written if slot not in present}
     new = {s.slot: s.pieces for s in plan_sentences(recipe, facts) if s.slot not in overruled}
-    merged = [(slot, new.get(slot, old)) for slot, old in current if slot == OWN or slot in new]
+    merged = [(slot, old if slot == OWN else new.get(slot, ())) for slot, old in current]
     at = len(merged)
     for slot in reversed(new):
+        at = _within_item(merged, subject_of(slot), at)
         if slot in present:
             at = [other for other, _ in merged].index(slot)
         else:
             merged.insert(at, (slot, new[slot]))
+    merged = [(slot, pieces) for slot, pieces in merged if pieces]
     written = {slot: fingerprint(pieces) for slot, pieces in new.items()} | overruled
     sentences = [*(_closed(pieces) for _, pieces in merged[:-1]), *(p for _, p in merged[-1:])]
     pieces = merge_text(chain(*sentences))
     is_proposal = recipe.is_proposal or bool(facts.unconfirmed_parts(chips_of(pieces)))
     changed = recipe.changed(written=tuple(written.items()), is_proposal=is_proposal)
     return Paragraph(paragraph.kind, pieces, changed)
+
+
+def _within_item(sentences: list[tuple[str, Pieces]], subject: str, at: int) -> int:
+    """Return `at`, or if that is in another of her items, the end of the subject's own."""
+    own = [n for n, (slot, _) in enumerate(sentences) if subject_of(slot) == subject]
+    leads = [n for n, (slot, pieces) in enumerate(sentences) if slot == OWN and opens_item(pieces)]
+    if not own:
+        return at
+    start = max((n for n in leads if n < own[0]), default=-1)
+    end = min((n for n in leads if n > own[-1]), default=len(sentences))
+    return at if start < at <= end else end
 
 
 def _closed(sentence: Pieces) -> Pieces:

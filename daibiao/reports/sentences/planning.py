@@ -72,13 +72,14 @@ class _Planner:
             for key in recipe.highlights
             if (found := highlight_of(key)) and (found.field or found.covers)
         ]
-        self.field = ""
+        self.field = self.topic = ""
         self.is_spoken = False
 
     def subject(self, key: str) -> list[Sentence]:
         subject = subjects()[key]
         own = [key, *(subject.highlight.covers if subject.highlight else ())]
         self.field = subject.highlight.field if subject.highlight else ""
+        self.topic = dict(self.recipe.topics).get(key, "")
         # A figure that she typed for the speech must be in it.
         is_stated = any(code in self.facts.stated for k in own for code in subjects()[k].asks)
         self.is_spoken = self.recipe.reader is Reader.HALL and not is_stated
@@ -89,7 +90,7 @@ class _Planner:
             if self.recipe.reader in pattern.readers and not is_needless:
                 write = self._cases if pattern.each else self._single
                 items[-1].sentences.extend(write(f"{key}.{name}", pattern))
-        sentences = [*_numbered(items)]
+        sentences = [*_numbered(items, has_labels=not self.recipe.is_embedded)]
         for other in own:
             sentences += self._clerks_additions(key, other, is_first=not sentences)
         body = [sentence for sentence in sentences if not sentence.is_lead]
@@ -114,7 +115,7 @@ class _Planner:
         return self.is_spoken and pattern.spoken == () and self.recipe.length < Length.LONG
 
     def _single(self, slot: str, pattern: SentencePattern) -> Iterator[Sentence]:
-        is_wanted = pattern.from_length <= self.recipe.length
+        is_wanted = pattern.from_length <= self.recipe.length and not self.topic
         is_wanted &= not self._is_left_to_table(pattern)
         if (is_wanted or slot in self.recipe.pinned) and (pieces := self._render(pattern)):
             yield Sentence(slot, pieces, is_lead=pattern.lead)
@@ -126,6 +127,7 @@ class _Planner:
             if record.address not in self.cited
             and record.address not in self.declined
             and self._belongs_here(record)
+            and (not self.topic or _touches(self._render(pattern, record), self.topic))
         }
         chosen = self._choose(pattern, slots)
         for turn, record in enumerate(sorted(chosen, key=lambda r: (day_of(r), r.row.pk))):
@@ -200,17 +202,23 @@ def _rotated(wordings: tuple[str, ...], turn: int) -> tuple[str, ...]:
     return (*wordings[first:], *wordings[:first])
 
 
+def _touches(pieces: Pieces, topic: str) -> bool:
+    """Whether what the sentence quotes has two consecutive characters of the topic."""
+    quoted = " ".join(chip.text for chip in chips_of(pieces))
+    return any(topic[n : n + 2] in quoted for n in range(len(topic) - 1))
+
+
 def _quotes_story(pieces: Pieces) -> bool:
     citations = filter(None, (valid_citation(chip.code) for chip in chips_of(pieces)))
     return any(c.key is not None and KINDS[c.kind].details[c.detail].part for c in citations)
 
 
-def _numbered(items: list[_Item]) -> Iterator[Sentence]:
+def _numbered(items: list[_Item], *, has_labels: bool) -> Iterator[Sentence]:
     """Yield the sentences, with 一是 and 二是 before the items if there are several."""
     unnumbered, *rest = items
     filled = [item for item in rest if item.sentences]
     yield from unnumbered.sentences
     for number, item in enumerate(filled, 1):
-        if len(filled) >= MIN_NUMBERED_ITEMS:
+        if has_labels and len(filled) >= MIN_NUMBERED_ITEMS:
             yield Sentence(item.slot + ITEM_SUFFIX, (f"{in_chinese(number)}是{item.label}。",))
         yield from item.sentences

@@ -262,7 +262,8 @@ def test_next_years_draft_has_new_cases_and_carries_user_text(town: Township) ->
     an_inspection(town, "视察冷库建设", date(2026, 6, 1))
     fresh = drafted(town, "summary", 2026)
     draft = draft_of_report(fresh)
-    assert last_years_words(fresh, draft, draft.paragraphs[index_of(fresh, "冷库")]) == [OWN_WORDS]
+    paragraph, facts = draft.paragraphs[index_of(fresh, "冷库")], Facts(Scope.of_report(fresh))
+    assert last_years_words(draft, paragraph, facts) == [OWN_WORDS]
     carried = text_of(drafted(town, year=2026, earlier=old))
     assert "冷库建设" in carried
     assert OWN_WORDS[:-1] in carried
@@ -297,7 +298,7 @@ def test_last_years_paragraphs_are_replaced_in_one_press_and_back(town: Township
     report = drafted(town, "", words=LAST_YEARS_SPEECH)
     before = text_of(report)
     assert offers(report) == [
-        ("inspections",),
+        ("reports_heard", "inspections"),
         ("suggestions", "handling", "suggestion_cases"),
         ("appraisals",),
         ("shortcomings",),

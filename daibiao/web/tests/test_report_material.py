@@ -223,3 +223,14 @@ def test_the_yearly_answers_are_written_in_and_offered_again(clerk: Client, town
     clerk.post(page, {"questions": "on"})
     assert not any(words in text_of(report) for words in ("果畜强镇", "板凳"))
     assert 'value="果畜强镇"' not in clerk.get(page).text
+
+
+@pytest.mark.slow
+def test_an_uploaded_report_proposes_its_goal_and_asks_about_its_practice(
+    clerk: Client, town: Township
+) -> None:
+    words = "青山镇2024年总结\n紧扣“果畜强镇”目标履职。创新开展“板凳议事会”，5月12日召开3场。"
+    report = drafted(town, "", words=words)
+    assert "“板凳议事会”今年还在做吗" in clerk.get(f"/report/{report.pk}/").text
+    page = clerk.get(f"/report/material/?report={report.pk}").text
+    assert all(f'value="{name}"' in page for name in ("果畜强镇", "板凳议事会"))

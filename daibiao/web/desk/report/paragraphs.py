@@ -25,6 +25,7 @@ from daibiao.reports.forms.outline import outdated_paragraphs
 from daibiao.reports.gaps import (
     missing_towns,
     unknown_subjects,
+    unreported_events,
     unused_subjects,
     unwritten_stars,
     usual_subjects,
@@ -32,6 +33,7 @@ from daibiao.reports.gaps import (
 from daibiao.reports.models import Report
 from daibiao.reports.paragraph_edits import decide
 from daibiao.reports.queries import draft_of_report
+from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.sentences.catalogue import offered_subjects, subjects
 from daibiao.reports.sentences.paragraphs import slotted_sentences, unused_sentences
 from daibiao.reports.sentences.planning import CASE_SEPARATOR
@@ -55,6 +57,9 @@ class DecisionCard:
     subjects: tuple[str, ...] = ()
     replacement: str = ""
     has_story: bool = False
+    practice: str = ""
+    unmatched: tuple[str, ...] = ()
+    is_written: bool = False
 
     @property
     def subject_names(self) -> str:
@@ -74,7 +79,10 @@ def decisions_context(report: Report, review: Review, facts: Facts) -> dict[str,
             old.index,
             quotes[old.index],
             old.subjects,
-            old.replacement.text if old.replacement else "",
+            old.replacement.text.replace(MARK, "") if old.replacement else "",
+            practice=old.practice,
+            unmatched=old.unmatched,
+            is_written=old.is_written,
         )
         for old in outdated_paragraphs(draft, facts)
     ]
@@ -82,8 +90,11 @@ def decisions_context(report: Report, review: Review, facts: Facts) -> dict[str,
     is_built_in = report.form in BY_SLUG and follows_outline(draft, BY_SLUG[report.form])
     expected = usual_subjects(report.form, scope) if is_built_in and scope.takes_statements else []
     is_yearly = is_built_in and "opening" in BY_SLUG[report.form].subjects
+    planned = [key for card in outdated if card.replacement for key in card.subjects]
+    unreported = {} if report.form else unreported_events(draft, planned, facts)
     return {
         "outdated": outdated,
+        "unreported": [(key, subjects()[key].name, text) for key, text in unreported.items()],
         "replaceable": sum(bool(card.replacement) for card in outdated),
         "proposals": [
             DecisionCard(index, quotes[index], has_story=_has_new_story(draft, index, facts))
@@ -188,7 +199,7 @@ def _choices(report: Report, draft: Draft, index: int) -> dict[str, Any]:
         ],
         "unused": [(s.slot, plain_text(s.pieces)) for s in unused_sentences(chosen, facts)],
         "texts": {
-            "您去年写的话": last_years_words(report, draft, chosen),
+            "往年写过的话": last_years_words(draft, chosen, facts),
             "简报里的话": bulletin_sentences(chosen, facts),
         },
     }

@@ -9,6 +9,7 @@ from django import forms
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import year_plan
 from daibiao.reports.material import NamesResident, last_years_answers
+from daibiao.reports.past_texts import answers_in_past_reports
 from daibiao.reports.sentences.catalogue import subjects
 
 MAX_NAME_LENGTH = 30
@@ -121,7 +122,14 @@ class YearQuestionsForm(AnswersForm):
 
     def _offer_last_years(self) -> None:
         is_unanswered = year_plan.DIRECTIONS not in self.facts.stated
-        for code, value in last_years_answers(self.facts.scope).items():
+        answers = last_years_answers(self.facts.scope)
+        is_first_time = is_unanswered and not answers
+        found = answers_in_past_reports(self.facts.scope) if is_first_time else {}
+        for code, value in found.items():
+            if code not in self.facts.stated:
+                self.initial[code] = value
+                self.fields[code].help_text = "取自以前的报告；今年不再用的，请清空。"
+        for code, value in answers.items():
             if isinstance(self.fields.get(code), forms.CharField) and code not in self.facts.stated:
                 is_carried = is_unanswered and code in STANDING_ANSWERS
                 if is_carried:
