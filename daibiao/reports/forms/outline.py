@@ -268,7 +268,12 @@ def without_last_year(draft: Draft, index: int, facts: Facts) -> Paragraph:
     places = [place for place in _places(draft, facts) if place.index == index]
 
     def cut(place: Place) -> Item:
-        left = (without_practice(s.kept) if s.is_outdated else s.kept for s in place.sentences)
+        # Where no clause could be singled out as last year's, the whole sentence goes.
+        left = (
+            without_practice(s.kept) if s.is_outdated else s.kept
+            for s in place.sentences
+            if not (s.is_outdated and s.kept == strip_marks(s.pieces))
+        )
         return replace(place.item, sentences=tuple(filter(None, left)))
 
     before, after = [place.item for place in places], [*map(cut, places)]

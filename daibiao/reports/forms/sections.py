@@ -66,6 +66,9 @@ def _admits_faults(paragraph: Paragraph) -> bool:
 
 def place_for(draft: Draft, subject: str) -> int:
     """Return where a new paragraph on a subject goes: work before the outlook, tasks at the end."""
+    first_heading = next((n for n, p in enumerate(draft.paragraphs) if p.level), 0)
+    if subject == "election" and any(map(is_prose, draft.paragraphs[:first_heading])):
+        return min(first_heading, outlook_start(draft))  # no heading of another year is about it
     prose = [
         n for n, p in enumerate(draft.paragraphs) if is_prose(p) or p.level or p.kind == "title"
     ]

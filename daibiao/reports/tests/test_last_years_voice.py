@@ -15,6 +15,7 @@ from daibiao.reports.drafts.sentences import plain_text
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms.outline import Outdated, outdated_paragraphs
+from daibiao.reports.forms.sections import place_for
 from daibiao.reports.forms.standing import goal_in, practice_in, standing_part
 from daibiao.reports.gaps import unreported_events
 from daibiao.reports.material import state_facts
@@ -176,6 +177,7 @@ def test_the_opening_and_the_bridge_to_the_tasks_stay_to_be_read(town: Township)
     assert "思想为指导" not in text
     assert text.endswith("下一步，我们将加大力度，抓好以下工作。")
     assert review_of(report).proposals == [1, 3]
+    assert place_for(draft_of_report(report), "election") == 2
 
 
 @pytest.mark.slow
