@@ -26,11 +26,15 @@ _BLANK = re.compile("[XxＸ×]{2,}")
 
 @dataclass(frozen=True)
 class Narrative:
-    """`story` has labels and texts; `headline` and the paragraphs of `news` may be empty."""
+    """`story` has labels and texts; `headline` and the paragraphs of `news` may be empty.
+
+    A pasted item (`is_pasted`) may name residents and their troubles, so it is never printed.
+    """
 
     story: tuple[tuple[str, str], ...]
     headline: str
     news: tuple[str, ...]
+    is_pasted: bool
 
 
 def narrative_of(entry: RegisterRow) -> Narrative:
@@ -39,7 +43,8 @@ def narrative_of(entry: RegisterRow) -> Narrative:
     own_row = getattr(entry.shared, BY_SLUG[note.book].event_relation)
     confirmed = story_of(own_row, note).confirmed
     story = tuple((label, confirmed[part]) for part, label in LABELS.items() if confirmed[part])
-    return Narrative(story, *(_drafted_news(note) or _pasted_news(note.material)))
+    drafted = _drafted_news(note)
+    return Narrative(story, *(drafted or _pasted_news(note.material)), is_pasted=not drafted)
 
 
 def _pasted_news(material: str) -> tuple[str, tuple[str, ...]]:

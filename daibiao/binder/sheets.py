@@ -60,7 +60,7 @@ def build_record_sheet(entry: RegisterRow, showing: CellFormatter) -> RecordShee
         ),
         photos=_scale_all(photos, side, lambda file: file.words),
         scans=_scale_all(scans, SCAN_SIDE, lambda file: f"附：{_scan_title(file)}"),
-        news=_news_paper(narrative) if narrative.news else None,
+        news=_news_paper(narrative) if narrative.news and not narrative.is_pasted else None,
     )
 
 

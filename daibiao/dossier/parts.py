@@ -24,6 +24,7 @@ class DossierRecord:
     note: str = ""
     was_there: bool = True
     is_absence: bool = False  # away without approval
+    presence: str = ""  # 病假, without the reason that `note` gives
 
     @property
     def key(self) -> tuple[str, int]:

@@ -90,7 +90,9 @@ def _format_deed(deed: DossierRecord, *, with_year: bool) -> str:
     pattern = DEED_PATTERNS.get(deed.register, "{title}")
     is_quoted = deed.title.startswith("《") and deed.title.endswith("》")
     words = pattern.format(kind=deed.kind, title=deed.title[1:-1] if is_quoted else deed.title)
-    return f"{year}{day}{words}{'' if deed.was_there else f'（{deed.note}）'}"
+    # The form leaves the office, and a reason for leave may tell of an illness.
+    absence = "" if deed.was_there else f"（{deed.presence}）"
+    return f"{year}{day}{words}{absence}"
 
 
 def _basics_rows(basics: Basics) -> tuple[FormRow, ...]:

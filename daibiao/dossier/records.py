@@ -84,6 +84,7 @@ def read_attendance(
             register=REGISTERS_BY_EVENT_KIND[kind].slug if attendance.own_row else "attendance",
             row=attendance.own_row or attendance.pk,
             note=_describe_absence(attendance),
+            presence=attendance.get_presence_display(),
             was_there=attendance.presence == Presence.PRESENT,
             is_absence=attendance.presence == Presence.ABSENT,
         )

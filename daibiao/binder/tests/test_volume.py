@@ -263,11 +263,11 @@ def test_no_restricted_data_is_bound(town: Township, ending: str) -> None:
     some_visits(town, 1)
     Visit.objects.update(head="赵满仓", matter="儿子有残疾", needs="残疾证", remark="欠了债")
     Dispute.objects.create(township=town, found_on=TODAY, parties="孙有财", facts="为彩礼打架")
-    RecordNote.objects.create(
-        township=town, book="trainings", row=a_training(town).pk, year=2025, material="赵满仓来了。"
-    )
+    about = {"book": "trainings", "row": a_training(town).pk, "year": 2025}
+    pasted = "刘二虎提出，他哥有精神病。"
+    RecordNote.objects.create(township=town, outcome="赵满仓来了。", material=pasted, **about)
     text = "".join(text_of(file_of(town, [Item("", "全部", tuple(PROOF_NAMES))], ending)).split())
     private = ("村会计", "王建说", "13812345678", "赵满仓", "残疾", "欠了债", "孙有财", "彩礼")
-    assert [words for words in private if words in text] == []
+    assert [words for words in (*private, "刘二虎", "精神病") if words in text] == []
     shown = ("王*说灯坏了", "其中1条要求保密", "赵**来了", "王建国", "矛盾纠纷排查化解台账")
     assert [words for words in shown if words not in text] == []
