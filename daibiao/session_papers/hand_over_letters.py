@@ -15,6 +15,8 @@ from daibiao.people.models import HandlingUnit
 from daibiao.session_papers.drafts import Draft, day_or_blank
 from daibiao.session_papers.facts import MeetingFacts
 
+MAX_QUOTED_LENGTH = 200
+
 
 @dataclass(frozen=True)
 class _Task:
@@ -72,7 +74,10 @@ def _describe(task: _Task) -> str:
     lead = f"{paper.lead_unit}主办，" if paper.lead_unit else ""
     role = "你单位主办" if task.part == Part.LEAD else f"{lead}你单位协办"
     whose = "" if task.part == Part.LEAD else "主办单位的"
+    # A title composed from a deputy's few words may not say what is to be done.
+    text = "".join(paper.content.split())
+    content = f"建议内容：{text}" if 0 < len(text) <= MAX_QUOTED_LENGTH else ""
     return (
         f"《{title}》{f'（{details}）' if details else ''}，{role}，"
-        f"{whose}答复期限为{day_or_blank(paper.due_on)}。"
+        f"{whose}答复期限为{day_or_blank(paper.due_on)}。{content}"
     )
