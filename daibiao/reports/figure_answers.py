@@ -23,11 +23,13 @@ from daibiao.reports.values import format_value
 MAX_QUESTIONS = 20
 MAX_OFFERS = 3
 MONTHS = 12
-_YEAR = re.compile("(?P<year>20[0-9]{2})年度?|(?P<last>去年|上年度?)|今年(?:以来)?|本年度?|全年")
+_YEAR = re.compile(
+    "(?P<year>20[0-9]{2})年度?|(?P<last>去年|上年度?)|今年(?:以来)?|本年度?|全年|现在|目前|现(?=有)"
+)
 _PART = re.compile(
     "(?P<first_half>上半年)|(?P<second_half>下半年)|第?(?P<quarter>[一二三四1-4])季度"
     "|(?:(?P<since>1[0-2]|[1-9])月?[-—~～至到]|(?P<until>截[至止]到?))?"
-    "(?P<month>1[0-2]|[1-9])月(?![0-9])[份底]?"
+    "(?P<month>1[0-2]|[1-9])月(?![0-9])[份底]?(?P<onward>以来|以后|至今)?"
 )
 # A one-line box turns the line breaks of a pasted message into spaces.
 _BETWEEN_QUESTIONS = re.compile(
@@ -113,6 +115,7 @@ def _period_named(words: str, town: Township, year: int, earlier: Period | None)
     if part["month"]:
         last = int(part["month"])
         first = 1 if part["until"] else min(last, int(part["since"] or last))
+        last = MONTHS if part["onward"] else last
         following = date(year + last // MONTHS, last % MONTHS + 1, 1)
         return Period(date(year, first, 1), following - timedelta(days=1))
     return first_half(year) if part["first_half"] else Period(date(year, 7, 1), date(year, 12, 31))

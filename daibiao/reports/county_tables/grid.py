@@ -110,7 +110,8 @@ class _CellHeadings:
     @property
     def own_labels(self) -> tuple[str, ...]:
         nearest = (*self.row_labels[-3:], *self.column_labels[-3:])
-        return tuple(label for label in nearest if label != self.town)
+        own = (label for label in nearest if not label.endswith(_FORM_LABEL_ENDINGS))
+        return tuple(label for label in own if label != self.town)
 
     @property
     def figure(self) -> str:
@@ -149,24 +150,30 @@ def suggest_figure(row_labels: Sequence[str], column_labels: Sequence[str], town
         return ""
     if code := figure_for_headings(labels)[0]:
         return code
-    named = [label for label in labels if not _SAYS_NOTHING.fullmatch(label)]
+    named, units = _names_and_units(labels)
     called = figures_called("".join(named))
-    units = {label for label in labels if re.fullmatch(_UNIT, label)}
     is_plain = len(called) == 1 and (not units or called[0].unit in units)
     return called[0].code if is_plain else ""
 
 
 def likely_figures(labels: Sequence[str]) -> list[Figure]:
     """Return the figures that a cell under these headings may want, the likeliest first."""
-    named = [label for label in labels if not _SAYS_NOTHING.fullmatch(label)]
-    units = {label for label in labels if label not in named}
+    named, units = _names_and_units(labels)
     called = [figure for label in reversed(named) for figure in figures_called(label)]
     similar = search_figures("".join(named)) if named else []
     # Among those of one name, the group heading decides: 办结 under 代表建议.
-    found = [
-        *figures_called("".join(named)),
-        *(f for f in similar if f in called),
-        *called,
-        *similar,
-    ]
+    both = (figure for figure in similar if figure in called)
+    found = [*figures_called("".join(named)), *both, *called, *similar]
     return sorted({f.code: f for f in found}.values(), key=lambda f: f.unit not in units)
+
+
+def _names_and_units(labels: Sequence[str]) -> tuple[list[str], set[str]]:
+    """Split 其中：女代表（名） into the name 女代表 and the unit 名."""
+    words = [
+        word
+        for label in labels
+        if not label.endswith(_FORM_LABEL_ENDINGS)
+        for word in re.split("[（()）]|^其中[：:]?", label)
+    ]
+    names = [word for word in words if word and not _SAYS_NOTHING.fullmatch(word)]
+    return names, {word for word in words if re.fullmatch(_UNIT, word)}

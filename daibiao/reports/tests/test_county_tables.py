@@ -12,7 +12,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.sheets import Sheet, read_bytes
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.reports.county_tables.grid import column_letters, grid_of
+from daibiao.reports.county_tables.grid import column_letters, grid_of, likely_figures
 from daibiao.reports.county_tables.workbooks import (
     NotATable,
     bind_cells,
@@ -124,3 +124,9 @@ def test_non_workbook_table_is_refused(town: Township) -> None:
     with pytest.raises(NotATable, match="另存为"):
         create_table(township=town, name="旧表", data="项目,数量\n培训,\n".encode(), by=OPERATOR)
     assert not CountyTable.objects.exists()
+
+
+def test_a_unit_in_a_group_heading_does_not_hide_the_figure() -> None:
+    labels = ["填报日期：", "代表建议（件）", "办结"]
+    assert likely_figures(labels)[0].code == "suggestions.concluded"
+    assert likely_figures(["代表（名）", "其中：女代表"])[0].code == "deputies.women"

@@ -127,3 +127,13 @@ def test_an_unclear_question_gets_offers_and_no_reply(
     page = search_page(clerk, question)
     assert "可能是下面的一项" in page
     assert 'id="reply"' not in page
+
+
+def test_now_ends_a_year_that_an_earlier_question_named(clerk: Client, town: Township) -> None:
+    some_opinions(town, 2)
+    page = search_page(clerk, "1.去年代表建议多少件 2.现有群众意见多少条 3.11月以来收集意见多少条")
+    assert (
+        "2024年12月31日：收到代表建议0件。青山镇2025年1月1日至2025年11月20日：收集群众意见2条。"
+        in page
+    )
+    assert "2025年11月1日至2025年11月20日：收集群众意见0条。" in page

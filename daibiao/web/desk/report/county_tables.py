@@ -215,6 +215,11 @@ def _table_page(
         "table": row,
         "span": span,
         "time": time,
+        # The evidence page knows only the spans of the desk's year.
+        "rows_view": "evidence" if time.year == desk.year else "figure",
+        "rows_query": f"span={span.key}"
+        if time.year == desk.year
+        else f"from={span.period.first}&until={span.period.last}",
         "offers": [*count_values(offers[:MAX_OFFERS], desk.town, span.period)],
         "sheets": sheets,
         "at": cells.get(selected),
