@@ -190,10 +190,10 @@ def refresh(*, report: Report, version: int, by: Author) -> int:
 def take_in_statements(*, report: Report, codes: Collection[str], by: Author) -> None:
     """Bring newly stated facts, or its event's story, into the report with their paragraphs."""
     facts, old = Facts(Scope.of_report(report)), draft_of_report(report)
-    # An uploaded report that names the goal or the practice needs no stock paragraphs for them.
-    said = {c for c in codes if c.startswith("year.") and facts.answer(c) in old.text}
-    new = {*codes} if report.form else {*codes} - said
+    # An answer that the text has already needs no paragraph, and brings back no deleted one.
+    new = {c for c in codes if not c.startswith("year.") or facts.answer(c) not in old.text}
     keys = [key for key, subject in subjects().items() if subject.stated_codes(key) & new]
+    keys = [key for key in keys if not subjects()[key].direction]  # she ticks those
     draft = replanned(old, report.form, facts) if any(c.startswith("year.") for c in codes) else old
     if report.book:  # each paragraph of a paper on one record follows its story or its answers
         keys = BY_SLUG[report.form].subjects if report.form in BY_SLUG else []

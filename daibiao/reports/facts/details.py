@@ -168,7 +168,9 @@ def attendees(row: Any, _: Scope) -> str:
     names = [
         *present.exclude(person=None).values_list("person__name", flat=True)[: MAX_ATTENDEES + 1]
     ]
-    return "、".join(names[:MAX_ATTENDEES]) + "等" * (len(names) > MAX_ATTENDEES)
+    counted = getattr(row, "deputies", None) or getattr(row, "present", None) or 0
+    shown = names[:MAX_ATTENDEES]
+    return "、".join(shown) + "等" * (0 < len(shown) < max(len(names), counted))
 
 
 def month_of_plan(due: str) -> str:

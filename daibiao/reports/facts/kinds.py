@@ -159,7 +159,7 @@ SPECIAL_REPORT = RecordKind(
     order=("-followed_up_on", "-opinions"), varied=("topic", "month"), field_detail="title",
 )  # fmt: skip
 SUGGESTION = RecordKind(
-    "代表建议", "suggestions", figure("suggestions.received"),
+    "代表建议", "suggestions", figure("suggestions.received", ~Q(fate="withdrawn")),
     STORY | {
         "request": text("title", phrases.request),
         "title": text("title", phrases.clean),

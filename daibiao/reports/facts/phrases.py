@@ -138,7 +138,7 @@ def trainer(text: str) -> str:
 
 def sentences(text: str) -> str:
     """Return the clerk's lines as running text, without the last full stop."""
-    lines = (line.strip().rstrip("。；;，,.") for line in text.splitlines())
+    lines = (line.strip().rstrip("。；;，,.！!") for line in text.splitlines())
     return "。".join(filter(None, lines))
 
 

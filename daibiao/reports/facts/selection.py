@@ -14,6 +14,8 @@ from daibiao.reports.facts.store import Facts, Record
 
 MIN_ALIKE_RATIO = 55
 MIN_FUZZY_LENGTH = 5
+_WISH = re.compile("想|希望|盼")
+_ASKS = re.compile("请|什么时候|能不能|能否|[吗呢]$")
 _VILLAGE = re.compile(".{2}(?:村|社区)")
 
 
@@ -33,29 +35,33 @@ def most_varied(
 
 
 def best_told_first(
-    records: Sequence[Record], facts: Facts, chosen: Sequence[Record]
+    records: Sequence[Record], facts: Facts, chosen: Sequence[Record], problems: Sequence[str]
 ) -> Iterator[Record]:
     """Yield the records as `most_varied` does, but those with fuller stories first.
 
-    One that tells the same story as an earlier one is left out.
+    One that tells the same story as an earlier one, or one of the `problems`, is left out.
     """
     fullness = {record: _fullness(record, facts) for record in records}
-    earlier = [*chosen]
+    earlier, told = [*chosen], [*problems, *(facts.story(r)["problem"] for r in chosen)]
     for level in sorted({*fullness.values()}, reverse=True):
         for record in most_varied((r for r in records if fullness[r] == level), facts, earlier):
             problem = facts.story(record)["problem"]
-            if not (
-                problem and any(_is_alike(problem, facts.story(r)["problem"]) for r in earlier)
-            ):
+            if not (problem and any(_is_alike(problem, other) for other in told)):
                 earlier.append(record)
+                told.append(problem)
                 yield record
 
 
 def _fullness(record: Record, facts: Facts) -> int:
-    """How many of a problem and a result can be quoted."""
-    if "story_problem" in KINDS[record.kind].details:
-        return sum(bool(facts.words(record, f"story_{part}")) for part in ("problem", "result"))
-    return sum(bool(facts.story(record)[part]) for part in ("problem", "result"))
+    """Weigh what can be quoted. A problem that is put as a question or a wish reads poorly."""
+    problem, result = (
+        facts.words(record, f"story_{part}")
+        if f"story_{part}" in KINDS[record.kind].details
+        else facts.story(record)[part]
+        for part in ("problem", "result")
+    )
+    is_wish = _WISH.search(problem.partition("，")[0]) or _ASKS.search(problem)
+    return (0 if not problem else 1 if is_wish else 3) + bool(result)
 
 
 def _likeness(first: Record, second: Record, facts: Facts) -> int:

@@ -73,6 +73,7 @@ class _Planner:
             if (found := highlight_of(key)) and (found.field or found.covers)
         ]
         self.field = self.topic = ""
+        self.problems: list[str] = []  # of the cases told so far
         self.is_spoken = False
 
     def subject(self, key: str) -> list[Sentence]:
@@ -82,7 +83,8 @@ class _Planner:
         self.topic = dict(self.recipe.topics).get(key, "")
         # A figure that she typed for the speech must be in it.
         is_stated = any(code in self.facts.stated for k in own for code in subjects()[k].asks)
-        self.is_spoken = self.recipe.reader is Reader.HALL and not is_stated
+        is_full = self.recipe.length is Length.FULL
+        self.is_spoken = self.recipe.reader is Reader.HALL and not (is_stated or is_full)
         items = [_Item("", "", [])]
         for name, pattern in subject.sentences.items():
             items += [_Item(f"{key}.{name}", pattern.item, [])] if pattern.item else []
@@ -112,7 +114,7 @@ class _Planner:
         return next((pieces for pieces in filled if chips_of(pieces) or not needs_fact), ())
 
     def _is_left_to_table(self, pattern: SentencePattern) -> bool:
-        return self.is_spoken and pattern.spoken == () and self.recipe.length < Length.LONG
+        return self.is_spoken and pattern.spoken == ()
 
     def _single(self, slot: str, pattern: SentencePattern) -> Iterator[Sentence]:
         is_wanted = pattern.from_length <= self.recipe.length and not self.topic
@@ -132,6 +134,7 @@ class _Planner:
         chosen = self._choose(pattern, slots)
         for turn, record in enumerate(sorted(chosen, key=lambda r: (day_of(r), r.row.pk))):
             self.cited.add(record.address)
+            self.problems.append(self.facts.story(record)["problem"])
             pieces = self._render(pattern, record, turn)
             yield Sentence(slots[record], pieces, record)
             if self._has_room_for_story(record) and not _quotes_story(pieces):
@@ -164,7 +167,10 @@ class _Planner:
         retained = [record for record in written if record in free and record not in starred]
         fresh = [record for record in free if record not in starred and record not in retained]
         ranked = chain(
-            starred, retained, best_told_first(fresh, self.facts, starred + retained), skipped
+            starred,
+            retained,
+            best_told_first(fresh, self.facts, starred + retained, self.problems),
+            skipped,
         )
         usual = 0 if self._is_left_to_table(pattern) else pattern.cases_at(recipe.length)
         # A county's paper would grow with every town's stars, so there they only rank first.

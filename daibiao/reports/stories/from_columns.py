@@ -19,7 +19,8 @@ MAX_PART_LENGTH = 70
 INTIMATE_DISPUTES = (DisputeKind.MARRIAGE, DisputeKind.MEDICAL)
 _REPORTING = re.compile("(?:一位|几位)?(?:村民|群众|居民|果农|农户)?反映[，：说]?")
 _COURTESY = re.compile("您|感谢|谢谢|特此|^请|^望|^已?(?:办结|处理|解决|答复|办理)$")
-_WE = re.compile("^我(?:单位|[站所办院局校村镇乡]|中心|们)")
+# Who wrote, and the writer's 现在, no longer hold where a paper quotes the words.
+_WE_OR_NOW = re.compile("^(?:我(?:单位|[站所办院局校村镇乡]|中心|们)|现在|目前)")
 _DEMAND = re.compile("(?:^|(?<=[。，；\n]))(?:为此，?|现|特)?(?:建议|恳请|请求)")
 _CAUSE = re.compile("因[^，。]{2,30}?(?:产生|发生|引发|引起)(?:纠纷|争执|争吵|矛盾|异议|分歧)")
 _NAME = re.compile("[^、，, /；和与]+")
@@ -84,7 +85,7 @@ def _holds(matter: Opinion | Suggestion, answered_on: date | None, until: date) 
 def _gist(text: str) -> str:
     """Return the first sentence with a substance; nothing if it is too long to be quoted whole."""
     for sentence in re.split("[。！？\n]", text):
-        clauses = (_WE.sub("", clause.strip()) for clause in re.split("[，,]", sentence))
+        clauses = (_WE_OR_NOW.sub("", clause.strip()) for clause in re.split("[，,]", sentence))
         words = "，".join(c for c in clauses if c and not _COURTESY.search(c)).strip("；：")
         if words:
             return words if len(words) <= MAX_PART_LENGTH else ""

@@ -119,7 +119,7 @@ def test_the_speech_tells_of_concrete_matters_at_three_lengths(scope: Scope) -> 
     assert len({cited_register for cited_register, _ in cited}) >= 6
     assert "换届选举" in usual.draft.text
     assert usual.draft.paragraphs[1].text == "——在青山镇第十九届人民代表大会第一次会议上"
-    assert "主要集中在" in long.draft.text
+    assert long.draft.text.count("为副镇长") == 1
     assert draft_paper(BY_SLUG["presidium"], scope).draft == usual.draft
 
 

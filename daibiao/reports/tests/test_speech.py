@@ -9,7 +9,7 @@ import pytest
 
 from daibiao.events.models import Event
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
+from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.models import Person
 from daibiao.places.models import ReportYear, Township
 from daibiao.registers.row_creation import record
@@ -160,12 +160,15 @@ def test_a_deputy_tells_of_own_deeds_and_ends_in_own_words(town: Township) -> No
     deputy = a_deputy(town, "孙桂兰")
     Person.objects.filter(pk=deputy.pk).update(post="柳湾村村医")
     a_closed_opinion(town, "health", "卫生室的降压药常常断货", deputy=deputy, answer="药品已补齐")
+    withdrawn = a_suggestion(town, "关于改造卫生室的建议", replied_on=None, result_class="")
+    Suggestion.objects.filter(pk=withdrawn.pk).update(lead=deputy, fate="withdrawn")
     scope = Scope(town, Period.year(2025), "deputies", deputy.pk)
     values = {f"{scope.deputy_prefix}intention": "明年我想办一次义诊"}
     state_facts(scope=scope, values=values, by=OPERATOR)
     text = text_of(drafted(town, "deputy", row=deputy.pk))
     assert "我是柳湾村村医、人大代表孙桂兰" in text
     assert "群众向我反映，卫生室的降压药常常断货；药品已补齐。" in text
+    assert "建议" not in text
     assert "明年我想办一次义诊。\n述职人" in text
     assert "义诊" not in text_of(drafted(town, "deputy", row=Person.objects.get(name="周林").pk))
 

@@ -49,6 +49,18 @@ def test_a_news_item_of_an_inspection_gives_lists() -> None:
     }
 
 
+def test_a_list_of_proposals_and_a_reply_are_taken_whole() -> None:
+    news = (
+        "代表们先后到两所小学，查看了锅炉房。代表们建议：一要按月公示名单；二要设立报销窗口。"
+        "民政办负责人表示，将于1月底前整改到位。"
+    )
+    assert propose_from_news(news, as_lists=True) == {
+        "situation": "代表们先后到两所小学，查看了锅炉房",
+        "action": "按月公示名单\n设立报销窗口",
+        "result": "民政办负责人表示，将于1月底前整改到位",
+    }
+
+
 def test_another_news_item_gives_a_case_without_names_or_hardship() -> None:
     assert propose_from_news(BENCH_NEWS, as_lists=False) == {
         "problem": "一位村民反映村口路灯损坏，夜里出行不便",

@@ -16,7 +16,14 @@ from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.reports.models import RecordNote, Report, StatedFact
 from daibiao.reports.queries import draft_of_report
-from daibiao.reports.tests.drafting import a_suggestion, an_inspection, drafted, index_of, text_of
+from daibiao.reports.tests.drafting import (
+    a_suggestion,
+    an_inspection,
+    drafted,
+    index_of,
+    steer,
+    text_of,
+)
 from daibiao.supervision.models import Inspection
 from tests.support.builders import some_opinions
 
@@ -234,3 +241,14 @@ def test_an_uploaded_report_proposes_its_goal_and_asks_about_its_practice(
     assert "“板凳议事会”今年还在做吗" in clerk.get(f"/report/{report.pk}/").text
     page = clerk.get(f"/report/material/?report={report.pk}").text
     assert all(f'value="{name}"' in page for name in ("果畜强镇", "板凳议事会"))
+
+
+@pytest.mark.slow
+def test_a_deleted_direction_stays_deleted_when_she_answers(clerk: Client, town: Township) -> None:
+    report = drafted(town)
+    steer(report, "remove", "把监督做得更实")
+    page = f"/report/material/?report={report.pk}"
+    ticked = clerk.get(page).context["questions"]["year.directions"].value()
+    clerk.post(page, {"questions": "on", "year.directions": ticked, "year.pride": "暖气修好了！"})
+    assert "把监督做得更实" not in text_of(report)
+    assert all(words in text_of(report) for words in ("把代表建议办得更好", "暖气修好了。"))

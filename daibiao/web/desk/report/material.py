@@ -14,12 +14,14 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
 from daibiao.reports.actions import take_in_statements
+from daibiao.reports.drafts.recipe import Reader
 from daibiao.reports.facts.phrases import full_session_name, session_numbers
 from daibiao.reports.facts.scope import DEPUTY, Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.gaps import unknown_subjects
 from daibiao.reports.material import NamesResident, state_facts
 from daibiao.reports.models import Report
+from daibiao.reports.queries import draft_of_report
 from daibiao.reports.sentences.catalogue import offered_subjects, subject_of_register
 from daibiao.reports.text_suggestions import sentences_about
 from daibiao.web.desk.access import Desk, get_desk
@@ -147,7 +149,7 @@ def edit_material(request: HttpRequest) -> HttpResponse:
         return _ask_beside_paper(request, desk, report, facts)
     data = posted_data(request)
     is_answering = data is not None and "questions" in data
-    questions = YearQuestionsForm(data if is_answering else None, facts)
+    questions = YearQuestionsForm(data if is_answering else None, facts, _planned_subjects(report))
     form = StatementsForm(None if is_answering else data or None, facts)
     if questions.is_valid():
         return _save(request, desk, report, facts, questions.values)
@@ -166,6 +168,12 @@ def edit_material(request: HttpRequest) -> HttpResponse:
         ],
     }
     return render(request, "desk/report/material.html", context, status=status_of(form, questions))
+
+
+def _planned_subjects(report: Report | None) -> list[str]:
+    """Return the subjects of a paper that was written with highlights and directions."""
+    recipes = (p.recipe for p in draft_of_report(report).paragraphs) if report else ()
+    return [key for r in recipes if r and r.reader is not Reader.FILE for key in r.subjects]
 
 
 def _ask_beside_paper(

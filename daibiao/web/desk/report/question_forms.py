@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
@@ -10,7 +11,7 @@ from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import year_plan
 from daibiao.reports.material import NamesResident, last_years_answers
 from daibiao.reports.past_texts import answers_in_past_reports
-from daibiao.reports.sentences.catalogue import subjects
+from daibiao.reports.sentences.catalogue import highlight_of, subjects
 
 MAX_NAME_LENGTH = 30
 MAX_ANSWER_LENGTH = 300
@@ -73,11 +74,18 @@ class DeputyAnswersForm(AnswersForm):
 
 
 class YearQuestionsForm(AnswersForm):
-    """Highlights and directions are ticked as proposed until the clerk has chosen."""
+    """Highlights and directions are ticked as proposed until the clerk has chosen.
 
-    def __init__(self, data: Any, facts: Facts) -> None:
+    Beside a speech or briefing they are ticked as it has them: `present` are its subjects.
+    """
+
+    def __init__(self, data: Any, facts: Facts, present: Sequence[str] = ()) -> None:
         super().__init__(data, facts)
-        chosen = [key for key in year_plan.chosen_highlights(facts) if key != year_plan.PRACTICE]
+        planned = present or [
+            *year_plan.chosen_highlights(facts),
+            *year_plan.chosen_directions(facts),
+        ]
+        chosen = [key for key in planned if highlight_of(key) and key != year_plan.PRACTICE]
         self._add(f"1. 全{facts.scope.place_word}的目标和今年的提法", {
             "year.goal": _name("发展目标", "果畜强镇、和美青山"),
             "year.wording": _answer("今年的政治提法", "深入学习贯彻党的二十大和二十届历次全会精神"),
@@ -105,9 +113,7 @@ class YearQuestionsForm(AnswersForm):
         })  # fmt: skip
         self.initial = dict(self.initial) | {
             year_plan.HIGHLIGHTS: chosen,
-            year_plan.DIRECTIONS: [
-                k for k in year_plan.chosen_directions(facts) if k in directions
-            ],
+            year_plan.DIRECTIONS: [key for key in planned if key in directions],
         }
         self._offer_last_years()
 
