@@ -42,15 +42,15 @@ def test_from_workbooks_through_the_chairpersons_edits_to_a_signed_speech(
         "——2023年12月20日在青穗镇第十九届人民代表大会第九次会议上\n青穗镇人大主席　李椿" in signed
     )
     assert all(
-        expected in signed for expected in (OUTCOME, OWN_WORDS, "埋头苦干", "收到代表建议14件")
+        expected in signed for expected in (OUTCOME, OWN_WORDS, "埋头苦干", "共提出建议14件")
     )
     assert desk.complaints == []
 
 
 def star_and_draft(desk: Desk) -> None:
     desk.submit("☆ 写进报告")
-    desk.page.get_by_label("结果或成效").fill(OUTCOME)
-    desk.submit("保存素材")
+    desk.page.get_by_label("结果或下一步").fill(OUTCOME)
+    desk.submit("保存事例")
     desk.open("/report/?year=2023")
     desk.submit("按台账起草")
     expect(sheet(desk)).to_contain_text(OUTCOME)
@@ -59,11 +59,12 @@ def star_and_draft(desk: Desk) -> None:
 
 
 def steer(desk: Desk) -> None:
-    type_after(desk, "看实情。", OWN_WORDS)
+    type_after(desk, "依法履行各项职责。", OWN_WORDS)
     saved(desk)
     desk.page.get_by_role("button", name="调整本段").click()
     decide(desk, "换说法")
-    expect(sheet(desk)).to_contain_text(f"到一线了解情况。{OWN_WORDS}")
+    expect(sheet(desk)).to_contain_text("认真履行宪法和法律赋予的职责")
+    expect(sheet(desk)).to_contain_text(OWN_WORDS)
     decide(desk, "全部采用")
     expect(sheet(desk).locator("[data-card]")).to_have_count(0)
 
@@ -73,7 +74,7 @@ def take_back_his_file(desk: Desk, file: Path) -> None:
     page.locator("summary", has_text="导出").click()
     with page.expect_download() as going:
         page.get_by_role("link", name="Word 文档").click()
-    edits = {"扎实工作": "埋头苦干", "收到代表建议14件": "收到代表建议20件"}
+    edits = {"扎实工作": "埋头苦干", "共提出建议14件": "共提出建议20件"}
     file.write_bytes(edited_in_word(going.value.path().read_bytes(), edits))
     page.get_by_role("link", name="上传修改稿").click()
     page.get_by_label("修改稿（.docx）").set_input_files(file)
