@@ -9,8 +9,8 @@ from typing import Any
 from django.core.exceptions import ValidationError
 
 from daibiao.catalogue import BY_SLUG, EVENT_REGISTERS
-from daibiao.entries.roll import RollTally
-from daibiao.events.models import Event
+from daibiao.entries.roll import RollTally, tally_of
+from daibiao.events.models import Event, EventKind
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.registers.rule_validation import enforce_hard_rules
@@ -83,6 +83,15 @@ def sync_counts(
                 changes[name] = new
         if changes and _apply_counts(row, changes):
             save(row=row, township=event.township_id, by=by, verb="follow")
+
+
+def take_counts_from_roll(*, event: Event, by: Author) -> None:
+    """Overwrite a session's typed counts with those of its roll, if anyone is marked present.
+
+    Call it only once the roll is final: an unfinished one must not replace what was typed.
+    """
+    if event.kind == EventKind.SESSION and (tally := tally_of(event)).present:
+        sync_counts(event=event, before=tally, after=tally, by=by, everywhere=True)
 
 
 def _apply_counts(row: Any, changes: dict[str, int]) -> bool:

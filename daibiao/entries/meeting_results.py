@@ -21,7 +21,7 @@ from daibiao.congress.models import (
 )
 from daibiao.congress.results import VoteResult, results_of
 from daibiao.congress.tenures import write_tenures
-from daibiao.entries.attendance_counts import event_register_rows
+from daibiao.entries.attendance_counts import event_register_rows, take_counts_from_roll
 from daibiao.entries.register_row import RegisterRow, wrap_row
 from daibiao.entries.roll_call import is_closed
 from daibiao.entries.row_writer import write_parts
@@ -49,9 +49,11 @@ NOT_PASSED = "未通过"
 def write_meeting_results(*, event: Event, by: Author) -> None:
     """Write the meeting's results into the registers; what was typed beside them stays.
 
-    Raises NotAllowed.
+    A closed session takes its counts from its roll. Raises NotAllowed.
     """
     by.must_write(event.township_id)
+    if is_closed(event):
+        take_counts_from_roll(event=event, by=by)
     results = results_of(event)
     _number_decisions(event, results, by)
     for slug, row in event_register_rows(event).items():

@@ -10,7 +10,11 @@ from django.db import transaction
 
 from daibiao.congress.models import SessionSitting, Sitting, SittingMark
 from daibiao.congress.timetable import Timetable, write_roll
-from daibiao.entries.attendance_counts import event_register_rows, sync_counts
+from daibiao.entries.attendance_counts import (
+    event_register_rows,
+    sync_counts,
+    take_counts_from_roll,
+)
 from daibiao.entries.meeting_subsidies import updating_subsidies
 from daibiao.entries.roll import RollTally, presences, reception_deputies, tally_of
 from daibiao.entries.sitting_rolls import adding_to_sitting, updating_sitting_roll
@@ -71,6 +75,7 @@ def save_roll(*, event: Event, roll: SubmittedRoll, by: Author) -> RollTally:
         with updating_subsidies(event, by):
             _save_marks(event, changes, by)
             _note_changes(event, stored, roll.reason.strip() or "重新点名", by)
+        take_counts_from_roll(event=event, by=by)
     else:
         _save_marks(event, changes, by)
     after = tally_of(event)

@@ -11,15 +11,17 @@ from daibiao.congress.kinds.agenda import Disposition, Topic
 from daibiao.congress.models import IssuedPaper, StandingText
 from daibiao.congress.nominations import incompatible_winners
 from daibiao.congress.preparation import save_sitting
+from daibiao.entries.attendance_counts import take_counts_from_roll
 from daibiao.events.models import Event
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
 from daibiao.registers.related_rows import save_if_changed
+from daibiao.registers.rules import ConfirmationNeeded, Question
 from daibiao.session_papers.catalogue import Section
 from daibiao.session_papers.drafts import Draft, day_or_blank
 from daibiao.session_papers.facts import MeetingFacts
-from daibiao.session_papers.minutes import find_contradictions, generated_minutes
+from daibiao.session_papers.minutes import find_blanks, find_contradictions, generated_minutes
 from daibiao.session_papers.reviews import budgets
 from daibiao.session_papers.standing_texts import DEFAULTS, validate
 from daibiao.session_papers.versions import PaperState, paper_states
@@ -50,7 +52,8 @@ def save_minutes(*, facts: MeetingFacts, text: str, by: Author) -> None:
 def issue_paper(*, facts: MeetingFacts, key: str, on: date, by: Author) -> IssuedPaper:
     """Freeze a paper as its next version, or return the last one if nothing differs.
 
-    Issuing the minutes records their signature. Raises Refused, NotAllowed.
+    Issuing the minutes records their signature. Raises Refused, NotAllowed, or
+    ConfirmationNeeded for minutes with blanks.
     """
     event = Event.objects.select_for_update().get(pk=facts.event.pk)
     state = paper_states(facts).get(key)
@@ -60,6 +63,8 @@ def issue_paper(*, facts: MeetingFacts, key: str, on: date, by: Author) -> Issue
     if problems := _find_issue_blockers(state):
         raise Refused("".join(problems))
     if key == "minutes":
+        _ask_about_blanks(facts, by)
+        take_counts_from_roll(event=event, by=by)
         facts.sitting.signed_on = on
         save_sitting(sitting=facts.sitting, by=by)
     if state.versions and not state.is_outdated and state.versions[-1].texts == facts.texts:
@@ -78,6 +83,18 @@ def issue_paper(*, facts: MeetingFacts, key: str, on: date, by: Author) -> Issue
     )
     save(row=row, township=event.township_id, by=by, verb="publish")
     return row
+
+
+def _ask_about_blanks(facts: MeetingFacts, by: Author) -> None:
+    if by.confirmed is None or not (blanks := find_blanks(facts)):
+        return
+    listed = "".join(f"“{text}”" for text in blanks)
+    question = Question(
+        "blank_minutes",
+        f"会议记录有{len(blanks)}处还空着：{listed}。请补写后保存；不用补的，勾选后再登记签字",
+    )
+    if question.mark not in by.confirmed:
+        raise ConfirmationNeeded([question])
 
 
 def _stamp_version(draft: Draft, key: str, version: int, on: date) -> Draft:

@@ -80,6 +80,16 @@ class MeetingFacts:
         return list(filter(None, map(without_answer_mark, self.sitting.guests.splitlines())))
 
     @property
+    def counters(self) -> str:
+        """The scrutineers and tellers with their roles, which the clerk may have typed; or ""."""
+        typed = self.sitting.counters
+        return f"监票人、计票人：{typed}" if typed and not self.has_counter_roles else typed
+
+    @property
+    def has_counter_roles(self) -> bool:
+        return self.sitting.counters.startswith(("总监票", "监票", "总计票", "计票"))
+
+    @property
     def unexplained(self) -> list[str]:
         """Who was expected and is neither present, on leave nor absent."""
         return [self.names[pk] for pk in sorted(self.members - {row.who for row in self.roll})]

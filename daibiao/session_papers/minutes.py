@@ -7,6 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from difflib import SequenceMatcher
+from itertools import pairwise
 
 from django.utils import timezone
 
@@ -134,6 +135,31 @@ def find_contradictions(facts: MeetingFacts) -> list[str]:
     return problems
 
 
+def find_blanks(facts: MeetingFacts) -> list[str]:
+    """The lines of the edited minutes that have a blank, and the items with nothing under them."""
+    lines = current_minutes(facts).text.splitlines()
+    generated = generated_minutes(facts).splitlines()
+    # A heading is still bare while the line that was generated after it follows it directly.
+    untouched = {line for line, _ in {*pairwise([*generated, ""])} & {*pairwise([*lines, ""])}}
+    bare = {
+        heading: result.item.title
+        for heading, result in _headings(facts)
+        if heading in untouched and not any(_item_lines(result))
+    }
+    return [bare.get(line, line.rstrip("。")) for line in lines if BLANK in line or line in bare]
+
+
+def _headings(facts: MeetingFacts) -> Iterator[tuple[str, VoteResult]]:
+    for _, results in facts.parts:
+        for number, result in enumerate(results, 1):
+            yield _heading(facts, number, result), result
+
+
+def _heading(facts: MeetingFacts, number: int, result: VoteResult) -> str:
+    pattern = "（{}）" if len(facts.parts) > 1 else "{}、"
+    return pattern.format(in_chinese(number)) + result.item.title
+
+
 def build_minutes(facts: MeetingFacts) -> Draft:
     title, _, body = current_minutes(facts).text.partition("\n")
     is_usual = facts.is_session and title == facts.name + _title_suffix(facts)
@@ -184,9 +210,10 @@ def _overview(facts: MeetingFacts) -> Iterator[str]:
     optional = {
         "中途离会": "；".join(_outings(facts)),
         "列席": "、".join(facts.guests),
-        "监票人、计票人": facts.sitting.counters,
     }
     yield from (f"{label}：{text}。" for label, text in optional.items() if text)
+    if facts.counters:
+        yield f"{facts.counters}。"
 
 
 def _proceedings(facts: MeetingFacts) -> Iterator[str]:
@@ -196,9 +223,7 @@ def _proceedings(facts: MeetingFacts) -> Iterator[str]:
             yield f"{in_chinese(at)}、{sitting or '其他事项'}"
             yield _sitting_line(facts, sitting) if sitting else ""
         for number, result in enumerate(results, 1):
-            yield ("（{}）" if is_divided else "{}、").format(
-                in_chinese(number)
-            ) + result.item.title
+            yield _heading(facts, number, result)
             yield from _item_lines(result)
     if facts.is_session and (inquiries := list(_inquiries(facts))):
         yield f"{in_chinese(len(facts.parts if is_divided else facts.results) + 1)}、询问和答复"

@@ -50,7 +50,7 @@ def find_paper(
         return (str(row), Draft(**row.content)) if row else None
     states = {key: state for key, state in paper_states(facts).items() if state.paper}
     if key in states:
-        return states[key].name, states[key].content()
+        return states[key].name + states[key].draft_mark, states[key].content()
     if key == "booklet":
         return "会议材料汇编", _booklet(facts, list(states.values()))
     if key == "script":
@@ -107,10 +107,7 @@ def _contents(facts: MeetingFacts) -> Iterator[tuple[str, Content | Paper]]:
     states = list(paper_states(facts).values())
     for state in states:
         if state.paper:
-            yield (
-                state.name + ("（更正稿，尚未印发）" if state.is_outdated else ""),
-                state.content(),
-            )
+            yield state.name + state.draft_mark, state.content()
         for row in state.versions if state.is_outdated else state.versions[:-1]:
             yield f"{row.name}（第{row.version}版，已失效）", Draft(**row.content)
     if facts.event.corrections.exists():

@@ -9,7 +9,7 @@ from functools import cached_property
 
 from daibiao.congress.models import IssuedPaper
 from daibiao.session_papers.catalogue import Content, MeetingPaper, Section, list_meeting_papers
-from daibiao.session_papers.drafts import Draft
+from daibiao.session_papers.drafts import BLANK, Draft
 from daibiao.session_papers.facts import MeetingFacts
 
 
@@ -54,11 +54,30 @@ class PaperState:
         now = paper.build()
         return isinstance(now, Draft) and now.statements != Draft(**last.content).statements
 
+    @property
+    def draft_mark(self) -> str:
+        """What marks a corrected paper until it is issued again; empty for any other."""
+        if not self.is_outdated:
+            return ""
+        return f"（更正稿，尚未{'签字' if self.key == 'minutes' else '印发'}）"
+
     def content(self) -> Content:
-        """The last issued version while it holds, else the paper as the records give it now."""
-        if self.paper and (self.is_outdated or not self.versions):
-            return self.paper.build()
-        return Draft(**self.versions[-1].content)
+        """The last issued version while it holds, else the paper as the records give it now.
+
+        A corrected paper is marked as a draft, and has no letterhead, number or date of issue.
+        """
+        if self.paper is None or (self.versions and not self.is_outdated):
+            return Draft(**self.versions[-1].content)
+        now = self.paper.build()
+        if not (self.is_outdated and isinstance(now, Draft)):
+            return now
+        return replace(
+            now,
+            subtitle="\n".join(filter(None, (now.subtitle, self.draft_mark))),
+            letterhead="",
+            number="",
+            dated=f"{BLANK}年{BLANK}月{BLANK}日" if now.dated else "",
+        )
 
 
 def paper_states(facts: MeetingFacts) -> dict[str, PaperState]:

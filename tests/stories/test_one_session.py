@@ -153,7 +153,9 @@ def write_up(desk: Desk, here: str) -> None:
     minutes = page.get_by_role("textbox", name="会议记录", exact=True)
     for expected in ("实到58人", "中途离会：", "丙秀英当选副镇长"):
         assert expected in minutes.input_value()
-    page.get_by_role("button", name="登记签字").click()
+    desk.submit("登记签字")
+    page.get_by_label("确认无误").check()
+    desk.submit("登记签字")
     expect(page.get_by_text("已签字")).to_be_visible()
     desk.open(f"{here}money/")
     desk.submit("生成发放表")

@@ -104,6 +104,9 @@ def second_day(desk: Desk, here: str, away: list[int]) -> None:
 def sign_and_announce(desk: Desk, here: str) -> None:
     desk.open(f"{here}after/")
     desk.submit("登记签字")
+    desk.reads("处还空着")
+    desk.page.get_by_label("确认无误").check()
+    desk.submit("登记签字")
     desk.reads("已签字")
     desk.open(f"{here}papers/")
     desk.submit("：公告")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from datetime import date, timedelta
 from decimal import Decimal
@@ -81,6 +82,11 @@ class Clerk(MeetingDay):
             **cast,
             **more,
         )
+
+    def sign(self) -> str:
+        """Sign the minutes, confirming their blanks."""
+        marks = re.findall(r'value="(blank_minutes-\w+)"', self.post("after/signed/", on="今天"))
+        return self.post("after/signed/", on="今天", confirmed=marks)
 
     def begin(self, present: int = 65) -> None:
         self.come(present)
@@ -305,7 +311,7 @@ def test_a_correction_after_signing_flags_papers_and_moves_the_post(two_days: Cl
     text = clerk.client.get(f"/meetings/{clerk.event.pk}/after/").context["words"]
     assert "登记不符" in clerk.post("after/", minutes=text.replace("58票", "85票"))
     clerk.post("after/", minutes=text.replace("三楼会议室", "大礼堂"))
-    assert "已签字" in clerk.post("after/signed/", on="今天")
+    assert "已签字" in clerk.sign()
     clerk.post("papers/", issue=f"certificate-{winner.pk}")
     clerk.recount(vote, 24)
     assert "须重新签字" in clerk.get("after/")
@@ -319,7 +325,59 @@ def test_a_correction_after_signing_flags_papers_and_moves_the_post(two_days: Cl
     assert f"{winner}60票" in clerk.paper("minutes", version=1)
     assert head.get().name == "老镇长"
     assert not Session.objects.filter(elected__post="镇长").exists()
-    assert "须重新签字" not in clerk.post("after/signed/", on="今天")
+    assert "须重新签字" not in clerk.sign()
+
+
+@pytest.mark.slow
+def test_a_corrected_paper_is_an_unnumbered_draft_until_it_is_issued_again(two_days: Clerk) -> None:
+    clerk = two_days
+    clerk.post("texts/", key="letterhead", text="青山镇人民代表大会文件")
+    hold_session(clerk.event)
+    clerk.post("papers/", issue="announcement")
+    clerk.sign()
+    issued, vote = clerk.paper("announcement"), Vote.objects.get(item__post="人大副主席")
+    assert "第1号" in issued
+    assert "更正稿" not in issued
+    clerk.recount(vote, 4, 60)
+    draft = clerk.paper("announcement")
+    assert f"{vote.item.candidates.all()[1]}当选为" in draft
+    assert "公告（更正稿，尚未印发）" in draft
+    assert draft.endswith("＿＿年＿＿月＿＿日")
+    assert [word for word in ("第1号", "大会文件") if word in draft] == []
+    assert "（更正稿，尚未签字）" in clerk.paper("minutes")
+    assert "公告（更正稿，尚未印发）" in clerk.paper("booklet")
+    assert clerk.paper("announcement", version=1) == issued
+    clerk.post("papers/", issue="announcement")
+    assert [word in clerk.paper("announcement") for word in ("第2号", "更正稿")] == [True, False]
+
+
+@pytest.mark.slow
+def test_closing_and_signing_take_the_counts_from_the_roll(two_days: Clerk) -> None:
+    clerk = two_days
+    session = Session.objects.filter(event=clerk.event)
+    session.update(due=66)
+    hold_session(clerk.event)
+    counts = session.values_list("due", "present", "leave", "absent")
+    assert counts.get() == (65, 65, 0, 0)
+    session.update(due=66, absent=1)
+    clerk.sign()
+    assert counts.get() == (65, 65, 0, 0)
+
+
+@pytest.mark.slow
+def test_signing_asks_about_blanks_until_they_are_filled(clerk: Clerk) -> None:
+    clerk.item(title="宪法宣誓", deciding="nothing")
+    clerk.post("agenda/", counters="总监票人：甲；监票人：乙")
+    clerk.begin()
+    assert clerk.say("close/") == ""
+    asked = clerk.post("after/signed/", on="今天")
+    assert re.findall("处还空着：(.*?)。", asked) == ["“主持人：＿＿”“宪法宣誓”"]
+    assert "还有空着的地方" in clerk.post("papers/", issue="minutes")
+    assert not clerk.event.issued_papers.exists()
+    text = clerk.client.get(f"/meetings/{clerk.event.pk}/after/").context["words"]
+    assert "\n总监票人：甲；监票人：乙。\n" in text
+    clerk.post("after/", minutes=text.replace("＿＿", "丙").replace("宣誓\n", "宣誓\n宣誓人：丁。\n"))
+    assert "已签字" in clerk.post("after/signed/", on="今天")
 
 
 @pytest.mark.slow

@@ -24,6 +24,7 @@ from daibiao.documents.pdf import NoChineseFont
 from daibiao.entries.roll import roll_of
 from daibiao.events.models import Event, Presence
 from daibiao.lib.refusal import Refused
+from daibiao.registers.rules import ConfirmationNeeded
 from daibiao.session_papers.actions import issue_paper, save_text
 from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.session_papers.output import ENDINGS, find_paper, render
@@ -67,6 +68,9 @@ def list_documents(request: HttpRequest, pk: int) -> HttpResponse:
                 on=timezone.localdate(),
                 by=desk.author,
             )
+        except ConfirmationNeeded:
+            messages.error(request, "会议记录还有空着的地方，请在这一页核对后登记签字。")
+            return redirect("meeting-after", pk=pk)
         except Refused as error:
             messages.error(request, f"未登记印发：{error}")
         else:

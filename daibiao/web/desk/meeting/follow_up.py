@@ -27,6 +27,7 @@ from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.models import Bill
 from daibiao.matters.session_suggestions import suggestions_of_session
 from daibiao.registers.actions import save
+from daibiao.registers.rules import ConfirmationNeeded, Question
 from daibiao.registers.standing import Standing
 from daibiao.session_papers.actions import issue_paper, save_minutes
 from daibiao.session_papers.facts import MeetingFacts, load_meeting_facts
@@ -44,6 +45,7 @@ from daibiao.web.desk.meeting.access import (
 from daibiao.web.desk.rejected_forms import write_if_valid
 from daibiao.web.desk.roll_call.access import lookups_for_event
 from daibiao.web.form_input import (
+    ListField,
     PresenceField,
     status_of,
 )
@@ -59,7 +61,11 @@ class MinutesForm(forms.Form):
 
 
 class SigningForm(forms.Form):
+    """`questions` are those that the signer must still tick."""
+
     on = DayField(label="签字日期", initial="今天")
+    confirmed = ListField(forms.CharField(max_length=100), label="确认无误", required=False)
+    questions: tuple[Question, ...] = ()
 
     def __init__(self, data: QueryDict | None = None) -> None:
         super().__init__(data, auto_id="%s")
@@ -179,11 +185,13 @@ def mark_minutes_signed(request: HttpRequest, pk: int) -> HttpResponse:
     form = SigningForm(request.POST)
 
     def write(cleaned: dict[str, Any]) -> None:
-        issue_paper(
-            facts=load_meeting_facts(event), key="minutes", on=cleaned["on"], by=desk.author
-        )
+        by = desk.author.confirming(cleaned["confirmed"])
+        try:
+            issue_paper(facts=load_meeting_facts(event), key="minutes", on=cleaned["on"], by=by)
+        except ConfirmationNeeded as error:
+            form.questions = error.questions
 
-    if not write_if_valid(form, write):
+    if not write_if_valid(form, write) or form.questions:
         return _render_follow_up(request, desk, event, form)
     messages.success(request, "已登记签字日期。")
     return redirect("meeting-after", pk=pk)
