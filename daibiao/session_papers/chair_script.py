@@ -8,8 +8,8 @@ from itertools import groupby
 from daibiao.congress.kinds.agenda import Deciding, Topic, VoteWay
 from daibiao.congress.kinds.sittings import SittingKind
 from daibiao.congress.models import AgendaItem, SessionSitting
-from daibiao.congress.results import VoteResult
-from daibiao.congress.rules import majority, quorum
+from daibiao.congress.results import VoteResult, round_after
+from daibiao.congress.rules import Turn, majority, quorum
 from daibiao.congress.vote_text import describe_outcome, describe_vote
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.strokes import sort_by_strokes
@@ -90,7 +90,12 @@ def _item_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
 
 
 def _balloting(facts: MeetingFacts, item: AgendaItem) -> str:
-    return facts.text("script_ballot", {"监票人": facts.sitting.counters, "票": ballot_name(item)})
+    """The steps of a ballot. Names typed with their roles are read in a sentence of their own."""
+    named = "" if facts.has_counter_roles else facts.sitting.counters
+    steps = facts.text("script_ballot", {"监票人": named, "票": ballot_name(item)})
+    if not facts.has_counter_roles:
+        return steps
+    return f"现在宣布监票、计票人员名单。{facts.counters}。\n{steps}"
 
 
 def _motion_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
@@ -117,9 +122,57 @@ def _election_lines(facts: MeetingFacts, results: Sequence[VoteResult]) -> Itera
         names = ballot_order(item, [row for row in item.candidates.all() if not row.written_in])
         yield f"{item.post}应选{item.places}{unit}，{who}是：{'、'.join(names) or BLANK}。"
     yield _balloting(facts, first)
-    yield f"（须得{majority(facts.due)}票以上；票数相等不能确定的，就票数相等的再次投票。）"
-    yield "现在宣布结果："
+    yield f"（须得{majority(facts.due)}票以上。）"
+    yield "现在宣布结果。"
     for result in results:
-        item = result.item
-        blank = f"{BLANK * 3}{won}{item.post}。（按得票多少取前{item.places}{unit}）"
-        yield "".join(map(describe_vote, result.votes)) + describe_outcome(result) or blank
+        yield from _result_lines(facts, result)
+    if any(not result.votes for result in results):
+        yield "（票数相等不能确定的，读下面一段。）"
+        yield _call_to_vote(first, Turn.TIE, BLANK * 3, BLANK, first.post and BLANK * 2)
+        yield f"（{won}的少于应选数、决定在本次会议上再选的，读下面一段。）"
+        yield _call_to_vote(first, Turn.FURTHER, BLANK * 3, BLANK, first.post and BLANK * 2)
+
+
+def _result_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
+    """Each round's count under the name of its post, with the words that call the next round."""
+    item = result.item
+    subject = f"{item.post}选举" if item.post else "票决"
+    unit, won = ("名", "当选") if item.post else ("项", "入选")
+    if not result.votes:
+        yield f"{subject}结果：{BLANK * 3}{won}{item.post}。（按得票多少取前{item.places}{unit}）"
+        return
+    for held, (vote, chosen) in enumerate(result.rounds, 1):
+        label = (
+            subject if vote.turn == Turn.FIRST else item.post + _turn_name(item, Turn(vote.turn))
+        )
+        due, winners = round_after(item, result.votes[:held]), "、".join(map(str, chosen))
+        outcome = f"{winners}{won}{item.post}。" if winners else ""
+        if not (winners or vote.ballots.is_void or (due and due.turn is Turn.TIE)):
+            outcome = f"没有{'人' if item.post else '项目'}获得全体{facts.who}过半数的赞成票。"
+        yield f"{label}结果：{describe_vote(vote)}{outcome}"
+        if due is None:
+            continue
+        if vote.ballots.is_void:
+            yield "现在重新投票。（按前面的程序发票、投票、计票。）"
+            continue
+        if due.turn is Turn.FURTHER and vote == result.last:
+            yield "（决定在本次会议上再选的，读下面一段。）"
+        names = "、".join(ballot_order(item, due.candidates)) or BLANK * 3
+        yield _call_to_vote(item, due.turn, names, due.places, item.post)
+
+
+def _turn_name(item: AgendaItem, turn: Turn) -> str:
+    return "再次投票" if turn is Turn.TIE else "另行选举" if item.post else "再行票决"
+
+
+def _call_to_vote(item: AgendaItem, turn: Turn, names: str, places: object, post: str) -> str:
+    """The words that open a vote between those who tied, or for the places still empty."""
+    unit, who, won = ("名", "候选人", "当选") if item.post else ("项", "候选项目", "入选")
+    words = (
+        f"{post}{who}{names}得票相等，不能确定{won}{'人' if item.post else '项目'}。"
+        f"现在就得票相等的{who}再次投票，应选{places}{unit}，得票多的{won}。"
+        if turn is Turn.TIE
+        else f"{post or '入选项目'}还缺{places}{unit}，现在{_turn_name(item, turn)}。"
+        f"{who}是：{names}。获得全体代表过半数的赞成票，始得{won}。"
+    )
+    return f"{words}（按前面的程序发票、投票、计票。）"

@@ -179,6 +179,31 @@ def test_a_later_round_is_voided_only_when_asked(clerk: Clerk) -> None:
     assert valid.count() == 1
 
 
+@pytest.mark.slow
+def test_the_script_names_each_result_and_calls_further_rounds(clerk: Clerk) -> None:
+    item = clerk.election()
+    clerk.nominate("镇长", 1, "戊（主席团）")
+    clerk.post("agenda/", counters="总监票人：己；监票人：庚")
+    script = clerk.paper("script")
+    assert "名单。总监票人：己；监票人：庚。请监票人、计票人就位" in script
+    assert [words in script for words in ("再次投票，应选＿＿名", "现在另行选举")] == [True, True]
+    clerk.begin()
+    clerk.ballot(item, 57, 甲=55, 乙=40, 丙=36, 丁=36)
+    clerk.ballot(item, 57, 丙=30, 丁=27)
+    clerk.ballot(clerk.event.agenda.get(post="镇长"), 57, 戊=20)
+    script = clerk.paper("script")
+    order = (
+        "。镇长选举结果：发出57张票",
+        "没有人获得全体代表过半数的赞成票。",
+        "镇长还缺1名，现在另行选举。候选人是：戊。",
+        "副镇长选举结果：发出57张票",
+        "甲、乙当选副镇长。副镇长候选人丁、丙得票相等，不能确定当选人。",
+        "副镇长再次投票结果：发出57张票",
+        "丙当选副镇长。",
+    )
+    assert sorted(order, key=script.index) == list(order)
+
+
 def test_absent_deputy_cannot_cast_a_named_vote(clerk: Clerk) -> None:
     item = clerk.item(title="审议", deciding="question", way="named")
     clerk.begin(50)
@@ -366,6 +391,7 @@ def test_closing_and_signing_take_the_counts_from_the_roll(two_days: Clerk) -> N
 
 @pytest.mark.slow
 def test_signing_asks_about_blanks_until_they_are_filled(clerk: Clerk) -> None:
+    Session.objects.update(host="")
     clerk.item(title="宪法宣誓", deciding="nothing")
     clerk.post("agenda/", counters="总监票人：甲；监票人：乙")
     clerk.begin()
@@ -376,7 +402,9 @@ def test_signing_asks_about_blanks_until_they_are_filled(clerk: Clerk) -> None:
     assert not clerk.event.issued_papers.exists()
     text = clerk.client.get(f"/meetings/{clerk.event.pk}/after/").context["words"]
     assert "\n总监票人：甲；监票人：乙。\n" in text
-    clerk.post("after/", minutes=text.replace("＿＿", "丙").replace("宣誓\n", "宣誓\n宣誓人：丁。\n"))
+    clerk.post(
+        "after/", minutes=text.replace("＿＿", "丙").replace("宣誓\n", "宣誓\n宣誓人：丁。\n")
+    )
     assert "已签字" in clerk.post("after/signed/", on="今天")
 
 
