@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from django.db import transaction
+from django.db.models import Q
 
 from daibiao.entries.actions import NON_FIELD, InvalidForm, SubmittedForm, change_row, lock
 from daibiao.entries.form_fields import get_form_field
@@ -13,18 +14,32 @@ from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
 from daibiao.matters.feedback import reopen_opinion
 from daibiao.matters.kinds.bills import too_few_signers
+from daibiao.matters.kinds.opinion_choices import Route
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Opinion
 from daibiao.matters.notifications import notify_holder, notify_of_result, notify_unit_of_opinion
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.step import Step, StepUnavailable
 from daibiao.registers.author import Author
+from daibiao.registers.standing import Standing
+from daibiao.slips.models import Slip
 
 TO_A_UNIT = "to-unit"
 RESULT_STEPS = {("opinions", "close"), ("opinions", "explain"), ("disputes", "hear-back")}
 # the step by which the presidium lists a bill
 BILLS = "bills"
 LIST_VERB = "list"
+ANSWER = "answer"
+
+
+def required_fields_of(step: Step, row: object) -> tuple[str, ...]:
+    """Return the step's required fields, with the answer if a resident will read it on a slip."""
+    if not isinstance(row, Opinion) or ANSWER not in step.optional_fields:
+        return step.required_fields
+    readers = Q(opinion=row)
+    if step.sets.get("route") != Route.ON_SPOT:  # any other answer reaches merged opinions too
+        readers |= Q(opinion__merged_into=row, opinion__standing=Standing.CONFIRMED)
+    return step.required_fields + ((ANSWER,) if Slip.objects.filter(readers).exists() else ())
 
 
 @transaction.atomic
@@ -43,7 +58,8 @@ def apply_step(
         why := too_few_signers(stored.row, form.today)
     ):
         raise InvalidForm(ParsedForm(dict(form.texts), wrong={NON_FIELD: FieldError(why)}))
-    empty = [name for name in step.required_fields if not form.texts.get(name, "").strip()]
+    required = required_fields_of(step, stored.row)
+    empty = [name for name in required if not form.texts.get(name, "").strip()]
     if empty:
         headings = {name: get_form_field(entry.slug, name).column.heading for name in empty}
         errors = {name: FieldError(f"请填“{heading}”") for name, heading in headings.items()}

@@ -20,7 +20,7 @@ from daibiao.entries.edit_conflicts import digest_fields
 from daibiao.entries.form_fields import InputType, get_form_field
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
-from daibiao.entries.workflow_steps import apply_step
+from daibiao.entries.workflow_steps import apply_step, required_fields_of
 from daibiao.lib.date_text import format_day
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
@@ -53,13 +53,16 @@ LONGER = "longer"
 class ResultForm(forms.Form):
     """The step's fields, as the register declares them."""
 
-    def __init__(self, *args: Any, step: Step, today: date, **kwargs: Any) -> None:
+    def __init__(
+        self, *args: Any, step: Step, opinion: Opinion, today: date, **kwargs: Any
+    ) -> None:
         super().__init__(*args, **kwargs)
+        required = required_fields_of(step, opinion)
         for name in step.fields:
             blank = get_form_field(OPINIONS, name)
             texts: dict[str, Any] = {
                 "label": blank.column.heading,
-                "required": name in step.required_fields,
+                "required": name in required,
                 "help_text": blank.column.help,
             }
             if blank.how is InputType.DAY:
@@ -135,7 +138,7 @@ def run_step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
     if step not in available_steps(opinion):
         messages.info(request, StepUnavailable.__doc__ or "")
         return redirect("unit-opinion", pk=pk)
-    form = ResultForm(posted_data(request), step=step, today=unit_context.today)
+    form = ResultForm(posted_data(request), step=step, opinion=opinion, today=unit_context.today)
     return _handle_result_form(
         request,
         unit_context,

@@ -17,12 +17,12 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.entries.actions import NON_FIELD, EditConflict, InvalidForm, SubmittedForm
 from daibiao.entries.edit_conflicts import digest_fields
-from daibiao.entries.form_fields import FormField, InputType, get_form_field
+from daibiao.entries.form_fields import InputType, get_form_field
 from daibiao.entries.form_parser import parse_form
 from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
-from daibiao.entries.workflow_steps import apply_step
+from daibiao.entries.workflow_steps import apply_step, required_fields_of
 from daibiao.lib.date_text import format_day
 from daibiao.matters.deadlines import propose_deadline
 from daibiao.matters.kinds.handlings import Request
@@ -290,7 +290,10 @@ def _page(
     status: int = HTTPStatus.OK,
 ) -> HttpResponse:
     entry, step = shown_step.register_row, shown_step.step
-    blanks = [_blank_for_step(entry.slug, name, step) for name in step.fields]
+    required = required_fields_of(step, entry.row)
+    blanks = [
+        replace(get_form_field(entry.slug, name), required=name in required) for name in step.fields
+    ]
     widgets = widgets_for(blanks, shown_step.texts, known, shown_step.sheet)
     others = [
         s
@@ -313,7 +316,3 @@ def _page(
         else None,
     }
     return render(request, "desk/rows/step.html", context, status=status)
-
-
-def _blank_for_step(slug: str, name: str, step: Step) -> FormField:
-    return replace(get_form_field(slug, name), required=name in step.required_fields)
