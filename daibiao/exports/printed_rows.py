@@ -10,6 +10,7 @@ from decimal import Decimal
 
 from daibiao.exports.cell_formatter import NOBODY, CellFormatter
 from daibiao.exports.cells import follow_path, make_cell_reader, shown_columns
+from daibiao.exports.rounds import in_present_round, load_rounds
 from daibiao.exports.rows import hide_confidential, namesakes, rows_of, stream
 from daibiao.exports.sheet import SheetPart
 from daibiao.exports.status_marks import is_struck, status_marks
@@ -44,7 +45,8 @@ def format_printed_rows(
     unmasked = may_unmask(part.viewer, register, township.pk)
     rows = []
     stored = stream(register, rows_of(register, township, part.year))
-    for row in hide_confidential(stored, part.viewer, township.pk):
+    present = map(in_present_round, load_rounds(register, township, stored))
+    for row in hide_confidential(present, part.viewer, township.pk):
         row_standing = follow_path(row, standing)
         if row.pk not in part.keys or is_struck(row_standing):
             continue

@@ -32,11 +32,12 @@ def stream(register: Register, rows: QuerySet[Model]) -> Iterable[Model]:
 def unseal_rows(rows: Iterable[Model]) -> Iterator[Model]:
     """Yield the rows with the numbers in their texts, except confidential ones.
 
-    Their events, persons and list items are unsealed too.
+    Their events, persons, list items and later rounds are unsealed too.
     """
     unseal = Unsealer().unseal
     for row in rows:
         owners = [row, *filter(None, map(row._state.fields_cache.get, ("event", "person")))]
+        owners += getattr(row, "loaded_reworks", ())
         for owner in () if getattr(row, "secret", False) else owners:
             for part in chain([owner], *vars(owner).get("_prefetched_objects_cache", {}).values()):
                 unseal(part)

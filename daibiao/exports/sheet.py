@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
@@ -13,11 +13,19 @@ from django.db.models import Model
 from daibiao.catalogue import BY_CODE, BY_SLUG
 from daibiao.exports.cell_formatter import CellFormatter
 from daibiao.exports.cells import Reader, follow_path, make_cell_reader, shown_columns
+from daibiao.exports.rounds import (
+    EARLIER_ROUND_COLUMNS,
+    earlier_round_rows,
+    in_present_round,
+    load_rounds,
+)
 from daibiao.exports.rows import hide_confidential, namesakes, rows_of, stream, unseal_rows
 from daibiao.exports.status_marks import is_struck, status_marks
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
-from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
+from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write_each
+from daibiao.matters.kinds.reworks import EARLIER_ROUNDS_TAB
+from daibiao.matters.models import Opinion
 from daibiao.people.visibility import mask_text, may_see_all, may_see_numbers, may_unmask
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -55,10 +63,23 @@ class UnknownExtension(Refused):
 
 @dataclass(frozen=True)
 class ExportedSheet:
-    """The sheet of one register; `count` is how many rows it holds once it is written."""
+    """The sheet of one register; `count` is how many rows it holds once it is written.
+
+    `annexes` returns the sheets that follow it; they are known once its rows have been read.
+    """
 
     table: SheetTable
     count: int
+    annexes: Callable[[], Iterable[SheetTable]] = tuple
+
+    def workbook(self) -> bytes:
+        """Return the sheet and its annexes as an .xlsx file. Raises TableTooLarge."""
+
+        def tables() -> Iterator[SheetTable]:
+            yield self.table
+            yield from self.annexes()
+
+        return write_each(tables())
 
 
 def register_named(name: str) -> Register:
@@ -80,7 +101,7 @@ def export(register: Register, township: Township, year: int, path: Path) -> int
     """
     must_be_workbook(path)
     exported = sheet_of(register, township, year, Author.operator())
-    write_atomically(path, write(exported.table))
+    write_atomically(path, exported.workbook())
     return exported.count
 
 
@@ -93,8 +114,8 @@ def must_be_workbook(path: Path) -> None:
 def sheet_of(register: Register, township: Township, year: int, viewer: Author) -> ExportedSheet:
     """Return the register's sheet for the year, with the personal data that the viewer may see."""
     rows = rows_of(register, township, year)
-    table = _table(register, township, year, stream(register, rows), viewer)
-    return ExportedSheet(table=table, count=rows.count())
+    table, annexes = _tables(register, township, year, stream(register, rows), viewer)
+    return ExportedSheet(table=table, count=rows.count(), annexes=annexes)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -113,8 +134,8 @@ def part_of(register: Register, township: Township, part: SheetPart, today: int)
     """
     rows = stream(register, rows_of(register, township, part.year))
     selected = (row for row in rows if row.pk in part.keys)
-    table = _table(register, township, part.year or today, selected, part.viewer)
-    return ExportedSheet(table=table, count=len(part.keys))
+    table, annexes = _tables(register, township, part.year or today, selected, part.viewer)
+    return ExportedSheet(table=table, count=len(part.keys), annexes=annexes)
 
 
 def mask_rows(rows: Iterable[SheetRow], viewer: Author, township: Township) -> Iterable[SheetRow]:
@@ -132,29 +153,48 @@ def mask_rows(rows: Iterable[SheetRow], viewer: Author, township: Township) -> I
     )
 
 
-def _table(
+def _tables(
     register: Register,
     township: Township,
     year: int,
     rows: Iterable[Model],
     viewer: Author,
-) -> SheetTable:
+) -> tuple[SheetTable, Callable[[], Iterator[SheetTable]]]:
+    """Return the register's table, and the `annexes` of an `ExportedSheet`."""
     # A hidden column is left out, not masked: the masks would be imported over the real values.
     unmasked = may_unmask(viewer, register, township.pk)
     columns = [column for column in shown_columns(register) if unmasked or not column.restricted]
     reader = viewer if unmasked else Author()
-    rows = hide_confidential(rows, viewer, township.pk)
+    rows = hide_confidential(load_rounds(register, township, rows), viewer, township.pk)
     if may_see_numbers(reader, township.pk):
         rows = unseal_rows(rows)
     showing = CellFormatter(year=year, namesakes=namesakes(township))
     readers = [make_cell_reader(register, column, showing) for column in columns]
-    return SheetTable(
+    reworked: list[tuple[int, Opinion]] = []
+
+    def present_rows() -> Iterator[Model]:
+        for number, row in enumerate(rows, start=1):
+            if isinstance(row, Opinion) and row.related("reworks"):
+                reworked.append((number, row))
+            yield in_present_round(row)
+
+    def annexes() -> Iterator[SheetTable]:
+        if reworked:
+            yield SheetTable(
+                tab=EARLIER_ROUNDS_TAB,
+                title=f"{township.name}{year}年群众意见{EARLIER_ROUNDS_TAB}情况",
+                columns=EARLIER_ROUND_COLUMNS,
+                rows=mask_rows(earlier_round_rows(reworked), reader, township),
+            )
+
+    table = SheetTable(
         tab=register.name,
         title=f"{township.name}{year}年{register.name}",
         lines=(f"填报单位：{township.name}    年度：{year}年",),
         columns=(NUMBERED, *(sheet_column(column) for column in columns)),
-        rows=mask_rows(_sheet_rows(register, rows, readers), reader, township),
+        rows=mask_rows(_sheet_rows(register, present_rows(), readers), reader, township),
     )
+    return table, annexes
 
 
 def _sheet_rows(

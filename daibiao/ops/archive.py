@@ -24,7 +24,6 @@ from daibiao.exports.sheet import sheet_of
 from daibiao.files.models import Attachment
 from daibiao.files.queries import content_of
 from daibiao.lib.file_names import safe_file_name
-from daibiao.lib.sheets.table import write
 from daibiao.matters.models import Opinion
 from daibiao.ops.archive_index import ArchivedFile, build_html_index, build_text_index
 from daibiao.people.visibility import may_see, may_unmask
@@ -126,7 +125,7 @@ def iter_documents(
             if sheet.count:
                 folder = f"{year}年" if _is_yearly(register) else PERMANENT_FOLDER
                 yield ArchiveDocument(
-                    f"{folder}/{register.name}.xlsx", write(sheet.table), sheet.count
+                    f"{folder}/{register.name}.xlsx", sheet.workbook(), sheet.count
                 )
                 log_export(register, township, year, sheet.count, by)
     for report in Report.objects.filter(township=township, year__in=years).order_by("year", "pk"):

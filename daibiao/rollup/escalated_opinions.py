@@ -67,9 +67,15 @@ def with_status(opinions: Iterable[Opinion]) -> list[tuple[Opinion, Status]]:
     return [(row, status_of(row, terms[row.township])) for row in rows]
 
 
+def awaiting_county() -> Q:
+    """Match the opinions whose present round waits for the county's answer."""
+    is_open = Q(result="open") | Q(pk__in=keys_in_rework(date.max))
+    return handled_alone() & Q(route=Route.COUNTY) & is_open
+
+
 def held_by(county: County) -> QuerySet[Opinion]:
     """Return what waits for the county's answer: reopened ones first, then the newest."""
-    rows = escalated_to(county).filter(Q(result="open") | Q(pk__in=keys_in_rework(date.max)))
+    rows = escalated_to(county).filter(awaiting_county())
     return rows.order_by(F("reopened").desc(), "-handed_over_on", "-pk")
 
 

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Iterator
 from datetime import date
 from decimal import Decimal
 from typing import Any
 
+from django.db.models import Q
+
 from daibiao.catalogue import REGISTERS
 from daibiao.exports.cell_formatter import CellFormatter
 from daibiao.exports.cells import make_cell_reader, shown_columns
+from daibiao.exports.rounds import in_present_round, load_rounds
 from daibiao.exports.rows import namesakes, rows_of, stream
 from daibiao.figures.count import FigureResult, count
 from daibiao.lib.date_text import format_day
@@ -19,10 +21,11 @@ from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.masks import mask_number
 from daibiao.lib.periods import Period
 from daibiao.matters.anonymization import anonymize_text
-from daibiao.matters.models import Opinion, Rework
+from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
+from daibiao.rollup.escalated_opinions import awaiting_county
 from daibiao.rollup.submission_file import Cell, SubmittedFigure, SubmittedRegister
 
 OBJECTION = "不满意原因"
@@ -61,7 +64,7 @@ def _to_json_number(value: Any) -> Any:
 
 
 def collect_registers(township: Township, year: int, period: Period) -> list[SubmittedRegister]:
-    """The confirmed rows inside the period, without the columns of personal data."""
+    """The confirmed rows inside the period and all open escalations, without personal data."""
     showing = CellFormatter(year=year, namesakes=namesakes(township))
     exported = (_export_register(register, township, showing, period) for register in REGISTERS)
     return [sent for sent in exported if sent.rows]
@@ -72,36 +75,25 @@ def _export_register(
 ) -> SubmittedRegister:
     columns = [column for column in shown_columns(register) if not column.restricted]
     readers = [make_cell_reader(register, column, showing) for column in columns]
-    filters: dict[str, Any] = {register.standing: Standing.CONFIRMED}
-    if register.day:
-        filters[f"{register.day}__range"] = (period.first, period.last)
-    rows = stream(register, rows_of(register, town, showing.year).filter(**filters))
-    sent = SubmittedRegister(
-        slug=register.slug,
-        name=register.name,
-        columns=[column.heading for column in columns],
-        rows={row.pk: list(_cells(read(row) for read in readers)) for row in rows},
-    )
-    return _with_latest_rounds(sent, town, readers) if register.model is Opinion else sent
-
-
-def _with_latest_rounds(
-    sent: SubmittedRegister, town: Township, readers: Sequence[Callable[[Any], Any]]
-) -> SubmittedRegister:
-    """Return the opinions as they stand now, with the reason why any was reopened."""
-    reworks = Rework.objects.filter(opinion__township=town).select_related("opinion")
-    latest = {
-        row.opinion_id: row for row in reworks.order_by("number") if row.opinion_id in sent.rows
-    }
-    if not latest:
-        return sent
-    rows = {key: [*cells, None] for key, cells in sent.rows.items()}
-    for key, rework in latest.items():
-        shown = rework.opinion.as_in_round(rework)
-        rows[key] = list(
-            _cells([*(read(shown) for read in readers), anonymize_text(shown, rework.why)])
-        )
-    return replace(sent, columns=[*sent.columns, OBJECTION], rows=rows)
+    in_period = Q(**{f"{register.day}__range": (period.first, period.last)} if register.day else {})
+    headings = [column.heading for column in columns]
+    if register.model is Opinion:
+        # The county answers from this file, so it needs every open escalation.
+        chosen = rows_of(register, town, None).filter(in_period | awaiting_county())
+    else:
+        chosen = rows_of(register, town, showing.year).filter(in_period)
+    confirmed = chosen.filter(**{register.standing: Standing.CONFIRMED})
+    rows: dict[int, list[Cell]] = {}
+    objections: dict[int, str] = {}
+    for row in load_rounds(register, town, stream(register, confirmed)):
+        shown = in_present_round(row)
+        rows[row.pk] = list(_cells(read(shown) for read in readers))
+        if isinstance(row, Opinion) and shown is not row:
+            objections[row.pk] = anonymize_text(row, row.latest_round().why)
+    if objections:
+        headings.append(OBJECTION)
+        rows = {key: [*cells, *_cells([objections.get(key)])] for key, cells in rows.items()}
+    return SubmittedRegister(slug=register.slug, name=register.name, columns=headings, rows=rows)
 
 
 def _cells(values: Iterable[Any]) -> Iterator[Cell]:

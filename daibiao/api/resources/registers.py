@@ -18,6 +18,7 @@ from daibiao.api.schemas import ERROR_RESPONSES, Paging, Year, not_found
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.exports.cell_formatter import CellFormatter
 from daibiao.exports.cells import Reader, follow_path, make_cell_reader, shown_columns
+from daibiao.exports.rounds import in_present_round, load_rounds
 from daibiao.exports.rows import namesakes, rows_of
 from daibiao.lib.sheets.table import Cell
 from daibiao.ops.commands.registers import document
@@ -98,12 +99,13 @@ def rows(request: HttpRequest, slug: str, year: Year, paging: Query[Paging]) -> 
     columns = [(c, make_cell_reader(register, c, showing)) for c in shown_columns(register)]
     mask = partial(mask_text, viewer=author_of(token), township=town.pk)
     first, last = paging.stretch
+    shown = map(in_present_round, load_rounds(register, town, rows[first:last]))
     return {
         "slug": slug,
         "year": year,
         "total": rows.count(),
         "page": paging.page,
-        "rows": [_row(register, columns, row, mask) for row in rows[first:last]],
+        "rows": [_row(register, columns, row, mask) for row in shown],
     }
 
 

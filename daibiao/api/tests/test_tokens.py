@@ -128,6 +128,14 @@ def test_token_sees_only_its_own_town(town: Township) -> None:
     assert next(f for f in answer["figures"] if f["code"] == "opinions.received")["value"] == 0
 
 
+def test_a_reopened_opinion_is_listed_in_its_present_round(town: Township) -> None:
+    [opinion] = some_opinions(town, 1)
+    Opinion.objects.update(result="closed", answer="已换灯泡", satisfaction="dissatisfied")
+    opinion.reworks.create(asked_on="2025-03-12", why="又不亮了", due_on="2025-03-27")
+    cells = Program(a_key(town)).get("registers/opinions/rows", year=2025)[1]["rows"][0]["cells"]
+    assert (cells["due_on"], cells["answer"], cells["satisfaction"]) == ("2025-03-27", None, None)
+
+
 def test_opinion_posted_twice_with_one_reference_is_stored_once(town: Township) -> None:
     program = Program(a_key(town))
     Village.objects.create(township=town, name="石桥村")

@@ -39,7 +39,9 @@ from daibiao.exchange.layouts.tables.obsolete_sheets import obsolete_skip_reason
 from daibiao.exchange.layouts.tables.titles import title_text
 from daibiao.exchange.plan.model import CROSS, UNWANTED, Layout, TablePlan
 from daibiao.lib.sheets import Sheet
+from daibiao.matters.kinds.reworks import EARLIER_ROUNDS_TAB
 
+EARLIER_ROUNDS = "群众意见以前各次的办理情况，只供查阅，不用导入"
 MIN_FORMS = 3
 MIN_LABELS = 2
 MIN_FORM_ROWS = 4
@@ -81,6 +83,8 @@ def _holds_no_table(sheet: Sheet) -> str:
         return EMPTY
     if sheet.hidden:
         return HIDDEN
+    if sheet.name == EARLIER_ROUNDS_TAB:
+        return EARLIER_ROUNDS
     return EXPLAINED if is_code_table(sheet) or is_legend(sheet) else ""
 
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
+from functools import cached_property
 from typing import Any
 
 from django.db.models import Model, QuerySet
@@ -14,6 +15,7 @@ from django.db.models import Model, QuerySet
 from daibiao.audit.models import Entry
 from daibiao.audit.queries import edited_rows, unmasked_history_of
 from daibiao.exchange.models import Did, ImportedRow
+from daibiao.matters.models import Rework
 from daibiao.registers.actions import REDACTED, unlogged_columns
 from daibiao.registers.number_reading import Unsealer
 
@@ -34,6 +36,14 @@ class Baseline:
         return ImportedRow.objects.filter(
             batch__township=self._township, batch__undone_at=None, table=table._meta.label
         )
+
+    @cached_property
+    def reworks(self) -> dict[int, list[Values]]:
+        """The later rounds of each opinion that has some; exports show the last of them."""
+        rounds = defaultdict(list)
+        for row in Unsealer().dicts(Rework.objects.filter(opinion__township=self._township)):
+            rounds[row["opinion_id"]].append(row)
+        return dict(rounds)
 
     def edits(self, table: type[Model]) -> dict[int, Values]:
         """Return, by primary key, the imported values of the columns that now hold others."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -19,9 +19,11 @@ from daibiao.exchange.merge.questions import (
     describe_field,
     emptied_question,
     kept_notice,
+    later_round_notice,
 )
 from daibiao.exchange.merge.state import Merge
 from daibiao.lib.id_numbers import mask_id_numbers
+from daibiao.matters.kinds.opinions import ROUND_FIELDS
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.reading.lines import Problem
 from daibiao.reading.lookups.spelling import plain
@@ -46,10 +48,12 @@ class FieldMerger:
         The old values go to `draft.before`, questions and notices to `draft.problems`.
         """
         edits = self.merge.baseline.edits(type(known)).get(known.pk, {}) if known.pk else {}
+        kept = self._fields_of_later_round(draft, known)
         changed = [
             field
             for field in known._meta.concrete_fields
             if not (field.primary_key or field.name == "township" or _is_hidden(field, known))
+            and field.name not in kept
             and self._should_update(draft, known, field, edits)
         ]
         if draft.is_disputed:
@@ -58,6 +62,32 @@ class FieldMerger:
         for field in changed:
             draft.before[field.attname] = field.value_from_object(known)
             setattr(known, field.name, getattr(draft.row, field.name))
+
+    def _fields_of_later_round(self, draft: Draft, known: Model) -> tuple[str, ...]:
+        """Return the columns in which the file gives a later round of a reopened opinion.
+
+        The record's own columns hold the first round, which such a row must not overwrite.
+        """
+        reworks = self.merge.baseline.reworks.get(known.pk) if isinstance(known, Opinion) else None
+        if not reworks:
+            return ()
+        given = vars(draft.row)
+
+        def differing(stored: Mapping[str, Any]) -> list[Field[Any, Any]]:
+            fields = (field for field in known._meta.concrete_fields if field.name in ROUND_FIELDS)
+            return [
+                field
+                for field in fields
+                if given[field.name] != stored[field.name]
+                and _prevails(field, given[field.name], stored[field.name], fills=False)
+            ]
+
+        nearest = min(map(differing, reworks), key=len)
+        ended_later = given["resulted_on"] and given["resulted_on"] > reworks[0]["asked_on"]
+        if not ended_later and len(differing(vars(known))) < len(nearest):
+            return ()
+        draft.problems += tuple(later_round_notice(field.name, _label(field)) for field in nearest)
+        return ROUND_FIELDS
 
     def _should_update(
         self, draft: Draft, known: Model, field: Field[Any, Any], edits: dict[str, Any]

@@ -70,6 +70,11 @@ def kept_notice(field: str, label: str, stored: str) -> Problem:
     return Problem(Severity.REPAIRED, "edit_kept", message, field)
 
 
+def later_round_notice(field: str, label: str) -> Problem:
+    message = f"这条意见已重新办理，{label}保留系统里的；要改请到这一条的页面"
+    return Problem(Severity.REPAIRED, "edit_kept", message, field)
+
+
 def _key(record: Model, *more: str) -> str:
     return hashlib.blake2b(
         repr((record._meta.label, record.pk, more)).encode(), digest_size=8

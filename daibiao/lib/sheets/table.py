@@ -99,6 +99,11 @@ def cell_name(row: int, column: int) -> str:
 
 def write(*tables: SheetTable) -> bytes:
     """Return a workbook with one sheet for each table. Raises TableTooLarge."""
+    return write_each(tables)
+
+
+def write_each(tables: Iterable[SheetTable]) -> bytes:
+    """Like `write`; a table is asked for only after the one before it has been written."""
     buffer = io.BytesIO()
     workbook = xlsxwriter.Workbook(buffer, {"constant_memory": True})
     try:

@@ -33,6 +33,8 @@ from daibiao.registers.rules import UniqueRule
 from daibiao.registers.standing import Row, Standing
 
 SECRET = f"{ANONYMOUS}（要求保密）"
+# What each round of handling has of its own; a `Rework` has columns of the same names.
+ROUND_FIELDS = ("due_on", "result", "resulted_on", "answer", "told_on", "told_by", "satisfaction")
 
 
 class Opinion(Row):
@@ -154,17 +156,14 @@ class Opinion(Row):
     def as_in_round(self, latest: Any) -> Opinion:
         """Return a copy with that round's deadline, result and rating; never save it."""
         shown = copy(self)
-        for name in (
-            "due_on",
-            "result",
-            "resulted_on",
-            "answer",
-            "told_on",
-            "told_by",
-            "satisfaction",
-        ):
+        for name in ROUND_FIELDS:
             setattr(shown, name, getattr(latest, name))
         return shown
+
+    def in_present_round(self) -> Opinion:
+        """Return the opinion as pages and files show it; never save the result."""
+        latest = self.latest_round()
+        return self if latest is self else self.as_in_round(latest)
 
     def keep_secret(self) -> None:
         """Move the speaker's details into or out of the hidden fields, according to `secret`."""

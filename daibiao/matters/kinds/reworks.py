@@ -14,6 +14,7 @@ from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.registers.sealing_model import SealingModel
 
 FIRST_REWORK_NUMBER = 2
+EARLIER_ROUNDS_TAB = "以前各次办理"  # exports write this sheet, and imports skip it
 
 
 class Rework(SealingModel):

@@ -17,6 +17,7 @@ from daibiao.places.models import Township
 from daibiao.registers.author import NotAllowed
 from daibiao.rollup.answer_sheets import InvalidAnswerSheet, build_answer_sheet, import_answers
 from daibiao.rollup.escalated_opinions import Reply, answer, escalated_to
+from daibiao.rollup.queries import content_of
 from tests.permissions.county import a_taken_file
 from tests.support.builders import (
     OPERATOR,
@@ -93,3 +94,14 @@ def test_a_reopened_matter_is_on_the_sheet_with_the_objection(town: Township) ->
     workbook.save(data)
     assert import_answers(town=town, data=data.getvalue(), by=OPERATOR).written == 1
     assert first.reworks.get().answer == "已提前修好"
+
+
+def test_open_escalations_of_other_years_are_on_the_sheet(town: Township) -> None:
+    waiting, answered = Opinion.objects.filter(route="county")
+    answer(opinion=answered, reply=REPLY, by=OPERATOR)
+    Opinion.objects.update(received_on="2023-03-05")
+    taken = a_taken_file(town)
+    [sent] = [book for book in content_of(taken).books or [] if book.slug == "opinions"]
+    assert list(sent.rows) == [waiting.pk]
+    sheet = openpyxl.load_workbook(BytesIO(build_answer_sheet(taken))).active
+    assert [row[:2] for row in sheet.values][2:] == [(str(waiting.pk), "2023年3月5日")]

@@ -14,7 +14,6 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.exports.audit_log import log_export
 from daibiao.exports.sheet import SheetPart, part_of
-from daibiao.lib.sheets.table import write
 from daibiao.people.queries import author_of
 from daibiao.registers.register import Register
 from daibiao.registers.voiding import void_all
@@ -116,7 +115,7 @@ def _workbook(desk: Desk, register: Register, query: ListQuery, keys: list[int])
     year = _year(desk, query)
     part = SheetPart(keys=frozenset(keys), year=year, viewer=desk.author)
     exported = part_of(register, desk.town, part, desk.year)
-    content = write(exported.table)
+    content = exported.workbook()
     log_export(register, desk.town, year, exported.count, author_of(desk.user))
     filename = f"{desk.town}{f'{year}年' if year else ''}{register.name}.xlsx"
     return FileResponse(io.BytesIO(content), as_attachment=True, filename=filename)

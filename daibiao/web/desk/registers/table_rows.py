@@ -13,6 +13,7 @@ from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
 from daibiao.entries.register_row import link_of
+from daibiao.exports.rounds import in_present_round, load_rounds
 from daibiao.files.queries import file_count_annotation
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
@@ -165,9 +166,8 @@ def build_rows(
     year: int | None,
     town: Township,
 ) -> list[ListRow]:
-    by_key = {
-        row.pk: row for row in _base_queryset(register, tuple(columns)).filter(pk__in=Keys(keys))
-    }
+    stored = _base_queryset(register, tuple(columns)).filter(pk__in=Keys(keys))
+    by_key = {row.pk: in_present_round(row) for row in load_rounds(register, town, stored)}
     if any(column in columns for column in status_columns(register)):
         attach_statuses(list(by_key.values()), town)
     looks = _styled_columns(register, columns)

@@ -126,7 +126,7 @@ def _in_latest_round(entry: RegisterRow) -> RegisterRow:
     """Return a copy for display in which a reworked opinion has its present result and rating."""
     if not isinstance(entry.row, Opinion):
         return entry
-    return replace(entry, row=entry.row.as_in_round(entry.row.latest_round()))
+    return replace(entry, row=entry.row.in_present_round())
 
 
 def _legal_ground(entry: RegisterRow) -> str:

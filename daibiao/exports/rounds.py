@@ -1,0 +1,70 @@
+"""Opinions that were handled more than once: their present round, and the earlier ones."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from django.db.models import Model
+
+from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow
+from daibiao.matters.models import Opinion, Rework
+from daibiao.places.models import Township
+from daibiao.registers.register import Register
+
+EARLIER_ROUND_COLUMNS = (
+    SheetColumn(heading="登记簿序号", cell_format=CellFormat.NUMBER, width=8),
+    SheetColumn(heading="反映内容", width=40),
+    SheetColumn(heading="第几次办理", cell_format=CellFormat.NUMBER, width=8),
+    SheetColumn(heading="要求办结时间", cell_format=CellFormat.DAY, width=16),
+    SheetColumn(heading="办理结果", width=13),
+    SheetColumn(heading="办结时间", cell_format=CellFormat.DAY, width=16),
+    SheetColumn(heading="答复内容", width=40),
+    SheetColumn(heading="反馈时间", cell_format=CellFormat.DAY, width=16),
+    SheetColumn(heading="反馈方式", width=13),
+    SheetColumn(heading="满意度", width=13),
+    SheetColumn(heading="退回重办时间", cell_format=CellFormat.DAY, width=16),
+    SheetColumn(heading="不满意原因", width=40),
+)
+
+
+def load_rounds(register: Register, township: Township, rows: Iterable[Any]) -> Iterator[Model]:
+    """Yield the rows; opinions get their later rounds, from one query however many there are."""
+    if register.model is not Opinion:
+        yield from rows
+        return
+    reworks = defaultdict(list)
+    for rework in Rework.objects.filter(opinion__township=township):
+        reworks[rework.opinion_id].append(rework)
+    for row in rows:
+        row.loaded_reworks = reworks.get(row.pk, [])
+        yield row
+
+
+def in_present_round(row: Model) -> Model:
+    """Return an opinion as its page shows it, and any other row unchanged."""
+    return row.in_present_round() if isinstance(row, Opinion) else row
+
+
+def earlier_round_rows(numbered: Sequence[tuple[int, Opinion]]) -> Iterator[SheetRow]:
+    """Yield a row for each round before the present one; opinions come with their 序号."""
+    for number, opinion in numbered:
+        reworks = opinion.related("reworks")
+        for ended, following in zip([opinion, *reworks], reworks, strict=False):
+            yield SheetRow(
+                cells=[
+                    number,
+                    opinion.content,
+                    following.number - 1,
+                    ended.due_on,
+                    ended.get_result_display(),
+                    ended.resulted_on,
+                    ended.answer,
+                    ended.told_on,
+                    ended.get_told_by_display(),
+                    ended.get_satisfaction_display(),
+                    following.asked_on,
+                    following.why,
+                ]
+            )
