@@ -67,6 +67,7 @@ STATE_LABELS = {
 WAITING = frozenset(
     {OpinionState.RECEIVED, OpinionState.ROUTED, OpinionState.HANDLED, OpinionState.MERGED}
 )
+NO_ANSWER = "答复内容没有登记，请问镇人大干事。"
 WITHDRAWN_LABEL = "这条留言已撤回或未受理"
 ROUTE_LABELS = {Route.VILLAGE: "村里", Route.COUNTY: "县里"}
 NUMBER = re.compile(r"\d{7,}")
@@ -146,7 +147,9 @@ def _first_round_steps(opinion: Opinion, state: OpinionState) -> Iterator[Progre
         yield from _suggestion_steps(opinion)
     if opinion.resulted_on or state in STATES_WITH_RESULT:
         name = "当场答复" if on_spot else "怎么办的"
-        yield ProgressStep(name, "done", opinion.resulted_on, opinion.answer)
+        is_due = state in STATES_WITH_RESULT and not on_spot
+        words = opinion.answer or (NO_ANSWER if is_due else "")
+        yield ProgressStep(name, "done", opinion.resulted_on, words)
     elif state in WAITING:
         yield ProgressStep("怎么办的", "now" if opinion.handed_over_on else "next")
     if opinion.satisfaction:

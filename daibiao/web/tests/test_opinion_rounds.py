@@ -77,7 +77,8 @@ def test_the_archive_and_the_print_give_the_last_round(opinion: Opinion) -> None
 def test_the_list_gives_the_last_round(opinion: Opinion, client: Client) -> None:
     satisfy(reject(opinion))
     client.force_login(an_account(Role.CLERK, opinion.township))
-    table = client.get("/registers/opinions/", {"year": 2025}).text.partition("<tbody")[2]
+    client.cookies["columns-opinions"] = "satisfaction"
+    table = client.get("/registers/opinions/", {"all": 1}).text.partition("<tbody")[2]
     assert ("满意" in table, "不满意" in table.partition("</tbody>")[0]) == (True, False)
 
 
@@ -132,3 +133,11 @@ def test_the_slip_of_a_merged_opinion_needs_the_answer_too(opinion: Opinion) -> 
     issue(opinion=other.get(), by=OPERATOR)
     steps = filter(None, (step_of("opinions", verb) for verb in ("close", "answer")))
     assert ["answer" in required_fields_of(step, opinion) for step in steps] == [True, False]
+
+
+def test_a_slip_issued_after_a_bare_result_says_whom_to_ask(
+    opinion: Opinion, client: Client
+) -> None:
+    Opinion.objects.filter(pk=opinion.pk).update(result="closed", resulted_on="2025-03-10")
+    slip = issue(opinion=opinion, by=OPERATOR)
+    assert "答复内容没有登记，请问镇人大干事" in client.get(f"/slip/{slip.code}/").text
