@@ -112,7 +112,8 @@ def subjects_in(draft: Draft) -> set[str]:
 
 def follows_outline(draft: Draft, form: ReportForm) -> bool:
     """False for a report that an earlier release began from a form of the same name."""
-    return "opening" not in form.subjects or "opening" in subjects_in(draft)
+    openings = (p.recipe for p in draft.paragraphs if p.recipe and "opening" in p.recipe.subjects)
+    return "opening" not in form.subjects or any(r.reader is form.reader for r in openings)
 
 
 def with_subjects(draft: Draft, form: ReportForm, keys: Collection[str], facts: Facts) -> Draft:

@@ -181,3 +181,15 @@ def test_a_rise_is_told_only_against_a_whole_last_year(town: Township) -> None:
     assert "比上年" not in text_of(drafted(town))
     some_visits(town, 1, date(2024, 3, 5))
     assert "走访群众8户次，比上年多5户次。" in text_of(drafted(town))
+
+
+@pytest.mark.slow
+def test_a_speech_of_an_earlier_release_keeps_its_own_outline(town: Township) -> None:
+    report = drafted(town, "summary")  # written for the file, as every paper was
+    Report.objects.update(form="presidium")
+    report.refresh_from_db()
+    answer(town, report, goal="果畜强镇", highlights="field_water")
+    assert "果畜强镇" in text_of(report)
+    assert (WATER in text_of(report), text_of(report).count("54亩菜地")) == (False, 1)
+    some_visits(town, 2)
+    assert "走访群众2户次" in steer(report, "add_subjects", "", "visits", "receptions")
