@@ -55,7 +55,6 @@ from daibiao.prose.claims.trackers import (
     ListItemTracker,
     PlanMentionTracker,
     TrailingTimeTracker,
-    continues_after_brackets,
 )
 from daibiao.prose.lexicon.vocabulary import Names, Role, Word
 from daibiao.prose.quantities.slots import Slot
@@ -215,7 +214,7 @@ class LineReader:
             self.topic = words  # 群众的意见，一条条记在账上，共312条
         self.follows_context = True
         self.is_circumstance = {word.role for word in words} <= _CIRCUMSTANCE_ROLES
-        if clause.is_frame or continues_after_brackets(self.text, clause):
+        if clause.is_frame:
             self.frame = unknown_words(words)
         if clause.is_frame or (words and self.text[words[0].start : words[0].end] in _BY_MEANS_OF):
             self.occasion = occasion_of(self.text, words)

@@ -32,11 +32,6 @@ _HEADING_TIMES = (
     (re.compile("(?<![上下前后])半年|年中(?:工作)?(?:小结|总结|汇报|盘点)|阶段性"), Time.UNCLEAR),
     (re.compile("春节|元旦|中秋|国庆|重阳|七一|(?:活动|宣传|走访|接待)[月周]"), Time.EVENT),
 )
-_OTHER_BODY = re.compile(
-    "(?:^|[、）).．\\s])(?:驻[镇乡])?"
-    "([镇乡](?:人民)?政府|[省市县区]、?[县区]?级?人大(?:代表|常委会)|兄弟乡镇|外地|女代表|党员代表|政协)"
-    "(?:的?(?:主要)?(?:工作|做法|经验|履职|活动)(?!报告)[^，]*|(?<=人大代表))$"
-)
 _REQUIREMENTS = re.compile("(?:考核|工作|建设|具体|基本|有关)(?:标准|要求|指标|细则)[：:]?\\s*$")
 
 MAX_HEADING_LENGTH = 32
@@ -80,10 +75,6 @@ _BLANK_LINE = re.compile(r"\n[ \t\r]*\n")
 _YEAR_FIGURES = re.compile(r"年度?(?:同期)?的?(?:主要|有关|工作)?(?:数据|数字|基数)")
 _SPEAKER = re.compile("主席|书记|[镇乡]长|主任|报告人|作者|执笔|（")
 _LABELLED = re.compile(r"\s*(其中)?[^，。；：:\d]{2,16}(?=[：:]\s*\d[\d.]*\D{0,4}$)")
-# 新街社区：…, 杉木村。…: the place owns the whole paragraph, even if it is not in the registers.
-_PLACE_LABEL = re.compile(
-    r"\s*【?(?![各全每本该]|行政|覆盖|建制|所辖|下辖|建设|打造|.{0,4}[乡农进入驻到](?:村|社区))([\u4e00-\u9fff]{2,4}(?:村|社区|(?<!联络|工作|接待|代表|活动)站|片区))[：】。]"
-)
 _FIRST = re.compile(r"\s*一、")
 _CLOSING_MARKS = tuple("。；：:;，,、")
 # 位置：村委会东侧 over 站长：曹粟 are a list of labels, no headings
@@ -100,8 +91,6 @@ def narrow_by_heading(heading: str, scope: ClaimScope) -> ClaimScope:
     time = next((time for pattern, time in _HEADING_TIMES if pattern.search(heading)), None)
     if time and scope.time is Time.YEAR:
         scope = replace(scope, time=time)
-    if others := _OTHER_BODY.search(heading):
-        scope = replace(scope, body=others[1])
     is_requirement = _REQUIREMENTS.search(heading) and "，" not in heading
     return replace(scope, mood=Mood.RULE) if is_requirement else scope
 
@@ -164,8 +153,6 @@ class _OutlineReader:
         self.introductions.start_line(line[0])
         above = self.introductions.apply(above, len(self.stack))
         self.introductions.end_line(line[0][start:].lstrip("。：:"), len(self.stack))
-        if place := _PLACE_LABEL.match(line[0]):
-            above = replace(above, owner=(place[1],))
         if row := _LABELLED.match(line[0]):  # 代表之家：11个, and below it 其中今年新建：3个
             self.label = self.label if row[1] else self._words(line, row.end())
             heading = self.label if row[1] else heading

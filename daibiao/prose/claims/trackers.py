@@ -16,8 +16,6 @@ from daibiao.prose.lexicon.vocabulary import THINGS
 _BETWEEN_SESSIONS = "闭会"
 
 _Context = tuple[ClaimScope, list[frozenset[str]]]
-# （C类） is excluded because it restates the words before it.
-_REMARK = re.compile(r"[（(][^（()）\d类\n]{1,20}[）)][^，。；：\n]{0,20}\d")
 
 _COMPARING = ("比", "较", "低于", "高于", "少于", "多于")
 
@@ -98,13 +96,6 @@ class BracketTracker:
         self._reached = max(end for _, end in spans)
         self._number_ends = clause.parts[-1].slot.end if clause.parts else -1
         return context
-
-
-def continues_after_brackets(text: str, clause: Clause) -> bool:
-    """Return whether the words are only the beginning of their clause:
-    第一小组（集镇片）有代表17名.
-    """
-    return bool(clause.words and _REMARK.match(text, clause.end))
 
 
 class ComparisonTracker:

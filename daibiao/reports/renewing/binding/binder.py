@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import takewhile, zip_longest
+from itertools import takewhile
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.claim import Claim
@@ -29,9 +29,6 @@ from daibiao.reports.renewing.binding.contradictions import (
 )
 from daibiao.reports.renewing.binding.derived_numbers import bind_sums
 from daibiao.reports.renewing.binding.examples import without_examples
-from daibiao.reports.renewing.binding.follow_up_numbers import reject_unclear_steps
-from daibiao.reports.renewing.binding.own_activities import bind_own_activities
-from daibiao.reports.renewing.binding.qualifiers import reject_qualified
 from daibiao.reports.renewing.gazetteer.index import as_town_names
 from daibiao.reports.renewing.matching.antecedents import (
     OF_THAT,
@@ -54,11 +51,9 @@ from daibiao.reports.renewing.matching.matcher import as_town_wide, bind_claim
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.matching.scoring import fits_of
-from daibiao.reports.renewing.scope_rules.duty_courses import flag_duty_courses
-from daibiao.reports.renewing.scope_rules.registry import apply_scope_rules
+from daibiao.reports.renewing.scope.duty_courses import flag_duty_courses
+from daibiao.reports.renewing.scope.stage import judge_scope
 
-# a name in quotation marks that has a number of its own
-_CAMPAIGN = lazy_re("[”’](?:主题|实践|专项|系列)*(?:活动|行动)(?:共|累计)?$")
 # 座谈8场，纠纷排查3次: none of these is a step of the kind before it
 _OWN_KIND = frozenset({"座谈联系", "纠纷排查", "志愿服务", "政策宣传", "走访慰问"})
 TRAINING_PREFIX = "training."
@@ -90,13 +85,9 @@ def _lines_with(text: str, words: Iterable[str]) -> Iterator[tuple[int, int]]:
 def _run_passes(text: str, slots: Sequence[Slot], names: Names) -> tuple[Binding, ...]:
     claims = read_claims(text, slots, names)
     bindings = list(reject_foreign_parts(text, _bind_in_order(text, claims, names)))
-    bindings = list(apply_scope_rules(text, bindings))
+    bindings = judge_scope(text, bindings, names)
     bindings = list(reject_foreign_totals(text, bindings))
-    bindings = list(reject_unclear_steps(text, bindings))
-    bindings = list(bind_own_activities(text, bindings))
     bindings = list(_reject_conflicting_repeats(text, bindings))
-    bindings = list(_reject_after_campaign(text, bindings))
-    bindings = list(reject_qualified(text, bindings, names))
     bindings = list(bind_sums(text, bindings))
     bindings = list(flag_duty_courses(text, reject_contradicted(text, bindings)))
     return tuple(bind_comparisons(text, bindings, lambda claim: bind_claim(claim, names)))
@@ -108,7 +99,7 @@ def _bind_in_order(text: str, claims: Sequence[Claim], names: Names) -> Iterator
     last: Binding | None = None
     bound: list[Binding] = []
     town_sentence: int | None = None  # the sentence that turned out to speak of the whole town
-    for raw_claim, following in zip_longest(claims, claims[1:]):
+    for raw_claim in claims:
         sentence = sentence_boundary(text, raw_claim.slot)
         claim = as_town_wide(raw_claim) if sentence == town_sentence else raw_claim
         near = before if before and "\n" not in text[before.slot.end : claim.slot.start] else None
@@ -118,7 +109,6 @@ def _bind_in_order(text: str, claims: Sequence[Claim], names: Names) -> Iterator
         full_claim = expand_deputy_category(
             text, _inherit_kind(text, resolve_kind_reference(text, claim), near), near
         )
-        full_claim = _drop_following_step(text, full_claim, following)
         binding = bind_all_done(text, bind_claim(full_claim, names, near), names, near)
         binding = _narrow_to_earlier_kind(text, binding, bound, names)
         if binding.figure and binding.claim and claim.names and not binding.claim.names:
@@ -211,16 +201,6 @@ def _is_next_step(claim: Claim, before: Binding, between: str) -> bool:
     return is_step and is_less and not is_part and not _ITEM_END.search(between)
 
 
-def _drop_following_step(text: str, claim: Claim, following: Claim | None) -> Claim:
-    """Drop inherited verbs that belong to the next number: …调成20起，征地纠纷调成4起."""
-    if following is None or following.slot.unit != claim.slot.unit:
-        return claim
-    done = following.meanings - THINGS - claim.meanings
-    if not done or _CLAUSE_END.search(text, claim.slot.end, following.slot.start):
-        return claim
-    return replace(claim, earlier_topics=tuple(words - done for words in claim.earlier_topics))
-
-
 def suggest_for_slots(
     text: str, slots: Sequence[Slot], wanted: Iterable[int], names: Names = NO_NAMES
 ) -> dict[int, tuple[str, ...]]:
@@ -266,19 +246,3 @@ def _is_additional_count(binding: Binding) -> bool:
         and bool(claim.meanings & THINGS)
         and not claim.unknown_words
     )
-
-
-def _reject_after_campaign(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
-    """Reject numbers after a campaign that no register counts: 开展“代表听民声”活动8场次."""
-    campaign = None
-    for binding in bindings:
-        slot, sentence = binding.slot, sentence_boundary(text, binding.slot)
-        if binding.figure is None and _CAMPAIGN.search(text, sentence + 1, slot.start):
-            campaign = sentence
-        elif binding.figure and sentence == campaign:
-            objection = Evidence(
-                Reason.NARROWED_EARLIER, "前面那项活动台账里没有单独的数，这可能只是那项活动的"
-            )
-            yield binding.rejected(objection, alternatives=(binding.figure,))
-            continue
-        yield binding

@@ -7,10 +7,8 @@ from dataclasses import replace
 
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.lexicon.vocabulary import words_of
-from daibiao.reports.renewing.matching.figure_words import CHOICE_TERMS
+from daibiao.reports.renewing.matching.figure_words import FILTER_KINDS
 
-# 执法检查等监督活动 are more than the checks
-KINDS = frozenset({*(word for sort in CHOICE_TERMS.values() for word in sort.values()), "执法检查"})
 _CLAUSE_ENDS = "，。；：\n"
 _WORDS = r"[^，。；：\n\d]"
 _AND_OTHERS = re.compile(rf"{_WORDS}*?等(?![待候级于])")
@@ -31,7 +29,7 @@ def without_examples(text: str, claim: Claim) -> Claim:
     examples = _find_examples(text, claim.slot.start, claim.slot.end)
     if examples is None:
         return claim
-    claimed_kinds = KINDS & (claim.meanings | claim.later_meanings)
+    claimed_kinds = FILTER_KINDS & (claim.meanings | claim.later_meanings)
     kinds = claimed_kinds & {word.meaning for word in words_of(text, *examples.span())}
     kinds -= {word.meaning for word in words_of(text, examples.end(), claim.slot.start)}
     if not kinds or kinds != claimed_kinds:

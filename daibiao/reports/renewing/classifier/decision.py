@@ -16,10 +16,8 @@ from daibiao.figures.comparisons import AGAINST
 from daibiao.prose.cells import with_tabs
 from daibiao.prose.claims.claim import UNCLEAR, WHOLE, Claim
 from daibiao.prose.claims.scope import Against, Mood, Time
-from daibiao.prose.lexicon.vocabulary import NO_NAMES
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.renewing.binding.derived_numbers import bind_shares
-from daibiao.reports.renewing.binding.qualifiers import reject_qualified
 from daibiao.reports.renewing.classifier.context import NO_FIGURE, register_prefix
 from daibiao.reports.renewing.classifier.figure_features import STATED, is_base_figure
 from daibiao.reports.renewing.classifier.odds import Odds, odds_of
@@ -28,8 +26,8 @@ from daibiao.reports.renewing.matching.antecedents import sentence_boundary
 from daibiao.reports.renewing.matching.reasons import OVERRIDABLE, Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.matching.scoring import fits_of
-from daibiao.reports.renewing.scope_rules.duty_courses import flag_duty_courses
-from daibiao.reports.renewing.scope_rules.registry import apply_scope_rules
+from daibiao.reports.renewing.scope.duty_courses import flag_duty_courses
+from daibiao.reports.renewing.scope.stage import judge_scope
 
 # asking costs a look, a wrong number more: a whole that is barely likelier than not is doubted
 CERTAIN_THRESHOLD = 0.9
@@ -63,8 +61,8 @@ def apply_classifier(text: str, bindings: Sequence[Binding]) -> tuple[Binding, .
     odds = [*odds_of(text, by_rules, load_weights())]
     rivalled = _rivalled(text, by_rules, odds)
     proposals = [*map(partial(_propose, text, rivalled), by_rules, odds)]
-    # Some rules look only at numbers that have a figure, so they have not seen the proposals yet.
-    checked = reject_qualified(text, [*apply_scope_rules(text, proposals)], NO_NAMES)
+    # The cases look only at numbers that have a figure, so they have not seen the proposals yet.
+    checked = judge_scope(text, proposals)
     judged = bind_shares(text, map(decide, by_rules, odds, proposals, checked))
     revised = {b.slot.start: b for b in flag_duty_courses(text, propagate_doubts(text, judged))}
     return tuple(revised.get(binding.slot.start, binding) for binding in bindings)

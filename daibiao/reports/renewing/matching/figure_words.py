@@ -134,6 +134,10 @@ def _expand_wildcard(wording: Wording, sorts: ChoiceTerms) -> Iterator[Wording]:
 
 
 CHOICE_TERMS = _load_choice_terms()  # column -> value -> the term for it
+# 执法检查等监督活动 are more than the checks
+FILTER_KINDS = frozenset(
+    {*(word for sort in CHOICE_TERMS.values() for word in sort.values()), "执法检查"}
+)
 WORDINGS = tuple(_load_wordings())
 RELATED_FIGURES = {code: tuple(others) for code, *others in _lines_under("beside")}
 KINDS = frozenset(word for words in _lines_under("kinds") for word in words)

@@ -14,7 +14,7 @@ from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names, Role, words_of
 from daibiao.reports.renewing.binding.binder import bind
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
-from daibiao.reports.renewing.scope_rules.duty_courses import may_be_duty_courses
+from daibiao.reports.renewing.scope.duty_courses import may_be_duty_courses
 
 _OTHER_TIME = lazy_re(r"去年|上年|往年|同期|增减|增长|累计|计划|目标|20\d\d年")
 # a column that holds the same number of last year, or what changed since

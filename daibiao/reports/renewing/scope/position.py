@@ -1,4 +1,4 @@
-"""A bound number in its sentence, as the scope rules see it."""
+"""A bound number in its sentence, as the cases see it."""
 
 from __future__ import annotations
 
@@ -7,17 +7,25 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from daibiao.prose.document import MAX_LOOKBACK
+from daibiao.prose.lexicon.vocabulary import Names
+from daibiao.reports.renewing.matching.antecedents import TOTAL_HINTS
 from daibiao.reports.renewing.matching.reasons import Evidence
 from daibiao.reports.renewing.matching.result import Binding
 
 
 @dataclass(frozen=True)
 class NumberInPlace:
-    """The last of `bindings`, in the sentence that starts at offset `sentence`."""
+    """The last of `bindings`, in the sentence that starts at offset `sentence`.
+
+    In `bindings` an earlier number keeps its figure even if a case has left it open, because it
+    still says what the sentence is about. `judged` has the earlier numbers as they were decided.
+    """
 
     text: str
     bindings: Sequence[Binding]
+    judged: Sequence[Binding]
     sentence: int
+    names: Names
 
     @property
     def binding(self) -> Binding:
@@ -34,23 +42,24 @@ class NumberInPlace:
         return self.text[self.sentence : self.binding.slot.start]
 
     @property
-    def sentence_before(self) -> str:
-        """In the same paragraph."""
-        first = max(self.text.rfind(stop, 0, max(0, self.sentence - 1)) for stop in "。！？\n") + 1
-        before = self.text[max(first, self.sentence - MAX_LOOKBACK) : self.sentence]
-        return "" if before.endswith("\n") else before
-
-    @property
     def rest(self) -> str:
         end = self.binding.slot.end
         return re.split("[。！？\n]", self.text[end : end + MAX_LOOKBACK], maxsplit=1)[0]
 
     @property
+    def figure(self) -> str:
+        return self.binding.figure or ""
+
+    @property
+    def says_total(self) -> bool:
+        """Whether its own clause has 全镇, 今年, 累计 or 合计."""
+        return bool(self.binding.claim and self.binding.claim.hints & TOTAL_HINTS)
+
+    @property
     def base(self) -> str:
         """Its figure without what narrows it."""
-        return (self.binding.figure or "").partition("@")[0]
+        return self.figure.partition("@")[0]
 
     def reject(self, objection: Evidence) -> Binding:
         """Return the binding rejected, with its figure as an alternative."""
-        figure = self.binding.figure or ""
-        return self.binding.rejected(objection, alternatives=(figure,))
+        return self.binding.rejected(objection, alternatives=(self.figure,))

@@ -1,4 +1,4 @@
-"""Scope rules for numbers about one session, or about the time between sessions."""
+"""Cases for numbers about one session, or about the time between sessions."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from dataclasses import replace
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
-from daibiao.reports.renewing.scope_rules.position import NumberInPlace
+from daibiao.reports.renewing.scope.position import NumberInPlace
 
 RECEIVED = "suggestions.received"
 IN_SESSION = "suggestions.in_session"
@@ -23,6 +23,7 @@ _BETWEEN = lazy_re(
 _INCLUDED = lazy_re(r"(?<![不未])(?<![不未]包)(?:包[括含]|含|连同|[加算]上)[闭休]会[^\d。；]*$")
 _IN_ALL = lazy_re(
     r"(?:会议|会上)[和及与、][闭休]会[^\d。；]*$|[闭休]会[^\d。；]*，[^，\d]*总数[^，\d]*$"
+    r"|(?:连同|[加算]上)[闭休]会[^。；]*，[^，\d闭休]*$"  # 加上闭会期间的5件，全年为36件
 )
 _ANOTHER_SITTING = lazy_re(r"[，、；]第?[二三四五六七八九十]{1,2}次(?:会议|人代会)[^，。；]{0,8}\d")
 _BOTH_SITTINGS = lazy_re(r"[，；。]?两次(?:会议|人代会)(?:合计|共计?)[^，。；\d]{0,6}$")

@@ -1,4 +1,4 @@
-"""Scope rule for courses on deputies' duties (履职), which may mean all trainings or one kind."""
+"""A second reading for courses on 履职, which may mean all trainings or one kind."""
 
 from __future__ import annotations
 

@@ -7,13 +7,14 @@ from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.reader import is_on_suggestions
-from daibiao.reports.renewing.matching.antecedents import OF_A_PART
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
-from daibiao.reports.renewing.scope_rules.position import NumberInPlace
+from daibiao.reports.renewing.scope.position import NumberInPlace
 
 RECEIVED = "suggestions.received"
 OPINIONS = "opinions.received"
+PEOPLE = "群众"
+AT_INSPECTIONS = "inspections.opinions"
 ASSIGNED = "suggestions.assigned"
 _HANDLED = {"承办", "办理"}
 _REPLIED = lazy_re("，(?:已经?|均|先后)?(?:书面)?[答办]复")
@@ -23,23 +24,14 @@ COLLECTED = "livelihood.collected"
 _ASKED_FOR = frozenset({"征求", "收集"})
 _IS_CHOSEN = lazy_re("候选|票决|比选|筛选出")
 _PROJECTS = frozenset({"民生实事", "候选项目"})
-CANDIDATES = "livelihood.candidates"
-CHOSEN = "livelihood.chosen"
-_UNFINISHED_CODES = frozenset(
-    {"findings.open", "findings.overdue", "opinions.open", "opinions.dissatisfied", "disputes.open"}
-    | {"suggestions.dissatisfied", "suggestions.overdue", "suggestions.pending"}
-)
-_FINISHED_CODES = frozenset(
-    {"findings.closed", "opinions.concluded", "opinions.satisfied", "disputes.settled"}
-    | {f"suggestions.{step}" for step in ("satisfied", "replied", "concluded", "assigned")}
-)
 # the group is filled where it is the deputies' and not the people's
 _WHOSE = lazy_re(
     "群众|选民|村民|居民|民意|诉求|信访|意见建议|(?:意见|问题)(?=\\d)|\\d[条件个](?:意见|问题)|(建议|代表的?意见)"
 )
-TRAINED = "training.attendances"
-_FOR_DEPUTIES = lazy_re(
-    r"^(?!.*(?:群众|村民|农民|选民|干部)).*代表(?:履职|集中|业务)?培训班?[\dxX×两]"
+CANDIDATES = "livelihood.candidates"
+CHOSEN = "livelihood.chosen"
+_DECIDED = lazy_re(
+    "(?<!初步)(?<!筛选)确定了?(?![^，。；]*(?:候选|备选|初选|建议))[^，。；]*民生实事[^，。；]*$"
 )
 _MAX_LOOKBACK = 200
 _AS_A_SUGGESTION = {
@@ -54,17 +46,6 @@ _REPORTING = lazy_re(
 _OFFICES = frozenset({"站所", "单位", "评议"})
 _SO_FAR = lazy_re(r"，[^，月]*已[^，月]*$")
 _ONE_MONTH = lazy_re(r"@in=\d+$")
-_DECIDED = lazy_re(
-    "(?<!初步)(?<!筛选)确定了?(?![^，。；]*(?:候选|备选|初选|建议))[^，。；]*民生实事[^，。；]*$"
-)
-
-
-def rebind_chosen_projects(place: NumberInPlace) -> Binding | None:
-    """Projects that were chosen, not the candidates: 确定民生实事项目6项."""
-    binding = place.binding
-    context = place.lead + re.split(r"[，；\d]", place.rest)[0]
-    applies = binding.figure == CANDIDATES and _DECIDED.search(context)
-    return replace(binding, figure=CHOSEN, alternatives=(CANDIDATES,)) if applies else None
 
 
 def rebind_project_proposals(place: NumberInPlace) -> Binding | None:
@@ -97,17 +78,6 @@ def reject_possible_suggestions(place: NumberInPlace) -> Binding | None:
     return binding.rejected(objection, alternatives=alternatives)
 
 
-def rebind_deputy_suggestions(place: NumberInPlace) -> Binding | None:
-    """Suggestions, though counted in 条: 代表的建议我们很重视。今年共收到建议20条."""
-    binding, claim = place.binding, place.binding.claim
-    if binding.figure != OPINIONS or claim is None or claim.meanings != {"建议", "收到"}:
-        return None
-    is_theirs = any(
-        "代表建议" in words and "群众" not in words for words in claim.earlier_topics[:1]
-    )
-    return replace(binding, figure=RECEIVED, alternatives=(OPINIONS,)) if is_theirs else None
-
-
 def reject_month_to_date(place: NumberInPlace) -> Binding | None:
     """Reject what stood at the end of a month: 9月开展“回头看”，已经解决的有27件."""
     binding = place.binding
@@ -132,20 +102,25 @@ def reject_deputy_rating(place: NumberInPlace) -> Binding | None:
     return place.reject(objection)
 
 
-def reject_outcome_of_remainder(place: NumberInPlace) -> Binding | None:
-    """Reject what became of those that were left: 正在整改的3条已完成2条."""
-    binding, before = place.binding, place.previous
-    if (
-        before is None
-        or before.figure not in _UNFINISHED_CODES
-        or binding.figure not in _FINISHED_CODES
-    ):
+def rebind_assigned(place: NumberInPlace) -> Binding | None:
+    """Rebind to assigned suggestions, which may be fewer than received: 29件建议分解到8个站所."""
+    applies = _GIVEN_OUT.match(place.rest) and not _COME_IN.search(place.lead)
+    if place.binding.figure != RECEIVED or not applies:
         return None
-    value, left = binding.slot.value, before.slot.value
-    is_less = isinstance(value, int) and isinstance(left, int) and value <= left
-    if not (is_less and place.text.endswith("的", 0, before.slot.start)):
+    return replace(place.binding, figure=ASSIGNED, alternatives=(RECEIVED,))
+
+
+def reject_opinions_in_jian(place: NumberInPlace) -> Binding | None:
+    """Reject a number in 件: suggestions of deputies are counted so, opinions in 条."""
+    claim = place.binding.claim
+    base, is_counted_in_jian = place.base, place.binding.slot.unit == "件"
+    is_opinions = base == OPINIONS or base.startswith("opinions.category.")
+    if not is_counted_in_jian or claim is None or not (is_opinions or base == AT_INSPECTIONS):
         return None
-    return place.reject(OF_A_PART)
+    if is_opinions and PEOPLE in claim.meanings.union(*claim.earlier_topics[:2]):
+        return None
+    rejected = place.reject(Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是其他意见"))
+    return replace(rejected, alternatives=(RECEIVED, base))
 
 
 def rebind_unit_assignments(place: NumberInPlace) -> Binding | None:
@@ -161,19 +136,9 @@ def rebind_unit_assignments(place: NumberInPlace) -> Binding | None:
     return replace(binding, alternatives=(assigned,), second_reading=assigned)
 
 
-def rebind_assigned(place: NumberInPlace) -> Binding | None:
-    """Rebind to assigned suggestions, which may be fewer than received: 29件建议分解到8个站所."""
-    applies = _GIVEN_OUT.match(place.rest) and not _COME_IN.search(place.lead)
-    if place.binding.figure != RECEIVED or not applies:
-        return None
-    return replace(place.binding, figure=ASSIGNED, alternatives=(RECEIVED,))
-
-
-def rebind_deputy_attendance(place: NumberInPlace) -> Binding | None:
-    """Those who came to courses for deputies are deputies: 举办代表培训班2期，参训110人次."""
+def rebind_chosen_projects(place: NumberInPlace) -> Binding | None:
+    """Projects that were chosen, not the candidates: 确定民生实事项目6项."""
     binding = place.binding
-    is_begun = not re.search(r"\d|全[镇乡年]|群众|村民", place.lead)  # …培训班2期。参训110人次
-    before = place.sentence_before if is_begun else ""
-    if binding.figure != TRAINED or not _FOR_DEPUTIES.search(before + place.lead):
-        return None
-    return replace(binding, figure=f"{TRAINED}_deputies", alternatives=(TRAINED,))
+    context = place.lead + re.split(r"[，；\d]", place.rest)[0]
+    applies = binding.figure == CANDIDATES and _DECIDED.search(context)
+    return replace(binding, figure=CHOSEN, alternatives=(CANDIDATES,)) if applies else None

@@ -1,4 +1,4 @@
-"""Scope rules for problems and opinions raised during other work: 视察5次，开出问题清单28条."""
+"""Cases for problems and opinions raised during other work: 视察5次，开出问题清单28条."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.reports.renewing.matching.antecedents import TOTAL_HINTS, sentence_boundary
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
-from daibiao.reports.renewing.scope_rules.position import NumberInPlace
+from daibiao.reports.renewing.scope.position import NumberInPlace
 from daibiao.supervision.kinds.inspections import TOURS, InspectionKind
 
 _RAISED = ("opinions.", "findings.")
@@ -27,26 +27,6 @@ _RECEIVED = "opinions.received"
 _PUT_FORWARD = re.compile("提|带回")
 _GATHERED = frozenset({"群众", "收集", "查摆"})
 _KINDS = {"视察": TOURS, "调研": (InspectionKind.STUDY,), "检查": (InspectionKind.ENFORCE,)}
-_OCCASION_TERMS = frozenset({"述职", "评议", "视察", "执法检查", "培训"})
-_OCCASION_CLAUSE = re.compile(f"(?:{'|'.join(sorted(_OCCASION_TERMS))})[^，；等、]*，[^，；]*$")
-
-# 列席党委会7次，会上提出建议9条: said there, handed in to nobody
-_IN_SESSION = "suggestions.in_session"
-_THERE = "会上"
-_SITTINGS = frozenset({"会上", "人代会"})
-_OTHER_MEETINGS = frozenset(
-    {"党委会", "党政联席会", "主席团会议", "座谈", "会议", "培训", "评议", "述职"}
-)
-
-
-def reject_other_meeting(place: NumberInPlace) -> Binding | None:
-    """Reject suggestions made 会上 if the meeting just mentioned is not the congress."""
-    binding, claim = place.binding, place.binding.claim
-    if binding.figure != _IN_SESSION or claim is None or not claim.earlier_topics:
-        return None
-    if _THERE not in claim.meanings or claim.earlier_topics[0] & _SITTINGS:
-        return None
-    return _reject(binding, "") if claim.earlier_topics[0] & _OTHER_MEETINGS else None
 
 
 def rebind_inspection_kind(place: NumberInPlace) -> Binding | None:
@@ -85,19 +65,6 @@ def resolve_after_occasion(place: NumberInPlace) -> Binding | None:
             break
         is_by_people |= claim is not None and _PEOPLE in claim.meanings
     return None
-
-
-def reject_after_uncounted_occasion(place: NumberInPlace) -> Binding | None:
-    """Reject opinions behind an occasion that has no number: 述职环节气氛热烈，选民提出意见30条."""
-    binding = place.binding
-    claim = binding.claim
-    if binding.figure != _RECEIVED or claim is None or place.previous:
-        return None
-    is_there = not _is_gathered(binding) and any(
-        words & _OCCASION_TERMS for words in claim.earlier_topics[:2]
-    )
-    applies = is_there or _OCCASION_CLAUSE.search(place.lead)
-    return _reject(binding, "") if applies and not _is_of_all(binding.claim) else None
 
 
 def _is_put_forward(binding: Binding, occasion: str) -> bool:

@@ -1,14 +1,13 @@
-"""Scope rules for numbers that match the roster but count only some of the deputies."""
+"""Cases for numbers that match the roster but count only some of the deputies."""
 
 from __future__ import annotations
 
 import re
 from dataclasses import replace
 
-from daibiao.reports.renewing.matching.antecedents import OF_A_PART
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
-from daibiao.reports.renewing.scope_rules.position import NumberInPlace
+from daibiao.reports.renewing.scope.position import NumberInPlace
 
 TOWNSHIP = "镇代表"
 _AMONG = re.compile("[镇乡]级?(?:人大)?代表[当之]?[中里]")
@@ -19,16 +18,12 @@ OF_TOWNSHIP = {
     "deputies.township@person__sex=male": "deputies.persons@person__sex=male",
 }
 ALL_DEPUTIES = frozenset({"deputies.persons", "deputies.township"})
-_AMONG_THEM = re.compile(r"[^，。；、\d]{0,6}代表[当之]?[中里]")
-_DONE_BY_SOME = frozenset({"述职", "视察", "调研", "执法检查", "培训", "参加", "走访", "接待"})
 
 
 def resolve_deputy_level(place: NumberInPlace) -> Binding | None:
     figure, before = place.binding.figure or "", place.previous
     township_code = next((code for code, of_all in OF_TOWNSHIP.items() if of_all == figure), "")
-    follows_township = (
-        before and before.figure == "deputies.township" and not _has_total_hint(place)
-    )
+    follows_township = before and before.figure == "deputies.township" and not place.says_total
     if township_code and before and follows_township and not _is_one_of_the_levels(place, before):
         return replace(
             place.binding, figure=township_code, alternatives=(figure,)
@@ -37,17 +32,6 @@ def resolve_deputy_level(place: NumberInPlace) -> Binding | None:
         return None
     rejected = place.reject(Evidence(Reason.AMBIGUOUS, "没有说清是镇人大代表还是各级代表"))
     return replace(rejected, alternatives=(OF_TOWNSHIP[figure], figure))
-
-
-def reject_trait_of_subset(place: NumberInPlace) -> Binding | None:
-    """Reject a trait of some deputies only: 述职的21名代表中，党员14名."""
-    before = place.previous
-    if before is None or not place.base.startswith("deputies."):
-        return None
-    is_of_all = before.figure in ALL_DEPUTIES
-    is_among = _AMONG_THEM.match(place.text, before.slot.end) and not is_of_all
-    is_among = is_among or _is_part_of_participants(place)
-    return place.reject(OF_A_PART) if is_among else None
 
 
 def _is_one_of_the_levels(place: NumberInPlace, township: Binding) -> bool:
@@ -65,17 +49,3 @@ def _is_township_counted(place: NumberInPlace) -> bool:
         start = max(place.text.rfind(stop, 0, start - 1) for stop in "。\n") + 1
     claims = (binding.claim for binding in place.bindings if binding.slot.start >= start)
     return any(TOWNSHIP in claim.meanings for claim in claims if claim)
-
-
-def _is_part_of_participants(place: NumberInPlace) -> bool:
-    """组织15名代表述职，其中县人大代表3名，镇人大代表12名."""
-    at = place.text.rfind("其中", place.sentence, place.binding.slot.start)
-    wholes = (b for b in reversed(place.bindings) if place.sentence <= b.slot.start < at)
-    whole = next(wholes, None)
-    is_roll = whole and (whole.figure or "").startswith(("deputies.", "groups.members"))
-    return bool(whole and whole.claim and not is_roll and whole.claim.meanings & _DONE_BY_SOME)
-
-
-def _has_total_hint(place: NumberInPlace) -> bool:
-    claim = place.binding.claim
-    return bool(claim and claim.hints & {"全镇", "今年", "累计", "合计"})

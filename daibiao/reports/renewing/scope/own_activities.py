@@ -6,11 +6,11 @@ There is a figure that excludes both, but none that excludes only one.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from daibiao.reports.renewing.binding.remarks import qualifier_objection
 from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.scope.position import NumberInPlace
+from daibiao.reports.renewing.scope.remarks import qualifier_objection
 
 _OWN = {"activities.held": "activities.own", "activities.attendances": "activities.own_attendances"}
 _TOTAL_CODE = re.compile(r"activities\.(?:held|attendances)\b")
@@ -26,19 +26,16 @@ _A_NUMBER = re.compile(r"\d")
 _CONTEXT_CHARS = 120
 
 
-def bind_own_activities(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
-    """Rebind or reject activity counts with an exclusion, filtered ones included."""
-    for binding in bindings:
-        figure = binding.figure or ""
-        own = _TOTAL_CODE.sub(lambda code: _OWN[code[0]], figure)
-        words, is_sure = _find_exclusion(text, binding) if own != figure else ("", False)
-        if not words:
-            yield binding
-        elif is_sure and "培训" in words and "视察" in words and "执法检查" not in words:
-            yield replace(binding, figure=own)
-        else:
-            objection = qualifier_objection(words)
-            yield binding.rejected(objection, alternatives=(own, figure))
+def resolve_own_activities(place: NumberInPlace) -> Binding | None:
+    """Rebind or reject an activity count with an exclusion, a filtered one included."""
+    binding, figure = place.binding, place.figure
+    own = _TOTAL_CODE.sub(lambda code: _OWN[code[0]], figure)
+    words, is_sure = _find_exclusion(place.text, binding) if own != figure else ("", False)
+    if not words:
+        return None
+    if is_sure and "培训" in words and "视察" in words and "执法检查" not in words:
+        return replace(binding, figure=own)
+    return binding.rejected(qualifier_objection(words), alternatives=(own, figure))
 
 
 def _find_exclusion(text: str, binding: Binding) -> tuple[str, bool]:

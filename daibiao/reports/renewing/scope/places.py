@@ -1,4 +1,4 @@
-"""Scope rules for numbers about one home, one village or the reception days."""
+"""Cases for numbers about one home, one village or the reception days."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from daibiao.prose.claims.scope import Time
 from daibiao.reports.renewing.matching.antecedents import OF_A_PART, TOTAL_HINTS
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
-from daibiao.reports.renewing.scope_rules.position import NumberInPlace
+from daibiao.reports.renewing.scope.position import NumberInPlace
 
 BUILT = "homes.built"
 WITH_A_HOME = "homes.villages_covered"
@@ -54,6 +54,11 @@ _OF_THE_TOWN = (
     "special_reports.",
 )
 _MAX_LOOKBACK = 300
+_WHERE = lazy_re(
+    "[在到对为向给]([^，；、\\d]{2,12}?)(?:安排|组织|开展|举办|召开|进行|举行)[^，；\\d]*$"
+)
+_OF_ALL = TOTAL_HINTS - {"今年"}
+_NEXT_ITEM = lazy_re("[^，；、]{0,4}[、和及][^，；、]{2,8}")
 
 OPINIONS = "opinions.received"
 AT_RECEPTION = "opinions.at_reception"
@@ -74,8 +79,7 @@ def resolve_homes_or_villages(place: NumberInPlace) -> Binding | None:
     """Handle numbers that match all homes or villages while their sentence counts others."""
     binding = place.binding
     if binding.figure == WITH_A_HOME and _HOMES_BEFORE.search(place.lead):
-        built = replace(binding, figure=BUILT, alternatives=(WITH_A_HOME,))
-        return _reject_near_other_homes(place) or built
+        return replace(binding, figure=BUILT, alternatives=(WITH_A_HOME,))
     if binding.figure != BUILT or not _HAS_THEM.match(place.text, binding.slot.end):
         return None
     if binding.claim and any(VILLAGES in words for words in binding.claim.earlier_topics[:2]):
@@ -97,11 +101,8 @@ def reject_split_counts(place: NumberInPlace) -> Binding | None:
     if binding.figure == ALL_VILLAGES and (is_second or _COMMUNITIES.match(place.rest)):
         objection = Evidence(Reason.DIFFERENT_MEASURE, "村和社区分开写了，台账里是合在一起数的")
         return place.reject(objection)
-    return _reject_near_other_homes(place) if binding.figure == BUILT else None
-
-
-def _reject_near_other_homes(place: NumberInPlace) -> Binding | None:
-    if not (_OTHERS_BEHIND.match(place.rest) or _OTHERS_BEFORE.search(place.lead)):
+    is_beside_others = _OTHERS_BEHIND.match(place.rest) or _OTHERS_BEFORE.search(place.lead)
+    if binding.figure != BUILT or not is_beside_others:
         return None
     objection = Evidence(Reason.DIFFERENT_MEASURE, "分开写了几种站点，台账里是合在一起数的")
     return place.reject(objection)
@@ -122,6 +123,24 @@ def reject_after_opening_place(place: NumberInPlace) -> Binding | None:
         Evidence(
             Reason.NARROWED_EARLIER, f"这一段说的是{opening['place']}，没有说清是不是只数那里的"
         )
+    )
+
+
+def reject_shared_place(place: NumberInPlace) -> Binding | None:
+    """Reject the second of a list, where the first is open for where it was done.
+
+    在那里安排接待日6次、培训2场.
+    """
+    before, claim = place.previous, place.binding.claim
+    if not (before and before.claim and claim) or before.figure or claim.hints & _OF_ALL:
+        return None
+    where = _WHERE.search(place.text, place.sentence, before.slot.start)
+    is_listed = _NEXT_ITEM.fullmatch(place.text, before.slot.end, place.binding.slot.start)
+    unknown = (*before.claim.unknown_words, *before.claim.names)
+    if not (where and is_listed) or claim.names or not any(w in where[1] for w in unknown):
+        return None
+    return place.reject(
+        Evidence(Reason.NARROWED_EARLIER, f"前面说的是“{where[1]}”的，这个数可能也只是那里的")
     )
 
 

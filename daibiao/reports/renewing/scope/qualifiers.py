@@ -1,0 +1,214 @@
+"""Leave a number open where its sentence takes something from it, adds to it or limits it.
+
+不含, 除…外 and 连同 change nothing by themselves, and what follows them is often known: read word
+by word, 不计闭会期间的 would be the very number that it leaves out.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+
+from daibiao.prose.lexicon.vocabulary import words_of
+from daibiao.reports.renewing.matching.figure_words import FILTER_KINDS
+from daibiao.reports.renewing.matching.reasons import Evidence, Reason
+from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.scope.own_activities import EXCLUDED_EVENTS
+from daibiao.reports.renewing.scope.position import NumberInPlace
+from daibiao.reports.renewing.scope.remarks import (
+    NARROWING,
+    find_remark,
+    qualifier_objection,
+)
+
+_WORDS = r"[^，。；：（）\d]"
+_EXCLUDING = (
+    "不含|[不未]包[括含]|未含|不计入?|未计入|不算(?![高低多少好差小大快慢])|扣除|剔除|除去|去掉"
+    "|(?<![^，（])(?:[还尚]?没有?算上?|[抛撇]开|刨[去除]|减去|不连|不带|排除(?=[^，]*的，))"
+)
+# Words that follow the excluded items.
+_NOT_COUNTED = (
+    "另计|除外|另算"
+    "|(?:不|未|没有?)(?:在(?:其?内|其中|此列)|(?:把[^，。；（）]+)?(?:算|计算?|统计|列入|包[括含])(?:在内|在里面?|进[去来])?)"
+    "(?![^，）])"
+)
+# counted in a way of its own
+_OTHER_BASIS = "(?<![^，（])(?:[只单仅][算计]|按[^，]{1,6}口径|按?[^，（）]{0,4}(?:并案|[去剔]重))"
+_WITHOUT = re.compile(
+    rf"(?:{_EXCLUDING}){_WORDS}+|{_WORDS}+?(?:{_NOT_COUNTED})|{_OTHER_BASIS}{_WORDS}*"
+)
+_EXCEPT = re.compile(
+    rf"(?<![消排清拆根扫破去废免切])(?<!(?<!化)解)除(?:(?P<what>{_WORDS}+?)[以之]?外(?![出来地])"
+    rf"|了(?P<too>{_WORDS}+)，)"
+)
+_ALSO = re.compile("[还又另也]")  # 除了开会，还…
+# 按这个速度, 最多的一年: what follows was not counted in this year
+_NOT_ACTUAL = re.compile(
+    f"(?<![^，])(?:[按照][这此]{_WORDS}*(?:速度|进度|[推测计估]算)|(?:折|推|估)算下来|最[多少]的一年"
+    "|(?:原[先来]|起初|[最当]初|[此先]前)(?:上?报|统计|估[计算]|以为)的?(?:数[字据]?)?是?"
+    "|两[镇乡](?:加在一起|合计|合起来))(?=[，：])"
+)
+# 经筛选: the register has them as they came in
+_SIFTED = re.compile(
+    f"(?<![^，])(?:经过?|同类){_WORDS}{{0,4}}(?:筛[选查]|归并|合并|立案){_WORDS}{{0,4}}(?=，)"
+)
+# 有5起是从去年带过来的; 38件是去年的两倍 compares
+_OF_EARLIER = re.compile(
+    rf"^[都还]?[是系属为][从由]?(?:[上去往前]一?年|上届)(?![^，]*[倍半最]){_WORDS}*的(?=，|$)"
+)
+_WITH = re.compile(rf"(?P<what>(?:连同|加上|算上){_WORDS}+)(?<!在内)，{_WORDS}*$")
+# 连同其他方面，全年共…: with the rest it is the whole
+_THE_REST = re.compile("..(?:其[他它余]|别的)(?!单位|部门|乡镇|机关|年)")
+_CARRIED_OVER = re.compile("结转|遗留|积案")
+# the deputies' own ways of hearing people, and no office's
+_A_CHANNEL = re.compile("^(?!.*[办所局院委]).*(?:走访|扫码|留言|座谈)")
+_CLOSED_CODE = re.compile("settled|concluded")  # these count what was carried over
+_UNTIL = re.compile(r"^[\u4e00-\u9fff]{0,6}（(截[至止]到?(?:\d{4}年)?(?:[1-9]|10)月[^（）]{0,4})）")
+_PART_CODE = re.compile("@|at_reception|intersession")
+_TIME_FILTERED_CODE = re.compile(r"[\w.]+@in=[\d-]+")
+_OF_EACH_TIME = re.compile("(?:半年|季度|月份?)各")
+# One field narrows the number, unless the sentence turns to the whole again.
+_ONE_FIELD = re.compile(
+    "(?:(?:围绕|聚焦|紧扣|针对|在)(?:(?![、和与及等各]|重点)[^，]){2,6}领域"
+    "|(?:围绕|聚焦|针对)(?:[^，、和与及等各]{2,6}方面|(?:经济发展|群众利益|社会稳定)(?=开展|组织|听取)))"
+    "(?!.*(?:全年|一年来|累计|共))"
+)
+_PREFIXES_WITH_FIELDS = (
+    "inspections.",
+    "special_reports.",
+    "suggestions.",
+    "opinions.",
+    "activities.",
+)
+_CONTEXT_CHARS = 120
+
+# 各小组均, 上下半年各: the number is of each
+_OF_EACH = re.compile(
+    r"各[^，；：、\d]{1,6}?(?:均(?![已按衡])|都(?!已)|分别)|^都|人人|村村|组组|家家(?!户)|站站|场场|次次"
+    "|(?:年[中末初底]|半年|[春夏秋冬][季天]?|季度|月份?|[两三][次场期])各(?![级类项种村代承]|组(?!织))"
+)
+_SUPPOSED = re.compile(
+    "即使|即便|只有[^，]*达到|哪怕|就算|只要|(?<!到期)应当|(?<![主重需])要是|如果|假如|倘若|一旦|(?<![倘假般])若(?!干)"
+)
+# the number's own clause may take it back: 只要有事就上门，全年走访200户
+_IN_ALL = re.compile("全年(?!只)|今年|本年|年内|一年[下来]|共|(?<![年期])累计")
+
+
+def qualified_by(
+    find: Callable[[NumberInPlace], str],
+) -> Callable[[NumberInPlace], Binding | None]:
+    """Return a judge that rejects a number, quoting the words that `find` returns for it."""
+
+    def judge(place: NumberInPlace) -> Binding | None:
+        words = find(place)
+        return place.reject(qualifier_objection(words)) if words else None
+
+    return judge
+
+
+def find_exclusion(place: NumberInPlace) -> str:
+    match = _WITHOUT.search(_before(place)) or _WITHOUT.search(_after(place))
+    return match[0] if match else ""
+
+
+def find_exception(place: NumberInPlace) -> str:
+    """Return a 除…外 that limits the number. 除开好人代会外，还组织视察4次 does not."""
+    before = _before(place)
+    match = _EXCEPT.search(before)
+    if match is None or "intersession" in place.figure:
+        return ""
+    what = match["what"] or match["too"]
+    words = words_of(what, 0, len(what), place.names)
+    is_a_part = any(word.role in NARROWING or word.meaning in FILTER_KINDS for word in words)
+    return match[0].rstrip("，") if is_a_part or not _ALSO.search(before, match.end()) else ""
+
+
+def find_addition(place: NumberInPlace) -> str:
+    match = _WITH.search(_before(place))
+    if match is None or _THE_REST.match(match["what"]):
+        return ""
+    if _CARRIED_OVER.search(match[0]) and _CLOSED_CODE.search(place.figure):
+        return ""
+    if place.figure == "opinions.received" and _A_CHANNEL.search(match["what"]):
+        return ""  # it counts those of all channels
+    return match["what"]
+
+
+def find_one_field(place: NumberInPlace) -> str:
+    has_fields = _is_whole(place) and place.figure.startswith(_PREFIXES_WITH_FIELDS)
+    return "".join(_ONE_FIELD.findall(_before(place))) if has_fields else ""
+
+
+def find_estimate(place: NumberInPlace) -> str:
+    return "，".join(_NOT_ACTUAL.findall(_before(place)))
+
+
+def find_sifting(place: NumberInPlace) -> str:
+    return "，".join(_SIFTED.findall(_before(place))) if place.figure.endswith(".received") else ""
+
+
+def find_earlier_origin(place: NumberInPlace) -> str:
+    return "" if "carried" in place.figure else "".join(_OF_EARLIER.findall(_after(place)))
+
+
+def find_limiting_remark(place: NumberInPlace) -> str:
+    return find_remark(
+        _after(place),
+        place.names,
+        includes_carried=bool(_CLOSED_CODE.search(place.figure)),
+        has_time_filter=bool(_TIME_FILTERED_CODE.fullmatch(place.figure)),
+    )
+
+
+def behind_a_whole(find: Callable[[str, int], str]) -> Callable[[NumberInPlace], str]:
+    """Return `find` applied to the text behind a number, unless its figure is a part already."""
+    return lambda place: find(place.text, place.binding.slot.end) if _is_whole(place) else ""
+
+
+def find_cut_off(text: str, at: int) -> str:
+    return "".join(_UNTIL.findall(text[at : at + _CONTEXT_CHARS]))
+
+
+def reject_count_of_each(place: NumberInPlace) -> Binding | None:
+    """Reject a number that holds for each; 上下半年各视察1次 is not of the half named last."""
+    clause = _own_clause(place)
+    match = _OF_EACH.search(clause)
+    is_of_times = "@in=" in place.figure and _OF_EACH_TIME.search(_before(place))
+    if not match or _IN_ALL.search(clause) or not (_is_whole(place) or is_of_times):
+        return None
+    return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0]}”，说的是每一个或每一回的数"))
+
+
+def reject_supposed(place: NumberInPlace) -> Binding | None:
+    match = _SUPPOSED.search(_before(place))
+    if not match or _IN_ALL.search(_own_clause(place)) or not _is_whole(place):
+        return None
+    return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0][-8:]}”，是假设的数"))
+
+
+def _is_whole(place: NumberInPlace) -> bool:
+    return not _PART_CODE.search(place.figure)
+
+
+def _own_clause(place: NumberInPlace) -> str:
+    return re.split("[，：、]", _before(place))[-1]
+
+
+def _before(place: NumberInPlace) -> str:
+    """Return the words of its statement from the previous number up to this one."""
+    start = place.binding.slot.start
+    words = _stretch(place, max(0, start - _CONTEXT_CHARS), start)
+    return re.split(r"[。；！？\n]|\d[^，、。；\n]*", words)[-1]
+
+
+def _after(place: NumberInPlace) -> str:
+    """Return the words of its statement up to the clause of the next number."""
+    end = place.binding.slot.end
+    words = _stretch(place, end, end + _CONTEXT_CHARS)
+    return re.split(r"[。；\n]|[，、][^，。；\n]*\d", words)[0]
+
+
+def _stretch(place: NumberInPlace, start: int, end: int) -> str:
+    words = place.text[start:end]
+    # `own_activities.py` has seen to these
+    return EXCLUDED_EVENTS.sub("", words) if place.figure.startswith("activities.") else words
