@@ -19,6 +19,7 @@ from daibiao.reports.tests.table_samples import TOURS, figures
         ("半年工作小结（1—6月）", f"{TOURS}@in=1-6"),
         ("一、半年来的工作", None),
         ("一、五年工作回顾", None),
+        ("二、镇政府工作", None),
         ("三、考核标准", None),
     ],
 )

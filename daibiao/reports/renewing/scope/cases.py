@@ -65,6 +65,7 @@ CASES = (
     Case("of the remainder", parts.reject_outcome_of_remainder),
     Case("rate of a chosen few", parts.reject_rate_of_chosen_few),
     Case("at the same place", places.reject_shared_place),
+    Case("under the same verb", deputies.reject_shared_verb),
     Case("at one place", places.reject_after_opening_place),
     Case("several funders", wordings.SEVERAL_FUNDERS),
     Case("invited deputies", wordings.INVITED_DEPUTIES),
@@ -87,6 +88,7 @@ CASES = (
     Case("raised in debate", wordings.RAISED_IN_DEBATE),
     Case("proposed alone", wordings.PROPOSED_ALONE),
     Case("the foremost", wordings.THE_FOREMOST),
+    Case("one example", wordings.ONE_EXAMPLE),
     Case("those activities", wordings.THOSE_ACTIVITIES),
     # The sentence says that the number is counted on another basis.
     Case("own activities", own_activities.resolve_own_activities),

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
+from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.scope.position import NumberInPlace
@@ -18,6 +19,23 @@ OF_TOWNSHIP = {
     "deputies.township@person__sex=male": "deputies.persons@person__sex=male",
 }
 ALL_DEPUTIES = frozenset({"deputies.persons", "deputies.township"})
+_ROLLS = ("deputies.", "homes.built", "groups.count")
+_BEING_THERE = frozenset({"建成", "有", "编组", "合计"})
+
+
+def reject_shared_verb(place: NumberInPlace) -> Binding | None:
+    """Reject the second of a list, which is no count of all: 补选副镇长1名、镇人大代表2名."""
+    before, claim = place.previous, place.binding.claim
+    if not (before and before.claim and claim and place.base.startswith(_ROLLS)):
+        return None
+    between = place.text[before.slot.end : place.binding.slot.start]
+    acts = before.claim.meanings - THINGS - _BEING_THERE
+    is_listed = "、" in between and not {"，", "；"} & {*between} and claim.meanings <= THINGS
+    if not (is_listed and acts) or (before.figure or "").startswith(_ROLLS):
+        return None
+    return place.reject(
+        Evidence(Reason.NARROWED_EARLIER, f"前面说的是{'、'.join(sorted(acts))}，这个数不是总数")
+    )
 
 
 def resolve_deputy_level(place: NumberInPlace) -> Binding | None:

@@ -61,7 +61,7 @@ def _find_objection(text: str, step: Binding, earlier: Sequence[Binding]) -> Evi
     if claim is None or claim.names or claim.meanings & THINGS - _DOERS - _ANY_RATE:
         return None
     if any(_register_of(other.figure) == _register_of(step.figure) for other in earlier):
-        return None
+        return _objection_after_unknown(text, step, earlier[0])
     whole = next((other for other in earlier if _may_contain(other, step)), None)
     if whole is None or _matches_after(step, None):
         return None
@@ -74,6 +74,18 @@ def _objection_after_open(text: str, step: Binding, whole: Binding) -> Evidence 
         return None
     is_near = sentence_boundary(text, whole.slot) == sentence_boundary(text, step.slot)
     return OF_THAT if is_near and not (step.claim and step.claim.hints & TOTAL_HINTS) else None
+
+
+def _objection_after_unknown(text: str, step: Binding, last: Binding) -> Evidence | None:
+    """第六次会议应到69名，实到64名: what narrows the one narrows the other."""
+    is_strange = (
+        not last.figure and last.claim and last.claim.unknown_words and not last.claim.is_part
+    )
+    is_near = sentence_boundary(text, last.slot) == sentence_boundary(text, step.slot)
+    is_alike = any(_register_of(code) == _register_of(step.figure) for code in last.alternatives)
+    is_own = step.claim and step.claim.hints & TOTAL_HINTS
+    is_step = is_strange and is_near and is_alike and not is_own and _may_contain(last, step)
+    return OF_THAT if is_step else None
 
 
 def _matches_after(step: Binding, whole: Binding | None) -> bool:

@@ -153,6 +153,9 @@ THE_FOREMOST = worded(
     Reason.QUALIFIED,
     "说的是最多或最少的那一个，不是全镇的",
 )
+ONE_EXAMPLE = worded(
+    "[^@]*", "为例(?:(?!全[镇乡])[^；])*#", Reason.QUALIFIED, "说的是其中一个例子，不是全镇的"
+)
 THOSE_ACTIVITIES = worded(
     r"activities\.(?:held|attendances).*",
     "(?:(?:这|上述|以上)[两三几][类项种]|两[类项种])活动(?:(?!各类|全[镇乡]).)*#",
