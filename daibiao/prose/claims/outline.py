@@ -80,6 +80,10 @@ _BLANK_LINE = re.compile(r"\n[ \t\r]*\n")
 _YEAR_FIGURES = re.compile(r"年度?(?:同期)?的?(?:主要|有关|工作)?(?:数据|数字|基数)")
 _SPEAKER = re.compile("主席|书记|[镇乡]长|主任|报告人|作者|执笔|（")
 _LABELLED = re.compile(r"\s*(其中)?[^，。；：:\d]{2,16}(?=[：:]\s*\d[\d.]*\D{0,4}$)")
+# 新街社区：…, 杉木村。…: the place owns the whole paragraph, even if it is not in the registers.
+_PLACE_LABEL = re.compile(
+    r"\s*【?(?![各全每本该]|行政|覆盖|建制|所辖|下辖|建设|打造|.{0,4}[乡农进入驻到](?:村|社区))([\u4e00-\u9fff]{2,4}(?:村|社区|(?<!联络|工作|接待|代表|活动)站|片区))[：】。]"
+)
 _FIRST = re.compile(r"\s*一、")
 _CLOSING_MARKS = tuple("。；：:;，,、")
 # 位置：村委会东侧 over 站长：曹粟 are a list of labels, no headings
@@ -160,6 +164,8 @@ class _OutlineReader:
         self.introductions.start_line(line[0])
         above = self.introductions.apply(above, len(self.stack))
         self.introductions.end_line(line[0][start:].lstrip("。：:"), len(self.stack))
+        if place := _PLACE_LABEL.match(line[0]):
+            above = replace(above, owner=(place[1],))
         if row := _LABELLED.match(line[0]):  # 代表之家：11个, and below it 其中今年新建：3个
             self.label = self.label if row[1] else self._words(line, row.end())
             heading = self.label if row[1] else heading

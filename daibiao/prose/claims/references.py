@@ -30,6 +30,7 @@ _HOMES = ("代表之家", "人大代表之家")
 _THE_VILLAGE = frozenset({"村", "本村", "村里", "村上", "村里的"})
 _VILLAGE = "村"
 _OUR_VILLAGE = re.compile("(?:[我咱俺]们?|本|全)(?:村|社区)里?$")
+_VILLAGES_DEPUTIES = lazy_re(r"(?<![^，。；：\n])村[里上](?:的|几位|各位)?(?:人大)?代表(?!之家)")
 # 青年代表发挥特长, 调解员队伍: what follows is theirs, not the town's
 _SOME_PEOPLE = lazy_re(
     "(?:青年|年轻|年长|老|新|连任|退休|优秀|骨干|教师|医生|医卫|律师|驻村|驻站|在外|外出|.{1,3}界别?的?)(?:人大)?代表(?![之建小活联])"
@@ -91,7 +92,7 @@ def resolve_first_person(
 ) -> list[Word]:
     """Drop 我 under an owner (代表王建国履职报告); otherwise turn 我村 into a name.
 
-    我村 means the last village named, or an unknown one.
+    我村, and 村里 before 代表, mean the last village named, or an unknown one.
     """
     if owner:
         return [word for word in words if word.meaning not in _ME]
@@ -101,7 +102,8 @@ def resolve_first_person(
             village = word.meaning
         is_ours = _OUR_VILLAGE.search(text, max(0, word.start - _CONTEXT_LENGTH), word.end)
         is_ours = is_ours if word.role is not Role.NAME else None
-        rewritten.append(replace(word, role=Role.NAME, meaning=village) if is_ours else word)
+        is_one = is_ours or _VILLAGES_DEPUTIES.match(text, word.start)
+        rewritten.append(replace(word, role=Role.NAME, meaning=village) if is_one else word)
     return rewritten
 
 

@@ -6,6 +6,7 @@ Much that precedes a number is rhetoric (俯下身子听民声). A named subject
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
@@ -45,6 +46,11 @@ _PLACE = lazy_re(
     rf"{_MARK}(?P<told>[^，]{{0,10}}的)??"
     r"(?P<name>[^\W各全每个的在进我本]{2,3}?(?:村|社区|选区|片区|(?(told)[乡镇]|(?!))))"
     "(?![村镇乡亲])(?<![城下家返侨水山茶]乡)(?<![城集乡村小强大业]镇)(?<![农乡入到行山]村)"
+)
+# （三）樟溪站, 第二小组: all that a heading says
+_HOME = lazy_re(
+    rf"{_MARK}(?P<name>(?:第[一二三四五六七八九十]{{1,2}}|(?![各全每建办用管抓]|打造)[^\W的好强实活]{{2,3}}?)"
+    "(?:人大)?(?:代表)?(?:中心站|联络站|工作站|站|之家|小组))(?:的?(?:工作|活动|运行|接待|履职)?情况)?$"
 )
 _SOME_DEPUTIES = lazy_re(
     rf"{_MARK}(?P<who>(?:有的|部分|[几两三]位)代表(?!之家|小组|建议)"
@@ -124,6 +130,8 @@ def _find_other_actors(text: str, words: Sequence[Word], start: int, end: int) -
     unknown = {word.start for word in inside if word.role is Role.UNKNOWN}
     if (match := _PLACE.match(text, start, end)) and match.start("name") in unknown:
         yield Subject(match["name"], BODIES, match.start("name"))
+    if (match := _HOME.match(text, start, end)) and _is_unknown_name(match, inside):
+        yield Subject(match["name"], BODIES, match.start("name"))
     body = next((word for word in inside if word.role is Role.BODY), None)
     is_other = (
         body is not None and body.meaning != _OWN_OFFICE and text[body.end : body.end + 1] != "、"
@@ -133,6 +141,14 @@ def _find_other_actors(text: str, words: Sequence[Word], start: int, end: int) -
     is_named = any(word.role is Role.NAME for word in inside)
     if not is_named and (match := _SOME_DEPUTIES.match(text, start, end)):
         yield Subject(match["who"], SOME, match.start("who"))
+
+
+def _is_unknown_name(match: re.Match[str], words: Sequence[Word]) -> bool:
+    """Return whether the name is in neither the registers nor the vocabulary."""
+    first = next((word for word in words if word.end > match.start("name")), None)
+    is_named = any(word.role is Role.NAME for word in words)
+    is_new = match["name"].startswith("第") or (first is not None and first.role is Role.UNKNOWN)
+    return is_new and not is_named
 
 
 def _is_a_word(subject: Subject, words: Sequence[Word]) -> bool:

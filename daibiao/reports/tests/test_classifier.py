@@ -151,7 +151,7 @@ def test_small_number_stays_open_when_the_towns_count_is_far_larger() -> None:
 
 @pytest.mark.parametrize(
     ("heading", "named"),
-    [("三、夜间接待", "夜间"), ("三、偏远村", "偏远村")],
+    [("三、夜间接待", "夜间"), ("三、偏远村", "偏远村"), ("（一）试点村运行情况", "试点村")],
 )
 def test_a_heading_that_is_a_bare_label_reaches_every_number(heading: str, named: str) -> None:
     (binding,) = read(f"{heading}\n一年来，代表们认真倾听群众呼声，全年共接待选民245人次。")

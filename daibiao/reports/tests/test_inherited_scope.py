@@ -10,10 +10,21 @@ from daibiao.reports.tests.bound_figures import bound_figures
 @pytest.mark.parametrize(
     ("asked", "alike", "figure"),
     [
+        ("依法补选副镇长1名、镇人大代表2名", "现有行政村8个、镇人大代表52名", "deputies.township"),
+        (
+            "按照每年至少召开2次人代会、4次主席团会议的要求开展工作",
+            "按照法律的要求，召开4次主席团会议",
+            "presidium.meetings",
+        ),
         (
             "召开院坝会10场，收集意见30条，解决问题20个",
             "收集意见30条，解决问题20个",
             "opinions.concluded",
+        ),
+        (
+            "收到建议32件，其中交通方面10件，已办结8件",
+            "收到建议32件，其中交通方面10件，已办结28件",
+            "suggestions.concluded",
         ),
         (
             "收到建议32件，其中重点建议5件，办结率100%",
@@ -30,16 +41,38 @@ from daibiao.reports.tests.bound_figures import bound_figures
             "主席团组织视察调研5次，提出意见建议12条",
             "inspections.opinions",
         ),
+        (
+            "召开选民座谈会3次，接待选民40人次",
+            "召开选民座谈会3次，全年接待选民140人次",
+            "reception.visitors",
+        ),
+        (
+            "审查批准预算调整方案1个，作出决定1项",
+            "召开人代会2次，作出决议6项",
+            "sessions.resolutions",
+        ),
         ("讨论决定重大事项3项", "主席团会议审议议题13项", "presidium.topics"),
         ("召开人代会2次，审议议题10项", "召开主席团会议5次，审议议题10项", "presidium.topics"),
         ("代表联名提出建议10件，单独提出建议22件", "代表提出建议22件", "suggestions.received"),
         ("主席团开展集中学习6次", "主席团组织代表培训6次", "training.sessions"),
+        ("投资10万元建成代表之家1个", "建成代表之家6个", "homes.built"),
+        ("各代表小组开展活动4次", "各代表小组共开展活动24次", "activities.held"),
+        (
+            "对政府工作报告进行测评，满意率98%",
+            "对站所开展工作评议，满意率98%",
+            "appraisals.satisfaction_rate",
+        ),
     ],
 )
 def test_scoped_number_stays_open_while_its_lookalike_is_filled(
     asked: str, alike: str, figure: str
 ) -> None:
     assert (bound_figures(f"{asked}。")[-1], bound_figures(f"{alike}。")[-1]) == (None, figure)
+
+
+def test_attendance_at_deputy_courses_counts_deputies() -> None:
+    assert bound_figures("举办代表培训班2期，参训110人次。")[-1] == "training.attendances_deputies"
+    assert bound_figures("举办培训班2期，参训110人次。")[-1] == "training.attendances"
 
 
 @pytest.mark.parametrize(

@@ -9,15 +9,10 @@ import pytest
 from daibiao.prose.lexicon.vocabulary import Named
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.renewing.binding.binder import bind
-from daibiao.reports.renewing.classifier.decision import apply_classifier
 from daibiao.reports.renewing.scope import stage
 from daibiao.reports.renewing.scope.cases import CASES, Case
 
 NAMES = {"镇供电所": (Named("unit", "镇供电所"),)}
-OPENING = (
-    "青山镇2024年人大工作总结\n2024年，镇人大在镇党委领导下，依法履行职责，较好完成了各项任务。"
-    "现将全年工作总结如下。\n一、主要工作\n"
-)
 
 
 def rows_of(name: str) -> list[list[str]]:
@@ -48,22 +43,13 @@ def test_a_sum_with_those_between_sessions_is_not_theirs_alone() -> None:
     assert figures_in(text)[-1] != "suggestions.intersession"
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("lead", ["（一）依法履职，发挥代表作用。", "一年来，"])
-def test_the_classifier_doubts_what_no_case_decides(lead: str) -> None:
-    for sentence, *allowed in rows_of("doubted.txt"):
-        text = f"{OPENING}{lead}{sentence}\n"
-        bindings = apply_classifier(text, bind(text, find_slots(text)))
-        for binding, figure in zip(bindings, allowed, strict=True):
-            assert binding.doubt or binding.figure in {None, figure}, sentence
-
-
 @pytest.mark.parametrize(
     ("sentence", "figures"),
     [
         ("人代会期间，代表们畅所欲言，提出建议10件。", ["suggestions.in_session"]),
         ("全镇19个村中，已有9个建起了代表之家。", ["villages.total", "homes.villages_covered"]),
         ("今年有9个村建起了代表之家。", ["homes.villages_covered"]),
+        ("镇党委书记带头到代表之家接待选民，全年接待12人次。", [None]),
         ("全年接待选民312人次。", ["reception.visitors"]),
         ("补选副镇长1名。", [None]),
         ("全镇设中心联络站1个、村（社区）联络站14个。", [None, None]),

@@ -6,6 +6,7 @@ import re
 from dataclasses import replace
 
 from daibiao.prose.lexicon.vocabulary import THINGS
+from daibiao.reports.renewing.matching.antecedents import OF_A_PART
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.scope.position import NumberInPlace
@@ -21,6 +22,9 @@ OF_TOWNSHIP = {
 ALL_DEPUTIES = frozenset({"deputies.persons", "deputies.township"})
 _ROLLS = ("deputies.", "homes.built", "groups.count")
 _BEING_THERE = frozenset({"建成", "有", "编组", "合计"})
+_AMONG_THEM = re.compile(r"[^，。；、\d]{0,6}代表[当之]?[中里]")
+_DONE_BY_SOME = frozenset({"述职", "视察", "调研", "执法检查", "培训", "参加", "走访", "接待"})
+_VISITED = re.compile("(?:慰问|看望|探望|走访|帮扶|资助|救助|关爱|关心)(?!的代表)[^。；]*$")
 
 
 def reject_shared_verb(place: NumberInPlace) -> Binding | None:
@@ -67,3 +71,32 @@ def _is_township_counted(place: NumberInPlace) -> bool:
         start = max(place.text.rfind(stop, 0, start - 1) for stop in "。\n") + 1
     claims = (binding.claim for binding in place.bindings if binding.slot.start >= start)
     return any(TOWNSHIP in claim.meanings for claim in claims if claim)
+
+
+def reject_trait_of_subset(place: NumberInPlace) -> Binding | None:
+    """Reject a trait of some deputies only: 述职的21名代表中，党员14名."""
+    before = place.previous
+    if before is None or not place.base.startswith("deputies."):
+        return None
+    is_of_all = before.figure in ALL_DEPUTIES
+    is_among = _AMONG_THEM.match(place.text, before.slot.end) and not is_of_all
+    is_among = is_among or _is_part_of_participants(place)
+    return place.reject(OF_A_PART) if is_among else None
+
+
+def _is_part_of_participants(place: NumberInPlace) -> bool:
+    """组织15名代表述职，其中县人大代表3名，镇人大代表12名."""
+    at = place.text.rfind("其中", place.sentence, place.binding.slot.start)
+    wholes = (b for b in reversed(place.bindings) if place.sentence <= b.slot.start < at)
+    whole = next(wholes, None)
+    is_roll = whole and (whole.figure or "").startswith(("deputies.", "groups.members"))
+    return bool(whole and whole.claim and not is_roll and whole.claim.meanings & _DONE_BY_SOME)
+
+
+def reject_people_visited(place: NumberInPlace) -> Binding | None:
+    """Reject a trait of those who were visited: 走访慰问困难群众45户、老党员12名."""
+    claim = place.binding.claim
+    if not place.base.startswith("deputies.") or (claim and "代表" in claim.content):
+        return None
+    objection = Evidence(Reason.DIFFERENT_MEASURE, "数的是走访慰问的人，不是代表")
+    return place.reject(objection) if _VISITED.search(place.lead) else None

@@ -27,6 +27,8 @@ _RECEIVED = "opinions.received"
 _PUT_FORWARD = re.compile("提|带回")
 _GATHERED = frozenset({"群众", "收集", "查摆"})
 _KINDS = {"视察": TOURS, "调研": (InspectionKind.STUDY,), "检查": (InspectionKind.ENFORCE,)}
+_OCCASION_TERMS = frozenset({"述职", "评议", "视察", "执法检查", "培训"})
+_OCCASION_CLAUSE = re.compile(f"(?:{'|'.join(sorted(_OCCASION_TERMS))})[^，；等、]*，[^，；]*$")
 
 
 def rebind_inspection_kind(place: NumberInPlace) -> Binding | None:
@@ -65,6 +67,19 @@ def resolve_after_occasion(place: NumberInPlace) -> Binding | None:
             break
         is_by_people |= claim is not None and _PEOPLE in claim.meanings
     return None
+
+
+def reject_after_uncounted_occasion(place: NumberInPlace) -> Binding | None:
+    """Reject opinions behind an occasion that has no number: 述职环节气氛热烈，选民提出意见30条."""
+    binding = place.binding
+    claim = binding.claim
+    if binding.figure != _RECEIVED or claim is None or place.previous:
+        return None
+    is_there = not _is_gathered(binding) and any(
+        words & _OCCASION_TERMS for words in claim.earlier_topics[:2]
+    )
+    applies = is_there or _OCCASION_CLAUSE.search(place.lead)
+    return _reject(binding, "") if applies and not _is_of_all(binding.claim) else None
 
 
 def _is_put_forward(binding: Binding, occasion: str) -> bool:

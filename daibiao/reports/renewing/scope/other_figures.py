@@ -46,6 +46,10 @@ _REPORTING = lazy_re(
 _OFFICES = frozenset({"站所", "单位", "评议"})
 _SO_FAR = lazy_re(r"，[^，月]*已[^，月]*$")
 _ONE_MONTH = lazy_re(r"@in=\d+$")
+TRAINED = "training.attendances"
+_FOR_DEPUTIES = lazy_re(
+    r"^(?!.*(?:群众|村民|农民|选民|干部)).*代表(?:履职|集中|业务)?培训班?[\dxX×两]"
+)
 
 
 def rebind_project_proposals(place: NumberInPlace) -> Binding | None:
@@ -142,3 +146,24 @@ def rebind_chosen_projects(place: NumberInPlace) -> Binding | None:
     context = place.lead + re.split(r"[，；\d]", place.rest)[0]
     applies = binding.figure == CANDIDATES and _DECIDED.search(context)
     return replace(binding, figure=CHOSEN, alternatives=(CANDIDATES,)) if applies else None
+
+
+def rebind_deputy_suggestions(place: NumberInPlace) -> Binding | None:
+    """Suggestions, though counted in 条: 代表的建议我们很重视。今年共收到建议20条."""
+    binding, claim = place.binding, place.binding.claim
+    if binding.figure != OPINIONS or claim is None or claim.meanings != {"建议", "收到"}:
+        return None
+    is_theirs = any(
+        "代表建议" in words and "群众" not in words for words in claim.earlier_topics[:1]
+    )
+    return replace(binding, figure=RECEIVED, alternatives=(OPINIONS,)) if is_theirs else None
+
+
+def rebind_deputy_attendance(place: NumberInPlace) -> Binding | None:
+    """Those who came to courses for deputies are deputies: 举办代表培训班2期，参训110人次."""
+    binding = place.binding
+    is_begun = not re.search(r"\d|全[镇乡年]|群众|村民", place.lead)  # …培训班2期。参训110人次
+    before = place.sentence_before if is_begun else ""
+    if binding.figure != TRAINED or not _FOR_DEPUTIES.search(before + place.lead):
+        return None
+    return replace(binding, figure=f"{TRAINED}_deputies", alternatives=(TRAINED,))

@@ -10,6 +10,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.renewing.matching.antecedents import OF_A_PART
+from daibiao.reports.renewing.matching.figure_words import WORDINGS
 from daibiao.reports.renewing.matching.objections import UNKNOWN_WORDS
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
@@ -69,6 +70,13 @@ _FINISHED_CODES = frozenset(
 )
 _SINGLED_OUT = lazy_re("重点|二次|再次|重新")
 _TOPICS = "opinions.category."
+_LEADERS = frozenset({"党委", "某个职务", "国家机关人员", "政府", "主席", "组长"})
+_BY_ONE = frozenset({"接待日"})  # 主席接待日共3次，接待选民12人次
+_SOMEBODY = lazy_re(
+    r"(?:^|[，。；]|有)(?:一|某|那么一)?[位名][^，。；\d镇]{0,5}(?:代表|村民|群众|乡亲|选民|组长)(?![之家建议])"
+)
+_ALL = lazy_re("全镇|全乡|合计|总共")
+_MAX_LOOKAHEAD = 8
 
 
 def reject_deputy_participation(place: NumberInPlace) -> Binding | None:
@@ -181,3 +189,23 @@ def reject_rate_of_chosen_few(place: NumberInPlace) -> Binding | None:
     whole, part = near
     is_singled_out = _SINGLED_OUT.search(place.text, whole.slot.end, part.slot.start)
     return place.reject(OF_A_PART) if is_singled_out and not part.figure else None
+
+
+def reject_after_leader(place: NumberInPlace) -> Binding | None:
+    """Reject what a leader did in the clause before: 镇党委书记带头接待选民，全年接待12人次."""
+    claim = place.binding.claim
+    before = claim.earlier_topics[0] if claim and claim.earlier_topics else frozenset[str]()
+    if not (claim and before & _LEADERS and before & (claim.meanings | _BY_ONE)):
+        return None
+    allowed = (wording.allowed for wording in WORDINGS if wording.code == place.base)
+    leader = min((before & _LEADERS).difference(*allowed), default="")
+    objection = Evidence(Reason.NARROWED_EARLIER, f"前面说的是{leader}，这个数可能只是{leader}的")
+    return place.reject(objection) if leader else None
+
+
+def reject_one_person(place: NumberInPlace) -> Binding | None:
+    """Reject what somebody unnamed did: 有一位老代表，一年跑了48户次."""
+    near = place.lead + place.binding.slot.text + place.rest[:_MAX_LOOKAHEAD]
+    if not _SOMEBODY.search(near) or _ALL.search(place.lead):
+        return None
+    return place.reject(Evidence(Reason.PART_ONLY, "说的是其中一位（一个），没有说清是谁"))

@@ -42,6 +42,13 @@ class NumberInPlace:
         return self.text[self.sentence : self.binding.slot.start]
 
     @property
+    def sentence_before(self) -> str:
+        """In the same paragraph."""
+        first = max(self.text.rfind(stop, 0, max(0, self.sentence - 1)) for stop in "。！？\n") + 1
+        before = self.text[max(first, self.sentence - MAX_LOOKBACK) : self.sentence]
+        return "" if before.endswith("\n") else before
+
+    @property
     def rest(self) -> str:
         end = self.binding.slot.end
         return re.split("[。！？\n]", self.text[end : end + MAX_LOOKBACK], maxsplit=1)[0]

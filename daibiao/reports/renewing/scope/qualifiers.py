@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.lexicon.vocabulary import words_of
 from daibiao.reports.renewing.matching.figure_words import FILTER_KINDS
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
@@ -42,6 +43,7 @@ _EXCEPT = re.compile(
     rf"|了(?P<too>{_WORDS}+)，)"
 )
 _ALSO = re.compile("[还又另也]")  # 除了开会，还…
+_THE_USUAL = re.compile("例会|例行|常规")
 # 按这个速度, 最多的一年: what follows was not counted in this year
 _NOT_ACTUAL = re.compile(
     f"(?<![^，])(?:[按照][这此]{_WORDS}*(?:速度|进度|[推测计估]算)|(?:折|推|估)算下来|最[多少]的一年"
@@ -119,7 +121,9 @@ def find_exception(place: NumberInPlace) -> str:
         return ""
     what = match["what"] or match["too"]
     words = words_of(what, 0, len(what), place.names)
-    is_a_part = any(word.role in NARROWING or word.meaning in FILTER_KINDS for word in words)
+    is_a_part = _THE_USUAL.search(what) or any(
+        word.role in NARROWING or word.meaning in FILTER_KINDS for word in words
+    )
     return match[0].rstrip("，") if is_a_part or not _ALSO.search(before, match.end()) else ""
 
 
@@ -177,6 +181,20 @@ def reject_count_of_each(place: NumberInPlace) -> Binding | None:
     if not match or _IN_ALL.search(clause) or not (_is_whole(place) or is_of_times):
         return None
     return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0]}”，说的是每一个或每一回的数"))
+
+
+def in_its_clause(pattern: str, meaning: str) -> Callable[[NumberInPlace], Binding | None]:
+    """Return a judge that rejects a whole if `pattern` stands before it in its own clause."""
+    words = lazy_re(pattern)
+
+    def judge(place: NumberInPlace) -> Binding | None:
+        clause = _own_clause(place)
+        match = words.search(clause)
+        if not match or _IN_ALL.search(clause) or not _is_whole(place):
+            return None
+        return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0][-8:]}”，{meaning}"))
+
+    return judge
 
 
 def reject_supposed(place: NumberInPlace) -> Binding | None:

@@ -12,6 +12,7 @@ from dataclasses import replace
 
 from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.reports.renewing.matching.antecedents import (
+    OF_A_PART,
     OF_THAT,
     TOTAL_HINTS,
     sentence_boundary,
@@ -27,14 +28,39 @@ _DOERS = frozenset({"代表", "镇代表", "政府", "主席团", "单位"})
 _ANY_RATE = frozenset({"办结率", "满意率", "完成率", "落实率"})
 _MAX_ANTECEDENTS = 8
 _NAME = re.compile("“([^“”]{2,12})”[^，；“”]{0,4}$")
+_COUNTED = frozenset({"代表建议", "建议", "意见"})
+_PARTS = frozenset({"上级", "上报县级", "结转", "闭会", "不满意"})
+_WITH_THE_OTHERS = frozenset({"会上", "人代会"})
+_STEPS = frozenset({"办结", "解决", "答复", "完成", "整改", "满意"})
 
 
 def reject_unclear_step(place: NumberInPlace) -> Binding | None:
     """Reject a step of something that another register counts, or that was left open."""
-    line = place.text.rfind("\n", 0, place.binding.slot.start)
-    earlier = [other for other in place.judged[-_MAX_ANTECEDENTS:] if other.slot.start > line]
-    objection = _find_objection(place.text, place.binding, earlier[::-1])
+    earlier = _antecedents(place)
+    objection = _find_objection(place.text, place.binding, earlier) if earlier else None
     return place.reject(objection) if objection else None
+
+
+def reject_step_of_part(place: NumberInPlace) -> Binding | None:
+    """Reject what became of some suggestions only: 向县人代会提交建议6件。目前已办结5件."""
+    earlier = _antecedents(place)
+    applies = earlier and _is_a_part(earlier[0]) and _is_step_of(place.binding, earlier[0])
+    return place.reject(OF_A_PART) if applies else None
+
+
+def reject_step_of_one_kind(place: NumberInPlace) -> Binding | None:
+    """收到建议32件，其中交通方面10件，已办结8件: behind a list of kinds it would be of all."""
+    step = place.binding
+    sentence = sentence_boundary(place.text, step.slot)
+    near = [other for other in _antecedents(place) if other.slot.start > sentence]
+    if not near[1:] or not step.claim or place.says_total or step.slot.unit == "%":
+        return None
+    part, whole, *_ = near
+    is_part = part.claim and whole.claim and part.claim.is_part and not whole.claim.is_part
+    is_a_kind = not part.figure or ".category." in part.figure
+    is_listed = "、" in place.text[part.slot.end : step.slot.start]
+    is_step = not is_listed and step.claim.meanings & _STEPS and _may_contain(part, step)
+    return place.reject(OF_A_PART) if is_part and is_a_kind and is_step else None
 
 
 def reject_step_of_doubted(place: NumberInPlace) -> Binding | None:
@@ -55,11 +81,30 @@ def _has_a_name(place: NumberInPlace, before: Binding) -> bool:
     return name is not None and any(word in name[1] for word in left)
 
 
-def _find_objection(text: str, step: Binding, earlier: Sequence[Binding]) -> Evidence | None:
-    """`earlier` are the numbers of its paragraph, the nearest first."""
-    claim = step.claim
+def _antecedents(place: NumberInPlace) -> list[Binding]:
+    """Return the earlier numbers of its paragraph, the nearest first; none if it has a noun."""
+    claim = place.binding.claim
     if claim is None or claim.names or claim.meanings & THINGS - _DOERS - _ANY_RATE:
-        return None
+        return []
+    line = place.text.rfind("\n", 0, place.binding.slot.start)
+    return [other for other in place.judged[-_MAX_ANTECEDENTS:] if other.slot.start > line][::-1]
+
+
+def _is_a_part(binding: Binding) -> bool:
+    """向县人代会提交建议6件, 上年结转建议3件, 闭会期间收到建议5件; not one of a list of parts."""
+    claim = binding.claim
+    if claim is None or claim.is_part or not claim.meanings & _COUNTED:
+        return False
+    is_of_both = "闭会" in claim.meanings and claim.meanings & _WITH_THE_OTHERS
+    return bool(claim.meanings & _PARTS) and not is_of_both
+
+
+def _is_step_of(step: Binding, part: Binding) -> bool:
+    is_step = step.claim and not step.claim.meanings & _PARTS and step.slot.unit == part.slot.unit
+    return bool(is_step) and "@" not in (step.figure or "") and _may_contain(part, step)
+
+
+def _find_objection(text: str, step: Binding, earlier: Sequence[Binding]) -> Evidence | None:
     if any(_register_of(other.figure) == _register_of(step.figure) for other in earlier):
         return _objection_after_unknown(text, step, earlier[0])
     whole = next((other for other in earlier if _may_contain(other, step)), None)

@@ -8,6 +8,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.scope.position import NumberInPlace
+from daibiao.reports.renewing.scope.qualifiers import in_its_clause
 
 
 def worded(
@@ -125,7 +126,8 @@ GOVERNMENTS_TASKS = worded(
 ONE_OFFICE = worded(
     r"appraisals\.[^@]*",
     r"(?:对|给|评议了?|测评了?)(?![^，。；#]{0,8}(?:站所|单位|部门|个))"
-    r"[^，。；、：\d#]{1,10}(?:所|站|院|校|小学|中学|办|中心|庭)(?![所站等、和及]).*#",
+    r"[^，。；、：\d#]{1,10}(?:所|站|院|校|小学|中学|办|中心|庭)(?![所站等、和及]).*#"
+    r"|^[^，。；、：\d]{2,8}(?:[所站院办]|中心)[^。；\d]*得了?#",
     Reason.NARROWED_EARLIER,
     "前面说的是一个站所，台账里没有这个名称",
 )
@@ -162,3 +164,64 @@ THOSE_ACTIVITIES = worded(
     Reason.PART_ONLY,
     "说的是前面那几项活动，不是全部代表活动",
 )
+SETTLED_BY_DEPUTIES = worded(
+    r"disputes\.settled",
+    r"代表们?[^，。；\d]{0,6}(?:化解|调解|调处|调成|劝开|劝和|说和|平息|谈成)[^，。；\d]*#",
+    Reason.AMBIGUOUS,
+    "没有说清是代表参与的，还是全镇的",
+)
+MATTERS_INSPECTED = worded(
+    r"inspections\..*", "其中#", Reason.DIFFERENT_MEASURE, "数的是看过的事，不是去了几次"
+)
+OF_THE_POOR = worded(
+    r"households\.linked",
+    r"(?:脱贫|监测|低保|困难|贫困|五保)户[\dxX×]+[多余]?户，其中有?#",
+    Reason.NARROWED_EARLIER,
+    "前面说的是脱贫户等一部分农户",
+)
+REQUIRED = worded(
+    ".*",
+    "(?:按照?|根据|依照|对照|落实|执行)[^，；]*#[^，；]*的(?:[\u4e00-\u9fff]{2})?(?:要求|规定|目标|任务|标准)",
+    Reason.REQUIREMENT,
+    "说的是要求，不是做了多少",
+)
+EACH_GROUP = worded(
+    r"activities\.held.*",
+    r"各(?:个?代表)?小组[^，；共累总合\d]{0,12}#(?!.*(?:人次|累计|共))",
+    Reason.AMBIGUOUS,
+    "没有说清是每个小组的，还是合计的",
+)
+HOMES_WITH_A_COST = worded(
+    r"homes\.built.*",
+    r"(?:投[资入]|筹资)[^；、]{0,12}元，?建[^，；\d]{0,10}#|建[^，；]{0,10}#个，(?:总?面积|占地)",
+    Reason.AMBIGUOUS,
+    "没有说清是新建的，还是全部的",
+)
+OTHER_RATINGS = worded(
+    r"appraisals\..*",
+    "^(?!.*(?:评议|站所|单位|部门)).*(?:报告|项目|实事)[^；]*#",
+    Reason.DIFFERENT_MEASURE,
+    "说的不是对站所的工作评议",
+)
+DECISION_ON_ONE_MATTER = worded(
+    r"sessions\.resolutions.*",
+    r"(?:方案|报告|计划)1[个项份]，作出[^，；\d]{0,4}#",
+    Reason.DIFFERENT_MEASURE,
+    "说的是对这一项作的决定，不是全年的",
+)
+RECEIVED_AT_FORUMS = worded(
+    r"reception\.visitors.*",
+    r"座谈会[\dxX×]+[场次]+，接待[^，；\d]{0,4}#",
+    Reason.AMBIGUOUS,
+    "没有说清是座谈会上的，还是全年接待的",
+)
+USUALLY = in_its_clause(
+    "天天|月月|按[月季]度?(?![看分统])|逐月|通常|一般(?![性公户])|往往|一年才|有时|常常|[多少]则",
+    "说的是每一回的数",
+)
+ADDED_LATER = in_its_clause("^.{0,6}(?:再(?![次接创])|又)", "说的是后来增加的")
+STILL_TO_DO = in_its_clause(
+    "[尚还仍]需|(?<![认许不尽])(?:可以?(?![见喜观靠贵用还是])|[还就才]能)",
+    "说的是可以做、还要做的",
+)
+ONE_PROJECT = in_its_clause("^[该这此][一个项]{0,2}(?:项目|工程)", "只是一个项目的")
