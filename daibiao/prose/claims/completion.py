@@ -119,6 +119,8 @@ def scope_at_number(scope: ClaimScope, part: ClausePart, year: int | None) -> Cl
     if scope.against is Against.EACH and (is_sum or part.slot.unit == "%"):
         scope = replace(scope, against=Against.NOTHING)
     scope = apply_words(scope, part.before, year)
+    if scope.against is Against.LEAST and _is_comparison_target(part):
+        scope = replace(scope, against=Against.NOTHING)
     if part.slot.text.endswith(_BOUND_SUFFIXES):
         scope = replace(scope, against=Against.LEAST)
     trailing = [
@@ -152,6 +154,17 @@ def scope_after_rate(text: str, scope: ClaimScope, part: ClausePart) -> ClaimSco
         is_met = scope.mood is Mood.RULE and _WAS_MET.match(text, part.slot.end)
         return replace(scope, against=Against.NOTHING, mood=Mood.DONE if is_met else scope.mood)
     return scope
+
+
+def _is_comparison_target(part: ClausePart) -> bool:
+    """Return whether the number belongs to the thing compared with: 55条，超过道路交通的48条."""
+    words = part.before
+    least = next((n for n, word in enumerate(words) if word.meaning == "least"), len(words))
+    is_possessive = (
+        len(words) > 1 and words[-1].role is Role.IDLE and words[-1].end == words[-1].start + 1
+    )
+    is_possessive = is_possessive and words[-1].meaning != "有"  # 接待超过30人次的代表之家有3个
+    return is_possessive and any(word.role in {Role.THING, Role.NAME} for word in words[least:])
 
 
 def _is_unnamed_maximum(part: ClausePart, scope: ClaimScope) -> bool:

@@ -21,7 +21,7 @@ from daibiao.prose.claims.subjects import (
     Subject,
     subjects_in,
 )
-from daibiao.prose.lexicon.vocabulary import Word
+from daibiao.prose.lexicon.vocabulary import Role, Word
 from daibiao.prose.segmentation import STATEMENT
 
 T = TypeVar("T")
@@ -75,6 +75,7 @@ def attach_subjects(
         subject = (
             _overriding_subject(line)
             or _subject(text, begin, clause_start, sentence_words)
+            or _time_of_day_subject(text, clause_start, first, sentence_words)
             or _government_subject(text, begin, sentence_claims[-1].slot.start)
             or _carry_subject(text, begin, carried, is_a_lead=is_a_lead)
             or _heading_subject(text, line, clause_start, first)
@@ -154,3 +155,10 @@ def _government_subject(text: str, start: int, end: int) -> Subject | None:
 def _still_acts(text: str, subject: Subject, end: int) -> bool:
     """Return False for an office once the congress has become the actor."""
     return subject.kind != BODIES or not _TAKING_OVER.search(text, subject.end, end)
+
+
+def _time_of_day_subject(text: str, start: int, end: int, words: Sequence[Word]) -> Subject | None:
+    """Return a time of day in the number's own clause, where it restricts: 夜间接待选民45人次."""
+    idle = {word.start for word in words if word.role is Role.IDLE}
+    named = subjects_in(text, start, end, words)
+    return next((s for s in named if s.kind == TIMES and s.start in idle), None)

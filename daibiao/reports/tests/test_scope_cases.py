@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -12,12 +14,30 @@ from daibiao.reports.renewing.binding.binder import bind
 from daibiao.reports.renewing.scope import stage
 from daibiao.reports.renewing.scope.cases import CASES, Case
 
-NAMES = {"镇供电所": (Named("unit", "镇供电所"),)}
+NAMES = {
+    "镇供电所": (Named("unit", "镇供电所"),),
+    "柳湾村代表之家": (Named("home", "柳湾村代表之家"),),
+}
+# These compare values or look for a neighbour's digits, so a blank escapes them.
+NEED_DIGITS = {
+    "one of two sessions",
+    "homes or villages",
+    "counted apart",
+    "rest of last year's",
+    "of the remainder",
+    "reports by level",
+    "mediated or settled",
+    "decision on one matter",
+    "average",
+    "step of a part",
+    "step of one kind",
+    "unclear step",
+}
 
 
 def rows_of(name: str) -> list[list[str]]:
     lines = (Path(__file__).parent / name).read_text("utf-8").splitlines()
-    return [line.split(" | ") for line in lines[1:]]
+    return [line.replace("\\n", "\n").split(" | ") for line in lines[1:]]
 
 
 def figures_in(text: str) -> list[str]:
@@ -32,6 +52,13 @@ def test_each_case_decides_an_example_that_no_other_does(
     assert figures_in(sentence) == wanted
     monkeypatch.setattr(stage, "CASES", tuple(other for other in CASES if other is not case))
     assert figures_in(sentence) != wanted
+
+
+def test_an_example_written_with_blanks_gets_no_other_figure() -> None:
+    for name, sentence, *wanted in rows_of("scope_cases.txt"):
+        if name not in NEED_DIGITS:
+            figures = figures_in(re.sub(r"\d+(?:\.\d+)?(?![\d月])", "XX", sentence))
+            assert Counter(figure for figure in figures if figure != "?") <= Counter(wanted), name
 
 
 def test_a_changed_figure_still_meets_the_later_cases() -> None:

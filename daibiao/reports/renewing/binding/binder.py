@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import takewhile
+from itertools import takewhile, zip_longest
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.claim import Claim
@@ -99,7 +99,7 @@ def _bind_in_order(text: str, claims: Sequence[Claim], names: Names) -> Iterator
     last: Binding | None = None
     bound: list[Binding] = []
     town_sentence: int | None = None  # the sentence that turned out to speak of the whole town
-    for raw_claim in claims:
+    for raw_claim, following in zip_longest(claims, claims[1:]):
         sentence = sentence_boundary(text, raw_claim.slot)
         claim = as_town_wide(raw_claim) if sentence == town_sentence else raw_claim
         near = before if before and "\n" not in text[before.slot.end : claim.slot.start] else None
@@ -109,6 +109,7 @@ def _bind_in_order(text: str, claims: Sequence[Claim], names: Names) -> Iterator
         full_claim = expand_deputy_category(
             text, _inherit_kind(text, resolve_kind_reference(text, claim), near), near
         )
+        full_claim = _drop_following_step(text, full_claim, following)
         binding = bind_all_done(text, bind_claim(full_claim, names, near), names, near)
         binding = _narrow_to_earlier_kind(text, binding, bound, names)
         if binding.figure and binding.claim and claim.names and not binding.claim.names:
@@ -199,6 +200,16 @@ def _is_next_step(claim: Claim, before: Binding, between: str) -> bool:
     is_step = not claim.meanings & THINGS and claim.slot.unit == before.slot.unit
     is_part = before.claim is not None and before.claim.is_part
     return is_step and is_less and not is_part and not _ITEM_END.search(between)
+
+
+def _drop_following_step(text: str, claim: Claim, following: Claim | None) -> Claim:
+    """Drop inherited verbs that belong to the next number: …调成20起，征地纠纷调成4起."""
+    if following is None or following.slot.unit != claim.slot.unit:
+        return claim
+    done = following.meanings - THINGS - claim.meanings
+    if not done or _CLAUSE_END.search(text, claim.slot.end, following.slot.start):
+        return claim
+    return replace(claim, earlier_topics=tuple(words - done for words in claim.earlier_topics))
 
 
 def suggest_for_slots(

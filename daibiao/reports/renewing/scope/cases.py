@@ -1,6 +1,6 @@
 """The table of cases in which a number is not the figure that its own words match.
 
-A case belongs here only if the classifier's doubt does not do its work.
+The classifier does not judge blanks (XX次), so its doubt cannot take the place of a case.
 """
 
 from __future__ import annotations
@@ -37,6 +37,7 @@ class Case(NamedTuple):
 CASES = (
     # A neighbour or an occasion points to another figure.
     Case("one kind of inspection", occasions.rebind_inspection_kind),
+    Case("at another meeting", occasions.reject_other_meeting),
     Case("raised during other work", occasions.resolve_after_occasion),
     Case("raised at an uncounted occasion", occasions.reject_after_uncounted_occasion),
     Case("at the session", sessions.resolve_in_session),
@@ -74,6 +75,7 @@ CASES = (
     Case("at the same place", places.reject_shared_place),
     Case("under the same verb", deputies.reject_shared_verb),
     Case("at one place", places.reject_after_opening_place),
+    Case("closing summary", places.reject_closing_summary),
     Case("several funders", wordings.SEVERAL_FUNDERS),
     Case("invited deputies", wordings.INVITED_DEPUTIES),
     Case("deputies with a reason", wordings.DEPUTIES_WITH_A_REASON),
@@ -106,6 +108,14 @@ CASES = (
     Case("decision on one matter", wordings.DECISION_ON_ONE_MATTER),
     Case("received at forums", wordings.RECEIVED_AT_FORUMS),
     Case("required", wordings.REQUIRED),
+    Case("enlarged meetings", wordings.ENLARGED_MEETINGS),
+    Case("proposed at activities", wordings.PROPOSED_AT_ACTIVITIES),
+    Case("what it costs", wordings.WHAT_IT_COSTS),
+    Case("average", other_figures.reject_fractional_count),
+    Case("of a campaign", parts.reject_after_campaign),
+    Case("of named work", parts.reject_named_work),
+    Case("some of them", parts.reject_some_of_them),
+    Case("places with a home", wordings.PLACES_WITH_A_HOME),
     Case("step of a part", steps.reject_step_of_part),
     Case("step of one kind", steps.reject_step_of_one_kind),
     # The sentence says that the number is counted on another basis.
@@ -128,7 +138,13 @@ CASES = (
     Case("added later", wordings.ADDED_LATER),
     Case("still to do", wordings.STILL_TO_DO),
     Case("one project", wordings.ONE_PROJECT),
+    Case("one time", wordings.ONE_TIME),
+    Case("formerly", wordings.FORMERLY),
+    Case("a few", wordings.A_FEW),
+    Case("singled out", qualifiers.reject_singled_out),
+    Case("of the sentence before", qualifiers.reject_of_sentence_before),
     # Last, because the classifier may lift these doubts, and they must not hide a firmer one.
     Case("step of a doubted number", steps.reject_step_of_doubted),
+    Case("problems of suggestions", wordings.PROBLEMS_OF_SUGGESTIONS),
     Case("unclear step", steps.reject_unclear_step),
 )

@@ -29,6 +29,23 @@ _GATHERED = frozenset({"群众", "收集", "查摆"})
 _KINDS = {"视察": TOURS, "调研": (InspectionKind.STUDY,), "检查": (InspectionKind.ENFORCE,)}
 _OCCASION_TERMS = frozenset({"述职", "评议", "视察", "执法检查", "培训"})
 _OCCASION_CLAUSE = re.compile(f"(?:{'|'.join(sorted(_OCCASION_TERMS))})[^，；等、]*，[^，；]*$")
+# 列席党委会7次，会上提出建议9条: said there, handed in to nobody
+_IN_SESSION = "suggestions.in_session"
+_THERE = "会上"
+_SITTINGS = frozenset({"会上", "人代会"})
+_OTHER_MEETINGS = frozenset(
+    {"党委会", "党政联席会", "主席团会议", "座谈", "会议", "培训", "评议", "述职"}
+)
+
+
+def reject_other_meeting(place: NumberInPlace) -> Binding | None:
+    """Reject suggestions made 会上 if the meeting just mentioned is not the congress."""
+    binding, claim = place.binding, place.binding.claim
+    if binding.figure != _IN_SESSION or claim is None or not claim.earlier_topics:
+        return None
+    if _THERE not in claim.meanings or claim.earlier_topics[0] & _SITTINGS:
+        return None
+    return _reject(binding, "") if claim.earlier_topics[0] & _OTHER_MEETINGS else None
 
 
 def rebind_inspection_kind(place: NumberInPlace) -> Binding | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
+from daibiao.figures.comparisons import AGAINST
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.reader import is_on_suggestions
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
@@ -50,6 +51,7 @@ TRAINED = "training.attendances"
 _FOR_DEPUTIES = lazy_re(
     r"^(?!.*(?:群众|村民|农民|选民|干部)).*代表(?:履职|集中|业务)?培训班?[\dxX×两]"
 )
+_MEASURED = ("元", "%", "‰", "百分点")
 
 
 def rebind_project_proposals(place: NumberInPlace) -> Binding | None:
@@ -167,3 +169,13 @@ def rebind_deputy_attendance(place: NumberInPlace) -> Binding | None:
     if binding.figure != TRAINED or not _FOR_DEPUTIES.search(before + place.lead):
         return None
     return replace(binding, figure=f"{TRAINED}_deputies", alternatives=(TRAINED,))
+
+
+def reject_fractional_count(place: NumberInPlace) -> Binding | None:
+    """Reject an average: nobody is visited 0.6 times."""
+    slot = place.binding.slot
+    is_count = not slot.unit.endswith(_MEASURED) and not slot.unit.startswith(("万", "亿"))
+    is_fraction = isinstance(slot.value, float) and not slot.value.is_integer()
+    if not (is_count and is_fraction) or AGAINST in place.figure:
+        return None
+    return place.reject(Evidence(Reason.AVERAGE, "是平均数，不是合计数"))

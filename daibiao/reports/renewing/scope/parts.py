@@ -7,9 +7,9 @@ from dataclasses import replace
 from itertools import takewhile
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.prose.lexicon.vocabulary import THINGS
+from daibiao.prose.lexicon.vocabulary import KNOWN, THINGS
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.renewing.matching.antecedents import OF_A_PART
+from daibiao.reports.renewing.matching.antecedents import OF_A_PART, sentence_boundary
 from daibiao.reports.renewing.matching.figure_words import WORDINGS
 from daibiao.reports.renewing.matching.objections import UNKNOWN_WORDS
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
@@ -77,6 +77,14 @@ _SOMEBODY = lazy_re(
 )
 _ALL = lazy_re("全镇|全乡|合计|总共")
 _MAX_LOOKAHEAD = 8
+# a name in quotation marks that has a number of its own
+_CAMPAIGN = lazy_re("[”’](?:主题|实践|专项|系列)*(?:活动|行动)(?:共|累计)?$")
+_MATTERS = ("opinions.", "reception.", "suggestions.", "disputes.")
+_BY_ITS_NAME = lazy_re(
+    r"(?:^|[，。；：]|村的?|依托|通过|利用|借助|推行|搭建|打造)“(?P<name>[^”，。\d]{2,12})”"
+    r"(?!的?(?:标准|要求|制度|模式|做法|办法|理念|精神|原则|方针|思路|工作法|活动为))[^。；]*$"
+)
+_SOME_OF = lazy_re("[中里]，?[就还已仅只也]?有$")
 
 
 def reject_deputy_participation(place: NumberInPlace) -> Binding | None:
@@ -209,3 +217,31 @@ def reject_one_person(place: NumberInPlace) -> Binding | None:
     if not _SOMEBODY.search(near) or _ALL.search(place.lead):
         return None
     return place.reject(Evidence(Reason.PART_ONLY, "说的是其中一位（一个），没有说清是谁"))
+
+
+def reject_after_campaign(place: NumberInPlace) -> Binding | None:
+    """Reject numbers after a campaign that no register counts: 开展“代表听民声”活动8场次."""
+    start = sentence_boundary(place.text, place.binding.slot) + 1
+    near = takewhile(lambda other: other.slot.start >= start, reversed(place.judged))
+    if not any(not b.figure and _CAMPAIGN.search(place.text, start, b.slot.start) for b in near):
+        return None
+    return place.reject(
+        Evidence(Reason.NARROWED_EARLIER, "前面那项活动台账里没有单独的数，这可能只是那项活动的")
+    )
+
+
+def reject_named_work(place: NumberInPlace) -> Binding | None:
+    """Reject what came of work with a name of its own: 打造“和事佬”品牌，化解纠纷36起."""
+    match = _BY_ITS_NAME.search(place.lead) if place.figure.startswith(_MATTERS) else None
+    if not match or match["name"] in KNOWN or _ALL.search(place.lead, match.end("name")):
+        return None
+    message = "前面说的是一项有自己名称的工作，这个数可能只是那项工作的"
+    return place.reject(Evidence(Reason.NARROWED_EARLIER, message))
+
+
+def reject_some_of_them(place: NumberInPlace) -> Binding | None:
+    """Reject a part that matched the total for want of a verb: 代表建议中有3件."""
+    claim = place.binding.claim
+    is_bare = place.figure in _WHOLES and claim and claim.meanings <= THINGS
+    objection = Evidence(Reason.PART_ONLY, "只是一部分，没有说清是哪一部分")
+    return place.reject(objection) if is_bare and _SOME_OF.search(place.lead) else None

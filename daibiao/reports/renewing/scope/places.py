@@ -73,6 +73,7 @@ _ON_THE_SPOT = re.compile("现场|当场|当面")
 RECEPTION_OR_YEAR = Evidence(
     Reason.NARROWED_EARLIER, "前面说的是接待日，没有说清是接待日收集的还是全年的"
 )
+_SUMMING_UP = lazy_re(r"\s*(?:总的来?[看说讲]|总体上?来?看|综上|总之|总而言之)")
 
 
 def resolve_homes_or_villages(place: NumberInPlace) -> Binding | None:
@@ -123,6 +124,18 @@ def reject_after_opening_place(place: NumberInPlace) -> Binding | None:
         Evidence(
             Reason.NARROWED_EARLIER, f"这一段说的是{opening['place']}，没有说清是不是只数那里的"
         )
+    )
+
+
+def reject_closing_summary(place: NumberInPlace) -> Binding | None:
+    """Reject what closes the sections on single places: 总的来看，全年接待选民120人次."""
+    claim = place.binding.claim
+    names = claim.names if claim and _SUMMING_UP.match(place.lead) else ()
+    if not names or any(name[:2] in place.lead for name in names):
+        return None
+    return replace(
+        place.reject(Evidence(Reason.AMBIGUOUS, f"没有说清是{'、'.join(names)}的，还是全镇的")),
+        alternatives=(place.base, place.figure),
     )
 
 

@@ -83,6 +83,7 @@ _PREFIXES_WITH_FIELDS = (
     "activities.",
 )
 _CONTEXT_CHARS = 120
+_TWO_SENTENCES_CHARS = 160
 
 # 各小组均, 上下半年各: the number is of each
 _OF_EACH = re.compile(
@@ -91,6 +92,15 @@ _OF_EACH = re.compile(
 )
 _SUPPOSED = re.compile(
     "即使|即便|只有[^，]*达到|哪怕|就算|只要|(?<!到期)应当|(?<![主重需])要是|如果|假如|倘若|一旦|(?<![倘假般])若(?!干)"
+)
+_SINGLED_OUT = re.compile(
+    "^其中，[^，各]{2,4}站(?!所)|单就|的[县市区]人大代表|^一次[^，]{2,8}，就|排在?(?:第.|前.位?)的"
+    "|(?:垫底|靠[前后]|[那某]一?[个几])的?(?:那个)?(?:小组|村|站|单位|联络站)|至于那些|回过头"
+    "|^(?!对)[^，]{2,14}的(?:培训|视察|意见|建议|纠纷)，我们"
+)
+_THAT_ONE = re.compile(
+    "(?:有[一几两三][个位名]|不少代表|部分代表|了一[次场])[^。]*。"
+    "[可但]?(?:它|他们?|她们?|此举)(?![^。]*全[镇乡])"
 )
 # the number's own clause may take it back: 只要有事就上门，全年走访200户
 _IN_ALL = re.compile("全年(?!只)|今年|本年|年内|一年[下来]|共|(?<![年期])累计")
@@ -202,6 +212,26 @@ def reject_supposed(place: NumberInPlace) -> Binding | None:
     if not match or _IN_ALL.search(_own_clause(place)) or not _is_whole(place):
         return None
     return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0][-8:]}”，是假设的数"))
+
+
+def reject_singled_out(place: NumberInPlace) -> Binding | None:
+    """Reject the number of one among several: 排在第一的小组，开展活动9次."""
+    match = _SINGLED_OUT.search(_before(place))
+    if not match or not _is_whole(place):
+        return None
+    if _IN_ALL.search(_own_clause(place)) and "人大代表" not in match[0]:
+        return None
+    return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0][-8:]}”，只是其中一部分"))
+
+
+def reject_of_sentence_before(place: NumberInPlace) -> Binding | None:
+    """Reject what refers to one thing just told: 有一个站设在集市。此举方便群众，接待128人次."""
+    start = place.binding.slot.start
+    line = place.text[max(0, start - _TWO_SENTENCES_CHARS) : start].rpartition("\n")[2]
+    match = _THAT_ONE.search("。".join(line.split("。")[-2:]))
+    if not match or _IN_ALL.search(_own_clause(place)) or not _is_whole(place):
+        return None
+    return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0][-8:]}”，说的是前一句里的那一个"))
 
 
 def _is_whole(place: NumberInPlace) -> bool:

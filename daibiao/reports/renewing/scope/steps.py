@@ -105,12 +105,22 @@ def _is_step_of(step: Binding, part: Binding) -> bool:
 
 
 def _find_objection(text: str, step: Binding, earlier: Sequence[Binding]) -> Evidence | None:
+    if any(_is_rate_of_ambiguous(text, other, step) for other in earlier):
+        return OF_THAT
     if any(_register_of(other.figure) == _register_of(step.figure) for other in earlier):
         return _objection_after_unknown(text, step, earlier[0])
     whole = next((other for other in earlier if _may_contain(other, step)), None)
     if whole is None or _matches_after(step, None):
         return None
     return UNCLEAR_ANTECEDENT if whole.figure else _objection_after_open(text, step, whole)
+
+
+def _is_rate_of_ambiguous(text: str, whole: Binding, step: Binding) -> bool:
+    """意见建议23件，办结20件，办结率87%: the rate is as open as the first of them."""
+    registers = {*map(_register_of, whole.alternatives)}
+    is_near = sentence_boundary(text, whole.slot) == sentence_boundary(text, step.slot)
+    is_open = not whole.figure and len(registers) > 1 and _register_of(step.figure) in registers
+    return step.slot.unit == "%" and is_near and is_open
 
 
 def _objection_after_open(text: str, step: Binding, whole: Binding) -> Evidence | None:

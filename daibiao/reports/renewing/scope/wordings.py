@@ -76,7 +76,7 @@ SEVERAL_MATTERS = worded(
 )
 THOSE_JUST_NAMED = worded(
     "[^@]*",
-    "(?:^|[，。；])[可但]?[他她它](?:(?!全[镇乡]|主席团|[镇乡]人大|政府)[^。；])*#",
+    "(?:^|[，。；])[可但]?[他她](?:(?!全[镇乡]|主席团|[镇乡]人大|政府)[^。；])*#",
     Reason.PART_ONLY,
     "说的是前面那几位，不是全镇的",
 )
@@ -214,6 +214,44 @@ RECEIVED_AT_FORUMS = worded(
     r"座谈会[\dxX×]+[场次]+，接待[^，；\d]{0,4}#",
     Reason.AMBIGUOUS,
     "没有说清是座谈会上的，还是全年接待的",
+)
+PROBLEMS_OF_SUGGESTIONS = worded(
+    r"opinions\.(?:concluded|closed).*",
+    r"(?:代表建议|议案|建议办理|办理建议|督办建议)[^；群民\d]*问题[^，；\d]{0,2}#",
+    Reason.WHICH_REGISTER,
+    "没有说清是代表建议还是群众意见，请选定",
+)
+ENLARGED_MEETINGS = worded(
+    r"presidium\.meetings.*",
+    "(?<![含括及和、])(?<!会议)主席团扩大会议?#|#次主席团扩大会",
+    Reason.DIFFERENT_MEASURE,
+    "说的是扩大会议，台账里没有分开数",
+)
+PROPOSED_AT_ACTIVITIES = worded(
+    r"suggestions\.received.*",
+    r"(?:活动|座谈)[^；]*[\dxX×][^；]*提出建议#条",
+    Reason.DIFFERENT_MEASURE,
+    "说的不是收到的全部代表建议",
+)
+WHAT_IT_COSTS = worded(
+    ".*",
+    r"#[^，。；\d]{0,11}(?:约需|(?<!所)需要?花?|得花|要花|大约要)[^，。；\d]{0,4}[\dxX×]",
+    Reason.DIFFERENT_MEASURE,
+    "说的是要花多少，不是做了多少",
+)
+PLACES_WITH_A_HOME = worded(
+    r"homes\.built.*",
+    "#个(?:行政)?(?:村|社区|村居)(?:[（(][^）)]{1,3}[）)])?(?:都|均|全部|已|相继)",
+    Reason.DIFFERENT_MEASURE,
+    "数的是有代表之家的地方",
+)
+ONE_TIME = in_its_clause(
+    "^(?:第?一次(?!性)|第二次|首次|一口气)|当天|头一[回次]|顺[带便]|最后$", "说的是其中一次"
+)
+FORMERLY = in_its_clause("^(?:[以之]前|过去(?!的?一年))|多年累计|长期累计|头一年", "说的不是本年")
+A_FEW = in_its_clause(
+    "^(?:[一几两三]人(?![民大均])|[几两三]个(?:村|小组|站)(?!民)|一些代表|班子成员|[多少]的)",
+    "只是一部分人的",
 )
 USUALLY = in_its_clause(
     "天天|月月|按[月季]度?(?![看分统])|逐月|通常|一般(?![性公户])|往往|一年才|有时|常常|[多少]则",
