@@ -22,7 +22,6 @@ from daibiao.exports.sheet import SheetPart, export, part_of
 from daibiao.figures.count import count
 from daibiao.homes.kinds.standards import HomeStandard, StandardItem
 from daibiao.lib.sheets.table import write
-from daibiao.matters.models import Rework
 from daibiao.places.models import ReportYear, Township, Village
 from daibiao.places.queries import period_of
 from daibiao.registers.author import Author
@@ -99,10 +98,7 @@ def test_every_register_comes_back_unchanged(tmp_path: Path) -> None:
 def test_demo_workbooks_reproduce_its_figures_in_an_empty_office(tmp_path: Path) -> None:
     here = story_town()
     files = exported_workbooks(here, tmp_path)
-    with transaction.atomic():  # a paper book has no column for what is handled anew
-        Rework.objects.filter(resulted_on=None).delete()
-        expected = figures(here)
-        transaction.set_rollback(True)
+    expected = figures(here)
     there = empty_office(here)
     imported(there, *files.values(), accept=True)
     assert differing_figures(expected, figures(there)) == {}
