@@ -24,6 +24,14 @@ class Size(Enum):
     A3 = (297, 420)
 
 
+class Colour(Enum):
+    """The colour of the heading band and the rules."""
+
+    TEAL = "#17566a"
+    RED = "#b01e23"
+
+
+COLOURS = {"teal": Colour.TEAL, "red": Colour.RED}
 SIZES = {"80x120": Size.WALL, "a3": Size.A3}  # as they are asked for
 
 
@@ -60,19 +68,19 @@ class Board:
     edition: str = ""
 
 
-def write(board: Board, size: Size = Size.WALL) -> bytes:
-    return typeset("board.typ", {"board": _data(board, size)})
+def write(board: Board, size: Size = Size.WALL, colour: Colour = Colour.TEAL) -> bytes:
+    return typeset("board.typ", {"board": _data(board, size, colour)})
 
 
-def preview(board: Board, width: int = 800) -> bytes:
+def preview(board: Board, width: int = 800, colour: Colour = Colour.TEAL) -> bytes:
     """A PNG of that many pixels across."""
     across = Size.WALL.value[0]
     return render_first_page(
-        "board.typ", {"board": _data(board, Size.WALL)}, ppi=width / across * 25.4
+        "board.typ", {"board": _data(board, Size.WALL, colour)}, ppi=width / across * 25.4
     )
 
 
-def _data(board: Board, size: Size) -> dict[str, Json]:
+def _data(board: Board, size: Size, colour: Colour) -> dict[str, Json]:
     width, height = size.value
     deputies = [{**asdict(deputy), "photo": _portrait(deputy.photo)} for deputy in board.deputies]
     return {
@@ -80,6 +88,7 @@ def _data(board: Board, size: Size) -> dict[str, Json]:
         "deputies": deputies,
         "width": width,
         "height": height,
+        "accent": colour.value,
         "scope": SCOPE,
         "code": drawing(board.address) if board.address else "",
         "fonts": available_families(system_fonts()),

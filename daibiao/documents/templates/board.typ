@@ -2,8 +2,8 @@
 #let board = json(bytes(sys.inputs.board))
 #let fonts = board.fonts
 #let u = board.width / 800 * 1mm
-#let (teal, paper, ink, soft, rule, tile) = (
-  rgb("#17566a"), rgb("#fbfaf6"), rgb("#1c2124"), rgb("#474e53"), rgb("#c6c2b6"), rgb("#e9e5da"),
+#let (accent, paper, ink, soft, rule, tile) = (
+  rgb(board.accent), rgb("#fbfaf6"), rgb("#1c2124"), rgb("#474e53"), rgb("#c6c2b6"), rgb("#e9e5da"),
 )
 #let side = 48 * u
 
@@ -21,7 +21,7 @@
 })
 #let title(words, size: 32) = text(font: fonts.song, size: size * u, weight: "semibold", words)
 
-#let head = block(width: 100%, fill: teal, inset: (x: side, top: 28 * u, bottom: 28 * u), {
+#let head = block(width: 100%, fill: accent, inset: (x: side, top: 28 * u, bottom: 28 * u), {
   set align(center)
   set text(fill: white)
   text(size: 28 * u, tracking: 12 * u, board.town)
@@ -53,7 +53,7 @@
   spacing: word-size * 0.52 * s * u,
   ..(
     block(height: name-size * 0.8 * s * u, align(bottom, fit(one.name, name-size * s, least: 0.38, weight: "bold"))),
-    fit(one.mandate, word-size * 1.08 * s, fill: teal, weight: "bold"),
+    fit(one.mandate, word-size * 1.08 * s, fill: accent, weight: "bold"),
     if one.post != "" and columns == 2 { fit(one.post, word-size * s, fill: soft) },
     if one.area != "" and columns < 6 { fit(one.area, word-size * s) },
     if one.duty != "" { fit("接待 " + one.duty, word-size * s, weight: "bold") },
@@ -86,7 +86,7 @@
   v(16 * u)
   let half = calc.ceil(board.plan.len() / 2)
   let line((when, what)) = grid(
-    columns: (46 * u, 1fr), text(size: 15 * u, weight: "bold", fill: teal, when), fit(what, 15, least: 0.62),
+    columns: (46 * u, 1fr), text(size: 15 * u, weight: "bold", fill: accent, when), fit(what, 15, least: 0.62),
   )
   let stacked(given) = stack(spacing: 8.5 * u, ..given.map(line))
   if board.plan.len() <= 4 or board.rules.len() > 0 { stacked(board.plan) } else {
@@ -96,31 +96,44 @@
     )
   }
 }
+// A procedure whose gist lists short steps is drawn as a flow chart.
+#let steps-of(name, gist) = {
+  let steps = gist.trim("。").split("、")
+  let is-flow = name.contains("流程") and steps.len() in range(3, 7)
+  if is-flow and steps.all(step => step.clusters().len() <= 4) { steps }
+}
+#let flow(steps) = grid(
+  columns: steps.map(_ => 1fr).intersperse(16 * u), align: center + horizon,
+  ..steps.map(step => block(
+    width: 100%, inset: (x: 2 * u, y: 6 * u), radius: 3 * u, stroke: 1.2 * u + accent, fit(step, 14),
+  )).intersperse(polygon(fill: accent, (0 * u, 0 * u), (8 * u, 5 * u), (0 * u, 10 * u))),
+)
 #let rules = {
   title("代表之家制度")
   v(16 * u)
   stack(spacing: 12 * u, ..board.rules.map(((name, gist)) => {
-    fit(name, 16, weight: "bold", fill: teal)
-    if gist != "" { v(6 * u) + text(size: 14 * u, gist) }
+    fit(name, 16, weight: "bold", fill: accent)
+    let steps = steps-of(name, gist)
+    if steps != none { v(6 * u) + flow(steps) } else if gist != "" { v(6 * u) + text(size: 14 * u, gist) }
   }))
 }
-#let told = {
+#let plan-and-rules = {
   let parts = ()
   if board.plan.len() > 0 { parts.push(plan) }
   if board.rules.len() > 0 { parts.push(rules) }
   if parts.len() > 0 {
     block(width: 100%, inset: (x: side, top: 8 * u), block(
-      width: 100%, stroke: (top: 3 * u + teal), inset: (top: 18 * u),
+      width: 100%, stroke: (top: 3 * u + accent), inset: (top: 18 * u),
       grid(columns: (1fr,) * parts.len(), column-gutter: 32 * u, ..parts),
     ))
   }
 }
 
 #let way(name, words) = grid(
-  columns: (84 * u, 1fr), text(size: 21 * u, weight: "bold", fill: teal, name), fit(words, 21, least: 0.55),
+  columns: (84 * u, 1fr), text(size: 21 * u, weight: "bold", fill: accent, name), fit(words, 21, least: 0.55),
 )
 #let low = block(width: 100%, inset: (x: side, y: 18 * u), block(
-  width: 100%, stroke: (top: 3 * u + teal), inset: (top: 18 * u),
+  width: 100%, stroke: (top: 3 * u + accent), inset: (top: 18 * u),
   grid(
     columns: (1fr, 176 * u), column-gutter: 32 * u, align: horizon,
     {
@@ -145,4 +158,4 @@
   text(size: 13 * u, fill: soft, [#board.issuer #h(1fr) #board.edition]),
 )
 
-#grid(columns: (1fr,), rows: (auto, 1fr, auto, auto, auto), head, people, told, low, foot)
+#grid(columns: (1fr,), rows: (auto, 1fr, auto, auto, auto), head, people, plan-and-rules, low, foot)

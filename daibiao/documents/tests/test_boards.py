@@ -9,7 +9,16 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from daibiao.documents.boards import Board, Deputy, Label, Size, preview, write, write_labels
+from daibiao.documents.boards import (
+    Board,
+    Colour,
+    Deputy,
+    Label,
+    Size,
+    preview,
+    write,
+    write_labels,
+)
 from daibiao.documents.tests.conftest import program, run
 
 Words = Callable[[bytes], str]
@@ -80,3 +89,13 @@ def test_seven_labels_take_two_sheets(words_of: Words, tmp_path: Path) -> None:
     )
     assert "Pages:           2\n" in facts_of(made, tmp_path)
     assert "第6代表之家" in words_of(made)
+
+
+def test_a_red_board_draws_a_procedure_as_steps(words_of: Words) -> None:
+    rules = (("意见办理流程（2026年版）", "登记、转交、反馈。"), ("接待制度", "热情、耐心、细致。"))
+    board = a_board(6, rules=rules)
+    text = "".join(words_of(write(board, colour=Colour.RED)).split())
+    assert "登记转交反馈" in text
+    assert "热情、耐心、细致。" in text
+    picture = Image.open(BytesIO(preview(board, 200, Colour.RED))).convert("RGB")
+    assert picture.getpixel((2, 2)) == (0xB0, 0x1E, 0x23)

@@ -103,7 +103,8 @@ def test_a_board_is_printed_hung_and_its_code_opens_without_login(
     assert "手机扫码打不开" not in read(clerk, path)
     assert clerk.get(f"{path}picture/")["Content-Type"] == "image/png"
     assert Door.objects.count() == 0
-    assert clerk.post(f"{path}print/", {"size": "a3"}).getvalue().startswith(b"%PDF")
+    assert f"{path}print/?colour=red" in clerk.get(path, {"colour": "red"}).text
+    assert clerk.post(f"{path}print/?colour=red", {"size": "a3"}).getvalue().startswith(b"%PDF")
     printed = BoardPrint.objects.get()
     clerk.post(f"{path}hang/", {"print": printed.pk})
     assert clerk.post(f"{path}hang/", {"print": printed.pk}).status_code == 404

@@ -16,7 +16,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.documents import docx
-from daibiao.documents.boards import SIZES, Size, preview, write
+from daibiao.documents.boards import COLOURS, SIZES, Colour, Size, preview, write
 from daibiao.documents.pdf import NoChineseFont
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.homes.actions import hang_board
@@ -53,6 +53,10 @@ class BoardSizeForm(forms.Form):
     )
 
 
+def _colour(request: HttpRequest) -> Colour:
+    return COLOURS.get(request.GET.get("colour", ""), Colour.TEAL)
+
+
 class HungBoardForm(forms.Form):
     print = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -75,6 +79,7 @@ def show_board(request: HttpRequest, home: int) -> HttpResponse:
             (s for s in stale_boards(desk.town, today, site_address()) if s.home == home_row), None
         ),
         "site": site,
+        "colour": _colour(request).name.lower(),
         "rules": rules,
         "max_rules": MAX_RULES,
         "templates": unused_templates(rules),
@@ -89,7 +94,7 @@ def preview_board(request: HttpRequest, home: int) -> HttpResponse:
     _, home_row = get_desk_and_home(request, home)
     shown = boards_of([home_row], timezone.localdate(), site_url(request))[home_row.pk]
     try:
-        png = preview(with_photos(shown))
+        png = preview(with_photos(shown), colour=_colour(request))
     except NoChineseFont as error:
         return HttpResponse(
             str(error),
@@ -111,7 +116,7 @@ def download_board(request: HttpRequest, home: int) -> HttpResponseBase:
         printed = print_board(
             home=home_row, on=timezone.localdate(), site=site_url(request), by=desk.author
         )
-        data = write(printed.board, form.cleaned_data["size"] or Size.WALL)
+        data = write(printed.board, form.cleaned_data["size"] or Size.WALL, _colour(request))
     except NoChineseFont as error:
         messages.error(request, str(error))
         return redirect("home-board", home=home_row.pk)
