@@ -34,7 +34,7 @@ def most_varied(
         yield best
 
 
-def best_told_first(
+def rank_by_story(
     records: Sequence[Record], facts: Facts, chosen: Sequence[Record], problems: Sequence[str]
 ) -> Iterator[Record]:
     """Yield the records as `most_varied` does, but those with fuller stories first.
@@ -42,13 +42,13 @@ def best_told_first(
     One that tells the same story as an earlier one, or one of the `problems`, is left out.
     """
     fullness = {record: _fullness(record, facts) for record in records}
-    earlier, told = [*chosen], [*problems, *(facts.story(r)["problem"] for r in chosen)]
+    earlier, quoted = [*chosen], [*problems, *(facts.story(r)["problem"] for r in chosen)]
     for level in sorted({*fullness.values()}, reverse=True):
         for record in most_varied((r for r in records if fullness[r] == level), facts, earlier):
             problem = facts.story(record)["problem"]
-            if not (problem and any(_is_alike(problem, other) for other in told)):
+            if not (problem and any(_is_alike(problem, other) for other in quoted)):
                 earlier.append(record)
-                told.append(problem)
+                quoted.append(problem)
                 yield record
 
 

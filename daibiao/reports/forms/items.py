@@ -126,9 +126,9 @@ def without_emptied_items(old: Paragraph, new: Paragraph, facts: Facts) -> Parag
     ]
     if all(item.sentences or not item.is_numbered for item in after):
         return new
-    told = tuple(key for key in new.recipe.subjects if key in map(subject_of, new.recipe.slots))
+    filled = tuple(key for key in new.recipe.subjects if key in map(subject_of, new.recipe.slots))
     return Paragraph(
-        new.kind, without_empty_items(before, after), new.recipe.changed(subjects=told)
+        new.kind, without_empty_items(before, after), new.recipe.changed(subjects=filled)
     )
 
 

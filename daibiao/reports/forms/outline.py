@@ -199,9 +199,9 @@ class _Writer:
             return Paragraph(kind, join_items(items), to_read)
         is_proposal = fresh.recipe.is_proposal or has_frame
         # In a list, a subject without sentences would not know its item when it gets some.
-        told = tuple(key for key in recipe.subjects if key in written or len(places) == 1)
+        filled = tuple(key for key in recipe.subjects if key in written or len(places) == 1)
         return Paragraph(
-            kind, join_items(items), fresh.recipe.changed(subjects=told, is_proposal=is_proposal)
+            kind, join_items(items), fresh.recipe.changed(subjects=filled, is_proposal=is_proposal)
         )
 
     def _recipe(self, keys: dict[Place, list[str]]) -> Recipe:

@@ -11,7 +11,7 @@ from daibiao.reports.drafts.recipe import Length, Reader, Recipe
 from daibiao.reports.drafts.sentences import Pieces, chips_of
 from daibiao.reports.facts.kinds import KINDS
 from daibiao.reports.facts.scope import DEPUTY
-from daibiao.reports.facts.selection import best_told_first, day_of
+from daibiao.reports.facts.selection import day_of, rank_by_story
 from daibiao.reports.facts.store import NOTE, STATED, Facts, Record, valid_citation
 from daibiao.reports.sentences.catalogue import (
     SentencePattern,
@@ -169,7 +169,7 @@ class _Planner:
         ranked = chain(
             starred,
             retained,
-            best_told_first(fresh, self.facts, starred + retained, self.problems),
+            rank_by_story(fresh, self.facts, starred + retained, self.problems),
             skipped,
         )
         usual = 0 if self._is_left_to_table(pattern) else pattern.cases_at(recipe.length)
