@@ -125,7 +125,7 @@ def test_an_unclear_question_gets_offers_and_no_reply(
 ) -> None:
     some_opinions(town, 1)
     page = search_page(clerk, question)
-    assert "可能是下面的一项" in page
+    assert "相近的如下" in page
     assert 'id="reply"' not in page
 
 
