@@ -13,7 +13,7 @@ from daibiao.audit.actions import Note, note
 from daibiao.events.actions import note_correction
 from daibiao.events.models import Event
 from daibiao.lib.refusal import Refused
-from daibiao.money.kinds.subsidies import amount_due
+from daibiao.money.kinds.subsidies import Payer, amount_due
 from daibiao.money.models import BankCard, Subsidy
 from daibiao.money.payments import STANDS
 from daibiao.people.models import Person
@@ -55,6 +55,7 @@ def create_payment_list(
             township=event.township,
             deputy_id=person,
             event=event,
+            payer=Payer.TOWN,
             occasion=event.title[:100],
             days=number,
             rate=rate,
@@ -144,6 +145,7 @@ def replace_returned_payment(*, row: Subsidy, why: str, by: Author) -> Subsidy:
         township=row.township,
         deputy=row.deputy,
         event=row.event,
+        payer=row.payer,
         occasion=row.occasion,
         days=row.days,
         rate=row.rate,

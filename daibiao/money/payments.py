@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from daibiao.events.models import Event
 from daibiao.events.presence import Half, Span, half_days
-from daibiao.money.kinds.subsidies import amount_due
+from daibiao.money.kinds.subsidies import Payer, amount_due
 from daibiao.money.models import BankCard, BudgetLine, Subsidy
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Person
@@ -92,10 +92,9 @@ def _paid_already(event: Event) -> dict[int, str]:
 
 
 def paid_elsewhere(event: Event) -> dict[int, list[Subsidy]]:
-    """By person, payments without a meeting of their own that are dated on this one's days.
+    """By person, a higher congress's payments that are dated on this meeting's days.
 
-    That is how a payment by the county's congress is registered. It may also be a late payment
-    for something else, so the clerk decides.
+    One that names neither payer nor meeting is included, and the clerk decides.
     """
     if event.held_on is None:
         return {}
@@ -104,7 +103,7 @@ def paid_elsewhere(event: Event) -> dict[int, list[Subsidy]]:
         standing__in=STANDS,
         event=None,
         paid_on__range=(event.held_on, event.ended_on or event.held_on),
-    )
+    ).exclude(payer=Payer.TOWN)
     found: dict[int, list[Subsidy]] = {}
     for row in rows:
         if row.deputy_id:
@@ -163,7 +162,7 @@ def total_spent(township: Township, year: int) -> Decimal:
     """Paid and still to be paid in a year, against the line of the budget."""
     of_year = Q(paid_on__year=year) | Q(paid_on=None, event__held_on__year=year)
     rows = Subsidy.objects.filter(of_year, township=township, standing__in=STANDS)
-    return rows.aggregate(all=Sum("amount"))["all"] or Decimal()
+    return rows.exclude(payer=Payer.HIGHER).aggregate(all=Sum("amount"))["all"] or Decimal()
 
 
 def subsidy_budget(township: Township, year: int) -> Decimal | None:

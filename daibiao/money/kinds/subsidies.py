@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date
 from decimal import Decimal
 from typing import Protocol
@@ -12,11 +13,20 @@ from daibiao.events.models import Event
 from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.import_hints import RegisterImportHints
+from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints
 from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Check, Level, UniqueRule
 from daibiao.registers.standing import Row
+
+OTHER_CONGRESS = re.compile(
+    r"^[^乡镇]*(?:[省市州县旗]|(?<![社片选])区)(?:第?.{1,3}届)?(?:人大|人代会|人民代表大会)[^乡镇]*$"
+)
+
+
+class Payer(models.TextChoices):
+    TOWN = "town", "本乡镇"
+    HIGHER = "higher", "上级人大"
 
 
 class EventFinder(Protocol):
@@ -49,6 +59,7 @@ class Subsidy(Row):
     event = models.ForeignKey(
         Event, verbose_name="会议活动", on_delete=models.SET_NULL, null=True, blank=True
     )
+    payer = models.CharField("发放方", max_length=6, choices=Payer, blank=True)
     paid_on = models.DateField("发放时间", null=True, blank=True)
     days = models.DecimalField("误工天数", max_digits=5, decimal_places=1, null=True, blank=True)
     rate = models.DecimalField(
@@ -71,9 +82,13 @@ class Subsidy(Row):
         return f"{self.paid_on} {self.deputy} {self.amount}"
 
     def find_event(self, around: EventFinder) -> None:
-        """Link the payment to the meeting of its day and occasion, where the town has registered
-        one."""
-        if self.paid_on and self.occasion:
+        """Link the town's payment to its meeting of that day and occasion, if there is one.
+
+        Without a payer, a payment for another congress stays unlinked, for the clerk to judge.
+        """
+        if self.payer == Payer.HIGHER or (not self.payer and OTHER_CONGRESS.match(self.occasion)):
+            self.event = None
+        elif self.paid_on and self.occasion:
             self.event = around.attended(self.paid_on, self.occasion)
 
     def reckon(self) -> None:
@@ -132,6 +147,15 @@ REGISTER = Register(
         Column(field="amount", heading="金额", kind=Kind.MONEY, aliases=("实发金额",), unit="元"),
         Column(
             field="bank_last4", heading="银行卡后四位", aliases=("账号后四位",), restricted=True
+        ),
+        Column(
+            field="payer",
+            heading="发放方",
+            kind=Kind.CHOICE,
+            choices=Payer,
+            hidden_in_list=True,
+            help="上级人大同一天已发的，生成发放表时只补差额",
+            import_hints=ColumnImportHints(ignore_if_unreadable=True),
         ),
         Column(field="remark", heading="备注", aliases=("说明",)),
     ),
