@@ -9,12 +9,13 @@ from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Model
+from django.db.models.functions import Least
 
 from daibiao.audit.actions import Note
 from daibiao.audit.actions import note as note_in_audit
 from daibiao.files import store
 from daibiao.files.models import SIGN_IN_SHEET, Attachment
-from daibiao.files.pictures import SHORT_SIDE, Picture, make_thumbnail
+from daibiao.files.pictures import SHORT_SIDE, Picture, make_thumbnail, stored_side
 from daibiao.files.pictures import normalize_picture as made_fit
 from daibiao.files.rules import (
     EXTENSIONS,
@@ -150,10 +151,14 @@ def copy_attachments(
 def _store_upload(file: IncomingFile, side: int) -> Attachment:
     """Store the bytes before any database row refers to them."""
     upload_digest = store.digest_of(file.content)
-    existing = Attachment.objects.filter(brought=upload_digest).first()
+    kind = kind_of(file.content)
+    copies = Attachment.objects.filter(brought=upload_digest)
+    if kind is FileKind.PICTURE:  # a phone's copy is smaller than the office's
+        copies = copies.alias(side=Least("width", "height"))
+        copies = copies.filter(side=stored_side(file.content, side))
+    existing = copies.first()
     if existing is not None and store.touch(existing.digest):
         return _reuse_stored(existing, file)
-    kind = kind_of(file.content)
     attachment = Attachment(
         kind=kind, name=clean_file_name(file.name, kind, file.content), brought=upload_digest
     )
@@ -190,6 +195,14 @@ def detach(*, attachment: Attachment, reason: str, by: Author) -> None:
         raise NeedsReason(NeedsReason.__doc__)
     _audit(attachment, "detach", {"why": f"{attachment.name}，{reason.strip()}"}, by)
     delete(rows=[attachment], township=attachment.township_id or 0, by=by, verb="detach")
+
+
+@transaction.atomic
+def detach_from_county_row(*, attachments: Iterable[Attachment], by: Author) -> None:
+    """Detach a county's files, which are in no search index; the caller checks permission."""
+    for attachment in attachments:
+        _audit(attachment, "detach", {"file": attachment.name}, by)
+        attachment.delete()
 
 
 def _audit(attachment: Attachment, verb: str, change: dict[str, str], by: Author) -> None:

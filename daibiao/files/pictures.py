@@ -60,6 +60,12 @@ def normalize_picture(content: bytes, side: int = SHORT_SIDE) -> Picture:
             return _scale_to_jpeg(image, side)
 
 
+def stored_side(content: bytes, side: int) -> int:
+    """Return the short side that `normalize_picture` would give, from the file's header alone."""
+    with _open_image(content) as image:
+        return min(fit_size(image.size, side))
+
+
 def _scale_to_jpeg(image: Image.Image, side: int) -> Picture:
     image.draft(None, fit_size(image.size, side))  # unpacked at a part of its size where that does
     _check_pixel_count(image.size, MAX_PIXELS)

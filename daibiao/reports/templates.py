@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django.db import transaction
 
-from daibiao.files.actions import attach_picture
+from daibiao.files.actions import attach_picture, detach_from_county_row
 from daibiao.files.queries import files_of
 from daibiao.places.models import County, Township
 from daibiao.places.shared_rows import as_shared, save_shared
@@ -48,8 +48,10 @@ def save_county_template(
     template = existing or Template(county=county, name=name)
     _fill(template, past)
     save_shared(row=template, by=by)
-    attached = {file.brought for file in files_of(template)}
-    for digest in past.pictures.keys() - attached:
+    attached = {file.brought: file for file in files_of(template)}
+    old = [file for digest, file in attached.items() if digest not in past.pictures]
+    detach_from_county_row(attachments=old, by=by)
+    for digest in past.pictures.keys() - attached.keys():
         picture = past.pictures[digest]
         attach_picture(row=template, township=None, brought=digest, picture=picture, by=by)
     return template

@@ -10,8 +10,17 @@ from pytest_django import Settings
 
 from daibiao.audit.queries import first_broken, history_of
 from daibiao.files import store
-from daibiao.files.actions import IncomingFile, attach, clean, describe, detach
+from daibiao.files.actions import (
+    IncomingFile,
+    attach,
+    clean,
+    describe,
+    detach,
+    link_attachment,
+    store_file,
+)
 from daibiao.files.models import Attachment
+from daibiao.files.pictures import PHONE_SIDE, SHORT_SIDE
 from daibiao.files.queries import content_of, file_count_annotation, files_of, thumbnail_of
 from daibiao.files.rules import MAX_FILES_PER_ROW, FileRejected
 from daibiao.files.tests.samples import A_PDF, a_photo
@@ -124,3 +133,11 @@ def test_a_lost_thumbnail_is_made_again(row: Opinion) -> None:
     before = thumbnail_of(photo)
     store.path_of(photo.digest, small=True).unlink()
     assert thumbnail_of(photo) == before
+
+
+@pytest.mark.slow
+def test_a_phones_small_copy_is_not_reused_for_the_office(row: Opinion) -> None:
+    content = a_photo(3000, 2000)
+    small = store_file(IncomingFile("完工.jpg", content), PHONE_SIDE)
+    link_attachment(attachment=small, row=row, township=row.township_id, by=OPERATOR)
+    assert (small.width, put(row, content).width) == (PHONE_SIDE, SHORT_SIDE)

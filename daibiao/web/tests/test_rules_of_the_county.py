@@ -6,12 +6,17 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
+from daibiao.files.pictures import normalize_picture
+from daibiao.files.queries import files_of
+from daibiao.files.tests.samples import a_photo
 from daibiao.homes.models import HomeStandard
 from daibiao.people.models import Role
 from daibiao.places.models import LocalValue, Township
 from daibiao.reports.models import Report, Template
+from daibiao.reports.templates import save_county_template
+from daibiao.reports.uploads.reader import UploadedReport
 from daibiao.web.tests.reporting import TIMES
-from tests.support.builders import a_county, a_township, an_account
+from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 pytestmark = pytest.mark.django_db
 HERE = "/county/rules/numbers/opinion.told_back_days/"
@@ -128,3 +133,13 @@ def test_a_file_that_is_no_text_is_refused_at_its_place(officer: Client) -> None
     answer = officer.post("/county/rules/", {"file": sent})
     assert answer.status_code == 422
     assert not Template.objects.exists()
+
+
+def test_a_replaced_template_drops_its_old_picture(db: None) -> None:
+    county = a_county()
+    for colour in ("teal", "red"):
+        past = UploadedReport(
+            "培训XX场次。", pictures={colour: normalize_picture(a_photo(colour=colour))}
+        )
+        template = save_county_template(county=county, name="小结", past=past, by=OPERATOR)
+    assert [file.brought for file in files_of(template)] == ["red"]
