@@ -13,15 +13,17 @@ from django.db import transaction
 from django.db.models import Max, Q, QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from daibiao.entries.account_handover import find_account_handover
 from daibiao.people import actions, factors
 from daibiao.people.account_permissions import accounts_of, get_account_manager
 from daibiao.people.entry_codes import why_no_code
 from daibiao.people.lockout import locked_among
 from daibiao.people.logins import open_logins
-from daibiao.people.models import Identity, User
+from daibiao.people.models import Identity, Role, User
 from daibiao.people.passwords import generate_password
 from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.access import Desk
@@ -105,6 +107,9 @@ def list_accounts(request: HttpRequest) -> HttpResponse:
         "words": search,
         "state": state,
         "states": STATES,
+        "handover": find_account_handover(desk.town, timezone.localdate())
+        if Role.DEPUTY in manager.roles
+        else None,
     }
     return render(request, "desk/accounts/list.html", context)
 
@@ -114,6 +119,7 @@ def list_accounts(request: HttpRequest) -> HttpResponse:
 def create_account(request: HttpRequest) -> HttpResponse:
     desk, manager = require_account_manager(request)
     form = AccountForm(manager, desk.town, posted_data(request))
+    form.initial = {name: request.GET.get(name, "") for name in ("role", "name")}
     if request.method == "POST" and form.is_valid():
         password = generate_password()
         user = _create_account(desk, form, password)
@@ -160,7 +166,7 @@ def revoke_identity(request: HttpRequest, account: int) -> HttpResponse:
     search = str(identity)
     if _try_action(request, actions.revoke, identity=identity, by=desk.author):
         messages.info(request, f"{user}的身份“{search}”已收回，马上生效。")
-    if not accounts_of(manager).filter(pk=account).exists():
+    if "back" in request.GET or not accounts_of(manager).filter(pk=account).exists():
         return redirect("accounts")
     return redirect("one-account", account)
 

@@ -28,6 +28,7 @@ from daibiao.elections.seating import (
     seat_winners,
     seated_mandates,
 )
+from daibiao.entries.account_handover import find_account_handover
 from daibiao.entries.first_session import create_first_session, first_session_of
 from daibiao.lib.typed_dates import Timing
 from daibiao.money.actions import save_card
@@ -293,6 +294,7 @@ def list_new_term_tasks(request: HttpRequest, election: int) -> HttpResponse:
         "deputies": seated_mandates(election_row).count(),
         "ungrouped": mandates_without_group(election_row).count(),
         "without_login": seated_mandates(election_row).filter(person__identity=None).count(),
+        "handover": find_account_handover(election_row.township, today),
         "boards": len(stale_boards(election_row.township, today, site_url(request))),
     }
     return render(request, "desk/elections/follow_up.html", context)

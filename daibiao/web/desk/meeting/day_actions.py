@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from django import forms
+from django.contrib import messages
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
@@ -24,11 +25,12 @@ from daibiao.congress.models import AgendaItem
 from daibiao.congress.preparation import reschedule_item
 from daibiao.congress.results import results_of
 from daibiao.congress.timetable import Timetable
+from daibiao.entries.account_handover import find_account_handover
 from daibiao.entries.live_attendance import apply_tap, count_present
 from daibiao.entries.meeting_results import updating_meeting_results, write_meeting_results
 from daibiao.entries.roll_call import SubmittedRoll, save_roll
 from daibiao.events.actions import Mark
-from daibiao.events.models import ON_LEAVE, Attendance
+from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind
 from daibiao.web.desk.meeting.access import (
     client_timestamp,
     day_address,
@@ -81,12 +83,20 @@ def close_meeting_day(request: HttpRequest, pk: int) -> HttpResponse:
         close_meeting(event=event, at=client_timestamp(request), by=desk.author)
         dispose_of_open_items(event=event, answers=form.answers, by=desk.author)
         write_meeting_results(event=event, by=desk.author)
+        _ask_for_account_handover(request, event)
 
     def show_refusal(message: str) -> HttpResponse:
         return render_rejected(request, _with_refusal(form, message), "宣布闭会", back)
 
     done = "已闭会，决议和选举结果已写入台账。"
     return write_and_respond(request, write, back, done, show_refusal if form.fields else None)
+
+
+def _ask_for_account_handover(request: HttpRequest, event: Event) -> None:
+    if event.kind == EventKind.SESSION and (
+        handover := find_account_handover(event.township, timezone.localdate())
+    ):
+        messages.warning(request, f"请人大干事到“账号管理”交接账号：{handover}。")
 
 
 def _with_refusal(form: forms.Form, message: str) -> forms.Form:
