@@ -112,7 +112,7 @@ def test_a_number_typed_by_several_clerks_at_once_is_written_once() -> None:
                 form=form, known=known, by=Author(name="干事", townships=frozenset({town.pk}))
             )
         except InvalidForm as doubt:
-            return doubt.typed.questions[0].code
+            return doubt.typed.wrong["number"].message[:8]
         return "written"
 
-    assert sorted(at_once(register)) == ["number_used_twice"] * (CLERKS - 1) + ["written"]
+    assert sorted(at_once(register)) == ["written"] + ["建议号7已经用于"] * (CLERKS - 1)

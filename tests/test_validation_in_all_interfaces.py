@@ -126,6 +126,8 @@ def test_doubtful_row_is_saved_after_confirmation(
 ) -> None:
     clerk = clerk_of(here)
     for row in ASKED:
+        if row.code == "number_used_twice":
+            continue  # only a workbook may hold that; a form is refused
         before = number_of(row.slug)
         status, page = typed(clerk, row)
         assert (status, row.words in page, number_of(row.slug)) == (422, True, before), row

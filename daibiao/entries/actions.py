@@ -37,6 +37,7 @@ from daibiao.entries.sealed_numbers import fill_items, unsealed_texts
 from daibiao.lib.id_numbers import has_id_number_in
 from daibiao.lib.number_masks import MASK
 from daibiao.matters.history import date_changes
+from daibiao.matters.models import Opinion
 from daibiao.registers.actions import save_new
 from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
 from daibiao.registers.columns import fill_implied_values
@@ -44,6 +45,7 @@ from daibiao.registers.rule_validation import enforce_rules, validate_list_count
 from daibiao.registers.rules import ConfirmationNeeded, Question
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
+from daibiao.slips.queries import lacks_answer
 
 NUMBERS_IN_TEXTS = "文字里的身份证号、银行卡号"
 NON_FIELD = ""  # the key of errors that concern the whole row
@@ -275,6 +277,7 @@ def write(
             _require_confirmation(typed.questions, by)
             before = numbers_of(entry) if entry.row.pk else None
             fill_row(entry, typed.values, known)
+            _require_answer(entry.row, typed)
             if update_event_standing(entry, today):
                 enforce_rules([entry.row], entry.township.pk, by)
             write_new_units(entry, by)
@@ -289,6 +292,13 @@ def write(
     except ValidationError as error:
         typed.wrong.update(_errors_by_field(entry, error))
         raise InvalidForm(typed) from error
+
+
+def _require_answer(row: object, typed: ParsedForm) -> None:
+    """Raise ValidationError if this change leaves a result without a word on a resident's slip."""
+    is_concerned = not typed.values.keys().isdisjoint(("route", "result", "answer"))
+    if isinstance(row, Opinion) and row.pk and is_concerned and lacks_answer(row):
+        raise ValidationError({"answer": "请填“答复内容”：反映人有回执，看到的就是这段话"})
 
 
 def _require_confirmation(questions: Iterable[Question], by: Author) -> None:

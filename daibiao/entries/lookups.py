@@ -203,8 +203,10 @@ class TownLookups:
             if plain(unit.name) == plain(text):
                 return unit
         near = SimilarNames(unit.name for unit in self.units).to(text)
+        near += [unit.name for unit in self.units if _abbreviates(text, unit.name)]
         if near:
-            raise UnknownName(f"没有登记过“{text}”这个单位，有相近的", near)
+            message = f"没有登记过“{text}”这个单位。新单位请先在设置里添加，或者选相近的"
+            raise UnknownName(message, near)
         return HandlingUnit(township=self.township, name=text)
 
     def household(
@@ -248,6 +250,13 @@ def _overlapping_names(text: str, rows: Iterable[Any]) -> list[str]:
     """The names that hold the text or lie within it."""
     bare = plain(text)
     return [str(row) for row in rows if bare in plain(str(row)) or plain(str(row)) in bare]
+
+
+def _abbreviates(text: str, name: str) -> bool:
+    """Whether the shorter name is the longer with characters left out: 建设办, 镇建办."""
+    short, long = sorted((plain(text), plain(name)), key=len)
+    rest = iter(long)
+    return all(character in rest for character in short)
 
 
 def named(row: Model | None) -> str:

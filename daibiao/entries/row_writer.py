@@ -15,7 +15,8 @@ from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow, build_unsaved_row
 from daibiao.events.models import Event, EventKind
 from daibiao.lib.date_ranges import Month
-from daibiao.matters.numbering import next_number
+from daibiao.matters.models import Suggestion
+from daibiao.matters.numbering import check_number_is_free, next_number
 from daibiao.people.models import HandlingUnit, Mandate
 from daibiao.places.models import Township
 from daibiao.reading.lookups.homes import Homes
@@ -51,7 +52,7 @@ def fill_row(entry: RegisterRow, values: dict[str, Any], known: TownLookups) -> 
     if entry.register.link_related:
         entry.register.link_related(entry.row, known)
     if entry.register.auto_numbered:
-        _assign_number(entry)
+        _assign_number(entry, is_typed=bool(values.get("number")))
     if isinstance(entry.shared, Event):
         _fill_event(entry, values, known)
 
@@ -139,14 +140,19 @@ def _fill_event(entry: RegisterRow, values: dict[str, Any], known: TownLookups) 
         event.home = at_home or homes.as_place(event.place)
 
 
-def _assign_number(entry: RegisterRow) -> None:
-    """Give a new, unnumbered document the next number, unless it is a draft."""
+def _assign_number(entry: RegisterRow, *, is_typed: bool) -> None:
+    """Give a new, unnumbered document the next number, unless it is a draft.
+
+    Raises ValidationError if a suggestion's typed number is taken.
+    """
     row = entry.row
     if row.pk is None and not row.number and row.received_on and row.standing != Standing.PLANNED:
         row.number = next_number(type(row), entry.township, row.received_on)
     elif row.number and connection.in_atomic_block:
-        # Two clerks who type the same number take turns, so that the second is asked about it.
+        # Two clerks who type the same number take turns, so that the second learns of it.
         Township.objects.select_for_update(no_key=True).get(pk=entry.township.pk)
+    if is_typed and isinstance(row, Suggestion):
+        check_number_is_free(row)
 
 
 # New rows; a person who is already in the roster is reused.

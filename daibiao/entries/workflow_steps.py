@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 from django.db import transaction
-from django.db.models import Q
 
 from daibiao.entries.actions import NON_FIELD, InvalidForm, SubmittedForm, change_row, lock
 from daibiao.entries.form_fields import get_form_field
@@ -14,15 +13,13 @@ from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
 from daibiao.matters.feedback import reopen_opinion
 from daibiao.matters.kinds.bills import too_few_signers
-from daibiao.matters.kinds.opinion_choices import Route
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Opinion
 from daibiao.matters.notifications import notify_holder, notify_of_result, notify_unit_of_opinion
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.step import Step, StepUnavailable
 from daibiao.registers.author import Author
-from daibiao.registers.standing import Standing
-from daibiao.slips.models import Slip
+from daibiao.slips.queries import is_read_on_slip
 
 TO_A_UNIT = "to-unit"
 RESULT_STEPS = {("opinions", "close"), ("opinions", "explain"), ("disputes", "hear-back")}
@@ -36,10 +33,8 @@ def required_fields_of(step: Step, row: object) -> tuple[str, ...]:
     """Return the step's required fields, with the answer if a resident will read it on a slip."""
     if not isinstance(row, Opinion) or ANSWER not in step.optional_fields:
         return step.required_fields
-    readers = Q(opinion=row)
-    if step.sets.get("route") != Route.ON_SPOT:  # any other answer reaches merged opinions too
-        readers |= Q(opinion__merged_into=row, opinion__standing=Standing.CONFIRMED)
-    return step.required_fields + ((ANSWER,) if Slip.objects.filter(readers).exists() else ())
+    is_read = is_read_on_slip(row, step.sets.get("route", ""))
+    return step.required_fields + ((ANSWER,) if is_read else ())
 
 
 @transaction.atomic
@@ -84,6 +79,6 @@ def _pass_on(opinion: Opinion, step: Step, form: SubmittedForm, by: Author) -> N
         on = opinion.told_on or opinion.resulted_on or form.today
         reopen_opinion(opinion=opinion, why="反馈时反映人表示不满意", on=on, by=by)
     elif step.verb == TO_A_UNIT:
-        notify_unit_of_opinion(opinion)
+        notify_unit_of_opinion(opinion, by)
     else:
         notify_holder(opinion, by)

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
 from typing import Any
 
 from django.db.models import Model
 
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow
 from daibiao.matters.models import Opinion, Rework
+from daibiao.matters.opinion_rounds import rounds_of
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
 
@@ -17,6 +19,7 @@ EARLIER_ROUND_COLUMNS = (
     SheetColumn(heading="登记簿序号", cell_format=CellFormat.NUMBER, width=8),
     SheetColumn(heading="反映内容", width=40),
     SheetColumn(heading="第几次办理", cell_format=CellFormat.NUMBER, width=8),
+    SheetColumn(heading="承办方", width=16),
     SheetColumn(heading="要求办结时间", cell_format=CellFormat.DAY, width=16),
     SheetColumn(heading="办理结果", width=13),
     SheetColumn(heading="办结时间", cell_format=CellFormat.DAY, width=16),
@@ -35,7 +38,7 @@ def load_rounds(register: Register, township: Township, rows: Iterable[Any]) -> 
         yield from rows
         return
     reworks = defaultdict(list)
-    for rework in Rework.objects.filter(opinion__township=township):
+    for rework in Rework.objects.filter(opinion__township=township).select_related("former_unit"):
         reworks[rework.opinion_id].append(rework)
     for row in rows:
         row.loaded_reworks = reworks.get(row.pk, [])
@@ -50,21 +53,22 @@ def in_present_round(row: Model) -> Model:
 def earlier_round_rows(numbered: Sequence[tuple[int, Opinion]]) -> Iterator[SheetRow]:
     """Yield a row for each round before the present one; opinions come with their 序号."""
     for number, opinion in numbered:
-        reworks = opinion.related("reworks")
-        for ended, following in zip([opinion, *reworks], reworks, strict=False):
+        for ended, following in pairwise(rounds_of(opinion)):
+            row = ended.row
             yield SheetRow(
                 cells=[
                     number,
                     opinion.content,
-                    following.number - 1,
-                    ended.due_on,
-                    ended.get_result_display(),
-                    ended.resulted_on,
-                    ended.answer,
-                    ended.told_on,
-                    ended.get_told_by_display(),
-                    ended.get_satisfaction_display(),
-                    following.asked_on,
-                    following.why,
+                    ended.number,
+                    ended.handler,
+                    row.due_on,
+                    row.get_result_display(),
+                    row.resulted_on,
+                    row.answer,
+                    row.told_on,
+                    row.get_told_by_display(),
+                    row.get_satisfaction_display(),
+                    following.began_on,
+                    following.objection,
                 ]
             )

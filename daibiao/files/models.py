@@ -31,6 +31,7 @@ class Attachment(SealingModel):
     width = models.PositiveIntegerField("宽", default=0)
     height = models.PositiveIntegerField("高", default=0)
     shows_result = models.BooleanField("完工照片", default=False)
+    round = models.PositiveSmallIntegerField("第几次办理", default=1)  # of the result that it shows
     added_at = models.DateTimeField("加入时间", default=timezone.now)
     added_by = models.CharField("谁加的", max_length=60, blank=True)
 

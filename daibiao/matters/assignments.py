@@ -172,11 +172,18 @@ def _check_extension(paper: Suggestion, until: date) -> None:
         raise ValidationError({"until": "要晚于现在的答复期限。"})
 
 
+def check_not_passed(until: date, on: date) -> None:
+    """Raise ValidationError if an extension granted on `on` would be overdue at once."""
+    if until < on:
+        raise ValidationError({"until": f"{format_day(until)}已经过了，请另定一个日期。"})
+
+
 @transaction.atomic
 def extend(*, paper: Suggestion, until: date, on: date, by: Author) -> Suggestion:
     """Move the deadline, with or without a request, and return the suggestion."""
     paper = lock_for_step(paper, "extend", by)
     _check_after_hand_over(paper, on)
+    check_not_passed(until, on)
     _check_extension(paper, until)
     save(row=capture_value(paper, "due_on", on), township=paper.township_id, by=by)
     paper.due_on = until

@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
+from typing import Any
 
 from django.db import transaction
 
 from daibiao.lib.refusal import Refused
 from daibiao.matters import deadlines
 from daibiao.matters.history import date_changes
-from daibiao.matters.kinds.opinion_choices import Result, Route, Told
+from daibiao.matters.kinds.opinion_choices import Result, Told
 from daibiao.matters.kinds.reworks import FIRST_REWORK_NUMBER, Rework
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Opinion
-from daibiao.matters.notifications import notify_holder, notify_of_result
-from daibiao.matters.status import OFFICE
+from daibiao.matters.notifications import notify_former_handler, notify_holder, notify_of_result
+from daibiao.matters.status import OFFICE, handler_of
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.people.models import HandlingUnit
 from daibiao.places.limits import limits_of
@@ -82,6 +84,9 @@ def _open_rework(opinion: Opinion, last: Rework | None, feedback: Feedback, by: 
         asked_on=feedback.on,
         why=feedback.why,
         due_on=deadlines.days_after(feedback.on, deadlines.REWORK_DAYS, limits),
+        former_route=opinion.route,
+        former_unit=opinion.unit,
+        awaits_decision=last is not None,  # the same handler does not get a third try unasked
     )
     save(row=rework, township=opinion.township_id, by=by, verb="rework")
     notify_holder(opinion, by, also=OFFICE)
@@ -115,6 +120,7 @@ def finish_rework(*, rework: Rework, result: str, answer: str, on: date, by: Aut
     if on < stored.asked_on:
         raise StepRefused("办结日期不能早于退回重办的日期。")
     stored.result, stored.answer, stored.resulted_on = result, answer, on
+    stored.awaits_decision = False
     save(row=stored, township=rework.opinion.township_id, by=by, verb="close")
     notify_of_result(stored.opinion)
     notify_holder(stored.opinion, by)
@@ -122,21 +128,44 @@ def finish_rework(*, rework: Rework, result: str, answer: str, on: date, by: Aut
 
 @transaction.atomic
 def reassign_rework(
-    *, opinion: Opinion, route: Route, unit: HandlingUnit | None, on: date, by: Author
+    *, opinion: Opinion, route: str, unit: HandlingUnit | None, on: date, by: Author
 ) -> None:
-    """Give the open round to another handler. The date promised to the resident stays.
+    """Choose the handler of the open round. The date promised to the resident stays.
 
-    Raises StepRefused, NotAllowed.
+    After a second 不满意 this may be the same handler. Raises StepRefused, NotAllowed.
     """
     by.must_write(opinion.township_id)
     row = Opinion.objects.select_for_update().get(pk=opinion.pk)
-    if row.standing != Standing.CONFIRMED or not row.reworks.filter(resulted_on=None).exists():
+    rework = row.reworks.filter(resulted_on=None).first()
+    if row.standing != Standing.CONFIRMED or rework is None:
         raise StepRefused("这条意见目前不在重新办理中，不能改交。")
+    if (row.route, row.unit) != (route, unit):
+        _change_handler(row, route, unit, on, by)
+    elif not rework.awaits_decision:
+        raise StepRefused("承办方没有变化，请另选。")
+    if rework.awaits_decision:
+        rework.awaits_decision = False
+        save(row=rework, township=row.township_id, by=by, why="再次不满意，已决定由谁办理")
+    notify_holder(row, by)
+
+
+def _change_handler(
+    row: Opinion, route: str, unit: HandlingUnit | None, on: date, by: Author
+) -> None:
     if row.merged_into_id:
         raise StepRefused("这条意见已并入同一件事，请先分出来再改交。")
-    if (row.route, row.unit) == (route, unit):
-        raise StepRefused("承办方没有变化，请另选。")
+    notify_former_handler(row, handler_of(row))
     save_new(rows=date_changes(row, {"route": route}, on), township=row.township_id, by=by)
     row.route, row.unit = route, unit
     save(row=row, township=row.township_id, by=by, why="重新办理时改交")
-    notify_holder(row, by)
+
+
+@transaction.atomic
+def correct_rework(*, rework: Rework, values: Mapping[str, Any], by: Author) -> None:
+    """Overwrite what was entered about a later round. Raises StepRefused or NotAllowed."""
+    stored = Rework.objects.select_for_update().get(pk=rework.pk)
+    for name, value in values.items():
+        setattr(stored, name, value)
+    if any(day and day < stored.asked_on for day in (stored.due_on, stored.resulted_on)):
+        raise StepRefused("期限和办结日期不能早于退回重办的日期。")
+    save(row=stored, township=stored.opinion.township_id, by=by)

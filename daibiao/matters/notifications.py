@@ -11,7 +11,8 @@ from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.matters.anonymization import anonymize_text
 from daibiao.matters.kinds.handlings import Answer, Request, Wish
 from daibiao.matters.models import Dispute, Opinion, Round, Suggestion
-from daibiao.matters.status import OFFICE, DeadlineContext, status_of
+from daibiao.matters.phone_relays import set_unreached
+from daibiao.matters.status import OFFICE, REJECTED_AGAIN, DeadlineContext, status_of
 from daibiao.messages.actions import notify_users
 from daibiao.messages.models import Notice
 from daibiao.messages.recipients import accounts_of
@@ -19,7 +20,7 @@ from daibiao.people.models import HandlingUnit, Person, Role, User
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.registers.due import shorten
-from daibiao.registers.status import Holder, Party
+from daibiao.registers.status import Holder, Party, Status
 
 LINKS = {
     (Party.UNIT, "opinions"): "/unit/opinions/{}/",
@@ -47,21 +48,40 @@ def notify_holder(matter: Opinion | Suggestion, by: Author, *, also: Holder | No
     """Message the present holder, or the office if the holder has no account; never the author."""
     matter = type(matter).objects.select_related("township").get(pk=matter.pk)
     town = matter.township
-    status = status_of(matter, DeadlineContext.load(town, timezone.localdate()))
+    status = _track_reach(matter, by)
     if status.holder is None or status.due is None:
         return
-    due = status.due
-    until = due.marked(f"于{format_month_day(due.ends)}前") if due.ends else "尽快"
     title = f"{town.name}{matter._meta.verbose_name}{quote_title(matter)}"
-    message = f"{title}：{status.state}。请{status.holder}{until}办理。"
+    message = f"{title}：{_describe_task(status)}"
     notified = {by.user}
     for holder in filter(
         None, (status.holder if accounts_of(status.holder, town) else OFFICE, also)
     ):
         users = [user for user in accounts_of(holder, town) if user.pk not in notified]
         notified.update(user.pk for user in users)
-        link = link_for(holder.party, due.register, due.row)
+        link = link_for(holder.party, status.due.register, status.due.row)
         notify_users(users=users, notice=Notice(township=town, words=message, link=link))
+
+
+def _describe_task(status: Status) -> str:
+    if status.relay_to:
+        return f"{status.relay_to}没有账号，收不到消息，请电话转告。"
+    if status.state == REJECTED_AGAIN:
+        return f"{status.state}。"
+    until = f"于{format_month_day(status.deadline)}前" if status.has_set_deadline else "尽快"
+    return f"{status.state}。请{status.holder}{until}办理。"
+
+
+def _track_reach(matter: Opinion | Suggestion, by: Author) -> Status:
+    """Note whether an opinion's new handler must be telephoned, and return the status."""
+    terms = DeadlineContext.load(matter.township, timezone.localdate())
+    status = status_of(matter, terms)
+    if isinstance(matter, Suggestion):
+        return status
+    handler = status.relay_to or status.holder
+    needs_call = handler and handler.key and not accounts_of(handler, matter.township)
+    set_unreached(opinion=matter, since=terms.today if needs_call else None, by=by)
+    return status_of(matter, terms)
 
 
 @contextmanager
@@ -71,10 +91,22 @@ def notifying_new_holder(row: object, by: Author) -> Iterator[None]:
         yield
         return
     terms = DeadlineContext.load(row.township, timezone.localdate())
-    before = status_of(row, terms).holder
+    before = status_of(row, terms)
     yield
-    if status_of(type(row).objects.get(pk=row.pk), terms).holder != before:
+    stored = type(row).objects.get(pk=row.pk)
+    after = status_of(stored, terms)
+    if (after.relay_to or after.holder) != (before.relay_to or before.holder):
         notify_holder(row, by)
+    if isinstance(row, Opinion) and row.unit_id != getattr(stored, "unit_id", None):
+        notify_former_handler(row, Holder(Party.UNIT, key=row.unit_id))
+
+
+def notify_former_handler(opinion: Opinion, former: Holder) -> None:
+    """Tell a unit, a deputy or the county that the opinion has gone to somebody else."""
+    town = opinion.township
+    if former.key or former.party is Party.COUNTY:
+        message = f"{town.name}群众意见{quote_title(opinion)}已改交其他承办方，不用再办理。"
+        notify_users(users=accounts_of(former, town), notice=Notice(township=town, words=message))
 
 
 def notify_of_result(matter: Opinion | Dispute) -> None:
@@ -117,9 +149,11 @@ def notify_units_of_suggestion(
     )
 
 
-def notify_unit_of_opinion(opinion: Opinion) -> None:
-    """Notify the opinion's unit, if it has one, of the hand-over."""
-    if opinion.unit is not None:
+def notify_unit_of_opinion(opinion: Opinion, by: Author) -> None:
+    """Notify the opinion's unit of the hand-over, or the office if the unit has no account."""
+    if _track_reach(opinion, by).relay_to:
+        notify_holder(opinion, by)
+    elif opinion.unit is not None:
         until = (
             f"，请于{format_day(opinion.due_on)}前办结" if opinion.due_on else "，请登录查看办理"
         )

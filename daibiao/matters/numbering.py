@@ -9,14 +9,17 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db.models import Q
+from django.core.exceptions import ValidationError
+from django.db.models import Count, Q
 
 from daibiao.events.models import Event, EventKind
+from daibiao.matters.kinds.suggestions import Suggestion
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Term
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 
+SESSION_DAYS = 31  # suggestions of one session arrive within this many days
 BY_SESSION = "{series}-{order}"
 SESSION_NUMBER = re.compile(r"\d{1,2}-\d{1,2}-(?P<order>\d+)")
 # 会1, 闭1 and 五-1 describe one suggestion's session, so such text is never copied to the next.
@@ -124,3 +127,45 @@ def series_of(township: Township, on: date) -> tuple[str, date]:
     if term is None or not held:
         return "", date(on.year, 1, 1)
     return f"{term.number}-{len(held)}", max(held)
+
+
+def check_number_is_free(row: Suggestion) -> None:
+    """Raise ValidationError if another suggestion of the same series has this row's number."""
+    if not row.number or row.received_on is None:
+        return
+    same = Suggestion.objects.filter(
+        township=row.township, standing=Standing.CONFIRMED, number=row.number
+    )
+    for other in same.exclude(pk=row.pk):
+        if _share_series(row, other):
+            free = next_number(Suggestion, row.township, row.received_on)
+            message = f"建议号{row.number}已经用于《{other.title}》，请换一个，下一个是{free}"
+            raise ValidationError({"number": message})
+
+
+def find_double_numbers(township: Township, year: int) -> list[list[Suggestion]]:
+    """Return the year's suggestions that share a number within a series, by number; one query."""
+    rows = Suggestion.objects.filter(
+        township=township,
+        standing=Standing.CONFIRMED,
+        received_on__range=(date(year, 1, 1), date(year, 12, 31)),
+    ).exclude(number="")
+    counted = rows.order_by().values("number").annotate(uses=Count("pk"))
+    by_number: dict[str, list[Suggestion]] = {}
+    for row in rows.filter(number__in=counted.filter(uses__gt=1).values("number")):
+        by_number.setdefault(row.number, []).append(row)
+    doubles = (
+        [row for row in same if any(row != other and _share_series(row, other) for other in same)]
+        for same in by_number.values()
+    )
+    return [same for same in doubles if same]
+
+
+def _share_series(one: Suggestion, other: Suggestion) -> bool:
+    """An office may start again at 1 each year, at each session and between sessions."""
+    first, second = one.received_on, other.received_on
+    if first is None or second is None or first.year != second.year:
+        return False
+    if one.in_session and other.in_session:
+        return abs((first - second).days) <= SESSION_DAYS
+    return {one.in_session, other.in_session} != {True, False}

@@ -7,19 +7,21 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from daibiao.matters.assignments import PresidiumAnswer, RequestDetails
+from daibiao.matters.assignments import PresidiumAnswer, RequestDetails, check_not_passed
 from daibiao.matters.history import date_changes
 from daibiao.matters.kinds.handlings import Answer, Wish
 from daibiao.matters.kinds.opinion_choices import Route
 from daibiao.matters.locks import lock_for_step
 from daibiao.matters.models import Opinion, OpinionRequest
 from daibiao.matters.notifications import (
+    notify_former_handler,
     notify_holder,
     notify_unit_of_decision,
     notify_unit_of_opinion,
 )
 from daibiao.matters.opinion_deadlines import result_due
 from daibiao.matters.selectors import open_opinion_requests
+from daibiao.matters.status import handler_of
 from daibiao.people.models import HandlingUnit
 from daibiao.places.limits import limits_of
 from daibiao.registers.actions import save, save_new
@@ -61,6 +63,7 @@ def _check_extension(opinion: Opinion, until: date, on: date) -> None:
 def extend(*, opinion: Opinion, until: date, on: date, by: Author) -> Opinion:
     """Move the deadline, with or without a request, and return the opinion."""
     stored = lock_for_step(opinion, "extend", by)
+    check_not_passed(until, on)
     _check_extension(stored, until, stored.handed_over_on or on)
     stored.due_on = until
     save(row=stored, township=stored.township_id, by=by, verb="extend")
@@ -76,12 +79,14 @@ def reassign(*, opinion: Opinion, unit: HandlingUnit, on: date, by: Author) -> O
         save(row=unit, township=stored.township_id, by=by)
     if unit.pk == stored.unit_id:
         raise ValidationError({"unit": "现在就由这个单位办理，请改写其他单位。"})
+    if not open_opinion_requests(stored).filter(wish=Wish.RETURN).exists():
+        notify_former_handler(stored, handler_of(stored))
     _answer_requests(stored, Wish.RETURN, PresidiumAnswer(on), by)
     former_values = date_changes(stored, {"route": Route.TOWNSHIP}, on)
     save_new(rows=former_values, township=stored.township_id, by=by)
     stored.unit, stored.route = unit, Route.TOWNSHIP
     save(row=stored, township=stored.township_id, by=by, verb="reassign")
-    notify_unit_of_opinion(stored)
+    notify_unit_of_opinion(stored, by)
     return stored
 
 

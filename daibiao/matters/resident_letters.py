@@ -6,28 +6,63 @@ from datetime import date
 
 from django.db import transaction
 
+from daibiao.files.actions import IncomingFile, link_attachment, store_file
+from daibiao.files.rules import FileKind, kind_of
 from daibiao.matters.feedback import StepRefused, finish_rework
 from daibiao.matters.history import date_changes
 from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.models import Opinion
 from daibiao.matters.notifications import notify_holder
+from daibiao.matters.opinion_rounds import present_round_number
 from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.registers.actions import save, save_new
 from daibiao.registers.author import Author
+from daibiao.registers.related_rows import save_if_changed
 from daibiao.registers.status import Party
+
+SPOKEN_ANSWER = "（答复见录音）"
+WILL_LOOK = "我先去看看，看过再答复您。"
 
 
 @transaction.atomic
-def answer_letter(*, opinion: Opinion, answer: str, on: date, by: Author) -> None:
-    """Store the answer, which the resident reads on the slip. Raises StepRefused."""
+def answer_letter(
+    *, opinion: Opinion, answer: str, on: date, by: Author, voice: IncomingFile | None = None
+) -> None:
+    """Store the written or spoken answer for the resident's slip. Raises Refused."""
     row = _held_by_deputy(opinion, on)
-    if not answer:
+    if not answer and not voice:
         raise StepRefused("请填写答复内容。")
-    if (latest := row.latest_round()) is not row:
+    if voice:
+        _attach_voice(row, voice, by)
+    answer, latest = answer or SPOKEN_ANSWER, row.latest_round()
+    if latest is row:
+        former_values = date_changes(row, {"route": Route.ON_SPOT}, on)
+        save_new(rows=former_values, township=row.township_id, by=by)
+        row.route, row.result = Route.ON_SPOT, Result.ANSWERED
+        row.resulted_on, row.answer = on, answer
+    row.interim_reply, row.interim_on = "", None
+    save_if_changed(row, row.township_id, by)
+    if latest is not row:
         finish_rework(rework=latest, result=Result.CLOSED, answer=answer, on=on, by=by)
-        return
-    save_new(rows=date_changes(row, {"route": Route.ON_SPOT}, on), township=row.township_id, by=by)
-    row.route, row.result, row.resulted_on, row.answer = Route.ON_SPOT, Result.ANSWERED, on, answer
+
+
+def _attach_voice(row: Opinion, voice: IncomingFile, by: Author) -> None:
+    if kind_of(voice.content) is not FileKind.VOICE:
+        raise StepRefused("录音无法使用，请重新录一段。")
+    recording = store_file(voice)
+    recording.shows_result, recording.round = True, present_round_number(row)
+    link_attachment(attachment=recording, row=row, township=row.township_id, by=by)
+
+
+@transaction.atomic
+def promise_to_look(*, opinion: Opinion, words: str, on: date, by: Author) -> None:
+    """Tell the resident that the deputy will look first; the letter stays open.
+
+    Raises StepRefused.
+    """
+    row = _held_by_deputy(opinion, on)
+    row.interim_reply, row.interim_on = words or WILL_LOOK, on
+    row.unreached_since = None
     save(row=row, township=row.township_id, by=by)
 
 
@@ -35,14 +70,14 @@ def answer_letter(*, opinion: Opinion, answer: str, on: date, by: Author) -> Non
 def pass_letter_on(*, opinion: Opinion, on: date, by: Author) -> None:
     """Make the office the holder. Raises StepRefused."""
     row = _held_by_deputy(opinion, on)
-    row.passed_on = on
+    row.passed_on, row.interim_reply, row.interim_on = on, "", None
     save(row=row, township=row.township_id, by=by)
     notify_holder(row, by)
 
 
 def _held_by_deputy(opinion: Opinion, on: date) -> Opinion:
     row = Opinion.objects.select_for_update().get(pk=opinion.pk)
-    if not status_of(row, DeadlineContext.load(row.township, on)).is_with(
+    if not status_of(row, DeadlineContext.load(row.township, on)).is_owed_by(
         Party.DEPUTY, row.deputy_id
     ):
         raise StepRefused("这条留言已经答复或转交。")

@@ -7,6 +7,7 @@ from datetime import date
 
 from django.db.models import Q, QuerySet
 
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.workdays import Calendar
 from daibiao.matters import selectors
 from daibiao.matters.deadlines import DEFAULT_DAYS
@@ -40,7 +41,10 @@ Matter = Opinion | Suggestion | Dispute | Commitment
 OFFICE = Holder(Party.OFFICE)
 PRESIDIUM = Holder(Party.PRESIDIUM)
 REOPENED = "反映人不满意，正在重新办理"
+REJECTED_AGAIN = "反映人再次不满意，待主席团决定由谁办理"
+RELAY = "opinion.relay"
 # Default terms, used where neither the law, the town nor the record sets a date.
+CALLING_DAYS = 3
 DECIDING_DAYS = 7
 FEEDBACK_DAYS = 15
 HANDLING_DAYS = 30
@@ -81,7 +85,7 @@ def status_of(row: Matter, terms: DeadlineContext) -> Status:
     if row.standing != Standing.CONFIRMED:
         return Status(row.get_standing_display(), terms.today)
     if isinstance(row, Opinion):
-        return _opinion_status(row, terms)
+        return _with_relay(row, _opinion_status(row, terms))
     return (
         _suggestion_status(row, terms)
         if isinstance(row, Suggestion)
@@ -139,7 +143,7 @@ def _undated_due(
     )
 
 
-def _handler(row: Opinion) -> Holder:
+def handler_of(row: Opinion) -> Holder:
     """Return who owes the answer, in the first round and in every later one."""
     if row.route == Route.ON_SPOT and row.is_letter and not row.passed_on:
         return _deputy_holder(row.deputy)
@@ -148,6 +152,20 @@ def _handler(row: Opinion) -> Holder:
     if row.route == Route.VILLAGE and row.unit is None:
         return Holder(Party.OFFICE, f"{row.village or '村组'}（人大办跟踪）")
     return _unit_holder(row.unit)
+
+
+def _with_relay(row: Opinion, status: Status) -> Status:
+    """Give the matter to the office while its unit or deputy has yet to be telephoned."""
+    holder, due = status.holder, status.due
+    if not (row.unreached_since and holder and due) or holder.key is None:
+        return status
+    # A missed deadline says more than the call does, and the backlog is settled as it stands.
+    if not (status.is_late or due.is_backlog):
+        detail = f"群众意见 · {holder}没有账号，请电话转告"
+        call = _undated_due("opinions", row.pk, row.content, detail, (RELAY, "电话转告", ""))
+        call = replace(call, is_new=holder.party is Party.DEPUTY)
+        due = with_deadline(call, row.unreached_since, CALLING_DAYS, status.today)
+    return replace(status, holder=OFFICE, due=due, relay_to=holder)
 
 
 def _opinion_status(row: Opinion, terms: DeadlineContext) -> Status:
@@ -188,14 +206,15 @@ def _opinion_turn(row: Opinion, state: OpinionState) -> tuple[Holder, date | Non
     """Return the holder, since when they hold it, and their default term in days."""
     if state is OpinionState.HANDLED:
         return (
-            _handler(row),
+            handler_of(row),
             row.handed_over_on,
             DEFAULT_DAYS.get(row.route, ("", HANDLING_DAYS))[1],
         )
     if state is OpinionState.RESULTED:
         return OFFICE, row.resulted_on, DECIDING_DAYS
     if state is OpinionState.RECEIVED and row.is_letter and not row.passed_on:
-        return _deputy_holder(row.deputy), row.received_on, DECIDING_DAYS
+        days = FEEDBACK_DAYS if row.interim_on else DECIDING_DAYS
+        return _deputy_holder(row.deputy), row.received_on, days
     return OFFICE, row.routed_on or row.passed_on, DECIDING_DAYS
 
 
@@ -206,7 +225,11 @@ def _rework_status(row: Opinion, latest: Rework, today: date) -> Status:
         due = with_deadline(rework_due(latest), latest.resulted_on, DECIDING_DAYS, today)
         return Status(OpinionState.RESULTED, today, OFFICE, due)
     due = with_deadline(rework_due(latest), latest.asked_on, FEEDBACK_DAYS, today)
-    return Status(REOPENED, today, _handler(row), due)
+    if latest.awaits_decision:
+        detail = f"群众意见 · {format_month_day(latest.asked_on)}反映人再次不满意"
+        due = replace(due, verb="决定由谁办", detail=detail, is_new=True)
+        return Status(REJECTED_AGAIN, today, PRESIDIUM, due)
+    return Status(REOPENED, today, handler_of(row), due)
 
 
 def _suggestion_status(row: Suggestion, terms: DeadlineContext) -> Status:

@@ -37,12 +37,16 @@ class Holder:
 
 @dataclass(frozen=True)
 class Status:
-    """An open matter has a `holder` and a `due`; one that has ended has neither."""
+    """An open matter has a `holder` and a `due`; one that has ended has neither.
+
+    `relay_to` must answer but has no account, so the office holds the matter until it has called.
+    """
 
     state: str
     today: date
     holder: Holder | None = None
     due: Due | None = None
+    relay_to: Holder | None = None
 
     @property
     def item(self) -> int | None:
@@ -52,25 +56,38 @@ class Status:
     def is_with(self, party: Party, key: int | None = None) -> bool:
         return self.holder is not None and (self.holder.party, self.holder.key) == (party, key)
 
+    def is_owed_by(self, party: Party, key: int | None = None) -> bool:
+        """Whether that party has to act, even if the office has yet to tell them."""
+        debtor = self.relay_to or self.holder
+        return debtor is not None and (debtor.party, debtor.key) == (party, key)
+
     @property
     def deadline(self) -> date:
         """The due date for sorting; matters without one come last."""
         return (self.due.ends if self.due else None) or date.max
 
     @property
+    def has_set_deadline(self) -> bool:
+        """Whether the law, a local rule or a person set the deadline."""
+        return self.due is not None and self.due.ends is not None and not self.due.is_default
+
+    @property
     def is_late(self) -> bool:
-        return self.deadline < self.today
+        """Whether a set deadline has passed; nobody is late against a default one."""
+        return self.has_set_deadline and self.deadline < self.today
 
     @property
     def time_left(self) -> str:
-        """For example 逾期 12 天; empty once the matter has ended."""
-        if self.due is None:
-            return ""
-        return (
-            self.due.marked(describe_days_left(self.due.ends, self.today))
-            if self.due.ends
-            else "期限待定"
-        )
+        """For example 逾期 12 天 or 已等 3 天; empty once the matter has ended."""
+        return (describe_term(self.due, self.today) or "期限待定") if self.due else ""
+
+
+def describe_term(due: Due, today: date) -> str:
+    """Return the days left of a set deadline, the days waited under a default one, or ""."""
+    if due.is_default and due.began:
+        days = (today - due.began).days
+        return f"已等 {days} 天" if days > 0 else "今天刚到"
+    return due.marked(describe_days_left(due.ends, today)) if due.ends else ""
 
 
 def with_deadline(due: Due, start: date | None, days: int, today: date) -> Due:

@@ -11,7 +11,7 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.lib.refusal import Refused
 from daibiao.matters.kinds.disputes import SETTLED, Outcome
 from daibiao.matters.kinds.opinion_choices import Result
-from daibiao.matters.models import Commitment
+from daibiao.matters.models import Commitment, Opinion
 from daibiao.matters.replies import fulfil_commitment
 from daibiao.matters.status import DeadlineContext
 from daibiao.places.models import Township
@@ -19,6 +19,7 @@ from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.registers.due import Due
 from daibiao.reminders.worklists import open_in_town
+from daibiao.slips.queries import lacks_answer
 from daibiao.supervision.actions import close
 from daibiao.supervision.models import FollowUp
 from daibiao.supervision.status import FOLLOW_UP, FOLLOW_UP_HAND_OVER
@@ -87,6 +88,8 @@ def settle(
             row = BY_SLUG[due.register].model._default_manager.select_for_update().get(pk=due.row)
             for name, value in _closing_values(due.kind, today, outcome).items():
                 setattr(row, name, value)
+            if isinstance(row, Opinion) and row.resulted_on == today and lacks_answer(row):
+                raise Refused(f"“{due.title}”的反映人有回执，要写答复内容，请去掉勾后单独登记。")
             save(row=row, township=town.pk, by=by, why=audit_reason)
     return len(chosen)
 

@@ -12,6 +12,7 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.matters.selectors import opinions_of_unit, promises_of, suggestions_of_unit
 from daibiao.matters.status import (
+    REJECTED_AGAIN,
     DeadlineContext,
     Matter,
     open_disputes,
@@ -69,7 +70,8 @@ def open_at_unit(unit: HandlingUnit, terms: DeadlineContext) -> list[Status]:
     held = [
         status
         for status in statuses
-        if status.is_with(Party.UNIT, unit.pk) or status.is_with(Party.PRESIDIUM)
+        if status.is_owed_by(Party.UNIT, unit.pk)
+        or (status.is_with(Party.PRESIDIUM) and status.state != REJECTED_AGAIN)
     ]
     held += [
         status_of(suggestion, terms)

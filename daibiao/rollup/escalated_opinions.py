@@ -69,7 +69,7 @@ def with_status(opinions: Iterable[Opinion]) -> list[tuple[Opinion, Status]]:
 
 def awaiting_county() -> Q:
     """Match the opinions whose present round waits for the county's answer."""
-    is_open = Q(result="open") | Q(pk__in=keys_in_rework(date.max))
+    is_open = Q(result="open") | Q(pk__in=keys_in_rework(date.max).filter(awaits_decision=False))
     return handled_alone() & Q(route=Route.COUNTY) & is_open
 
 

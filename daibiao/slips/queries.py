@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date, timedelta
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from daibiao.lib.date_text import format_month_day
+from daibiao.matters.feedback import STATES_WITH_RESULT
 from daibiao.matters.kinds import opinions
-from daibiao.matters.kinds.opinion_choices import Result
+from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.opinions import Opinion
+from daibiao.matters.steps.opinions import state_of_opinion
 from daibiao.places.models import Township
 from daibiao.registers.due import MAX_ITEMS_PER_KIND, ActionPage, Due, Limits, shorten
 from daibiao.registers.standing import Standing
@@ -32,6 +34,20 @@ def slip_of(typed: str) -> Slip | None:
     """Return the slip with the typed number, or None."""
     linked = ("opinion__home", "opinion__unit", "opinion__merged_into", "township")
     return Slip.objects.select_related(*linked).filter(code=normalize_code(typed)).first()
+
+
+def is_read_on_slip(opinion: Opinion, route: str) -> bool:
+    """Whether a resident will look up the answer that the opinion gets on this route."""
+    readers = Q(opinion=opinion)
+    if route != Route.ON_SPOT:  # any other answer reaches merged opinions too
+        readers |= Q(opinion__merged_into=opinion, opinion__standing=Standing.CONFIRMED)
+    return Slip.objects.filter(readers).exists()
+
+
+def lacks_answer(opinion: Opinion) -> bool:
+    """Whether the opinion's values would show its speaker a result without a word."""
+    is_answered = state_of_opinion(opinion) in STATES_WITH_RESULT
+    return is_answered and not opinion.answer.strip() and is_read_on_slip(opinion, opinion.route)
 
 
 def find_rate_limit_error(slip: Slip) -> str:

@@ -1,12 +1,18 @@
-"""The attachments of an opinion, for the unit or deputy who handles it."""
+"""The attachments and rounds of an opinion, for the unit, deputy or county that handles it."""
 
 from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
 
 from daibiao.files.models import Attachment
 from daibiao.files.queries import files_of
+from daibiao.matters.anonymization import anonymize_text
 from daibiao.matters.models import Opinion
+from daibiao.matters.opinion_rounds import rounds_of
 from daibiao.people.visibility import may_see
 from daibiao.registers.author import Author
 from daibiao.registers.personal_data import PersonalData
@@ -21,6 +27,18 @@ def visible_files(opinion: Opinion, viewer: Author) -> list[Attachment]:
     ):
         return files
     return [file for file in files if file.shows_result]
+
+
+def rounds_context(opinion: Opinion, viewer: Author) -> dict[str, Any]:
+    """Return the speaker's own `files`, and the `rounds` with the speaker's name hidden."""
+    files = visible_files(opinion, viewer)
+    rounds = rounds_of(opinion, files)
+    hide = partial(anonymize_text, opinion)
+    rounds[:-1] = (replace(one, answer=hide(one.answer)) for one in rounds[:-1])
+    return {
+        "files": [file for file in files if not file.shows_result],
+        "rounds": [replace(one, objection=hide(one.objection)) for one in rounds],
+    }
 
 
 def serve_file(request: HttpRequest, opinion: Opinion, key: int, viewer: Author) -> HttpResponse:

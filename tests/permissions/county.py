@@ -86,6 +86,9 @@ ABOVE: dict[str, Who] = {
     "county/files/<int:pk>/back/": OF_A_FILE,
     "county/files/<int:pk>/answers/": OF_A_FILE,
     "county/matters/": Who(reads=OFFICERS, town=False),
+    "county/matters/<int:pk>/files/<int:file>/": replace(
+        OF_A_NOTICE, answer=404, examples={"<int:pk>": of_town(a_matter_above), "<int:file>": "1"}
+    ),
     "county/matters/<int:pk>/": replace(
         OF_A_NOTICE, writes=("county",), examples={"<int:pk>": of_town(a_matter_above)}
     ),

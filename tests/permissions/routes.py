@@ -233,7 +233,7 @@ WHO: dict[str, Who] = {
     "opinions/<int:pk>/anew/": replace(WRITTEN, examples=ROW),
     **{
         f"opinions/<int:pk>/{press}/": replace(WRITTEN_BY_POST, examples=ROW)
-        for press in ("apart", "slip", "speaker")
+        for press in ("apart", "phoned", "slip", "speaker")
     },
     "registers/groups/<int:pk>/members/": Who(
         writes=WRITERS, examples={"<int:pk>": of_town(a_group)}

@@ -32,7 +32,7 @@ def tap(page: Page, label: str) -> None:
 
 def register(page: Page) -> None:
     page.locator("form.entry .btn-primary").click()
-    expect(page.locator("#main .note").first).to_contain_text("已登记")
+    expect(page.locator("#main .note").first).to_contain_text("已交办")
 
 
 def counted(desk: Desk) -> str:

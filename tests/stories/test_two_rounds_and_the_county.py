@@ -56,5 +56,7 @@ def test_a_letter_goes_through_two_rounds_and_the_county(desk: Desk, browser: Br
 
     for window in (desk, *hands.known.values()):
         window.page.reload()
-        expect(window.page.locator("[data-state]")).to_have_text("已办结，已反馈")
+        expect(window.page.locator("[data-state]")).to_have_attribute(
+            "data-state", "已办结，已反馈"
+        )
         assert window.complaints == []

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.matters.status import REOPENED
+from daibiao.matters.status import REJECTED_AGAIN, REOPENED
 from daibiao.matters.steps.disputes import DisputeState
 from daibiao.matters.steps.opinions import OpinionState
 from daibiao.matters.steps.suggestions import SuggestionState
@@ -15,6 +15,7 @@ COUNTED_STATES: dict[str, set[str]] = {
         OpinionState.HANDLED,
         OpinionState.ASKED,
         REOPENED,
+        REJECTED_AGAIN,
     },
     "opinions.on_spot": {OpinionState.ANSWERED},
     "opinions.out_of_scope": {OpinionState.REFERRED},

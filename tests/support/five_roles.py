@@ -24,14 +24,19 @@ def read(client: Client, path: str) -> str:
     return response.content.decode()
 
 
-def submit(client: Client, path: str, **values: Any) -> str:
-    """Send a page's form with its hidden fields and return the page that follows."""
+def post(client: Client, path: str, **values: Any) -> Any:
+    """Send a page's form with its hidden fields and return the last response."""
     hidden = re.findall(
         r'type="hidden" name="(seen|entry)" value="([^"]*)"', client.get(path).content.decode()
     )
-    response = client.post(
+    return client.post(
         path, {name: unescape(value) for name, value in hidden} | values, follow=True
     )
+
+
+def submit(client: Client, path: str, **values: Any) -> str:
+    """Send a page's form, which must be accepted, and return the page that follows."""
+    response = post(client, path, **values)
     assert response.redirect_chain, re.findall(r'class="err.{0,200}', response.content.decode())
     return response.content.decode()
 

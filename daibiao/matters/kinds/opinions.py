@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from copy import copy
+from datetime import date
 from typing import Any
 
 from django.db import models
@@ -92,6 +93,10 @@ class Opinion(Row):
     rated_on = models.DateField("评价日期", null=True, blank=True)
     passed_on = models.DateField("代表转交日期", null=True, blank=True)
     merged_on = models.DateField("并入的日期", null=True, blank=True)
+    # Set while the unit or deputy who must answer has no account and has not been telephoned.
+    unreached_since = models.DateField("待电话转告的起始日期", null=True, blank=True)
+    interim_reply = models.TextField("代表的回话", blank=True)
+    interim_on = models.DateField("代表回话日期", null=True, blank=True)
 
     COMES_ABOUT = (DatedField("route", day="routed_on", before="route_before"),)
     DECIDING = frozenset(["standing", *SHARED_FIELDS])
@@ -139,6 +144,11 @@ class Opinion(Row):
     def is_letter(self) -> bool:
         """Whether a resident wrote this to one deputy, by that deputy's own code."""
         return self.channel == Channel.SCAN and self.deputy_id is not None and not self.home_id
+
+    @property
+    def escalated_on(self) -> date | None:
+        """The day on which it went to the county; that may be after earlier rounds in the town."""
+        return max(filter(None, (self.handed_over_on, self.routed_on)), default=None)
 
     @property
     def masked_content(self) -> str:

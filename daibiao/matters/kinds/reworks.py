@@ -6,11 +6,12 @@ from datetime import date
 from typing import Any
 
 from django.db import models
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Subquery, When
 
-from daibiao.matters.kinds.opinion_choices import Result, Told
+from daibiao.matters.kinds.opinion_choices import Result, Route, Told
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.satisfaction import Satisfaction
+from daibiao.people.models import HandlingUnit
 from daibiao.registers.sealing_model import SealingModel
 
 FIRST_REWORK_NUMBER = 2
@@ -18,7 +19,11 @@ EARLIER_ROUNDS_TAB = "以前各次办理"  # exports write this sheet, and impor
 
 
 class Rework(SealingModel):
-    """A round after a complaint, with its own deadline, result and rating."""
+    """A round after a complaint, with its own deadline, result and rating.
+
+    The opinion names the present handler. `former_route` and `former_unit` keep the one whose
+    answer was rejected.
+    """
 
     opinion = models.ForeignKey(
         Opinion, verbose_name="群众意见", on_delete=models.CASCADE, related_name="reworks"
@@ -33,6 +38,16 @@ class Rework(SealingModel):
     told_on = models.DateField("反馈时间", null=True, blank=True)
     told_by = models.CharField("反馈方式", max_length=8, choices=Told, blank=True)
     satisfaction = models.CharField("满意度", max_length=12, choices=Satisfaction, blank=True)
+    former_route = models.CharField("上一次的处理方式", max_length=12, choices=Route, blank=True)
+    former_unit = models.ForeignKey(
+        HandlingUnit,
+        verbose_name="上一次的办理单位",
+        on_delete=models.PROTECT,
+        related_name="+",
+        null=True,
+        blank=True,
+    )
+    awaits_decision = models.BooleanField("待主席团决定由谁办理", default=False)
 
     class Meta:
         verbose_name = "重新办理"
@@ -70,3 +85,21 @@ def keys_by_last_rework(day: date, **conditions: Any) -> QuerySet[Rework, Any]:
     ended = Rework.objects.filter(resulted_on__lte=day)
     later = ended.filter(opinion=OuterRef("opinion"), number__gt=OuterRef("number"))
     return ended.filter(~Exists(later), **conditions).values("opinion")
+
+
+def last_reworks() -> QuerySet[Rework]:
+    """Return the present round of each reopened opinion."""
+    later = Rework.objects.filter(opinion=OuterRef("opinion"), number__gt=OuterRef("number"))
+    return Rework.objects.filter(~Exists(later))
+
+
+def present_value(name: str) -> Case:
+    """Return an expression for one of an opinion's `ROUND_FIELDS` in its present round."""
+    last = Rework.objects.filter(opinion=OuterRef("pk")).order_by("-number").values(name)[:1]
+    return Case(When(pk__in=keys_reopened(date.max), then=Subquery(last)), default=F(name))
+
+
+def present_round_matches(condition: Q) -> Q:
+    """Match the opinions whose present round meets a condition on `ROUND_FIELDS`."""
+    reworked = Q(pk__in=last_reworks().filter(condition).values("opinion"))
+    return (condition & ~Q(pk__in=keys_reopened(date.max))) | reworked

@@ -64,6 +64,7 @@ def _referral_step(verb: str, name: str, route: str, result: str) -> Step:
         targets=(FINAL_STATE_BY_ROUTE[route],),
         optional_fields=("remark",),
         sets={"route": route, "result": result},
+        done=f"已{name}。",
     )
 
 
@@ -77,6 +78,7 @@ def _hand_over_step(verb: str, name: str, route: str, who: Actor, *asks: str) ->
         required_fields=("handed_over_on", *asks),
         optional_fields=("due_on",),
         sets={"route": route},
+        done="已交办。" if "unit" in asks else f"已{name}。",
     )
 
 
@@ -102,6 +104,7 @@ def _decision_step(verb: str, name: str, *more_labels: str) -> Step:
         sources=IN_PROGRESS,
         targets=(OpinionState.HANDLED,),
         form_labels=(*more_labels, "主席团决定日期"),
+        done=f"已{name}。",
         rare_in=(OpinionState.HANDLED,),
     )
 

@@ -54,6 +54,7 @@ class Step:
         sets: the values that it writes by itself.
         form_labels: the labels of its own form, if it writes more than the register's row.
         presidium_only: only an author who acts for the presidium may take it.
+        done: the confirmation, where the name does not make one.
         rare_in: the states in which its button is collapsed.
     """
 
@@ -70,6 +71,7 @@ class Step:
     rare_in: tuple[StrEnum, ...] = ()
     hint: str = ""
     presidium_only: bool = False
+    done: str = ""
 
     @property
     def fields(self) -> tuple[str, ...]:
@@ -85,6 +87,8 @@ class Step:
     @property
     def success_message(self) -> str:
         """The confirmation message."""
+        if self.done:
+            return self.done
         return f"已{self.name}。" if self.name.startswith("登记") else f"已登记：{self.name}。"
 
     def check_permission(self, by: Author, township: int) -> None:

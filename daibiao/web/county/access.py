@@ -17,6 +17,7 @@ from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import County, Township
 from daibiao.places.queries import years_of
 from daibiao.registers.author import Author
+from daibiao.registers.status import Holder, Party
 from daibiao.reports.reporting_year import most_reported_year
 from daibiao.web.identity import NoDesk, get_user_scope
 
@@ -42,6 +43,11 @@ class CountyContext:
     year: int
     period: Period
     wrong: str = ""
+
+    @property
+    def holder(self) -> Holder:
+        """This reader as the holder of a matter."""
+        return Holder(Party.COUNTY)
 
     @property
     def author(self) -> Author:

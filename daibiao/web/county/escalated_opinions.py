@@ -13,13 +13,13 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.entries.actions import EditConflict, InvalidForm
 from daibiao.lib.date_text import format_day
-from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
 from daibiao.registers.status import Party
 from daibiao.rollup.escalated_opinions import Reply, answer, escalated_to, with_status
 from daibiao.web.county.access import get_county_context
 from daibiao.web.date_fields import DayField
 from daibiao.web.form_input import posted_data
+from daibiao.web.opinion_files import rounds_context, serve_file
 from daibiao.web.paging import requested_page
 
 PAGE_SIZE = 30
@@ -75,8 +75,16 @@ def answer_escalated(request: HttpRequest, pk: int) -> HttpResponse:
         "matter": opinion,
         "status": present,
         "is_held": present.is_with(Party.COUNTY),
-        "rounds": [(row, mask_phones(row.why)) for row in opinion.reworks.all()],
+        **rounds_context(opinion, office.author),
         "form": form,
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "county/matters/detail.html", context, status=status)
+
+
+@require_safe
+def serve_attachment(request: HttpRequest, pk: int, file: int) -> HttpResponse:
+    """Serve an escalated opinion's photo or recording. Raises Http404 for any other file."""
+    office = get_county_context(request)
+    opinion = get_object_or_404(escalated_to(office.county), pk=pk)
+    return serve_file(request, opinion, file, office.author)

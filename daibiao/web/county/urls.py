@@ -14,6 +14,11 @@ urlpatterns = [
     path("report/", reports.list_reports, name="county-report"),
     path("matters/", escalated_opinions.list_escalated, name="county-matters"),
     path("matters/<int:pk>/", escalated_opinions.answer_escalated, name="county-matter"),
+    path(
+        "matters/<int:pk>/files/<int:file>/",
+        escalated_opinions.serve_attachment,
+        name="county-matter-file",
+    ),
     path("elections/", elections.list_elections, name="county-elections"),
     path("elections/export/", elections.export_elections, name="county-elections-export"),
     path("order/", views.edit_town_order, name="county-order"),

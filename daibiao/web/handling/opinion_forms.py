@@ -84,7 +84,8 @@ class ExtendForm(OpinionForm):
     def __init__(self, *args: Any, here: OpinionStepContext, **kwargs: Any) -> None:
         super().__init__(*args, here=here, **kwargs)
         pending = open_opinion_requests(here.opinion).filter(wish=Wish.LONGER).last()
-        self.fields["until"].initial = pending.until if pending else None
+        if pending and pending.until and pending.until >= here.today:
+            self.fields["until"].initial = pending.until
 
     def act(self, by: Author) -> object:
         cleaned = self.cleaned_data

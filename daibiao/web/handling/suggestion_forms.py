@@ -150,7 +150,8 @@ class ExtendForm(StepForm):
     def __init__(self, *args: Any, here: StepContext, **kwargs: Any) -> None:
         super().__init__(*args, here=here, **kwargs)
         pending = open_requests(here.suggestion).filter(wish=Wish.LONGER).last()
-        self.fields["until"].initial = pending.until if pending else None
+        if pending and pending.until and pending.until >= here.today:
+            self.fields["until"].initial = pending.until
 
     def act(self, by: Author) -> object:
         cleaned = self.cleaned_data

@@ -15,6 +15,7 @@ from daibiao.people.models import Person, Role, User
 from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
+from daibiao.registers.status import Holder, Party
 from daibiao.web.identity import NoDesk, get_user_scope
 
 NO_SEAT = "这里是代表本人用的，您现在的身份不是代表。"
@@ -33,6 +34,11 @@ class DeputyContext:
     @cached_property
     def terms(self) -> DeadlineContext:
         return DeadlineContext.load(self.town, self.today)
+
+    @property
+    def holder(self) -> Holder:
+        """This reader as the holder of a matter."""
+        return Holder(Party.DEPUTY, key=self.person.pk)
 
     @property
     def author(self) -> Author:

@@ -34,6 +34,7 @@ from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status
 from daibiao.web.form_input import posted_data
 from daibiao.web.handling.spoken_suggestion import SpokenSuggestionForm
+from daibiao.web.handling.status_wording import word_status
 from daibiao.web.handling.steps import try_step
 from daibiao.web.handling.suggestion_forms import RateForm, StepContext, StepForm, SubmitForm
 from daibiao.web.phone.access import DeputyContext, get_deputy_context
@@ -49,7 +50,7 @@ STEP_NAMES = {"submit": "签名提出", "rate": "评价答复"}
 SUCCESS_MESSAGES = {"submit": "建议已提出。", "rate": "评价已提交。"}
 MAX_CLUES = 5
 BUTTONS = {"submit": "签名提出", "rate": "提交评价"}
-WAITING_LABELS = {"submit": "草稿，等您签名提出", "rate": "已有答复，请您评价"}
+UNSIGNED = "草稿，等您签名提出"
 
 
 # Forms for a deputy's own suggestion; their steps are always dated today.
@@ -131,7 +132,7 @@ def build_row(seat: DeputyContext, paper: Suggestion) -> SuggestionRow:
     waits = {SuggestionState.DRAFT: "submit", SuggestionState.REPLIED: "rate"}
     verb = waits.get(state, "") if is_mine else ""
     status = status_of(paper, seat.terms)
-    words = "，".join(filter(None, (WAITING_LABELS.get(verb, status.state), status.time_left)))
+    words = UNSIGNED if verb == "submit" else str(word_status(status, seat.holder))
     return SuggestionRow(paper, state, verb, words, status)
 
 

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from http import HTTPStatus
 
 from django import forms
-from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.cache import never_cache
@@ -20,19 +19,19 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.consents.queries import consents_of
 from daibiao.files.actions import IncomingFile
-from daibiao.files.models import Attachment
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.masks import mask_number
 from daibiao.lib.qr import svg
 from daibiao.lib.refusal import Refused
 from daibiao.matters.feedback import STATES_WITH_RESULT
-from daibiao.matters.kinds.opinion_choices import Route
+from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Opinion
-from daibiao.matters.status import DeadlineContext, status_of
+from daibiao.matters.opinion_rounds import OpinionRound, result_files, rounds_of
+from daibiao.matters.status import REJECTED_AGAIN, REOPENED, DeadlineContext, status_of
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.registers.standing import Standing
-from daibiao.registers.status import Status
+from daibiao.registers.status import Party, Status
 from daibiao.slips.holder_actions import (
     ADDABLE,
     WITHDRAWABLE,
@@ -51,12 +50,15 @@ from daibiao.web.public.forms import AdditionForm, RatingForm, SlipActionForm, e
 from daibiao.web.public.qr_codes import public_phone_of
 from daibiao.web.site import public_url
 
-STATE_LABELS = {
+STATE_LABELS: dict[str, str] = {
     OpinionState.RECEIVED: "收到了，正在看该交给谁办",
     OpinionState.ROUTED: "已收到，即将交承办单位",
     OpinionState.HANDLED: "正在办",
+    OpinionState.ASKED: "正在办",
+    REOPENED: "您不满意，正在重新办理",
+    REJECTED_AGAIN: "正在研究交给谁再办",
     OpinionState.MERGED: "别人也说了这件事，放在一起办",
-    OpinionState.RESULTED: "有结果了，请您看看",
+    OpinionState.RESULTED: "有结果了，请您评价",
     OpinionState.CLOSED: "办好了",
     OpinionState.EXPLAINED: "这件事办不了，原因在下面",
     OpinionState.ANSWERED: "已经答复",
@@ -69,7 +71,10 @@ WAITING = frozenset(
 )
 NO_ANSWER = "答复内容没有登记，请问镇人大干事。"
 WITHDRAWN_LABEL = "这条留言已撤回或未受理"
-ROUTE_LABELS = {Route.VILLAGE: "村里", Route.COUNTY: "县里"}
+RESULT = "办理结果"
+NEW_RESULT = "重新办理的结果"
+TO_RATE = "请您评价"
+RATED = "您的评价"
 NUMBER = re.compile(r"\d{7,}")
 
 RATING_ICONS = {
@@ -106,56 +111,75 @@ class SlipProgress:
     may_rate: bool
     status_text: str  # the opinion's text; empty until the office has read it
     added: tuple[tuple[str, str], ...] = ()  # later additions: (date, text)
+    outlook: str = ""  # what happens next, and by when
 
 
-def build_progress(opinion: Opinion, status: Status) -> SlipProgress:
+def build_progress(
+    opinion: Opinion, status: Status, rounds: Sequence[OpinionRound]
+) -> SlipProgress:
     """Return the state, timeline and masked text that the slip page shows."""
     if opinion.standing != Standing.CONFIRMED:
         return SlipProgress(
             WITHDRAWN_LABEL, is_waiting=False, marks=(), may_rate=False, status_text=""
         )
-    state, reworks = state_of_opinion(opinion), list(opinion.reworks.all())
-    last = reworks[-1] if reworks else opinion
-    was_read = state is not OpinionState.RECEIVED
-    is_open = bool(reworks) and not last.resulted_on
-    current_state = OpinionState(status.state) if reworks and not is_open else state
-    label = "您不满意，正在重新办理" if is_open else STATE_LABELS[current_state]
+    state, (first, *later), present = state_of_opinion(opinion), rounds, rounds[-1]
+    was_read = state is not OpinionState.RECEIVED or bool(opinion.interim_on)
+    is_open = bool(later) and not present.row.resulted_on
+    may_rate = state in STATES_WITH_RESULT and not is_open and not present.row.satisfaction
+    is_waiting = is_open or state in WAITING
+    is_with_deputy = not later and status.is_owed_by(Party.DEPUTY, opinion.deputy_id)
     return SlipProgress(
-        state=label,
-        is_waiting=is_open or state in WAITING,
-        marks=(*_first_round_steps(opinion, state), *_rework_steps(opinion)),
-        may_rate=state in STATES_WITH_RESULT and not is_open and not last.satisfaction,
+        state="代表会答复您" if is_with_deputy else STATE_LABELS[status.state],
+        is_waiting=is_waiting,
+        marks=(*_first_round_steps(opinion, state, first), *_later_round_steps(later)),
+        may_rate=may_rate,
         status_text=_mask_personal_data(opinion, opinion.content) if was_read else "",
         added=tuple(
             (on, _mask_personal_data(opinion, w) if was_read else "")
             for on, w in parse_additions(opinion)
         ),
+        outlook=_describe_wait(opinion, status, present) if is_waiting else "",
     )
 
 
-def _first_round_steps(opinion: Opinion, state: OpinionState) -> Iterator[ProgressStep]:
+def _describe_wait(opinion: Opinion, status: Status, present: OpinionRound) -> str:
+    """Say who is at work, and the date that the resident was promised if it is still ahead."""
+    if status.is_owed_by(Party.DEPUTY, opinion.deputy_id):
+        deputy = status.relay_to or status.holder
+        if opinion.interim_on:
+            return f"{deputy}{format_month_day(opinion.interim_on)}回话：{opinion.interim_reply}"
+        return f"镇人大正在转告{deputy}。" if status.relay_to else f"已交给{deputy}。"
+    if not present.handler or not present.began_on:
+        return ""
+    ends = present.row.due_on
+    if ends is None:
+        return f"{present.handler}正在办理。"
+    if ends < status.today:
+        return f"{present.handler}正在办理，已过了原定的{format_month_day(ends)}。"
+    return f"{present.handler}正在办理，{_describe_deadline(ends)}。"
+
+
+def _first_round_steps(
+    opinion: Opinion, state: OpinionState, first: OpinionRound
+) -> Iterator[ProgressStep]:
     yield ProgressStep("收到", "done", opinion.received_on)
-    on_spot = state is OpinionState.ANSWERED
+    on_spot = opinion.result == Result.ANSWERED or state is OpinionState.ANSWERED
     if opinion.handed_over_on or (state in STATES_WITH_RESULT and not on_spot):
-        handler = str(
-            opinion.unit or ROUTE_LABELS.get(Route(opinion.route or Route.TOWNSHIP), "镇上")
-        )
-        yield ProgressStep("交给谁办", "done", opinion.handed_over_on, handler)
+        yield ProgressStep("交给谁办", "done", first.began_on, first.handler or "镇上")
     elif state in WAITING:
         yield ProgressStep("交给谁办", "now")
     if state is OpinionState.TO_SUGGESTION:
         yield from _suggestion_steps(opinion)
     if opinion.resulted_on or state in STATES_WITH_RESULT:
-        name = "当场答复" if on_spot else "怎么办的"
         is_due = state in STATES_WITH_RESULT and not on_spot
         words = opinion.answer or (NO_ANSWER if is_due else "")
-        yield ProgressStep(name, "done", opinion.resulted_on, words)
+        yield ProgressStep("答复" if on_spot else RESULT, "done", opinion.resulted_on, words)
     elif state in WAITING:
-        yield ProgressStep("怎么办的", "now" if opinion.handed_over_on else "next")
+        yield ProgressStep(RESULT, "now" if opinion.handed_over_on else "next")
     if opinion.satisfaction:
-        yield ProgressStep("您来评", "done", opinion.told_on, opinion.get_satisfaction_display())
-    elif state in WAITING | STATES_WITH_RESULT:
-        yield ProgressStep("您来评", "now" if state in STATES_WITH_RESULT else "next")
+        yield ProgressStep(RATED, "done", opinion.told_on, opinion.get_satisfaction_display())
+    elif state in WAITING | STATES_WITH_RESULT and not opinion.related("reworks"):
+        yield ProgressStep(TO_RATE, "now" if state in STATES_WITH_RESULT else "next")
 
 
 def _suggestion_steps(opinion: Opinion) -> Iterator[ProgressStep]:
@@ -170,15 +194,19 @@ def _suggestion_steps(opinion: Opinion) -> Iterator[ProgressStep]:
         yield ProgressStep("政府答复", "done", suggestion.replied_on, reply)
 
 
-def _rework_steps(opinion: Opinion) -> Iterator[ProgressStep]:
-    for rework in opinion.reworks.all():
-        yield ProgressStep("您不满意，退回重新办理", "done", rework.asked_on, rework.why)
-        if rework.resulted_on:
-            yield ProgressStep("重新办的结果", "done", rework.resulted_on, rework.answer)
-            rated = rework.get_satisfaction_display()
-            yield ProgressStep("您再评", "done" if rated else "now", rework.told_on, rated)
-        else:
-            yield ProgressStep("重新办的结果", "now", None, _describe_deadline(rework.due_on))
+def _later_round_steps(rounds: Sequence[OpinionRound]) -> Iterator[ProgressStep]:
+    for one in rounds:
+        row = one.row
+        yield ProgressStep("您不满意，退回重新办理", "done", one.began_on, one.objection)
+        yield ProgressStep("交给谁办", "done" if one.handler else "now", None, one.handler)
+        if not row.resulted_on:
+            yield ProgressStep(NEW_RESULT, "now" if one.handler else "next")
+            continue
+        yield ProgressStep(NEW_RESULT, "done", row.resulted_on, one.answer)
+        if row.satisfaction:
+            yield ProgressStep(RATED, "done", row.told_on, row.get_satisfaction_display())
+        elif one is rounds[-1]:
+            yield ProgressStep(TO_RATE, "now")
 
 
 def _describe_deadline(day: date | None) -> str:
@@ -218,9 +246,7 @@ def show_slip(request: HttpRequest, code: str) -> HttpResponse:
             request, "public/find_receipt.html", {"typed": code}, status=HTTPStatus.NOT_FOUND
         )
     if (photo := request.GET.get("photo", "")).isalnum():
-        return attachment_response(
-            request, get_object_or_404(_result_photos(slip.opinion).filter(digest=photo)[:1])
-        )
+        return _serve_result_file(request, slip.opinion, photo)
     if request.method != "POST":
         return _render_slip(request, slip)
     form: forms.Form | None = None
@@ -241,16 +267,12 @@ def show_slip(request: HttpRequest, code: str) -> HttpResponse:
     return redirect(f"{reverse('slip', args=[slip.code])}?done={action}")
 
 
-def _result_photos(opinion: Opinion) -> QuerySet[Attachment]:
-    """Return the photographs of the finished work, and nothing else that is attached."""
-    rows = (
-        [opinion.pk, opinion.merged_into_id or opinion.pk]
-        if opinion.standing == Standing.CONFIRMED
-        else []
-    )
-    return Attachment.objects.filter(
-        table=Opinion._meta.label, row__in=rows, shows_result=True
-    ).order_by("-pk")
+def _serve_result_file(request: HttpRequest, opinion: Opinion, digest: str) -> HttpResponse:
+    """Serve a photograph or recording of a result. Raises Http404 for anything else attached."""
+    for file in result_files(opinion):
+        if file.digest == digest:
+            return attachment_response(request, file)
+    raise Http404
 
 
 def _rate(slip: Slip, form: RatingForm) -> None:
@@ -281,7 +303,8 @@ def _render_slip(
     opinion = slip.opinion
     opinion.refresh_from_db()
     opinion_status = status_of(opinion, DeadlineContext.load(slip.township, timezone.localdate()))
-    progress, state = build_progress(opinion, opinion_status), state_of_opinion(opinion)
+    rounds = rounds_of(opinion, result_files(opinion))
+    progress, state = build_progress(opinion, opinion_status, rounds), state_of_opinion(opinion)
     url = public_url(request, reverse("slip", args=[slip.code]))
     context = {
         "slip": slip,
@@ -290,8 +313,9 @@ def _render_slip(
         "phone": public_phone_of(opinion.home),
         "way": progress,
         "status": opinion_status,
-        "answer": opinion.latest_round().answer,
-        "photos": _result_photos(opinion),
+        "answer": rounds[-1].answer,
+        "photos": [file for file in rounds[-1].files if file.is_picture],
+        "voices": [file for file in rounds[-1].files if file.is_voice],
         "elsewhere": find_referral(opinion.content) if progress.is_waiting else None,
         "picture": svg(url, "回执的二维码") if url else "",
         "may_add": bool(progress.marks) and state in ADDABLE,

@@ -1,4 +1,4 @@
-"""Whatever steps are taken, an open matter is on its holder's list and reads alike to everyone."""
+"""Whatever steps are taken, an open matter is on its holder's list and alike in every output."""
 
 from __future__ import annotations
 
@@ -19,12 +19,14 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
+from daibiao.catalogue import BY_SLUG
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
+from daibiao.matters.kinds.opinions import ROUND_FIELDS
 from daibiao.matters.models import Dispute
 from daibiao.matters.notifications import LINKS, link_for
-from daibiao.matters.status import REOPENED, DeadlineContext, status_of
+from daibiao.matters.status import REJECTED_AGAIN, REOPENED, DeadlineContext, status_of
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
@@ -33,6 +35,7 @@ from daibiao.reminders.worklists import open_in_town
 from tests.support.builders import OPERATOR
 from tests.support.counted_states import COUNTED_STATES
 from tests.support.five_roles import Roles, read, submit
+from tests.support.outputs import outputs_of
 
 TODAY = "2025-11-20"
 DATES = (
@@ -61,16 +64,21 @@ VALUES = (
     }
 )
 RATINGS = st.sampled_from(["dissatisfied", "satisfied"])
+COMPARED = {
+    "opinions": ("route", "unit", "handed_over_on", *ROUND_FIELDS),
+    "suggestions": ("lead_unit", "due_on", "replied_on", "result_class", "satisfaction"),
+}
 UNITS = ("村镇建设办", "水利站")
 
 
 class Handling(RuleBasedStateMachine):
     """Takes the steps of one matter through the pages; an ended matter is replaced by a new one."""
 
-    def __init__(self, roles: Roles, book: str) -> None:
+    def __init__(self, roles: Roles, book: str, compared: set[tuple[str, ...]]) -> None:
         super().__init__()
         self.savepoint = transaction.savepoint()
         self.roles, self.book, self.taken = roles, book, 0
+        self.compared = compared
         self.begin()
 
     def teardown(self) -> None:
@@ -98,6 +106,11 @@ class Handling(RuleBasedStateMachine):
         status, row = self.status(), self.row
         if status.due is None:
             self.begin()
+        elif status.relay_to and data.draw(st.booleans()):
+            self.roles.clerk.post(reverse("opinion-phoned", args=[row.pk]))
+        elif status.state == REJECTED_AGAIN:
+            handler = data.draw(st.sampled_from(["same", "county", self.roles.handler.pk]))
+            submit(self.roles.chair, f"/opinions/{row.pk}/anew/?reassign", handler=handler)
         elif status.state == REOPENED and data.draw(st.booleans()):
             handler = self.roles.handler.pk if row.route == "county" else "county"
             submit(self.roles.clerk, f"/opinions/{row.pk}/anew/?reassign", handler=handler)
@@ -105,7 +118,7 @@ class Handling(RuleBasedStateMachine):
             submit(
                 self.roles.clerk,
                 reverse("opinion-anew", args=[row.pk]),
-                **VALUES,
+                **VALUES | {"answer": f"第{self.taken}次答复"},
                 result="closed",
                 satisfaction=rating,
             )
@@ -180,7 +193,7 @@ class Handling(RuleBasedStateMachine):
         assert link_for(status.holder.party, self.book, self.row.pk) in waiting
 
     @invariant()
-    def reads_alike_to_everyone(self) -> None:
+    def has_one_state_for_everyone(self) -> None:
         roles, row = self.roles, self.row
         pages = [read(roles.clerk, link_for(Party.OFFICE, self.book, row.pk))]
         if self.book == "opinions":
@@ -192,20 +205,34 @@ class Handling(RuleBasedStateMachine):
         ):
             if (party, self.book) in LINKS:
                 response = client.get(link_for(party, self.book, row.pk))
-                pages += [] if response.status_code == 404 else [response.content.decode()]
-        assert {tuple(re.findall("data-state>(.*?)<", page)) for page in pages} == {
+                pages += [response.content.decode()] if response.status_code == 200 else []
+        assert {tuple(re.findall('data-state="(.*?)"', page)) for page in pages} == {
             (self.status().state,)
         }
+
+    @invariant()
+    def every_export_agrees_with_the_page(self) -> None:
+        if self.book == "disputes":  # masked in some outputs, and without rounds
+            return
+        register, town, row = BY_SLUG[self.book], self.roles.town, self.row
+        cells = self.roles.clerk.get(reverse("row", args=[self.book, row.pk])).context["filled"]
+        shown = {cell.blank.name: cell.words for cell in cells}
+        page = {register.column(name).heading: shown.get(name, "") for name in COMPARED[self.book]}
+        if (key := tuple(page.values())) in self.compared:  # writing every output is slow
+            return
+        self.compared.add(key)
+        for name, output in outputs_of(register, town, row.pk, self.roles.clerk).items():
+            assert {heading: output[heading] for heading in page} == page, name
 
 
 @pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize("book", ["opinions", "suggestions", "disputes"])
 def test_open_matter_is_always_on_its_holders_list(book: str) -> None:
-    roles = Roles()
+    roles, compared = Roles(), set[tuple[str, ...]]()
     limits = settings(
         settings.get_profile("slow"),
         phases=[Phase.generate],
         stateful_step_count=15,
     )
-    run_state_machine_as_test(lambda: Handling(roles, book), settings=limits)  # type: ignore[no-untyped-call]
+    run_state_machine_as_test(lambda: Handling(roles, book, compared), settings=limits)  # type: ignore[no-untyped-call]

@@ -13,6 +13,7 @@ from daibiao.people.models import HandlingUnit, Role, User
 from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
+from daibiao.registers.status import Holder, Party
 from daibiao.web.identity import NoDesk, get_user_scope
 
 NO_UNIT = "这里是承办单位办理交办事项的地方，您现在的身份不是承办单位。"
@@ -27,6 +28,11 @@ class UnitContext:
     unit: HandlingUnit
     town: Township
     today: date
+
+    @property
+    def holder(self) -> Holder:
+        """This reader as the holder of a matter."""
+        return Holder(Party.UNIT, key=self.unit.pk)
 
     @property
     def author(self) -> Author:

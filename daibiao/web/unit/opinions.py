@@ -25,7 +25,6 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.anonymization import anonymize_text
 from daibiao.matters.assignments import RequestDetails
 from daibiao.matters.feedback import ANSWERS, finish_rework
 from daibiao.matters.models import Opinion, Rework
@@ -38,7 +37,7 @@ from daibiao.registers.status import Party
 from daibiao.slips.holder_actions import parse_additions
 from daibiao.web.date_fields import DayField
 from daibiao.web.form_input import posted_data
-from daibiao.web.opinion_files import serve_file, visible_files
+from daibiao.web.opinion_files import rounds_context, serve_file
 from daibiao.web.unit.access import UnitContext, get_unit_context
 from daibiao.web.unit.photos import MAX_PHOTOS, add_photos
 
@@ -89,24 +88,25 @@ def get_assigned_opinion(unit_context: UnitContext, pk: int) -> Opinion:
 @require_safe
 def show_opinion(request: HttpRequest, pk: int) -> HttpResponse:
     unit_context = get_unit_context(request)
-    opinion = get_assigned_opinion(unit_context, pk)
+    opinion = opinions_of_unit(unit_context.unit).filter(pk=pk).first()
+    if opinion is None:
+        if not unit_context.user.notices.filter(link=request.path).exists():
+            raise Http404
+        messages.info(request, "这条意见已改交其他承办方或已撤销，您单位不用再办理。")
+        return redirect("unit")
     status = status_of(opinion, DeadlineContext.load(unit_context.town, unit_context.today))
+    is_owed = status.is_owed_by(Party.UNIT, unit_context.unit.pk)
     context = {
         "bench": unit_context,
         "here": unit_context,
         "opinion": opinion,
-        "due": status.due if status.is_with(Party.UNIT, unit_context.unit.pk) else None,
+        "due": status.due if is_owed and status.has_set_deadline else None,
         "steps": available_steps(opinion),
         "anew": _open_rework(opinion),
-        "files": visible_files(opinion, unit_context.author),
         "added": [(day, mask_phones(text)) for day, text in parse_additions(opinion)],
-        "earlier": [
-            anonymize_text(opinion, answer)
-            for answer in [opinion.answer, *(row.answer for row in opinion.reworks.all())][:-1]
-        ],
-        "latest": opinion.latest_round(),
         "status": status,
         "requests": opinion.requests.filter(unit=unit_context.unit),
+        **rounds_context(opinion, unit_context.author),
     }
     return render(request, "unit/opinion.html", context)
 
@@ -125,7 +125,8 @@ def available_steps(opinion: Opinion) -> list[Step]:
 
 
 def _open_rework(opinion: Opinion) -> Rework | None:
-    return next((row for row in opinion.reworks.all() if row.resulted_on is None), None)
+    open_ones = (row for row in opinion.reworks.all() if row.resulted_on is None)
+    return next((row for row in open_ones if not row.awaits_decision), None)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -9,6 +9,8 @@ from django.http import HttpRequest
 from daibiao.files.actions import IncomingFile, link_attachment, store_file
 from daibiao.files.pictures import PHONE_SIDE
 from daibiao.files.rules import FileKind, FileRejected, kind_of
+from daibiao.matters.models import Opinion
+from daibiao.matters.opinion_rounds import present_round_number
 from daibiao.web.form_input import cleaned_or_refused
 from daibiao.web.lenient_fields import FilesField
 from daibiao.web.unit.access import UnitContext
@@ -31,6 +33,8 @@ def add_photos(request: HttpRequest, unit_context: UnitContext, row: Model) -> N
             raise FileRejected(f"“{upload.name}”不是照片，请重新选择。")
         photo = store_file(upload, PHONE_SIDE)
         photo.shows_result = True
+        if isinstance(row, Opinion):
+            photo.round = present_round_number(row)
         link_attachment(
             attachment=photo, row=row, township=unit_context.town.pk, by=unit_context.author
         )

@@ -19,6 +19,7 @@ from daibiao.places.limits import limits_of
 from daibiao.places.queries import parameters
 from daibiao.plans.queries import year_plan
 from daibiao.registers.due import Urgency
+from daibiao.registers.status import describe_term
 from daibiao.reminders.queries import dues_of
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.home.due_items import build_due_line as due_line
@@ -67,7 +68,12 @@ def _dues_section(desk: Desk, today: date) -> HandoverSection:
     rows = tuple(
         HandoverRow(
             line.page,
-            (line.due.title, line.due.marked(line.time_left), line.due.detail, line.due.authority),
+            (
+                line.due.title,
+                describe_term(line.due, today) or line.due.words,
+                line.due.detail,
+                line.due.authority,
+            ),
         )
         for line in lines[:MAX_DUES_LISTED]
     )

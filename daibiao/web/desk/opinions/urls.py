@@ -11,6 +11,7 @@ urlpatterns = [
     path("<int:pk>/merge/", views.merge_opinions, name="opinion-merge"),
     path("<int:pk>/apart/", views.unmerge_opinion, name="opinion-apart"),
     path("<int:pk>/anew/", views.rework_opinion, name="opinion-anew"),
+    path("<int:pk>/phoned/", views.record_relay, name="opinion-phoned"),
     path("<int:pk>/slip/", views.issue_receipt, name="opinion-slip"),
     path("<int:pk>/speaker/", views.reveal_speaker, name="opinion-speaker"),
 ]

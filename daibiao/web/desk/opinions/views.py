@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date
 from http import HTTPStatus
 from typing import Any
 
 from django import forms
 from django.contrib import messages
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
+from django.forms import model_to_dict
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
@@ -19,10 +19,12 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.entries.actions import open_row
 from daibiao.lib.months import months_after
+from daibiao.lib.typed_dates import Timing
 from daibiao.matters.feedback import (
     ANSWERS,
     Feedback,
     StepRefused,
+    correct_rework,
     finish_rework,
     reassign_rework,
     record_feedback,
@@ -33,7 +35,10 @@ from daibiao.matters.kinds.opinion_choices import Result, Route, Told
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.merging import NotMerged, merge, unmerge
 from daibiao.matters.models import Opinion, Rework
+from daibiao.matters.opinion_rounds import rounds_of
 from daibiao.matters.pending_feedback import find_awaiting_feedback, mark_informed
+from daibiao.matters.phone_relays import record_call
+from daibiao.matters.steps.step import StepUnavailable
 from daibiao.people.models import HandlingUnit
 from daibiao.places.models import Village
 from daibiao.registers.author import Author
@@ -48,6 +53,7 @@ from daibiao.web.form_input import describe_errors, posted_data, status_of
 
 REGISTER_SLUG = opinions.REGISTER.slug
 MAX_CANDIDATES = 30
+SAME_HANDLER = "same"
 
 TEXTAREA_ATTRS = {"rows": 3}
 
@@ -187,25 +193,68 @@ class FeedbackForm(forms.Form):
 
 
 class ReassignForm(forms.Form):
-    """改交办理"""
+    """决定由谁办理"""
 
-    def __init__(self, data: Any, opinion: Opinion) -> None:
+    def __init__(self, data: Any, opinion: Opinion, last: Rework | None) -> None:
         super().__init__(data)
         units = HandlingUnit.objects.filter(township=opinion.township_id)
-        self.units = {str(unit.pk): unit for unit in units}
-        routes = [(route.value, route.label) for route in (Route.COUNTY, Route.VILLAGE)]
+        self.handlers: dict[str, tuple[str, HandlingUnit | None]] = {
+            SAME_HANDLER: (opinion.route, opinion.unit),
+            **{route.value: (route, None) for route in (Route.COUNTY, Route.VILLAGE)},
+            **{str(unit.pk): (Route.TOWNSHIP, unit) for unit in units},
+        }
+        choices = [("", "请选择")]
+        if last and last.awaits_decision:
+            choices.append(
+                (SAME_HANDLER, f"仍由{rounds_of(opinion)[-2].handler or '原承办方'}办理")
+            )
+        choices += [(route.value, str(route.label)) for route in (Route.COUNTY, Route.VILLAGE)]
         self.fields["handler"] = forms.ChoiceField(
-            label="改由谁办",
-            choices=[("", "请选择"), *routes, *((str(unit.pk), unit.name) for unit in units)],
+            label="由谁办",
+            choices=[*choices, *((str(unit.pk), unit.name) for unit in units)],
             help_text="由主席团决定，人大办登记。答复反映人的期限不变。",
         )
 
     def write(self, opinion: Opinion, last: Rework | None, by: Author) -> None:
         del last
-        chosen = self.cleaned_data["handler"]
-        unit = self.units.get(chosen)
-        route = Route.TOWNSHIP if unit else Route(chosen)
+        route, unit = self.handlers[self.cleaned_data["handler"]]
         reassign_rework(opinion=opinion, route=route, unit=unit, on=timezone.localdate(), by=by)
+
+
+class CorrectionForm(forms.Form):
+    """更正重新办理的记录"""
+
+    why = ReopenForm.base_fields["why"]
+    due_on = DayField(label="再次答复期限", timing=Timing.EITHER, required=False)
+    result = ResultForm.base_fields["result"]
+    answer = ResultForm.base_fields["answer"]
+    resulted_on = DayField(label="办结日期")
+
+    def __init__(self, data: Any, rework: Rework) -> None:
+        super().__init__(data, initial=model_to_dict(rework))
+        self.rework = rework
+        if rework.resulted_on is None:
+            self.fields = {name: self.fields[name] for name in ("why", "due_on")}
+
+    def write(self, opinion: Opinion, last: Rework | None, by: Author) -> None:
+        del opinion, last
+        correct_rework(rework=self.rework, values=self.cleaned_data, by=by)
+
+
+ReworkForm = ReopenForm | ResultForm | FeedbackForm | ReassignForm | CorrectionForm
+
+
+def _choose_form(request: HttpRequest, opinion: Opinion, last: Rework | None) -> ReworkForm:
+    """Return the form that the address asks for, or that of the next step. Raises Http404."""
+    data = posted_data(request)
+    if (number := request.GET.get("correct")) is not None:
+        reworks = {str(rework.number): rework for rework in opinion.reworks.all()}
+        if number not in reworks:
+            raise Http404
+        return CorrectionForm(data, reworks[number])
+    if "reassign" in request.GET:
+        return ReassignForm(data, opinion, last)
+    return next_rework_form(last)(data, initial={"on": timezone.localdate()})
 
 
 def next_rework_form(last: Rework | None) -> type[ReopenForm | ResultForm | FeedbackForm]:
@@ -221,11 +270,7 @@ def rework_opinion(request: HttpRequest, pk: int) -> HttpResponse:
     must_write(desk)
     opinion = get_opinion(desk, pk)
     last = opinion.reworks.last()
-    form = (
-        ReassignForm(posted_data(request), opinion)
-        if "reassign" in request.GET
-        else next_rework_form(last)(posted_data(request), initial=_initial(timezone.localdate()))
-    )
+    form = _choose_form(request, opinion, last)
     title = type(form).__doc__ or ""
     if request.method == "POST" and form.is_valid():
         try:
@@ -241,8 +286,18 @@ def rework_opinion(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "desk/opinions/reopen.html", context, status=status)
 
 
-def _initial(today: date) -> dict[str, Any]:
-    return {"on": today}
+@require_POST
+def record_relay(request: HttpRequest, pk: int) -> HttpResponse:
+    """Tick off the call to a unit or deputy without an account."""
+    desk = get_desk(request)
+    must_write(desk)
+    try:
+        record_call(opinion=get_opinion(desk, pk), by=desk.author)
+    except StepUnavailable as done:
+        messages.info(request, str(done))
+    else:
+        messages.success(request, "已记下电话转告。有了答复，请在这里代为登记。")
+    return redirect("row", slug=REGISTER_SLUG, pk=pk)
 
 
 # Print a receipt for a walk-in visitor, and unmask a secret opinion's speaker.

@@ -10,9 +10,11 @@ from functools import cache
 from operator import itemgetter
 from typing import Any
 
-from django.db.models import Case, CharField, F, ForeignKey, Model, Q, Value, When
+from django.db.models import ForeignKey, Model, Q, Value
 
 from daibiao.exports.cell_formatter import yes_or_no
+from daibiao.matters.kinds.opinions import ROUND_FIELDS, Opinion
+from daibiao.matters.kinds.reworks import present_round_matches, present_value
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
@@ -32,7 +34,7 @@ Names = Mapping[type[Model], Mapping[int, str]]
 class Facet:
     """One filter. `path` is the lookup of a row's value; `option_of` makes it a URL value.
 
-    `open_again` returns the keys of rows that count under the first option whatever their value.
+    With `by_round`, a reopened opinion counts under the value of its present round.
     """
 
     name: str
@@ -40,15 +42,12 @@ class Facet:
     path: str
     options: tuple[tuple[str, str], ...] = ()
     linked: type[Model] | None = None
-    open_again: Callable[[], Any] | None = None
+    by_round: bool = False
 
     @property
     def value(self) -> Any:
         """The lookup or expression to select for each row."""
-        if self.open_again is None:
-            return self.path
-        reopened = When(pk__in=self.open_again(), then=Value(self.options[0][0]))
-        return Case(reopened, default=F(self.path), output_field=CharField())
+        return present_value(self.path) if self.by_round else self.path
 
     def option_of(self, value: Any) -> str:
         if value is None or value == "":
@@ -94,11 +93,16 @@ def _facet(register: Register, column: Column) -> Facet | None:
         return Facet(column.field, column.heading, f"{column.field}_id", (), path[-1].related_model)
     if column.choices and path[-1].choices:
         options = tuple((str(value), str(label)) for value, label in column.choices.choices)
-        reopened = register.reopened_keys if column.field == register.state else None
-        return Facet(column.field, column.heading, column.field, options, open_again=reopened)
+        by_round = is_by_round(register, column.field)
+        return Facet(column.field, column.heading, column.field, options, by_round=by_round)
     if column.kind is Kind.YES_NO:
         return Facet(column.field, column.heading, column.field, _yes_no(column))
     return None
+
+
+def is_by_round(register: Register, field: str) -> bool:
+    """Whether each round of handling has its own value in this column."""
+    return register.model is Opinion and field in ROUND_FIELDS
 
 
 def _yes_no(column: Column) -> tuple[tuple[str, str], ...]:
@@ -113,10 +117,7 @@ def condition(facet: Facet, values: Sequence[str], year: int | None) -> Q:
     if EMPTY_VALUE in values:
         matches |= Q(**{f"{facet.path}__isnull": True})
         matches |= Q() if facet.linked else Q(**{facet.path: ""})
-    if facet.open_again is None:
-        return matches
-    reopened = Q(pk__in=facet.open_again())
-    return matches | reopened if facet.options[0][0] in values else matches & ~reopened
+    return present_round_matches(matches) if facet.by_round else matches
 
 
 def _in_months(path: str, months: list[int], year: int | None) -> Q:

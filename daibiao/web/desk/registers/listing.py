@@ -28,11 +28,14 @@ from django.db.models import (
     When,
 )
 from django.db.models.functions import Cast, Coalesce
+from django.db.models.lookups import Exact
 from django.http import HttpRequest
 
+from daibiao.matters.kinds.reworks import present_value
 from daibiao.places.models import Township
 from daibiao.registers.query_helpers import Keys, prefer_index_order
 from daibiao.registers.register import Register
+from daibiao.registers.standing import Standing
 from daibiao.web.desk.registers.cells import field_path
 from daibiao.web.desk.registers.facets import (
     Facet,
@@ -41,6 +44,7 @@ from daibiao.web.desk.registers.facets import (
     build_facets,
     condition,
     counts,
+    is_by_round,
     load_names,
 )
 from daibiao.web.desk.registers.list_query import ListQuery
@@ -63,6 +67,11 @@ class ListedRows:
     is_many: bool
     options: dict[str, list[Option]]
     facets: tuple[Facet, ...] = ()
+    voided: int = 0  # how many of `total` are void
+
+    @property
+    def valid(self) -> int:
+        return self.total - self.voided
 
 
 def year_path(register: Register) -> str:
@@ -202,6 +211,7 @@ def _listing_with_counts(
         keys=[row[0] for row in matching[page.bounds]],
         page=page,
         total=len(matching),
+        voided=sum(standing == Standing.VOID for _, standing, *_ in matching),
         is_many=False,
         options={f.name: _options(f, counted[f.name], wanted, names) for f in facets},
         facets=facets,
@@ -271,10 +281,12 @@ def _order(register: Register, wanted: ListQuery, *, few: bool) -> list[Any]:
 def _sort_key(register: Register, name: str) -> Any:
     """Choices in the order in which they were declared, linked rows by name."""
     column, path = register.column(name), field_path(register.model, name)
+    cell = present_value(name) if is_by_round(register, name) else F(name)
     if column.choices and path[-1].choices:
-        places = [When(**{name: value}, then=at) for at, value in enumerate(column.choices.values)]
+        values = column.choices.values
+        places = [When(Exact(cell, Value(value)), then=at) for at, value in enumerate(values)]
         return Case(*places, default=Value(len(places)), output_field=IntegerField())
-    return F(f"{name}__name") if isinstance(path[-1], ForeignKey) else F(name)
+    return F(f"{name}__name") if isinstance(path[-1], ForeignKey) else cell
 
 
 def _options(

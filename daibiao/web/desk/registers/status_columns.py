@@ -43,4 +43,4 @@ def urgency_badge(status: Status) -> str:
     """Return the key in `STATES` for a deadline that is missed or near, else ""."""
     if status.is_late:
         return "late"
-    return "soon" if status.deadline <= status.today + SOON else ""
+    return "soon" if status.has_set_deadline and status.deadline <= status.today + SOON else ""

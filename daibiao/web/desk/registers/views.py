@@ -16,6 +16,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.catalogue import REGISTERS
 from daibiao.entries.rating_meetings import KINDS
 from daibiao.matters.kinds.suggestions import REGISTER, Suggestion, SuggestionTopic
+from daibiao.matters.numbering import find_double_numbers
 from daibiao.matters.session_suggestions import sessions_of_year
 from daibiao.matters.topics import confirm_topics, propose_topic
 from daibiao.places.models import Village
@@ -170,6 +171,7 @@ def _count_rows(desk: Desk) -> dict[str, int]:
     statements = []
     for register in REGISTERS:
         rows = rows_of_town(register, desk.town, desk.year).annotate(book=Value(register.slug))
+        rows = rows.exclude(**{register.standing: Standing.VOID})
         statements.append(
             rows.values("book").annotate(rows=Count("pk")).values_list("book", "rows")
         )
@@ -203,6 +205,7 @@ def _context(
         ),
         "lines": build_rows(definition, columns, listed.keys, year, desk.town),
         "sessions": sessions_of_year(desk.town, desk.year) if definition is REGISTER else (),
+        "doubles": find_double_numbers(desk.town, desk.year) if definition is REGISTER else (),
         "rating_kind": KINDS.get(definition.slug),
         "shelves": build_filter_bar(definition, query, listed),
         "hint": search_hint(definition),

@@ -11,6 +11,7 @@ from daibiao.entries.register_row import RegisterRow
 from daibiao.matters.feedback import STATES_WITH_RESULT
 from daibiao.matters.merging import OPEN_STATES
 from daibiao.matters.models import Opinion, OpinionRequest, Rework
+from daibiao.matters.opinion_rounds import OpinionRound, result_files, rounds_of
 from daibiao.matters.steps.opinions import state_of_opinion
 from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.standing import Standing
@@ -26,6 +27,7 @@ class OpinionCard:
     opinion: Opinion
     others: Sequence[Opinion]
     reworks: Sequence[Rework]
+    rounds: Sequence[OpinionRound]  # empty if it was handled once
     requests: Sequence[OpinionRequest]
     may_merge: bool
     may_begin: bool
@@ -71,6 +73,7 @@ def build_opinion_card(request: HttpRequest, desk: Desk, entry: RegisterRow) -> 
         opinion=row,
         others=list(Opinion.objects.filter(merged_into=main).exclude(pk=row.pk)),
         reworks=reworks,
+        rounds=rounds_of(row, result_files(row)) if reworks else (),
         requests=list(row.requests.select_related("unit")),
         may_merge=state in OPEN_STATES,
         may_begin=state in STATES_WITH_RESULT and (not reworks or bool(reworks[-1].resulted_on)),

@@ -1,0 +1,90 @@
+"""An opinion's rounds of handling, each with its handler, deadline, answer and photographs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from daibiao.files.models import Attachment
+from daibiao.matters.kinds.opinion_choices import Route
+from daibiao.matters.kinds.rounds import FIRST_ROUND
+from daibiao.matters.models import Opinion, Rework
+from daibiao.people.models import HandlingUnit
+from daibiao.registers.standing import Standing
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpinionRound:
+    """One round. `row` stores its deadline, result, answer, feedback and rating.
+
+    `handler` is empty until one is chosen. `objection` is the complaint that opened the round, and
+    `files` are the photographs and recordings of its result.
+    """
+
+    number: int
+    row: Opinion | Rework
+    handler: str
+    began_on: date | None
+    objection: str
+    answer: str
+    files: Sequence[Attachment]
+
+
+def rounds_of(opinion: Opinion, files: Iterable[Attachment] = ()) -> list[OpinionRound]:
+    """Return the rounds in order, the present one last, and deal out the result `files`."""
+    reworks: list[Rework] = opinion.related("reworks")
+    results = [file for file in files if file.shows_result]
+    handlers = [_name_handler(opinion, row.former_route, row.former_unit) for row in reworks]
+    handlers.append(_present_handler(opinion, reworks))
+    starts = [(opinion.handed_over_on, ""), *((row.asked_on, row.why) for row in reworks)]
+    rows: list[Opinion | Rework] = [opinion, *reworks]
+    return [
+        OpinionRound(
+            number=number,
+            row=row,
+            handler=handler,
+            began_on=began_on,
+            objection=objection,
+            answer=row.answer,
+            files=[file for file in results if file.round == number],
+        )
+        for number, (row, handler, (began_on, objection)) in enumerate(
+            zip(rows, handlers, starts, strict=True), FIRST_ROUND
+        )
+    ]
+
+
+def present_round_number(opinion: Opinion) -> int:
+    return FIRST_ROUND + opinion.reworks.count()
+
+
+def result_files(opinion: Opinion) -> list[Attachment]:
+    """Return the files that show results; a merged opinion shares the main one's first round."""
+    if opinion.standing != Standing.CONFIRMED:
+        return []
+    files = Attachment.objects.filter(table=Opinion._meta.label, shows_result=True)
+    own = files.filter(row=opinion.pk)
+    main = opinion.merged_into_id
+    return list(own | files.filter(row=main, round=FIRST_ROUND) if main else own)
+
+
+def _present_handler(opinion: Opinion, reworks: Sequence[Rework]) -> str:
+    if reworks and reworks[-1].awaits_decision:
+        return ""
+    # A merged opinion follows the main one's later handlers, but not their answers.
+    if not reworks and opinion.merged_into and (rework := opinion.merged_into.reworks.first()):
+        return _name_handler(opinion, rework.former_route, rework.former_unit)
+    return _name_handler(opinion, opinion.route, opinion.unit)
+
+
+def _name_handler(opinion: Opinion, route: str, unit: HandlingUnit | None) -> str:
+    if route == Route.COUNTY:
+        return "县里"
+    if unit is not None:
+        return unit.name
+    if route == Route.ON_SPOT and opinion.deputy is not None:
+        return f"{opinion.deputy.name}代表"
+    if route == Route.VILLAGE:
+        return str(opinion.village or "村里")
+    return "镇上" if route == Route.TOWNSHIP else ""
