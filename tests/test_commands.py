@@ -186,6 +186,13 @@ def test_draft(readme: Walkthrough) -> None:
         assert all(part in speech for part in excerpt.split("……"))
 
 
+def test_a_street_writes_no_report_of_a_presidium(office: Installation, tmp_path: Path) -> None:
+    office.run("town", "城关街道", "--code", "chengguan")
+    draft = ("--town", "chengguan", "--year", "2023", "-o", tmp_path / "报告.txt")
+    office.run("draft", "presidium", *draft, code=2)
+    assert not (tmp_path / "报告.txt").exists()
+
+
 def test_draft_list(no_database: Installation) -> None:
     forms = no_database.json("draft", "--list")["forms"]
     assert "presidium" in {form["slug"] for form in forms}

@@ -50,7 +50,7 @@ def assemble_volume(scope: Scope, evidence: Sequence[Evidence], progress: Progre
     period = scope.period
     lines_of_cover = (
         f"{format_day(period.first)}—{format_day(period.last)}",
-        f"{scope.township.name}人大主席团",
+        scope.township.office,
         f"{format_day(scope.today)}汇编",
     )
     return Volume(

@@ -20,6 +20,7 @@ DOSSIERS = "dossiers"
 # By the form of a report. A news item is bound with its event.
 PAPERS = {
     "paper:presidium": "主席团工作报告",
+    "paper:street": "人大工委工作报告",
     "paper:briefing": "工作汇报",
     "paper:summary": "工作总结",
     "paper:half-year": "半年总结",
@@ -75,6 +76,15 @@ EXAMPLE = """
 代表之家建设：代表之家登记、设施配备、制度上墙
 制度建设：制度汇编
 """
+STREET_EXAMPLE = re.sub(
+    "(?s)四、.*(?=五、)",
+    "四、工委会议和报告\n工委会议：主席团会议记录\n向常委会报告工作：人大工委工作报告\n",
+    EXAMPLE.replace("党委重视", "党工委重视")
+    .replace("党委研究", "党工委研究")
+    .replace(
+        "议案建议办理：议案登记、代表建议办理台账、建议办理情况报告", "建议办理：代表建议办理台账"
+    ),
+)
 
 
 class InvalidChecklist(Refused):

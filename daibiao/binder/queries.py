@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from django.db.models import Q, QuerySet
 
-from daibiao.binder.checklist import EXAMPLE, Item, from_stored, parse_checklist
+from daibiao.binder.checklist import EXAMPLE, STREET_EXAMPLE, Item, from_stored, parse_checklist
 from daibiao.binder.models import Checklist, PlatformMark
 from daibiao.events.models import Event
 from daibiao.places.models import County, Township
@@ -25,9 +27,14 @@ def checklists_for(place: Township | County) -> list[Checklist]:
     return sorted(rows, key=lambda row: (row.is_handed_down, row.county_id is None))
 
 
-def items_in_force(checklists: list[Checklist]) -> list[Item]:
+def items_in_force(checklists: list[Checklist], place: Township | County) -> list[Item]:
     """Return the items of the first of `checklists_for`, or else those of the example."""
-    return from_stored(checklists[0].items) if checklists else parse_checklist(EXAMPLE)
+    if checklists:
+        return from_stored(checklists[0].items)
+    if isinstance(place, County):
+        return parse_checklist(EXAMPLE)
+    items = parse_checklist(STREET_EXAMPLE if place.is_street else EXAMPLE)
+    return [replace(item, heading=place.wording(item.heading)) for item in items]
 
 
 def platform_mark_of(event: Event) -> PlatformMark | None:

@@ -52,7 +52,7 @@ def build_record_sheet(entry: RegisterRow, showing: CellFormatter) -> RecordShee
     wide = (*roll_names(event, showing), *narrative.story, *([("另存附件", others)] * bool(others)))
     return RecordSheet(
         title="会议记录表" if event.kind in MEETINGS else "活动记录表",
-        under=(f"{entry.township.name}人大主席团", entry.register.name),
+        under=(entry.township.office, entry.township.wording(entry.register.name)),
         rows=(
             (("名称", event.title),),
             *_in_pairs(list(_facts(entry, showing))),

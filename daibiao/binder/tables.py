@@ -32,7 +32,7 @@ def build_printout(
     names = (register.day, register.title, register.title.rpartition("__")[0])
     return PrintedRegister(
         title=f"{town.name}{f'{year}年' if year else ''}{form_title(register.name)}",
-        lines=(f"填报单位：{town.name}人大主席团", when, f"共{len(printed.rows)}条"),
+        lines=(f"填报单位：{town.office}", when, f"共{len(printed.rows)}条"),
         columns=(NUMBERED, *(_column(column, names) for column in printed.columns)),
         rows=tuple((str(number), *row) for number, row in enumerate(printed.rows, start=1)),
     )

@@ -41,7 +41,9 @@ NOTICE_DAYS = "session.notice_days"
 def due(township: Township, today: date, limits: Limits = STANDARD) -> list[Due]:
     """Return the township's meeting deadlines and absence warnings in a fixed number of queries."""
     held = _last_held(township, today)
-    dues = [*_find_session_due(held, today), *_find_presidium_meeting_due(held, today, limits)]
+    dues: list[Due] = []
+    if not township.is_street:
+        dues += [*_find_session_due(held, today), *_find_presidium_meeting_due(held, today, limits)]
     dues += [*_find_absence_warnings(township, today), *_find_publications_due(township, today)]
     notice = limits.get(NOTICE_DAYS, Limit(0, ""))
     planned = (
@@ -66,18 +68,20 @@ def _find_session_due(held: dict[str, date], today: date) -> Iterator[Due]:
     last = held.get(EventKind.SESSION)
     if today.month < SESSION_REMINDER_MONTH or (last and last.year == today.year):
         return
+    year_end = date(today.year, 12, 31)
     previous = f"上次{format_day(last)}" if last else "台账里还没有人代会"
     yield Due(
         kind="session.year",
         register=sessions.REGISTER.slug,
         row=None,
-        title=f"{today.year}年还没有开人代会",
+        title=f"{today.year}年还没有开人代会" if last else f"{today.year}年的人代会还没有登记",
         detail=f"人代会 · {previous}",
         authority=SESSION_LAW,
         verb="登记会议",
         address_of=ActionPage.NEW,
         began=date(today.year, 1, 1),
-        ends=date(today.year, 12, 31) if today + SOON >= date(today.year, 12, 31) else None,
+        # An office without any session on record may well have held this year's.
+        ends=year_end if last and today + SOON >= year_end else None,
         words="待办",
     )
 

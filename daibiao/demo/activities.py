@@ -42,7 +42,6 @@ ACTIVITY_TITLES = {
     ActivityKind.POLICY_TALK: "惠农政策进村宣讲",
     ActivityKind.MEDIATION: "矛盾纠纷集中排查",
 }
-HALL = "镇中学礼堂"
 
 
 def generate_campaigns(builder: DemoBuilder, year: int) -> None:
@@ -117,7 +116,7 @@ def _build_event(
     return Event(
         township=builder.town,
         kind=kind,
-        title=title,
+        title=builder.town.wording(title),
         held_on=day,
         place=home.name if home else builder.pick(builder.villages).name,
         home=home,
@@ -135,7 +134,7 @@ def _build_activity(
     return Activity(
         event=event,
         kind=kind,
-        organiser=f"{event.group or '人大主席团'}",
+        organiser=f"{event.group or builder.town.wording('人大主席团')}",
         due=due,
         present=attended,
         leave=due - attended,
@@ -159,20 +158,20 @@ def list_courses(scale: Scale) -> Iterable[tuple[TrainingCategory, str]]:
 
 def add_trainings(builder: DemoBuilder, year: int, scale: Scale) -> None:
     """The homes take turns; the last course is held in a hall that is no home."""
-    planned = list(list_courses(scale))
+    planned, chair = list(list_courses(scale)), builder.town.wording("人大主席")
     hosts = builder.built_homes(demo_date(year, 1, 1))[: scale.training_homes]
     for index, (day, (category, title)) in enumerate(
         zip(builder.days(year, len(planned)), planned, strict=True)
     ):
         home = None if index == len(planned) - 1 else hosts[index % len(hosts)]
         event = _build_event(builder, EventKind.TRAINING, title, day, home)
-        event.place = home.name if home else HALL
+        event.place = home.name if home else f"{builder.town.wording.place}中学礼堂"
         deputies = builder.number(8, 20)
         training = Training(
             event=event,
             category=category,
             audience="党员代表" if category == TrainingCategory.PARTY else "",
-            trainer="农技站技术员" if category == TrainingCategory.PRACTICAL else "人大主席",
+            trainer="农技站技术员" if category == TrainingCategory.PRACTICAL else chair,
             deputies=deputies,
             residents=builder.number(10, 40) if category == TrainingCategory.PRACTICAL else 3,
             materials=deputies * 2,
@@ -199,7 +198,7 @@ def add_inspections(builder: DemoBuilder, year: int, scale: Scale) -> None:
         inspection = Inspection(
             event=event,
             kind=kind,
-            leader="人大主席",
+            leader=builder.town.wording("人大主席"),
             deputies=deputies,
             problems=builder.number(1, 4),
             opinions=builder.number(2, 6),

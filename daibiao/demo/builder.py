@@ -13,6 +13,7 @@ from daibiao.demo.dates import demo_date, reference_year
 from daibiao.demo.town_profiles import Size
 from daibiao.events.models import Event
 from daibiao.people.models import Group, HandlingUnit, Mandate, Person, Term
+from daibiao.people.queries import usual_level
 from daibiao.places.models import Home, Township, Village
 from daibiao.registers.author import Author
 
@@ -71,11 +72,11 @@ class DemoBuilder:
         )
 
     def deputies_on(self, day: date) -> list[Person]:
-        """The township deputies in office on a day."""
+        """The office's own deputies in office on a day: in a street, the county's."""
         return [
             mandate.person
             for mandate in self.mandates
-            if mandate.level == "township"
+            if mandate.level == usual_level(self.town)
             and (mandate.started_on is None or mandate.started_on <= day)
             and (mandate.ended_on is None or mandate.ended_on > day)
         ]

@@ -26,8 +26,14 @@ from daibiao.demo.county_exchanges import (
     generate_submissions,
 )
 from daibiao.demo.dates import REFERENCE_DATE, shift_dates_to
-from daibiao.demo.deputies import generate_awards, generate_deputies, generate_objections
+from daibiao.demo.deputies import (
+    generate_awards,
+    generate_deputies,
+    generate_objections,
+    generate_street_deputies,
+)
 from daibiao.demo.elections import generate_election
+from daibiao.demo.good_order import finish_old_opinions, finish_other_matters
 from daibiao.demo.homes import (
     generate_boards,
     generate_equipment,
@@ -58,6 +64,7 @@ from daibiao.demo.supervision import generate_supervision
 from daibiao.demo.town_profiles import (
     DEFAULT_RECORD_KEEPING,
     RECORD_KEEPING,
+    STREET,
     Scale,
     Size,
     scale_of,
@@ -71,7 +78,7 @@ from daibiao.demo.work_list import (
 )
 from daibiao.households.models import Pairing
 from daibiao.places.actions import found_county, found_township
-from daibiao.places.models import County, Township, TownshipKind
+from daibiao.places.models import County, HomeName, Township, TownshipKind
 from daibiao.registers.author import Author
 
 YEAR = REFERENCE_DATE.year
@@ -104,22 +111,29 @@ def _create_county(options: DemoOptions, on_progress: Callable[[str], object]) -
     for name, code in names:
         random = Random(f"{options.seed}-{code}")  # noqa: S311 - a story, not a secret
         is_story = code == vocabulary.MAIN_TOWN_CODE
-        size = Size() if is_story else size_of(random)
+        kind = TownshipKind.from_name(name) or TownshipKind.TOWN
+        is_street = kind is TownshipKind.STREET
+        size = Size() if is_story else STREET if is_street else size_of(random)
         town = Township(
             county=county,
             code=code,
             name=name,
-            kind=TownshipKind.TOWN if name.endswith("镇") else TownshipKind.TOWNSHIP,
+            kind=kind,
+            home_name=HomeName.STATION if is_street else HomeName.HOME,
             population=size.population,
         )
-        found_township(township=town, villages=vocabulary.VILLAGES[: size.villages], by=by)
+        villages = vocabulary.COMMUNITIES if is_street else vocabulary.VILLAGES
+        found_township(township=town, villages=villages[: size.villages], by=by)
         habits = RECORD_KEEPING.get(code, DEFAULT_RECORD_KEEPING)
         builder = DemoBuilder(
             town=town, size=size, random=random, by=by, is_punctual=habits.is_punctual
         )
         scale = Scale() if is_story else scale_of(random)
         years = habits.years(range(YEAR - options.years + 1, YEAR + 1))
-        populate_town(builder, years, scale, habits.empty_registers)
+        if is_street:
+            populate_street(builder, years, scale)
+        else:
+            populate_town(builder, years, scale, habits.empty_registers)
         if is_story:
             _add_showcase(builder)
         on_progress(f"{name}（{code}）")
@@ -130,8 +144,10 @@ def _create_county(options: DemoOptions, on_progress: Callable[[str], object]) -
 
 def _add_showcase(builder: DemoBuilder) -> None:
     """Add what only the story town has."""
+    finish_old_opinions(builder, YEAR)
     generate_slips(builder)
     generate_handling_states(builder, YEAR)
+    finish_other_matters(builder, YEAR)
     generate_published_report(builder, YEAR)
     plan_next_year(builder, YEAR)
     generate_stories(builder, YEAR)
@@ -167,6 +183,20 @@ def populate_town(
     generate_pending_work(builder, last)
     generate_planned_events(builder, last)
     generate_objections(builder, last)
+
+
+def populate_street(builder: DemoBuilder, years: range, scale: Scale) -> None:
+    """Create a street's records: contact and activities, but no congress."""
+    generate_places(builder, years)
+    generate_street_deputies(builder)
+    generate_equipment(builder)
+    generate_campaigns(builder, years[0])
+    for year in years:
+        generate_activities(builder, year, scale)
+        generate_receptions(builder, generate_opinions(builder, year, scale))
+        generate_suggestions(builder, year, scale)
+        generate_disputes(builder, year, scale)
+    generate_pending_work(builder, years[-1])
 
 
 def populate_year(

@@ -62,6 +62,17 @@ def generate_deputies(builder: DemoBuilder, years: range) -> None:
         add_mandate_change(builder, year)
 
 
+def generate_street_deputies(builder: DemoBuilder) -> None:
+    """Create the county's deputies who live in a street, and their groups."""
+    builder.terms = {Level.COUNTY: _add_term(builder, Level.COUNTY)}
+    builder.mandates = [
+        _build_mandate(builder, _build_person(builder, index), None, level=Level.COUNTY)
+        for index in range(builder.size.county_seats)
+    ]
+    record_all(rows=builder.mandates, township=builder.town.pk, by=builder.by)
+    add_groups(builder)
+
+
 def _build_person(builder: DemoBuilder, index: int) -> Person:
     category = CATEGORIES[index % len(CATEGORIES)]
     village = builder.villages[index % len(builder.villages)]

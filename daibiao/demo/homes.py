@@ -105,7 +105,7 @@ def _build_check(home: Home, item: StandardItem, day: date) -> HomeCheck:
         home=home,
         item=item,
         result=Result.MISSING if _is_newest(home) and item.text in {"电脑", "书柜"} else Result.HAS,
-        checked_by="主席团",
+        checked_by=home.township.wording("主席团"),
         checked_on=day,
     )
 

@@ -29,7 +29,8 @@ def generate_places(builder: DemoBuilder, years: range) -> None:
     builder.units = units
     for year in years:
         add_report_year(builder, year, is_last=year == years[-1])
-    add_districts(builder)
+    if not builder.town.is_street:
+        add_districts(builder)
     add_homes(builder, years[-1])
 
 
@@ -62,6 +63,9 @@ def add_districts(builder: DemoBuilder) -> None:
 
 def add_homes(builder: DemoBuilder, year: int) -> None:
     """The town's own home first, then village homes; the last one is of this year."""
+    wording = builder.town.wording
+    seat = wording("镇政府")
+    own_name = f"{seat}机关{wording.home}"
     for index in range(builder.size.homes):
         village = builder.villages[index - 1] if index else None
         is_last = index == builder.size.homes - 1
@@ -70,10 +74,10 @@ def add_homes(builder: DemoBuilder, year: int) -> None:
         )
         home = Home(
             township=builder.town,
-            name=f"{village.name}代表之家" if village else "镇政府机关代表之家",
+            name=f"{village.name}{wording.home}" if village else own_name,
             level=HomeLevel.VILLAGE if village else HomeLevel.TOWNSHIP,
             village=village,
-            address=f"{village.name}党群服务中心" if village else "镇政府一楼",
+            address=f"{village.name}党群服务中心" if village else f"{seat}一楼",
             area=builder.number(60, 140),
             opened_on=plaque,
             state=HomeState.BUILT if is_last else HomeState.ACCEPTED,
@@ -91,7 +95,7 @@ def add_planned_home(builder: DemoBuilder) -> None:
     village = builder.villages[builder.size.homes]
     home = Home(
         township=builder.town,
-        name=f"{village.name}代表之家",
+        name=f"{village.name}{builder.town.wording.home}",
         level=HomeLevel.VILLAGE,
         village=village,
         state=HomeState.PLANNED,

@@ -43,7 +43,7 @@ def _build_submission(text: str, picture: str) -> Submission:
 def _add_feedback(builder: DemoBuilder) -> None:
     """One has a result and may be rated; one was not satisfied, and it is handled anew."""
     resulted = Opinion.objects.filter(township=builder.town, result=Result.CLOSED, satisfaction="")
-    unrated, *_, unhappy = resulted.exclude(resulted_on=None).order_by("-resulted_on", "pk")[:9]
+    unrated, *_, unhappy = resulted.exclude(resulted_on=None).order_by("-resulted_on", "pk")[:3]
     for opinion in (unrated, unhappy):
         issue(opinion=opinion, by=builder.by)
     day = unhappy.told_on or unhappy.resulted_on

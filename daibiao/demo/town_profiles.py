@@ -90,6 +90,7 @@ SMALLER = Size(
     city_seats=1,
     outside=2,
 )
+STREET = replace(SMALLER, population=42_000, villages=6, groups=3, vice_leaders=3, county_seats=26)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -119,6 +120,7 @@ RECORD_KEEPING = {
     "liuquan": RecordKeeping(is_punctual=True),
     "yuntai": RecordKeeping(empty_registers=("supervision", "money")),
     "huangping": RecordKeeping(is_new=True),
+    "chengguan": RecordKeeping(is_punctual=True),
     "longwan": RecordKeeping(is_punctual=True),
     "taihe": RecordKeeping(is_punctual=True, empty_registers=("money",)),
     "changling": RecordKeeping(is_behind=True),

@@ -12,7 +12,7 @@ MAIN_TOWN_CODE = "qingshan"
 TOWNS = (
     ("水源镇", "shuiyuan"), ("白石镇", "baishi"), ("红沙镇", "hongsha"), ("松岭乡", "songling"),
     ("双河镇", "shuanghe"), ("柳泉镇", "liuquan"), ("云台乡", "yuntai"), ("石门镇", "shimen"),
-    ("黄坪乡", "huangping"), ("榆中镇", "yuzhong"), ("龙湾镇", "longwan"), ("太和乡", "taihe"),
+    ("黄坪乡", "huangping"), ("城关街道", "chengguan"), ("龙湾镇", "longwan"), ("太和乡", "taihe"),
     ("安口镇", "ankou"), ("长岭镇", "changling"), ("清水乡", "qingshui"), ("槐树镇", "huaishu"),
     ("沙河镇", "shahe"), ("北原乡", "beiyuan"), ("南川镇", "nanchuan"), ("古城镇", "gucheng"),
 )  # fmt: skip
@@ -21,6 +21,7 @@ VILLAGES = (
     "下堡村", "梁家峪村", "新民社区", "东坡村", "西坪村", "槐树湾村", "高台村", "沙沟村",
     "双碾村", "阳洼村", "小寨村", "河沿村",
 )  # fmt: skip
+COMMUNITIES = ("东关社区", "西关社区", "南苑社区", "北街社区", "滨河社区", "新城社区")
 SURNAMES = "王李张刘陈杨赵黄周吴马苏何郭孙朱高林罗郑梁谢宋唐许韩冯邓曹彭"
 GIVEN_NAMES = (
     "建国", "玉梅", "占林", "永强", "秀珍", "桂英", "文海", "志刚", "秀莲", "建平", "晓东", "国栋",

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from base64 import b64encode
 from collections.abc import Iterable
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from enum import Enum
 
 from daibiao.documents.pdf import available_families, render_first_page, system_fonts, typeset
 from daibiao.documents.pdf_data import Json
+from daibiao.lib.office_wording import Wording
 from daibiao.lib.qr import drawing
 
 SCOPE = (
@@ -66,6 +67,7 @@ class Board:
     address: str = ""
     issuer: str = ""
     edition: str = ""
+    wording: Wording = field(default_factory=Wording)
 
 
 def write(board: Board, size: Size = Size.WALL, colour: Colour = Colour.TEAL) -> bytes:
@@ -89,7 +91,8 @@ def _data(board: Board, size: Size, colour: Colour) -> dict[str, Json]:
         "width": width,
         "height": height,
         "accent": colour.value,
-        "scope": SCOPE,
+        "scope": board.wording(SCOPE),
+        "rules_title": board.wording("代表之家制度"),
         "code": drawing(board.address) if board.address else "",
         "fonts": available_families(system_fonts()),
     }

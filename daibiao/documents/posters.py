@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from enum import Enum
 
 from daibiao.documents.pdf import available_families, render_first_page, system_fonts, typeset
 from daibiao.documents.pdf_data import Json
+from daibiao.lib.office_wording import Wording
 from daibiao.lib.qr import drawing
 
 
@@ -42,6 +43,7 @@ class Poster:
     ways: tuple[str, ...] = ()
     address: str = ""
     issuer: str = ""
+    wording: Wording = field(default_factory=Wording)
 
 
 def write_poster(poster: Poster, size: PosterSize = PosterSize.A3) -> bytes:
@@ -59,6 +61,7 @@ def preview_poster(poster: Poster, width: int = 800) -> bytes:
 def _data(poster: Poster, size: PosterSize) -> dict[str, Json]:
     return {
         **asdict(poster),
+        "where_to_ask": poster.wording("到镇人大问"),
         "width": size.value[0],
         "height": size.value[1],
         "code": drawing(poster.address) if poster.address else "",

@@ -20,8 +20,8 @@ from daibiao.dossier.queries import dossiers_of, mandates_of_all
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable
-from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Mandate
+from daibiao.people.queries import own_seats
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 
@@ -119,8 +119,7 @@ def seats_in(township: Township, period: Period) -> list[Mandate]:
     rows = Mandate.objects.filter(
         Q(started_on=None) | Q(started_on__lte=period.last),
         Q(ended_on=None) | Q(ended_on__gt=period.first),
-        person__township=township,
-        level=Level.TOWNSHIP,
+        own_seats(township),
         standing=Standing.CONFIRMED,
     ).select_related("person__village", "district")
     ordered = sorted(

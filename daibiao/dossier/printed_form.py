@@ -59,7 +59,9 @@ def part_summaries(dossier: Dossier) -> tuple[str, ...]:
         f"走访联系{activities.visits}户次"
     )
     part_summaries = (
-        f"本届人代会{len(meetings.sessions)}次，出席{meetings.present}次{leave}{absent}。",
+        f"本届人代会{len(meetings.sessions)}次，出席{meetings.present}次{leave}{absent}。"
+        if meetings.sessions
+        else "没有本届人代会的记录。",
         f"参加{counts.INSPECTIONS.of(dossier)}次。",
         f"参加{counts.TRAININGS.of(dossier)}场次。",
         f"{together}，收到群众意见{activities.opinions}条；联系户{len(activities.households)}户。",

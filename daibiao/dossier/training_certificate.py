@@ -54,5 +54,5 @@ def training_certificate(person: Person, period: Period) -> PrintedForm:
             ),
             FormRow((FormCell(summary, COLUMNS),), 3),
         ),
-        signs=(f"{person.township}人大主席团（盖章）", "　　年　　月　　日"),
+        signs=(f"{person.township.office}（盖章）", "　　年　　月　　日"),
     )

@@ -137,7 +137,7 @@ def _fill_event(entry: RegisterRow, values: dict[str, Any], known: TownLookups) 
     if "event__place" in values:
         homes = Homes(known.homes, known.township.name)
         at_home = homes.of_village(event.place) if event.kind == EventKind.TRAINING else None
-        event.home = at_home or homes.as_place(event.place)
+        event.home = (at_home or homes.as_place(event.place)) if event.place else None
 
 
 def _assign_number(entry: RegisterRow, *, is_typed: bool) -> None:

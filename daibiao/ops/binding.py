@@ -66,7 +66,7 @@ def bind(town: int, year: int, home: int | None, ending: str) -> None:
 
         chosen = Home.objects.get(pk=home, township=township) if home else None
         scope = Scope(township, year, timezone.localdate(), chosen)
-        evidence = gather_evidence(scope, items_in_force(checklists_for(township)))
+        evidence = gather_evidence(scope, items_in_force(checklists_for(township), township))
         content = write_volume(scope, evidence, ending, report_progress)
         reporter.report_status("存盘")  # a stop that was asked for during the layout
         write_atomically(workdir / FILE, content)

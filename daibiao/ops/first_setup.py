@@ -11,6 +11,7 @@ from daibiao.lib.pinyin import readings
 from daibiao.lib.refusal import Refused
 from daibiao.people.actions import begin_term, grant, open_account
 from daibiao.people.models import Identity, Role, Term, User
+from daibiao.people.queries import usual_level
 from daibiao.places.actions import TownshipPlan, create_township
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
@@ -54,7 +55,7 @@ def _create_town(office: NewOffice, by: Author) -> Township:
         raise ValidationError("没有写乡镇。")
     town = create_township(code=generate_code(office.plan.name), plan=office.plan, by=by)
     if office.term:
-        begin_term(term=Term(township=town, number=office.term), by=by)
+        begin_term(term=Term(township=town, level=usual_level(town), number=office.term), by=by)
     return town
 
 

@@ -40,9 +40,20 @@ def mandates_in_office(day: date) -> QuerySet[Mandate]:
     return Mandate.objects.filter(in_office(day)).select_related("person")
 
 
+def usual_level(township: Township) -> Level:
+    """The level of most of an office's deputies: a street looks after the county's."""
+    return Level.COUNTY if township.is_street else Level.TOWNSHIP
+
+
+def own_seats(township: Township) -> Q:
+    """Return a filter for the mandates of the town's own congress, or all those in a street."""
+    here = Q(person__township=township)
+    return here if township.is_street else here & Q(level=Level.TOWNSHIP)
+
+
 def members_on(day: date, township: Township) -> QuerySet[Person]:
-    """The deputies of the township's own congress: they alone sign its papers."""
-    mandates = mandates_in_office(day).filter(level=Level.TOWNSHIP, person__township=township)
+    """The deputies who hold the office's own seats: they alone sign its papers."""
+    mandates = mandates_in_office(day).filter(own_seats(township))
     return Person.objects.filter(pk__in=mandates.values("person"))
 
 

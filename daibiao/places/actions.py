@@ -125,11 +125,8 @@ def _get_or_create_county(plan: TownshipPlan, by: Author) -> County | None:
 
 
 def _infer_kind(plan: TownshipPlan) -> TownshipKind:
-    """Return 镇, 乡 or 民族乡, from `plan.kind` or else the end of the name."""
-    text = plan.kind or plan.name
-    if text.endswith("民族乡"):
-        return TownshipKind.ETHNIC_TOWNSHIP
-    return TownshipKind.TOWNSHIP if text.endswith("乡") else TownshipKind.TOWN
+    """Return 镇, 乡, 民族乡 or 街道, from `plan.kind` or else the end of the name."""
+    return TownshipKind.from_name(plan.kind or plan.name) or TownshipKind.TOWN
 
 
 # Names of earlier releases.

@@ -20,6 +20,15 @@ def change_township(*, township: Township, by: Author) -> Township:
     return township
 
 
+@transaction.atomic
+def switch_register(*, township: Township, slug: str, is_on: bool, by: Author) -> None:
+    """Show or hide an empty register. One that has records is shown either way."""
+    stored = Township.objects.select_for_update().get(pk=township.pk)
+    slugs = set(stored.switched_on.split()) - {slug}
+    stored.switched_on = " ".join(sorted(slugs | {slug} if is_on else slugs))
+    save(row=stored, township=stored.pk, by=by)
+
+
 def has_county_alone(township: Township) -> bool:
     """Return whether no other township shares its county, so that it may rename the county."""
     others = Township.objects.exclude(pk=township.pk)

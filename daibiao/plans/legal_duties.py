@@ -77,6 +77,14 @@ DUTIES = (
     ),
 )
 
+STREET_DUTIES = (
+    LegalDuty(content="组织代表学习培训", law=(ORGANIC, "59"), due="上半年"),
+    LegalDuty(content="组织代表视察调研", law=(ORGANIC, "59"), due="4月—10月"),
+    LegalDuty(content="组织代表向选民述职", law=(DEPUTIES, "58(2)"), due="9月—11月"),
+    LegalDuty(content="向县级人大常委会报告工作", law=(ORGANIC, "59"), due="12月"),
+    *(duty for duty in DUTIES if duty.owner is not Owner.PRESIDIUM),
+)
+
 
 @dataclass(frozen=True)
 class PlanContext:
@@ -90,7 +98,8 @@ class PlanContext:
 
 def build_statutory_items(place: PlanContext, year: int) -> list[PlanItem]:
     """The items of one year, not yet written."""
-    return [item for duty in DUTIES for item in _build_items(duty, place, year)]
+    duties = STREET_DUTIES if place.township.is_street else DUTIES
+    return [item for duty in duties for item in _build_items(duty, place, year)]
 
 
 def _build_items(duty: LegalDuty, place: PlanContext, year: int) -> Iterator[PlanItem]:

@@ -18,6 +18,7 @@ RECORDED_DEADLINE = "台账里写明的期限"
 class Urgency(StrEnum):
     LATE = "late"
     SOON = "soon"
+    WAITING = "waiting"  # past a default term, which nobody set; never the urgency of a deadline
     NEXT = "next"  # the plan of next week
     GAP = "gap"  # without a day
     NEW = "new"  # heads the list; never the urgency of a deadline

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from django.conf import settings
 from django.utils.module_loading import import_string
 
+from daibiao.catalogue.groups import applies_to
 from daibiao.figures.count import Counts, FigureResult, Value, count, count_each, rate, sum_values
 from daibiao.figures.figure import Figure, Kind, RollUp
 from daibiao.figures.source import register_source
@@ -61,7 +62,11 @@ def towns_without_rows(
             for town, counts in remote.items()
             if any(c.rows and c.figure.source.register is register for c in counts.values())
         }
-        missing[register.slug] = [town.name for town in towns if town.pk not in present]
+        missing[register.slug] = [
+            town.name
+            for town in towns
+            if town.pk not in present and applies_to(town, register.slug)
+        ]
     return missing
 
 

@@ -126,7 +126,7 @@ def sentence_to_copy(answers: Sequence[Answer], town: Township) -> str:
     by_days: dict[str, list[str]] = {}
     for answer in answers:
         if answer.is_sure and (value := answer.values[0]).text:
-            by_days.setdefault(answer.days, []).append(value.label + value.amount)
+            by_days.setdefault(answer.days, []).append(town.wording(value.label) + value.amount)
     return "".join(
         f"{town.name}{days}：{'，'.join(dict.fromkeys(values))}。"
         for days, values in by_days.items()

@@ -35,7 +35,13 @@ class TownCell:
 
     @property
     def value(self) -> Value:
-        return self.counted.value if self.is_reported else None
+        return self.counted.value if self.is_reported and self.applies else None
+
+    @property
+    def applies(self) -> bool:
+        """False for a street under a figure of congresses, unless it has such records after all."""
+        is_foreign = self.town.is_street and self.counted.figure.needs_congress
+        return not is_foreign or bool(self.counted.value)
 
 
 @dataclass(frozen=True)
@@ -138,7 +144,7 @@ def _has_source_rows(figure: Figure, register_counts: RegisterCounts) -> bool:
 
 
 def _total(figure: Figure, cells: Iterable[TownCell]) -> Total:
-    reported = [cell.counted for cell in cells if cell.is_reported]
+    reported = [cell.counted for cell in cells if cell.is_reported and cell.applies]
     if not reported:
         return Total(figure, None, 0)
     if figure.rolls_up is RollUp.SUM:

@@ -39,7 +39,8 @@ def elections_in(
         township__in=townships, level=level, day__gte=today - SHOWN_AFTER_VOTE, kind="general"
     ).exclude(standing=Standing.VOID)
     newest = {row.township_id: row for row in rows.select_related("township").order_by("day", "pk")}
-    return [_progress(town, newest.get(town.pk), today) for town in townships]
+    electing = (town for town in townships if level != Level.TOWNSHIP or not town.is_street)
+    return [_progress(town, newest.get(town.pk), today) for town in electing]
 
 
 def _progress(town: Township, election: Election | None, today: date) -> ElectionProgress:

@@ -9,6 +9,7 @@ from datetime import date
 from django.db.models import QuerySet
 
 from daibiao.catalogue import REGISTERS
+from daibiao.catalogue.groups import applies_to
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
@@ -58,10 +59,16 @@ def find_backlogs(
     return rows, table.totals
 
 
+def _expected(town: Township) -> list[Register]:
+    return [register for register in COUNTED if applies_to(town, register.slug)]
+
+
 def _from_file(
     town: Township, cells: Sequence[TownCell], reported: SubmittedFigures
 ) -> TownBacklog:
-    missing = [register for register in COUNTED if register.slug not in reported.register_slugs]
+    missing = [
+        register for register in _expected(town) if register.slug not in reported.register_slugs
+    ]
     return TownBacklog(town=town, late=cells, missing=missing, latest=None, file=reported.file)
 
 
@@ -78,7 +85,7 @@ def _from_registers(
         late=cells,
         missing=[
             register
-            for register in COUNTED
+            for register in _expected(town)
             if register.slug not in register_counts or not register_counts[register.slug].rows
         ],
         latest=max(days, default=None),

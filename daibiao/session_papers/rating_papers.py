@@ -119,7 +119,7 @@ def build_feedback_letters(meeting: RatingMeeting, known: TownLookups, today: da
             title=f"关于反馈{kind.name.removesuffix('测评')}测评结果的函",
             addressee=f"{_addressee(entry)}：",
             body=f"{_findings(meeting, entry, known)}\n{CLOSINGS[kind]}",
-            issuer=f"{town.name}人民代表大会主席团",
+            issuer=town.issuer,
             dated=day_or_blank(today),
             letterhead=fill(letterhead, {"乡镇": town.name, "会议": f"{kind.name}会"}),
         )
@@ -136,9 +136,10 @@ def _addressee(entry: RegisterRow) -> str:
 
 def _findings(meeting: RatingMeeting, entry: RegisterRow, known: TownLookups) -> str:
     row, day = entry.row, day_or_blank(meeting.day)
+    office = known.township.wording("主席团")
     if meeting.kind is PROJECTS:
         return (
-            f"{day}，主席团组织对你单位实施的民生实事项目“{subject_name(entry, known)}”"
+            f"{day}，{office}组织对你单位实施的民生实事项目“{subject_name(entry, known)}”"
             f"进行了年终测评，结果为“{row.get_rating_display()}”。"
         )
     votes = "，".join(
@@ -154,5 +155,5 @@ def _findings(meeting: RatingMeeting, entry: RegisterRow, known: TownLookups) ->
         return f"{opening}现将测评结果反馈如下：\n{votes}。{opinions}"
     totals = {"发出测评票": row.issued, "收回": row.returned, "有效票": row.valid}
     ballots = "，".join(f"{words}{count}张" for words, count in totals.items() if count)
-    opening = f"{day}，主席团组织对你单位的工作进行了评议。现将测评结果反馈如下："
+    opening = f"{day}，{office}组织对你单位的工作进行了评议。现将测评结果反馈如下："
     return f"{opening}\n{f'{ballots}。其中，' if ballots else ''}{votes}。"

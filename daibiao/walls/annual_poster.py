@@ -67,14 +67,16 @@ def build_poster(township: Township, period: Period, site: str) -> Poster:
         Township.objects.filter(pk=township.pk), period, [BY_CODE[code] for code in codes]
     )
     door = first_door(township) if site else None
+    ways = _contact_methods(_number(counted, HOMES), has_code=door is not None)
     return Poster(
         town=township.name,
         when=f"{period.last.year}年",
         stretch=f"从{_day(period, 0)}数到{_day(period, 1)}",
         tiles=tuple(_tiles(counted))[:MAX_TILES],
-        ways=tuple(_contact_methods(_number(counted, HOMES), has_code=door is not None)),
+        ways=tuple(map(township.wording, ways)),
+        wording=township.wording,
         address=f"{site}{door.path}" if door else "",
-        issuer=f"{township.name}人民代表大会主席团",
+        issuer=township.issuer,
     )
 
 

@@ -26,7 +26,7 @@ PARTS = (
 def serialize_board(board: Board) -> dict[str, Any]:
     """Return the board's visible contents as JSON-compatible values."""
     contents = asdict(board)
-    del contents["edition"]
+    del contents["edition"], contents["wording"]
     for deputy in contents["deputies"]:
         digest = hashlib.sha256(deputy["photo"]).hexdigest() if deputy["photo"] else ""
         deputy["photo"] = deputy.pop("portrait") or digest

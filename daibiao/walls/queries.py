@@ -128,7 +128,8 @@ def _board(home: Home, on: date, site: str, sources: _BoardSources, period: Peri
         plan=sources.plan,
         rules=tuple((str(rule), rule.gist) for rule in rules[:MAX_RULES]),
         address=f"{site}{door.path}" if door and site else "",
-        issuer=f"{town}人民代表大会主席团",
+        issuer=home.township.issuer,
+        wording=home.township.wording,
     )
 
 

@@ -28,11 +28,12 @@ def build_reception_notice(home: Home, days: Sequence[Reception], ahead: int) ->
     more = [f"地点：{home.address}。"] if home.address else []
     if home.phone and not is_private(home.phone):
         more.append(f"电话：{home.phone}。")
+    more.append(home.township.wording(CHANGE_NOTE))
     return pdf.write(
         Paper(
             title=line(f"{home}\n接待日公告"),
-            blocks=(body(INVITATION.format(home=home)), table, *map(body, [*more, CHANGE_NOTE])),
-            issuer=line(f"{home.township}人民代表大会主席团"),
+            blocks=(body(INVITATION.format(home=home)), table, *map(body, more)),
+            issuer=line(home.township.issuer),
             issued_on=line(format_day(issued_on)),
         )
     )

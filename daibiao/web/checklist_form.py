@@ -35,7 +35,7 @@ class ChecklistForm(forms.Form):
     )
 
     def __init__(self, request: HttpRequest, place: Township | County) -> None:
-        text = format_checklist(items_in_force(checklists_for(place)))
+        text = format_checklist(items_in_force(checklists_for(place), place))
         super().__init__(posted_data(request), initial={"text": text})
         self.request, self.place = request, place
         self.is_stored = own_checklists(place).exists()

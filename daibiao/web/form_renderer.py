@@ -9,6 +9,7 @@ from django import forms
 from django.db.models.fields import BLANK_CHOICE_DASH
 from django.forms.boundfield import BoundField
 from django.forms.renderers import DjangoTemplates
+from django.template import loader
 
 Attributes = dict[str, Any]
 DASHES = dict(BLANK_CHOICE_DASH)[""]
@@ -56,3 +57,9 @@ class FormRenderer(DjangoTemplates):
     form_template_name = "parts/form.html"
     field_template_name = "parts/field.html"
     bound_field_class = StyledBoundField
+
+    def get_template(self, template_name: str) -> Any:
+        """Our own parts need the project's engine; Django's widgets stay with its own."""
+        if template_name.startswith("parts/"):
+            return loader.get_template(template_name)
+        return super().get_template(template_name)

@@ -255,6 +255,8 @@ WHO: dict[str, Who] = {
     ),
     "registers/<slug:slug>/<int:pk>/roll/sheet/": Who(examples=EVENT_EXAMPLES),
     "paste/": WRITTEN,
+    "registers/": Who(writes=WRITERS),
+    "registers/deputies/paste/": WRITTEN,
     "chain/": replace(WRITTEN, answer=302),
     **IMPORTS,
     "settings/term/next/": Who(writes=WRITERS),

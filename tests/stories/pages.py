@@ -46,6 +46,7 @@ MORE = (
     "/registers/suggestions/same/",
     "/registers/suggestions/fields/",
     "/registers/deputies/",
+    "/registers/deputies/paste/",
     "/figures/visits.household_visits/",
     "/search/?q=苹果",
     "/search/?q=没有这样的词",

@@ -19,7 +19,9 @@ def test_due_item_links_to_its_action_page(desk: Desk, width: int, height: int) 
     desk.page.set_viewport_size({"width": width, "height": height})
     desk.open("/")
     desk.log_in("maxiaoyun")
-    expect(desk.page.get_by_role("heading", level=1)).to_contain_text("待办")
+    expect(desk.page.get_by_role("heading", level=1)).to_contain_text("先办这")
+    expect(desk.page.get_by_role("heading", name="不满意")).to_be_visible()
+    desk.page.get_by_role("link", name="查看其余").click()
     expect(desk.page.get_by_role("heading", name="已逾期")).to_be_visible()
     press = desk.page.locator(".todo-row .btn[href*='/edit/?at=']").first
     blank = str(press.get_attribute("href")).partition("?at=")[2]
@@ -31,7 +33,7 @@ def test_due_item_links_to_its_action_page(desk: Desk, width: int, height: int) 
 
 
 def test_an_overdue_reply_is_written_down_in_three_touches(desk: Desk) -> None:
-    desk.open("/")
+    desk.open("/due/")
     desk.log_in("maxiaoyun")
     late = desk.page.locator(".todo-row").filter(has_text="登记答复").first
     title = str(late.locator(".what").text_content())
@@ -40,7 +42,7 @@ def test_an_overdue_reply_is_written_down_in_three_touches(desk: Desk) -> None:
     desk.page.get_by_role("button", name="登记", exact=True).click()
     expect(desk.page.locator("#main").get_by_text("已登记答复。")).to_be_visible()
     expect(desk.page.get_by_text("已答复，待代表评价")).to_be_visible()
-    desk.open("/")
+    desk.open("/due/")
     expect(desk.page.locator(".todo-row").filter(has_text=title)).to_have_count(0)
     assert desk.complaints == []
 

@@ -61,6 +61,7 @@ REGISTER = Register(
     code="G09",
     slug="presidium-meetings",
     name="主席团会议记录",
+    page_name="主席团会议",
     model=PresidiumMeeting,
     township="event__township",
     standing="event__standing",

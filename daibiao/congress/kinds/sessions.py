@@ -129,6 +129,7 @@ REGISTER = Register(
     code="G08",
     slug="sessions",
     name="人代会",
+    primary_fields=("event__title", "event__held_on", "event__hours", "event__place", "host"),
     model=Session,
     township="event__township",
     standing="event__standing",

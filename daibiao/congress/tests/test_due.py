@@ -77,6 +77,9 @@ def test_missing_annual_session_is_flagged_in_the_last_quarter(town: Township) -
     (task,) = due(town, date(2025, 10, 1))
     assert task.urgency(date(2025, 10, 1)) is Urgency.GAP
     (task,) = due(town, date(2025, 12, 30))
+    assert (task.title, task.ends) == ("2025年的人代会还没有登记", None)
+    a_session(town, date(2024, 1, 16))
+    (task,) = due(town, date(2025, 12, 30))
     assert task.urgency(date(2025, 12, 30)) is Urgency.SOON
 
 

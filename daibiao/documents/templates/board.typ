@@ -109,7 +109,7 @@
   )).intersperse(polygon(fill: accent, (0 * u, 0 * u), (8 * u, 5 * u), (0 * u, 10 * u))),
 )
 #let rules = {
-  title("代表之家制度")
+  title(board.rules_title)
   v(16 * u)
   stack(spacing: 12 * u, ..board.rules.map(((name, gist)) => {
     fit(name, 16, weight: "bold", fill: accent)

@@ -58,7 +58,7 @@
       v(7.5 * u)
       stack(spacing: 4.5 * u, ..poster.ways.map(words => text(size: 7.4 * u, words)))
       v(6 * u)
-      text(size: 5.4 * u, fill: soft, "每个数都是台账里一件一件数出来的，想看哪一件，到镇人大问。")
+      text(size: 5.4 * u, fill: soft, "每个数都是台账里一件一件数出来的，想看哪一件，" + poster.where_to_ask + "。")
       v(3.5 * u)
       text(size: 5.4 * u, fill: soft, poster.issuer)
     },

@@ -12,7 +12,7 @@ from daibiao.figures.conditions import (
     ALWAYS,
     PeriodCondition,
     after_cut_off,
-    by_cut_off,
+    begun,
     exists,
     has,
     inside,
@@ -37,7 +37,7 @@ def _in_state(*states: HomeState) -> PeriodCondition:
     return has(state__in=states) | closed_later
 
 
-BUILT = _in_state(HomeState.BUILT, HomeState.ACCEPTED) & by_cut_off("opened_on")
+BUILT = _in_state(HomeState.BUILT, HomeState.ACCEPTED) & begun("opened_on")
 IN_VILLAGE = has(level=HomeLevel.VILLAGE)
 QUOTES = str.maketrans("", "", '“”"「」')
 ENDINGS = (
@@ -123,7 +123,7 @@ FIGURES = (
         code="homes.built",
         name="建成人大代表之家",
         where=BUILT,
-        counts="已建或验收合格、挂牌日期不晚于截至日的代表之家；在建、停用、截至日后挂牌的不算",
+        counts="已建或验收合格、挂牌日期不晚于截至日或没有填的代表之家；在建、停用、截至日后挂牌的不算",
         example="建成镇政府机关等“人大代表之家”5个。",
     ),
     homes(

@@ -96,7 +96,7 @@ def test_a_dissolved_group_does_not_count(office: Office) -> None:
         ("built", NEXT, 0),
         ("planned", YEAR.first, 0),
         ("closed", YEAR.first, 0),
-        ("built", None, 0),
+        ("built", None, 1),
     ],
 )
 def test_a_home_counts_once_built_and_named(

@@ -62,10 +62,11 @@ REGISTER = Register(
     code="G04",
     slug="homes",
     name="代表之家登记",
+    primary_fields=("name", "level", "village", "address", "opened_on", "state"),
     model=Home,
     title="name",
     listable_by_title=True,
-    required_for_figures=("opened_on", "state"),
+    required_for_figures=("state",),
     columns=(
         Column(
             field="name",

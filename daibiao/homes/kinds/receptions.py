@@ -50,6 +50,7 @@ REGISTER = Register(
     code="G14",
     slug="receptions",
     name="接待日安排",
+    page_name="接待日",
     model=Reception,
     township="event__township",
     standing="event__standing",

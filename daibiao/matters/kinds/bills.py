@@ -96,6 +96,7 @@ REGISTER = Register(
     slug="bills",
     state="decision",
     name="议案登记",
+    primary_fields=("session", "received_on", "title", "grounds", "proposal", "lead", "cosponsors"),
     model=Bill,
     day="received_on",
     title="title",

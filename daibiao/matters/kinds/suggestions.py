@@ -145,6 +145,7 @@ REGISTER = Register(
     state="result_class",
     draft_label="草稿",
     name="代表建议办理台账",
+    page_name="代表建议",
     model=Suggestion,
     day="received_on",
     title="title",

@@ -36,7 +36,7 @@ def run(args: argparse.Namespace) -> int:
         raise Refused(f"没有 {out.parent} 这个文件夹，请先建好，或者换一个位置。")
     home = None if args.home is None else home_named(town, args.home)
     scope = Scope(town, args.year, timezone.localdate(), home)
-    evidence = gather_evidence(scope, items_in_force(checklists_for(town)))
+    evidence = gather_evidence(scope, items_in_force(checklists_for(town), town))
     write_atomically(out, write_volume(scope, evidence, ending, _show_progress))
     gaps = [found for found in evidence if found.gap]
     print_line(f"已装订：{out}。" + (f"有{len(gaps)}项材料不足：" if gaps else ""))

@@ -23,7 +23,7 @@ from daibiao.reports.drafts.sentences import chips_of, plain_text, split_sentenc
 from daibiao.reports.facts.citations import Citation
 from daibiao.reports.facts.scope import DEPUTY, Scope
 from daibiao.reports.facts.store import STATED, Facts
-from daibiao.reports.forms import BY_SLUG
+from daibiao.reports.forms import BY_SLUG, main_form
 from daibiao.reports.forms.composer import table_start
 from daibiao.reports.forms.form import ReportForm
 from daibiao.reports.gaps import missing_towns
@@ -62,6 +62,9 @@ def run(args: argparse.Namespace) -> int:
         raise Refused(f"没有“{args.form}”这种文稿。请从中选一种：{'、'.join(BY_SLUG)}。")
     writer_for(args.out)
     form, town = BY_SLUG[args.form], find_town(args.town)
+    if not form.is_for(town):
+        kind = town.get_kind_display()
+        raise Refused(f"{town.name}是{kind}，不写{form.name}。年度报告请用 {main_form(town)}。")
     drafted = draft_paper(form, _scope(form, town, args), Length[args.length.upper()])
     draft, scope = drafted.draft, drafted.facts.scope
     reviewed = review(draft, wanted_for_draft(draft, drafted.facts, scope.year))

@@ -14,8 +14,9 @@ from daibiao.congress.models import Session
 from daibiao.figures.codes import require_figure
 from daibiao.figures.cut_off import counted_until
 from daibiao.lib.compat import with_old_names
+from daibiao.lib.office_wording import Wording
 from daibiao.lib.periods import Period
-from daibiao.places.models import County, Township
+from daibiao.places.models import County, Township, TownshipKind
 from daibiao.registers.standing import Standing
 from daibiao.reports.models import Report, StatedFact, towns_of
 from daibiao.reports.periods import first_half
@@ -48,7 +49,16 @@ class Scope:
 
     @property
     def place_word(self) -> str:
-        return "乡" if self.place.name.endswith("乡") else "镇"
+        return self.wording.place
+
+    @cached_property
+    def wording(self) -> Wording:
+        return self.town.wording if self.town else Wording()
+
+    @cached_property
+    def includes_streets(self) -> bool:
+        """Whether a county's paper adds up streets with its towns."""
+        return self.town is None and self.towns.filter(kind=TownshipKind.STREET).exists()
 
     @property
     def year(self) -> int:

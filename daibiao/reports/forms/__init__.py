@@ -2,7 +2,13 @@
 
 from __future__ import annotations
 
+from daibiao.places.models import Township
 from daibiao.reports.forms.form import load_forms
 
 BY_SLUG = load_forms()
 FORMS = tuple(BY_SLUG.values())
+
+
+def main_form(town: Township) -> str:
+    """Return the slug of the office's yearly report."""
+    return "street" if town.is_street else "presidium"

@@ -12,6 +12,7 @@ from typing import Any, Literal
 from pydantic import BaseModel, ConfigDict
 
 from daibiao.figures.catalogue import BY_CODE
+from daibiao.places.models import Township
 from daibiao.reports.drafts.draft import BODY
 from daibiao.reports.drafts.recipe import Reader
 
@@ -66,7 +67,8 @@ def figure_rows(*, only_known: bool = False) -> Iterator[str]:
             name = figure.name.replace("镇人大", "{$place}人大")
             cell = f"{{cell {figure.code}}}"
             value = f"{{?{figure.code}}}{cell}" if only_known else f"<{cell}|未登记>"
-            yield f"{subject}\t{name}\t{figure.unit}\t{value}"
+            condition = "{?$congress}" * figure.needs_congress
+            yield f"{condition}{subject}\t{name}\t{figure.unit}\t{value}"
 
 
 # Kinds of paper.
@@ -119,6 +121,11 @@ class ReportForm(BaseModel):
     books: tuple[str, ...] = ()
     span: Literal["", "half-year", "term"] = ""
     reader: Reader = Reader.FILE
+    office: Literal["", "congress", "street"] = ""
+
+    def is_for(self, town: Township) -> bool:
+        """Whether an office of that kind writes this paper."""
+        return self.office in {"", "street" if town.is_street else "congress"}
 
     @property
     def subjects(self) -> list[str]:

@@ -18,6 +18,7 @@ from daibiao.figures.codes import filter_columns, filtered_code, require_figure
 from daibiao.figures.comparisons import AGAINST, GROWTH, MORE
 from daibiao.figures.contributions import share_code
 from daibiao.figures.rounding import scale_amount
+from daibiao.lib.office_wording import TOWN
 from daibiao.reports.drafts.draft import Chip, Piece, chip, merge_text
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.drafts.rounding import spoken
@@ -25,6 +26,7 @@ from daibiao.reports.drafts.sentences import Pieces
 from daibiao.reports.facts.citations import COUNT, Citation
 from daibiao.reports.facts.details import MYRIAD
 from daibiao.reports.facts.kinds import KINDS
+from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.selection import most_varied
 from daibiao.reports.facts.store import NOTE, STATED, Facts, Record
 from daibiao.reports.renewing.names import TOWN_FIGURE
@@ -114,7 +116,7 @@ class Renderer:
 
     def render(self, pattern: str) -> Pieces:
         """Return the filled pattern; nothing if a required fact is not known."""
-        filled = merge_text(self._fill(parse(pattern)) or ())
+        filled = merge_text(self._fill(parse(_in_office_words(pattern, self.facts.scope))) or ())
         tidy = [_DOUBLED_STOPS.sub(_heaviest, p) if isinstance(p, str) else p for p in filled]
         if tidy and isinstance(tidy[0], str):
             tidy[0] = tidy[0].lstrip("，、；")
@@ -313,6 +315,11 @@ class Renderer:
         (re.compile(r"(other )?(\w+):(\w+)(?:\*(\d))?"), _list),
         (re.compile(r"(\w+)"), _detail),
     )
+
+
+def _in_office_words(pattern: str, scope: Scope) -> str:
+    """Patterns are written for a town; `{$place}党委` is 街道党工委 in a street."""
+    return scope.wording(pattern.replace("{$place}", TOWN)) if scope.town else pattern
 
 
 def _heaviest(stops: re.Match[str]) -> str:

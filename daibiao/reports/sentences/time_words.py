@@ -23,6 +23,8 @@ def scope_words(scope: Scope) -> dict[str, str]:
     return {
         "place": scope.place_word if scope.town else above,
         "county": above,
+        "streets": "（街道）" * scope.includes_streets,
+        "committees": "（街道工委）" * scope.includes_streets,
         "title": title,
         "since": since,
         "whole": whole,
@@ -33,6 +35,7 @@ def scope_words(scope: Scope) -> dict[str, str]:
         ),
         "day": format_day(max(period.first, scope.cut_off)),
         # conditions for `{?$…}` and `{!$…}`; never printed
+        "congress": "" if scope.town and scope.town.is_street else "是",
         "term": "是" if scope.is_several_years else "",
         "ended": "是" if scope.is_year or scope.is_several_years else "",
     }

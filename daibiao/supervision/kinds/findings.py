@@ -58,6 +58,7 @@ REGISTER = Register(
     slug="findings",
     state="state",
     name="查摆问题整改台账",
+    primary_fields=("found_on", "problem", "measure", "body", "due_on"),
     model=Finding,
     day="found_on",
     title="problem",

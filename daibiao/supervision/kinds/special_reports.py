@@ -40,6 +40,7 @@ REGISTER = Register(
     code="G18",
     slug="special-reports",
     name="专项工作报告台账",
+    primary_fields=("topic", "body", "heard_on", "opinions"),
     model=SpecialReport,
     day="heard_on",
     title="topic",

@@ -73,13 +73,17 @@ class PlaceForm(ClerkForm):
         help_text="如：云川县",
         widget=forms.TextInput(attrs={"autofocus": True}),
     )
-    town = forms.CharField(label="乡镇", max_length=40, help_text="全称，如：青山镇")
+    town = forms.CharField(
+        label="乡镇（街道）", max_length=40, help_text="全称，如：青山镇、城关街道"
+    )
     villages = forms.CharField(
         label="村和社区",
         help_text="一起贴进来：用顿号、逗号、空格隔开，或者一行一个",
         widget=forms.Textarea(attrs={"rows": 4}),
     )
-    term = forms.CharField(label="现在是第几届人大", max_length=10, help_text="如：18")
+    term = forms.CharField(
+        label="现在是第几届人大", max_length=10, help_text="如：18。街道填县级人大的届次"
+    )
     field_order = ("county", "town", "villages", "term", "name", "password")
 
     def clean_villages(self) -> list[str]:

@@ -34,6 +34,7 @@ from daibiao.slips.rules import format_code, normalize_code
 from daibiao.web import saved_input
 from daibiao.web.account import sessions
 from daibiao.web.account.client_ip import client_address
+from daibiao.web.account.demo_logins import find_demo_logins, pressed_credentials
 from daibiao.web.account.forms import (
     LoginPasswordForm,
     LoginStateForm,
@@ -111,7 +112,9 @@ def render_login_page(
     request: HttpRequest, attempt: LoginAttempt, status: int = HTTPStatus.OK
 ) -> HttpResponse:
     """Render the login page."""
-    response = render(request, "web/login.html", {"knock": attempt}, status=status)
+    # Input that waits for its owner's login must not be lost to a press.
+    context = {"knock": attempt, "demo": None if attempt.signed_input else find_demo_logins()}
+    response = render(request, "web/login.html", context, status=status)
     add_never_cache_headers(response)  # it may carry what somebody typed
     return response
 
@@ -128,6 +131,9 @@ def log_in(request: HttpRequest) -> HttpResponse:
     if request.method == "GET":
         is_logged_in = request.user.is_authenticated
         return redirect(attempt.target) if is_logged_in else render_login_page(request, attempt)
+    password = cleaned_or_refused(LoginPasswordForm(request.POST))["password"]
+    if pressed := pressed_credentials(request):
+        attempt, password = replace(attempt, login=pressed[0]), pressed[1]
     if attempt.is_malformed:
         return render_login_page(
             request,
@@ -140,7 +146,6 @@ def log_in(request: HttpRequest) -> HttpResponse:
             request, attempt.with_error(locked=SLOWED), status=HTTPStatus.TOO_MANY_REQUESTS
         )
     if until is None:
-        password = cleaned_or_refused(LoginPasswordForm(request.POST))["password"]
         user = authenticate(request, username=attempt.login, password=password)
         if isinstance(user, User):
             return _second_step(request, user, attempt)

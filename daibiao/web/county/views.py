@@ -22,7 +22,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.places.models import County, Township
 from daibiao.places.place_edits import order_townships
-from daibiao.rollup.county_table import CountyTable, build_county_table
+from daibiao.rollup.county_table import CountyTable, TownCell, build_county_table
 from daibiao.rollup.escalated_opinions import held_by, with_status
 from daibiao.rollup.overdue import find_backlogs
 from daibiao.rollup.submitted_figures import SubmittedFigures, load_submitted_figures
@@ -46,6 +46,7 @@ MAIN = (
 )
 
 NOT_REPORTED = "未报"
+NOT_APPLICABLE = "不适用"
 
 MAX_TABLE_COLUMNS = 12  # as many figures as fit a desktop window or an A4 sheet
 MONTHS_PER_YEAR = 12
@@ -108,14 +109,17 @@ def build_sheet(county: County, period: Period, table: CountyTable) -> SheetTabl
 
 def _lines(table: CountyTable) -> Iterator[SheetRow]:
     for at, figure in enumerate(table.figures):
-        town_cells = [
-            _cell(cells[at].value) if cells[at].is_reported else NOT_REPORTED
-            for _, cells in table.rows
-        ]
+        town_cells = [_town_cell(cells[at]) for _, cells in table.rows]
         total = table.totals[at]
         whole = _cell(total.value) if total.towns else NOT_REPORTED
         names = (subject_of(figure), figure.name, figure.unit)
         yield SheetRow(cells=(*names, *town_cells, whole, total.towns, figure.counts))
+
+
+def _town_cell(cell: TownCell) -> Cell:
+    if not cell.applies:
+        return NOT_APPLICABLE
+    return _cell(cell.value) if cell.is_reported else NOT_REPORTED
 
 
 def _cell(value: Value) -> Cell:

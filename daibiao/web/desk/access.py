@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date
 
+from django.core.cache import cache
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest
 from django.urls import reverse
@@ -21,8 +22,10 @@ from daibiao.places.queries import report_years
 from daibiao.registers.author import Author
 from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
+from daibiao.web.desk.usage import usage_key
 from daibiao.web.identity import NoDesk, get_user_scope
 from daibiao.web.masking import mark_read_only
+from daibiao.web.office_wording import activate_wording
 
 NO_DESK = "您的账号没有乡镇工作台。需要的话请找系统管理员开通。"
 EMPTY_OFFICE = (
@@ -121,6 +124,9 @@ def get_desk(request: HttpRequest) -> Desk:
     if not towns or scope.identity is None:
         raise NoDesk(NO_DESK if Township.objects.exists() else EMPTY_OFFICE)
     town = _selected_town(request, towns)
+    activate_wording(town)
+    if request.method == "POST":
+        cache.delete(usage_key(town))
     years = report_years(town, timezone.localdate())
     year = _selected_year(request, years)
     if town.pk not in scope.writes:

@@ -1,31 +1,38 @@
-"""The desk's menu: eight sections with their links. A new page needs one line here."""
+"""The desk's menu: the pages that an office uses. A new page needs one line here."""
 
 from __future__ import annotations
 
 import functools
+from collections.abc import Set
 from dataclasses import dataclass
 
 from django.core.cache import cache
 from django.http import HttpRequest
 from django.urls import NoReverseMatch, reverse
 
+from daibiao.catalogue import BY_SLUG
 from daibiao.places.models import Township
 from daibiao.web.desk.access import Desk
-from daibiao.web.desk.onboarding import get_progress
+from daibiao.web.desk.usage import ELECTIONS, find_recorded, shown_when_empty, usage_key
+from daibiao.web.site import site_url
 
-CACHE_SECONDS = 60  # seconds
+CACHE_SECONDS = 60
+MAX_UNFOLDED = 17  # lines that fit a screen of 768 pixels
+PHONES = "phones"
 
 
 @dataclass(frozen=True)
 class MenuPart:
     """One page of the menu; `view` is its URL name and arguments.
 
-    The search also finds it by `keywords`.
+    It is shown once the office uses one of its `needs`: registers, the features of `usage.py`, or
+    PHONES. The search always finds it, also by `keywords`.
     """
 
     label: str
     view: tuple[str, ...]
-    only_for: str = ""
+    needs: tuple[str, ...] = ()
+    for_writers: bool = False
     keywords: str = ""
 
     @property
@@ -53,8 +60,14 @@ class MenuSection:
     around: tuple[str, ...] = ()
 
 
-def part(label: str, *view: str, only_for: str = "", keywords: str = "") -> MenuPart:
-    return MenuPart(label, view, only_for, keywords)
+def part(
+    label: str, *view: str, needs: str = "", for_writers: bool = False, keywords: str = ""
+) -> MenuPart:
+    return MenuPart(label, view, tuple(needs.split()), for_writers, keywords)
+
+
+def _register(slug: str) -> MenuPart:
+    return part(BY_SLUG[slug].label, "register", slug, needs=slug)
 
 
 def _register_prefixes(*slugs: str) -> tuple[str, ...]:
@@ -65,54 +78,35 @@ MENU = (
     MenuSection(
         "今天",
         "desk",
-        (
-            part("工作台", "home"),
-            part("消息", "notices"),
-            part("到期提醒", "dues"),
-            part("起步", "first-day", only_for="beginners"),
-        ),
+        (part("工作台", "home"), part("消息", "notices", needs=PHONES)),
+        around=("/due/",),
     ),
     MenuSection(
-        "台账",
+        "登记",
         "list",
         (
-            part("记一次活动", "paste", only_for="writers"),
-            part("群众意见", "register", "opinions"),
-            part("代表活动", "register", "activities"),
-            part("学习培训", "register", "trainings"),
-            part("接待日", "register", "receptions"),
-            part("走访联系户", "register", "visits"),
-            part("联系户发展", "household-trends"),
-            part("矛盾纠纷", "register", "disputes"),
+            part("记一次活动", "paste", for_writers=True),
+            *map(_register, ("opinions", "suggestions", "receptions", "visits")),
+            *map(_register, ("activities", "trainings", "inspections", "disputes", "households")),
             part("全部台账", "registers"),
             part("导入 Excel", "import"),
         ),
-        around=("/opinions/", "/households/"),
-    ),
-    MenuSection(
-        "办理",
-        "flow",
-        (
-            part("代表建议", "register", "suggestions"),
-            part("待反馈", "telling", only_for="writers"),
-            part("承诺跟踪", "promises"),
-            part("查摆整改", "register", "findings"),
-        ),
+        around=("/opinions/", "/households/", "/promises/"),
     ),
     MenuSection(
         "会议",
         "meeting",
         (
-            part("人代会", "register", "sessions"),
-            part("主席团会议", "register", "presidium-meetings"),
+            *map(_register, ("sessions", "presidium-meetings")),
             part(
                 "述职评议",
                 "rating-new",
                 "deputy-reports",
+                needs="deputy-reports appraisals",
                 keywords="代表述职会 工作评议会 测评票 计票单 反馈函 民生实事年终测评 年底测评",
             ),
-            part("民生实事票决", "register", "livelihood-projects"),
-            part("换届选举", "elections"),
+            _register("livelihood-projects"),
+            part("换届选举", "elections", needs=ELECTIONS),
         ),
         around=(
             "/meetings/",
@@ -126,26 +120,16 @@ MENU = (
         "代表",
         "person",
         (
-            part("履职档案", "dossiers"),
-            part("通知和资料", "distributing", only_for="writers"),
-            part("代表名册", "register", "deputies"),
-            part("代表小组", "register", "groups"),
+            _register("deputies"),
+            _register("groups"),
+            part("履职档案", "dossiers", needs="activities trainings inspections"),
+            part("代表之家", "homes"),
+            part("通知和资料", "distributing", needs=f"{PHONES} announcements", for_writers=True),
         ),
         around=_register_prefixes(
-            "districts", "mandate-changes", "deputy-reports", "awards", "posts"
+            *("districts", "mandate-changes", "deputy-reports", "awards", "posts"),
+            *("homes", "equipment", "house-rules", "wall-boards"),
         ),
-    ),
-    MenuSection(
-        "代表之家",
-        "house",
-        (part("各代表之家", "homes"), part("上墙展板", "register", "wall-boards")),
-        around=_register_prefixes("homes", "equipment", "house-rules"),
-    ),
-    MenuSection(
-        "计划",
-        "plan",
-        (part("年度计划", "plans"), part("日历", "calendar")),
-        around=_register_prefixes("plan-items", "village-plans"),
     ),
     MenuSection(
         "报告",
@@ -153,14 +137,20 @@ MENU = (
         (
             part("年度报告", "report"),
             part("统计数据", "figures"),
-            part("统计图表", "charts"),
             part("上级报表", "report-tables"),
             part("迎检台账", "binder", keywords="年终考核 考评细则 检查 归档 装订 装盒"),
-            part("县里的通知", "above-notices"),
-            part("上报文件", "sealed-files"),
+            part("年度计划", "plans", needs="plan-items"),
+            part("县里的通知", "above-notices", needs="circulars"),
+            part("上报文件", "sealed-files", needs="submissions"),
         ),
-        around=("/evidence/",),
+        around=(
+            *("/evidence/", "/charts/", "/calendar/"),
+            *_register_prefixes("plan-items", "village-plans"),
+        ),
     ),
+)
+_NEEDS = sorted(
+    {need for section in MENU for one in section.parts for need in one.needs} - {PHONES}
 )
 
 
@@ -179,22 +169,30 @@ class OpenMenuSection:
     icon: str
     lines: tuple[MenuLink, ...]
     is_here: bool
+    is_open: bool
 
 
 def build_menu(desk: Desk, request: HttpRequest) -> tuple[OpenMenuSection, ...]:
-    """Return the user's menu, with the current page's section open."""
-    groups = _audiences_of(desk)
-    shown = [(entry, [part for part in entry.parts if part.only_for in groups]) for entry in MENU]
+    """Return the user's menu: a short one unfolded, a long one open at the current page."""
+    used = _used_by(desk.town) | ({PHONES} if site_url(request) else set())
+    shown = [(entry, [one for one in entry.parts if _is_shown(one, desk, used)]) for entry in MENU]
+    is_short = sum(len(parts) for _, parts in shown) <= MAX_UNFOLDED
     current_prefix = _longest_prefix(request.path)
     return tuple(
         OpenMenuSection(
             entry.label,
             entry.icon,
-            tuple(_line(part, current_prefix, request.path) for part in parts if part.address),
-            is_here=any(current_prefix == start for start in _url_prefixes(entry)),
+            tuple(_line(part, current_prefix, request.path) for part in parts),
+            is_here=(is_here := current_prefix in _url_prefixes(entry)),
+            is_open=is_here or is_short,
         )
         for entry, parts in shown
     )
+
+
+def _is_shown(menu_part: MenuPart, desk: Desk, used: Set[str]) -> bool:
+    is_used = not menu_part.needs or not used.isdisjoint(menu_part.needs)
+    return is_used and (desk.may_write or not menu_part.for_writers)
 
 
 @functools.cache
@@ -217,14 +215,7 @@ def _line(menu_part: MenuPart, current_prefix: str, path: str) -> MenuLink:
     return MenuLink(menu_part.label, menu_part.address, current)
 
 
-def _audiences_of(desk: Desk) -> set[str]:
-    if not desk.may_write:
-        return {""}
-    return {"", "writers"} if _is_set_up(desk.town) else {"", "writers", "beginners"}
-
-
-def _is_set_up(town: Township) -> bool:
-    """Return whether onboarding is finished; cached briefly, as every page needs it."""
-    return bool(
-        cache.get_or_set(f"set-up:{town.pk}", lambda: get_progress(town).is_finished, CACHE_SECONDS)
-    )
+def _used_by(town: Township) -> frozenset[str]:
+    """Events are entered through 记一次活动, so their list waits for its first record."""
+    recorded = cache.get_or_set(usage_key(town), lambda: find_recorded(town, _NEEDS), CACHE_SECONDS)
+    return (recorded or frozenset()) | (shown_when_empty(town) - {"activities"})

@@ -52,29 +52,30 @@ STEPS = (
     OnboardingStep(
         code="deputies",
         name="代表名册",
-        description="有 Excel 名册就直接导入，没有就一名一名登记。"
+        description="有 Excel 名册就直接导入，微信里的名单可以粘贴。"
         "签到、走访、履职档案都从名册里选人。",
         view=("import",),
         action_label="导入名册",
-        also=("register", "deputies"),
-        also_act="看代表名册",
+        also=("roster-paste",),
+        also_act="粘贴名单",
     ),
     OnboardingStep(
         code="homes",
         name="代表之家",
         description="登记每个代表之家的名称、所属村和挂牌日期。接待日、培训都落在一个家里，也据此算覆盖率。",
-        view=("register", "homes"),
+        view=("row-new", "homes"),
         action_label="登记代表之家",
         also=("import",),
         also_act="从 Excel 导入",
     ),
     OnboardingStep(
         code="import",
-        name="第一次导入",
-        description="把平时的台账 Excel 拖进来，先看预览，有疑问的当场改。"
-        "写进去以后七天内能整批撤销。",
-        view=("import",),
-        action_label="导入台账",
+        name="第一条记录",
+        description="粘贴一次活动的通知和接龙。也可以把平时的台账 Excel 拖进来，先看预览再写入。",
+        view=("paste",),
+        action_label="记一次活动",
+        also=("import",),
+        also_act="导入台账",
     ),
     OnboardingStep(
         code="report",
@@ -182,7 +183,7 @@ def _toggle_hint(request: HttpRequest, town: str) -> HttpResponse:
         response = redirect("first-day")
         response.delete_cookie(HIDDEN_COOKIE)
         return response
-    messages.success(request, "起步的提示收起来了，随时可以从左边“起步”再打开。")
+    messages.success(request, "起步的提示收起来了，随时可以从“设置 › 起步”再打开。")
     response = redirect("home")
     response.set_cookie(HIDDEN_COOKIE, town, max_age=A_YEAR, httponly=True, samesite="Lax")
     return response

@@ -1,8 +1,8 @@
 """Global search of a town's people, places, matters, events, attachments and registers.
 
 The same box finds pages (`page_search.py`) and answers questions about figures.
-Only texts open to every reader of the town are searched; people, villages and homes also match by
-pinyin. The number of queries is fixed.
+Only texts open to every reader of the town are searched, but the clerk also finds a resident by the
+whole name or number. People, villages and homes also match by pinyin.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from daibiao.catalogue import BY_SLUG, REGISTERS
+from daibiao.entries.resident_search import find_resident_rows
 from daibiao.events.models import Event
 from daibiao.figures.everyday import HOW_MANY
 from daibiao.files.models import Attachment
@@ -26,15 +27,18 @@ from daibiao.lib.pinyin import spells
 from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Home, Township, Village
 from daibiao.reading.identifiers import is_id_number
+from daibiao.registers.due import shorten
 from daibiao.registers.register import Register
 from daibiao.registers.search import find_newest
 from daibiao.registers.search_schema import indexed_fields
 from daibiao.reports.figure_answers import answer_questions, sentence_to_copy
-from daibiao.web.desk.access import get_desk
+from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.page_search import Page, find_in_guide, find_pages
 from daibiao.web.desk.registers.cells import format_cell
 from daibiao.web.desk.registers.facets import load_names
 from daibiao.web.desk.registers.list_query import MAX_SEARCH_LENGTH, MAX_SEARCH_TERMS
+from daibiao.web.desk.rows.access import lookups_for, title_of
+from daibiao.web.office_wording import worded
 
 SHOWN = 5
 MAX_QUESTION_LENGTH = 400  # a pasted message; records are searched by its beginning
@@ -217,7 +221,7 @@ def _matters(register: Register, keys: Sequence[int], terms: Sequence[str]) -> H
     matching = [row for row in rows if contains_all(row, terms)]
     hits = [_hit(register, row) for row in matching[:SHOWN]]
     return HitGroup(
-        register.name,
+        register.label,
         {"suggestions": "flow", "bills": "flow", "disputes": "scales"}.get(register.slug, "chat"),
         hits,
     )
@@ -248,17 +252,20 @@ def _events(keys: Sequence[int], terms: Sequence[str]) -> list[Hit]:
 
 def _registers_by_name(terms: Sequence[str]) -> list[Hit]:
     return [
-        Hit(title=register.name, note="台账", slug=register.slug)
+        Hit(title=worded(register.label), note="台账", slug=register.slug)
         for register in REGISTERS
-        if all(
-            any(word in name for name in (register.name, *register.import_hints.aliases))
-            for word in terms
-        )
+        if all(any(word in name for name in _names_of(register)) for word in terms)
     ][:SHOWN]
 
 
+def _names_of(register: Register) -> tuple[str, ...]:
+    return (register.name, worded(register.label), *register.import_hints.aliases)
+
+
 def _page_hits(pages: Sequence[Page]) -> list[Hit]:
-    return [Hit(title=page.name, note=page.note, other=page.address) for page in pages[:SHOWN]]
+    return [
+        Hit(title=worded(page.name), note=page.note, other=page.address) for page in pages[:SHOWN]
+    ]
 
 
 def _registers_by_content(rows: dict[type[Model], list[int]], terms: Sequence[str]) -> list[Hit]:
@@ -285,7 +292,7 @@ def _registers_by_content(rows: dict[type[Model], list[int]], terms: Sequence[st
         else list(statements[0])
     )
     base_hit = Hit(title="", note="里面有这些字", other=" ".join(terms))
-    return [replace(base_hit, title=BY_SLUG[slug].name, slug=slug) for slug in slugs]
+    return [replace(base_hit, title=worded(BY_SLUG[slug].label), slug=slug) for slug in slugs]
 
 
 def _all_words_condition(register: Register, terms: Sequence[str]) -> Q:
@@ -296,6 +303,19 @@ def _all_words_condition(register: Register, terms: Sequence[str]) -> Q:
             condition |= Q(**{f"{name}__icontains": word})
         combined &= condition
     return combined
+
+
+def _residents(desk: Desk, words: str) -> list[Hit]:
+    entries = find_resident_rows(words, lookups_for(desk), desk.author) if desk.may_write else []
+    return [
+        Hit(
+            title=shorten(title_of(entry)),
+            note=f"{words} · {entry.register.label} {_hit(entry.register, entry.row).note}",
+            slug=entry.slug,
+            row=entry.row.pk,
+        )
+        for entry in entries
+    ]
 
 
 # The results page.
@@ -312,6 +332,7 @@ def show_results(request: HttpRequest) -> HttpResponse:
     if terms and not is_question:
         groups = [
             HitGroup("功能", "list", _page_hits(find_pages(desk, terms))),
+            HitGroup("群众（这次查看已记入操作记录）", "eye", _residents(desk, words)),
             *search_all(desk.town, terms),
             HitGroup("使用说明", "book", _page_hits(find_in_guide(terms))),
         ]

@@ -41,7 +41,7 @@ from daibiao.web.desk.pasting import views as pasting
 from daibiao.web.desk.plans import views as plan_items
 from daibiao.web.desk.plans import views as plan_starting
 from daibiao.web.desk.plans import views as plans
-from daibiao.web.desk.registers import bulk_actions, printing
+from daibiao.web.desk.registers import bulk_actions, index, pasted_roster, printing
 from daibiao.web.desk.registers import views as registers
 from daibiao.web.desk.registers import views as registers_views
 from daibiao.web.desk.registers.views import review_suggestion_topics
@@ -137,7 +137,8 @@ urlpatterns = [
         "plans/<int:pk>/done/<slug:slug>/<int:row>/", plan_items.link_row_to_item, name="plan-match"
     ),
     path("elections/", include("daibiao.web.desk.elections.urls")),
-    path("registers/", registers.list_registers, name="registers"),
+    path("registers/", index.list_registers, name="registers"),
+    path("registers/deputies/paste/", pasted_roster.paste_roster, name="roster-paste"),
     path("registers/<slug:slug>/", registers.show_register, name="register"),
     path("settings/accounts/", include("daibiao.web.desk.accounts.urls")),
     path("registers/suggestions/fields/", review_suggestion_topics, name="suggestion_fields"),

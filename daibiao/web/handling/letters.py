@@ -53,6 +53,10 @@ def _citation(paper: Suggestion) -> str:
     return f"{who}提出的《{paper.title}》（{_number(paper)}）"
 
 
+def _office(paper: Suggestion) -> str:
+    return paper.township.wording("镇人大主席团")
+
+
 def _placeholder(label: str) -> Run:
     return Run(f"【{label}】", is_open=True)
 
@@ -62,7 +66,7 @@ def _presidium_letter(paper: Suggestion, title: str, blocks: tuple[Block, ...], 
         title=line(title),
         addressee=_unit(paper),
         blocks=blocks,
-        issuer=line(f"{paper.township}人民代表大会主席团"),
+        issuer=line(paper.township.issuer),
         issued_on=line(format_chinese_day(on)),
     )
 
@@ -82,10 +86,10 @@ def _hand_over(paper: Suggestion, today: date, limits: Limits) -> Paper:
         paper,
         "关于交办代表建议的通知",
         (
-            body(f"{_citation(paper)}，经镇人大主席团研究，交由你单位办理{more}。"),
+            body(f"{_citation(paper)}，经{_office(paper)}研究，交由你单位办理{more}。"),
             body(
                 f"请确定专人负责，办理中同代表当面沟通、听取意见，"
-                f"于{format_chinese_day(ends)}前书面答复代表，并将答复抄送镇人大主席团（{law}）。"
+                f"于{format_chinese_day(ends)}前书面答复代表，并将答复抄送{_office(paper)}（{law}）。"
             ),
             body("联系人：", _placeholder("姓名、电话")),
         ),
@@ -151,7 +155,7 @@ def _reply(paper: Suggestion, today: date, limits: Limits) -> Paper:
 def _copies(paper: Suggestion) -> str:
     """Return the copy list, which includes every cosponsor."""
     others = "、".join(person.name for person in paper.cosponsors.all())
-    return "镇人大主席团" + (f"，附议代表{others}" if others else "")
+    return _office(paper) + (f"，附议代表{others}" if others else "")
 
 
 def _results(paper: Suggestion) -> Iterator[Block]:
@@ -174,10 +178,10 @@ def _feedback(paper: Suggestion, today: date, limits: Limits) -> Paper:
             body(f"一、对办理结果：{marks}"),
             body(f"二、对办理态度：{marks}"),
             body("三、不满意的，请写明理由：", _placeholder("理由")),
-            body("请直接交回镇人大主席团，不经过承办单位。"),
+            body(f"请直接交回{_office(paper)}，不经过承办单位。"),
             body("代表签名：", _placeholder("签名、日期")),
         ),
-        issuer=line(f"{paper.township}人民代表大会主席团"),
+        issuer=line(paper.township.issuer),
         issued_on=line(format_chinese_day(today)),
     )
 
@@ -192,7 +196,7 @@ def _rework_notice(paper: Suggestion, today: date, limits: Limits) -> Paper:
         (
             body(f"{_citation(paper)}，代表对你单位的答复不满意。"),
             body(f"理由：{why}"),
-            body(f"经镇人大主席团研究，请重新办理，同代表当面沟通，于{due}前再次书面答复。"),
+            body(f"经{_office(paper)}研究，请重新办理，同代表当面沟通，于{due}前再次书面答复。"),
         ),
         last.handed_over_on if last else today,
     )

@@ -17,6 +17,7 @@ from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.registers.status import Holder, Party
 from daibiao.web.identity import NoDesk, get_user_scope
+from daibiao.web.office_wording import activate_wording
 
 NO_SEAT = "这里是代表本人用的，您现在的身份不是代表。"
 
@@ -53,5 +54,6 @@ def get_deputy_context(request: HttpRequest) -> DeputyContext:
     if identity is None or identity.role != Role.DEPUTY or identity.person is None:
         raise (PermissionDenied if scope.reads else NoDesk)(NO_SEAT)
     town = identity.person.township
+    activate_wording(town)
     today = timezone.localdate()
     return DeputyContext(user=user, scope=scope, person=identity.person, town=town, today=today)

@@ -11,6 +11,7 @@ from django.shortcuts import get_object_or_404, render
 from daibiao.people.models import DeputyDoor, Person
 from daibiao.places.models import Door, Home, HomeState, Township
 from daibiao.walls.queries import is_private
+from daibiao.web.office_wording import activate_wording
 
 REVOKED_MESSAGE = "这个二维码已经停用。请扫代表之家墙上新的码，话还没有送出。"
 
@@ -46,6 +47,7 @@ def resolve_home_code(token: str) -> Home:
     )
     door: Door = get_object_or_404(doors, token=token)
     home = door.home.merged_into or door.home
+    activate_wording(home.township)
     if door.closed_on:
         raise CodeRevoked(home)
     return home
@@ -55,6 +57,7 @@ def resolve_code(token: str) -> CodeTarget:
     """Return the target of a home's or a deputy's QR code. Raises Http404 or CodeRevoked."""
     door = DeputyDoor.objects.filter(token=token, closed_on=None)
     if deputy_door := door.select_related("person__township", "person__village").first():
+        activate_wording(deputy_door.person.township)
         return CodeTarget(town=deputy_door.person.township, person=deputy_door.person)
     try:
         home = resolve_home_code(token)

@@ -46,6 +46,7 @@ from daibiao.slips.queries import slip_of
 from daibiao.slips.rules import MAX_VOICE_BYTES, find_referral, normalize_code
 from daibiao.web.downloads import attachment_response
 from daibiao.web.form_input import cleaned_or_refused
+from daibiao.web.office_wording import activate_wording
 from daibiao.web.public.forms import AdditionForm, RatingForm, SlipActionForm, error_text
 from daibiao.web.public.qr_codes import public_phone_of
 from daibiao.web.site import public_url
@@ -300,6 +301,7 @@ def _render_slip(
     request: HttpRequest, slip: Slip, error: str = "", sent: forms.Form | None = None
 ) -> HttpResponse:
     """Render the receipt; after an `error`, with status 422 and the input of the form `sent`."""
+    activate_wording(slip.township)
     opinion = slip.opinion
     opinion.refresh_from_db()
     opinion_status = status_of(opinion, DeadlineContext.load(slip.township, timezone.localdate()))

@@ -117,7 +117,7 @@
                 symbol: "circle",
                 symbolSize: 7,
                 lineStyle: { width: 2.5 },
-                label: printed("top"),
+                label: printed("top", { backgroundColor: token("--surface"), padding: [1, 2] }),
                 z: 3,
               };
         }),

@@ -1,4 +1,4 @@
-"""Template tag that warns when phones may be unable to open a code or link."""
+"""Template tags that tell whether phones can open a code or link."""
 
 from __future__ import annotations
 
@@ -9,6 +9,12 @@ from daibiao.ops import network
 from daibiao.web.site import site_url
 
 register = template.Library()
+
+
+@register.simple_tag(takes_context=True)
+def phones_can_connect(context: Context) -> bool:
+    """Codes and links for phones are offered only then."""
+    return bool(site_url(context["request"]))
 
 
 @register.inclusion_tag("parts/network_warning.html", takes_context=True)

@@ -125,9 +125,10 @@ def test_home_page_shows_an_empty_state_when_nothing_is_due(clerk: Client) -> No
 def test_many_items_of_one_kind_are_collapsed_without_loss(clerk: Client, town: Township) -> None:
     some_opinions(town, 9, date(2025, 3, 5))
     town.opinion_set.update(route="township")
-    home = page(clerk, "/")
-    assert "还有 5 件同类的" in home
-    assert home.count('<a class="what"') == 9
+    home, every = page(clerk, "/"), page(clerk, "/due/")
+    assert (home.count('<a class="what"'), every.count('<a class="what"')) == (5, 9)
+    assert "查看其余 4 件" in home
+    assert "还有 5 件同类的" in every
 
 
 def test_no_page_has_a_style_or_a_handler_inside(clerk: Client, town: Township) -> None:

@@ -74,7 +74,7 @@ def test_a_new_opinion_heads_the_lists_with_its_own_village(roles: Roles) -> Non
     assert str(Opinion.objects.get().village) == "上堡村"
     home = read(roles.clerk, "/")
     assert home.index("水渠塌了") < home.index("关于修桥")
-    assert "默认期限" in home
+    assert "今天刚到" in home
     assert roles.chair.get("/").context["decisions"][0].title == "水渠塌了。"
     assert "“水渠塌了”" in inbox(roles.clerk)
 

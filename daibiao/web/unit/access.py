@@ -15,6 +15,7 @@ from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.registers.status import Holder, Party
 from daibiao.web.identity import NoDesk, get_user_scope
+from daibiao.web.office_wording import activate_wording
 
 NO_UNIT = "这里是承办单位办理交办事项的地方，您现在的身份不是承办单位。"
 
@@ -47,5 +48,6 @@ def get_unit_context(request: HttpRequest) -> UnitContext:
     if identity is None or identity.role != Role.UNIT or identity.unit is None:
         raise (PermissionDenied if scope.reads else NoDesk)(NO_UNIT)
     town = identity.unit.township
+    activate_wording(town)
     today = timezone.localdate()
     return UnitContext(user=user, scope=scope, unit=identity.unit, town=town, today=today)

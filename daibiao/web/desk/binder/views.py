@@ -53,7 +53,7 @@ def show_binder(request: HttpRequest) -> HttpResponse:
         raise Http404
     scope = Scope(desk.town, desk.year, timezone.localdate(), form.cleaned_data["home"])
     checklists = checklists_for(desk.town)
-    evidence = gather_evidence(scope, items_in_force(checklists))
+    evidence = gather_evidence(scope, items_in_force(checklists, desk.town))
     context = {
         "desk": desk,
         "homes": form.homes,

@@ -6,11 +6,10 @@ transaction, so an unchanged last digest means unchanged rows, whichever process
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
 from itertools import count
-from typing import TypeVar, cast
 from urllib.parse import urlencode
 
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
@@ -19,14 +18,12 @@ from django.utils import timezone
 from django.utils.safestring import mark_safe
 from django.views.decorators.http import require_safe
 
-from daibiao.audit.queries import newest_digest
 from daibiao.audit.versions import versions
 from daibiao.figures.codes import figure_of, require_figure
 from daibiao.figures.everyday import common_figures
 from daibiao.figures.figure import Figure
 from daibiao.figures.rows import ALL, counted_by
 from daibiao.figures.unfilled_columns import unfilled_warnings
-from daibiao.lib.cache import LruCache
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.reports.figure_answers import Answer, Value, sentence_to_copy
@@ -47,13 +44,9 @@ from daibiao.web.desk.figures.evidence import page_of_rows
 from daibiao.web.figure_subjects import KIND_LABELS, subject_of
 from daibiao.web.fragment_cache import render_cached
 from daibiao.web.paging import requested_page
+from daibiao.web.write_cache import cached_until_write
 
 PERIOD_PARAMS = ("from", "until")
-
-Made = TypeVar("Made")
-MAX_CACHED_PAGES = 64  # pages of some 100 KB, in each process
-
-_pages: LruCache[object] = LruCache(MAX_CACHED_PAGES)
 
 ROWS_A_PAGE = 50
 
@@ -74,15 +67,6 @@ def period_query(asked: Mapping[str, str]) -> str:
     """Return the query string that preserves the period, or ""."""
     days = {name: asked[name] for name in PERIOD_PARAMS if asked.get(name)}
     return f"?{urlencode(days)}" if days else ""
-
-
-# Cache values computed from the registers until the next write.
-
-
-def cached_until_write(key: Hashable, make: Callable[[], Made]) -> Made:
-    """Return `make()`, cached until the next write. `key` must cover its other inputs."""
-    digest = newest_digest()
-    return cast(Made, _pages.get((digest, key), make)) if digest else make()
 
 
 # The pages.
@@ -106,10 +90,16 @@ def _render_tables(
 ) -> dict[str, object]:
     """Return the rendered tables, which are the same for every account."""
     lines = compare_figures(town, now, before, versions=versions())
+    if town.is_street:
+        lines = [line for line in lines if line.now.value or not line.figure.needs_congress]
     shown = [line for line in lines if matches_search(line, search)]
     subjects = by_subject(shown)
     by_code = {line.figure.code: line.now.value for line in lines}
-    common = [Value(figure, format_value(by_code[figure.code])) for figure in common_figures()]
+    common = [
+        Value(figure, format_value(by_code[figure.code]))
+        for figure in common_figures()
+        if figure.code in by_code
+    ]
     return {
         "common": [] if search else common,
         "reply": sentence_to_copy([Answer("", now, (v,), is_sure=True) for v in common], town),

@@ -24,10 +24,13 @@ from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.steps import step_of
 from daibiao.matters.steps.step import Actor, StepUnavailable
 from daibiao.registers.author import ONLY_THE_PRESIDIUM
-from daibiao.registers.due import Due, describe_days_left, shorten
+from daibiao.registers.due import Due, Urgency, shorten
+from daibiao.registers.status import describe_term
+from daibiao.reminders.queries import Clock, clock_of
 from daibiao.reports.models import Report
 from daibiao.reports.reporting_year import awaiting_session
 from daibiao.web.desk.access import Desk, get_desk
+from daibiao.web.desk.home.due_items import group_of
 from daibiao.web.desk.row_urls import due_item_url
 
 MAX_REPORTS_SHOWN = 2
@@ -49,6 +52,7 @@ class DeskDecision:
     is_late: bool = False
     by_post: bool = False
     refusal: str = ""
+    clock: Clock | None = None
 
 
 def pending_decisions(desk: Desk, dues: Iterable[Due], today: date) -> list[DeskDecision]:
@@ -62,10 +66,8 @@ def pending_decisions(desk: Desk, dues: Iterable[Due], today: date) -> list[Desk
 
 def _needs_decision(due: Due) -> bool:
     step = step_of(due.register, due.step)
-    return (
-        (due.is_new and not due.is_backlog)
-        or due.kind == LEAVE
-        or (step is not None and step.actor is Actor.PRESIDIUM)
+    return not due.is_backlog and (
+        due.is_new or due.kind == LEAVE or (step is not None and step.actor is Actor.PRESIDIUM)
     )
 
 
@@ -83,9 +85,10 @@ def _decision(due: Due, today: date) -> DeskDecision:
         detail=due.detail,
         verb="批准" if due.kind == LEAVE else due.verb,
         href=href,
-        time_left=due.marked(describe_days_left(due.ends, today)) if due.ends else "",
-        is_late=bool(due.ends and due.ends < today),
+        time_left=describe_term(due, today),
+        is_late=group_of(due, today) is Urgency.LATE,
         by_post=by_post,
+        clock=clock_of(due),
         refusal=reverse("row-step", args=[due.register, due.row, "refuse"]) if is_request else "",
     )
 

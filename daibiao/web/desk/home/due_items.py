@@ -9,7 +9,8 @@ from datetime import date
 
 from daibiao.lib.workdays import Calendar
 from daibiao.matters.steps import step_of
-from daibiao.registers.due import ActionPage, Due, Urgency, describe_days_left
+from daibiao.registers.due import ActionPage, Due, Urgency
+from daibiao.registers.status import describe_term
 from daibiao.reminders.backlog import settling_key
 from daibiao.reminders.explanations import DeadlineExplanation, explain_deadline
 from daibiao.reminders.models import Urging
@@ -20,6 +21,7 @@ GROUPS = (
     (Urgency.NEW, "新收到", "待看，请确定由谁办理"),
     (Urgency.LATE, "已逾期", "办理期限已过"),
     (Urgency.SOON, "七日内到期", ""),
+    (Urgency.WAITING, "等待较久", "没有规定期限，已超过通常的办理时间"),
     (Urgency.NEXT, "七日后到期", ""),
     (Urgency.GAP, "待处理", "没有规定期限，请尽快处理"),
     (Urgency.BACKLOG, "历史遗留", "最早的在前，不发提醒，可集中清理"),
@@ -27,6 +29,7 @@ GROUPS = (
 ICONS = {
     Urgency.LATE: "late",
     Urgency.SOON: "soon",
+    Urgency.WAITING: "soon",
     Urgency.NEXT: "soon",
     Urgency.GAP: "alert",
     Urgency.NEW: "chat",
@@ -35,6 +38,7 @@ ICONS = {
 SHOWN_ALIKE = {
     Urgency.LATE: 4,
     Urgency.SOON: 4,
+    Urgency.WAITING: 4,
     Urgency.NEXT: 3,
     Urgency.GAP: 1,
     Urgency.NEW: 8,
@@ -105,6 +109,15 @@ class DueGroup:
         return "late" if self.urgency is Urgency.LATE else "soon"
 
 
+def group_of(due: Due, today: date) -> Urgency:
+    """Return the group of an item. Only a deadline that the law or a person set can be late."""
+    urgency = due.urgency(today)
+    is_late = urgency is Urgency.LATE
+    if due.is_new and urgency is not Urgency.BACKLOG and (due.is_default or not is_late):
+        return Urgency.NEW
+    return Urgency.WAITING if is_late and due.is_default else urgency
+
+
 def group_due_items(
     dues: Iterable[Due],
     today: date,
@@ -115,9 +128,7 @@ def group_due_items(
     """Group by urgency and sort by deadline; new matters come first, the latest on top."""
     by_urgency: dict[Urgency, list[Due]] = defaultdict(list)
     for due in sorted(dues, key=lambda due: due.ends or date.min):
-        urgency = due.urgency(today)
-        is_fresh = due.is_new and urgency in {Urgency.SOON, Urgency.NEXT}
-        by_urgency[Urgency.NEW if is_fresh else urgency].append(due)
+        by_urgency[group_of(due, today)].append(due)
     by_urgency[Urgency.NEW].reverse()
 
     def fold(same: Sequence[Due], shown: int) -> DueItemsOfKind:
@@ -155,14 +166,19 @@ def _split_by_kind(dues: list[Due], urgency: Urgency) -> list[list[Due]]:
 
 def build_due_line(due: Due, today: date, days: Calendar | None = None) -> DueLine:
     """Build an item's row; with a calendar it also explains the deadline."""
-    urgency, step = due.urgency(today), step_of(due.register, due.step)
+    urgency, step = group_of(due, today), step_of(due.register, due.step)
     row = "" if due.row is None else str(due.row)
     return DueLine(
         due=due,
         urgency=urgency,
-        time_left=due.words if due.ends is None else describe_days_left(due.ends, today),
+        time_left=_time_left(due, today),
         href=due_item_url(due),
         page=row_url(ActionPage.ROW, due.register, row) if due.has_book else due_item_url(due),
         how=explain_deadline(due, days, today) if days else None,
         decided=step is not None and step.presidium_only,
     )
+
+
+def _time_left(due: Due, today: date) -> str:
+    """The row has a tag of its own for a provisional deadline."""
+    return describe_term(replace(due, unknown_year=None), today) or due.words

@@ -3,19 +3,18 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from decimal import Decimal
 
-from django.core.cache import cache
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from daibiao.audit.queries import newest_entry
+from daibiao.catalogue import BY_SLUG
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.figure import Figure
 from daibiao.figures.measure import Number, normalize_number
@@ -30,13 +29,15 @@ from daibiao.places.limits import limits_of
 from daibiao.places.models import Township
 from daibiao.places.queries import year_without_holidays
 from daibiao.plans.queries import Planned, Progress, year_plan
-from daibiao.registers.due import ActionPage, Urgency
-from daibiao.reminders.queries import dues_of, urged_lately
+from daibiao.registers.due import Due, Urgency
+from daibiao.reminders.models import Urging
+from daibiao.reminders.queries import Clock, dues_of, urged_lately
 from daibiao.rollup.queries import unread_by
 from daibiao.web.desk.access import Desk, get_desk, may_manage_backups
 from daibiao.web.desk.home.decisions import pending_decisions
-from daibiao.web.desk.home.due_items import group_due_items
-from daibiao.web.desk.row_urls import row_url
+from daibiao.web.desk.home.due_items import group_of
+from daibiao.web.desk.home.week import PLANNED_EVENT, ComingSession, find_coming_session, plan_week
+from daibiao.web.write_cache import cached_until_write
 
 # flows that add up by month, with the short words of a narrow table
 SHOWN_FIGURES = (
@@ -58,16 +59,7 @@ PROGRESS = (
 Points = Sequence[MonthValue]
 QUARTERS = ("一季度", "二季度", "三季度", "四季度")
 
-MAX_ALIKE = 20
-QUICK_ENTRY_LINKS = (
-    ("opinions", "群众意见", "chat"),
-    ("activities", "代表活动", "people"),
-    ("trainings", "学习培训", "book"),
-    ("receptions", "接待记录", "calendar"),
-    ("visits", "走访", "visit"),
-    ("disputes", "矛盾纠纷", "scales"),
-    ("suggestions", "代表建议", "flow"),
-)
+QUICK_ENTRY_LINKS = (("opinions", "chat"), ("receptions", "calendar"), ("visits", "visit"))
 
 
 # The sidebar: the year's figures by month, and the plan's progress.
@@ -157,15 +149,43 @@ def plan_progress(plan: Sequence[Planned]) -> PlanProgress:
 # The home page.
 
 
+@dataclass(frozen=True)
+class DeskRecords:
+    """What the home page reads from the registers; the same for all users of a town."""
+
+    dues: Sequence[Due]
+    urged: Mapping[Clock, Urging]
+    session: ComingSession | None
+    lines: Sequence[YearLine]
+    plan: PlanProgress
+    no_holidays_of: int | None
+
+
+def _load_records(desk: Desk, today: date) -> DeskRecords:
+    def load() -> DeskRecords:
+        plan = year_plan(desk.town, today)
+        return DeskRecords(
+            dues=dues_of(desk.town, today, plan, desk.period, limits_of(desk.town, today)),
+            urged=urged_lately(desk.town, today),
+            session=find_coming_session(desk.town, today),
+            lines=year_lines(desk.town, desk.period.until(today), desk.period_last_year),
+            plan=plan_progress(plan),
+            no_holidays_of=year_without_holidays(today),
+        )
+
+    return cached_until_write(("desk", desk.town.pk, desk.period, today), load)
+
+
 @require_safe
 def show_dashboard(request: HttpRequest) -> HttpResponse:
-    desk = get_desk(request)
-    today = timezone.localdate()
-    plan = year_plan(desk.town, today)
-    limits = limits_of(desk.town, today)
-    dues = dues_of(desk.town, today, plan, desk.period, limits)
-    groups = group_due_items(dues, today, urged_lately(desk.town, today), most=MAX_ALIKE)
-    before = desk.period_last_year
+    desk, today = get_desk(request), timezone.localdate()
+    records = _load_records(desk, today)
+    decides = desk.decides and desk.may_write
+    decisions = pending_decisions(desk, records.dues, today) if decides else []
+    shown_above = {one.clock for one in decisions if one.clock}
+    if records.session:
+        shown_above.add(("sessions", records.session.row, f"{PLANNED_EVENT}sessions"))
+    week = plan_week(records.dues, today, records.urged, shown_above)
     last = request.session.get("last_login")
     context = {
         "desk": desk,
@@ -173,31 +193,23 @@ def show_dashboard(request: HttpRequest) -> HttpResponse:
         "from_county": unread_by(desk.town) if desk.may_write else (),
         "computer": _computer_status() if may_manage_backups(desk) else None,
         "days_without_backup": days_since_backup() if desk.may_write else 0,
-        "no_holidays_of": year_without_holidays(today) if desk.may_write else None,
-        "groups": groups,
-        "decisions": pending_decisions(desk, dues, today)
-        if desk.decides and desk.may_write
-        else (),
-        "main": groups[0].alike[0].shown[0] if groups else None,
-        "number": sum(group.number for group in groups),
-        "lines": year_lines(desk.town, desk.period.until(today), before),
-        "before": before,
-        "plan": plan_progress(plan),
-        "quick": [
-            (row_url(ActionPage.NEW, slug, ""), label, icon)
-            for slug, label, icon in QUICK_ENTRY_LINKS
-        ],
-        "import_url": _import_url(),
+        "no_holidays_of": records.no_holidays_of if desk.may_write else None,
+        "session": records.session,
+        "week": week,
+        "parts": (
+            ("今天", "calendar", week.today),
+            ("不满意", "alert", week.complaints),
+            ("本周", "list", week.pressing),
+        ),
+        "decisions": decisions,
+        "main": None if decisions or records.session else next(iter(week.lines), None),
+        "lines": [line for line in records.lines if line.value or line.before],
+        "before": desk.period_last_year,
+        "plan": records.plan,
+        "quick": [(BY_SLUG[slug], icon) for slug, icon in QUICK_ENTRY_LINKS],
         "last_login": datetime.fromisoformat(last) if last else None,
     }
     return render(request, "desk/home/home.html", context)
-
-
-def _import_url() -> str:
-    try:
-        return reverse("import")
-    except NoReverseMatch:
-        return ""
 
 
 def _computer_status() -> dict[str, object]:
@@ -216,18 +228,13 @@ def _computer_status() -> dict[str, object]:
 
 @require_safe
 def get_menu_badges(request: HttpRequest) -> HttpResponse:
-    """Return badge texts by URL; overdue counts are cached until the next write."""
-    desk = get_desk(request)
-    key = f"late:{desk.town.pk}:{desk.year}:{timezone.localdate()}:{newest_entry()}"
-    late = cache.get_or_set(key, lambda: _overdue_badges(desk)) or {}
-    new = unread(desk.user)
-    return JsonResponse(late | ({reverse("notices"): f"{new} 新"} if new else {}))
-
-
-def _overdue_badges(desk: Desk) -> dict[str, str]:
-    today = timezone.localdate()
-    plan = year_plan(desk.town, today)
-    dues = dues_of(desk.town, today, plan, desk.period, limits_of(desk.town, today))
-    counts = Counter(due.register for due in dues if due.urgency(today) is Urgency.LATE)
+    """Return badge texts by URL."""
+    desk, today = get_desk(request), timezone.localdate()
+    dues = _load_records(desk, today).dues
+    counts = Counter(due.register for due in dues if group_of(due, today) is Urgency.LATE)
     badges = {reverse("register", args=[slug]): f"{n} 逾期" for slug, n in counts.items()}
-    return badges | ({reverse("dues"): f"{counts.total()} 逾期"} if counts else {})
+    if counts:
+        badges[reverse("dues")] = f"{counts.total()} 逾期"
+    if new := unread(desk.user):
+        badges[reverse("notices")] = f"{new} 新"
+    return JsonResponse(badges)

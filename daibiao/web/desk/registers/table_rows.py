@@ -28,6 +28,7 @@ from daibiao.web.desk.registers.status_columns import (
     status_columns,
     urgency_badge,
 )
+from daibiao.web.office_wording import worded
 from daibiao.web.states import WRITTEN
 
 NUMBERS = {Kind.NUMBER, Kind.MONEY}
@@ -37,6 +38,7 @@ LINE_WIDTH = 78  # characters that stand side by side on a screen of 1440 points
 LARGE_PRINT_LINE_WIDTH = 56  # 大字版
 COLUMN_GAP = 1.4
 MIN_FLEXIBLE_WIDTH = 17  # of the column that takes the remaining width
+SENTENCE_WIDTH = 28  # the same, where it holds a resident's words
 WIDTH_BY_KIND = {Kind.HOME: 8.0, Kind.UNIT: 6.0, Kind.DATE: 5.0, Kind.MONTH: 5.0, Kind.PERSON: 4.0}
 LONG_KINDS = {Kind.TEXT, Kind.ITEMS, Kind.PERSONS, Kind.NAMES, Kind.VILLAGES, Kind.CHOICES}
 
@@ -68,6 +70,7 @@ def _render_cell(row: Any, text: str, column: Column, css: str) -> str:
     state = WRITTEN.get(text, "") if column.choices else ""
     if column is TIME_LEFT:
         state = urgency_badge(row.list_status)
+    text = worded(text) if column.choices else text
     inside = _render_state(state, text) if state else escape(text)
     needs_label = column.kind in NUMBERS or text in YES_OR_NO  # meaningless without a heading
     heading = f' data-h="{escape(column.heading)}"' if needs_label else ""
@@ -92,7 +95,12 @@ def default_columns(register: Register) -> tuple[Column, ...]:
     """
     shown = shown_columns(register)
     columns = [column for column in shown if not _is_minor(register, column)] or list(shown)
-    return _fit_columns(register, columns, LINE_WIDTH)
+    fitting = list(_fit_columns(register, columns, LINE_WIDTH))
+    text = next((c for c in fitting if c.field == register.title and _is_free_text(c)), None)
+    if text and fitting.index(text) > 1:
+        fitting.remove(text)
+        fitting.insert(1, text)  # what a row is about is read first
+    return tuple(fitting)
 
 
 @cache
@@ -107,7 +115,7 @@ def hidden_in_large_print(register: Register, columns: tuple[Column, ...]) -> fr
 def _fit_columns(register: Register, columns: Sequence[Column], width: float) -> tuple[Column, ...]:
     states = [column.field for column in status_columns(register)] or [register.state]
     essential = {register.day, *states, title_column(register, columns)}
-    remaining = width - MIN_FLEXIBLE_WIDTH
+    remaining = width - (SENTENCE_WIDTH if register.title == "content" else MIN_FLEXIBLE_WIDTH)
     included = set()
     for column in sorted(
         columns, key=lambda column: (column.field not in essential, columns.index(column))

@@ -1,4 +1,4 @@
-"""The register index and one register's list, with its column chooser and topic review."""
+"""One register's list, with its column chooser and topic review."""
 
 from __future__ import annotations
 
@@ -7,13 +7,11 @@ from dataclasses import dataclass
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
-from django.db.models import Count, Value
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.catalogue import REGISTERS
 from daibiao.entries.rating_meetings import KINDS
 from daibiao.matters.kinds.suggestions import REGISTER, Suggestion, SuggestionTopic
 from daibiao.matters.numbering import find_double_numbers
@@ -33,7 +31,7 @@ from daibiao.web.desk.registers.forms import (
 )
 from daibiao.web.desk.registers.list_query import PAGE_SIZES, ListQuery
 from daibiao.web.desk.registers.list_query import sortable_columns as sortable
-from daibiao.web.desk.registers.listing import ListedRows, query_page, rows_of_town, year_path
+from daibiao.web.desk.registers.listing import ListedRows, query_page, year_path
 from daibiao.web.desk.registers.search import MANY, search_hint
 from daibiao.web.desk.registers.table_rows import (
     NUMBERS,
@@ -51,14 +49,15 @@ from daibiao.web.form_input import (
 
 COOKIE_MAX_AGE = 400 * 24 * 60 * 60  # seconds: the longest a browser keeps one
 
-# Computed from the other registers, never entered.
-DERIVED_REGISTERS = (("G36", "履职档案", "dossiers"), ("G38", "报告版本库", "report"))
-# Registers that have another page besides their list.
+# The other pages of a register: URL name, label and icon.
 RELATED_PAGES = {
-    "deputies": ("dossiers", "履职档案", "person"),
-    "homes": ("homes", "一家一页", "house"),
-    "wall-boards": ("homes", "印展板", "board"),
-    "plan-items": ("plans", "按季度看", "plan"),
+    "deputies": (("dossiers", "履职档案", "person"),),
+    "homes": (("homes", "一家一页", "house"),),
+    "wall-boards": (("homes", "印展板", "board"),),
+    "plan-items": (("plans", "按季度看", "plan"),),
+    "receptions": (("homes", "排值班表", "calendar"),),
+    "households": (("household-trends", "联系户发展", "chart"),),
+    "suggestions": (("promises", "承诺跟踪", "flow"),),
 }
 
 
@@ -144,38 +143,7 @@ def _aria_sort(register: Register, query: ListQuery, column: Column, *, sorts: b
     return "descending" if order.startswith("-") else "ascending"
 
 
-# All registers, and one of them as a list.
-
-
-@require_safe
-def list_registers(request: HttpRequest) -> HttpResponse:
-    desk = get_desk(request)
-    counted = _count_rows(desk)
-    register_rows: list[tuple[str, str, str, int | None]] = [
-        (
-            register.code,
-            register.name,
-            reverse("register", args=[register.slug]),
-            counted.get(register.slug, 0),
-        )
-        for register in REGISTERS
-    ]
-    register_rows += [(code, name, reverse(page), None) for code, name, page in DERIVED_REGISTERS]
-    return render(
-        request, "desk/registers/all.html", {"desk": desk, "books": sorted(register_rows)}
-    )
-
-
-def _count_rows(desk: Desk) -> dict[str, int]:
-    """Return the year's row count by register slug, in one query."""
-    statements = []
-    for register in REGISTERS:
-        rows = rows_of_town(register, desk.town, desk.year).annotate(book=Value(register.slug))
-        rows = rows.exclude(**{register.standing: Standing.VOID})
-        statements.append(
-            rows.values("book").annotate(rows=Count("pk")).values_list("book", "rows")
-        )
-    return dict(statements[0].union(*statements[1:], all=True))
+# One register as a list.
 
 
 @require_safe
@@ -214,7 +182,7 @@ def _context(
         if year and not query.is_narrowed
         else 0,
         "by_year": bool(year_path(definition)),
-        "beside": RELATED_PAGES.get(definition.slug),
+        "beside": RELATED_PAGES.get(definition.slug, ()),
         "other_years": query.with_changes(every_year=not query.every_year),
         "sizes": [(size, query.with_changes(size=size)) for size in PAGE_SIZES],
         "everything": ListQuery(every_year=query.every_year, size=query.size).address,

@@ -20,7 +20,7 @@ from daibiao.reports.drafting import EventChoice, events_for, opens_new_term
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
-from daibiao.reports.forms import BY_SLUG
+from daibiao.reports.forms import BY_SLUG, main_form
 from daibiao.reports.models import Report, Template
 from daibiao.reports.periods import Span, custom_span
 from daibiao.reports.queries import period_of, reports_until, spans, templates_of
@@ -63,7 +63,11 @@ class NewReportForm(forms.Form):
         self.desk, self.past = desk, UploadedReport("")
         self.templates = {str(template.pk): template for template in templates}
         self.spans = {span.key: span for span in spans(desk.town, desk.year, desk.period)}
-        built_in = [slug for slug, form in BY_SLUG.items() if form.scope != "county"]
+        built_in = [
+            slug
+            for slug, form in BY_SLUG.items()
+            if form.scope != "county" and form.is_for(desk.town)
+        ]
         self._choices("source", [FILE, BLANK, *built_in, *self.templates, *self.reports])
         self._choices("span", [*self.spans, OWN])
         fix_year(self.fields.values(), desk.year)
@@ -78,14 +82,14 @@ class NewReportForm(forms.Form):
         last year's of like length, the newest template.
         """
         yield from [asked] if asked in self.reports or asked in BY_SLUG else []
-        yield from ["term"] if self.is_first_session else []
+        yield from ["term"] if not self.desk.town.is_street and self.is_first_session else []
         for key, report in self.reports.items():
             if report.year == self.desk.year - 1 and period_of(report).is_about_as_long_as(
                 self.desk.period
             ):
                 yield key
         yield from (key for key, template in self.templates.items() if template.county_id is None)
-        yield "presidium"
+        yield main_form(self.desk.town)
 
     @cached_property
     def is_first_session(self) -> bool:

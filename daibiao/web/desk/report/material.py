@@ -11,6 +11,7 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.catalogue import BY_SLUG
+from daibiao.catalogue.groups import CONGRESS_ONLY
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
 from daibiao.reports.actions import take_in_statements
@@ -71,8 +72,12 @@ class StatementsForm(forms.Form):
             )
             for code, (label, example) in SPEECH.items()
         }
-        self._add("在哪次大会上报告", speech, is_needed=True)
+        is_street = bool(facts.scope.town and facts.scope.town.is_street)
+        if not is_street:
+            self._add("在哪次大会上报告", speech, is_needed=True)
         for key, subject in offered_subjects().items():
+            if is_street and subject.registers and CONGRESS_ONLY.issuperset(subject.registers):
+                continue
             fields: dict[str, Any] = {code: self._number(code) for code in subject.asks}
             if subject.example:
                 fields[f"event.{key}"] = forms.CharField(
@@ -83,7 +88,7 @@ class StatementsForm(forms.Form):
                 )
             is_case = key == "suggestion_cases" or not subject.registers
             self._add(
-                subject.name,
+                facts.scope.wording(subject.name),
                 fields,
                 is_needed=key in unknown or (is_case and "suggestions" in unknown),
             )

@@ -32,7 +32,7 @@ from daibiao.reports.evidence.proofs import Ground, Sentence, assess_sentences
 from daibiao.reports.facts.recent import recent_facts
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
-from daibiao.reports.forms import BY_SLUG, FORMS
+from daibiao.reports.forms import BY_SLUG, FORMS, main_form
 from daibiao.reports.forms.form import parts_in
 from daibiao.reports.models import Report
 from daibiao.reports.queries import (
@@ -143,6 +143,7 @@ def list_reports(request: HttpRequest) -> HttpResponse:
         "reports": reports_of(desk.town, desk.year)[:MAX_LISTED],
         "others": reports_of_other_years(desk.town, desk.year)[:MAX_LISTED],
         "templates": templates_of(desk.town)[:MAX_LISTED],
+        "main_form": main_form(desk.town),
     }
     return render(request, "desk/report/list.html", context)
 
@@ -167,7 +168,11 @@ def create_report(request: HttpRequest) -> HttpResponse:
         "desk": desk,
         "form": form,
         "templates": templates,
-        "kinds": [kind for kind in FORMS if kind.scope == "town" or kind.slug == "bulletin"],
+        "kinds": [
+            kind
+            for kind in FORMS
+            if (kind.scope == "town" or kind.slug == "bulletin") and kind.is_for(desk.town)
+        ],
     }
     return render(
         request,

@@ -13,6 +13,8 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.entries.actions import load
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
+from daibiao.households.models import Visit
+from daibiao.lib.date_text import format_month_day
 from daibiao.matters.models import Dispute
 from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
@@ -74,6 +76,9 @@ def title_of(entry: RegisterRow) -> str:
     """Return the row's title, or its number if the title is restricted or empty."""
     if isinstance(entry.row, Dispute):
         return entry.row.called
+    if isinstance(visit := entry.row, Visit):
+        day = format_month_day(visit.visited_on) if visit.visited_on else ""
+        return f"{visit.deputy or '代表'}{day}走访{visit.village or '群众'}"
     value: Any = entry.row
     for name in entry.register.title.split("__"):
         value = getattr(value, name, None)

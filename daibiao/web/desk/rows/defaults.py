@@ -11,6 +11,7 @@ from daibiao.entries.form_texts import build_form_texts
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow, build_unsaved_row, wrap_row
 from daibiao.lib.date_text import format_day
+from daibiao.people.queries import usual_level
 from daibiao.places.models import HomeState
 
 # which choices go on unchanged when many rows are entered one after the other
@@ -18,7 +19,7 @@ REPEATED_FIELDS = frozenset({"channel", "presence", "form", "event__place"})
 REPEATED_INPUTS = frozenset({InputType.HOME, InputType.EVENT})
 UNCOPIED_INPUTS = frozenset({InputType.NUMBER, InputType.ITEMS})
 DEFAULTS_BY_REGISTER: dict[str, dict[str, str]] = {
-    "deputies": {"level": "township"},
+    "homes": {"state": HomeState.BUILT},
     "visits": {"form": "home"},
 }
 
@@ -37,6 +38,8 @@ def _default_texts(slug: str, known: TownLookups, last_texts: dict[str, str]) ->
     texts = (
         build_form_texts(entry, known) | DEFAULTS_BY_REGISTER.get(slug, {}) | dict(_today(entry))
     )
+    if slug in {"deputies", "mandate-changes"}:
+        texts["level"] = usual_level(known.township)
     if _follows_village(slug):
         return texts
     return texts | {

@@ -132,14 +132,15 @@ def _oral(case: Dispute, today: date) -> Paper:
 def _referral(case: Dispute, today: date) -> Paper:
     """Return the neutrally worded letter that refers the dispute to another body."""
     day = f"{format_chinese_day(case.found_on)}" if case.found_on else "近期"
+    we = case.township.wording("我镇")
     return Paper(
         title=line("关于移交矛盾纠纷的函"),
         addressee=(*_committee(case), Run("：")),
         blocks=(
-            body(f"我镇{day}登记的一起{case.called}，不宜由人民调解继续处理，现转请你单位办理。"),
+            body(f"{we}{day}登记的一起{case.called}，不宜由人民调解继续处理，现转请你单位办理。"),
             body("当事人：", _text_or_placeholder(case.parties, "姓名、联系方式")),
             body("主要事实：", _text_or_placeholder(case.facts, "主要事实")),
-            body("已告知当事人到你单位办理。请将办理情况告知我镇。"),
+            body(f"已告知当事人到你单位办理。请将办理情况告知{we}。"),
             body("联系人：", _placeholder("姓名、电话")),
         ),
         issuer=line(f"{case.township}人民调解委员会"),

@@ -40,6 +40,7 @@ from daibiao.matters.notifications import notifying_new_holder
 from daibiao.matters.similarity import find_similar as same_as
 from daibiao.people.models import MandateChange
 from daibiao.people.queries import author_of
+from daibiao.registers.due import shorten
 from daibiao.registers.number_reading import has_mask
 from daibiao.registers.standing import Standing
 from daibiao.web.date_fields import describe_completed
@@ -174,7 +175,8 @@ def _handle_new(request: HttpRequest, desk: Desk, slug: str, known: TownLookups)
             request, desk, replace(shown, sheet=sheet), known, HTTPStatus.UNPROCESSABLE_ENTITY
         )
     _link_to_opinion(desk, entry, posted.source)
-    messages.success(request, _success_message(entry, desk) + describe_missing_credit(entry))
+    notes = describe_missing_credit(entry) + _typed_name(entry, form)
+    messages.success(request, _success_message(entry, desk) + notes)
     mark_draft_saved(request, f"{slug}:new")
     return _redirect_after_new(request, entry, pressed)
 
@@ -217,6 +219,16 @@ def _success_message(entry: RegisterRow, desk: Desk) -> str:
     lacks = "、".join(f"“{heading}”" for heading in missing_headings(entry))
     why = f"：没有填{lacks}，补上后即计入" if lacks else ""
     return f"已登记“{title_of(entry)}”，暂不计入统计{why}。"
+
+
+def _typed_name(entry: RegisterRow, form: SubmittedForm) -> str:
+    """The page masks a resident's name, so the message repeats it once for whoever typed it."""
+    typed = [
+        f"{entry.register.column(name).heading}：{shorten(text)}。"
+        for name in ("speaker", "head")
+        if (text := form.texts.get(name, "").strip()) and entry.register.column(name).restricted
+    ]
+    return "" if getattr(entry.row, "secret", False) else "".join(typed)
 
 
 def _address(name: str, slug: str, **params: object) -> str:

@@ -274,7 +274,7 @@ def _split_widgets(shown: RowFormState, widgets: list[Widget]) -> tuple[list[Wid
     if shown.register_row is not None:
         return widgets, []
     if main_fields := shown.register.primary_fields:
-        first = [w for w in widgets if w.name in main_fields]
+        first = [w for w in widgets if w.name in main_fields or w.blank.required]
         return first, [w for w in widgets if w not in first]
     split = last_required(widgets) + 1
     return widgets[:split], widgets[split:]

@@ -9,7 +9,14 @@ from django import forms
 
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import HandlingUnit, Term
-from daibiao.places.models import District, ReportYear, Township, Village, VillageGroup
+from daibiao.places.models import (
+    District,
+    ReportYear,
+    Township,
+    TownshipKind,
+    Village,
+    VillageGroup,
+)
 from daibiao.places.village_names import parse_village_names
 from daibiao.web.date_fields import DayField, fix_year
 
@@ -28,12 +35,31 @@ class TownForm(RowForm):
 
     class Meta:
         model = Township
-        fields = ("name", "kind", "population")
+        fields = ("name", "kind", "population", "home_name")
         help_texts = {
             "name": "报告、公文里用的全称，如：青山镇",
-            "kind": "“镇”和“乡”的代表名额算法不同",
+            "kind": "街道没有人代会和主席团，文稿以人大工委署名",
+            "home_name": "菜单、页面和文稿都用这个叫法，已登记的名称不变",
             "population": "用来核对代表名额（选举法第十二条）",
         }
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        choice = self.fields["home_name"]
+        choice.required = False  # left out, it stays as it is
+        choice.one_of_two = True  # type: ignore[attr-defined]
+
+    def clean_home_name(self) -> str:
+        return str(self.cleaned_data["home_name"] or self.instance.home_name)
+
+    def clean(self) -> dict[str, Any]:
+        """A new name brings its kind, unless the kind was changed too."""
+        cleaned = super().clean() or self.cleaned_data
+        named = TownshipKind.from_name(cleaned.get("name", ""))
+        is_other_kind = named is not TownshipKind.from_name(self.instance.name)
+        if named and is_other_kind and "kind" not in self.changed_data:
+            cleaned["kind"] = named
+        return cleaned
 
 
 class TermForm(RowForm):

@@ -110,6 +110,12 @@ def _change(form: TownForm, by: Author) -> None:
     change_township(township=form.instance, by=by)
 
 
+def _new_kind(before: Township, after: Township) -> str:
+    if before.kind == after.kind:
+        return ""
+    return f"类型改为{after.get_kind_display()}，新起草的文稿署名“{after.office}”。"
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 def edit_town(request: HttpRequest) -> HttpResponse:
     desk = get_desk(request)
@@ -123,7 +129,9 @@ def edit_town(request: HttpRequest) -> HttpResponse:
         by = author_of(request.user)
         seen = posted_version(request)
         if save_if_unchanged(form, seen, lambda: _change(form, by)):
-            messages.success(request, f"{edited.name}的基本情况已改好。")
+            messages.success(
+                request, f"{edited.name}的基本情况已改好。{_new_kind(desk.town, edited)}"
+            )
             return redirect("settings-town")
     stored = Township.objects.get(pk=desk.town.pk)
     district_seats = districts_now(stored).aggregate(seats=Sum("seats"))["seats"]

@@ -1,0 +1,185 @@
+"""Register deputies from a list pasted from a chat: 第一小组：张建军、李秀英、王强."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from typing import Any
+
+from django.db import transaction
+
+from daibiao.entries.actions import InvalidForm, SubmittedForm, register_row
+from daibiao.entries.lookups import TownLookups
+from daibiao.lib.refusal import Refused
+from daibiao.lib.surnames import SURNAMES
+from daibiao.people.kinds.mandates import Level, Sex
+from daibiao.people.models import Group, Person
+from daibiao.people.queries import usual_level
+from daibiao.places.models import Township, Village
+from daibiao.registers.author import Author
+from daibiao.registers.standing import Standing
+
+MAX_NAMES = 300
+LEADER, VICE = "组长", "副组长"
+_ROLES = {LEADER: LEADER, VICE: VICE, "成员": "", "组员": ""}
+_SEXES = {str(sex.label): sex.value for sex in Sex}
+_LEVELS = {"省": Level.PROVINCE, "市": Level.CITY, "县": Level.COUNTY, "区": Level.COUNTY}
+_LEVELS |= dict.fromkeys("镇乡", Level.TOWNSHIP)
+_LEVEL = re.compile("([省市县区镇乡])级?(?:人大)?代表")
+_GROUP = re.compile(r"[^\W_]{1,18}小组|第?[一二三四五六七八九十\d]{1,3}组")
+_COUNT = re.compile(r"共?\d+[人名位]|\d{1,3}")
+_PHONE = re.compile(r"1\d{10}")
+_NAME = re.compile(r"[\u4e00-\u9fff]{2,4}|[\u4e00-\u9fff]{1,8}(?:·[\u4e00-\u9fff]{1,8})+")
+_NUMBERING = re.compile(r"(?<![\d第])\d{1,3}[.．、)）]|[①-⑳]")
+# 王　强: lists pad a name of two characters to the width of three.
+_PADDED_NAME = re.compile(
+    r"(?<![^\s、，,：:；;])([^\W\d男女]) +([^\W\d男女])(?![^\s、，,；;（(。])"
+)
+_BREAKS = r"\s、，,；;。：:（()）/"
+# A bracket's contents; or a word, perhaps with a colon. A telephone number may cling to a name.
+_TOKEN = re.compile(rf"[（(]([^（()）]*)[）)]|([^{_BREAKS}\d]+(?=1\d{{10}})|[^{_BREAKS}]+)([：:])?")
+
+
+@dataclass(frozen=True)
+class PastedDeputy:
+    """One name with what stood around it. `obstacle` says why it will not be registered."""
+
+    name: str
+    level: Level
+    group: str = ""
+    role: str = ""
+    village: str = ""
+    sex: str = ""
+    phone: str = ""
+    remark: str = ""
+    obstacle: str = ""
+
+    @property
+    def details(self) -> list[str]:
+        """What was read beside the name and the level, as it is shown."""
+        sex = str(Sex(self.sex).label) if self.sex else ""
+        return [*filter(None, (self.group, self.role, self.village, sex, self.phone, self.remark))]
+
+    @property
+    def is_doubtful(self) -> bool:
+        """Whether it may be a word rather than a name: it begins with no usual surname."""
+        return "·" not in self.name and not self.name.startswith(tuple(SURNAMES))
+
+
+@dataclass
+class PastedRoster:
+    """`unread` are the words that are neither a name nor a detail of one."""
+
+    deputies: list[PastedDeputy] = field(default_factory=list)
+    unread: list[str] = field(default_factory=list)
+
+
+def parse_roster(text: str, town: Township) -> PastedRoster:
+    """Return the deputies in the text's order. Raises Refused if there are none or too many."""
+    villages = set(Village.objects.filter(township=town).values_list("name", flat=True))
+    roster, heading = PastedRoster(), PastedDeputy("", usual_level(town))
+    for line in text.replace("\u3000", " ").splitlines():
+        heading = _read_line(line, replace(heading, role=""), villages, roster)
+        if len(roster.deputies) > MAX_NAMES:
+            raise Refused(f"一次最多粘贴{MAX_NAMES}人，请分几次，或者导入 Excel。")
+    if not roster.deputies:
+        raise Refused("没有认出姓名。请写成：第一小组：张建军、李秀英、王强。")
+    roster.deputies = [*_with_obstacles(roster.deputies, town)]
+    return roster
+
+
+def _read_line(
+    line: str, heading: PastedDeputy, villages: Collection[str], roster: PastedRoster
+) -> PastedDeputy:
+    """Add the line's deputies to the roster, and return the heading that holds after it."""
+    deputies, earlier = roster.deputies, len(roster.deputies)
+    tokens = _TOKEN.findall(_PADDED_NAME.sub(r"\1\2", _NUMBERING.sub(" ", line)))
+    first_detail = _detail(tokens[0][1], villages) if tokens else {}
+    for bracket, word, colon in tokens:
+        is_after_name = len(deputies) > earlier and not colon
+        for piece in re.findall(r"[^\s、，,]+", bracket or word):
+            detail = _detail(piece, villages)
+            if _COUNT.fullmatch(piece):
+                continue
+            # In a line that begins with a group, the next group is a heading too.
+            is_heading = not bracket and detail.keys() & {"role", *first_detail}
+            if detail and is_after_name and not is_heading:
+                deputies[-1] = replace(deputies[-1], **detail)
+            elif detail and not detail.keys() & {"sex", "phone"}:
+                heading = replace(heading, **detail)
+            elif bracket and is_after_name:
+                deputies[-1] = replace(
+                    deputies[-1], remark=f"{deputies[-1].remark} {piece}".strip()
+                )
+            elif _NAME.fullmatch(piece) and not (colon or bracket):
+                deputies.append(replace(heading, name=piece))
+                heading = replace(heading, role="") if heading.role == LEADER else heading
+            else:
+                roster.unread.append(piece)
+    return heading
+
+
+def _detail(word: str, villages: Collection[str]) -> dict[str, Any]:
+    """Return the field that a word gives, or nothing."""
+    if level := _LEVEL.fullmatch(word):
+        return {"level": _LEVELS[level[1]]}
+    candidates = {
+        "role": _ROLES.get(word),
+        "sex": _SEXES.get(word),
+        "village": word if word in villages else None,
+        "group": word if _GROUP.fullmatch(word) else None,
+        "phone": word if _PHONE.fullmatch(word) else None,
+    }
+    return {name: value for name, value in candidates.items() if value is not None}
+
+
+def _with_obstacles(deputies: Sequence[PastedDeputy], town: Township) -> Iterator[PastedDeputy]:
+    listed = Person.objects.filter(
+        township=town, mandates__standing=Standing.CONFIRMED, mandates__ended_on=None
+    )
+    obstacles = dict.fromkeys(listed.values_list("name", flat=True), "名册里已有")
+    for deputy in deputies:
+        yield replace(deputy, obstacle=obstacles.get(deputy.name, ""))
+        obstacles.setdefault(deputy.name, "上面已有；是同名的另一位，请单独登记")
+
+
+@transaction.atomic
+def register_roster(
+    *, deputies: Sequence[PastedDeputy], town: Township, today: date, by: Author
+) -> list[str]:
+    """Register the deputies, all or none, and return the names of the groups made for them.
+
+    Raises Refused with the name that a rule of the roster refuses, or NotAllowed.
+    """
+    groups = Group.objects.filter(township=town).values_list("name", flat=True)
+    new_groups = [*dict.fromkeys(d.group for d in deputies if d.group and d.group not in groups)]
+    for deputy in deputies:
+        texts = {
+            "person__name": deputy.name,
+            "person__sex": deputy.sex,
+            "person__village": deputy.village,
+            "person__phone": deputy.phone,
+            "level": deputy.level.value,
+            "group": "" if deputy.group in new_groups else deputy.group,
+            "remark": deputy.remark,
+        }
+        _register(SubmittedForm(slug="deputies", texts=texts, today=today), deputy.name, town, by)
+    for name in new_groups:
+        texts = {
+            column: "、".join(d.name for d in deputies if (d.group, d.role) == (name, role))
+            for column, role in (("leader", LEADER), ("vice", VICE), ("members", ""))
+        }
+        form = SubmittedForm(slug="groups", texts={"name": name, **texts}, today=today)
+        _register(form, name, town, by)
+    return new_groups
+
+
+def _register(form: SubmittedForm, name: str, town: Township, by: Author) -> None:
+    try:
+        register_row(form=form, known=TownLookups(town, form.today.year), by=by)
+    except InvalidForm as error:
+        reasons = [wrong.message for wrong in error.typed.wrong.values()]
+        reasons += [question.message for question in error.typed.questions]
+        raise Refused(f"{name}：{'；'.join(reasons)}。这次一位都没有登记。") from error

@@ -1,0 +1,127 @@
+"""A street (街道) has no congress: its menu, reminders, papers and county figures follow."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from datetime import date
+
+import pytest
+import time_machine
+from django.test import Client
+
+from daibiao.binder.queries import items_in_force
+from daibiao.figures.catalogue import BY_CODE
+from daibiao.lib.periods import Period
+from daibiao.matters.models import Suggestion
+from daibiao.people.kinds.mandates import Level
+from daibiao.people.models import Role
+from daibiao.people.queries import members_on
+from daibiao.places.actions import TownshipPlan, create_township
+from daibiao.places.limits import limits_of
+from daibiao.places.models import Township
+from daibiao.plans.legal_duties import PlanContext, build_statutory_items
+from daibiao.registers.row_creation import record
+from daibiao.reminders.queries import dues_on
+from daibiao.reports.drafting import draft_paper
+from daibiao.reports.facts.scope import Scope
+from daibiao.reports.forms import BY_SLUG, FORMS
+from daibiao.reports.sentences.catalogue import subjects
+from daibiao.rollup.county_table import build_county_table
+from daibiao.rollup.overdue import find_backlogs
+from daibiao.walls.queries import boards_of
+from daibiao.web.handling.letters import LETTERS
+from tests.support.builders import (
+    OPERATOR,
+    a_deputy,
+    a_home,
+    a_township,
+    a_training,
+    a_unit,
+    an_account,
+    some_opinions,
+)
+
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+TODAY, YEAR = date(2025, 12, 30), Period.year(2025)
+OF_A_TOWN = re.compile("主席|人代会|大会会议|(?<![村乡])镇")
+
+
+@pytest.fixture
+def street() -> Iterator[Township]:
+    plan = TownshipPlan(name="城关街道", county="云川县", villages=("柳湾村", "上堡村"))
+    with time_machine.travel("2025-12-30 09:00 +0800"):
+        town = create_township(code="chengguan", plan=plan, by=OPERATOR)
+        a_deputy(town, level=Level.COUNTY)
+        yield town
+
+
+def clerk_of(town: Township) -> Client:
+    client = Client()
+    client.force_login(an_account(Role.CLERK, town))
+    return client
+
+
+def test_a_street_is_not_asked_to_hold_a_congress(street: Township) -> None:
+    assert [due.title for due in dues_on(street, TODAY)] == []
+    duties = build_statutory_items(PlanContext(street, {}), 2025)
+    assert duties[-1].basis.endswith("第五十九条")
+    headings = [item.heading for item in items_in_force([], street)]
+    assert not OF_A_TOWN.search(" ".join([*headings, *(duty.content for duty in duties)]))
+    clerk = clerk_of(street)
+    for address in ("/", "/registers/", "/report/new/", "/registers/opinions/new/"):
+        page = clerk.get(address).content.decode()
+        assert "工委会议" in page
+        assert not OF_A_TOWN.findall(page), address
+
+
+def test_renaming_a_town_to_a_street_changes_its_kind_and_back() -> None:
+    town = a_township()
+    clerk = clerk_of(town)
+    for name, shown, kind in (("城关街道", "town", "street"), ("青山镇", "street", "town")):
+        seen = clerk.get("/settings/town/").context["seen"]
+        sent = {"name": name, "kind": shown, "seen": seen}
+        assert "类型改为" in clerk.post("/settings/town/", sent, follow=True).content.decode()
+        assert Township.objects.get().kind == kind
+
+
+def test_every_paper_of_a_street_is_its_working_committees(street: Township) -> None:
+    a_home(street)
+    a_training(street)
+    some_opinions(street, 3)
+    forms = [form for form in FORMS if form.is_for(street) and form.scope == "town"]
+    for form in (*forms, BY_SLUG["bulletin"]):
+        text = draft_paper(form, Scope(street, YEAR)).draft.text
+        assert "城关街道人大工委" in text
+        assert not OF_A_TOWN.findall(text), form.slug
+
+
+def test_no_sentence_pattern_keeps_a_presidium_for_a_street(street: Township) -> None:
+    own = (subject for key, subject in subjects().items() if not key.startswith("county"))
+    patterns = [w for s in own for sentence in s.sentences.values() for w in sentence.all_wordings]
+    assert [pattern for pattern in patterns if "主席团" in street.wording(pattern)] == []
+
+
+def test_letters_and_boards_are_signed_by_the_working_committee(street: Township) -> None:
+    paper = Suggestion(
+        township=street,
+        title="关于增设路灯的建议",
+        received_on=date(2025, 3, 1),
+        lead=members_on(TODAY, street).get(),
+        lead_unit=a_unit(street),
+    )
+    record(row=paper, by=OPERATOR)
+    for kind, (_, write) in LETTERS.items():
+        assert not OF_A_TOWN.findall(repr(write(paper, TODAY, limits_of(street, TODAY)))), kind
+    home = a_home(street)
+    assert boards_of([home], TODAY, "")[home.pk].issuer == "城关街道人大工委"
+
+
+def test_the_county_expects_no_sessions_or_own_deputies_of_a_street(street: Township) -> None:
+    a_deputy(a_township(county=street.county))
+    codes = ("sessions.held", "deputies.township", "deputies.county")
+    table = build_county_table(Township.objects.all(), YEAR, [BY_CODE[code] for code in codes])
+    assert [cell.applies for cell in dict(table.rows)[street]] == [False, False, True]
+    assert [(total.value, total.towns) for total in table.totals[1:]] == [(1, 1), (1, 2)]
+    missing = {row.town: row.missing for row in find_backlogs(Township.objects.all(), YEAR)[0]}
+    assert "sessions" not in [register.slug for register in missing[street]]
