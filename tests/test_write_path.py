@@ -30,6 +30,7 @@ WRITERS = {
     "documents/word_register.py": "a Word file, no row",
     "documents/volume_docx.py": "a Word file, no row",
     "lib/qr.py": "a picture, no row",
+    "web/desk/access.py": "drops the menu from the cache, no row",
     "ops/static_files.py": "static files, no row",
     "messages/tasks.py": "keeps what was sent and what was not, no register row",
     "ops/nightly/duties.py": "clears logins that have ended, no register row",

@@ -14,8 +14,8 @@ def test_a_stale_board_is_found_printed_and_hung(desk: Desk, tmp_path: Path) -> 
     page = desk.page
     desk.open("/")
     desk.log_in("maxiaoyun")
-    page.get_by_role("navigation").locator("summary", has_text="代表之家").last.click()
-    page.get_by_role("link", name="各代表之家").last.click()
+    page.locator(".side summary").get_by_text("代表", exact=True).click()
+    page.locator(".side").get_by_role("link", name="代表之家").click()
     stale = BoardPrint.objects.filter(board__home__township__code="qingshan").earliest("pk")
     home = str(stale.board.home)
     page.get_by_role("table").get_by_role("link", name=home, exact=True).click()

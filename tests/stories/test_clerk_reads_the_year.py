@@ -22,7 +22,7 @@ def test_from_login_to_the_rows_behind_a_figure(desk: Desk, width: int, height: 
     expect(desk.page.get_by_role("heading", level=1)).to_have_text("举办培训")
     expect(desk.page.locator(".list tbody tr")).to_have_count(14)
     desk.page.get_by_role("link", name="学习培训登记簿").first.click()
-    expect(desk.page.get_by_role("heading", level=1)).to_have_text("学习培训登记簿")
+    expect(desk.page.get_by_role("heading", level=1)).to_have_text("学习培训")
     assert desk.complaints == []
 
 
@@ -56,7 +56,7 @@ def test_on_a_phone_the_menu_is_folded_and_opens_by_keyboard(desk: Desk) -> None
     desk.page.keyboard.press("Enter")
     expect(menu).to_be_visible()
     assert not desk.is_wider_than_the_window()
-    menu.locator("summary", has_text="台账").click()
+    menu.locator("summary", has_text="登记").click()
     menu.get_by_role("link", name="全部台账").click()
     expect(desk.page.get_by_role("heading", level=1)).to_have_text("全部台账")
     expect(menu).to_be_hidden()
