@@ -27,6 +27,7 @@ WRITERS = {
     "files/deskew.py": "a picture, no row",
     "documents/word_page.py": "a part of a Word file, no row",
     "documents/form_docx.py": "a Word file, no row",
+    "documents/certificate.py": "a Word file, no row",
     "documents/word_register.py": "a Word file, no row",
     "documents/volume_docx.py": "a Word file, no row",
     "lib/qr.py": "a picture, no row",

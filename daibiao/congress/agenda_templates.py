@@ -112,7 +112,7 @@ TEMPLATES: dict[str, tuple[str, tuple[AgendaLine, ...]]] = {
         "年中会议",
         (
             *PREPARATION,
-            AgendaLine(OPENING, "听取上半年工作情况的报告", "{head}"),
+            AgendaLine(OPENING, "听取{town}人民政府上半年工作情况报告", "{head}"),
             AgendaLine(OPENING, "听取{last}年决算草案的报告", "财政所"),
             *DELIBERATION,
             _resolution("{town}人民政府上半年工作情况报告", Topic.GOVERNMENT),
@@ -143,3 +143,9 @@ TEMPLATES: dict[str, tuple[str, tuple[AgendaLine, ...]]] = {
         ),
     ),
 }
+
+
+def is_unnamed(speaker: str) -> bool:
+    """Whether a speaker is still the bare office or body that a template gives."""
+    offices = {line.speaker for _, lines in TEMPLATES.values() for line in lines}
+    return speaker in {*offices, "镇长", "乡长"} or speaker.endswith("人民政府")

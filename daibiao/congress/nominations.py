@@ -12,6 +12,7 @@ from daibiao.congress.kinds.agenda import SLATE_POSTS, Deciding
 from daibiao.congress.models import AgendaItem, Candidate
 from daibiao.congress.queries import office_holders
 from daibiao.congress.results import VoteResult
+from daibiao.congress.roles import bare_name, nominees
 from daibiao.congress.rules import is_chair, is_government, may_stand
 from daibiao.events.models import Event
 from daibiao.people.models import Person
@@ -27,10 +28,6 @@ def nominators_of(candidate: Candidate) -> list[str]:
     return list(dict.fromkeys(re.findall(r"[^\s、，,；;]+", candidate.nominators)))
 
 
-def _strip_brackets(name: str) -> str:
-    return re.split(r"[（(]", name)[0].strip()
-
-
 def check_nominations(
     event: Event, results: Sequence[VoteResult], members: Set[int]
 ) -> dict[int, list[str]]:
@@ -42,11 +39,11 @@ def check_nominations(
     # On the last day, so that a post given up at this session no longer counts.
     day = event.ended_on or event.held_on or timezone.localdate()
     posts = {(row.name, row.post) for row in office_holders(event.township, day)}
-    posts |= {(row.name, item.post) for item in items for row in _nominees(item)}
+    posts |= {(row.name, item.post) for item in items for row in nominees(item)}
     problems = {}
     for result in results:
         item = result.item
-        people = dict.fromkeys([*_nominees(item), *result.elected])
+        people = dict.fromkeys([*nominees(item), *result.elected])
         item_problems = [text for row in people for text in _check_eligibility(row, roster, posts)]
         if item.deciding == Deciding.ELECTION and people:
             item_problems += [
@@ -70,16 +67,12 @@ def incompatible_winners(results: Sequence[VoteResult]) -> list[str]:
     ]
 
 
-def _nominees(item: AgendaItem) -> list[Candidate]:
-    return [row for row in item.candidates.all() if not row.written_in]
-
-
 def _check_eligibility(
     row: Candidate, roster: Mapping[str, str], posts: Set[tuple[str, str]]
 ) -> Iterator[str]:
     post = row.item.post
     others = sorted(other for name, other in posts if name == row.name)
-    if _strip_brackets(row.name) not in roster:
+    if bare_name(row.name) not in roster:
         if is_chair(post):
             yield f"{row}不是本级人大代表，{post}须从代表中选出{CHAIR_LAW}。"
         elif row.item.topic in SLATE_POSTS:
@@ -93,7 +86,7 @@ def _check_eligibility(
 
 
 def _check_candidate_count(item: AgendaItem) -> Iterator[str]:
-    places, count = item.places or 1, len(_nominees(item))
+    places, count = item.places or 1, len(nominees(item))
     max_places = MAX_VICE_CHAIRS if "副" in item.post else 1
     if is_chair(item.post) and places > max_places:
         yield f"{item.post}最多设{max_places}名{CHAIR_LAW}。"
@@ -109,19 +102,19 @@ def _check_candidate_count(item: AgendaItem) -> Iterator[str]:
 
 
 def _check_nominators(item: AgendaItem, roster: Set[str]) -> Iterator[str]:
-    places, nominees = item.places or 1, _nominees(item)
-    counts = Counter(name for row in nominees for name in nominators_of(row))
-    counts["主席团"] = sum("主席团" in row.proposed_by for row in nominees)
+    places, rows = item.places or 1, nominees(item)
+    counts = Counter(name for row in rows for name in nominators_of(row))
+    counts["主席团"] = sum("主席团" in row.proposed_by for row in rows)
     if over := [name for name, count in counts.items() if count > places]:
         yield f"{'、'.join(over)}提名的人数超过应选名额{places}名{NOMINATION_LAW}。"
-    for row in nominees:
+    for row in rows:
         if "主席团" not in row.proposed_by:
             yield from _check_signatures(row, roster)
 
 
 def _check_signatures(row: Candidate, roster: Set[str]) -> Iterator[str]:
     names, count_match = nominators_of(row), re.search(r"\d+", row.proposed_by)
-    non_deputies = [name for name in names if _strip_brackets(name) not in roster]
+    non_deputies = [name for name in names if bare_name(name) not in roster]
     if non_deputies:
         yield f"联名提名{row}的{'、'.join(non_deputies)}不是本级人大代表。"
     count = (

@@ -161,12 +161,12 @@ def create_typed_agenda(*, event: Event, by: Author) -> int:
 
 @transaction.atomic
 def save_item(
-    *, item: AgendaItem, names: str, by: Author, rows: Mapping[str, int] | None = None
+    *, item: AgendaItem, names: str | None, by: Author, rows: Mapping[str, int] | None = None
 ) -> AgendaItem:
     """Save an item with its candidates and return it. A new item comes last.
 
-    `names` has one candidate per line: 张三（代表联名）. `rows` maps project names to their
-    register keys. Raises Refused, ValidationError, NotAllowed.
+    `names` has one candidate per line: 张三（代表联名）; None keeps them. `rows` maps project
+    names to their register keys. Raises Refused, ValidationError, NotAllowed.
     """
     event, is_new = item.event, item._state.adding
     stored = AgendaItem.objects.filter(pk=item.pk).first()
@@ -184,7 +184,10 @@ def save_item(
     if is_new:
         item.position = event.agenda.count() + 1
     save(row=item, township=event.township_id, by=by)
-    _write_candidates(item, _parse_names(item, names) if item.has_names else {}, rows or {}, by)
+    if not item.has_names:
+        _write_candidates(item, {}, {}, by)
+    elif names is not None:
+        _write_candidates(item, _parse_names(item, names), rows or {}, by)
     items = list(event.agenda.all())
     if item.deciding == Deciding.ELECTION and (stored is None or not stored.chooses):
         _add_procedure(item, items, by)
@@ -244,7 +247,7 @@ def _write_candidates(
     ]
     voices = Voices.objects.filter(candidate__in=removed)
     if voices.filter(vote__standing=Standing.CONFIRMED).exists():
-        raise HasVotes("有得票的候选人不能去掉。名字写错的，请点名单里的“更正”，票数不变。")
+        raise HasVotes("有得票的候选人不能去掉。名字写错的，请一次改一个，票数不变。")
     delete(rows=voices, township=township, by=by)
     delete(rows=Tenure.objects.filter(candidate__in=removed), township=township, by=by)
     delete(rows=removed, township=township, by=by)
@@ -292,5 +295,5 @@ def delete_item(*, item: AgendaItem, by: Author) -> None:
 
 
 def save_sitting(*, sitting: Sitting, by: Author) -> None:
-    """Save the meeting's start time, guests and vote counters. Raises NotAllowed."""
+    """Save the meeting's start time, guests and deadline. Raises NotAllowed."""
     save(row=sitting, township=sitting.event.township_id, by=by)

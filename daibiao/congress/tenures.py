@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from datetime import date
 
 from daibiao.congress.kinds.agenda import SLATE_POSTS
 from daibiao.congress.models import AgendaItem, Candidate, Tenure
 from daibiao.congress.results import VoteResult
-from daibiao.congress.rules import post_key
+from daibiao.congress.rules import is_chair, post_key
 from daibiao.congress.timetable import Timetable
 from daibiao.events.models import Event
 from daibiao.events.queries import CALLED
@@ -17,6 +18,9 @@ from daibiao.people.models import Term
 from daibiao.registers.author import Author
 from daibiao.registers.related_rows import save_if_changed
 from daibiao.registers.standing import Standing
+
+BODIES = ("主席团", "代表资格审查委员会")
+WITH_POST = re.compile(r"(.+?)[（(](副?主任(?:委员)?|委员|常务主席|成员)[）)]")
 
 
 def write_tenures(*, event: Event, results: Sequence[VoteResult], by: Author) -> None:
@@ -28,7 +32,7 @@ def write_tenures(*, event: Event, results: Sequence[VoteResult], by: Author) ->
         item = result.item
         for winner in _winners(result):
             row = stale.pop(winner.pk, Tenure(township_id=township, candidate=winner))
-            row.name, row.post = winner.name, item.post or SLATE_POSTS[item.topic]
+            row.name, row.post = _name_and_post(item, winner)
             row.started_on, row.basis = timetable.decided_on(result, winner), event.title
             row.standing = Standing.CONFIRMED
             save_if_changed(row, township, by)
@@ -36,7 +40,23 @@ def write_tenures(*, event: Event, results: Sequence[VoteResult], by: Author) ->
     for row in stale.values():
         row.standing = Standing.VOID
         save_if_changed(row, township, by)
-    _end_predecessors(event, seated, by)
+    held = [result.item for result in results if result.votes and event.standing in CALLED]
+    _end_predecessors(event, held, seated, by)
+
+
+def _name_and_post(item: AgendaItem, winner: Candidate) -> tuple[str, str]:
+    """On a list, 张三（主任委员） is a name with a post, and 张三（柳湾村） only a name."""
+    if item.post:
+        return winner.name, item.post
+    post = SLATE_POSTS[item.topic]
+    if match := WITH_POST.fullmatch(winner.name):
+        return match[1], _body(post) + match[2]
+    return winner.name, post
+
+
+def _body(post: str) -> str:
+    """主席团 or 代表资格审查委员会 for a post in one of them; otherwise ""."""
+    return next((body for body in BODIES if post.startswith(body)), "")
 
 
 def _winners(result: VoteResult) -> Sequence[Candidate]:
@@ -47,7 +67,10 @@ def _winners(result: VoteResult) -> Sequence[Candidate]:
 
 
 def _end_predecessors(
-    event: Event, seated: Sequence[tuple[AgendaItem, Tenure]], by: Author
+    event: Event,
+    held: Sequence[AgendaItem],
+    seated: Sequence[tuple[AgendaItem, Tenure]],
+    by: Author,
 ) -> None:
     rows = Tenure.objects.filter(township=event.township_id, standing=Standing.CONFIRMED)
     rows = rows.filter(ended_on=None) | rows.filter(ended_by__event=event)
@@ -58,13 +81,16 @@ def _end_predecessors(
         began_on__range=(first, event.ended_on or first),
     ).exists()
     for old in rows.exclude(pk__in=[row.pk for _, row in seated]):
+        # The congress's chairs leave with its term, even where no successor got a majority.
+        is_over = is_new_term and is_chair(old.post) and (old.started_on or date.min) < first
+        vacated = [item for item in held if is_over and post_key(item.post) == post_key(old.post)]
         old.ended_by, old.ended_on = next(
             (
                 (item, new.started_on)
                 for item, new in seated
                 if _replaces(new, old, is_new_term=is_new_term)
             ),
-            (None, None),
+            (vacated[0], event.ended_on or first) if vacated else (None, None),
         )
         save_if_changed(old, event.township_id, by)
 
@@ -73,6 +99,8 @@ def _replaces(new: Tenure, old: Tenure, *, is_new_term: bool) -> bool:
     """A deputy post has several holders: within a term, a newcomer displaces nobody else."""
     if new.started_on is None or (old.started_on or date.min) >= new.started_on:
         return False
+    if _body(new.post) or _body(old.post):
+        return _body(new.post) == _body(old.post)
     (body, is_vice), (old_body, was_vice) = post_key(new.post), post_key(old.post)
     if body != old_body:
         return False

@@ -202,6 +202,7 @@ class Paper:
     postscripts: tuple[Line, ...] = ()
     annexes: tuple[Paper, ...] = ()
     is_landscape: bool = False  # of its own pages; each annex says it for itself
+    is_certificate: bool = False  # with its annexes
 
     @property
     def title_text(self) -> str:

@@ -46,7 +46,9 @@ class NoChineseFont(Refused):
 def write(paper: Paper, fonts: typst.Fonts | None = None) -> bytes:
     fonts = fonts or system_fonts()
     data = {**build_paper_data(paper), "fonts": available_families(fonts)}
-    return typeset("paper.typ", {"paper": data}, fonts)
+    return typeset(
+        "certificate.typ" if paper.is_certificate else "paper.typ", {"paper": data}, fonts
+    )
 
 
 def write_register(register: PrintedRegister, fonts: typst.Fonts | None = None) -> bytes:

@@ -31,8 +31,8 @@ class TextLine:
 def lines_of(paper: Paper) -> Iterator[TextLine]:
     """Yield the paper and then its annexes. A chart becomes the table of its numbers."""
     yield from (TextLine(text_of(words), font="hei") for words in paper.corner)
-    if paper.title:
-        yield TextLine(paper.title_text, "center", "title", TITLE_SIZE)
+    for words in text_of(paper.title).splitlines():
+        yield TextLine(words, "center", "title", TITLE_SIZE)
     yield from (TextLine(text_of(words), "center") for words in paper.subtitles)
     if paper.addressee:
         yield TextLine(text_of(paper.addressee))

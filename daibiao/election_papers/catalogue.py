@@ -15,6 +15,7 @@ from daibiao.elections.kinds.elections import Issuer
 
 DISTRICT = PaperScope.DISTRICT
 PRESIDIUM = Issuer.PRESIDIUM
+SESSION_NOTICE = "congress"  # it is issued with the papers of the first session
 
 
 def notice(number: int, code: str, name: str, **options: object) -> PaperTemplate:
@@ -81,7 +82,7 @@ NOTICES = (
     ),
     notice(
         13,
-        "congress",
+        SESSION_NOTICE,
         "大会公告",
         make=notices_results.build_session_results_notice,
         issuer=PRESIDIUM,

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
-from daibiao.documents.paper import Header, Paper, body, line
+from daibiao.documents.paper import Paper, body, line
 from daibiao.documents.printed_register import PrintedColumn
 from daibiao.documents.printed_register import PrintedRegister as Roll
 from daibiao.election_papers.blocks import (
@@ -25,6 +25,7 @@ from daibiao.elections.seating import confirmed_winners
 from daibiao.elections.statistics import (
     ElectionStatistics,
     compute_statistics,
+    describe_composition,
     share,
     sum_statistics,
 )
@@ -92,7 +93,7 @@ def build_certificates(occasion: PaperContext) -> Paper:
     return _join_papers(
         [
             Paper(
-                header=Header(f"{occasion.place}人民代表大会"),
+                is_certificate=True,
                 title=line("代表当选证书"),
                 addressee=line(f"{name}同志："),
                 blocks=(
@@ -219,7 +220,7 @@ def build_summary_report(occasion: PaperContext) -> Paper:
             ),
             heading("二、代表结构"),
             body(
-                f"应选代表{numbers.seats}名，当选{numbers.elected}名{vacant}。其中：{_describe_composition(numbers)}。"
+                f"应选代表{numbers.seats}名，当选{numbers.elected}名{vacant}。其中：{describe_composition(numbers)}。"
             ),
             heading("三、主要做法"),
             body(text_or_placeholder("", "由选举委员会填写")),
@@ -257,20 +258,3 @@ def _describe_objections(records: ElectionRecords) -> str:
     )
     parts = "、".join(f"{label}{number}件" for label, number in decided.items())
     return f"受理对选民名单的申诉{len(records.objections)}件{f'（{parts}）' if parts else ''}。"
-
-
-def _describe_composition(numbers: ElectionStatistics) -> str:
-    parts = (
-        ("连任", numbers.re_elected),
-        ("妇女代表", numbers.women),
-        ("基层代表", numbers.grassroots),
-        ("中共党员", numbers.party_members),
-        ("非中共党员", numbers.elected - numbers.party_members),
-        ("少数民族代表", numbers.minorities),
-        ("35岁以下代表", numbers.young),
-    )
-    return "，".join(
-        f"{label}{number}名（{share(number, numbers.elected)}%）"
-        for label, number in parts
-        if number
-    )

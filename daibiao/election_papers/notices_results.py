@@ -5,13 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import groupby
 
-from daibiao.congress.models import ElectionResult, Resolution, Session
 from daibiao.documents.paper import Block, Paper, body
 from daibiao.election_papers.blocks import (
     LAW,
     ROUNDS,
     day,
-    days,
     heading,
     notice,
     placeholder,
@@ -26,6 +24,9 @@ from daibiao.elections.seating import confirmed_winners
 from daibiao.entries.first_session import first_session_of
 from daibiao.lib.date_text import format_month_day
 from daibiao.places.models import TownshipKind
+from daibiao.session_papers.drafts import Draft
+from daibiao.session_papers.facts import load_meeting_facts
+from daibiao.session_papers.versions import paper_states
 
 
 def result(occasion: PaperContext) -> Paper:
@@ -156,24 +157,14 @@ def build_session_notice(occasion: PaperContext) -> Paper:
 
 
 def build_session_results_notice(occasion: PaperContext) -> Paper:
-    """Return the notice of the first session's results, read from the sessions register."""
+    """The first session's own 公告, so that there is only one; a placeholder before it exists."""
     event = first_session_of(occasion.election)
-    held = Session.objects.filter(event=event).first() if event else None
-    when = days(event.held_on, event.ended_on or event.held_on) if event and event.held_on else ""
-    posts = ElectionResult.objects.filter(session=held) if held else []
-    resolutions = Resolution.objects.filter(session=held) if held else []
-    people = [(result.post, result.name) for result in posts]
+    content = paper_states(load_meeting_facts(event))["announcement"].content() if event else None
+    if isinstance(content, Draft):
+        return content.paper()
     return notice(
         occasion,
         "大会公告",
-        (
-            body(
-                f"{occasion.congress}第一次会议于",
-                text_or_placeholder(when, "会议日期"),
-                "选举产生下列人员，现予公告：",
-            ),
-            table(("职务", "姓名"), people) if people else body(placeholder("（当选人和职务）")),
-            *(body(f"会议通过了{resolution.title}。") for resolution in resolutions),
-        ),
+        (body(placeholder("（代表进入名册、第一次会议闭会以后生成）")),),
         f"{occasion.congress}第一次会议主席团",
     )

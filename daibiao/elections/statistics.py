@@ -165,3 +165,22 @@ def is_young(birth: str, on: date) -> bool:
         return False
     month = int(rest[:2]) if rest[:2].isdecimal() else 1
     return on.year - int(year) - (on.month < month) <= MAX_YOUNG_AGE
+
+
+def describe_composition(numbers: ElectionStatistics) -> str:
+    """The groups among the winners, with their shares, as a clause."""
+    parts = (
+        ("连任", numbers.re_elected),
+        ("妇女代表", numbers.women),
+        ("基层代表", numbers.grassroots),
+        ("中共党员", numbers.party_members),
+        # Where nobody is a member, the column was left empty.
+        ("非中共党员", numbers.party_members and numbers.elected - numbers.party_members),
+        ("少数民族代表", numbers.minorities),
+        ("35岁以下代表", numbers.young),
+    )
+    return "，".join(
+        f"{label}{number}名（{share(number, numbers.elected)}%）"
+        for label, number in parts
+        if number
+    )

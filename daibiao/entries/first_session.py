@@ -8,6 +8,7 @@ from django.db.models import Q
 
 from daibiao.congress.models import Session
 from daibiao.congress.preparation import apply_agenda_template
+from daibiao.elections.kinds.elections import ElectionKind
 from daibiao.elections.models import Election
 from daibiao.events.models import Event, EventKind
 from daibiao.events.queries import CALLED
@@ -31,6 +32,14 @@ def first_session_of(election: Election) -> Event | None:
         fitting, township=election.township_id, kind=EventKind.SESSION, standing__in=CALLED
     )
     return rows.filter(standing=Standing.CONFIRMED).first() or rows.first()
+
+
+def election_before(event: Event) -> Election | None:
+    """The election whose deputies first meet at this session, if it is registered."""
+    rows = Election.objects.filter(
+        township=event.township_id, level=Level.TOWNSHIP, standing=Standing.CONFIRMED
+    ).exclude(kind=ElectionKind.BY_ELECTION)
+    return next((row for row in rows if first_session_of(row) == event), None)
 
 
 def create_first_session(*, election: Election, ended_on: date | None, by: Author) -> None:

@@ -9,7 +9,8 @@ from typing import Any
 
 from django.db import transaction
 
-from daibiao.congress.kinds.agenda import Deciding
+from daibiao.congress.document_numbers import free_numbers
+from daibiao.congress.kinds.agenda import Deciding, Topic
 from daibiao.congress.models import (
     AgendaItem,
     Candidate,
@@ -29,14 +30,13 @@ from daibiao.events.models import Event, EventKind
 from daibiao.matters.kinds.bills import BillResult
 from daibiao.matters.models import Bill, Suggestion
 from daibiao.matters.session_suggestions import mark_in_session
-from daibiao.places.models import Township
 from daibiao.registers.actions import delete
 from daibiao.registers.author import Author
 from daibiao.registers.related_rows import save_if_changed
 from daibiao.registers.standing import Standing
 from daibiao.supervision.models import LivelihoodProject, SpecialReport
 
-DECISION_NUMBER = re.compile(r"〔(\d{4})〕(\d+)号")
+MAIN_REPORTS = (Topic.GOVERNMENT, Topic.BUDGET, Topic.OWN_WORK)
 LEADING_VERBS = re.compile(r"^(?:(?:研究|讨论|审议|审查|听取)和?)*(?:通过|批准)?")
 # Matches the lines of a guest list that name a government official.
 GOVERNMENT_POST = re.compile(
@@ -118,21 +118,12 @@ def decisions(results: Iterable[VoteResult]) -> list[VoteResult]:
 
 
 def _number_decisions(event: Event, results: Sequence[VoteResult], by: Author) -> None:
-    """Number new decisions in agenda order, continuing through the year. Numbers never change."""
-    Township.objects.select_for_update(no_key=True).get(pk=event.township_id)
-    items = AgendaItem.objects.filter(event__township=event.township_id)
-    matches = (
-        DECISION_NUMBER.fullmatch(number)
-        for number in items.values_list("number", flat=True)
-        if number
-    )
-    year = _year(event)
-    last = max((int(match[2]) for match in matches if match and int(match[1]) == year), default=0)
-    for result in decisions(results):
-        if not result.item.number:
-            last += 1
-            result.item.number = f"〔{year}〕{last}号"
-            save_if_changed(result.item, event.township_id, by)
+    """Number new decisions through the year, those on the main reports first. Numbers stay."""
+    numbers = free_numbers(event.township_id, _year(event))
+    items = [result.item for result in decisions(results) if not result.item.number]
+    for item in sorted(items, key=lambda item: item.topic not in MAIN_REPORTS):
+        item.number = next(numbers)
+        save_if_changed(item, event.township_id, by)
 
 
 def _write_session(entry: RegisterRow, results: Sequence[VoteResult], by: Author) -> None:

@@ -8,6 +8,7 @@ from datetime import date, datetime
 
 from django.db import transaction
 
+from daibiao.congress.actions import sitting_of
 from daibiao.congress.models import SessionSitting, Sitting, SittingMark
 from daibiao.congress.timetable import Timetable, write_roll
 from daibiao.entries.attendance_counts import (
@@ -55,7 +56,8 @@ class SubmittedRoll:
 def save_roll(*, event: Event, roll: SubmittedRoll, by: Author) -> RollTally:
     """Save a roll and its derived counts without losing concurrent edits; return its tally.
 
-    Raises RollConflict if both changed the same person, or NotAllowed; then nothing is written.
+    Raises RollConflict if both changed the same person, MissingReason for a change under signed
+    minutes, or NotAllowed; then nothing is written.
     """
     by.must_write(event.township_id)
     event = Event.objects.select_for_update().get(pk=event.pk)
@@ -74,7 +76,8 @@ def save_roll(*, event: Event, roll: SubmittedRoll, by: Author) -> RollTally:
     if is_closed(event):
         with updating_subsidies(event, by):
             _save_marks(event, changes, by)
-            _note_changes(event, stored, roll.reason.strip() or "重新点名", by)
+            usual = "" if sitting_of(event).signed_on else "重新点名"
+            _note_changes(event, stored, roll.reason.strip() or usual, by)
         take_counts_from_roll(event=event, by=by)
     else:
         _save_marks(event, changes, by)

@@ -7,6 +7,7 @@ from datetime import date
 
 from django.db import transaction
 
+from daibiao.congress.document_numbers import free_numbers
 from daibiao.congress.kinds.agenda import Disposition, Topic
 from daibiao.congress.models import IssuedPaper, StandingText
 from daibiao.congress.nominations import incompatible_winners
@@ -24,7 +25,7 @@ from daibiao.session_papers.facts import MeetingFacts
 from daibiao.session_papers.minutes import find_blanks, find_contradictions, generated_minutes
 from daibiao.session_papers.reviews import budgets
 from daibiao.session_papers.standing_texts import DEFAULTS, validate
-from daibiao.session_papers.versions import PaperState, paper_states
+from daibiao.session_papers.versions import NUMBERED_ON_ISSUE, WORDING, PaperState, paper_states
 
 
 def save_text(*, township: int, key: str, text: str, by: Author) -> None:
@@ -70,6 +71,8 @@ def issue_paper(*, facts: MeetingFacts, key: str, on: date, by: Author) -> Issue
     if state.versions and not state.is_outdated and state.versions[-1].texts == facts.texts:
         return state.versions[-1]
     version = len(state.versions) + 1
+    if key == "notice" and draft.letterhead:
+        draft = replace(draft, number=facts.text("number_prefix") + _number_notice(facts, on, by))
     kind, _, subject = key.rpartition("-")
     row = IssuedPaper(
         event=event,
@@ -80,9 +83,19 @@ def issue_paper(*, facts: MeetingFacts, key: str, on: date, by: Author) -> Issue
         issued_on=on,
         content=asdict(_stamp_version(draft, key, version, on)),
         texts=dict(facts.texts),
+        wording=WORDING,
     )
     save(row=row, township=event.township_id, by=by, verb="publish")
     return row
+
+
+def _number_notice(facts: MeetingFacts, on: date, by: Author) -> str:
+    """The notice's number in the year's series; a corrected notice keeps it."""
+    sitting = facts.sitting
+    if not sitting.notice_number:
+        sitting.notice_number = next(free_numbers(facts.event.township_id, on.year))
+        save_sitting(sitting=sitting, by=by)
+    return sitting.notice_number
 
 
 def _ask_about_blanks(facts: MeetingFacts, by: Author) -> None:
@@ -98,12 +111,12 @@ def _ask_about_blanks(facts: MeetingFacts, by: Author) -> None:
 
 
 def _stamp_version(draft: Draft, key: str, version: int, on: date) -> Draft:
+    if key == "announcement":
+        draft = replace(draft, number=f"第{version}号")
     if version == 1:
         return draft
     draft = replace(draft, note=f"（第{version}版，{day_or_blank(on)}更正，以此件为准）")
-    if key == "announcement":
-        return replace(draft, number=f"第{version}号", dated=day_or_blank(on))
-    return replace(draft, dated=day_or_blank(on)) if key == "notice" else draft
+    return replace(draft, dated=day_or_blank(on)) if key in NUMBERED_ON_ISSUE else draft
 
 
 def _find_issue_blockers(state: PaperState) -> list[str]:

@@ -9,22 +9,28 @@ from django.utils import timezone
 from daibiao.congress.delegations import load_delegations
 from daibiao.congress.kinds.agenda import Deciding, Topic
 from daibiao.congress.kinds.sittings import SittingKind
-from daibiao.congress.models import AgendaItem, SessionSitting
 from daibiao.congress.results import VoteResult
-from daibiao.congress.rules import may_stand
+from daibiao.congress.role_proposals import Proposals
+from daibiao.congress.roles import nominees
+from daibiao.congress.rules import is_chair, is_government, may_stand
 from daibiao.events.models import Event
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.strokes import sort_by_strokes
+from daibiao.people.models import Person
 from daibiao.session_papers.decisions import describe_adoption
 from daibiao.session_papers.drafts import (
     BLANK,
     Draft,
     day_or_blank,
+    format_moment,
     format_time,
+    in_ten_thousands,
     numbered,
+    sections,
     table,
 )
 from daibiao.session_papers.facts import MeetingFacts
+from daibiao.supervision.models import LivelihoodProject
 
 NAMES_PER_LINE = 5
 WEEKDAYS = "一二三四五六日"
@@ -96,26 +102,19 @@ def build_agenda(facts: MeetingFacts) -> Draft:
 
 
 def build_timetable(facts: MeetingFacts) -> Draft:
-    rows = [
-        (
-            day_or_blank(sitting.held_on).rpartition("年")[2],
-            f"{sitting.begins_at:%H:%M}" if sitting.begins_at else "",
-            sitting.name,
-            sitting.place or facts.event.place,
-            host_of(facts, sitting),
-        )
-        for sitting in facts.timetable.sittings
-    ]
-    listed = table(("日期", "时间", "场次", "地点", "主持人"), rows)
+    parts = {}
+    for sitting, results in facts.parts:
+        if sitting:
+            details = {"地点": sitting.place or facts.event.place, "主持人": facts.host_of(sitting)}
+            lines = [f"{label}：{text or BLANK}" for label, text in details.items()]
+            lines.append(numbered(result.item for result in results))
+            parts[f"{sitting}（{format_moment(sitting)}）"] = "\n".join(lines)
+    listed = sections(parts) if len(parts) > 1 else "\n".join(*parts.items())
     return Draft(
         title=facts.title("日程"),
         subtitle=f"（{facts.span}）",
         body=facts.text("timetable", {"日程": listed}),
     )
-
-
-def host_of(facts: MeetingFacts, sitting: SessionSitting) -> str:
-    return sitting.host or ("各组召集人" if sitting.kind == SittingKind.GROUPS else facts.host)
 
 
 def build_delegation_list(facts: MeetingFacts) -> Draft:
@@ -145,8 +144,60 @@ def build_candidate_list(facts: MeetingFacts, result: VoteResult) -> Draft:
     )
 
 
-def _count_nominees(item: AgendaItem) -> int:
-    return sum(not row.written_in for row in item.candidates.all())
+def build_nominee_list(facts: MeetingFacts) -> Draft:
+    """The candidates of every post, with their occupations and who nominated them."""
+    posts = dict(Person.objects.filter(pk__in=facts.members).values_list("name", "post"))
+    holders = reversed(Proposals(facts.event, facts.members).holders)
+    posts |= {name: post for post, name in holders if is_chair(post) or is_government(post)}
+    parts = {}
+    for item in facts.elections:
+        by_name = {row.name: row for row in nominees(item)}
+        rows = [
+            (name, by_name[name].occupation or posts.get(name, ""), by_name[name].proposed_by)
+            for name in sort_by_strokes(by_name)
+        ]
+        parts[f"{item.post}候选人（应选{item.places}名）"] = table(
+            ("姓名", "现任职务", "提名"), rows
+        )
+    return Draft(
+        title=facts.title("候选人名单"),
+        subtitle="（按姓名笔画排列）",
+        body=sections(parts) if len(parts) > 1 else "\n".join(*parts.items()),
+    )
+
+
+def build_counter_list(facts: MeetingFacts) -> Draft:
+    return Draft(
+        title=facts.title("监票人、计票人名单"),
+        subtitle=_method_adoption(facts),
+        body="\n".join(facts.counter_lists) or facts.counters,
+    )
+
+
+def build_project_descriptions(facts: MeetingFacts) -> Draft:
+    """The projects on the ballot, each with what its register says of it."""
+    items = [r.item for r in facts.results if r.item.deciding == Deciding.PROJECTS]
+    listed = [row for item in items for row in nominees(item)]
+    projects = LivelihoodProject.objects.filter(township=facts.event.township_id)
+    known = projects.select_related("village").in_bulk([row.row for row in listed if row.row])
+    values = {
+        "候选数": len(listed),
+        "名额": sum(item.places or 1 for item in items),
+        "项目": sections({row.name: _describe_project(known.get(row.row)) for row in listed}),
+    }
+    return Draft(title=facts.title("民生实事候选项目说明"), body=facts.text("projects", values))
+
+
+def _describe_project(project: LivelihoodProject | None) -> str:
+    project = project or LivelihoodProject()
+    cost = in_ten_thousands(project.budget)
+    details = {
+        "建设内容": " ".join(project.remark.split()).rstrip("。"),
+        "实施地点": project.village,
+        "计划投资": f"{cost or BLANK}万元",
+        "实施单位": project.unit or BLANK,
+    }
+    return "".join(f"{label}：{text}。" for label, text in details.items() if text)
 
 
 def _method_adoption(facts: MeetingFacts) -> str:
@@ -161,7 +212,7 @@ def build_election_rules(facts: MeetingFacts) -> Draft:
         places = item.places or 1
         allowed = may_stand(item.post, places, by_election=item.is_by_election)
         # The method states a lawful margin even while the nominations do not fit it.
-        count = min(max(_count_nominees(item), allowed[0]), allowed[-1])
+        count = min(max(len(nominees(item)), allowed[0]), allowed[-1])
         margin = f"差额{count - places}名" if count > places else "等额"
         rows.append(
             (
@@ -178,7 +229,7 @@ def build_election_rules(facts: MeetingFacts) -> Draft:
 def build_project_voting_rules(facts: MeetingFacts) -> Draft:
     items = (r.item for r in facts.results if r.item.deciding == Deciding.PROJECTS)
     places = "；".join(
-        f"从{_count_nominees(item) or BLANK}个候选项目中选定{item.places}项" for item in items
+        f"从{len(nominees(item)) or BLANK}个候选项目中选定{item.places}项" for item in items
     )
     return Draft(
         title=facts.title("民生实事项目票决办法"),

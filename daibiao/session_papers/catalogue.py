@@ -11,8 +11,15 @@ from daibiao.congress.kinds.agenda import SLATE_POSTS, Deciding, Topic, VoteWay
 from daibiao.congress.results import VoteResult
 from daibiao.money.models import Subsidy
 from daibiao.money.payments import STANDS
-from daibiao.session_papers import advance_papers, ballots, decisions, minutes, reviews
-from daibiao.session_papers.chair_script import build_script
+from daibiao.session_papers import (
+    advance_papers,
+    ballots,
+    decisions,
+    minutes,
+    reviews,
+    written_reports,
+)
+from daibiao.session_papers.chair_script import build_round_script, build_script
 from daibiao.session_papers.drafts import (
     Draft,
 )
@@ -21,7 +28,7 @@ from daibiao.session_papers.facts import MeetingFacts
 Content = Draft | ballots.Forms
 REVIEWS: dict[str, Callable[[MeetingFacts, VoteResult], Draft]] = {
     Topic.CREDENTIALS: reviews.build_credentials_report,
-    Topic.SUGGESTIONS: reviews.suggestions,
+    Topic.SUGGESTIONS: written_reports.build_suggestions_report,
     Topic.BILLS: reviews.build_bills_report,
     Topic.BUDGET_REVIEW: reviews.build_budget_review,
 }
@@ -58,6 +65,7 @@ def list_meeting_papers(facts: MeetingFacts) -> dict[str, MeetingPaper]:
 
 def _materials(facts: MeetingFacts) -> Iterator[MeetingPaper]:
     kinds = {result.item.deciding for result in facts.results}
+    named = {result.item.deciding for result in facts.results if result.item.candidates.all()}
     for key, name, build, applies in (
         ("notice", "会议通知", advance_papers.build_notice, True),
         ("agenda", "会议议程", advance_papers.build_agenda, True),
@@ -75,6 +83,19 @@ def _materials(facts: MeetingFacts) -> Iterator[MeetingPaper]:
             advance_papers.build_project_voting_rules,
             Deciding.PROJECTS in kinds,
         ),
+        (
+            "scrutineers",
+            "监票人、计票人名单",
+            advance_papers.build_counter_list,
+            bool(facts.counters),
+        ),
+        ("candidates", "候选人名单", advance_papers.build_nominee_list, Deciding.ELECTION in named),
+        (
+            "projects",
+            "民生实事候选项目说明",
+            advance_papers.build_project_descriptions,
+            Deciding.PROJECTS in named,
+        ),
     ):
         if applies:
             yield MeetingPaper(key, name, Section.MATERIALS, partial(build, facts))
@@ -83,6 +104,9 @@ def _materials(facts: MeetingFacts) -> Iterator[MeetingPaper]:
 def _item_materials(facts: MeetingFacts) -> Iterator[MeetingPaper]:
     for result in facts.results:
         item = result.item
+        if item.topic == Topic.OWN_WORK and (report := written_reports.find_work_report(facts)):
+            written = partial(written_reports.build_work_report, facts, report)
+            yield MeetingPaper(item.topic, item.get_topic_display(), Section.MATERIALS, written)
         is_slate = item.topic in SLATE_POSTS and item.candidates.all()
         if build := advance_papers.build_candidate_list if is_slate else REVIEWS.get(item.topic):
             yield MeetingPaper(
@@ -101,6 +125,14 @@ def _scripts(facts: MeetingFacts) -> Iterator[MeetingPaper]:
             Section.SCRIPTS,
             partial(build_script, facts, sitting, results),
         )
+    for result in facts.results:
+        for index, due in list(enumerate(ballots.rounds_of(result)))[1:]:
+            yield MeetingPaper(
+                f"round-{result.item.pk}-{index + 1}",
+                f"{result.item}：第{index + 1}次投票主持词",
+                Section.SCRIPTS,
+                partial(build_round_script, facts, result, due, index),
+            )
 
 
 def _forms(facts: MeetingFacts) -> Iterator[MeetingPaper]:

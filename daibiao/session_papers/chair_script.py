@@ -5,22 +5,27 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from daibiao.congress.kinds.agenda import Deciding, Topic, VoteWay
+from daibiao.congress.agenda_templates import is_unnamed
+from daibiao.congress.kinds.agenda import SLATE_POSTS, Deciding, Topic, VoteWay
 from daibiao.congress.kinds.sittings import SittingKind
 from daibiao.congress.models import AgendaItem, SessionSitting
-from daibiao.congress.results import VoteResult, round_after
-from daibiao.congress.rules import Turn, majority, quorum
-from daibiao.congress.vote_text import describe_outcome, describe_vote
+from daibiao.congress.results import NextVote, VoteResult, round_after
+from daibiao.congress.roles import nominees
+from daibiao.congress.rules import Turn, is_government, majority, post_key, quorum
+from daibiao.congress.vote_text import describe_vote
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.strokes import sort_by_strokes
 from daibiao.session_papers.ballots import ballot_name, ballot_order
-from daibiao.session_papers.drafts import (
-    BLANK,
-    Draft,
-    day_or_blank,
-    format_time,
-)
+from daibiao.session_papers.drafts import BLANK, Draft, format_moment
 from daibiao.session_papers.facts import MeetingFacts
+from daibiao.session_papers.presidium_business import (
+    Business,
+    business_of,
+    describe_candidates,
+    describe_deadline,
+)
+
+NAME_BLANK = BLANK * 3
 
 
 def build_script(
@@ -30,29 +35,76 @@ def build_script(
     plenaries = [
         part for part, _ in facts.parts if part is None or part.kind == SittingKind.PLENARY
     ]
+    is_first, is_last = (
+        facts.is_session and end == [sitting] for end in (plenaries[:1], plenaries[-1:])
+    )
     lines = list(_attendance_lines(facts, sitting))
-    if facts.is_session and plenaries[:1] == [sitting]:
+    if is_first:
+        lines += [f"列席会议的有：{'、'.join(facts.guests)}。"] if facts.guests else []
         lines.append(facts.text("script_opening"))
     # Elections that follow each other are held with one walk to the ballot box.
     steps = groupby(results, key=lambda result: None if result.item.post else result.item.pk)
-    for number, (_, grouped) in enumerate(steps, 1):
-        group = list(grouped)
-        lines.append(f"{in_chinese(number)}、{'大会选举' if group[1:] else group[0].item}")
+    groups = [list(grouped) for _, grouped in steps]
+    for number, group in enumerate(groups, 1):
+        if groups[1:]:
+            lines.append(f"{in_chinese(number)}、{'大会选举' if group[1:] else group[0].item}")
         lines += (
             _election_lines(facts, group) if group[0].item.chooses else _item_lines(facts, group[0])
         )
-    is_last = facts.is_session and plenaries[-1:] == [sitting]
-    lines.append(facts.text("script_closing") if is_last else f"{sitting or '会议'}到此结束。")
-    when = day_or_blank(sitting.held_on) + format_time(sitting.begins_at) if sitting else facts.span
+    if is_first and not is_last:
+        lines.append(f"请各位代表注意：{describe_deadline(facts)}")
+    lines.append(facts.text("script_closing") if is_last else _adjournment(facts, sitting))
+    return _script(facts, sitting, f"{sitting or ''}主持词", lines)
+
+
+def build_round_script(facts: MeetingFacts, result: VoteResult, due: NextVote, index: int) -> Draft:
+    """The short script of round `index`, which follows a tie, a failed majority or a void vote."""
+    item = result.item
+    lines = [_count_line(facts, result, index - 1)]
+    if result.votes[index - 1].ballots.is_void:
+        lines.append("现在重新投票。")
+    else:
+        lines.append(_call_of(item, due))
+    lines.append(_balloting(facts, item))
+    if index < len(result.votes):
+        lines.append(_count_line(facts, result, index))
+    else:
+        names = ballot_order(item, due.candidates)
+        lines += _blank_count(facts, item, _round_name(item, due.turn), names, due)
+    return _script(facts, item.sitting, f"{_round_name(item, due.turn)}主持词", lines)
+
+
+def _script(
+    facts: MeetingFacts, sitting: SessionSitting | None, subject: str, lines: Sequence[str]
+) -> Draft:
+    when = format_moment(sitting) if sitting else facts.span
     return Draft(
-        title=facts.title(f"{sitting or ''}主持词"),
-        subtitle=f"（{when}）",
+        title=facts.title(subject),
+        subtitle=f"（{when}，{facts.host_of(sitting) or NAME_BLANK}主持）",
         addressee="各位成员：" if sitting and not sitting.is_for_all else f"各位{facts.who}：",
         body="\n".join(lines),
     )
 
 
+def _adjournment(facts: MeetingFacts, sitting: SessionSitting | None) -> str:
+    """The end of a sitting, with the next one that its audience attends."""
+    if sitting is None:
+        return "会议到此结束。"
+    sittings = facts.timetable.sittings
+    following = [row for row in sittings[sittings.index(sitting) + 1 :] if row.is_for_all][:1]
+    return f"{sitting}到此结束。" + "".join(
+        f"{format_moment(row)}{f'在{row.place}' if row.place else ''}"
+        f"{'举行' if row.may_vote else '进行'}{row}，请准时参加。"
+        for row in following
+    )
+
+
 def _attendance_lines(facts: MeetingFacts, sitting: SessionSitting | None) -> Iterator[str]:
+    if sitting and not sitting.is_for_all:
+        due = sum(len(nominees(r.item)) for r in facts.results if r.item.topic == Topic.PRESIDIUM)
+        came = facts.present_at(sitting)
+        yield f"现在举行{sitting}。主席团成员应到{due or BLANK}人，实到{came or BLANK}人。"
+        return
     if sitting and not sitting.may_vote:
         yield f"现在开始{sitting}。"
         return
@@ -73,106 +125,218 @@ def _attendance_lines(facts: MeetingFacts, sitting: SessionSitting | None) -> It
 
 def _item_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
     item = result.item
-    yield f"下面{'进行' if item.topic == Topic.OATH else ''}{item}。" + (
-        f"请{item.speaker}作报告。" if item.speaker else ""
-    )
+    if item.speaker:
+        yield _call_speaker(item)
     if item.topic == Topic.OATH:
-        names = "、".join(str(row) for r in facts.results if r.item.post for row in r.elected)
-        yield facts.text("script_oath", {"当选人": names})
+        yield from _oath_lines(facts)
     elif item.deciding == Deciding.QUESTION:
         yield from _motion_lines(facts, result)
     elif item.sitting and item.sitting.kind == SittingKind.GROUPS:
         yield facts.text("script_groups")
+        yield from _deliberation_lines(facts)
+    elif matters := business_of(facts, item):
+        yield from _presidium_lines(facts, item, matters)
     elif not item.speaker:
-        yield "请各位发表意见。（讨论毕，归纳意见。）"
-    if result.last:
-        yield f"现在宣布结果：{describe_vote(result.last)}{describe_outcome(result)}"
+        yield f"现在{item}，请各位发表意见。（讨论毕，归纳意见。）"
+
+
+def _presidium_lines(
+    facts: MeetingFacts, item: AgendaItem, matters: Sequence[Business]
+) -> Iterator[str]:
+    if item.title.startswith("听取"):
+        yield "请各组召集人汇报代表的审议意见。（汇报毕）"
+    for number, matter in enumerate(matters, 1):
+        yield f"（{in_chinese(number)}）{matter.subject}"
+        yield matter.says + facts.text("script_presidium")
+
+
+def _call_speaker(item: AgendaItem) -> str:
+    who = f"{item.speaker}{NAME_BLANK}" if is_unnamed(item.speaker) else item.speaker
+    subject = item.title.removeprefix("听取")
+    if subject == item.title or not subject.endswith(("报告", "汇报", "说明")):
+        return f"现在{item}。请{who}作说明。"
+    about = "关于" if "的" in subject and not subject.startswith("关于") else ""
+    return f"请{who}作{about}{subject}。（{subject[-2:]}毕）"
+
+
+def _deliberation_lines(facts: MeetingFacts) -> Iterator[str]:
+    if facts.elections:
+        yield f"请酝酿主席团提名的人选：{describe_candidates(facts, joint=False)}。"
+        yield "代表十人以上书面联名，也可以提出候选人。（代表酝酿。）"
+    if any(result.item.deciding == Deciding.PROJECTS for result in facts.results):
+        yield "请对照候选项目说明，讨论民生实事候选项目。（代表讨论。）"
+    yield describe_deadline(facts)
+
+
+def _oath_lines(facts: MeetingFacts) -> Iterator[str]:
+    yield facts.text("script_certificates")
+    unelected = "，".join(item.post + NAME_BLANK for item in facts.elections)
+    values = {
+        "当选人": facts.describe_elected() or unelected or NAME_BLANK,
+        "领誓人": facts.oath_leader or NAME_BLANK,
+    }
+    yield facts.text("script_oath", values)
+    heads = [
+        f"{result.item.post}{'、'.join(map(str, result.elected)) or NAME_BLANK}"
+        for result in facts.results
+        if result.item.post and not post_key(result.item.post)[1] and result.passed is not False
+    ]
+    for head in sorted(heads, key=is_government, reverse=True):
+        yield f"请新当选的{head}作表态发言。（发言毕）"
 
 
 def _balloting(facts: MeetingFacts, item: AgendaItem) -> str:
-    """The steps of a ballot. Names typed with their roles are read in a sentence of their own."""
-    named = "" if facts.has_counter_roles else facts.sitting.counters
-    steps = facts.text("script_ballot", {"监票人": named, "票": ballot_name(item)})
-    if not facts.has_counter_roles:
-        return steps
-    return f"现在宣布监票、计票人员名单。{facts.counters}。\n{steps}"
+    return facts.text("script_ballot", {"监票人": "", "票": ballot_name(item)})
+
+
+def _counter_lines(facts: MeetingFacts) -> Iterator[str]:
+    """The names before a ballot, where no item adopts them."""
+    if facts.counters and not any(result.item.topic == Topic.METHOD for result in facts.results):
+        yield f"现在宣布监票、计票人员名单。{facts.counters}。"
+
+
+def _present_motion(facts: MeetingFacts, item: AgendaItem) -> Iterator[str]:
+    """Say what is put to the vote. Lists are read by the chair, longer texts by the staff."""
+    if item.topic in SLATE_POSTS:
+        names = sort_by_strokes(map(str, item.candidates.all()))
+        yield (
+            f"{SLATE_POSTS[item.topic]}建议人选共{len(names) or BLANK}名，"
+            f"按姓名笔画排列是：{'、'.join(names) or NAME_BLANK}。"
+        )
+    elif item.topic == Topic.METHOD:
+        kinds = {result.item.deciding for result in facts.results}
+        methods = {Deciding.ELECTION: "选举办法", Deciding.PROJECTS: "票决办法"}
+        drafts = "和".join(f"《{name}（草案）》" for kind, name in methods.items() if kind in kinds)
+        yield f"请工作人员宣读{drafts or '办法草案'}。（宣读毕）"
+        unnamed = f"总监票人：{NAME_BLANK}；监票人：{NAME_BLANK}；计票人：{NAME_BLANK}"
+        yield f"现在宣读监票、计票人员建议名单。{facts.counters or unnamed}。"
+    else:
+        subject = item.decision or item.title.removeprefix("通过")
+        is_text = item.decision or subject != item.title
+        yield facts.text("script_draft", {"草案": f"《{subject}（草案）》" if is_text else "草案"})
+        return
+    yield "请审议，有意见的请发言。（审议毕）现在付表决。"
 
 
 def _motion_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
     item = result.item
-    if names := "、".join(sort_by_strokes(map(str, item.candidates.all()))):
-        yield f"建议人选是：{names}。"
-    yield facts.text(
-        "script_draft", {"草案": f"《{item.decision}（草案）》" if item.decision else "草案"}
-    )
+    yield from _present_motion(facts, item)
     if item.way == VoteWay.MACHINE:
         yield "请按表决器。（表决毕）"
+    elif item.way == VoteWay.HANDS:
+        yield facts.text("script_hands")
     else:
-        yield facts.text("script_hands") if item.way == VoteWay.HANDS else _balloting(facts, item)
-    if not result.votes:
-        yield f"赞成{BLANK}票，反对{BLANK}票，弃权{BLANK}票。"
-        yield f"（赞成达到{majority(facts.due)}票的，宣布通过。）"
+        yield from (*_counter_lines(facts), _balloting(facts, item))
+    if result.last:
+        yield _count_line(facts, result, len(result.votes) - 1)
+    else:
+        yield (
+            f"表决结果：赞成{BLANK}票，反对{BLANK}票，弃权{BLANK}票。"
+            f"（赞成达到{majority(facts.due)}票的，宣布）通过。"
+        )
 
 
 def _election_lines(facts: MeetingFacts, results: Sequence[VoteResult]) -> Iterator[str]:
     first = results[0].item
-    unit, who, won = ("名", "候选人", "当选") if first.post else ("项", "候选项目", "入选")
-    yield f"下面以无记名投票方式进行{'选举' if first.post else '票决'}。"
+    unit, who, won = _terms(first)
+    yield f"现在以无记名投票方式{'进行选举' if first.post else '票决民生实事项目'}。"
     for item in (result.item for result in results):
-        names = ballot_order(item, [row for row in item.candidates.all() if not row.written_in])
-        yield f"{item.post}应选{item.places}{unit}，{who}是：{'、'.join(names) or BLANK}。"
-    yield _balloting(facts, first)
-    yield f"（须得{majority(facts.due)}票以上。）"
-    yield "现在宣布结果。"
+        names = "、".join(ballot_order(item, nominees(item))) or NAME_BLANK
+        yield f"{item.post}应选{item.places}{unit}，{who}是：{names}。"
+    yield f"获得全体{facts.who}过半数，即{majority(facts.due)}张以上赞成票的，始得{won}。"
+    yield from (*_counter_lines(facts), _balloting(facts, first), "现在宣布结果。")
     for result in results:
         yield from _result_lines(facts, result)
     if any(not result.votes for result in results):
-        yield "（票数相等不能确定的，读下面一段。）"
-        yield _call_to_vote(first, Turn.TIE, BLANK * 3, BLANK, first.post and BLANK * 2)
-        yield f"（{won}的少于应选数、决定在本次会议上再选的，读下面一段。）"
-        yield _call_to_vote(first, Turn.FURTHER, BLANK * 3, BLANK, first.post and BLANK * 2)
+        post = first.post and BLANK * 2
+        yield "（票数相等不能确定的，读下面一段，再发票、投票、计票。）"
+        yield _call_to_vote(first, Turn.TIE, NAME_BLANK, BLANK, post)
+        yield f"（{won}的少于应选数、决定在本次会议上再选的，读下面一段，再发票、投票、计票。）"
+        yield _call_to_vote(first, Turn.FURTHER, NAME_BLANK, BLANK, post)
+
+
+def _terms(item: AgendaItem) -> tuple[str, str, str]:
+    """The measure word, the candidates and the verb for winning: of people or of projects."""
+    return ("名", "候选人", "当选") if item.post else ("项", "候选项目", "入选")
+
+
+def _round_name(item: AgendaItem, turn: str) -> str:
+    if not item.chooses:
+        return "表决"
+    if turn == Turn.FIRST:
+        return f"{item.post}选举" if item.post else "票决"
+    return item.post + _turn_name(item, turn)
+
+
+def _turn_name(item: AgendaItem, turn: str) -> str:
+    return "再次投票" if turn == Turn.TIE else "另行选举" if item.post else "再行票决"
 
 
 def _result_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
     """Each round's count under the name of its post, with the words that call the next round."""
     item = result.item
-    subject = f"{item.post}选举" if item.post else "票决"
-    unit, won = ("名", "当选") if item.post else ("项", "入选")
-    if not result.votes:
-        yield f"{subject}结果：{BLANK * 3}{won}{item.post}。（按得票多少取前{item.places}{unit}）"
-        return
-    for held, (vote, chosen) in enumerate(result.rounds, 1):
-        label = (
-            subject if vote.turn == Turn.FIRST else item.post + _turn_name(item, Turn(vote.turn))
-        )
-        due, winners = round_after(item, result.votes[:held]), "、".join(map(str, chosen))
-        outcome = f"{winners}{won}{item.post}。" if winners else ""
-        if not (winners or vote.ballots.is_void or (due and due.turn is Turn.TIE)):
-            outcome = f"没有{'人' if item.post else '项目'}获得全体{facts.who}过半数的赞成票。"
-        yield f"{label}结果：{describe_vote(vote)}{outcome}"
+    if not result.votes and result.next:
+        names = ballot_order(item, nominees(item))
+        yield from _blank_count(facts, item, _round_name(item, Turn.FIRST), names, result.next)
+    for index, vote in enumerate(result.votes):
+        yield _count_line(facts, result, index)
+        due = round_after(item, result.votes[: index + 1])
         if due is None:
             continue
-        if vote.ballots.is_void:
-            yield "现在重新投票。（按前面的程序发票、投票、计票。）"
-            continue
-        if due.turn is Turn.FURTHER and vote == result.last:
+        if due.turn is Turn.FURTHER and vote == result.last and not vote.ballots.is_void:
+            vacancy = f"{item.post or '入选项目'}暂缺{due.places}{_terms(item)[0]}"
+            yield f"（本次会议不再选的，宣布）{vacancy}。"
             yield "（决定在本次会议上再选的，读下面一段。）"
-        names = "、".join(ballot_order(item, due.candidates)) or BLANK * 3
-        yield _call_to_vote(item, due.turn, names, due.places, item.post)
+        call = "现在重新投票。" if vote.ballots.is_void else _call_of(item, due)
+        yield f"{call}（按前面的程序发票、投票、计票。）"
 
 
-def _turn_name(item: AgendaItem, turn: Turn) -> str:
-    return "再次投票" if turn is Turn.TIE else "另行选举" if item.post else "再行票决"
+def _blank_count(
+    facts: MeetingFacts, item: AgendaItem, subject: str, names: Sequence[str], due: NextVote
+) -> Iterator[str]:
+    """A result to be filled in by hand from the tellers' report."""
+    unit, _, won = _terms(item)
+    ballots = f"{subject}结果：发出{BLANK}张票，收回{BLANK}张，其中废票{BLANK}张。"
+    if not item.chooses:
+        yield f"{ballots}赞成{BLANK}票，反对{BLANK}票，弃权{BLANK}票。"
+        return
+    votes = "、".join(f"{name}{BLANK}票" for name in names or [NAME_BLANK])
+    needed = "" if due.turn is Turn.TIE else f"达到{majority(facts.due)}票的，"
+    rule = f"（{needed}按得票多少取前{due.places}{unit}）"
+    yield f"{ballots}得票：{votes}。{rule}{NAME_BLANK}{won}{item.post}。"
+
+
+def _count_line(facts: MeetingFacts, result: VoteResult, index: int) -> str:
+    item, (vote, chosen) = result.item, result.rounds[index]
+    due = round_after(item, result.votes[: index + 1])
+    if vote.ballots.is_void:
+        outcome = ""
+    elif not item.chooses:
+        outcome = f"赞成票{'' if result.passed else '没有'}超过全体{facts.who}的半数，"
+        outcome += "通过。" if result.passed else "未通过。"
+    elif chosen:
+        outcome = f"{'、'.join(map(str, chosen))}{_terms(item)[2]}{item.post}。"
+    elif due and due.turn is Turn.TIE:
+        outcome = ""
+    else:
+        outcome = f"没有{'人' if item.post else '项目'}获得全体{facts.who}过半数的赞成票。"
+    return f"{_round_name(item, vote.turn)}结果：{describe_vote(vote)}{outcome}"
+
+
+def _call_of(item: AgendaItem, due: NextVote) -> str:
+    names = "、".join(ballot_order(item, due.candidates)) or NAME_BLANK
+    return _call_to_vote(item, due.turn, names, due.places, item.post)
 
 
 def _call_to_vote(item: AgendaItem, turn: Turn, names: str, places: object, post: str) -> str:
     """The words that open a vote between those who tied, or for the places still empty."""
-    unit, who, won = ("名", "候选人", "当选") if item.post else ("项", "候选项目", "入选")
-    words = (
-        f"{post}{who}{names}得票相等，不能确定{won}{'人' if item.post else '项目'}。"
-        f"现在就得票相等的{who}再次投票，应选{places}{unit}，得票多的{won}。"
-        if turn is Turn.TIE
-        else f"{post or '入选项目'}还缺{places}{unit}，现在{_turn_name(item, turn)}。"
+    unit, who, won = _terms(item)
+    if turn is Turn.TIE:
+        return (
+            f"{post}{who}{names}得票相等，不能确定{won}{'人' if item.post else '项目'}。"
+            f"现在就得票相等的{who}再次投票，应选{places}{unit}，得票多的{won}。"
+        )
+    return (
+        f"{post or '入选项目'}还缺{places}{unit}，现在{_turn_name(item, turn)}。"
         f"{who}是：{names}。获得全体代表过半数的赞成票，始得{won}。"
     )
-    return f"{words}（按前面的程序发票、投票、计票。）"

@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time
+from decimal import Decimal
 from itertools import groupby, zip_longest
 
 from django.utils import timezone
 
+from daibiao.congress.models import SessionSitting
 from daibiao.documents.outline import parse_numbering
 from daibiao.documents.paper import Block, Header, Kind, Paper, line
 from daibiao.documents.printed_form import text_width
-from daibiao.lib.date_text import format_day
+from daibiao.lib.date_text import format_day, format_month_day
+from daibiao.lib.numerals import in_chinese
 
 BLANK = "＿＿"
 MAX_COLUMN = 16  # characters; longer cells wrap
@@ -32,6 +35,7 @@ class Draft:
     letterhead: str = ""
     number: str = ""
     note: str = ""
+    is_certificate: bool = False
 
     @property
     def statements(self) -> list[str]:
@@ -50,6 +54,7 @@ class Draft:
             is_sealed=bool(self.issuer),
             header=Header(self.letterhead, self.number) if self.letterhead else None,
             postscripts=(line(self.note),) if self.note else (),
+            is_certificate=self.is_certificate,
         )
 
 
@@ -87,6 +92,22 @@ def numbered(lines: Iterable[object]) -> str:
     return "\n".join(f"{number}.{text}" for number, text in enumerate(lines, 1))
 
 
+def sections(parts: Mapping[str, str]) -> str:
+    """The texts that are not empty under numbered headings; a single one needs none."""
+    filled = {heading: text for heading, text in parts.items() if text}
+    if len(filled) == 1:
+        return "".join(filled.values())
+    return "\n".join(
+        f"{in_chinese(number)}、{heading}\n{text}"
+        for number, (heading, text) in enumerate(filled.items(), 1)
+    )
+
+
+def in_ten_thousands(amount: Decimal | None) -> str:
+    """Yuan as a number of 万元; "" if unknown."""
+    return "" if amount is None else f"{amount.scaleb(-4).normalize():f}"
+
+
 def day_or_blank(day: date | None) -> str:
     return format_day(day) if day else BLANK
 
@@ -102,3 +123,9 @@ def format_span(first: date | None, last: date | None) -> str:
 def format_time(at: datetime | time | None) -> str:
     local = timezone.localtime(at) if isinstance(at, datetime) else at
     return f"{local.hour}时{local.minute:02d}分" if local else ""
+
+
+def format_moment(sitting: SessionSitting) -> str:
+    """When a sitting begins, as it is spoken: 1月12日9时."""
+    day = format_month_day(sitting.held_on) if sitting.held_on else f"{BLANK}月{BLANK}日"
+    return day + format_time(sitting.begins_at).replace("时00分", "时")

@@ -10,7 +10,8 @@ from django.utils import timezone
 
 from daibiao.congress.actions import sitting_of
 from daibiao.congress.kinds.sessions import without_answer_mark
-from daibiao.congress.models import SessionSitting, Sitting
+from daibiao.congress.kinds.sittings import SittingKind
+from daibiao.congress.models import AgendaItem, SessionSitting, Sitting
 from daibiao.congress.results import VoteResult, results_of
 from daibiao.congress.timetable import Timetable
 from daibiao.entries.attendance_counts import event_register_rows, main_register_slug
@@ -18,7 +19,7 @@ from daibiao.entries.live_attendance import members_of
 from daibiao.entries.lookups import TownLookups
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.registers.standing import Standing
-from daibiao.session_papers.drafts import format_span
+from daibiao.session_papers.drafts import BLANK, format_span
 from daibiao.session_papers.standing_texts import DEFAULTS, fill, own_texts
 
 
@@ -80,14 +81,56 @@ class MeetingFacts:
         return list(filter(None, map(without_answer_mark, self.sitting.guests.splitlines())))
 
     @property
-    def counters(self) -> str:
-        """The scrutineers and tellers with their roles, which the clerk may have typed; or ""."""
-        typed = self.sitting.counters
-        return f"监票人、计票人：{typed}" if typed and not self.has_counter_roles else typed
+    def opens_term(self) -> bool:
+        return self.name.endswith("届人民代表大会第一次会议")
 
     @property
-    def has_counter_roles(self) -> bool:
-        return self.sitting.counters.startswith(("总监票", "监票", "总计票", "计票"))
+    def elections(self) -> list[AgendaItem]:
+        return [result.item for result in self.results if result.item.post]
+
+    @property
+    def counter_lists(self) -> list[str]:
+        """Lines such as 总监票人：张三, with a blank for a missing duty; none if all are empty."""
+        sitting = self.sitting
+        lists = {
+            "总监票人": sitting.chief_scrutineer,
+            "监票人": sitting.scrutineers,
+            "计票人": sitting.tellers,
+        }
+        if any(lists.values()):
+            lists["计票人"] = sitting.tellers or BLANK
+            lists["监票人"] = sitting.scrutineers or ("" if sitting.chief_scrutineer else BLANK)
+        return [f"{role}：{names}" for role, names in lists.items() if names]
+
+    @property
+    def counters(self) -> str:
+        """The scrutineers and tellers with their roles, from their lists or as typed; or ""."""
+        typed = self.sitting.counters
+        has_roles = typed.startswith(("总监票", "监票", "总计票", "计票"))
+        return "；".join(self.counter_lists) or (
+            f"监票人、计票人：{typed}" if typed and not has_roles else typed
+        )
+
+    @property
+    def oath_leader(self) -> str:
+        """Who was named to lead the oath, or else the first who was elected."""
+        elected = (
+            row.name for result in self.results if result.item.post for row in result.elected
+        )
+        return self.sitting.oath_leader or next(elected, "")
+
+    def describe_elected(self) -> str:
+        """The posts with their winners, as in 镇长张三，副镇长李四、王五; "" if there are none."""
+        return "，".join(
+            result.item.post + "、".join(map(str, result.elected))
+            for result in self.results
+            if result.item.post and result.elected
+        )
+
+    def host_of(self, sitting: SessionSitting | None) -> str:
+        if sitting is None:
+            return self.host
+        return sitting.host or ("各组召集人" if sitting.kind == SittingKind.GROUPS else self.host)
 
     @property
     def unexplained(self) -> list[str]:

@@ -11,8 +11,8 @@ from itertools import pairwise
 
 from django.utils import timezone
 
-from daibiao.congress.kinds.agenda import SLATE_POSTS, VoteWay
-from daibiao.congress.models import Inquiry, SessionSitting
+from daibiao.congress.kinds.agenda import SLATE_POSTS, Topic, VoteWay
+from daibiao.congress.models import AgendaItem, Inquiry, SessionSitting
 from daibiao.congress.results import VoteResult
 from daibiao.congress.rules import Turn
 from daibiao.congress.vote_text import describe_outcome, describe_vote
@@ -29,6 +29,7 @@ from daibiao.session_papers.drafts import (
     table,
 )
 from daibiao.session_papers.facts import MeetingFacts
+from daibiao.session_papers.presidium_business import business_of
 
 MIN_SIMILARITY = 0.5
 
@@ -144,7 +145,7 @@ def find_blanks(facts: MeetingFacts) -> list[str]:
     bare = {
         heading: result.item.title
         for heading, result in _headings(facts)
-        if heading in untouched and not any(_item_lines(result))
+        if heading in untouched and not any(_item_lines(facts, result))
     }
     return [bare.get(line, line.rstrip("。")) for line in lines if BLANK in line or line in bare]
 
@@ -224,7 +225,7 @@ def _proceedings(facts: MeetingFacts) -> Iterator[str]:
             yield _sitting_line(facts, sitting) if sitting else ""
         for number, result in enumerate(results, 1):
             yield _heading(facts, number, result)
-            yield from _item_lines(result)
+            yield from _item_lines(facts, result)
     if facts.is_session and (inquiries := list(_inquiries(facts))):
         yield f"{in_chinese(len(facts.parts if is_divided else facts.results) + 1)}、询问和答复"
         yield from inquiries
@@ -241,12 +242,22 @@ def _sitting_line(facts: MeetingFacts, sitting: SessionSitting) -> str:
     return "，".join(filter(None, parts)) + "。"
 
 
-def _item_lines(result: VoteResult) -> Iterator[str]:
+def _derived_lines(facts: MeetingFacts, item: AgendaItem) -> Iterator[str]:
+    """What follows from the other items: the presidium's decisions, and who swore."""
+    if facts.sitting.has_brief_minutes:
+        return
+    yield from (matter.records for matter in business_of(facts, item))
+    if item.topic == Topic.OATH and (sworn := facts.describe_elected()):
+        yield f"宣誓人：{sworn}。领誓人：{facts.oath_leader}。"
+
+
+def _item_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
     item = result.item
     if item.speaker:
         yield f"报告人：{item.speaker}。"
     if item.said:
         yield f"发言要点：{item.said}"
+    yield from _derived_lines(facts, item)
     if item.topic in SLATE_POSTS and item.candidates.all():
         yield f"名单：{'、'.join(sort_by_strokes(map(str, item.candidates.all())))}。"
     for vote in result.votes:

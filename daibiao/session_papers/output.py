@@ -7,19 +7,21 @@ from dataclasses import replace
 
 from django.utils import timezone
 
-from daibiao.documents import docx, form_docx, form_pdf, pdf
-from daibiao.documents.paper import Paper, line
+from daibiao.documents import docx, form_docx, form_pdf, pdf, volume_docx, volume_pdf
+from daibiao.documents.paper import Paper
+from daibiao.documents.volume import Volume
 from daibiao.events.models import Event
-from daibiao.lib.numerals import in_chinese
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 from daibiao.session_papers import advance_papers, decisions
-from daibiao.session_papers.catalogue import Content, Section
+from daibiao.session_papers.booklet import build_booklet
+from daibiao.session_papers.catalogue import Content
 from daibiao.session_papers.drafts import Draft, day_or_blank, numbered
 from daibiao.session_papers.facts import MeetingFacts
 from daibiao.session_papers.hand_over_letters import build_hand_over_letters
-from daibiao.session_papers.versions import PaperState, paper_states
+from daibiao.session_papers.versions import paper_states
 
+Printable = Content | Paper | Volume
 ENDINGS = ("docx", "pdf")
 # These have an address even where the folder leaves them out.
 ALWAYS_SERVED = {
@@ -28,17 +30,17 @@ ALWAYS_SERVED = {
 }
 
 
-def render(content: Content | Paper, ending: str) -> bytes:
+def render(content: Printable, ending: str) -> bytes:
     """A Word file or a PDF. Raises NoChineseFont."""
+    if isinstance(content, Volume):
+        return volume_docx.write(content) if ending == "docx" else volume_pdf.write(content)
     if isinstance(content, tuple):
         return form_docx.write(*content) if ending == "docx" else form_pdf.write(*content)
     paper = content.paper() if isinstance(content, Draft) else content
     return docx.write(paper) if ending == "docx" else pdf.write(paper)
 
 
-def find_paper(
-    facts: MeetingFacts, key: str, version: int = 0
-) -> tuple[str, Content | Paper] | None:
+def find_paper(facts: MeetingFacts, key: str, version: int = 0) -> tuple[str, Printable] | None:
     """The name and content of a paper or one of its versions; None if there is no such paper.
 
     `booklet` is the bound materials, `script` the scripts of all sittings, `hand-over` the
@@ -52,46 +54,16 @@ def find_paper(
     if key in states:
         return states[key].name + states[key].draft_mark, states[key].content()
     if key == "booklet":
-        return "会议材料汇编", _booklet(facts, list(states.values()))
+        return "会议材料汇编", build_booklet(facts, list(states.values()))
     if key == "script":
-        first, *others = _typeset(
-            [state for state in states.values() if state.section is Section.SCRIPTS]
-        )
+        scripts = (state.content() for key, state in states.items() if key.startswith("script-"))
+        first, *others = (draft.paper() for draft in scripts if isinstance(draft, Draft))
         return "主持词", replace(first, annexes=tuple(others))
     if key == "hand-over":
         letters = [draft.paper() for draft in build_hand_over_letters(facts)]
         return ("交办函", replace(letters[0], annexes=tuple(letters[1:]))) if letters else None
     name, build = ALWAYS_SERVED.get(key, ("", None))
     return (name, build(facts)) if build else None
-
-
-def _typeset(states: list[PaperState]) -> list[Paper]:
-    contents = (state.content() for state in states)
-    return [replace(draft, letterhead="").paper() for draft in contents if isinstance(draft, Draft)]
-
-
-def _booklet(facts: MeetingFacts, states: list[PaperState]) -> Paper:
-    """What deputies are handed; after the close, with the announcement."""
-    chosen = [
-        state
-        for state in states
-        if state.paper
-        and (
-            state.section in {Section.MATERIALS, Section.RESOLUTIONS}
-            or (state.key == "announcement" and facts.sitting.closed_at)
-        )
-    ]
-    cover = Draft(
-        title=facts.title("材料汇编"),
-        subtitle=f"（{facts.span}）",
-        addressee="目录",
-        body=numbered(state.name for state in chosen),
-    )
-    papers = (
-        replace(paper, corner=(line(f"会议材料之{in_chinese(number)}"),))
-        for number, paper in enumerate(_typeset(chosen), 1)
-    )
-    return replace(cover.paper(), annexes=tuple(papers))
 
 
 def _corrections(facts: MeetingFacts) -> Draft:
@@ -103,7 +75,7 @@ def _corrections(facts: MeetingFacts) -> Draft:
     return Draft(title=facts.title("更正记录"), body=numbered(lines))
 
 
-def _contents(facts: MeetingFacts) -> Iterator[tuple[str, Content | Paper]]:
+def _contents(facts: MeetingFacts) -> Iterator[tuple[str, Printable]]:
     states = list(paper_states(facts).values())
     for state in states:
         if state.paper:
@@ -113,7 +85,7 @@ def _contents(facts: MeetingFacts) -> Iterator[tuple[str, Content | Paper]]:
     if facts.event.corrections.exists():
         yield "更正记录", _corrections(facts)
     if facts.is_session:
-        yield "会议材料汇编", _booklet(facts, states)
+        yield "会议材料汇编", build_booklet(facts, states)
 
 
 def papers_of(facts: MeetingFacts, ending: str = "docx") -> Iterator[tuple[str, bytes]]:

@@ -1,38 +1,40 @@
-"""The reports to a session on credentials, bills, the budget and suggestions."""
+"""The reports to a session on credentials, bills and the budget."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
-from decimal import Decimal
 
 from django.db.models import Q
 
+from daibiao.congress.kinds.agenda import Topic
 from daibiao.congress.kinds.fiscal import STAGES, Budget, Side, budget_of
 from daibiao.congress.results import VoteResult
+from daibiao.elections.kinds.candidates import Opinion
+from daibiao.elections.models import Election
+from daibiao.elections.records import ElectionRecords
+from daibiao.elections.seating import confirmed_winners
+from daibiao.elections.statistics import compute_statistics, describe_composition, sum_statistics
+from daibiao.entries.first_session import election_before
 from daibiao.events.models import Event, EventKind
-from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.count import count
-from daibiao.lib.periods import Period
+from daibiao.lib.numerals import in_chinese
 from daibiao.lib.strokes import sort_by_strokes
 from daibiao.matters.kinds.bills import BillKind
 from daibiao.matters.models import Bill
 from daibiao.matters.session_suggestions import suggestions_of_session
 from daibiao.people.kinds.mandates import EndReason, Level
 from daibiao.people.models import Mandate
-from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 from daibiao.session_papers.drafts import (
     BLANK,
     Draft,
     day_or_blank,
     format_span,
+    in_ten_thousands,
+    sections,
     table,
 )
 from daibiao.session_papers.facts import MeetingFacts
-
-LAST_MONTH_REPORTING_ON_PAST_YEAR = 4
-SUGGESTION_FIGURES = ("received", "assigned", "replied", "concluded")
 
 
 def _report(
@@ -61,6 +63,49 @@ def _since_last_session(facts: MeetingFacts) -> date:
 
 
 def build_credentials_report(facts: MeetingFacts, result: VoteResult) -> Draft:
+    election = election_before(facts.event)
+    changes = _describe_election(facts, election) if election else _describe_changes(facts)
+    body = facts.text("credentials", {"变动情况": changes, "代表数": facts.due})
+    return _report(facts, result, "代表资格审查情况", body, f"{facts.town}人大代表资格审查委员会")
+
+
+def _describe_election(facts: MeetingFacts, election: Election) -> str:
+    records = ElectionRecords(election)
+    numbers = sum_statistics(compute_statistics(records).values())
+    turnout = (
+        f"，参加投票{numbers.took_part}人，参选率{numbers.turnout}%" if numbers.turnout else ""
+    )
+    further = numbers.further_elections
+    counted = (
+        f"{facts.town}第{in_chinese(election.term)}届人民代表大会代表选举于"
+        f"{format_span(election.day, records.last_day)}举行。"
+        f"共划分{numbers.districts}个选区，登记选民{numbers.voters}人{turnout}。"
+        + (f"{further}个选区进行了另行选举。" if further else "")
+        + f"应选代表{numbers.seats}名，选出{numbers.elected}名"
+        + (f"，缺额{numbers.vacant}名。" if numbers.vacant else "。")
+    )
+    composition = describe_composition(numbers)
+    doubted = [
+        f"{contest}{row}：{checked.get_opinion_display()}。{checked.why}"
+        for contest, row in records.every_elected
+        if (checked := records.credentials.get(row.pk)) and checked.opinion != Opinion.VALID
+    ]
+    examined = (
+        "依照《中华人民共和国全国人民代表大会和地方各级人民代表大会选举法》第四十七条的规定，"
+        "代表资格审查委员会对当选代表是否符合代表的基本条件、选举是否符合法定程序、"
+        "是否存在破坏选举和其他当选无效的违法行为进行了审查。"
+        f"经审查并报主席团确认，{len(confirmed_winners(records))}名代表的当选有效。"
+    )
+    return sections(
+        {
+            "选举情况": counted,
+            "代表构成": composition and f"当选代表中，{composition}。",
+            "审查意见": "\n".join([examined, *doubted]),
+        }
+    )
+
+
+def _describe_changes(facts: MeetingFacts) -> str:
     span = (_since_last_session(facts), facts.days[1])
     mandates = Mandate.objects.filter(
         person__township=facts.event.township_id, level=Level.TOWNSHIP, standing=Standing.CONFIRMED
@@ -75,11 +120,7 @@ def build_credentials_report(facts: MeetingFacts, result: VoteResult) -> Draft:
         lines.append(
             f"上次会议以来，有关选区依法选出代表{len(new)}名：{'、'.join(sort_by_strokes(new))}。"
         )
-    body = facts.text(
-        "credentials",
-        {"变动情况": "\n".join(lines) or "上次会议以来，代表没有变动。", "代表数": facts.due},
-    )
-    return _report(facts, result, "代表资格审查情况", body, f"{facts.town}人大代表资格审查委员会")
+    return "\n".join(lines) or "上次会议以来，代表没有变动。"
 
 
 def build_bills_report(facts: MeetingFacts, result: VoteResult) -> Draft:
@@ -95,6 +136,8 @@ def build_bills_report(facts: MeetingFacts, result: VoteResult) -> Draft:
         for bill in received.select_related("lead")
     ]
     text = "本次会议没有收到代表联名提出的议案。"
+    if not facts.sitting.opened_at:  # bills can still come
+        text = f"本次会议收到代表议案{BLANK}件。"
     if rows:
         text = f"本次会议收到代表议案{len(rows)}件，处理意见如下：\n" + table(
             ("议案", "领衔代表", "处理意见"), rows
@@ -114,50 +157,84 @@ def budgets(facts: MeetingFacts) -> list[Budget]:
     ]
 
 
-def _ten_thousands(amount: Decimal | None) -> str:
-    return "" if amount is None else f"{amount.scaleb(-4).normalize():f}"
-
-
-def _budget_table(budget: Budget) -> str:
+def _budget_table(budget: Budget, headings: Mapping[str, str]) -> str:
     stages = [
-        stage for stage in STAGES if any(getattr(line, stage) is not None for line in budget.lines)
+        stage
+        for stage in headings
+        if any(getattr(line, stage) is not None for line in budget.lines)
     ]
     rows: list[Sequence[str]] = []
     for side in Side:
         rows += [
-            (line.name, *(_ten_thousands(line.amount(stage)) for stage in stages))
+            (line.name, *(in_ten_thousands(line.amount(stage)) for stage in stages))
             for line in budget.lines
             if line.side == side and not line.is_total
         ]
         rows.append(
-            (f"{side.label}合计", *(_ten_thousands(budget.total(side, stage)) for stage in stages))
+            (
+                f"{side.label}合计",
+                *(in_ten_thousands(budget.total(side, stage)) for stage in stages),
+            )
         )
-    return f"{budget.year}年收支如下（单位：万元）：\n" + table(
-        ("科目", *(STAGES[stage] for stage in stages)), rows
-    )
+    return table(("科目（万元）", *(headings[stage] for stage in stages)), rows)
+
+
+def _describe_totals(budget: Budget, stage: str, verb: str, base: Budget, than: str) -> str:
+    """Revenue and spending at a stage, each against `base`'s adjusted budget where known."""
+    clauses = []
+    for side in Side:
+        amount, planned = budget.total(side, stage), base.total(side, "adjusted")
+        clause = f"{side.label}{verb}{in_ten_thousands(amount) or BLANK}万元"
+        if amount is not None and planned:
+            clause += f"，为{than}的{amount * 100 / planned:.1f}%"
+        clauses.append(clause)
+    return f"{budget.year}年，{'；'.join(clauses)}。"
+
+
+def _describe_balance(budget: Budget, stage: str, subject: str) -> str:
+    revenue, spending = (budget.total(side, stage) for side in Side)
+    if revenue is None or spending is None:
+        return ""
+    if revenue == spending:
+        return f"{budget.year}年{subject}收支平衡。"
+    sign = "收大于支" if revenue > spending else "支大于收"
+    return f"{budget.year}年{subject}{sign}{in_ten_thousands(abs(revenue - spending))}万元。"
+
+
+def _review_accounts(last: Budget, outcome: str, heading: str) -> tuple[list[str], str]:
+    lines = [_describe_totals(last, "settled", "完成", last, _budget_in_force(last))]
+    lines += [_budget_table(last, STAGES | {"settled": heading})] if last.lines else []
+    return lines, _describe_balance(last, "settled", outcome)
+
+
+def _budget_in_force(budget: Budget) -> str:
+    is_adjusted = any(line.adjusted not in {None, line.approved} for line in budget.lines)
+    return "调整预算" if is_adjusted else "预算"
 
 
 def build_budget_review(facts: MeetingFacts, result: VoteResult) -> Draft:
-    tables = "\n".join(map(_budget_table, budgets(facts))) or f"收入{BLANK}万元，支出{BLANK}万元。"
-    return _report(
-        facts, result, "财政预决算审查结果", facts.text("budget_review", {"收支情况": tables})
-    )
-
-
-def suggestions(facts: MeetingFacts, result: VoteResult) -> Draft:
-    first = facts.days[0]
-    is_early = first.month <= LAST_MONTH_REPORTING_ON_PAST_YEAR
-    start, end = date(first.year - is_early, 1, 1), first - timedelta(days=1)
-    figures = [BY_CODE[f"suggestions.{name}"] for name in SUGGESTION_FIGURES]
-    counts = count(Township.objects.filter(pk=facts.event.township_id), Period(start, end), figures)
-    values = [(figure.name, counts[figure.code].value) for figure in figures]
-    has_records = any(value for _, value in values)  # an empty register does not mean none
-    numbers = "，".join(
-        f"{name}{value if has_records and value is not None else BLANK}件" for name, value in values
-    )
-    return _report(
-        facts,
-        result,
-        "代表建议办理情况",
-        facts.text("suggestions", {"办理情况": f"{format_span(start, end)}，共{numbers}。"}),
-    )
+    """On what the session approves: an adjustment, final accounts, or the year's budget."""
+    year = facts.days[0].year
+    last, this = (budget_of(facts.event.township_id, each) for each in (year - 1, year))
+    asked = "".join(r.item.decision for r in facts.results if r.item.topic == Topic.BUDGET)
+    lines: list[str] = []
+    subjects, opinion = [], ""
+    if "决算" in asked:
+        subjects.append(f"{year - 1}年决算")
+        lines, opinion = _review_accounts(last, "决算", "决算数")
+    if "调整" in asked:
+        subjects.append(f"{year}年预算调整方案")
+        lines += [f"{year}年预算调整如下：", _budget_table(this, STAGES)]
+        opinion += _describe_balance(this, "adjusted", "调整后的预算")
+    elif "预算" in asked or not subjects:
+        if not subjects:
+            subjects.append(f"{year - 1}年预算执行情况")
+            lines, opinion = _review_accounts(last, "预算执行", "执行数")
+        subjects.append(f"{year}年预算")
+        than = f"上年{_budget_in_force(last)}"
+        lines.append(_describe_totals(this, "approved", "预算安排", last, than))
+        lines += [_budget_table(this, {"approved": "预算草案数"})] if this.lines else []
+        opinion += _describe_balance(this, "approved", "预算草案")
+    subject = "和".join(subjects)
+    values = {"收支情况": "\n".join(lines), "收支结果": opinion, "事项": subject}
+    return _report(facts, result, f"{subject}草案审查结果", facts.text("budget_review", values))

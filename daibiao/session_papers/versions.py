@@ -12,6 +12,17 @@ from daibiao.session_papers.catalogue import Content, MeetingPaper, Section, lis
 from daibiao.session_papers.drafts import BLANK, Draft
 from daibiao.session_papers.facts import MeetingFacts
 
+# Raised when built-in texts change, so that what was issued before does not seem corrected.
+WORDING = 2
+REWORDED = frozenset(
+    {"timetable", "credentials", "suggestions", "bills", "budget_review", "decision"}
+    | {"announcement", "certificate"}
+)
+# They are published under a number, and are drafts without one.
+NUMBERED_ON_ISSUE = frozenset({"notice", "announcement"})
+# Later records do not change what deputies were sent or have heard.
+FINAL_ONCE_OPENED = frozenset({"notice", "suggestions", "own_work"})
+
 
 @dataclass(frozen=True)
 class PaperState:
@@ -46,17 +57,35 @@ class PaperState:
             )
         if self.paper is None:
             return True
-        if self.key == "notice" and facts.sitting.opened_at:
-            return False  # it has served its purpose
+        if self.key in FINAL_ONCE_OPENED and facts.sitting.opened_at:
+            return False
         last, paper = self.versions[-1], self.paper
         if last.texts != facts.texts:
             paper = list_meeting_papers(replace(facts, texts=last.texts))[self.key]
         now = paper.build()
-        return isinstance(now, Draft) and now.statements != Draft(**last.content).statements
+        if not isinstance(now, Draft):
+            return False
+        then = Draft(**last.content)
+        if last.wording < WORDING and last.kind in REWORDED:
+            return self._outcomes_in(now) != self._outcomes_in(then)
+        return now.statements != then.statements
+
+    def _outcomes_in(self, draft: Draft) -> set[str]:
+        """The candidates and resolutions that a paper of results names, in whatever words."""
+        if self.section is Section.MATERIALS:
+            return set()
+        items = [result.item for result in self.facts.results]
+        if self.section is Section.RESOLUTIONS:
+            items = [item for item in items if item.pk == self.versions[-1].row]
+        names = {row.name for item in items if item.chooses for row in item.candidates.all()}
+        text = "".join(draft.statements).replace("\n", "")
+        return {name for name in names | {item.decision for item in items} if name in text}
 
     @property
     def draft_mark(self) -> str:
-        """What marks a corrected paper until it is issued again; empty for any other."""
+        """What marks a paper that awaits its number or a new issue; empty for any other."""
+        if not self.versions and self.key in NUMBERED_ON_ISSUE:
+            return "（草稿，尚未印发）"
         if not self.is_outdated:
             return ""
         return f"（更正稿，尚未{'签字' if self.key == 'minutes' else '印发'}）"
@@ -64,12 +93,12 @@ class PaperState:
     def content(self) -> Content:
         """The last issued version while it holds, else the paper as the records give it now.
 
-        A corrected paper is marked as a draft, and has no letterhead, number or date of issue.
+        A paper with a `draft_mark` has no letterhead, number or date of issue.
         """
         if self.paper is None or (self.versions and not self.is_outdated):
             return Draft(**self.versions[-1].content)
         now = self.paper.build()
-        if not (self.is_outdated and isinstance(now, Draft)):
+        if not (self.draft_mark and isinstance(now, Draft)):
             return now
         return replace(
             now,

@@ -141,6 +141,7 @@ MEETINGS: dict[str, Who] = {
             "sittings/<int:sitting>/",
             "sittings/<int:sitting>/roll/",
             "texts/",
+            "people/",
         )
     },
     **{

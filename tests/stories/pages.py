@@ -141,6 +141,7 @@ class StoryOffice:
         meeting = a_meeting(self.town)
         here, vote = f"/meetings/{meeting.pk}/", Vote.objects.get(item__event=meeting)
         parts = "agenda called notice after suggestions money items/new papers texts sittings/new"
+        parts += " people"
         pages = ("", "?pane=votes", *(f"{part}/" for part in parts.split()))
         yield from (f"{here}{page}" for page in pages)
         yield from (f"{here}items/{vote.item_id}/", f"{here}votes/{vote.pk}/")

@@ -13,7 +13,7 @@ def agenda_item(page: Page, title: str) -> Locator:
 
 
 def call_the_roll(desk: Desk, session: Session) -> None:
-    """Everybody with one press but seven."""
+    """Everybody with one press but seven; it ends on the page of the day."""
     page = desk.page
     desk.open(f"/registers/sessions/{session.pk}/roll/")
     page.get_by_role("button", name="全部到").click()
@@ -21,7 +21,7 @@ def call_the_roll(desk: Desk, session: Session) -> None:
         page.locator(".names label").nth(number * 9).click()
     for reason in page.locator("select[name^=presence-]:visible").all():
         reason.select_option("leave")
-    page.get_by_role("button", name="登记到会").click()
+    desk.submit("登记到会")
     expect(page.locator("#main .note").first).to_contain_text("实到58人")
 
 

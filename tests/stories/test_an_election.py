@@ -125,7 +125,7 @@ def seated(desk: Desk, election: Election, again: Mandate) -> None:
     published(desk, election, "credentials", "2027-2-2")
     desk.open(f"/elections/{election.pk}/seats/")
     page.get_by_label("第一次会议日期").fill("2027-3-1")
-    for choice in page.locator("select[name^=who_]").all():
+    for choice in page.locator("select[name^=who_]:visible").all():
         same = choice.locator(f"option[value='{again.person_id}']").count()
         choice.select_option(str(again.person_id) if same else "new")
     # the whole old congress leaves its seats in this one step

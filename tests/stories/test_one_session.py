@@ -26,8 +26,6 @@ from tests.stories.session_steps import (
 from tests.stories.wire import Wire
 from tests.support.builders import OPERATOR, a_session
 
-CHOSEN = "甲文华\n乙志强\n丙秀英\n丁永福"
-
 
 def announced() -> Session:
     """In a town with six projects to choose from."""
@@ -49,8 +47,11 @@ def prepare(desk: Desk, here: str) -> None:
     page.locator("#id_deciding").select_option("election")
     page.locator("#id_post").fill("副镇长")
     page.locator("#id_places").fill("3")
-    page.locator("#id_names").fill(CHOSEN)
-    page.get_by_role("button", name="保存").click()
+    desk.submit("保存")
+    page.get_by_role("textbox", name="副镇长（应选3名）：主席团").fill("甲文华、乙志强、丙秀英")
+    page.get_by_role("textbox", name="副镇长（应选3名）：代表联名").fill("丁永福（10人）")
+    desk.submit("保存")
+    page.get_by_role("link", name="会前准备").click()
     expect(page.get_by_text("应选 3，候选 4")).to_be_visible()
     page.get_by_role("link", name="通知", exact=True).click()
     page.get_by_role("button", name="发送通知").click()
@@ -59,9 +60,8 @@ def prepare(desk: Desk, here: str) -> None:
     expect(page.locator(".told").first).to_be_visible()
 
 
-def open_it(desk: Desk, here: str) -> None:
+def open_it(desk: Desk) -> None:
     page = desk.page
-    desk.open(here)
     page.get_by_role("button", name="宣布开会").click()
     expect(page.locator("#seats")).to_contain_text("已开会")
     page.get_by_role("tab", name="议程和表决").click()
@@ -191,7 +191,7 @@ def test_a_session_from_its_notice_to_the_list_for_the_bank(desk: Desk, wire: Wi
     prepare(desk, here)
     assert Invitation.objects.exists()
     call_the_roll(desk, session)
-    open_it(desk, here)
+    open_it(desk)
     go_on_without_a_network(desk, wire)
     expect(enter_show_of_hands(page, "年预算的决议", "3").locator(".item-end")).to_contain_text(
         "通过"

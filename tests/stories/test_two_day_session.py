@@ -48,9 +48,11 @@ def prepare(desk: Desk, here: str) -> None:
         "title": ELECTION,
         "post": "副镇长",
         "places": "1",
-        "names": "何志明（主席团）\n魏东升（代表12人联名）",
     }.items():
         page.locator(f"#id_{name}").fill(text)
+    desk.submit("保存")
+    page.get_by_role("textbox", name="主席团提名").fill("何志明")
+    page.get_by_role("textbox", name="代表联名提名").fill("魏东升（12人）")
     desk.submit("保存")
 
 
@@ -73,7 +75,6 @@ def correct(desk: Desk, here: str, title: str, reason: str, **numbers: int) -> N
 
 def first_day(desk: Desk, here: str, session: Session) -> None:
     call_the_roll(desk, session)
-    desk.open(here)
     desk.page.get_by_role("button", name="宣布开会").click()
     expect(desk.page.locator("#seats")).to_contain_text("已开会")
     desk.open(f"{here}?pane=votes")
@@ -87,8 +88,8 @@ def second_day(desk: Desk, here: str, away: list[int]) -> None:
     desk.log_in("maxiaoyun")
     expect(page.locator("#seats [data-here]")).to_have_text("0")
     page.get_by_role("link", name="批量点名").click()
-    expect(page.get_by_role("button", name="勾选已报到的代表")).to_be_visible()
-    desk.submit("勾选已报到的代表")
+    expect(page.get_by_role("button", name="全部到")).to_be_visible()
+    desk.submit("全部到")
     for person in away:
         page.locator(f"label:has([name=here][value='{person}'])").click()
     desk.submit("登记到会")
@@ -115,10 +116,8 @@ def sign_and_announce(desk: Desk, here: str) -> None:
 
 def respell(desk: Desk, here: str) -> None:
     page = desk.page
-    desk.open(f"{here}agenda/")
-    page.get_by_role("link", name=ELECTION).click()
-    page.get_by_role("link", name="魏东升").click()
-    page.locator("#id_name").fill("魏东昇")
+    desk.open(f"{here}people/")
+    page.get_by_role("textbox", name="代表联名提名").fill("魏东昇（12人）")
     page.get_by_label("更正原因").fill("与身份证不符")
     desk.submit("保存")
 

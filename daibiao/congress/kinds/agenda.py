@@ -65,7 +65,9 @@ class Sitting(SealingModel):
 
     `deputies` is the base of every majority, fixed when the meeting opens. `minutes` is empty while
     nobody has changed what follows from the entries; `minutes_base` is the generated text that
-    the clerk edited.
+    the clerk edited. `counters` is one typed line, used while the three lists after it are empty.
+    `has_people` says that the names were saved, so nobody is proposed any more. Minutes that were
+    signed before they stated the presidium's decisions and the oath stay `has_brief_minutes`.
     """
 
     event = models.OneToOneField(Event, on_delete=models.CASCADE, related_name="sitting")
@@ -74,6 +76,14 @@ class Sitting(SealingModel):
     opened_at = models.DateTimeField("宣布开会", null=True, blank=True)
     closed_at = models.DateTimeField("宣布闭会", null=True, blank=True)
     counters = models.CharField("监票人、计票人", max_length=100, blank=True)
+    chief_scrutineer = models.CharField("总监票人", max_length=40, blank=True)
+    scrutineers = models.CharField("监票人", max_length=200, blank=True)
+    tellers = models.CharField("计票人", max_length=200, blank=True)
+    oath_leader = models.CharField("领誓人", max_length=40, blank=True)
+    has_people = models.BooleanField("人选已保存", default=False)
+    deadline = models.CharField("议案、提名截止时间", max_length=40, blank=True)
+    notice_number = models.CharField("通知的编号", max_length=40, blank=True)
+    has_brief_minutes = models.BooleanField("简式会议记录", default=False)
     guests = models.TextField("列席人员", blank=True)
     minutes = models.TextField("会议记录", blank=True)
     minutes_base = models.TextField("修改前的会议记录", blank=True)

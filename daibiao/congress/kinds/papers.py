@@ -32,7 +32,10 @@ class StandingText(SealingModel):
 
 
 class IssuedPaper(SealingModel):
-    """One version of a paper; never changed. `texts` are the office's texts at that time."""
+    """One version of a paper; never changed. `texts` are the office's texts at that time.
+
+    `wording` counts the revisions of the built-in texts.
+    """
 
     event = models.ForeignKey(
         Event, verbose_name="会议", on_delete=models.CASCADE, related_name="issued_papers"
@@ -45,6 +48,7 @@ class IssuedPaper(SealingModel):
     issued_on = models.DateField("印发日期")
     content = models.JSONField("原文")
     texts = models.JSONField("当时的常用文字", default=dict, blank=True)
+    wording = models.PositiveSmallIntegerField("内置文字的版次", default=1)
 
     class Meta:
         verbose_name = "已印发文件"

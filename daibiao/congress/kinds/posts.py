@@ -6,11 +6,12 @@ from django.db import models
 from django.db.models import F, Q
 
 from daibiao.congress.kinds.agenda import AgendaItem, Candidate
+from daibiao.lib.date_text import format_day
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.import_hints import RegisterImportHints
 from daibiao.registers.register import Register
-from daibiao.registers.standing import Row
+from daibiao.registers.standing import Row, Standing
 
 
 class Tenure(Row):
@@ -46,17 +47,29 @@ class Tenure(Row):
         return f"{self.name}（{self.post}）"
 
 
+def _describe_end(row: Tenure) -> str:
+    if row.ended_on:
+        return format_day(row.ended_on)
+    return "现任" if row.standing == Standing.CONFIRMED else ""
+
+
 REGISTER = Register(
     code="G45",
     slug="posts",
     name="选举任职登记",
     model=Tenure,
     title="name",
+    newest_first=True,
     columns=(
         Column(field="name", heading="任职人", required=True, example="张三"),
         Column(field="post", heading="当选职务", required=True, example="人大主席"),
-        Column(field="started_on", heading="就任日期", kind=Kind.DATE),
-        Column(field="ended_on", heading="离任日期", kind=Kind.DATE),
+        Column(
+            field="started_on",
+            heading="就任日期",
+            kind=Kind.DATE,
+            list_text=lambda row: format_day(row.started_on) if row.started_on else "",
+        ),
+        Column(field="ended_on", heading="离任日期", kind=Kind.DATE, list_text=_describe_end),
         Column(field="basis", heading="产生会议", help="在会议页面登记的选举，闭会后自动记入"),
         Column(field="remark", heading="备注", aliases=("说明",)),
     ),

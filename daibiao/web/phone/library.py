@@ -27,6 +27,16 @@ from daibiao.web.phone.access import get_deputy_context
 MAX_SESSIONS = 3
 MAX_NOTICES = 10
 MAX_SEARCH_WORDS = 6
+# What deputies say, and the word that the law has for it.
+LEGAL_WORDS = {
+    "误工": "补贴",
+    "补助": "补贴",
+    "工钱": "补贴",
+    "请假": "不出席",
+    "缺席": "不出席",
+    "提案": "议案",
+    "换届": "任期",
+}
 
 
 @require_safe
@@ -46,10 +56,15 @@ def show_library(request: HttpRequest) -> HttpResponse:
             article
             for article in ARTICLES
             if article.holds_on(seat.today)
-            and all(word in f"{article}{article.words}" for word in terms)
+            and all(_is_about(word, f"{article}{article.words}") for word in terms)
         ],
     }
     return render(request, "phone/library.html", context)
+
+
+def _is_about(word: str, text: str) -> bool:
+    legal = (meant for everyday, meant in LEGAL_WORDS.items() if everyday in word)
+    return any(each in text for each in (word, *legal))
 
 
 @require_safe
@@ -79,11 +94,12 @@ def show_session(request: HttpRequest, pk: int) -> HttpResponse:
         context = {"seat": seat, "event": event, **_paper_context(papers[key])}
         return render(request, "phone/issued_paper.html", context)
     issued = [state.versions[-1] for state in papers.values()]
+    items = event.agenda.select_related("sitting__event")
     handouts = Handout.objects.filter(event=event).defer("text").reverse()
     return render(
         request,
         "phone/session.html",
-        {"seat": seat, "event": event, "handouts": handouts, "issued": issued},
+        {"seat": seat, "event": event, "handouts": handouts, "issued": issued, "items": items},
     )
 
 

@@ -203,4 +203,4 @@ def test_seating_asks_for_subsidies_and_creates_the_first_session(clerk: Clerk) 
     ElectionResult.objects.create(session=event.session, name="丁大山", post="人大主席")
     notice = clerk.paper("congress")
     assert "2027年2月28日至" in notice
-    assert "人大主席丁大山" in notice
+    assert "丁大山当选为青山镇人民代表大会主席" in notice

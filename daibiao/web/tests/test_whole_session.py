@@ -185,7 +185,8 @@ def test_the_script_names_each_result_and_calls_further_rounds(clerk: Clerk) -> 
     clerk.nominate("镇长", 1, "戊（主席团）")
     clerk.post("agenda/", counters="总监票人：己；监票人：庚")
     script = clerk.paper("script")
-    assert "名单。总监票人：己；监票人：庚。请监票人、计票人就位" in script
+    assert "建议名单。总监票人：己；监票人：庚。" in script
+    assert "请监票人、计票人就位" in script
     assert [words in script for words in ("再次投票，应选＿＿名", "现在另行选举")] == [True, True]
     clerk.begin()
     clerk.ballot(item, 57, 甲=55, 乙=40, 丙=36, 丁=36)
@@ -281,12 +282,14 @@ def test_scripts_follow_the_real_order(two_days: Clerk) -> None:
     order = (
         "选举大会主席团",
         "开幕",
-        "请镇长作报告",
+        "作青山镇人民政府工作报告",
         "代表发言",
         "检查票箱",
         "按得票多少取前3名",
-        "的决议（草案）",
+        "宣读《关于青山镇人民政府工作报告的决议（草案）",
+        "颁发当选证书",
         "我宣誓：",
+        "表态发言",
         "闭幕",
     )
     assert sorted(order, key=text.index) == list(order)
@@ -299,9 +302,10 @@ def test_papers_and_registers_carry_the_day_of_the_vote(two_days: Clerk) -> None
     clerk.post("texts/", key="number_prefix", text="青人发")
     hold_session(clerk.event)
     resolution = clerk.paper(f"decision-{clerk.event.agenda.get(topic='budget').pk}")
-    assert resolution.startswith("青山镇人民代表大会文件青人发〔2026〕3号")
+    assert resolution.startswith("青山镇人民代表大会文件青人发〔2026〕2号")
     assert "（2026年1月21日" in resolution
     assert "2026年1月20日至21日" in clerk.paper("notice")
+    clerk.post("papers/", issue="announcement")
     assert clerk.paper("announcement").endswith("2026年1月21日")
     assert "2026年2月10日前公开" in clerk.get("after/")
     assert Tenure.objects.get(post="镇长").started_on == SECOND
@@ -446,6 +450,8 @@ def test_budget_sums_are_checked_and_inquiries_minuted(two_days: Clerk) -> None:
         "2026年调整预算数：支出比收入多100,000.00元。",
     ]
     assert budget.total("spending", "settled") is None
+    assert "2026年，收入预算安排90万元" in clerk.paper("budget_review")
+    clerk.event.agenda.filter(topic="budget").update(decision="关于预算调整方案的决议")
     assert "农林水支出5060" in clerk.paper("budget_review")
     assert "未登记印发" in clerk.post("papers/", issue="budget_review")
     Inquiry.objects.create(

@@ -160,6 +160,7 @@ class SeatsForm(forms.Form):
     ended_on = DayField(
         label="闭会日期", timing=Timing.EITHER, required=False, help_text="会期不止一天的填写"
     )
+    rest_unpaid = forms.BooleanField(label="其余都没有固定工资", required=False)
 
     def __init__(
         self, elected: list[Candidate], known: dict[str, list[Person]], *args: Any, **kwargs: Any
@@ -181,8 +182,16 @@ class SeatsForm(forms.Form):
                     *choices,
                     (NEW, NEW_DEPUTY_LABEL),
                 ],
-                initial="" if namesakes else NEW,
+                initial=_likely_person(candidate, namesakes),
             )
+
+
+def _likely_person(candidate: Candidate, namesakes: list[Person]) -> str:
+    """The choice to propose: a name alone identifies nobody, with the month of birth it does."""
+    same = [row for row in namesakes if row.birth and row.birth[:7] == candidate.birth[:7]]
+    if len(same) == 1:
+        return str(same[0].pk)
+    return "" if namesakes else NEW
 
 
 def _person_label(person: Person) -> str:
@@ -198,24 +207,30 @@ def seat_elected(request: HttpRequest, election: int) -> HttpResponse:
         [person for _, person in confirmed_winners(access.records)],
     )
     known = _same_names(access, elected)
-    initial = {"began_on": election_row.session_on or timezone.localdate()}
+    is_general = election_row.kind != ElectionKind.BY_ELECTION
+    # The day ends the old term, so it is never guessed. A by-election does not use it.
+    initial = {
+        "began_on": election_row.session_on or (None if is_general else timezone.localdate())
+    }
     form = SeatsForm(elected, known, posted_data(request), initial=initial)
     if request.method == "POST" and form.is_valid() and _try_seat(access, form, elected, known):
         messages.success(request, f"{len(elected)}名代表已进入第{election_row.term}届名册。")
         return redirect("election-after", election)
+    matches = [form[f"who_{person.pk}"] for person in elected]
     context = {
         "desk": access.desk,
         "election": election_row,
         "form": form,
-        "people": [
-            [form[f"{name}_{person.pk}"] for name in ("who", "wage", "card")] for person in elected
-        ],
+        "unsure": [field for field in matches if not field.initial],
+        "proposed": [field for field in matches if field.initial],
+        "wages": [(person, form[f"wage_{person.pk}"]) for person in elected],
+        "cards": [form[f"card_{person.pk}"] for person in elected],
         "unfinished": [
             contest
             for contest in access.records.contests
             if not (results := access.records.results[contest.pk]) or not results[-1].is_over
         ],
-        "is_general": election_row.kind != ElectionKind.BY_ELECTION,
+        "is_general": is_general,
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.errors else HTTPStatus.OK
     return render(request, "desk/elections/seat_deputies.html", context, status=status)
@@ -261,6 +276,9 @@ def _write_seats(
     known: dict[int, Person],
 ) -> None:
     by, wages = access.desk.author, {row.pk: cleaned[f"wage_{row.pk}"] for row in elected}
+    for key in wages if cleaned["rest_unpaid"] else ():
+        if wages[key] is None and (key not in known or known[key].has_fixed_wage is None):
+            wages[key] = False
     seats = SeatingRequest(began_on=cleaned["began_on"], known=known, fixed_wage=wages)
     if access.election.kind == ElectionKind.BY_ELECTION:
         seat_after_by_election(records=access.records, seats=seats, by=by)

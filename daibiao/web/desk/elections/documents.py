@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 from http import HTTPStatus
 from typing import Any
@@ -18,11 +19,11 @@ from django.utils.safestring import mark_safe
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.documents import html, wall_notice
-from daibiao.documents.paper import Paper
+from daibiao.documents.paper import Paper, line
 from daibiao.documents.pdf import NoChineseFont
 from daibiao.documents.printed_register import PrintedRegister as Roll
 from daibiao.election_papers.ballot_proofs import ballots_to_print
-from daibiao.election_papers.catalogue import BY_CODE, FORMS, NOTICES
+from daibiao.election_papers.catalogue import BY_CODE, FORMS, NOTICES, SESSION_NOTICE
 from daibiao.election_papers.output import (
     ENDINGS,
     EXCEL,
@@ -43,6 +44,7 @@ from daibiao.elections.checks import find_blocking_messages, run_checks
 from daibiao.elections.findings import Severity
 from daibiao.elections.models import Contest, Done
 from daibiao.elections.rules.days import BY_CODE as STEPS
+from daibiao.entries.first_session import first_session_of
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.date_text import format_day
 from daibiao.lib.typed_dates import Timing
@@ -140,7 +142,11 @@ def _build_document(
     occasion = PaperContext(records=place.records, on=on, number=number, contest=contest)
     if template.code == "ballot":
         return ballots_to_print(occasion)
-    return build_paper(template, occasion)
+    paper = build_paper(template, occasion)
+    is_draft = template.is_notice and number is None and template.code != SESSION_NOTICE
+    if is_draft and isinstance(paper, Paper):
+        return replace(paper, subtitles=(*paper.subtitles, line("（草稿，尚未发布）")))
+    return paper
 
 
 def _issue_of(access: ElectionAccess, template: PaperTemplate) -> tuple[date, int | None]:
@@ -169,6 +175,11 @@ def publish_notice(request: HttpRequest, election: int, code: str) -> HttpRespon
     access, template = get_election_access(request, election), get_template(code)
     if not template.is_notice:
         raise Http404
+    session = first_session_of(access.election) if code == SESSION_NOTICE else None
+    # What an earlier release published here can still be read.
+    if session and (request.method == "POST" or code not in access.records.done):
+        messages.info(request, "大会公告在这里印发，见“公告、证书和记录”。")
+        return redirect("meeting-papers", session.pk)
     today = timezone.localdate()
     form = DoneForm(posted_data(request), initial={"on": today})
     if request.method == "POST":

@@ -191,9 +191,9 @@ def _pre_election(records: ElectionRecords) -> Guide:
     return Guide(text, (GuideButton("打开选区", _url(records, "election-rows", "districts")),))
 
 
-def _congress(_: ElectionRecords) -> Guide:
-    text = "当选人和通过的决议，从人代会台账里取。"
-    return Guide(text, (GuideButton("打开人代会台账", reverse("register", args=("sessions",))),))
+def _congress(records: ElectionRecords) -> Guide:
+    text = "大会公告在第一次会议的“会议文件”里印发。代表进入名册时生成第一次会议。"
+    return Guide(text, (GuideButton("代表进入名册", _url(records, "election-seats")),))
 
 
 GUIDES: dict[str, Callable[[ElectionRecords], Guide]] = {

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import date
 
 from daibiao.documents.paper import Paper
-from daibiao.election_papers.catalogue import BY_CODE
+from daibiao.election_papers.catalogue import BY_CODE, SESSION_NOTICE
 from daibiao.election_papers.output import find_changed_blocks, serialize_notice
 from daibiao.election_papers.rewordings import build_paper
 from daibiao.election_papers.template import PaperContext, PaperTemplate
@@ -118,7 +118,7 @@ def notice_changes(
 ) -> tuple[str, ...]:
     """Return how a notice differs from its last issue; () if that text is not stored."""
     issued = [row for row in records.done.get(template.code, []) if row.words]
-    if not issued:
+    if not issued or template.code == SESSION_NOTICE:
         return ()
     paper = build_paper(template, PaperContext(records=records, on=issued[-1].on))
     return (

@@ -27,13 +27,15 @@ from daibiao.congress.preparation import (
     save_sitting,
     typed_agenda,
 )
-from daibiao.congress.results import results_of
+from daibiao.congress.results import result_of, results_of
 from daibiao.congress.session_deadlines import SessionDeadline, list_session_deadlines
 from daibiao.entries.live_attendance import members_of
 from daibiao.entries.meeting_results import rename_project, updating_meeting_results
 from daibiao.events.models import Event, EventKind
 from daibiao.lib.refusal import Refused
 from daibiao.places.limits import limits_of
+from daibiao.session_papers.decisions import usual_wording
+from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.meeting.access import (
     get_meeting,
@@ -146,29 +148,30 @@ def edit_item(request: HttpRequest, pk: int, item: int | None = None) -> HttpRes
     agenda_item = (
         get_object_or_404(AgendaItem, event=event, pk=item) if item else AgendaItem(event=event)
     )
-    form = ItemForm(posted_data(request), instance=agenda_item, town=desk.town)
-    projects = undecided_projects(desk.town)
+    usual = ""
+    if agenda_item.decision and not agenda_item.chooses:
+        usual = usual_wording(load_meeting_facts(event), result_of(agenda_item))
+    form = ItemForm(posted_data(request), instance=agenda_item, town=desk.town, usual_text=usual)
     if request.method == "POST" and form.is_valid():
         names = form.cleaned_data["names"]
-        rows = {project.name: project.pk for project in projects}
+        rows = {project.name: project.pk for project in undecided_projects(desk.town)}
         try:
             with updating_meeting_results(event, desk.author):
                 save_item(item=form.instance, names=names, rows=rows, by=desk.author)
         except ValidationError as error:
             add_form_errors(form, error)
         except Refused as error:
-            form.add_error("names", str(error))
+            form.add_error(None, str(error))
         else:
             _warn(request, form.instance)
-            return redirect("meeting-agenda", pk=pk)
+            needs_names = not item and agenda_item.has_names and not agenda_item.candidates.exists()
+            return redirect("meeting-people" if needs_names else "meeting-agenda", pk=pk)
     context = {
         "desk": desk,
         "event": event,
         "here": "agenda",
         "sitting": sitting_of(event),
         "form": form,
-        "projects": projects,
-        "candidates": agenda_item.candidates.all() if item else [],
     }
     status = HTTPStatus.UNPROCESSABLE_ENTITY if form.is_bound and form.errors else HTTPStatus.OK
     return render(request, "desk/meeting/item.html", context, status=status)
@@ -207,6 +210,6 @@ def edit_candidate(request: HttpRequest, pk: int, candidate: int) -> HttpRespons
             form.add_error(None, refusal_message(error))
         else:
             _warn(request, row.item)
-            return redirect("meeting-item", pk=pk, item=row.item_id)
-    context = {"here": "agenda", "form": form, "item": row.item}
+            return redirect("meeting-people", pk=pk)
+    context = {"here": "people", "form": form, "item": row.item}
     return render_page(request, event, "candidate", context, is_wrong=bool(form.errors))

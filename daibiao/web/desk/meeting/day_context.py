@@ -8,11 +8,12 @@ from datetime import datetime
 from typing import Any
 from uuid import uuid4
 
+from django.urls import reverse
 from django.utils import timezone
 
 from daibiao.congress.actions import Headcount, sitting_of
 from daibiao.congress.kinds.agenda import Disposition
-from daibiao.congress.models import Sitting, Vote
+from daibiao.congress.models import SessionSitting, Sitting, Vote
 from daibiao.congress.nominations import check_nominations
 from daibiao.congress.results import VoteResult, results_of
 from daibiao.congress.rules import majority, quorum
@@ -22,6 +23,7 @@ from daibiao.entries.roll import Roll, RollPerson, roll_of, tally_of
 from daibiao.events.models import ON_LEAVE, Attendance, Event, EventKind, Outing, Presence
 from daibiao.events.presence import in_room, load_attendance_with_outings
 from daibiao.web.desk.access import Desk
+from daibiao.web.desk.meeting.access import register_row_key
 from daibiao.web.desk.meeting.vote_forms import named_voters
 from daibiao.web.desk.roll_call.access import lookups_for_event
 
@@ -119,6 +121,13 @@ def _unmark_absent(roll: Roll, away: frozenset[int]) -> Roll:
     return replace(roll, groups=tuple(benches))
 
 
+def _roll_page(event: Event, timetable: Timetable, current: SessionSitting | None) -> str:
+    """The first sitting's roll is that of the session, which also takes leave and absences."""
+    if current and current != timetable.general[0]:
+        return reverse("meeting-sitting-roll", args=[event.pk, current.pk])
+    return reverse("roll", args=register_row_key(event))
+
+
 def seats_context(desk: Desk, event: Event) -> dict[str, Any]:
     roll = roll_of(event, lookups_for_event(desk, event))
     sitting = sitting_of(event)
@@ -136,6 +145,7 @@ def seats_context(desk: Desk, event: Event) -> dict[str, Any]:
         "sitting": sitting,
         "tally": tally_of(event),
         "waiting": waiting,
+        "roll_page": _roll_page(event, timetable, current),
         "current": current if len(timetable.sittings) > 1 else None,
         "n": attendance_numbers(event, count_present(event, timezone.now(), members_of(event))),
     }

@@ -10,7 +10,8 @@ from django import forms
 from daibiao.congress.agenda_templates import TEMPLATES
 from daibiao.congress.kinds.agenda import Deciding, VoteWay
 from daibiao.congress.models import AgendaItem, Candidate, SessionSitting, Sitting
-from daibiao.congress.preparation import format_candidate_line, last_day
+from daibiao.congress.preparation import last_day
+from daibiao.events.models import EventKind
 from daibiao.matters.models import Bill, Suggestion
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
@@ -34,23 +35,34 @@ SUBJECT_REGISTERS = (
 class SittingForm(forms.ModelForm[Sitting]):
     class Meta:
         model = Sitting
-        fields = ("begins_at", "counters", "guests")
+        fields = ("begins_at", "deadline", "counters", "guests")
         widgets = {
             "begins_at": forms.TimeInput(attrs={"placeholder": "8:30"}, format="%H:%M"),
             "guests": forms.Textarea(attrs={"rows": 3}),
         }
-        help_texts = {"guests": "一行写一位，例如：镇长 张三。列席人员不计入到会代表。"}
+        help_texts = {
+            "deadline": "不填的，到表决前的主席团会议开始为止",
+            "counters": "在“人选”里填了监票人、计票人的，以那里的为准",
+            "guests": "一行写一位，例如：镇长 张三。列席人员不计入到会代表。",
+        }
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        # The one line is offered only to a meeting that already has it.
+        if not (self.instance.counters or "counters" in self.data):
+            del self.fields["counters"]
+        if self.instance.event.kind != EventKind.SESSION:
+            del self.fields["deadline"]
 
 
 class ItemForm(forms.ModelForm[AgendaItem]):
-    """`about` is the row of another register that the vote decides."""
+    """`about` is the row of another register that the vote decides.
 
-    names = forms.CharField(
-        label="候选人、候选项目或名单",
-        required=False,
-        widget=forms.Textarea(attrs={"rows": 5}),
-        help_text="一行写一个。候选人可以在括号里写提名方式：张三（主席团）、李四（代表联名）",
-    )
+    The page has no box for `names`, which are chosen under 人选; sent, they replace the candidates.
+    `usual_text` is offered for editing, and is not stored unless it is changed.
+    """
+
+    names = forms.CharField(label="候选人、候选项目或名单", required=False, widget=forms.Textarea)
     about = forms.ChoiceField(label="结果写回哪一件", required=False)
 
     class Meta:
@@ -75,23 +87,25 @@ class ItemForm(forms.ModelForm[AgendaItem]):
         help_texts = {
             "decision": "有名称的计入决议；通过议程这类程序性表决不用填",
             "sitting": "不选的，排在最后一次全体会议",
-            "text": "不填的，按常用写法生成，打印前可以改",
+            "text": "按常用写法生成。可以补写成绩、问题和今后的目标；清空的，恢复常用写法",
         }
 
-    def __init__(self, *args: Any, town: Township, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, town: Township, usual_text: str = "", **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        item = self.instance
+        item, self.usual_text = self.instance, usual_text
+        self.initial["text"] = item.text or usual_text
         self.fields["sitting"].queryset = item.event.sittings.all()  # type: ignore[attr-defined]
         self.fields["about"].choices = [("", "不写回"), *_subject_choices(town)]  # type: ignore[attr-defined]
         self.initial["about"] = f"{item.book}:{item.row}" if item.book else ""
         if not item.pk:
             self.initial["way"] = VoteWay.HANDS
-        else:
-            self.initial["names"] = "\n".join(
-                format_candidate_line(candidate)
-                for candidate in item.candidates.all()
-                if not candidate.written_in
-            )
+
+    def clean_names(self) -> str | None:
+        return str(self.cleaned_data["names"]) if "names" in self.data else None
+
+    def clean_text(self) -> str:
+        text = str(self.cleaned_data["text"])
+        return "" if text.splitlines() == self.usual_text.splitlines() else text
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or {}

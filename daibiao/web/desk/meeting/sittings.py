@@ -12,6 +12,7 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.models import SessionSitting
 from daibiao.congress.preparation import delete_session_sitting, save_session_sitting
+from daibiao.congress.roles import presidium_of
 from daibiao.congress.timetable import Timetable
 from daibiao.entries.live_attendance import members_of
 from daibiao.entries.meeting_results import updating_meeting_results
@@ -56,13 +57,25 @@ def edit_sitting(request: HttpRequest, pk: int, sitting: int | None = None) -> H
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def take_sitting_roll(request: HttpRequest, pk: int, sitting: int) -> HttpResponse:
-    """Only the ticks that the clerk changed are applied, so a sign-in meanwhile is kept."""
+    """Only the ticks that the clerk changed are applied, so a sign-in meanwhile is kept.
+
+    A presidium sitting lists only the presidium, with those ticked who came to the session.
+    """
     desk, event = get_writable_meeting(request, pk)
     row, timetable = get_object_or_404(event.sittings, pk=sitting), Timetable(event)
     ticked = stored = timetable.rolls[row.pk]
     form = SittingRollForm(posted_data(request), auto_id="%s")
+    roll = roll_of(event, lookups_for_event(desk, event))
+    names = {seat.person.pk: seat.name for seat in roll.seats}
+    presidium = frozenset() if row.is_for_all else presidium_of(event, names) & members_of(event)
+    expected = presidium or members_of(event)
+    everybody = (timetable.came & expected) or expected
+    if presidium and not stored:
+        ticked = everybody
 
     def write(cleaned: dict[str, Any]) -> None:
+        if not (ticked or stored):
+            raise Refused("还没有勾选任何人。请勾选出席的代表，或者点“全部到”。")
         save_sitting_roll(sitting=row, present=ticked, reason=cleaned["reason"], by=desk.author)
 
     if form.is_bound and not form.errors.keys() & {"here", "seen"}:
@@ -71,14 +84,18 @@ def take_sitting_roll(request: HttpRequest, pk: int, sitting: int) -> HttpRespon
             (now_ticked - was_ticked) & members_of(event)
         )
         if form.cleaned_data["everybody"]:
-            ticked = timetable.came or members_of(event)
+            ticked = everybody
         elif write_if_valid(form, write):
             messages.success(request, f"{row}：出席{len(ticked)}人。")
             return redirect(day_address(event, "votes"))
     context = {
         "here": "day",
         "part": row,
-        "roll": roll_of(event, lookups_for_event(desk, event)),
+        "groups": [
+            ("主席团", [seat for seat in roll.seats if seat.person.pk in presidium | stored])
+        ]
+        if presidium
+        else [(group.name, group.seats) for group in roll.groups],
         "ticked": ticked,
         "seen": stored,
         "form": form,

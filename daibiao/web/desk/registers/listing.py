@@ -265,7 +265,9 @@ def _reverse_ordering(name: str) -> str:
 
 
 def _default_order(register: Register) -> list[str]:
-    return [f"-{register.day}", "-pk"] if register.day else ["pk"]
+    return (
+        [f"-{register.day}", "-pk"] if register.day else ["-pk" if register.newest_first else "pk"]
+    )
 
 
 def _order(register: Register, wanted: ListQuery, *, few: bool) -> list[Any]:

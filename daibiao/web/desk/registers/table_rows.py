@@ -152,7 +152,7 @@ def _is_free_text(column: Column) -> bool:
 
 
 def _is_minor(register: Register, column: Column) -> bool:
-    later = column.kind is Kind.DATE and column.field != register.day
+    later = column.kind is Kind.DATE and column.field != register.day and not column.list_text
     masked = column.restricted and column.field != register.title
     is_secondary = (
         column.hidden_in_list or column.kind in MINOR_KINDS or column.field.endswith("remark")

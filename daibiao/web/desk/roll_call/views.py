@@ -27,6 +27,7 @@ from daibiao.lib.sheets import ocr
 from daibiao.lib.sheets.model import UnreadableFile
 from daibiao.lib.sheets.sign_in import read_signed_names
 from daibiao.people.queries import author_of
+from daibiao.registers.corrections import MissingReason
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.roll_call.access import get_event_row, lookups_for_event
@@ -112,6 +113,9 @@ def _handle_post(
     except RollConflict as error:
         state.seen = presences(entry.shared)
         return page(HTTPStatus.CONFLICT, theirs=_concurrent_changes(roll, error))
+    except MissingReason:
+        form.add_error("reason", "会议记录已经签字，请写明更正原因。")
+        return page(HTTPStatus.UNPROCESSABLE_ENTITY)
     remember_nicknames(state.nicknames, desk.town, desk.author)
     messages.success(request, _success_message(tally, state))
     if state.text:
@@ -122,9 +126,14 @@ def _handle_post(
             f"“{one.heading}”写的是{one.written}，点名是{one.called}" for one in conflicts
         )
         messages.warning(request, f"{listed}。以点名为准的，请勾选“登记时改成点名的数”再登记一次。")
-    return redirect(
-        "roll" if tally.unmarked or conflicts else "row", slug=entry.slug, pk=entry.row.pk
-    )
+    return _next_page(entry, is_done=not (tally.unmarked or conflicts))
+
+
+def _next_page(entry: RegisterRow, *, is_done: bool) -> HttpResponse:
+    """A session that is under way goes on from its day's page."""
+    if is_done and entry.shared.sittings.exists() and not is_closed(entry.shared):
+        return redirect("meeting", pk=entry.shared.pk)
+    return redirect("row" if is_done else "roll", slug=entry.slug, pk=entry.row.pk)
 
 
 def _concurrent_changes(roll: Roll, error: RollConflict) -> list[tuple[str, str]]:

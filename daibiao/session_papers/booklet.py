@@ -1,0 +1,49 @@
+"""会议材料汇编: what deputies are handed, bound behind a cover and contents with page numbers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from daibiao.congress.kinds.agenda import Topic
+from daibiao.documents.volume import ContentsLine, Cover, Leaf, Volume
+from daibiao.session_papers.catalogue import Section
+from daibiao.session_papers.drafts import Draft
+from daibiao.session_papers.facts import MeetingFacts
+from daibiao.session_papers.versions import PaperState
+
+# They can only be written during the session.
+WRITTEN_IN_SESSION = frozenset({Topic.BILLS, Topic.BUDGET_REVIEW, "announcement"})
+# Reports that are voted on. Those of the government are never written here.
+MAIN_REPORTS = (Topic.GOVERNMENT, Topic.BUDGET, Topic.OWN_WORK)
+
+
+def build_booklet(facts: MeetingFacts, states: Sequence[PaperState]) -> Volume:
+    """Before the close it leaves out what depends on the session's course."""
+    leaves: list[Leaf] = []
+    contents: list[ContentsLine] = []
+    for state in states:
+        if _is_bound(facts, state) and isinstance(draft := state.content(), Draft):
+            contents.append(ContentsLine(state.name, 2, len(leaves)))
+            leaves.append(Leaf(replace(draft, letterhead="").paper()))
+    contents += _separate_reports(facts, {state.key for state in states if state.paper})
+    congress, mark, meeting = facts.name.partition("人民代表大会")
+    cover = Cover(congress + mark, "会议材料汇编", meeting, (facts.issuer, facts.span))
+    return Volume(f"{facts.name}材料汇编", tuple(leaves), cover, tuple(contents))
+
+
+def _is_bound(facts: MeetingFacts, state: PaperState) -> bool:
+    if state.paper is None or state.key == "notice":
+        return False
+    awaiting_votes = {f"decision-{r.item.pk}" for r in facts.results if r.item.chooses}
+    if state.key in WRITTEN_IN_SESSION | awaiting_votes:
+        return bool(facts.sitting.closed_at)
+    return state.section in {Section.MATERIALS, Section.RESOLUTIONS}
+
+
+def _separate_reports(facts: MeetingFacts, bound: set[str]) -> Iterator[ContentsLine]:
+    topics = {result.item.topic for result in facts.results} - bound
+    for topic in MAIN_REPORTS:
+        if topic in topics:
+            name = "财政报告及草案" if topic is Topic.BUDGET else str(topic.label)
+            yield ContentsLine(name, 2, note="另发")

@@ -1,0 +1,120 @@
+"""What the presidium settles at its sittings during a session, for the scripts and minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from daibiao.congress.kinds.agenda import Deciding, Topic
+from daibiao.congress.kinds.sittings import SittingKind
+from daibiao.congress.models import AgendaItem, SessionSitting
+from daibiao.congress.roles import nominees
+from daibiao.session_papers.ballots import ballot_order
+from daibiao.session_papers.drafts import BLANK, format_moment
+from daibiao.session_papers.facts import MeetingFacts
+
+
+@dataclass(frozen=True)
+class Business:
+    """One matter: what the chair `says` of it, and the sentence that `records` the decision."""
+
+    subject: str
+    says: str
+    records: str
+
+
+def business_of(facts: MeetingFacts, item: AgendaItem) -> list[Business]:
+    """The matters behind the first item of a presidium sitting; none for any other item.
+
+    The sitting before the opening arranges the session, and the last before the closing plenary
+    settles what is put to the vote.
+    """
+    sitting = item.sitting
+    if sitting is None or sitting.is_for_all or item.speaker:
+        return []
+    if item != next(result.item for result in facts.results if result.item.sitting == sitting):
+        return []
+    opening, review = _key_sittings(facts)
+    if sitting == opening:
+        return list(_arrangements(facts))
+    return list(_submissions(facts)) if sitting == review else []
+
+
+def _key_sittings(facts: MeetingFacts) -> tuple[SessionSitting | None, SessionSitting | None]:
+    sittings = facts.timetable.sittings
+    plenaries = [at for at, row in enumerate(sittings) if row.kind == SittingKind.PLENARY]
+    if not plenaries:
+        return None, None
+    before, between = (
+        [row for row in rows if not row.is_for_all]
+        for rows in (sittings[: plenaries[0]], sittings[plenaries[0] : plenaries[-1]])
+    )
+    return (before[0] if before else None), (between[-1] if between else None)
+
+
+def describe_deadline(facts: MeetingFacts) -> str:
+    """Until when bills and nominations are taken: as set, or until the presidium reviews them."""
+    review = _key_sittings(facts)[1]
+    moment = facts.sitting.deadline or (format_moment(review) if review else BLANK * 2)
+    return f"代表提出议案{'和联名提名候选人' if facts.elections else ''}的截止时间为{moment}。"
+
+
+def describe_candidates(facts: MeetingFacts, *, joint: bool | None = None) -> str:
+    """Each post with its candidates; `joint` as in `nominees`. A post with none has a blank."""
+    names = {
+        item.post: "、".join(ballot_order(item, nominees(item, joint=joint)))
+        for item in facts.elections
+    }
+    return "；".join(
+        f"{post}候选人{listed or BLANK}" for post, listed in names.items() if listed or not joint
+    )
+
+
+def _arrangements(facts: MeetingFacts) -> Iterator[Business]:
+    yield Business("会议日程", "会议日程（草案）已经印发，请审议。", "通过会议日程。")
+    plenaries = {
+        sitting.name: facts.host_of(sitting) or BLANK
+        for sitting in facts.timetable.sittings
+        if sitting.kind == SittingKind.PLENARY
+    }
+    if len(names := set(plenaries.values())) == 1 and BLANK not in names:
+        plenaries = {"各次全体会议": names.pop()}
+    hosts = "，".join(f"{sitting}由{name}主持" for sitting, name in plenaries.items())
+    yield Business("执行主席分工", f"建议{hosts}。", f"决定{hosts}。")
+    deadline = describe_deadline(facts)
+    yield Business("截止时间", f"建议{deadline}", f"决定{deadline}")
+    if facts.elections:
+        words = f"提名下列人选，提交全体代表酝酿：{describe_candidates(facts, joint=False)}。"
+        yield Business(
+            "主席团提名的候选人",
+            f"建议主席团{words}（介绍候选人的情况。）",
+            f"主席团{words}",
+        )
+
+
+def _submissions(facts: MeetingFacts) -> Iterator[Business]:
+    items = [result.item for result in facts.results]
+    if reviews := "、".join(
+        item.get_topic_display()
+        for item in items
+        if item.topic in {Topic.BILLS, Topic.BUDGET_REVIEW}
+    ):
+        yield Business("审查报告", f"请审议{reviews}。（审议毕）", f"通过{reviews}。")
+    if facts.elections:
+        joint = describe_candidates(facts, joint=True)
+        received = f"代表联名提名的有：{joint}。" if joint else "没有收到代表联名提名。"
+        final = f"正式候选人名单：{describe_candidates(facts)}。"
+        yield Business(
+            "正式候选人",
+            f"提名已经截止，{received}根据多数代表的意见，建议确定{final}",
+            f"{received}确定{final}",
+        )
+    for item in (item for item in items if item.deciding == Deciding.PROJECTS):
+        number = len(nominees(item)) or BLANK
+        words = f"将{number}个民生实事候选项目提请大会票决，从中选定{item.places}项。"
+        yield Business("民生实事候选项目", f"建议{words}", f"决定{words}")
+    if drafts := "".join(
+        f"《{item.decision}（草案）》" for item in items if item.decision and not item.chooses
+    ):
+        words = f"将{drafts}提请大会表决。"
+        yield Business("决议草案", f"建议{words}", f"决定{words}")
