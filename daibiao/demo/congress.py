@@ -28,6 +28,7 @@ from daibiao.demo.attendance import build_full_roll
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import demo_date, reference_year
 from daibiao.demo.town_profiles import Scale
+from daibiao.demo.vocabulary import MAIN_TOWN_CODE
 from daibiao.events.models import Event, EventKind, Presence
 from daibiao.lib.numerals import in_chinese
 from daibiao.registers.actions import save
@@ -143,9 +144,13 @@ def add_session(
         present=kinds.count(Presence.PRESENT),
         absent=kinds.count(Presence.ABSENT),
         leave=len(roll) - kinds.count(Presence.PRESENT) - kinds.count(Presence.ABSENT),
-        host="主席团常务主席",
+        host=_chair(builder, day),
     )
-    elected = [f"{builder.name()}（{post}）" for post in posts]
+    names = {post: builder.name() for post in posts}
+    if builder.town.code == MAIN_TOWN_CODE and "人大副主席" in names:  # who must be a deputy
+        came = [row.person for row in roll if row.presence == Presence.PRESENT]
+        names["人大副主席"] = [row.name for row in came if row.name != session.host][number]
+    elected = [f"{name}（{post}）" for post, name in names.items()]
     record(
         row=session,
         resolutions=resolutions,
@@ -155,22 +160,11 @@ def add_session(
         by=builder.by,
     )
     earlier_sessions = builder.sessions.setdefault(reference_year(day), [])
-    earlier_items = AgendaItem.objects.filter(event__in=earlier_sessions).count()
-    generate_votes(builder, session, resolutions, earlier_items)
+    if builder.town.code != MAIN_TOWN_CODE:  # whose sessions `hold_sessions` tells in full
+        earlier_items = AgendaItem.objects.filter(event__in=earlier_sessions).count()
+        generate_votes(builder, session, resolutions, earlier_items)
+        _add_tenures(builder, session, day, posts)
     earlier_sessions.append(event)
-
-    tenures = [
-        Tenure(
-            township=builder.town, name=row.name, post=row.post, started_on=day, basis=event.title
-        )
-        for row in session.elected.all()
-    ]
-    for old in Tenure.objects.filter(
-        township=builder.town, post__in=posts, ended_on=None, started_on__lt=day
-    ):
-        old.ended_on = day
-        save(row=old, township=builder.town.pk, by=builder.by)
-    record_all(rows=tenures, township=builder.town.pk, by=builder.by)
     asker = next(row.person for row in roll if row.presence == Presence.PRESENT)
     inquiry = Inquiry(
         township=builder.town,
@@ -183,6 +177,27 @@ def add_session(
         answer="按里程分配到村，每季度拨付一次。",
     )
     record(row=inquiry, by=builder.by)
+
+
+def _chair(builder: DemoBuilder, day: date) -> str:
+    deputies = builder.deputies_on(day)
+    return next((row for row in deputies if row.post.endswith("人大主席")), deputies[0]).name
+
+
+def _add_tenures(builder: DemoBuilder, session: Session, day: date, posts: tuple[str, ...]) -> None:
+    event = session.event
+    tenures = [
+        Tenure(
+            township=builder.town, name=row.name, post=row.post, started_on=day, basis=event.title
+        )
+        for row in session.elected.all()
+    ]
+    for old in Tenure.objects.filter(
+        township=builder.town, post__in=posts, ended_on=None, started_on__lt=day
+    ):
+        old.ended_on = day
+        save(row=old, township=builder.town.pk, by=builder.by)
+    record_all(rows=tenures, township=builder.town.pk, by=builder.by)
 
 
 # Approved, adjusted and settled, in 万元.

@@ -58,6 +58,7 @@ from daibiao.demo.photos import generate_photos
 from daibiao.demo.places import generate_places
 from daibiao.demo.plans import generate_plan, plan_next_year
 from daibiao.demo.reports import generate_published_report, generate_report
+from daibiao.demo.sessions import hold_sessions
 from daibiao.demo.slips import generate_slips
 from daibiao.demo.stories import generate_stories
 from daibiao.demo.supervision import generate_supervision
@@ -154,6 +155,7 @@ def _add_showcase(builder: DemoBuilder) -> None:
     generate_report(builder, YEAR)
     generate_photos(builder, YEAR)
     generate_submissions(builder, YEAR)
+    hold_sessions(builder)
     generate_election(builder, YEAR)
 
 

@@ -75,7 +75,9 @@ def add_projects(builder: DemoBuilder, year: int, scale: Scale) -> None:
             f"{vocabulary.PROJECTS[number % len(vocabulary.PROJECTS)]}",
             collected_on=day,
             candidate=number < candidates,
-            votes=60 - 3 * number if number < candidates else None,
+            votes=(56 - 3 * number if number < chosen else max(12 - number, 1))
+            if number < candidates
+            else None,
             chosen=number < chosen,
             budget=builder.number(4, 40) * 10_000,
             village=builder.pick(builder.villages),
@@ -92,6 +94,7 @@ def add_projects(builder: DemoBuilder, year: int, scale: Scale) -> None:
         row.village = next(
             village for village in builder.villages if row.name.startswith(village.name)
         )
+        row.remark = vocabulary.lookup(vocabulary.PROJECT_CONTENTS, row.name, "")
         row.unit = vocabulary.lookup(vocabulary.HANDLED_BY, row.name, vocabulary.UNITS[0])
     record_all(rows=rows, township=builder.town.pk, by=builder.by)
     deputies = builder.deputies_on(demo_date(year, 11, 10))
