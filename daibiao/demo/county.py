@@ -145,6 +145,7 @@ def _create_county(options: DemoOptions, on_progress: Callable[[str], object]) -
 
 def _add_showcase(builder: DemoBuilder) -> None:
     """Add what only the story town has."""
+    hold_sessions(builder)
     finish_old_opinions(builder, YEAR)
     generate_slips(builder)
     generate_handling_states(builder, YEAR)
@@ -155,7 +156,6 @@ def _add_showcase(builder: DemoBuilder) -> None:
     generate_report(builder, YEAR)
     generate_photos(builder, YEAR)
     generate_submissions(builder, YEAR)
-    hold_sessions(builder)
     generate_election(builder, YEAR)
 
 
