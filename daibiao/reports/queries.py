@@ -46,7 +46,6 @@ from daibiao.reports.paper.letterhead import Dress
 from daibiao.reports.periods import Span, spans_of, term_span
 from daibiao.reports.phrase_meanings import remembered_figures
 from daibiao.reports.renewing.binding.binder import bind
-from daibiao.reports.renewing.classifier.decision import apply_classifier
 from daibiao.reports.renewing.gazetteer.county_wording import to_town_wording
 from daibiao.reports.renewing.gazetteer.town_names import load_town_names
 from daibiao.reports.renewing.names import HOMES_FIGURE, KnownNames
@@ -54,6 +53,7 @@ from daibiao.reports.renewing.one_session import parts_by_session
 from daibiao.reports.renewing.phrases import RememberedFigures, phrases_of
 from daibiao.reports.renewing.prior_bindings import NONE_LISTED
 from daibiao.reports.renewing.report_context import ReportContext
+from daibiao.reports.renewing.scope.weighing import apply_classifier
 from daibiao.reports.renewing.sessions import parse_sittings
 from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.values import FigureValue, Values, format_value

@@ -123,6 +123,14 @@ class Slot:
     is_placeholder: bool
     verb: str
 
+    def is_at_most(self, other: Slot) -> bool:
+        """Whether both are plain numbers, and this is not the greater."""
+        own, most = self.value, other.value
+        return isinstance(own, int | float) and isinstance(most, int | float) and own <= most
+
+    def exceeds(self, other: Slot) -> bool:
+        return other.is_at_most(self) and self.value != other.value
+
 
 @dataclass(frozen=True, kw_only=True)
 class NoQuantity:

@@ -24,7 +24,6 @@ from daibiao.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.reports.drafts.note_findings import note_remarks
 from daibiao.reports.drafts.sentences import written_spans
 from daibiao.reports.renewing.binding.original_text import bind_original
-from daibiao.reports.renewing.classifier.decision import apply_classifier
 from daibiao.reports.renewing.doubts import find_doubts
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.last_years import remaining_mark_findings
@@ -35,6 +34,7 @@ from daibiao.reports.renewing.one_session import narrow_to_sessions
 from daibiao.reports.renewing.phrases import ChoiceSource, RememberedFigures, phrases_of
 from daibiao.reports.renewing.redundant_findings import drop_redundant_findings
 from daibiao.reports.renewing.report_context import ReportContext
+from daibiao.reports.renewing.scope.weighing import apply_classifier
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.renewing.typed_numbers import pair_with_counts

@@ -1,8 +1,8 @@
 """Turn a past report into this year's; what cannot be bound stays open. Start at `compose.py`.
 
 The packages decide which figure each number is, in this order: `gazetteer/` supplies the town's
-names, `matching/` matches one claim, `scope/` decides how much of it is meant, `binding/`
-applies both to a whole text, and `classifier/` checks the result with trained weights.
+names, `matching/` matches one claim, `classifier/` gives trained odds, `scope/` decides how much of
+the figure is meant, and `binding/` takes a whole text through them.
 
 The modules take the counted values (`report_context.py`) and apply all edits at once (`edits.py`).
 

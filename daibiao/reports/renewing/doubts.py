@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
 
-from daibiao.reports.renewing.classifier.decision import UNUSUAL_SIZE, propagate_doubts
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.outliers import are_close_to_current, find_outliers
 from daibiao.reports.renewing.report_context import ReportContext
+from daibiao.reports.renewing.scope.weighing import UNUSUAL_SIZE, propagate_doubts
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.reports.renewing.tables.unstructured import find_unaligned_numbers
 from daibiao.reports.values import empty_register_message

@@ -12,12 +12,13 @@ from daibiao.reports.drafts.draft import Draft, Paragraph
 from daibiao.reports.drafts.review import review
 from daibiao.reports.evidence.outside_text import facts_of
 from daibiao.reports.renewing.binding.original_text import bind_original
-from daibiao.reports.renewing.classifier import decision, figure_features
+from daibiao.reports.renewing.classifier import figure_features
 from daibiao.reports.renewing.classifier.weights import LIKENESS, USUAL, load_weights
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.report_context import ReportContext
+from daibiao.reports.renewing.scope import weighing
 from daibiao.reports.tests.renewal_helpers import sample_context
 from daibiao.reports.values import FigureValue
 from tests.support.labelled import labelled_in
@@ -38,7 +39,7 @@ OF_SOME = (
 
 
 def read(words: str) -> tuple[Binding, ...]:
-    return decision.apply_classifier(TITLE + words, bind_original(TITLE + words))
+    return weighing.apply_classifier(TITLE + words, bind_original(TITLE + words))
 
 
 def counting(code: str, value: int) -> ReportContext:
@@ -92,7 +93,7 @@ def test_doubted_number_is_open_with_its_figure_offered() -> None:
     asked = counting("training.practical", 4)
     report = compose(TITLE + OF_SOME, asked)
     (place,) = review(draft_of(report), asked).open
-    assert (report.open[0].why, place.why) == (decision.UNLIKELY_WHOLE.message,) * 2
+    assert (report.open[0].why, place.why) == (weighing.UNLIKELY_WHOLE.message,) * 2
     assert place.offers[0] == "training.practical"
 
 
@@ -106,7 +107,7 @@ def test_classifier_fills_no_part_with_the_total(rest: str) -> None:
     filled = [
         b
         for text in texts
-        for b in decision.apply_classifier(text, bind_original(text))
+        for b in weighing.apply_classifier(text, bind_original(text))
         if b.is_by_classifier
     ]
     assert parts
@@ -145,7 +146,7 @@ def test_small_number_is_filled_when_the_towns_count_is_similar() -> None:
 def test_small_number_stays_open_when_the_towns_count_is_far_larger() -> None:
     report = compose(SMALL + "。", counting("reception.visitors", 296))
     assert [(place.text, place.why) for place in report.open] == [
-        ("45人次", decision.UNUSUAL_SIZE.message)
+        ("45人次", weighing.UNUSUAL_SIZE.message)
     ]
 
 

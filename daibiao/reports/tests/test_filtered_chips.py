@@ -6,6 +6,7 @@ from datetime import date
 
 import pytest
 
+from daibiao.households.models import Visit
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Kind as Holds
@@ -112,3 +113,14 @@ def test_words_that_name_a_village_ask_for_its_part_first() -> None:
     at_home = search_figures("柳湾村代表之家收集群众意见多少条", names)[0]
     assert at_home.code == f"{HEARD}@home=柳湾村代表之家"
     assert search_figures("收集了多少条群众意见", names)[0].code == HEARD
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("number", ["120", "XX"])
+def test_a_month_before_the_verb_counts_that_month_alone(town: Township, number: str) -> None:
+    for n, month in enumerate((3, 6, 6, 9, 10)):
+        day = date(2025, month, 5)
+        Visit.objects.create(township=town, visited_on=day, form="home", head=f"张{n}")
+    words = f"青山镇2024年人大工作总结\n按照县人大安排，6月组织代表走访群众{number}户。"
+    chips = [placed.chip for placed in draft_of_report(a_report(town, words)).chips]
+    assert chips[-1] == Chip("visits.households@in=6", "2")

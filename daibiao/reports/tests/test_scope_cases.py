@@ -12,7 +12,8 @@ from daibiao.prose.lexicon.vocabulary import Named
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.renewing.binding.binder import bind
 from daibiao.reports.renewing.scope import stage
-from daibiao.reports.renewing.scope.cases import CASES, Case
+from daibiao.reports.renewing.scope.cases import CASES, DEPENDENT_CASES
+from daibiao.reports.renewing.scope.position import Case
 
 NAMES = {
     "镇供电所": (Named("unit", "镇供电所"),),
@@ -44,14 +45,16 @@ def figures_in(text: str) -> list[str]:
     return [binding.figure or "?" for binding in bind(text, find_slots(text), NAMES)]
 
 
-@pytest.mark.parametrize("case", CASES, ids=lambda case: case.name)
+@pytest.mark.parametrize("case", [*DEPENDENT_CASES, *CASES], ids=lambda case: case.name)
 def test_each_case_decides_an_example_that_no_other_does(
     case: Case, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    ((sentence, *wanted),) = (row[1:] for row in rows_of("scope_cases.txt") if row[0] == case.name)
-    assert figures_in(sentence) == wanted
-    monkeypatch.setattr(stage, "CASES", tuple(other for other in CASES if other is not case))
-    assert figures_in(sentence) != wanted
+    examples = {row[1]: row[2:] for row in rows_of("scope_cases.txt") if row[0] == case.name}
+    assert examples
+    assert {sentence: figures_in(sentence) for sentence in examples} == examples
+    for name, table in (("CASES", CASES), ("DEPENDENT_CASES", DEPENDENT_CASES)):
+        monkeypatch.setattr(stage, name, tuple(other for other in table if other is not case))
+    assert all(figures_in(sentence) != wanted for sentence, wanted in examples.items())
 
 
 def test_an_example_written_with_blanks_gets_no_other_figure() -> None:
@@ -63,6 +66,11 @@ def test_an_example_written_with_blanks_gets_no_other_figure() -> None:
 
 def test_a_changed_figure_still_meets_the_later_cases() -> None:
     assert figures_in("闭会期间，代表提交建议8件（不含议案）。") == ["?"]
+
+
+def test_a_borrowed_kind_gives_a_number_no_subject_of_its_own() -> None:
+    text = "如今这样的“小屋”全镇已有XX个，一年里开门接待XX次，迎来选民XX人次，记下意见XX条。"
+    assert figures_in(text)[-1] == "?"
 
 
 def test_a_sum_with_those_between_sessions_is_not_theirs_alone() -> None:

@@ -3,9 +3,7 @@
 Before matching, `examples.py` drops kinds that are only examples (邻里、赡养等纠纷).
 `completion.py` reads 完成… after a target, and 43件建议全部答复.
 
-Once `scope/` has judged the matches, `contradictions.py` rejects those that other old numbers
-contradict (a whole smaller than its part). `derived_numbers.py` and `comparisons.py` bind derived
-numbers.
+Once `scope/` has judged the matches, `comparisons.py` binds differences and averages.
 
 `original_text.py` binds a text without changing it; `search.py` finds figures for a question.
 """

@@ -13,12 +13,12 @@ from functools import cache
 from pathlib import Path
 
 from daibiao.figures.codes import filter_columns, filtered_code, require_figure
-from daibiao.prose.claims.claim import Claim
 from daibiao.prose.document import MAX_LOOKBACK
 from daibiao.prose.lexicon.vocabulary import Names
 from daibiao.registers.columns import Column
 from daibiao.reports.renewing.matching.antecedents import sentence_boundary
 from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.scope.own_words import is_of_town_and_year
 
 _LEAD = "(?:^|[，、：])(?:全年|今年|一年来|全[镇乡]|[镇乡]?人大|主席团|共|累计|先后|并|还)*"
 _SHORT_LABELS = {"经济": "经济发展", "民生": "群众利益", "稳定": "社会稳定"}
@@ -60,7 +60,7 @@ def bind_by_pattern(text: str, binding: Binding, names: Names) -> Binding:
     ].lstrip()
     words = _EDITOR_MARK.sub("", f"{before}N{slot.unit}{rest[0]}")
     for code, clause in _matches(words, names):
-        if _is_of_town_and_year(claim, clause):
+        if is_of_town_and_year(claim, clause):
             understood = replace(
                 claim, unknown_words=(), subject=None, content=require_figure(code).name
             )
@@ -95,12 +95,3 @@ def column_values(column: Column, names: Names) -> dict[str, str]:
         for named in meanings
         if named.kind == column.name_of
     }
-
-
-def _is_of_town_and_year(claim: Claim, clause: str) -> bool:
-    """Whether nothing outside the clause narrows the number to a name, subject or time."""
-    outside = tuple(name for name in claim.names if name not in clause)
-    has_subject = claim.subject is not None and claim.subject.words not in clause
-    return (
-        not has_subject and replace(claim, names=outside, unknown_words=()).is_of_the_town_and_year
-    )

@@ -27,9 +27,9 @@ from daibiao.prose.claims.claim import WHOLE, Claim
 from daibiao.prose.claims.scope import Against, Time
 from daibiao.prose.document import parse
 from daibiao.prose.reported_year import Basis
-from daibiao.reports.renewing.matching.objections import claim_objection
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.scope.own_words import claim_objection
 from daibiao.reports.values import Values, format_number
 
 ClaimBinder = Callable[[Claim], Binding]

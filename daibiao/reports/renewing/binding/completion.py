@@ -12,9 +12,9 @@ from daibiao.prose.claims.claim import Claim
 from daibiao.prose.claims.content import meanings_of
 from daibiao.prose.claims.scope import Against, Mood
 from daibiao.prose.lexicon.vocabulary import THINGS, Names, words_of
-from daibiao.reports.renewing.matching.matcher import bind_claim
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.scope.own_words import bind_claim
 
 _ALL = re.compile(r"[^，。；、\d]{0,8}?(?P<done>(?:已经?)?(?:全部|均已|都已)[^，。；、\d]{2,12})")
 _ALREADY = re.compile(r"[^，。；、\d]{2,6}?(?P<done>已[^，。；、\d]{2,12})")  # 查摆的10个问题已整改

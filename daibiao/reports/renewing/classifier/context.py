@@ -112,10 +112,6 @@ def base_code(code: str | None) -> str:
     return (code or "").partition("@")[0]
 
 
-def register_prefix(code: str) -> str:
-    return code.partition(".")[0]
-
-
 def rule_figure(binding: Binding) -> str:
     """Return the unfiltered figure that the rules found or suggested; NO_FIGURE for a sum."""
     code = binding.figure or "".join(binding.alternatives[:1])

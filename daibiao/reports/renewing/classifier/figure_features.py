@@ -19,10 +19,10 @@ from daibiao.reports.renewing.classifier.context import (
     NumberContext,
     base_code,
     ngram_features,
-    register_prefix,
     rule_figure,
 )
 from daibiao.reports.renewing.matching.figure_words import wordings_for_unit
+from daibiao.reports.renewing.matching.result import register_of
 from daibiao.reports.renewing.matching.scoring import fits_of
 
 UNIT = "u"
@@ -52,13 +52,13 @@ def extract_features(context: NumberContext, before: str, following: str) -> lis
         *("f" + unit + after[:n] for n in (0, 1, 2, 4)),
         *ngram_features("c", context.clause.removesuffix(own)[-20:], 2),
         *ngram_features("v", context.clause_before[-20:], 2),
-        *("p" + before, "P" + register_prefix(before) + context.link, "n" + following),
+        *("p" + before, "P" + register_of(before) + context.link, "n" + following),
         *("F" + base_code(binding.figure), "B" + base_code("".join(binding.alternatives[:1]))),
         *ngram_features("S", context.sentence[-60:], 2),
         *ngram_features("H", f"{context.heading}|{context.opening}", 2),
         *ngram_features("R", context.rest, 2),
         *ngram_features("T", context.title[-14:], 2),
-        *("q" + register_prefix(before), "N" + register_prefix(following)),
+        *("q" + register_of(before), "N" + register_of(following)),
     ]
     if claim:
         features += [f"L{bool(claim.unknown_words)}", f"Q{claim.is_part}"]
@@ -72,7 +72,7 @@ def extract_features(context: NumberContext, before: str, following: str) -> lis
 @cache
 def keys_of(code: str) -> tuple[str, str, str]:
     """Return a figure's weight keys: its code, register and suffix."""
-    return code, register_prefix(code) + ".", "." + code.rpartition(".")[2]
+    return code, register_of(code) + ".", "." + code.rpartition(".")[2]
 
 
 class Likeness:
@@ -98,7 +98,7 @@ class Likeness:
         context, binding, fit = self.context, self.context.binding, self.fits.get(code)
         measure, words = figures_for_unit(binding.slot.unit).get(code, (0.0, frozenset()))
         characters, bigrams = _name_ngrams(code)
-        is_same_register = register_prefix(code) == register_prefix(self.before)
+        is_same_register = register_of(code) == register_of(self.before)
         alternatives = [*map(base_code, binding.alternatives)]
         return (
             measure / 3,

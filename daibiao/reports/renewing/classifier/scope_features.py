@@ -23,10 +23,9 @@ from daibiao.reports.renewing.classifier.context import (
     NumberContext,
     base_code,
     ngram_features,
-    register_prefix,
     rule_figure,
 )
-from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.matching.result import Binding, register_of
 from daibiao.reports.renewing.matching.scoring import fits_of
 
 _DOER = re.compile("主席团|[全我][镇乡]|[镇乡]人大|我们|各")
@@ -109,7 +108,7 @@ class ScopeFeatures:
         context, (code, probability) = self.contexts[index], self.predicted[index]
         binding, register, doubt = (
             context.binding,
-            register_prefix(code),
+            register_of(code),
             reason_code(context.binding),
         )
         cues = _cues(context)
@@ -143,9 +142,7 @@ class ScopeFeatures:
             return ""
         before, code = self.predicted[index - 1][0], self.predicted[index][0]
         is_same_register = (
-            NO_FIGURE
-            if before == NO_FIGURE
-            else int(register_prefix(before) == register_prefix(code))
+            NO_FIGURE if before == NO_FIGURE else int(register_of(before) == register_of(code))
         )
         return f"{self.contexts[index].link}{is_same_register}"
 
@@ -243,7 +240,7 @@ def _claim_features(claim: Claim, code: str) -> Iterator[str]:
         f"L{min(3, len(claim.unknown_words))}",
         f"Q{claim.is_part}",
     ):
-        yield from ("z" + feature, f"z{feature}{register_prefix(code)}")
+        yield from ("z" + feature, f"z{feature}{register_of(code)}")
     yield from sorted(f"y{word}{code}" for word in claim.meanings)
     fit = max((fit for fit in fits_of(claim) if base_code(fit.code) == code), default=None)
     yield f"F{fit.missing}{min(2, len(fit.unexpected))}" if fit else "F"

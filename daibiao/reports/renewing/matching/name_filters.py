@@ -1,6 +1,6 @@
 """Filter a figure by the home, person, group, village or months that a claim names.
 
-A name may also decide which figure and which period is meant.
+A name may also decide which figure is meant.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from daibiao.figures.codes import (
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.subperiods import TIME, Stretch
 from daibiao.prose.claims.claim import Claim
-from daibiao.prose.claims.scope import ClaimScope, Time
+from daibiao.prose.claims.scope import Time
 from daibiao.prose.lexicon.vocabulary import Named, Names
 from daibiao.reports.renewing.gazetteer.town_names import SESSION
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
@@ -36,15 +36,6 @@ _SESSION_PREFIXES = (
 )
 # 年初人代会票决7项，已完成6项: one session chooses the projects of the year
 _PROJECT_PREFIX = "livelihood."
-
-_ONE_OFF_PREFIXES = ("appraisals.", "inspections.", "special_reports.")
-_PRESIDIUM = "主席团"
-_OCCASIONS = frozenset({"matter", "unit"})
-# These are decided when the year begins, so with 年初 they are still the year's totals.
-_YEAR_START_PREFIXES = (
-    "plan.",
-    *(f"livelihood.{k}" for k in ("collected", "candidates", "chosen", "budget")),
-)
 
 
 def apply_filters(code: str, claim: Claim, names: Names) -> tuple[str, Evidence | None]:
@@ -127,32 +118,3 @@ def prefer_filterable(fits: Sequence[Fit], claim: Claim, names: Names) -> Sequen
     if not claim.names or not fits or apply_filters(fits[0].code, claim, names)[0]:
         return fits
     return [fit for fit in fits if apply_filters(fit.code, claim, names)[0]] or fits
-
-
-def drop_joint_body(claim: Claim, code: str) -> Claim:
-    """Remove the claim's other body if it acted together with the presidium."""
-    body, word_sets = claim.scope.body, (claim.meanings, *claim.earlier_topics)
-    is_ours = code.startswith("findings.") and any(
-        {_PRESIDIUM, body} <= words for words in word_sets
-    )
-    return replace(claim, scope=replace(claim.scope, body="")) if body and is_ours else claim
-
-
-def widen_period(claim: Claim, code: str, names: Names) -> Claim:
-    """Widen the claim to the whole year if the figure cannot occur at another time.
-
-    A matter is inspected, or a station appraised, once: its name identifies the occasion.
-    """
-    time = claim.scope.time
-    is_outset = time is Time.OUTSET and code.startswith(_YEAR_START_PREFIXES)
-    kinds = {named.kind for name in claim.names for named in names.get(name, ())}
-    is_one_off = (
-        time is Time.UNCLEAR and code.startswith(_ONE_OFF_PREFIXES) and bool(kinds & _OCCASIONS)
-    )
-    return (
-        replace(claim, scope=_whole_year_scope(claim.scope)) if is_outset or is_one_off else claim
-    )
-
-
-def _whole_year_scope(scope: ClaimScope) -> ClaimScope:
-    return replace(scope, time=Time.YEAR, months="", is_time_clear=True)

@@ -85,3 +85,11 @@ class Evidence:
     def is_veto(self) -> bool:
         """Whether it stands however sure the classifier is."""
         return self.reason not in OVERRIDABLE
+
+
+NO_FIGURE = Evidence(Reason.NO_FIGURE, "没有自动对上台账里的数")
+NEAR_FIGURE = Evidence(Reason.NEAR_FIGURE, "没有自动对上台账里的数，请核对")
+OF_THAT = Evidence(Reason.OF_THAT, "这个数可能只是前面那件事的，请核对")
+OF_A_PART = Evidence(Reason.NARROWED_EARLIER, "前面说的是其中一部分，这个数可能只是那一部分的")
+UNKNOWN_WORDS = Evidence(Reason.UNKNOWN_WORDS, "不能确定台账里有没有这个数，请核对")
+SOME_PART = Evidence(Reason.PART_ONLY, "只是一部分，没有说清是哪一部分")

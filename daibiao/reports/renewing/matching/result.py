@@ -8,6 +8,12 @@ from daibiao.prose.claims.claim import Claim
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 
+TOTAL_HINTS = frozenset({"全镇", "今年", "累计", "合计"})
+
+
+def register_of(code: str | None) -> str:
+    return (code or "").partition(".")[0]
+
 
 @dataclass(frozen=True, kw_only=True)
 class Binding:
@@ -38,6 +44,20 @@ class Binding:
     is_by_pattern: bool = False
     doubt: Evidence | None = None
     offers: tuple[str, ...] = ()
+
+    @property
+    def code(self) -> str:
+        """The figure, or "" if the number is open."""
+        return self.figure or ""
+
+    @property
+    def register(self) -> str:
+        return register_of(self.figure)
+
+    @property
+    def says_total(self) -> bool:
+        """Whether its own clause has 全镇, 今年, 累计 or 合计."""
+        return bool(self.claim and self.claim.hints & TOTAL_HINTS)
 
     @property
     def reason(self) -> Reason | None:

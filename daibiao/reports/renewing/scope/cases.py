@@ -1,16 +1,13 @@
-"""The table of cases in which a number is not the figure that its own words match.
+"""The tables of cases in which a number is not the figure that its own words match.
 
 The classifier does not judge blanks (XX次), so its doubt cannot take the place of a case.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import NamedTuple
-
-from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.scope import (
     comments,
+    dependents,
     deputies,
     occasions,
     other_figures,
@@ -21,19 +18,17 @@ from daibiao.reports.renewing.scope import (
     remarks,
     sessions,
     steps,
-    wordings,
 )
-from daibiao.reports.renewing.scope.position import NumberInPlace
+from daibiao.reports.renewing.scope.position import Case
 from daibiao.reports.renewing.scope.qualifiers import behind_a_whole, qualified_by
+from daibiao.reports.renewing.scope.wordings import worded_cases
 
-
-class Case(NamedTuple):
-    """`reports/tests/scope_cases.txt` has an example under each `name`."""
-
-    name: str
-    judge: Callable[[NumberInPlace], Binding | None]
-
-
+# A number that these reject is of something else, so no later number or case builds on it.
+DEPENDENT_CASES = (
+    Case("kind named earlier", dependents.narrow_to_earlier_kind),
+    Case("of an unknown event", dependents.reject_of_unknown_event),
+    Case("of an open number", dependents.reject_after_open_number),
+)
 CASES = (
     # A neighbour or an occasion points to another figure.
     Case("one kind of inspection", occasions.rebind_inspection_kind),
@@ -76,46 +71,11 @@ CASES = (
     Case("under the same verb", deputies.reject_shared_verb),
     Case("at one place", places.reject_after_opening_place),
     Case("closing summary", places.reject_closing_summary),
-    Case("several funders", wordings.SEVERAL_FUNDERS),
-    Case("invited deputies", wordings.INVITED_DEPUTIES),
-    Case("deputies with a reason", wordings.DEPUTIES_WITH_A_REASON),
-    Case("stationed deputies", wordings.STATIONED_DEPUTIES),
-    Case("two levels", wordings.TWO_LEVELS),
-    Case("raised by the presidium", wordings.RAISED_BY_THE_PRESIDIUM),
-    Case("reports by level", wordings.REPORTS_BY_LEVEL),
-    Case("several matters", wordings.SEVERAL_MATTERS),
-    Case("those just named", wordings.THOSE_JUST_NAMED),
-    Case("some of the meetings", wordings.SOME_OF_THE_MEETINGS),
-    Case("disputes as found", wordings.DISPUTES_AS_FOUND),
-    Case("other topics", wordings.OTHER_TOPICS),
-    Case("others' courses", wordings.OTHERS_COURSES),
-    Case("done or under way", wordings.DONE_OR_UNDER_WAY),
-    Case("all households", wordings.ALL_HOUSEHOLDS),
-    Case("government's tasks", wordings.GOVERNMENTS_TASKS),
-    Case("one office", wordings.ONE_OFFICE),
-    Case("mediated or settled", wordings.MEDIATED_OR_SETTLED),
-    Case("raised in debate", wordings.RAISED_IN_DEBATE),
-    Case("proposed alone", wordings.PROPOSED_ALONE),
-    Case("the foremost", wordings.THE_FOREMOST),
-    Case("one example", wordings.ONE_EXAMPLE),
-    Case("those activities", wordings.THOSE_ACTIVITIES),
-    Case("settled by deputies", wordings.SETTLED_BY_DEPUTIES),
-    Case("matters inspected", wordings.MATTERS_INSPECTED),
-    Case("of the poor", wordings.OF_THE_POOR),
-    Case("each group", wordings.EACH_GROUP),
-    Case("homes with a cost", wordings.HOMES_WITH_A_COST),
-    Case("other ratings", wordings.OTHER_RATINGS),
-    Case("decision on one matter", wordings.DECISION_ON_ONE_MATTER),
-    Case("received at forums", wordings.RECEIVED_AT_FORUMS),
-    Case("required", wordings.REQUIRED),
-    Case("enlarged meetings", wordings.ENLARGED_MEETINGS),
-    Case("proposed at activities", wordings.PROPOSED_AT_ACTIVITIES),
-    Case("what it costs", wordings.WHAT_IT_COSTS),
+    *worded_cases(),
     Case("average", other_figures.reject_fractional_count),
     Case("of a campaign", parts.reject_after_campaign),
     Case("of named work", parts.reject_named_work),
     Case("some of them", parts.reject_some_of_them),
-    Case("places with a home", wordings.PLACES_WITH_A_HOME),
     Case("step of a part", steps.reject_step_of_part),
     Case("step of one kind", steps.reject_step_of_one_kind),
     # The sentence says that the number is counted on another basis.
@@ -133,18 +93,9 @@ CASES = (
     Case("comment", qualified_by(behind_a_whole(comments.find_number_comment))),
     Case("cut-off date", qualified_by(behind_a_whole(qualifiers.find_cut_off))),
     Case("of each", qualifiers.reject_count_of_each),
-    Case("supposed", qualifiers.reject_supposed),
-    Case("usually", wordings.USUALLY),
-    Case("added later", wordings.ADDED_LATER),
-    Case("still to do", wordings.STILL_TO_DO),
-    Case("one project", wordings.ONE_PROJECT),
-    Case("one time", wordings.ONE_TIME),
-    Case("formerly", wordings.FORMERLY),
-    Case("a few", wordings.A_FEW),
-    Case("singled out", qualifiers.reject_singled_out),
-    Case("of the sentence before", qualifiers.reject_of_sentence_before),
+    *qualifiers.CUES,
     # Last, because the classifier may lift these doubts, and they must not hide a firmer one.
     Case("step of a doubted number", steps.reject_step_of_doubted),
-    Case("problems of suggestions", wordings.PROBLEMS_OF_SUGGESTIONS),
+    Case("problems of suggestions", other_figures.reject_problems_of_suggestions),
     Case("unclear step", steps.reject_unclear_step),
 )

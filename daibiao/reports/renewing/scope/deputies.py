@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 
 from daibiao.prose.lexicon.vocabulary import THINGS
-from daibiao.reports.renewing.matching.antecedents import OF_A_PART
-from daibiao.reports.renewing.matching.reasons import Evidence, Reason
+from daibiao.reports.renewing.matching.reasons import OF_A_PART, Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.scope.position import NumberInPlace
 
@@ -35,7 +33,7 @@ def reject_shared_verb(place: NumberInPlace) -> Binding | None:
     between = place.text[before.slot.end : place.binding.slot.start]
     acts = before.claim.meanings - THINGS - _BEING_THERE
     is_listed = "、" in between and not {"，", "；"} & {*between} and claim.meanings <= THINGS
-    if not (is_listed and acts) or (before.figure or "").startswith(_ROLLS):
+    if not (is_listed and acts) or before.code.startswith(_ROLLS):
         return None
     return place.reject(
         Evidence(Reason.NARROWED_EARLIER, f"前面说的是{'、'.join(sorted(acts))}，这个数不是总数")
@@ -43,17 +41,15 @@ def reject_shared_verb(place: NumberInPlace) -> Binding | None:
 
 
 def resolve_deputy_level(place: NumberInPlace) -> Binding | None:
-    figure, before = place.binding.figure or "", place.previous
+    figure, before = place.figure, place.previous
     township_code = next((code for code, of_all in OF_TOWNSHIP.items() if of_all == figure), "")
     follows_township = before and before.figure == "deputies.township" and not place.says_total
     if township_code and before and follows_township and not _is_one_of_the_levels(place, before):
-        return replace(
-            place.binding, figure=township_code, alternatives=(figure,)
-        )  # 47名，里面妇女有12名
+        return place.rebind(township_code)  # 47名，里面妇女有12名
     if figure not in OF_TOWNSHIP or _AMONG.search(place.lead) or _is_township_counted(place):
         return None
-    rejected = place.reject(Evidence(Reason.AMBIGUOUS, "没有说清是镇人大代表还是各级代表"))
-    return replace(rejected, alternatives=(OF_TOWNSHIP[figure], figure))
+    objection = Evidence(Reason.AMBIGUOUS, "没有说清是镇人大代表还是各级代表")
+    return place.reject(objection, OF_TOWNSHIP[figure], figure)
 
 
 def _is_one_of_the_levels(place: NumberInPlace, township: Binding) -> bool:
@@ -89,7 +85,7 @@ def _is_part_of_participants(place: NumberInPlace) -> bool:
     at = place.text.rfind("其中", place.sentence, place.binding.slot.start)
     wholes = (b for b in reversed(place.bindings) if place.sentence <= b.slot.start < at)
     whole = next(wholes, None)
-    is_roll = whole and (whole.figure or "").startswith(("deputies.", "groups.members"))
+    is_roll = whole and whole.code.startswith(("deputies.", "groups.members"))
     return bool(whole and whole.claim and not is_roll and whole.claim.meanings & _DONE_BY_SOME)
 
 

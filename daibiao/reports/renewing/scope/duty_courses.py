@@ -24,7 +24,7 @@ def flag_duty_courses(text: str, bindings: Iterable[Binding]) -> Iterator[Bindin
     """Let numbers of 履职 courses be filled only if the register has no other courses."""
     duty_sentence = None  # the sentence that speaks of them
     for binding in bindings:
-        if not _OF_ALL_COURSES.fullmatch(binding.figure or ""):
+        if not _OF_ALL_COURSES.fullmatch(binding.code):
             yield binding
             continue
         slot, sentence = binding.slot, sentence_boundary(text, binding.slot)
@@ -42,7 +42,7 @@ def may_be_duty_courses(binding: Binding) -> bool:
 
 
 def _add_duty_alternative(binding: Binding) -> Binding:
-    code = binding.figure or ""
+    code = binding.code
     filters = {only.column.field: only.value for only in filters_of(code)}
     part = filtered_code(code, filters | {"category": _KIND})
     return replace(binding, second_reading=part, alternatives=(part,))

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
 
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.claims.scope import Against
 from daibiao.prose.lexicon.vocabulary import THINGS
-from daibiao.reports.renewing.matching.antecedents import TOTAL_HINTS, sentence_boundary
+from daibiao.reports.renewing.matching.antecedents import sentence_boundary
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
-from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.matching.result import TOTAL_HINTS, Binding
 from daibiao.reports.renewing.scope.position import NumberInPlace
 from daibiao.supervision.kinds.inspections import TOURS, InspectionKind
 
@@ -50,28 +49,28 @@ def reject_other_meeting(place: NumberInPlace) -> Binding | None:
 
 def rebind_inspection_kind(place: NumberInPlace) -> Binding | None:
     """Filter attendance or opinions by the only kind mentioned: 执法检查2次，提出意见8条."""
-    figure, before = place.binding.figure or "", place.lead
+    figure, before = place.figure, place.lead
     kinds = [kinds for word, kinds in _KINDS.items() if word in before]
     if figure not in {_AT_INSPECTIONS, "inspections.attendances"} or len(kinds) != 1:
         return None
     if any(word in place.rest for word in _KINDS if word not in before):
         return None
     narrowed = "+".join(f"{figure}@kind={kind}" for kind in kinds[0])
-    return replace(place.binding, figure=narrowed, alternatives=(figure,))
+    return place.rebind(narrowed)
 
 
 def resolve_after_occasion(place: NumberInPlace) -> Binding | None:
     """Reject a number that may be only of the occasion before it, not of the whole year."""
     binding = place.binding
-    if not (binding.figure or "").startswith(_RAISED) or "@" in (binding.figure or ""):
+    if not binding.code.startswith(_RAISED) or "@" in binding.code:
         return None
     is_by_people, sentence_start = False, sentence_boundary(place.text, binding.slot)
     for other in _antecedents(place):
-        figure, claim = other.figure or "", other.claim
+        figure, claim = other.code, other.claim
         if figure.startswith(_OCCASIONS) and figure != _AT_INSPECTIONS:
             # 视察3次，群众反映问题115条
             if _is_put_forward(binding, figure) and not is_by_people:
-                return replace(binding, figure=_AT_INSPECTIONS, alternatives=(_RECEIVED,))
+                return place.rebind(_AT_INSPECTIONS)
             is_free = is_by_people and not figure.startswith(_MEETINGS)
             return None if is_free else _reject(binding, figure)
         is_open = not figure and other.slot.unit == _OPINION_UNIT and not _is_of_all(claim)
@@ -115,7 +114,7 @@ def _reject(binding: Binding, figure: str) -> Binding:
         Reason.INHERITED_OCCASION, "前面说的是另一项工作，没有说清是那时提出的还是全年的"
     )
     alternatives = [_AT_INSPECTIONS] if figure.startswith("inspections.") else []
-    codes = (*alternatives, binding.figure or "")
+    codes = (*alternatives, binding.code)
     return binding.rejected(objection, alternatives=codes)
 
 

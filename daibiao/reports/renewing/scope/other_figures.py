@@ -41,6 +41,10 @@ _AS_A_SUGGESTION = {
     "cannot_do": "class_d",
     **{same: same for same in ("satisfied", "basically", "dissatisfied")},
 }
+_THEIR_PROBLEMS = lazy_re(
+    r"(?:代表建议|议案|建议办理|办理建议|督办建议)[^；群民\d]*问题[^，；\d]{0,2}$"
+)
+_WHICH_REGISTER = Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是群众意见，请选定")
 _REPORTING = lazy_re(
     "(?:代表[^，。；]{0,12}|向[^，。；]{0,4}选民)述职(?!.*(?:站所|部门|单位|政府))"
 )
@@ -62,7 +66,7 @@ def rebind_project_proposals(place: NumberInPlace) -> Binding | None:
     context = frozenset[str]().union(*claim.earlier_topics[:1])
     if not (context & _PROJECTS or _IS_CHOSEN.search(place.rest)):
         return None
-    return replace(place.binding, figure=COLLECTED, alternatives=(OPINIONS,))
+    return place.rebind(COLLECTED)
 
 
 def reject_possible_suggestions(place: NumberInPlace) -> Binding | None:
@@ -70,30 +74,31 @@ def reject_possible_suggestions(place: NumberInPlace) -> Binding | None:
 
     建议已全部答复，所提问题得到解决的48件; 征求领衔代表意见，不满意的2件.
     """
-    binding, end = place.binding, place.binding.slot.start
-    register, _, step = (binding.figure or "").partition(".")
-    if register != "opinions" or step not in _AS_A_SUGGESTION:
+    slot, step = place.binding.slot, place.figure.removeprefix("opinions.")
+    if step not in _AS_A_SUGGESTION:
         return None
-    whose = _WHOSE.findall(place.text, max(0, end - _MAX_LOOKBACK), end)
-    applies = binding.slot.unit == "件" and whose and whose[-1]
-    is_gathered = any((b.figure or "").startswith("opinions.received") for b in place.bindings)
+    whose = _WHOSE.findall(place.text, max(0, slot.start - _MAX_LOOKBACK), slot.start)
+    applies = slot.unit == "件" and whose and whose[-1]
+    is_gathered = any(other.code.startswith(OPINIONS) for other in place.bindings)
     if not (applies or (is_on_suggestions(place.text) and not is_gathered)):
         return None
-    alternatives = (f"suggestions.{_AS_A_SUGGESTION[step]}", binding.figure or "")
-    objection = Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是群众意见，请选定")
-    return binding.rejected(objection, alternatives=alternatives)
+    return place.reject(_WHICH_REGISTER, f"suggestions.{_AS_A_SUGGESTION[step]}", place.figure)
+
+
+def reject_problems_of_suggestions(place: NumberInPlace) -> Binding | None:
+    """Reject 督办代表建议，解决问题12个: those are not the people's opinions."""
+    is_solved = place.figure.startswith(("opinions.concluded", "opinions.closed"))
+    return (
+        place.reject(_WHICH_REGISTER) if is_solved and _THEIR_PROBLEMS.search(place.lead) else None
+    )
 
 
 def reject_month_to_date(place: NumberInPlace) -> Binding | None:
     """Reject what stood at the end of a month: 9月开展“回头看”，已经解决的有27件."""
-    binding = place.binding
-    if not (_ONE_MONTH.search(binding.figure or "") and _SO_FAR.search(place.lead)):
+    if not (_ONE_MONTH.search(place.figure) and _SO_FAR.search(place.lead)):
         return None
-    objection, whole = (
-        Evidence(Reason.AMBIGUOUS, "没有说清是那个月的，还是到那时为止的"),
-        (binding.figure or "").partition("@in=")[0],
-    )
-    return binding.rejected(objection, alternatives=(whole, binding.figure or ""))
+    objection = Evidence(Reason.AMBIGUOUS, "没有说清是那个月的，还是到那时为止的")
+    return place.reject(objection, place.figure.partition("@in=")[0], place.figure)
 
 
 def reject_deputy_rating(place: NumberInPlace) -> Binding | None:
@@ -102,7 +107,7 @@ def reject_deputy_rating(place: NumberInPlace) -> Binding | None:
     last = place.previous.figure if place.previous else None
     is_behind = (last or "").startswith("deputy_reports.") or _REPORTING.search(place.lead)
     is_of_an_office = binding.claim is not None and binding.claim.meanings & _OFFICES
-    if not (binding.figure or "").startswith("appraisals.") or not is_behind or is_of_an_office:
+    if not binding.code.startswith("appraisals.") or not is_behind or is_of_an_office:
         return None
     objection = Evidence(Reason.DIFFERENT_MEASURE, "说的像是对代表述职的测评，不是对站所的评议")
     return place.reject(objection)
@@ -113,7 +118,7 @@ def rebind_assigned(place: NumberInPlace) -> Binding | None:
     applies = _GIVEN_OUT.match(place.rest) and not _COME_IN.search(place.lead)
     if place.binding.figure != RECEIVED or not applies:
         return None
-    return replace(place.binding, figure=ASSIGNED, alternatives=(RECEIVED,))
+    return place.rebind(ASSIGNED)
 
 
 def reject_opinions_in_jian(place: NumberInPlace) -> Binding | None:
@@ -125,20 +130,20 @@ def reject_opinions_in_jian(place: NumberInPlace) -> Binding | None:
         return None
     if is_opinions and PEOPLE in claim.meanings.union(*claim.earlier_topics[:2]):
         return None
-    rejected = place.reject(Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是其他意见"))
-    return replace(rejected, alternatives=(RECEIVED, base))
+    objection = Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是其他意见")
+    return place.reject(objection, RECEIVED, base)
 
 
 def rebind_unit_assignments(place: NumberInPlace) -> Binding | None:
     """Read a unit's suggestions as assigned ones, or allow either: 镇林业站承办建议4件."""
     binding = place.binding
-    base, sign, unit = (binding.figure or "").partition("@lead_unit")
+    base, sign, unit = binding.code.partition("@lead_unit")
     applies = base == RECEIVED and sign and binding.claim and _HANDLED & binding.claim.meanings
     if not applies:
         return None
-    assigned, whole = f"{ASSIGNED}{sign}{unit}", binding.figure or ""
+    assigned = f"{ASSIGNED}{sign}{unit}"
     if _REPLIED.match(place.rest):  # replies are counted of what was handed to it
-        return replace(binding, figure=assigned, alternatives=(whole,))
+        return place.rebind(assigned)
     return replace(binding, alternatives=(assigned,), second_reading=assigned)
 
 
@@ -147,7 +152,7 @@ def rebind_chosen_projects(place: NumberInPlace) -> Binding | None:
     binding = place.binding
     context = place.lead + re.split(r"[，；\d]", place.rest)[0]
     applies = binding.figure == CANDIDATES and _DECIDED.search(context)
-    return replace(binding, figure=CHOSEN, alternatives=(CANDIDATES,)) if applies else None
+    return place.rebind(CHOSEN) if applies else None
 
 
 def rebind_deputy_suggestions(place: NumberInPlace) -> Binding | None:
@@ -158,7 +163,7 @@ def rebind_deputy_suggestions(place: NumberInPlace) -> Binding | None:
     is_theirs = any(
         "代表建议" in words and "群众" not in words for words in claim.earlier_topics[:1]
     )
-    return replace(binding, figure=RECEIVED, alternatives=(OPINIONS,)) if is_theirs else None
+    return place.rebind(RECEIVED) if is_theirs else None
 
 
 def rebind_deputy_attendance(place: NumberInPlace) -> Binding | None:
@@ -168,7 +173,7 @@ def rebind_deputy_attendance(place: NumberInPlace) -> Binding | None:
     before = place.sentence_before if is_begun else ""
     if binding.figure != TRAINED or not _FOR_DEPUTIES.search(before + place.lead):
         return None
-    return replace(binding, figure=f"{TRAINED}_deputies", alternatives=(TRAINED,))
+    return place.rebind(f"{TRAINED}_deputies")
 
 
 def reject_fractional_count(place: NumberInPlace) -> Binding | None:

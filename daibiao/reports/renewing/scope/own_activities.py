@@ -45,7 +45,7 @@ def _find_exclusion(text: str, binding: Binding) -> tuple[str, bool]:
     if match := EXCLUDED_EVENTS.search(before):
         # brackets behind another number hold for those who took part in it, and no further
         is_of_another = before.startswith("）", match.end()) and _A_NUMBER.search(before)
-        return match[0], not is_of_another or "attendances" in (binding.figure or "")
+        return match[0], not is_of_another or "attendances" in binding.code
     after = _SENTENCE_END.split(text[slot.end : slot.end + _CONTEXT_CHARS])[0]
     match = EXCLUDED_EVENTS.search(after)
     if match is None:

@@ -8,11 +8,15 @@ from itertools import takewhile
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.lexicon.vocabulary import KNOWN, THINGS
-from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.renewing.matching.antecedents import OF_A_PART, sentence_boundary
+from daibiao.reports.renewing.matching.antecedents import sentence_boundary
 from daibiao.reports.renewing.matching.figure_words import WORDINGS
-from daibiao.reports.renewing.matching.objections import UNKNOWN_WORDS
-from daibiao.reports.renewing.matching.reasons import Evidence, Reason
+from daibiao.reports.renewing.matching.reasons import (
+    OF_A_PART,
+    SOME_PART,
+    UNKNOWN_WORDS,
+    Evidence,
+    Reason,
+)
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.scope.deputies import ALL_DEPUTIES
 from daibiao.reports.renewing.scope.position import NumberInPlace
@@ -30,6 +34,9 @@ PARTS = frozenset(
 )
 _DEPUTIES_TAKE_PART = re.compile(
     r"代表(?:[^，；\d]{0,8}参[与加][^；\d全]*|[^；\d]{0,20}会同[^；全]*)$"
+)
+_DEPUTIES_SETTLE = lazy_re(
+    r"代表们?[^，。；\d]{0,6}(?:化解|调解|调处|调成|劝开|劝和|说和|平息|谈成)[^，。；\d]*$"
 )
 _DONE_BY_DEPUTIES = frozenset(
     {
@@ -84,6 +91,7 @@ _BY_ITS_NAME = lazy_re(
     r"(?:^|[，。；：]|村的?|依托|通过|利用|借助|推行|搭建|打造)“(?P<name>[^”，。\d]{2,12})”"
     r"(?!的?(?:标准|要求|制度|模式|做法|办法|理念|精神|原则|方针|思路|工作法|活动为))[^。；]*$"
 )
+_MEETINGS = frozenset({"sessions.held", "presidium.meetings"})
 _SOME_OF = lazy_re("[中里]，?[就还已仅只也]?有$")
 
 
@@ -92,14 +100,15 @@ def reject_deputy_participation(place: NumberInPlace) -> Binding | None:
     binding, before = place.binding, place.previous
     if place.base == VISITORS and binding.claim and binding.claim.content.endswith("代表"):
         return place.reject(Evidence(Reason.DIFFERENT_MEASURE, "数的是代表，不是来访的群众"))
-    follows_deputies = before is not None and (before.figure or "").endswith(WITH_DEPUTIES)
+    follows_deputies = before is not None and before.code.endswith(WITH_DEPUTIES)
     if follows_deputies and place.base == SETTLED and not place.says_total:
         return place.reject(
             Evidence(Reason.NARROWED_EARLIER, "前面说的是代表参与的，这个数可能只是那一部分的")
         )
-    if place.base == SETTLED and _DEPUTIES_TAKE_PART.search(place.lead):
-        rejected = place.reject(Evidence(Reason.AMBIGUOUS, "没有说清是代表参与的，还是全镇的"))
-        return replace(rejected, alternatives=(SETTLED + "_with_deputies", *rejected.alternatives))
+    is_theirs = place.figure == SETTLED and _DEPUTIES_SETTLE.search(place.lead)
+    if is_theirs or (place.base == SETTLED and _DEPUTIES_TAKE_PART.search(place.lead)):
+        objection = Evidence(Reason.AMBIGUOUS, "没有说清是代表参与的，还是全镇的")
+        return place.reject(objection, SETTLED + "_with_deputies", place.figure)
     follows_deputies &= not (binding.claim and "全镇" in binding.claim.hints)
     objection = Evidence(Reason.NARROWED_EARLIER, "前面说的是代表参与的，这个率可能只是那一部分的")
     return place.reject(objection) if follows_deputies and place.base == SETTLEMENT_RATE else None
@@ -108,26 +117,23 @@ def reject_deputy_participation(place: NumberInPlace) -> Binding | None:
 def reject_after_deputy_subset(place: NumberInPlace) -> Binding | None:
     """Reject what only the deputies before it may have done: 女代表16名，全年接待选民62人次."""
     before, claim = place.previous, place.binding.claim
-    figure = (before.figure or "") if before else ""
+    figure = (before.code) if before else ""
     is_some = (
         figure.startswith(("deputies.", "leaders.deputies", NEW_HOMES))
         and figure not in ALL_DEPUTIES
     )
     if not is_some or claim is None or "全镇" in claim.hints or claim.names:
         return None
-    if (place.binding.figure or "").partition(".")[0] not in _DONE_BY_DEPUTIES:
+    if place.binding.register not in _DONE_BY_DEPUTIES:
         return None
     return place.reject(OF_A_PART)
 
 
 def reject_after_part(place: NumberInPlace) -> Binding | None:
     """Reject what may be only of the part before it: 会上提出建议32件，答复32件."""
-    code, slot = place.binding.figure or "", place.binding.slot
-    prefix = code.partition(".")[0] + "."
+    code, slot = place.figure, place.binding.slot
     near = takewhile(lambda binding: binding.slot.start >= place.sentence, reversed(place.bindings))
-    same_register = [binding for binding in near if (binding.figure or "").startswith(prefix)][
-        :0:-1
-    ]
+    same_register = [other for other in near if other.register == place.binding.register][:0:-1]
     if (
         not same_register
         or same_register[0].figure not in PARTS
@@ -136,14 +142,9 @@ def reject_after_part(place: NumberInPlace) -> Binding | None:
     ):
         return None
     whole = same_register[0].slot
-    is_more = slot.unit == whole.unit and _is_greater(slot, whole)
+    is_more = slot.unit == whole.unit and slot.exceeds(whole)
     is_list = any(binding.figure in PARTS for binding in same_register[1:])
     return None if is_more or is_list else place.reject(OF_A_PART)
-
-
-def _is_greater(slot: Slot, whole: Slot) -> bool:
-    number, most = slot.value, whole.value
-    return isinstance(number, int | float) and isinstance(most, int | float) and number > most
 
 
 def resolve_carried_over(place: NumberInPlace) -> Binding | None:
@@ -182,11 +183,10 @@ def reject_outcome_of_remainder(place: NumberInPlace) -> Binding | None:
         or binding.figure not in _FINISHED_CODES
     ):
         return None
-    value, left = binding.slot.value, before.slot.value
-    is_less = isinstance(value, int) and isinstance(left, int) and value <= left
-    if not (is_less and place.text.endswith("的", 0, before.slot.start)):
-        return None
-    return place.reject(OF_A_PART)
+    applies = binding.slot.is_at_most(before.slot) and place.text.endswith(
+        "的", 0, before.slot.start
+    )
+    return place.reject(OF_A_PART) if applies else None
 
 
 def reject_rate_of_chosen_few(place: NumberInPlace) -> Binding | None:
@@ -240,8 +240,8 @@ def reject_named_work(place: NumberInPlace) -> Binding | None:
 
 
 def reject_some_of_them(place: NumberInPlace) -> Binding | None:
-    """Reject a part that matched the total for want of a verb: 代表建议中有3件."""
+    """Reject a part that matched the total: 代表建议中有3件, 8次会议中有3次."""
     claim = place.binding.claim
     is_bare = place.figure in _WHOLES and claim and claim.meanings <= THINGS
-    objection = Evidence(Reason.PART_ONLY, "只是一部分，没有说清是哪一部分")
-    return place.reject(objection) if is_bare and _SOME_OF.search(place.lead) else None
+    applies = (is_bare or place.figure in _MEETINGS) and _SOME_OF.search(place.lead)
+    return place.reject(SOME_PART) if applies else None

@@ -7,9 +7,8 @@ from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.scope import Time
-from daibiao.reports.renewing.matching.antecedents import OF_A_PART, TOTAL_HINTS
-from daibiao.reports.renewing.matching.reasons import Evidence, Reason
-from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.matching.reasons import OF_A_PART, Evidence, Reason
+from daibiao.reports.renewing.matching.result import TOTAL_HINTS, Binding
 from daibiao.reports.renewing.scope.position import NumberInPlace
 
 BUILT = "homes.built"
@@ -20,6 +19,9 @@ NEW = "homes.new"
 _THEREOF = lazy_re(r"[^，。；、\d]{0,8}(?:[当之]?中[，有已]|[，（]其中)")
 # 已有9个建起了代表之家: what has them is counted, not the homes
 _HAS_THEM = lazy_re(r"\s*(?:都|均|已经?|先后)?(?:建起|建成|建立|建有|设立|设有|有)了?")
+_EACH_VILLAGE = lazy_re(
+    "#个(?:行政)?(?:村|社区|村居)(?:[（(][^）)]{1,3}[）)])?(?:都|均|全部|已|相继)"
+)
 _A_HOME = r"(?:之家|家[站室]|(?:联络|工作|中心|活动|接待)[站点室])"
 # 13个村建有代表之家4个: the villages have their own number
 _HOMES_BEFORE = lazy_re(rf"\d个[^，。；\d]{{0,12}}(?:{_A_HOME}|[（(]站[）)])(?:共|有)?$")
@@ -80,11 +82,14 @@ def resolve_homes_or_villages(place: NumberInPlace) -> Binding | None:
     """Handle numbers that match all homes or villages while their sentence counts others."""
     binding = place.binding
     if binding.figure == WITH_A_HOME and _HOMES_BEFORE.search(place.lead):
-        return replace(binding, figure=BUILT, alternatives=(WITH_A_HOME,))
-    if binding.figure != BUILT or not _HAS_THEM.match(place.text, binding.slot.end):
+        return place.rebind(BUILT)
+    has_them = binding.figure == BUILT and _HAS_THEM.match(place.text, binding.slot.end)
+    if has_them and binding.claim and any(VILLAGES in w for w in binding.claim.earlier_topics[:2]):
+        return place.rebind(WITH_A_HOME)
+    if not (
+        has_them or (place.base.startswith(BUILT) and _EACH_VILLAGE.search(place.marked_sentence))
+    ):
         return None
-    if binding.claim and any(VILLAGES in words for words in binding.claim.earlier_topics[:2]):
-        return replace(binding, figure=WITH_A_HOME, alternatives=(BUILT,))
     return place.reject(Evidence(Reason.DIFFERENT_MEASURE, "数的是有代表之家的地方"))
 
 
@@ -112,7 +117,7 @@ def reject_split_counts(place: NumberInPlace) -> Binding | None:
 def reject_after_opening_place(place: NumberInPlace) -> Binding | None:
     """Reject numbers in a paragraph that opens with one place: 荷塘村代表之家挂牌。……接待83人次."""
     text, binding = place.text, place.binding
-    if "@" in (binding.figure or "") or place.base.startswith(_OF_THE_TOWN):
+    if "@" in (binding.code) or place.base.startswith(_OF_THE_TOWN):
         return None
     at = binding.slot.start
     line = text.rfind("\n", 0, at) + 1
@@ -133,10 +138,8 @@ def reject_closing_summary(place: NumberInPlace) -> Binding | None:
     names = claim.names if claim and _SUMMING_UP.match(place.lead) else ()
     if not names or any(name[:2] in place.lead for name in names):
         return None
-    return replace(
-        place.reject(Evidence(Reason.AMBIGUOUS, f"没有说清是{'、'.join(names)}的，还是全镇的")),
-        alternatives=(place.base, place.figure),
-    )
+    objection = Evidence(Reason.AMBIGUOUS, f"没有说清是{'、'.join(names)}的，还是全镇的")
+    return place.reject(objection, place.base, place.figure)
 
 
 def reject_shared_place(place: NumberInPlace) -> Binding | None:
@@ -162,29 +165,24 @@ def reject_shared_place(place: NumberInPlace) -> Binding | None:
 
 def resolve_reception_opinions(place: NumberInPlace) -> Binding | None:
     """Opinions as those heard at receptions, or asked about: 29名代表轮流值班，听到意见117条."""
-    binding, before, code = place.binding, place.previous, place.binding.figure or ""
+    binding, before, code = place.binding, place.previous, place.figure
     clause = place.lead.rpartition("；")[2]
     last_words = re.split("[，：]", clause)[-1]
     if code.endswith(_RECEPTION_FILTER) and "接待" not in last_words and "其中" not in last_words:
         # 接待日收集意见110条，当场答复52条: of those, or of the year's
-        return _reject(binding, code, code.removesuffix(_RECEPTION_FILTER))
+        return place.reject(RECEPTION_OR_YEAR, code, code.removesuffix(_RECEPTION_FILTER))
     if code == OPINIONS and _DURING.search(last_words):
-        return replace(binding, figure=AT_RECEPTION, alternatives=(OPINIONS,))
+        return place.rebind(AT_RECEPTION)
     if code.partition("@")[0] != OPINIONS or before is None:
         return None
     is_part = before.claim is not None and before.claim.scope.time is Time.PART
-    base = (before.figure or "").partition("@")[0]
+    base = before.code.partition("@")[0]
     if base == _RECEIVERS or (is_part and base == _DAYS):
-        return _reject(binding, AT_RECEPTION, OPINIONS)
-    hints = binding.claim.hints if binding.claim else frozenset[str]()
-    is_whole = "@" in code or bool(hints & TOTAL_HINTS)
+        return place.reject(RECEPTION_OR_YEAR, AT_RECEPTION, OPINIONS)
+    is_whole = "@" in code or place.says_total
     is_of_them = not _YEAR.search(clause) or _ON_THE_SPOT.search(last_words)
     is_there = _DAY.search(clause) or (base == _VISITORS and is_of_them)
     if is_whole or not is_there:
         return None
     # 开展接待日62场，接待群众357人次，收集意见267条: asked where the two differ
     return replace(binding, second_reading=AT_RECEPTION, alternatives=(AT_RECEPTION,))
-
-
-def _reject(binding: Binding, *codes: str) -> Binding:
-    return binding.rejected(RECEPTION_OR_YEAR, alternatives=codes)

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from typing import NamedTuple
 
+from daibiao.prose.claims.claim import Claim
 from daibiao.prose.document import MAX_LOOKBACK
 from daibiao.prose.lexicon.vocabulary import Names
-from daibiao.reports.renewing.matching.antecedents import TOTAL_HINTS
 from daibiao.reports.renewing.matching.reasons import Evidence
 from daibiao.reports.renewing.matching.result import Binding
 
@@ -19,6 +20,7 @@ class NumberInPlace:
 
     In `bindings` an earlier number keeps its figure even if a case has left it open, because it
     still says what the sentence is about. `judged` has the earlier numbers as they were decided.
+    `written` is its claim without what was borrowed from them, for the dependent cases.
     """
 
     text: str
@@ -26,6 +28,7 @@ class NumberInPlace:
     judged: Sequence[Binding]
     sentence: int
     names: Names
+    written: Claim | None = None
 
     @property
     def binding(self) -> Binding:
@@ -54,19 +57,37 @@ class NumberInPlace:
         return re.split("[。！？\n]", self.text[end : end + MAX_LOOKBACK], maxsplit=1)[0]
 
     @property
+    def marked_sentence(self) -> str:
+        """The sentence with # in the place of the number, before its unit."""
+        return f"{self.lead.replace('#', '')}#{self.binding.slot.unit}{self.rest.replace('#', '')}"
+
+    @property
     def figure(self) -> str:
-        return self.binding.figure or ""
+        return self.binding.code
 
     @property
     def says_total(self) -> bool:
-        """Whether its own clause has 全镇, 今年, 累计 or 合计."""
-        return bool(self.binding.claim and self.binding.claim.hints & TOTAL_HINTS)
+        return self.binding.says_total
 
     @property
     def base(self) -> str:
         """Its figure without what narrows it."""
         return self.figure.partition("@")[0]
 
-    def reject(self, objection: Evidence) -> Binding:
-        """Return the binding rejected, with its figure as an alternative."""
-        return self.binding.rejected(objection, alternatives=(self.figure,))
+    def reject(self, objection: Evidence, *offered: str) -> Binding:
+        """Return the binding left open, with the `offered` figures or else its own."""
+        return self.binding.rejected(objection, offered or (self.figure,))
+
+    def rebind(self, code: str) -> Binding:
+        """Return the binding with another figure, and its own as the alternative."""
+        return replace(self.binding, figure=code, alternatives=(self.figure,))
+
+
+Judge = Callable[[NumberInPlace], Binding | None]
+
+
+class Case(NamedTuple):
+    """`reports/tests/scope_cases.txt` has an example under each `name`."""
+
+    name: str
+    judge: Judge

@@ -15,7 +15,7 @@ from daibiao.reports.renewing.matching.figure_words import FILTER_KINDS
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.scope.own_activities import EXCLUDED_EVENTS
-from daibiao.reports.renewing.scope.position import NumberInPlace
+from daibiao.reports.renewing.scope.position import Case, Judge, NumberInPlace
 from daibiao.reports.renewing.scope.remarks import (
     NARROWING,
     find_remark,
@@ -82,6 +82,7 @@ _PREFIXES_WITH_FIELDS = (
     "opinions.",
     "activities.",
 )
+Finder = Callable[[NumberInPlace], str]
 _CONTEXT_CHARS = 120
 _TWO_SENTENCES_CHARS = 160
 
@@ -90,15 +91,17 @@ _OF_EACH = re.compile(
     r"各[^，；：、\d]{1,6}?(?:均(?![已按衡])|都(?!已)|分别)|^都|人人|村村|组组|家家(?!户)|站站|场场|次次"
     "|(?:年[中末初底]|半年|[春夏秋冬][季天]?|季度|月份?|[两三][次场期])各(?![级类项种村代承]|组(?!织))"
 )
-_SUPPOSED = re.compile(
-    "即使|即便|只有[^，]*达到|哪怕|就算|只要|(?<!到期)应当|(?<![主重需])要是|如果|假如|倘若|一旦|(?<![倘假般])若(?!干)"
+_SUPPOSED = (
+    "即使|即便|只有[^，]*达到|哪怕|就算|只要|(?<!到期)应当|(?<![主重需])要是|如果|假如|倘若|一旦"
+    "|(?<![倘假般])若(?!干)"
 )
-_SINGLED_OUT = re.compile(
+_SINGLED_OUT = (
     "^其中，[^，各]{2,4}站(?!所)|单就|的[县市区]人大代表|^一次[^，]{2,8}，就|排在?(?:第.|前.位?)的"
     "|(?:垫底|靠[前后]|[那某]一?[个几])的?(?:那个)?(?:小组|村|站|单位|联络站)|至于那些|回过头"
     "|^(?!对)[^，]{2,14}的(?:培训|视察|意见|建议|纠纷)，我们"
 )
-_THAT_ONE = re.compile(
+# 有一个站设在集市。此举方便群众，接待128人次
+_THAT_ONE = (
     "(?:有[一几两三][个位名]|不少代表|部分代表|了一[次场])[^。]*。"
     "[可但]?(?:它|他们?|她们?|此举)(?![^。]*全[镇乡])"
 )
@@ -106,9 +109,7 @@ _THAT_ONE = re.compile(
 _IN_ALL = re.compile("全年(?!只)|今年|本年|年内|一年[下来]|共|(?<![年期])累计")
 
 
-def qualified_by(
-    find: Callable[[NumberInPlace], str],
-) -> Callable[[NumberInPlace], Binding | None]:
+def qualified_by(find: Finder) -> Judge:
     """Return a judge that rejects a number, quoting the words that `find` returns for it."""
 
     def judge(place: NumberInPlace) -> Binding | None:
@@ -174,7 +175,7 @@ def find_limiting_remark(place: NumberInPlace) -> str:
     )
 
 
-def behind_a_whole(find: Callable[[str, int], str]) -> Callable[[NumberInPlace], str]:
+def behind_a_whole(find: Callable[[str, int], str]) -> Finder:
     """Return `find` applied to the text behind a number, unless its figure is a part already."""
     return lambda place: find(place.text, place.binding.slot.end) if _is_whole(place) else ""
 
@@ -193,45 +194,10 @@ def reject_count_of_each(place: NumberInPlace) -> Binding | None:
     return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0]}”，说的是每一个或每一回的数"))
 
 
-def in_its_clause(pattern: str, meaning: str) -> Callable[[NumberInPlace], Binding | None]:
-    """Return a judge that rejects a whole if `pattern` stands before it in its own clause."""
-    words = lazy_re(pattern)
-
-    def judge(place: NumberInPlace) -> Binding | None:
-        clause = _own_clause(place)
-        match = words.search(clause)
-        if not match or _IN_ALL.search(clause) or not _is_whole(place):
-            return None
-        return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0][-8:]}”，{meaning}"))
-
-    return judge
-
-
-def reject_supposed(place: NumberInPlace) -> Binding | None:
-    match = _SUPPOSED.search(_before(place))
-    if not match or _IN_ALL.search(_own_clause(place)) or not _is_whole(place):
-        return None
-    return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0][-8:]}”，是假设的数"))
-
-
-def reject_singled_out(place: NumberInPlace) -> Binding | None:
-    """Reject the number of one among several: 排在第一的小组，开展活动9次."""
-    match = _SINGLED_OUT.search(_before(place))
-    if not match or not _is_whole(place):
-        return None
-    if _IN_ALL.search(_own_clause(place)) and "人大代表" not in match[0]:
-        return None
-    return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0][-8:]}”，只是其中一部分"))
-
-
-def reject_of_sentence_before(place: NumberInPlace) -> Binding | None:
-    """Reject what refers to one thing just told: 有一个站设在集市。此举方便群众，接待128人次."""
+def _two_sentences(place: NumberInPlace) -> str:
     start = place.binding.slot.start
     line = place.text[max(0, start - _TWO_SENTENCES_CHARS) : start].rpartition("\n")[2]
-    match = _THAT_ONE.search("。".join(line.split("。")[-2:]))
-    if not match or _IN_ALL.search(_own_clause(place)) or not _is_whole(place):
-        return None
-    return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0][-8:]}”，说的是前一句里的那一个"))
+    return "。".join(line.split("。")[-2:])
 
 
 def _is_whole(place: NumberInPlace) -> bool:
@@ -260,3 +226,56 @@ def _stretch(place: NumberInPlace, start: int, end: int) -> str:
     words = place.text[start:end]
     # `own_activities.py` has seen to these
     return EXCLUDED_EVENTS.sub("", words) if place.figure.startswith("activities.") else words
+
+
+def _cued(pattern: str, meaning: str, within: Finder = _own_clause) -> Judge:
+    """Return a judge that rejects a whole if `pattern` is in the words `within` gives."""
+    words = lazy_re(pattern)
+
+    def judge(place: NumberInPlace) -> Binding | None:
+        match = words.search(within(place)) if _is_whole(place) else None
+        # 全年 takes back any cue but that only the deputies of a higher level are meant
+        if not match or (_IN_ALL.search(_own_clause(place)) and not match[0].endswith("人大代表")):
+            return None
+        return place.reject(Evidence(Reason.QUALIFIED, f"有“{match[0][-8:]}”，{meaning}"))
+
+    return judge
+
+
+CUES = (
+    Case("supposed", _cued(_SUPPOSED, "是假设的数", _before)),
+    Case(
+        "usually",
+        _cued(
+            "天天|月月|按[月季]度?(?![看分统])|逐月|通常|一般(?![性公户])|往往|一年才|有时|常常|[多少]则",
+            "说的是每一回的数",
+        ),
+    ),
+    Case("added later", _cued("^.{0,6}(?:再(?![次接创])|又)", "说的是后来增加的")),
+    Case(
+        "still to do",
+        _cued(
+            "[尚还仍]需|(?<![认许不尽])(?:可以?(?![见喜观靠贵用还是])|[还就才]能)",
+            "说的是可以做、还要做的",
+        ),
+    ),
+    Case("one project", _cued("^[该这此][一个项]{0,2}(?:项目|工程)", "只是一个项目的")),
+    Case(
+        "one time",
+        _cued(
+            "^(?:第?一次(?!性)|第二次|首次|一口气)|当天|头一[回次]|顺[带便]|最后$", "说的是其中一次"
+        ),
+    ),
+    Case(
+        "formerly", _cued("^(?:[以之]前|过去(?!的?一年))|多年累计|长期累计|头一年", "说的不是本年")
+    ),
+    Case(
+        "a few",
+        _cued(
+            "^(?:[一几两三]人(?![民大均])|[几两三]个(?:村|小组|站)(?!民)|一些代表|班子成员|[多少]的)",
+            "只是一部分人的",
+        ),
+    ),
+    Case("singled out", _cued(_SINGLED_OUT, "只是其中一部分", _before)),
+    Case("of the sentence before", _cued(_THAT_ONE, "说的是前一句里的那一个", _two_sentences)),
+)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.reports.renewing.matching.reasons import Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
@@ -32,13 +30,13 @@ _BOTH_SITTINGS = lazy_re(r"[，；。]?两次(?:会议|人代会)(?:合计|共�
 def resolve_in_session(place: NumberInPlace) -> Binding | None:
     """Suggestions as those made at the session; its reports are not the presidium's."""
     binding, before = place.binding, place.previous
-    follows_session = before is not None and (before.figure or "").startswith("sessions.")
+    follows_session = before is not None and before.code.startswith("sessions.")
     is_its_report = follows_session and binding.figure in _ON_REPORTS
     is_in_session = binding.figure in {RECEIVED, *_ON_REPORTS} and _SITTING.search(place.lead)
     if not (is_in_session or is_its_report):
         return None
     if binding.figure == RECEIVED:
-        return replace(binding, figure=IN_SESSION, alternatives=(RECEIVED,))
+        return place.rebind(IN_SESSION)
     objection = Evidence(Reason.DIFFERENT_MEASURE, "人代会上的报告，不是主席团听取的专项工作报告")
     return place.reject(objection)
 
@@ -50,7 +48,7 @@ def rebind_intersession(place: NumberInPlace) -> Binding | None:
     is_between = _BETWEEN.search(place.lead) and not _INCLUDED.search(place.lead)
     if binding.figure != RECEIVED or is_already_counted or not is_between:
         return None
-    return replace(binding, figure=INTERSESSION, alternatives=(RECEIVED,))
+    return place.rebind(INTERSESSION)
 
 
 def resolve_including_intersession(place: NumberInPlace) -> Binding | None:
@@ -58,11 +56,11 @@ def resolve_including_intersession(place: NumberInPlace) -> Binding | None:
     if place.binding.figure != INTERSESSION:
         return None
     if _INCLUDED.search(place.lead):
-        return replace(place.binding, figure=RECEIVED, alternatives=(INTERSESSION,))
+        return place.rebind(RECEIVED)
     if not _IN_ALL.search(place.lead):
         return None
-    rejected = place.reject(Evidence(Reason.AMBIGUOUS, "没有说清是闭会期间的，还是连同会上的"))
-    return replace(rejected, alternatives=(RECEIVED, INTERSESSION))
+    objection = Evidence(Reason.AMBIGUOUS, "没有说清是闭会期间的，还是连同会上的")
+    return place.reject(objection, RECEIVED, INTERSESSION)
 
 
 def resolve_single_session(place: NumberInPlace) -> Binding | None:
@@ -70,5 +68,5 @@ def resolve_single_session(place: NumberInPlace) -> Binding | None:
     if place.binding.figure == IN_SESSION and _ANOTHER_SITTING.match(place.rest):
         return place.reject(Evidence(Reason.PART_ONLY, "说的是其中一次会议的"))
     if place.binding.figure == RECEIVED and _BOTH_SITTINGS.search(place.lead):
-        return replace(place.binding, figure=IN_SESSION, alternatives=(RECEIVED,))
+        return place.rebind(IN_SESSION)
     return None

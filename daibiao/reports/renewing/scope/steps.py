@@ -12,20 +12,20 @@ from dataclasses import replace
 
 from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.reports.renewing.matching.antecedents import (
-    OF_A_PART,
-    OF_THAT,
-    TOTAL_HINTS,
+    in_one_statement,
+    may_contain,
     sentence_boundary,
 )
 from daibiao.reports.renewing.matching.candidates import candidates
-from daibiao.reports.renewing.matching.figure_words import unit_score
-from daibiao.reports.renewing.matching.reasons import Evidence, Reason
-from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.matching.reasons import OF_A_PART, OF_THAT, Evidence, Reason
+from daibiao.reports.renewing.matching.result import Binding, register_of
 from daibiao.reports.renewing.scope.position import NumberInPlace
 
 UNCLEAR_ANTECEDENT = Evidence(Reason.AMBIGUOUS, "没有说清是前面哪一件事的，请选定")
-_DOERS = frozenset({"代表", "镇代表", "政府", "主席团", "单位"})
-_ANY_RATE = frozenset({"办结率", "满意率", "完成率", "落实率"})
+# doers and rates say nothing of what is counted
+NO_NOUNS = frozenset(
+    {"代表", "镇代表", "政府", "主席团", "单位", "办结率", "满意率", "完成率", "落实率"}
+)
 _MAX_ANTECEDENTS = 8
 _NAME = re.compile("“([^“”]{2,12})”[^，；“”]{0,4}$")
 _COUNTED = frozenset({"代表建议", "建议", "意见"})
@@ -59,7 +59,7 @@ def reject_step_of_one_kind(place: NumberInPlace) -> Binding | None:
     is_part = part.claim and whole.claim and part.claim.is_part and not whole.claim.is_part
     is_a_kind = not part.figure or ".category." in part.figure
     is_listed = "、" in place.text[part.slot.end : step.slot.start]
-    is_step = not is_listed and step.claim.meanings & _STEPS and _may_contain(part, step)
+    is_step = not is_listed and step.claim.meanings & _STEPS and may_contain(part.slot, step.slot)
     return place.reject(OF_A_PART) if is_part and is_a_kind and is_step else None
 
 
@@ -70,7 +70,7 @@ def reject_step_of_doubted(place: NumberInPlace) -> Binding | None:
         return None
     if before.reason is not Reason.OF_THAT and not _has_a_name(place, before):
         return None
-    is_alike = _register_of(place.figure) in map(_register_of, before.alternatives)
+    is_alike = register_of(place.figure) in map(register_of, before.alternatives)
     return place.reject(OF_THAT) if is_alike else None
 
 
@@ -84,7 +84,7 @@ def _has_a_name(place: NumberInPlace, before: Binding) -> bool:
 def _antecedents(place: NumberInPlace) -> list[Binding]:
     """Return the earlier numbers of its paragraph, the nearest first; none if it has a noun."""
     claim = place.binding.claim
-    if claim is None or claim.names or claim.meanings & THINGS - _DOERS - _ANY_RATE:
+    if claim is None or claim.names or claim.meanings & THINGS - NO_NOUNS:
         return []
     line = place.text.rfind("\n", 0, place.binding.slot.start)
     return [other for other in place.judged[-_MAX_ANTECEDENTS:] if other.slot.start > line][::-1]
@@ -101,15 +101,15 @@ def _is_a_part(binding: Binding) -> bool:
 
 def _is_step_of(step: Binding, part: Binding) -> bool:
     is_step = step.claim and not step.claim.meanings & _PARTS and step.slot.unit == part.slot.unit
-    return bool(is_step) and "@" not in (step.figure or "") and _may_contain(part, step)
+    return bool(is_step) and "@" not in (step.code) and may_contain(part.slot, step.slot)
 
 
 def _find_objection(text: str, step: Binding, earlier: Sequence[Binding]) -> Evidence | None:
     if any(_is_rate_of_ambiguous(text, other, step) for other in earlier):
         return OF_THAT
-    if any(_register_of(other.figure) == _register_of(step.figure) for other in earlier):
-        return _objection_after_unknown(text, step, earlier[0])
-    whole = next((other for other in earlier if _may_contain(other, step)), None)
+    if any(other.register == step.register for other in earlier):
+        return None
+    whole = next((other for other in earlier if may_contain(other.slot, step.slot)), None)
     if whole is None or _matches_after(step, None):
         return None
     return UNCLEAR_ANTECEDENT if whole.figure else _objection_after_open(text, step, whole)
@@ -117,46 +117,22 @@ def _find_objection(text: str, step: Binding, earlier: Sequence[Binding]) -> Evi
 
 def _is_rate_of_ambiguous(text: str, whole: Binding, step: Binding) -> bool:
     """意见建议23件，办结20件，办结率87%: the rate is as open as the first of them."""
-    registers = {*map(_register_of, whole.alternatives)}
-    is_near = sentence_boundary(text, whole.slot) == sentence_boundary(text, step.slot)
-    is_open = not whole.figure and len(registers) > 1 and _register_of(step.figure) in registers
+    registers = {*map(register_of, whole.alternatives)}
+    is_near = in_one_statement(text, whole, step)
+    is_open = not whole.figure and len(registers) > 1 and step.register in registers
     return step.slot.unit == "%" and is_near and is_open
 
 
 def _objection_after_open(text: str, step: Binding, whole: Binding) -> Evidence | None:
-    is_ambiguous = len({*map(_register_of, whole.alternatives)}) > 1
+    is_ambiguous = len({*map(register_of, whole.alternatives)}) > 1
     if _matches_after(step, whole) and not is_ambiguous:
         return None
-    is_near = sentence_boundary(text, whole.slot) == sentence_boundary(text, step.slot)
-    return OF_THAT if is_near and not (step.claim and step.claim.hints & TOTAL_HINTS) else None
-
-
-def _objection_after_unknown(text: str, step: Binding, last: Binding) -> Evidence | None:
-    """第六次会议应到69名，实到64名: what narrows the one narrows the other."""
-    is_strange = (
-        not last.figure and last.claim and last.claim.unknown_words and not last.claim.is_part
-    )
-    is_near = sentence_boundary(text, last.slot) == sentence_boundary(text, step.slot)
-    is_alike = any(_register_of(code) == _register_of(step.figure) for code in last.alternatives)
-    is_own = step.claim and step.claim.hints & TOTAL_HINTS
-    is_step = is_strange and is_near and is_alike and not is_own and _may_contain(last, step)
-    return OF_THAT if is_step else None
+    is_near = in_one_statement(text, whole, step)
+    return OF_THAT if is_near and not step.says_total else None
 
 
 def _matches_after(step: Binding, whole: Binding | None) -> bool:
     """Whether the step matches the same register with `whole` as its only context."""
     earlier = (whole.claim.meanings,) if whole and whole.claim else ()
     fits = candidates(replace(step.claim, earlier_topics=earlier), None) if step.claim else []
-    return any(_register_of(fit.code) == _register_of(step.figure) for fit in fits)
-
-
-def _may_contain(whole: Binding, step: Binding) -> bool:
-    total, value = whole.slot.value, step.slot.value
-    if step.slot.unit == "%":
-        return whole.slot.unit in {"件", "条", "项"}
-    is_less = isinstance(total, int | float) and isinstance(value, int | float) and value <= total
-    return is_less and unit_score(step.slot.unit, (whole.slot.unit,)) is not None
-
-
-def _register_of(code: str | None) -> str:
-    return (code or "").partition(".")[0]
+    return any(register_of(fit.code) == step.register for fit in fits)

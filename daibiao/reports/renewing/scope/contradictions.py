@@ -1,4 +1,4 @@
-"""Reject bindings that the old numbers contradict, such as a whole smaller than its part.
+"""Reject numbers that others of their paragraph contradict, such as a whole below its part.
 
 举办代表培训班3期；组织实用技术培训15场次: the three were not all the courses of the year.
 """
@@ -7,14 +7,14 @@ from __future__ import annotations
 
 import re
 from bisect import bisect
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from daibiao.figures.comparisons import AGAINST
-from daibiao.prose.claims.scope import Against
+from daibiao.prose.claims.scope import Against, Mood
 from daibiao.prose.lexicon.vocabulary import THINGS
-from daibiao.reports.renewing.matching.antecedents import OF_THAT, sentence_boundary
-from daibiao.reports.renewing.matching.reasons import Evidence, Reason
-from daibiao.reports.renewing.matching.result import Binding
+from daibiao.reports.renewing.matching.antecedents import in_one_statement, sentence_boundary
+from daibiao.reports.renewing.matching.reasons import OF_THAT, Evidence, Reason
+from daibiao.reports.renewing.matching.result import Binding, register_of
 
 SMALLER_THAN_PART = Evidence(
     Reason.CONFLICTING_NUMBERS, "旧报告里这个数比它的一部分还小，可能只数了其中一种，请核对"
@@ -49,21 +49,21 @@ def reject_contradicted(text: str, bindings: Sequence[Binding]) -> Iterator[Bind
     """Reject each total that is smaller than one of its parts in the same paragraph."""
     lines = [match.start() for match in re.finditer("\n", text)]
     by_paragraph: dict[int, dict[tuple[str | None, str], Binding]] = {}
-    places = [_line_index(lines, binding) for binding in bindings]
+    places = [bisect(lines, binding.slot.start) for binding in bindings]
     for place, binding in zip(places, bindings, strict=True):
         by_paragraph.setdefault(place, {})[binding.figure, binding.slot.text] = binding
     doubted = ("", -1)
     for place, binding, before in zip(places, bindings, (None, *bindings), strict=False):
-        code = binding.figure or ""
+        code = binding.code
         if before and _exceeds_part(text, binding, before):
             whole = code.partition("@")[0]
             yield binding.rejected(PART_OR_WHOLE, alternatives=(whole, code))
         elif code in _PART_CODES and any(
             _is_greater_part(other, binding) for other in by_paragraph[place].values()
         ):
-            doubted = (code.partition(".")[0], sentence_boundary(text, binding.slot))
+            doubted = (binding.register, sentence_boundary(text, binding.slot))
             yield binding.rejected(SMALLER_THAN_PART, alternatives=(code,))
-        elif code and (code.partition(".")[0], sentence_boundary(text, binding.slot)) == doubted:
+        elif code and (binding.register, sentence_boundary(text, binding.slot)) == doubted:
             # 举办代表培训班3期，培训代表210人次: of those three
             yield binding.rejected(OF_THAT, alternatives=(code,))
         else:
@@ -72,30 +72,21 @@ def reject_contradicted(text: str, bindings: Sequence[Binding]) -> Iterator[Bind
 
 def _exceeds_part(text: str, binding: Binding, part: Binding) -> bool:
     """Whether more was done than the part before it holds: 66条，其中上半年28条，已办结50条."""
-    narrowed = (part.figure or "").partition("@")[2]
-    value, whole, claim = binding.slot.value, part.slot.value, binding.claim
-    if not (narrowed and claim and (binding.figure or "").endswith(f"@{narrowed}")):
+    narrowed, claim = part.code.partition("@")[2], binding.claim
+    if not (narrowed and claim and part.claim and binding.code.endswith(f"@{narrowed}")):
         return False
-    is_more = isinstance(value, int | float) and isinstance(whole, int | float) and value > whole
     is_step = binding.slot.unit == part.slot.unit and not claim.meanings & THINGS
-    is_near = sentence_boundary(text, binding.slot) == sentence_boundary(text, part.slot)
-    return is_more and is_step and is_near and bool(part.claim and part.claim.is_part)
-
-
-def _line_index(lines: Sequence[int], binding: Binding) -> int:
-    return bisect(lines, binding.slot.start)
+    is_more = part.claim.is_part and binding.slot.exceeds(part.slot)
+    return is_more and is_step and in_one_statement(text, binding, part)
 
 
 def _is_greater_part(binding: Binding, whole: Binding) -> bool:
-    code, value, total = binding.figure or "", binding.slot.value, whole.slot.value
-    if not (isinstance(value, int | float) and isinstance(total, int | float)):
-        return False
-    is_part = code.startswith(f"{whole.figure}@")
-    is_part |= any(part in _PART_CODES[whole.figure or ""] for part in code.split("+"))
-    return is_part and AGAINST not in code and value > total
+    code = binding.code
+    is_part = code.startswith(f"{whole.figure}@") or {*code.split("+")} & {*_PART_CODES[whole.code]}
+    return bool(is_part) and AGAINST not in code and binding.slot.exceeds(whole.slot)
 
 
-def reject_foreign_parts(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
+def reject_foreign_parts(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
     """Reject a part (其中培训8次) from another register than its whole (活动32次)."""
     whole: Binding | None = None
     first_values: dict[str, object] = {}
@@ -130,7 +121,7 @@ def _can_be_part_of(code: str, whole: Binding) -> bool:
     if whole.figure is None:
         return not (whole.claim and whole.claim.unknown_words)
     is_narrower = whole.figure.endswith(_WITH_DEPUTIES) and not code.endswith(_WITH_DEPUTIES)
-    return not is_narrower and code.partition(".")[0] == whole.figure.partition(".")[0]
+    return not is_narrower and register_of(code) == whole.register
 
 
 def reject_foreign_totals(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
@@ -160,3 +151,35 @@ def reject_foreign_totals(text: str, bindings: Sequence[Binding]) -> Iterator[Bi
             yield total.rejected(objection, alternatives=(meant, total.figure))
         else:
             yield total
+
+
+def reject_conflicting_repeats(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
+    """Reject bindings of one paragraph that share a figure but had different values."""
+    values: dict[tuple[int, str], set[str]] = {}
+    keys = [(text.rfind("\n", 0, b.slot.start), b.code) for b in bindings]
+    for key, binding in zip(keys, bindings, strict=True):
+        if binding.figure and not binding.slot.is_placeholder:
+            values.setdefault(key, set()).add(str(binding.slot.value))
+        elif _is_additional_count(binding):
+            # 集中视察3次，另有持证视察2次: the three were not all
+            values.setdefault((key[0], binding.alternatives[0]), set()).add("")
+    for key, binding in zip(keys, bindings, strict=True):
+        if binding.figure and len(values.get(key, ())) > 1:
+            objection = Evidence(
+                Reason.CONFLICTING_NUMBERS, "同一段里有两个不同的数都像这个指标，请选定"
+            )
+            yield binding.rejected(objection, alternatives=(binding.figure,))
+        else:
+            yield binding
+
+
+def _is_additional_count(binding: Binding) -> bool:
+    """Whether the number reports further completed items of the same thing."""
+    claim = binding.claim
+    if claim is None or not binding.alternatives or claim.scope.mood is not Mood.DONE:
+        return False
+    return (
+        claim.scope.against is Against.REST
+        and bool(claim.meanings & THINGS)
+        and not claim.unknown_words
+    )

@@ -1,4 +1,4 @@
-"""Decide whether each number is filled in, from the rules' evidence and the classifier's odds.
+"""The last step: weigh the verdict of the cases against the classifier's odds.
 
 The classifier never fills a number whose own clause has an unknown word, names somebody, plans or
 compares, nor one that may be another office's or an earlier year's.
@@ -17,17 +17,17 @@ from daibiao.prose.cells import with_tabs
 from daibiao.prose.claims.claim import UNCLEAR, WHOLE, Claim
 from daibiao.prose.claims.scope import Against, Mood, Time
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.renewing.binding.derived_numbers import bind_shares
-from daibiao.reports.renewing.classifier.context import NO_FIGURE, register_prefix
+from daibiao.reports.renewing.classifier.context import NO_FIGURE
 from daibiao.reports.renewing.classifier.figure_features import STATED, is_base_figure
 from daibiao.reports.renewing.classifier.odds import Odds, odds_of
 from daibiao.reports.renewing.classifier.weights import load_weights
 from daibiao.reports.renewing.matching.antecedents import sentence_boundary
+from daibiao.reports.renewing.matching.derived_numbers import bind_shares
 from daibiao.reports.renewing.matching.reasons import OVERRIDABLE, Evidence, Reason
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.matching.scoring import fits_of
 from daibiao.reports.renewing.scope.duty_courses import flag_duty_courses
-from daibiao.reports.renewing.scope.stage import judge_scope
+from daibiao.reports.renewing.scope.stage import try_cases
 
 # asking costs a look, a wrong number more: a whole that is barely likelier than not is doubted
 CERTAIN_THRESHOLD = 0.9
@@ -62,7 +62,7 @@ def apply_classifier(text: str, bindings: Sequence[Binding]) -> tuple[Binding, .
     rivalled = _rivalled(text, by_rules, odds)
     proposals = [*map(partial(_propose, text, rivalled), by_rules, odds)]
     # The cases look only at numbers that have a figure, so they have not seen the proposals yet.
-    checked = judge_scope(text, proposals)
+    checked = try_cases(text, proposals)
     judged = bind_shares(text, map(decide, by_rules, odds, proposals, checked))
     revised = {b.slot.start: b for b in flag_duty_courses(text, propagate_doubts(text, judged))}
     return tuple(revised.get(binding.slot.start, binding) for binding in bindings)
@@ -125,7 +125,7 @@ def _doubt(slot: Slot, odds: Odds) -> Evidence:
 
 def _is_doubtful(binding: Binding, odds: Odds) -> bool:
     """Parts and sums were not learnt, and where two figures fit, their values decide."""
-    is_learnt = is_base_figure(binding.figure or "") and not is_base_figure(binding.second_reading)
+    is_learnt = is_base_figure(binding.code) and not is_base_figure(binding.second_reading)
     is_learnt &= _is_in_training_range(binding)
     return (
         is_learnt and odds.is_whole < DOUBT_THRESHOLD and binding.slot.start >= _MIN_PRECEDING_CHARS
@@ -201,11 +201,11 @@ def propagate_doubts(text: str, bindings: Sequence[Binding]) -> Iterator[Binding
         _sentence_and_register(text, b) for b in bindings if b.doubt not in {None, DEPENDS_ON_DOUBT}
     }
     for binding in bindings:
-        if AGAINST in (binding.figure or "") and _sentence_and_register(text, binding) in doubted:
+        if AGAINST in (binding.code) and _sentence_and_register(text, binding) in doubted:
             yield replace(binding, doubt=DEPENDS_ON_DOUBT)
         else:
             yield replace(binding, doubt=None) if binding.doubt == DEPENDS_ON_DOUBT else binding
 
 
 def _sentence_and_register(text: str, binding: Binding) -> tuple[int, str]:
-    return sentence_boundary(text, binding.slot), register_prefix(binding.figure or "")
+    return sentence_boundary(text, binding.slot), binding.register
