@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import argparse
 import json
+import subprocess
 from io import BytesIO
 from pathlib import Path
 
-from PIL import Image
+from PIL import Image, ImageOps
 from playwright.sync_api import Page, ViewportSize, sync_playwright
 
 from tests.support.browser import BROWSER
@@ -42,6 +43,9 @@ DOUBTFUL = (
     "2025.9.3,王建国,孙三,柳湾村,渠道淤堵浇不上水,镇级交办,正在办理",
 )
 SIZE: ViewportSize = {"width": 1440, "height": 900}
+SESSION_PAPERS = ("script", "ballot")
+GAP = 40
+BACKGROUND = "#f6f5f1"
 COLOURS = 128  # text on plain paper needs no more, and the file is a third as large
 
 
@@ -69,7 +73,12 @@ def main() -> None:
                 log_in(page, args.address, accounts[role])
             page.goto(args.address + path, wait_until="networkidle")
             save_png(page.screenshot(), args.guide / f"{name}.png")
-        capture_clerk_pages(browser.new_page(viewport=SIZE), accounts["clerk"], args)
+        phones = [(args.guide / f"{name}.png").read_bytes() for name in ("submission", "phone")]
+        save_png(side_by_side(phones), args.folder / "phone.png")
+        page = browser.new_page(viewport=SIZE)
+        capture_clerk_pages(page, accounts["clerk"], args)
+        save_png(side_by_side(draw_news(page, args.address)), args.folder / "news.png")
+        save_png(side_by_side(draw_session(page, args.address)), args.folder / "session.png")
         browser.close()
 
 
@@ -88,12 +97,55 @@ def capture_clerk_pages(page: Page, clerk: dict[str, str], args: argparse.Namesp
         save_png(cropped(page, selector), args.guide / f"{name}.png")
 
 
+def draw_news(page: Page, address: str) -> list[bytes]:
+    """Return the news item and the record sheet of the training that has a photograph."""
+    page.goto(f"{address}/registers/trainings/")
+    row = page.locator("tr:has(.has-files) [name=row]").first.get_attribute("value")
+    page.goto(f"{address}/report/new/?source=bulletin")
+    page.locator("[name=record]").select_option(f"trainings:{row}")
+    page.get_by_role("button", name="起草").click()
+    page.locator("#tools").wait_for()
+    papers = (f"{page.url}export/pdf/", f"{address}/registers/trainings/{row}/sheet/pdf/")
+    return [first_page(page, url) for url in papers]
+
+
+def draw_session(page: Page, address: str) -> list[bytes]:
+    """Return a script and a ballot of the year's first session."""
+    page.goto(f"{address}/registers/sessions/")
+    page.locator(".row-link").last.click()
+    meeting = page.locator("a[href^='/meetings/']").first.get_attribute("href")
+    page.goto(f"{address}{meeting}papers/")
+    links = (page.locator(f"a[href*='/paper/{kind}-'][href$='/pdf/']") for kind in SESSION_PAPERS)
+    return [first_page(page, f"{address}{link.last.get_attribute('href')}") for link in links]
+
+
+def first_page(page: Page, url: str) -> bytes:
+    """Return the first page of a PDF as a PNG."""
+    pdf = page.request.get(url, timeout=180_000).body()
+    command = ["pdftoppm", "-png", "-singlefile", "-r", "90", "-"]
+    return subprocess.run(command, input=pdf, capture_output=True, check=True).stdout  # noqa: S603
+
+
+def side_by_side(pictures: list[bytes]) -> bytes:
+    """Return the pictures centred on one ground, in the size of the report's."""
+    width, height = SIZE["width"], SIZE["height"]
+    room = (width // len(pictures) - 2 * GAP, height - GAP)
+    parts = [ImageOps.contain(Image.open(BytesIO(picture)), room) for picture in pictures]
+    ground, out = Image.new("RGB", (width, height), BACKGROUND), BytesIO()
+    left = (width - sum(part.width + GAP for part in parts) + GAP) // 2
+    for part in parts:
+        ground.paste(ImageOps.expand(part, 1, "silver"), (left, (height - part.height) // 2))
+        left += part.width + GAP
+    ground.save(out, "PNG")
+    return out.getvalue()
+
+
 def log_in(page: Page, address: str, account: dict[str, str]) -> None:
     page.set_default_timeout(180_000)  # the first report and import start cold
     page.goto(f"{address}/login/")
     page.get_by_label("账号").fill(account["login"])
     page.get_by_label("密码").fill(account["password"])
-    page.get_by_role("button", name="登录").click()
+    page.get_by_role("button", name="登录", exact=True).click()
 
 
 def draft_report(page: Page, address: str) -> str:
