@@ -101,9 +101,8 @@ def draw_news(page: Page, address: str) -> list[bytes]:
     """Return the news item and the record sheet of the training that has a photograph."""
     page.goto(f"{address}/registers/trainings/")
     row = page.locator("tr:has(.has-files) [name=row]").first.get_attribute("value")
-    page.goto(f"{address}/report/new/?source=bulletin")
-    page.locator("[name=record]").select_option(f"trainings:{row}")
-    page.get_by_role("button", name="起草").click()
+    page.goto(f"{address}/registers/trainings/{row}/")
+    page.get_by_role("button", name="简报").first.click()
     page.locator("#tools").wait_for()
     papers = (f"{page.url}export/pdf/", f"{address}/registers/trainings/{row}/sheet/pdf/")
     return [first_page(page, url) for url in papers]
@@ -123,7 +122,7 @@ def first_page(page: Page, url: str) -> bytes:
     """Return the first page of a PDF as a PNG."""
     pdf = page.request.get(url, timeout=180_000).body()
     command = ["pdftoppm", "-png", "-singlefile", "-r", "90", "-"]
-    return subprocess.run(command, input=pdf, capture_output=True, check=True).stdout  # noqa: S603
+    return subprocess.run(command, input=pdf, capture_output=True, check=True).stdout
 
 
 def side_by_side(pictures: list[bytes]) -> bytes:

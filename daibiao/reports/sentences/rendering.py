@@ -26,7 +26,6 @@ from daibiao.reports.drafts.sentences import Pieces
 from daibiao.reports.facts.citations import COUNT, Citation
 from daibiao.reports.facts.details import MYRIAD
 from daibiao.reports.facts.kinds import KINDS
-from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.selection import most_varied
 from daibiao.reports.facts.store import NOTE, STATED, Facts, Record
 from daibiao.reports.renewing.names import TOWN_FIGURE
@@ -116,11 +115,16 @@ class Renderer:
 
     def render(self, pattern: str) -> Pieces:
         """Return the filled pattern; nothing if a required fact is not known."""
-        filled = merge_text(self._fill(parse(_in_office_words(pattern, self.facts.scope))) or ())
+        filled = merge_text(self._fill(parse(self.in_office_words(pattern))) or ())
         tidy = [_DOUBLED_STOPS.sub(_heaviest, p) if isinstance(p, str) else p for p in filled]
         if tidy and isinstance(tidy[0], str):
             tidy[0] = tidy[0].lstrip("，、；")
         return merge_text(tidy)
+
+    def in_office_words(self, pattern: str) -> str:
+        """Patterns are written for a town; `{$place}党委` is 街道党工委 in a street."""
+        scope = self.facts.scope
+        return scope.wording(pattern.replace("{$place}", TOWN)) if scope.town else pattern
 
     def _fill(self, node: Node) -> Filled:
         if isinstance(node, Placeholder):
@@ -315,11 +319,6 @@ class Renderer:
         (re.compile(r"(other )?(\w+):(\w+)(?:\*(\d))?"), _list),
         (re.compile(r"(\w+)"), _detail),
     )
-
-
-def _in_office_words(pattern: str, scope: Scope) -> str:
-    """Patterns are written for a town; `{$place}党委` is 街道党工委 in a street."""
-    return scope.wording(pattern.replace("{$place}", TOWN)) if scope.town else pattern
 
 
 def _heaviest(stops: re.Match[str]) -> str:

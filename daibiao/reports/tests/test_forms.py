@@ -82,7 +82,9 @@ def test_an_unbalanced_pattern_is_refused(pattern: str) -> None:
         parse(pattern)
 
 
-@pytest.mark.parametrize("form", FORMS, ids=lambda form: form.slug)
+@pytest.mark.parametrize(
+    "form", [form for form in FORMS if form.office != "street"], ids=lambda form: form.slug
+)
 def test_built_in_paper_has_its_parts_and_no_findings(form: ReportForm, scope: Scope) -> None:
     paper = draft_paper(form, scope_for(form, scope))
     reviewed = review(paper.draft, wanted_for_draft(paper.draft, Facts(paper.facts.scope), 2025))

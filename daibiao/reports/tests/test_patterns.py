@@ -27,6 +27,9 @@ class Blanks(Renderer):
 
     unknown: frozenset[str] = frozenset()
 
+    def in_office_words(self, pattern: str) -> str:
+        return pattern
+
     def placeholder(self, name: str) -> Filled:
         if name in self.unknown:
             return None

@@ -24,8 +24,10 @@ from daibiao.plans.legal_duties import PlanContext, build_statutory_items
 from daibiao.registers.row_creation import record
 from daibiao.reminders.queries import dues_on
 from daibiao.reports.drafting import draft_paper
+from daibiao.reports.drafts.review import review
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.forms import BY_SLUG, FORMS
+from daibiao.reports.queries import wanted_for_draft
 from daibiao.reports.sentences.catalogue import subjects
 from daibiao.rollup.county_table import build_county_table
 from daibiao.rollup.overdue import find_backlogs
@@ -91,7 +93,10 @@ def test_every_paper_of_a_street_is_its_working_committees(street: Township) -> 
     some_opinions(street, 3)
     forms = [form for form in FORMS if form.is_for(street) and form.scope == "town"]
     for form in (*forms, BY_SLUG["bulletin"]):
-        text = draft_paper(form, Scope(street, YEAR)).draft.text
+        paper = draft_paper(form, Scope(street, YEAR))
+        reviewed = review(paper.draft, wanted_for_draft(paper.draft, paper.facts, 2025))
+        assert not any("工委" in remark.finding.message for remark in reviewed.remarks)
+        text = paper.draft.text
         assert "城关街道人大工委" in text
         assert not OF_A_TOWN.findall(text), form.slug
 
