@@ -109,9 +109,9 @@ def draw_news(page: Page, address: str) -> list[bytes]:
 
 
 def draw_session(page: Page, address: str) -> list[bytes]:
-    """Return a script and a ballot of the year's first session."""
+    """Return a script and a ballot of the latest session."""
     page.goto(f"{address}/registers/sessions/")
-    page.locator(".row-link").last.click()
+    page.locator(".row-link").first.click()
     meeting = page.locator("a[href^='/meetings/']").first.get_attribute("href")
     page.goto(f"{address}{meeting}papers/")
     links = (page.locator(f"a[href*='/paper/{kind}-'][href$='/pdf/']") for kind in SESSION_PAPERS)
