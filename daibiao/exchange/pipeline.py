@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
+from functools import cache, partial
 
 from daibiao.exchange.detect.columns import complete
 from daibiao.exchange.detect.contents_sheet import CONTENTS, is_table_of_contents
+from daibiao.exchange.detect.continued import continue_table
+from daibiao.exchange.detect.logs import free_false_counts
 from daibiao.exchange.detect.tables import detect, unread_plan
 from daibiao.exchange.execute.rewrites import (
     PreparedSheet,
@@ -61,40 +64,59 @@ def read_workbook(
     """Yield the reading of each sheet, or `only` of the named one. No sheet stops the others."""
     reused = [library.find(sheet, file, digest) for sheet in workbook]
     plans = [
-        replace(
-            found.plan if found else SheetPlan(""),
-            sheet=sheet.name,
-            file=file,
-            digest=digest,
-            rewrites=[],
-        )
+        _start_plan(sheet, found, file, digest)
         for sheet, found in zip(workbook, reused, strict=True)
     ]
     sheets = [apply_edits(sheet, plan.edits) for sheet, plan in zip(workbook, plans, strict=True)]
     sheets = expand_legends(sheets, plans, workbook_context)
     others = collect_sibling_rows(sheets, workbook_context)
-    down = {sheet.name: labels for sheet in sheets if (labels := find_stacked_form_labels(sheet))}
-    workbook_context = replace(workbook_context, papers=find_form_labels(sheets) | down)
-    for original, sheet, plan, found in zip(workbook, sheets, plans, reused, strict=True):
-        if only not in (None, sheet.name):
-            continue
+    workbook_context = replace(workbook_context, papers=_find_papers(sheets))
+
+    @cache
+    def read_sheet(at: int) -> SheetReading:
+        original, sheet, plan, found = workbook.sheets[at], sheets[at], plans[at], reused[at]
         own = replace(workbook_context, others=others.get(sheet.name, {}))
         source = prepare_sheet(sheet, plan, own, sheet.name if workbook.named else "")
-        reading = SheetReading(original, source, plan)
-        if found:
-            reading.is_own = found.fit >= Fit.ROWS
-            reading.is_revised = found.given and found.fit is Fit.EXACT
+        is_revised = found is not None and found.given and found.fit is Fit.EXACT
+        reading = SheetReading(
+            original, source, plan, not found or found.fit >= Fit.ROWS, is_revised
+        )
         try:
-            is_contents = not found and is_table_of_contents(sheet, sheets)
-            plan.tables = (
-                [unread_plan(sheet, CONTENTS)] if is_contents else _plan_tables(source, found)
-            )
+            if not found and is_table_of_contents(sheet, sheets):
+                plan.tables = [unread_plan(sheet, CONTENTS)]
+            else:
+                plan.tables = _or_continued(
+                    _plan_tables(source, found), source, partial(read_sheet, at - 1) if at else None
+                )
         except (*PARSER_ERRORS, PlanError):
             log.exception("detection failed on a sheet")
             plan.tables = [unread_plan(sheet, SHEET_FAILED, ask=True)]
-        reading.pages = [_execute(reading, at) for at in range(len(plan.tables))]
-        _report_unread_cells(reading)
-        yield reading
+        reading.pages = [_execute(reading, table) for table in range(len(plan.tables))]
+        report_unread_cells(reading)
+        return reading
+
+    yield from (read_sheet(at) for at, sheet in enumerate(sheets) if only in (None, sheet.name))
+    read_sheet.cache_clear()  # it refers to itself, and would keep the sheets until a collection
+
+
+def _find_papers(sheets: list[Sheet]) -> dict[str, frozenset[tuple[int, int]]]:
+    down = {sheet.name: labels for sheet in sheets if (labels := find_stacked_form_labels(sheet))}
+    return find_form_labels(sheets) | down
+
+
+def _start_plan(sheet: Sheet, found: Reused | None, file: str, digest: str) -> SheetPlan:
+    plan = found.plan if found else SheetPlan("")
+    return replace(plan, sheet=sheet.name, file=file, digest=digest, rewrites=[])
+
+
+def _or_continued(
+    tables: list[TablePlan], source: PreparedSheet, before: Callable[[], SheetReading] | None
+) -> list[TablePlan]:
+    """Return the tables or, if none was recognised, the continuation of the sheet before."""
+    if before is None or source.foreign or any(t.status != "unknown" or t.edited for t in tables):
+        return tables
+    continued = continue_table(source, before().source, before().plan.tables[-1])
+    return [continued] if continued else tables
 
 
 def _plan_tables(source: PreparedSheet, reused: Reused | None) -> list[TablePlan]:
@@ -138,7 +160,7 @@ def _execute(reading: SheetReading, at: int) -> list[Page]:
     plan.fingerprint = take_fingerprint(plan, reading.original)
     try:
         if reading.plan.edited:
-            plan = reading.plan.tables[at] = complete(source, plan)
+            plan = reading.plan.tables[at] = free_false_counts(complete(source, plan))
         found = execute(source, plan)
     except PlanError as error:
         return [
@@ -150,13 +172,14 @@ def _execute(reading: SheetReading, at: int) -> list[Page]:
     return found
 
 
-def _report_unread_cells(reading: SheetReading) -> None:
+def report_unread_cells(reading: SheetReading) -> None:
     """Name pictures, and the cells outside a user's ranges: a later version may have grown."""
     page = next((page for table in reading.pages for page in table if page.register), None)
     if page is not None:
         outside = sum(_cells_outside(reading)) if reading.plan.edited else 0
         counts = {PICTURES: len(reading.original.pictures), OUTSIDE: outside}
-        page.unread = [*page.unread, *(UnreadColumn(*item) for item in counts.items() if item[1])]
+        rest = [column for column in page.unread if column.heading not in counts]
+        page.unread = [*rest, *(UnreadColumn(*item) for item in counts.items() if item[1])]
 
 
 def _cells_outside(reading: SheetReading) -> Iterator[int]:

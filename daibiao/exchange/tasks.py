@@ -11,6 +11,7 @@ from django_tasks import task
 from daibiao.catalogue import REGISTERS
 from daibiao.exchange.actions import ImportRequest, confirm
 from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow, JobSheet, JobState
+from daibiao.exchange.models import ImportBatch
 from daibiao.exchange.plan.files import load_plans
 from daibiao.exchange.resolve.page_state import PageState
 from daibiao.exchange.resolve.verdicts import Verdict
@@ -25,7 +26,6 @@ from daibiao.lib.gc_tuning import reduced_gc
 from daibiao.lib.refusal import Refused
 from daibiao.people.models import User
 from daibiao.people.queries import author_of
-from daibiao.places.models import ReportYear
 from daibiao.registers.author import NotAllowed
 
 log = logging.getLogger(__name__)
@@ -136,8 +136,8 @@ def _preview(job: ImportJob, *, year_corrected: bool = False) -> None:
 
 
 def _year_of_first_import(job: ImportJob, verdict: Verdict, number: int) -> int | None:
-    """Return the workbooks' year if it differs and the office has no report year yet."""
-    if job.round or ReportYear.objects.filter(township=job.township_id).exists():
+    """Return the workbooks' year if it differs and the office has never imported."""
+    if job.round or ImportBatch.objects.filter(township=job.township_id, undone_at=None).exists():
         return None
     return _other_year(job, verdict, number)
 
@@ -158,7 +158,7 @@ def forget_before(job: ImportJob, number: int) -> None:
     JobRow.objects.filter(job=job, round__lt=number).delete()
     JobQuestion.objects.filter(job=job, round__lt=number).delete()
     JobSheet.objects.filter(job=job, round__lt=number).update(
-        top=[], columns=[], counts={}, figures=[], missing=[]
+        top=[], columns=[], counts={}, figures=[], missing=[], guesses=[], notes=[]
     )
 
 

@@ -76,8 +76,7 @@ def _to_confirm(dispute: Dispute, settled: date) -> Due:
         dispute,
         kind=CONFIRM,
         title=f"{dispute.called}的协议要申请司法确认",
-        detail=f"矛盾纠纷 · {format_month_day(settled)}"
-        f"达成{dispute.get_outcome_display()}，双方共同申请",
+        detail=f"矛盾纠纷 · {format_month_day(settled)}达成{dispute.agreement_name}，双方共同申请",
         authority=f"协议生效之日起{CONFIRM_DAYS}天内（{CONFIRM_LAW}）",
         verb="登记申请",
         step="confirm",

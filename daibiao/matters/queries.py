@@ -189,7 +189,7 @@ def _to_visit(dispute: Dispute) -> Due:
         row=dispute.pk,
         title=f"{dispute.called}化解后还没有回访",
         detail=f"矛盾纠纷 · {format_month_day(settled) if settled else ''}"
-        f"达成{dispute.get_outcome_display()}",
+        f"达成{dispute.agreement_name}",
         authority="台账“回访时间”一栏空着",
         verb="登记回访",
         blank="followed_up_on",

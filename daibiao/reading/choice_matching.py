@@ -122,8 +122,14 @@ def match_choice_codes(name: str, text: str) -> tuple[str, ...]:
     text = strip_decoration(text)
     if name == "Presence" and (leave := _ON_LEAVE.fullmatch(text)):
         return _match_codes(name, leave[1])
-    if (codes := _match_codes(name, text)) or plain_cell(text) in unsure_words(name):
+    if codes := _match_codes(name, text):
         return codes
+    outer, _, inner = text.replace("(", "（").partition("（")
+    code = choice_words(name).get(plain_cell(inner.rstrip("）)"))) if inner else None
+    if code and plain_cell(outer) in unsure_words(name):  # 已化解（书面）
+        return (code,)
+    if plain_cell(text) in unsure_words(name):
+        return ()
     reduced = strip_filler(name, text)
     return _match_codes(name, reduced) if len(reduced) > 1 and reduced != text else ()
 

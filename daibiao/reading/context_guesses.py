@@ -176,9 +176,8 @@ class ContextGuesser:
 
     def _choice(self, name: str, choices: str, word: str) -> Guess:
         if meaning := unsure_words(choices).get(plain_cell(word)):
-            likely = meaning.removesuffix(UNSURE)
-            if likely:
-                return Guess(likely, f"“{word}”多指{preferred_label(choices, likely)}")
+            if likely := meaning.removesuffix(UNSURE):
+                return Guess(likely)
             return self._by_deciding_column(name, word)
         excluded = excluded_codes(choices, word)
         ranks = {
@@ -193,8 +192,12 @@ class ContextGuesser:
         similar = leading_code(ranks)
         if similar and fits.get(similar, 1.0) >= MIN_FIT:
             agree = has_confident_lead(ranks) and _agrees(similar, fits)
-            why = f"“{word}”的用字只与“{preferred_label(choices, similar)}”一类相近"
-            return Guess(similar, f"{why}，其他各栏也不相反" if agree else why, agree)
+            # A likeness of characters is no evidence; other columns that point the same way are.
+            is_backed = (
+                _agrees(similar, fits) and min(fits.values(), default=1.0) < MIN_RELATIVE_FIT
+            )
+            why = f"写“{word}”的行，其他各栏与“{preferred_label(choices, similar)}”的行一样"
+            return Guess(similar, why if is_backed else _word_within(choices, word, similar), agree)
         scores = {
             code: (ranks.get(code, 0.0) + BASE_SCORE) * fit for code, fit in fits.items()
         } or ranks
@@ -203,7 +206,7 @@ class ContextGuesser:
             return NO_GUESS
         alone = fits and scores[best] >= MIN_SCORE_SHARE * sum(scores.values())
         why = f"写“{word}”的行，其他各栏与“{preferred_label(choices, best)}”的行一样"
-        return Guess(best, why if alone else "")
+        return Guess(best, why) if alone else NO_GUESS
 
     def _by_related_word(self, name: str, choices: str, word: str) -> Guess | None:
         """Guess from a word in the column that shares characters: 技艺传授 beside 种养技艺."""
@@ -323,6 +326,13 @@ class ContextGuesser:
         if field.kind is Kind.UNIT:
             return next((level for level, initials in LEVELS if text[0] in initials), "+")
         return "+"
+
+
+def _word_within(choices: str, text: str, code: str) -> str:
+    """Return, as evidence, the listed word for that code which the cell itself has; or ""."""
+    within = [w for w, meant in choice_words(choices).items() if meant == code and w in text]
+    word = max(within, key=len, default="")
+    return f"这一格写有“{word}”" if len(word) > 1 else ""
 
 
 def _confident_code(choices: str, text: str) -> str:

@@ -147,6 +147,7 @@ class WorkbookContext:
 POSSIBLY_UNREAD_FACT = "may_be_told"  # fields that may be in cells that were not understood
 INHERITED_FIELDS_FACT = "said_over"  # fields filled from a row above
 NAME_COLUMNS_FACT = "among_names"  # fields whose columns hold only names
+YEAR_ONLY_FACT = "year_only"  # date fields of which only the year is known
 ITEM_INDEX_FACT = "nth"  # which of its cell's items the line is
 
 
@@ -222,6 +223,7 @@ class SheetOverview:
     top: tuple[tuple[str, ...], ...] = ()
     layout: str = "table"
     nearest: tuple[str, ...] = ()
+    passed_over: tuple[UnreadColumn, ...] = ()
 
 
 @dataclass
@@ -231,7 +233,9 @@ class Page:
     A page without a register lists the `nearest` register codes for the user to choose from.
     `headings` maps fields to their headings, and `unread` has the unknown ones. `places` maps
     fields to columns and `header` is the first header row; both count from 0 and are set only for
-    plain tables. `top` holds the sheet's first rows for display.
+    plain tables. `top` holds the sheet's first rows for display. `passed_over` are signatures,
+    totals and rates, of which nothing is kept. `totals` are the table's own, by field; with
+    `needs_check` its lines may contradict them or repeat each other.
     """
 
     sheet: str
@@ -246,11 +250,14 @@ class Page:
     header: int | None = None
     top: list[list[str]] = field(default_factory=list)
     nearest: tuple[str, ...] = ()
+    passed_over: list[UnreadColumn] = field(default_factory=list)
+    totals: dict[str, float] = field(default_factory=dict)
+    needs_check: bool = False
 
     def shown(self) -> SheetOverview:
-        top = tuple(map(tuple, self.top))
+        top, passed = tuple(map(tuple, self.top)), tuple(self.passed_over)
         return SheetOverview(
-            self.header, self.places, tuple(self.unread), top, self.layout, self.nearest
+            self.header, self.places, tuple(self.unread), top, self.layout, self.nearest, passed
         )
 
     @property

@@ -11,8 +11,10 @@ from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
 from daibiao.reading.lines import Line
 from daibiao.reading.schemas import UNSURE, unsure_words
 from daibiao.reading.values import as_text
+from daibiao.reading.words import plain_cell
 from daibiao.registers.import_hints import ChoiceEvidence
 
+ENDED = "这一行写了办结的日子"
 _NUMBERED = re.compile(r"\d+\s*号$|字[〔\[（(第]")
 OUTCOME_PROOFS: dict[tuple[str, str], ChoiceEvidence] = {
     (register.code, column.field): proof
@@ -44,6 +46,14 @@ def infer_from_line(code: str, name: str, word: str, line: Line, choices: str) -
     if agreement:
         has_agreement = is_numbered or ("签" in agreement and parse_yes_no(agreement) is not False)
         return (with_it if has_agreement else without), f"有化解的日子，协议一栏写的是“{agreement}”"
+    return _ending_of(word, choices, proof)
+
+
+def _ending_of(word: str, choices: str, proof: ChoiceEvidence) -> tuple[Any, str]:
+    """Return how a matter with an end date ended, unless the word says that it did not."""
+    final_codes = [str(choice) for choice in proof.final_values]
+    if likely := unsure_words(choices).get(plain_cell(word), "").removesuffix(UNSURE):
+        return likely, ENDED
     ranks = rank_choices(choices, word)
     best = max(ranks, key=lambda choice: ranks[choice], default="")
     if (
@@ -53,4 +63,6 @@ def infer_from_line(code: str, name: str, word: str, line: Line, choices: str) -
     ):
         return None, ""  # the word itself says something else
     nearest = max(final_codes, key=lambda choice: ranks.get(choice, 0.0))
-    return (nearest if ranks.get(nearest) else proof.likeliest_final), "这一行写了办结的日子"
+    # The day shows that it ended; only a cell can show that an agreement was written or oral.
+    is_alike = ranks.get(nearest) and not proof.signed_document
+    return (nearest if is_alike else proof.likeliest_final), ENDED

@@ -33,8 +33,9 @@ from daibiao.reading.line_checks import check_contradictions, check_multiple_ent
 from daibiao.reading.lines import Line, Standing, WorkbookContext
 from daibiao.reading.outcomes import infer_from_line
 from daibiao.reading.remarks import Remark
-from daibiao.reading.schemas import RegisterSchema
+from daibiao.reading.schemas import UNSURE, RegisterSchema, unsure_words
 from daibiao.reading.unclear_remarks import check_unclear_remark
+from daibiao.reading.words import plain_cell
 from daibiao.reading.years import infer_following_year, to_calendar_date, to_date_or_month
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Sum
@@ -187,14 +188,13 @@ class LineValidator:
         )
 
     def _report_flaw(self, line: Line, flaw: Flaw, evidence: Evidence) -> None:
-        suggestion, source = self._find_correction(line, flaw, evidence)
-        if suggestion is None and flaw.likely is not None:
-            suggestion, source = flaw.likely, flaw.why
-        if suggestion is None and flaw.code in WORD_FLAWS:
-            suggestion, source = self._infer_from_line(line, flaw)
+        suggestion, source = self._suggest_from_row(line, flaw, evidence)
+        if (stated := self._stated_choice(flaw)) and suggestion in (None, stated):
+            line.values[flaw.field] = stated
+            return
         if suggestion is None and flaw.code == "unknown_word":
             suggestion, source, sure = self.neighbours.guess(flaw.field, flaw.note)
-            if sure:
+            if sure and flaw.field != self.register.state:
                 self._accept_guess(line, flaw, suggestion, source)
                 return
         if suggestion is None and flaw.code == "category_ambiguous":  # 电话、微信
@@ -206,6 +206,8 @@ class LineValidator:
             line.repair(flaw.code, text + notice, field=flaw.field, written=written)
             if flaw.code in COPIED_TO_REMARK:
                 self._append_to_remark(line, flaw.note)
+            elif flaw.code == "unknown_word":
+                line.unmapped_cells += (f"{self._heading_of(flaw.field)}：{flaw.note}",)
             return
         line.doubt(
             flaw.code,
@@ -221,6 +223,23 @@ class LineValidator:
             written=written,
             text=flaw.note,
         )
+
+    def _suggest_from_row(self, line: Line, flaw: Flaw, evidence: Evidence) -> tuple[Any, str]:
+        suggestion, source = self._find_correction(line, flaw, evidence)
+        if suggestion is None and flaw.likely is not None:
+            suggestion, source = flaw.likely, flaw.why
+        if suggestion is None and flaw.code in WORD_FLAWS:
+            suggestion, source = self._infer_from_line(line, flaw)
+        return suggestion, source
+
+    def _stated_choice(self, flaw: Flaw) -> str:
+        """Return what a word means unless the row says more: 调解成功 is settled, or ""."""
+        field = self.kind.field(flaw.field)
+        if flaw.code != "unknown_word" or field is None or not field.choices:
+            return ""
+        meaning = unsure_words(field.choices).get(plain_cell(flaw.note), "")
+        plainest = self.register.column(flaw.field).import_hints.inference.likeliest_final
+        return plainest if meaning == f"{plainest}{UNSURE}" else ""
 
     def _accept_guess(self, line: Line, flaw: Flaw, value: Any, why: str) -> None:
         """Accept a confident guess for an unlisted word, with a notice instead of a question."""

@@ -30,5 +30,6 @@ WRITTEN: Mapping[str, str] = {
     **dict.fromkeys(("已完成", "出席", "验收合格", "A类（已解决）", "D类（说明解释）"), "done"),
     **dict.fromkeys(("已转出", "转介", "撤回", "取消", "停用"), "void"),
     **dict.fromkeys(("调解不成", "未经批准缺席"), "fail"),
+    "已化解，形式未注明": "done",
     "重新办理": "redo",
 }

@@ -22,7 +22,7 @@ from tests.support.browser import BROWSER
 
 OWN = "Liuwan-hebian-2025"
 FILE_CHOSEN, MOST_ROUNDS = 3, 3
-MOST_PRESSES, MOST_SECONDS = 25, 600
+MOST_PRESSES, MOST_SECONDS = 27, 600
 PATIENCE = 300_000  # ms: reading a folder of books on a busy machine
 CHROMIUM = {"executable_path": BROWSER, "args": ["--no-sandbox", "--disable-gpu"]}
 
@@ -99,11 +99,14 @@ def answer(hand: Hand, write: Locator) -> None:
     backed = page.get_by_role("button", name="有依据的建议全部采纳")
     write_rest = page.get_by_role("button", name=re.compile("其余写入"))
     may_go_on = page.locator("#dock button:enabled", has_text=re.compile("写入"))
-    for _ in range(MOST_ROUNDS):
+    guesses = page.get_by_role("button", name=re.compile(r"^有依据的 \d+ 处全部确认"))
+    totals = page.get_by_role("button", name="已核对，按各行的数写入")
+    for _ in range(MOST_ROUNDS + 2):
         expect(may_go_on.first).to_be_visible(timeout=PATIENCE)
-        if not backed.is_visible():
+        offer = next((one.first for one in (guesses, totals, backed) if one.count()), None)
+        if offer is None:
             break
-        hand.press(backed, "suggestions")
+        hand.press(offer, "suggestions")
         page.wait_for_load_state()
     hand.press(write_rest if write_rest.is_visible() else write, "write")
 

@@ -1,1 +1,1 @@
-"""Propose plans for a sheet and look for evidence against them. No cell is changed."""
+"""Propose plans for a sheet and say what they assume. No cell is changed."""

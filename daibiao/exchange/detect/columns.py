@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Literal
 
 from daibiao.catalogue import BY_CODE
+from daibiao.exchange.detect.logs import free_false_counts
 from daibiao.exchange.detect.related import detect_related
 from daibiao.exchange.detect.scoring.matching import Choice, match_as
 from daibiao.exchange.detect.scoring.remaining_columns import assign_villages
@@ -41,7 +42,10 @@ from daibiao.lib.surnames import may_be_a_name
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import WorkbookContext
 from daibiao.reading.schemas import SEQ, RegisterSchema, schemas_by_code
+from daibiao.reading.similarity import fields_like
 from daibiao.reading.spelling import plain
+
+MIN_STATING_LIKENESS = 0.8  # one heading ends with the other; below, they share characters
 
 Blocks = Literal["none", "beside", "timed"]
 
@@ -89,7 +93,8 @@ def _merge_columns(plan: TablePlan, guesses: list[ColumnPlan]) -> Iterator[Colum
         column = plan.column(guess.name) or next(filter(guess.repeats, plan.columns), None)
         # An answer about a column that was left open counts, also if it came after the plan.
         is_open = column is not None and column.use == EXTRA and column.origin != "user"
-        if column is None or (is_open and guess.origin == "user"):
+        is_freed = column is not None and column.use in (EXTRA, IGNORE) and column.is_guessed
+        if column is None or is_freed or (is_open and guess.origin == "user"):
             is_taken = (guess.use, guess.block) in taken
             column = ColumnPlan(guess.name, EXTRA, "heading") if is_taken else guess
         yield replace(column, name=guess.name, block=guess.block)
@@ -102,6 +107,7 @@ def _detect_rules(source: PreparedSheet, plan: TablePlan, table: Shaped) -> Tabl
     for feed, match in detect_related(builder) if plan.related and not table.forms else ():
         feed.columns = list(_column_plans(table, plan, match, source.workbook))
         plan.feeds.append(feed)
+    plan = builder.plan = free_false_counts(plan)
     build_pages(builder)
     feeds = [feed for feed in plan.feeds if f"related:{feed.register}" in rules.applied]
     return replace(plan, rules=list(rules.applied), feeds=feeds)
@@ -164,8 +170,19 @@ def _column_plans(
         use = fields.get(heading.column) or (EXTRA if block is None else _other_use(match, heading))
         column = ColumnPlan(name, use, "user", block=block or 0)
         if workbook.hints.field(match.kind.code, heading) is None:
-            column.origin = "content" if use in match.guessed else "heading"
+            column.origin = _origin(match, use, heading)
         yield column
+
+
+def _origin(match: Match, use: str, heading: Heading) -> Literal["heading", "content", "similar"]:
+    field = match.kind.field(use)
+    if use in match.guessed:
+        return "content"
+    if field is None or not field.words.isdisjoint(heading.spellings):
+        return "heading"
+    # 走访的日子 and 入户走访日期 only put 走访日期 in other words.
+    alike = (fields_like(word, match.kind.code).get(use, 0.0) for word in heading.spellings)
+    return "heading" if max(alike) > MIN_STATING_LIKENESS else "similar"
 
 
 def _other_use(match: Match, heading: Heading) -> str:
@@ -202,5 +219,5 @@ def _group_participants(table: Shaped, plan: TablePlan, match: Match) -> bool:
         return False
     keys += [c.name for c in plan.columns if c.use in ("event__place", "kind")]
     plan.steps, people[0].use = [Step("group_rows", keys)], REMARK
-    plan.columns.append(ColumnPlan(COUNT_COLUMN, "present", "content"))
+    plan.columns.append(ColumnPlan(COUNT_COLUMN, "present", "content", confirmed=True))
     return True

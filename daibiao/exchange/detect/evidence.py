@@ -1,62 +1,80 @@
-"""Look for reasons why a table that fits a register is nevertheless not the congress's."""
+"""Weigh the evidence that a table which fits a register is the congress's.
+
+Any office keeps lists of checks, visits, projects and money under the same headings.
+"""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from enum import IntEnum
+from functools import cache
 from itertools import islice
+from typing import NamedTuple
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.execute.rewrites import PreparedSheet
+from daibiao.exchange.layouts.columns.surroundings import before_labels
 from daibiao.exchange.plan.model import TablePlan
+from daibiao.lib.cell_text import remove_spaces
 from daibiao.reading.lines import Line, Name, Page
-from daibiao.reading.schemas import register_schema
+from daibiao.reading.lookups.villages import core
+from daibiao.reading.schemas import choice_words, register_schema
 from daibiao.reading.spelling import plain
-from daibiao.reading.subjects import count_subjects, registers_named_by
+from daibiao.reading.subjects import count_subjects, registers_mentioned_in
+from daibiao.reading.words import table, words_of
 from daibiao.registers.columns import Kind
 
 IMPORT_IT = "是人大的台账，导入"
 LEAVE_IT = "不导入这张表"
 ANSWERS = (IMPORT_IT, LEAVE_IT)
+
 SAMPLE_LINES = 60
 MIN_NAMES = 3
-MIN_DEPUTY_SHARE = 0.3
+MIN_STATED_COLUMNS = 3
+MAX_WORD_LENGTH = 10
 MIN_AGE = 18
 MAX_HOUSEHOLD = 30
-# Any office keeps lists of people, meetings, things and money under these same headings.
-GENERIC = frozenset(
+
+# The congress counts these whoever wrote them down: a hotline, a mediation committee.
+_COLLECTED = frozenset({"opinions", "disputes"})
+# Any office keeps these under the same headings, which therefore prove nothing.
+_KEPT_BY_ANY_OFFICE = frozenset(
     {
-        *(
-            "deputies",
-            "households",
-            "groups",
-            "awards",
-            "funds",
-            "subsidies",
-            "budgets",
-            "equipment",
-        ),
-        *("activities", "trainings", "presidium-meetings", "sessions", "attendance"),
-        *("receptions", "visits"),
+        *("deputies", "households", "groups", "awards", "funds", "subsidies", "budgets"),
+        *("equipment", "materials", "activities", "trainings", "presidium-meetings", "sessions"),
+        *("attendance", "receptions", "visits"),
     }
 )
-# Any list of goods fits the handouts, but a real one seldom mentions the congress.
-_USED_BY_OTHER_BODIES = GENERIC | {"materials"}
+# 代表 after one of these is somebody else's delegate.
 _OTHER_DELEGATES = re.compile(
     r"(?:村民|居民|党员?|职工|妇女|团员|股东|社员|家长|学生|法人|法定|群众|户)代表(?:大会)?"
 )
 _CONGRESS = re.compile(
-    r"人大|人代会|代表|主席团|选民|选区|联络站|家站|议案|[一二三四五六七八九十\d]届.{1,4}次"
+    r"人大|人代会|代表|主席团|选民|选区|联络站|家站|之家|议案|票决|履职"
+    r"|[一二三四五六七八九十\d]届.{1,4}次"
 )
-_OTHER_BODY = re.compile(
-    r"党支部|党总支|党员|党日|党费|党委会|三会一课|团委|团支部|团员|妇联|工会|政协|纪委|民兵|理事会|监委会|两委|村委会|居委会"
-    r"|村级财务|村集体|村务|合作社|公司|小学|中学|幼儿园|学生|教师|卫生院|职工|干部|工资|低保|医保|社保|食堂|护林员|网格员|保洁员|"
-    + _OTHER_DELEGATES.pattern
+_BRACKETED = re.compile(r"[（(][^）)]*[）)]")
+_TIME_OR_NUMBER = re.compile(
+    r"第?[\d〇一二三四五六七八九十元]+(?:年度?|月份?|季度|[日号期批次组])?"
 )
-# Opinions, disputes and projects are about schools and villages all the time.
-_OTHER_OWNER = re.compile(r"党支部|党总支|团委|妇联|工会|政协|纪委|学生|职工|公司")
-_OTHER_HEADINGS = re.compile(r"所在支部|[应实]到党员|家长|班级|学号|基本工资|带班领导")
+_TOWN_PREFIX = re.compile(r"^[一-鿿]{2,8}?(?:[镇乡]|街道)")
+_WORDS = re.compile(r"[一-鿿]{2,}")
+
+
+class Support(IntEnum):
+    """How far a table speaks for itself."""
+
+    AGAINST = 0  # only a user can vouch for it
+    OTHER_SUBJECT = 1  # its title says more than the register's name
+    NONE = 2  # the files that it came with can vouch for it
+    OWN = 3
+
+
+class Evidence(NamedTuple):
+    support: Support
+    doubt: str = ""
 
 
 @dataclass(frozen=True)
@@ -67,69 +85,103 @@ class Roster:
     exists: bool
 
 
-def find_doubts(
+def weigh_evidence(
     source: PreparedSheet, plan: TablePlan, pages: Sequence[Page], roster: Roster
-) -> list[str]:
-    """Return why a user must confirm the table; nothing if it may be imported as it is."""
+) -> Evidence:
+    """Return what the table itself says about whose it is, and why that is not enough."""
     if plan.confirmed or not plan.register or not any(page.register for page in pages):
-        return []
+        return Evidence(Support.OWN)
     lines = [line for page in pages for line in islice(page.lines, SAMPLE_LINES)]
     if not lines:
-        return []
-    doubts = [*_impossible_values(lines, source.workbook.year), *_overruled_headings(plan)]
-    return [*_ownership_doubts(source, plan, lines, roster), *doubts]
+        return Evidence(Support.OWN)
+    if impossible := "；".join(_impossible_values(lines, source.workbook.year)):
+        return Evidence(Support.AGAINST, impossible)
+    return _ownership(source, plan, deputy_names(lines), roster)
 
 
-def _ownership_doubts(
-    source: PreparedSheet, plan: TablePlan, lines: list[Line], roster: Roster
-) -> Iterator[str]:
+def _ownership(source: PreparedSheet, plan: TablePlan, names: set[str], roster: Roster) -> Evidence:
     rows, slug = source.sheet.rows, BY_CODE[plan.register or ""].slug
-    above = rows[
-        plan.title_row - 1 : max(
-            plan.first_row - 1, 0 if plan.layout in ("table", "sideways") else 2
-        )
-    ]
-    title = plan.fingerprint.title or f"{source.workbook.called} {source.tab}"
+    top = max(plan.first_row - 1, 0 if plan.layout in ("table", "sideways") else 2)
+    file_and_tab = f"{source.workbook.called} {source.tab}"
+    around = f"{file_and_tab} {rows[plan.title_row - 1 : top]} {rows[:1]}"
     headings = " ".join(column.name for column in plan.columns)
-    names = deputy_names(lines)
-    is_roster = slug == "deputies"
-    known = sum(map(roster.knows, names)) if not is_roster else 0
-    if _names_congress(f"{title} {headings}"):
-        return
-    other = (
-        _OTHER_BODY.search(title) if slug in _USED_BY_OTHER_BODIES else _OTHER_OWNER.search(title)
-    )
-    other = other or _OTHER_HEADINGS.search(headings)
-    if other and not (names and known * 2 > len(names)) and slug != "party-support":
-        yield f"表里写着“{other[0]}”，像是其他单位的表"
-        return
-    around = f"{source.workbook.called} {source.tab} {above} {rows[:1]}"
-    if _names_congress(around) or (names and known >= MIN_DEPUTY_SHARE * len(names)):
-        return
-    if roster.exists and not is_roster and len(names) >= MIN_NAMES and not known:
-        yield f"{'、'.join(sorted(names)[:MIN_NAMES])}等人都不在代表名册中"
-    elif not _has_support(source, plan, around, roster):
-        yield "表名、列名和内容都看不出与人大或代表有关"
+    known = sum(map(roster.knows, names))
+    if _names_congress(f"{around} {headings}") or known * 2 > len(names):
+        return Evidence(Support.OWN)
+    body = [row for row in rows[plan.first_row : plan.last_row][:SAMPLE_LINES] if any(row)]
+    texts = [" ".join(cell for cell in row if isinstance(cell, str)) for row in body]
+    mentions = sum(_names_congress(t) or any(map(roster.knows, re.split(r"\W+", t))) for t in texts)
+    if roster.exists and slug != "deputies" and len(names) >= MIN_NAMES and not known:
+        listed = "、".join(sorted(names)[:MIN_NAMES])
+        return Evidence(Support.AGAINST, f"{listed}等人都不在代表名册中")
+    if not names and mentions * 2 > len(texts):
+        return Evidence(Support.OWN)
+    title = before_labels(plan.fingerprint.title)
+    # A file may be called anything: only what it puts before the register's name counts.
+    called = (source.workbook.called, source.tab)
+    title = title or next((name for name in called if slug in registers_mentioned_in(name)), "")
+    if other := _other_subject(title, source, plan.register or "", roster):
+        doubt = f"表名里的“{other}”看不出与人大或代表有关"
+        is_of_people = slug == "deputies" or (roster.exists and bool(names))
+        return Evidence(Support.AGAINST if is_of_people else Support.OTHER_SUBJECT, doubt)
+    if (
+        mentions
+        or slug in registers_mentioned_in(f"{title} {file_and_tab}")
+        or _has_own_headings(plan)
+    ):
+        return Evidence(Support.OWN)
+    # A roster vouches for every other table, so no folder vouches for a list of people.
+    support = Support.AGAINST if slug == "deputies" else Support.NONE
+    return Evidence(support, "表名、列名和内容都看不出与人大或代表有关")
 
 
-def _has_support(source: PreparedSheet, plan: TablePlan, around: str, roster: Roster) -> bool:
-    """Return whether the cells, an earlier answer or the wording support the register."""
+def _other_subject(title: str, source: PreparedSheet, code: str, roster: Roster) -> str:
+    """Return what a title puts before the register, besides places and times: 安全生产."""
+    if delegates := _OTHER_DELEGATES.search(title):
+        return delegates[0]
+    text = _BRACKETED.sub(" ", title)
+    for place in (source.workbook.town, *source.workbook.villages):
+        text = text.replace(place, " ").replace(core(place), " ") if place else text
+    text = _TOWN_PREFIX.sub(" ", text.strip())
+    named = [text.rfind(word) for word in words_of("registers", BY_CODE[code].slug) if word in text]
+    words, rest = _title_words(code), list(text)
+    for start in range(len(text)):
+        for end in range(start + 2, min(start + MAX_WORD_LENGTH, len(text)) + 1):
+            if text[start:end] in words or roster.knows(text[start:end]):
+                rest[start:end] = " " * (end - start)
+    before = "".join(rest[: max(named, default=len(rest))])
+    return max(_WORDS.findall(_TIME_OR_NUMBER.sub(" ", before)), key=len, default="")
+
+
+@cache
+def _title_words(code: str) -> frozenset[str]:
+    """Return the words that a title of this register may be made of."""
+    kind = register_schema(code)
+    words = {word.text for word in table("registers")} | kind.titles | kind.noted
+    words |= words_of("common", "title") | {word for f in kind.fields for word in f.words}
+    own = words_of("registers", kind.slug)
+    words |= {word[at : at + 2] for word in own for at in range(0, len(word) - 1, 2)}
+    for field in kind.fields:
+        if field.choices and (kind.slug in _COLLECTED or field.name in ("kind", "state")):
+            words |= choice_words(field.choices).keys()
+    return frozenset(words)
+
+
+def _has_own_headings(plan: TablePlan) -> bool:
+    """Return whether a user mapped a column, or the headings are typical of the register."""
     kind = register_schema(plan.register or "")
-    body = source.sheet.rows[plan.first_row - 1 : plan.last_row][:SAMPLE_LINES]
-    texts = {cell for row in body for cell in row if isinstance(cell, str)}
-    if _names_congress(" ".join(texts)) or any(c.origin == "user" for c in plan.columns):
+    if any(column.origin == "user" for column in plan.columns):
         return True
     if kind.slug == "deputies":
         return any(column.use == "level" for column in plan.columns)
-    if any(roster.knows(word) for text in texts for word in re.split(r"\W+", text)):
-        return True
-    subjects = count_subjects(plain(column.name) for column in plan.columns)
-    by_headings = not plan.fingerprint.title and subjects[kind.slug] > 1
-    return kind.slug not in GENERIC or kind.slug in registers_named_by(around) or by_headings
+    words = [plain(column.name) for column in plan.columns if kind.field(column.use)]
+    stated = sum(bool(kind.field(column.use)) and not column.is_guessed for column in plan.columns)
+    is_typical = kind.slug not in _KEPT_BY_ANY_OFFICE and stated >= MIN_STATED_COLUMNS
+    return is_typical or count_subjects(words)[kind.slug] > 1
 
 
 def _names_congress(text: str) -> bool:
-    return bool(_CONGRESS.search(_OTHER_DELEGATES.sub("", "".join(text.split()))))
+    return bool(_CONGRESS.search(_OTHER_DELEGATES.sub("", remove_spaces(text))))
 
 
 def deputy_names(lines: Sequence[Line]) -> set[str]:
@@ -156,12 +208,3 @@ def is_minor(line: Line, year: int) -> bool:
     birth = line.values.get("person__birth")
     born = str(getattr(birth, "year", birth))[:4]
     return born.isdecimal() and year - int(born) < MIN_AGE
-
-
-def _overruled_headings(plan: TablePlan) -> Iterator[str]:
-    kind = register_schema(plan.register or "")
-    by_heading = {field.heading: field for field in kind.fields}
-    for column in plan.columns:
-        named, used = by_heading.get(column.name), kind.field(column.use)
-        if named and used and named is not used and column.origin != "user":
-            yield f"“{column.name}”一列的内容更像“{used.heading}”，准备按后者读"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from copy import deepcopy
 from typing import Any, Literal
 
 from daibiao.exchange.detect.scoring.matching import match_as
@@ -14,6 +15,7 @@ from daibiao.exchange.layouts.splitters.logbook import (
     VISITOR_COUNT_HEADING,
 )
 from daibiao.exchange.layouts.tables.column_fit import sample_column
+from daibiao.exchange.plan.model import EXTRA, IGNORE, USES, TablePlan
 from daibiao.lib import amounts
 from daibiao.lib.rows import cell_at
 from daibiao.reading.headings import Heading
@@ -68,6 +70,25 @@ def detect_log(
     ):
         return None
     return other, "log"
+
+
+def free_false_counts(plan: TablePlan) -> TablePlan:
+    """Return the plan of a log of visitors without counts that the rows themselves replace."""
+    allowed = (feed for feed in plan.feeds if f"related:{feed.register}" not in plan.disabled)
+    log = next((feed for feed in allowed if feed.rows == "visitor_log"), None)
+    if log is None or not plan.related:
+        return plan
+    plan = deepcopy(plan)
+    other = next(feed for feed in plan.feeds if feed == log).columns
+    days, opinions = (plan.columns, other) if log.register == OPINIONS else (other, plan.columns)
+    taken = {column.name for column in opinions if column.use not in USES}
+    for column in days:
+        # 条数 beside each voter numbers their opinions
+        is_false = column.name in taken or not VISITOR_COUNT_HEADING.search(column.name)
+        if column.use in ("visitors", "items") and column.origin != "user" and is_false:
+            column.use, column.origin = IGNORE if column.name in taken else EXTRA, "content"
+            column.confirmed = False
+    return plan
 
 
 def _counts_without_speakers(opinions: Match, receptions: Match) -> bool:

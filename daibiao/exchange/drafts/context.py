@@ -114,6 +114,8 @@ class ImportContext:
         self.seats: dict[tuple[Any, ...], tuple[Person, date | None, date | None]] = {}
         self._load_seats()
         self.elected: list[tuple[Draft, tuple[Person, ...]]] = []  # by the district's line
+        self.districts: dict[int, Draft] = {}  # created from a roster, by number
+        self.headings: dict[str, str] = {}  # of the page being examined, by field
         self.ended: list[tuple[Person, Source]] = []  # mandates that the roster says are over
         self.listed: frozenset[str] = frozenset()  # levels of which this import has a list
 

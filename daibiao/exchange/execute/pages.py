@@ -98,6 +98,11 @@ class PageBuilder:
             places={} if first.matrix else tables[0].places,
             header=header.row,
             top=top_of(sheet),
+            passed_over=tables[0].unmapped.passed_over,
+            totals={
+                n: v for t in tables if len(tables) == 1 for n, (_, v) in t.total.totals.items()
+            },
+            needs_check=any(table.needs_check for table in tables),
         )
 
     def _title_values(self, match: Match) -> dict[str, Any]:

@@ -13,7 +13,6 @@ from daibiao.exchange.layouts.splitters.logbook import (
     LOG,
     OPINIONS,
     OpenDays,
-    count_rows_as_visitors,
 )
 from daibiao.exchange.layouts.splitters.registry import apply_splitters
 from daibiao.exchange.layouts.splitters.selection import (
@@ -80,12 +79,12 @@ def _log_pages(builder: PageBuilder, own: Match, feed: RelatedPlan) -> list[Page
     builder.rules.use(f"related:{feed.register}")
     other = builder.match(feed)
     opinion_match, reception_match = (other, own) if feed.register == OPINIONS else (own, other)
+    columns = [opinion_match.columns[name] for name in ("content", "speaker")]
     if feed.rows == "visitor_log":
-        count_rows_as_visitors(reception_match, opinion_match)
+        reception_match.content_columns = set(columns)
     opinions, days = (
         builder.page(m, None if m is own else feed) for m in (opinion_match, reception_match)
     )
-    columns = (opinion_match.columns[name] for name in ("content", "speaker"))
     counted = days.headings.get("visitors", "")
     days.source = OpenDays(days.source, counted, builder.place.sheet.rows, *columns)
     opinions.unread = days.unread = [column for column in days.unread if column in opinions.unread]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import Any
 
 from django.db import transaction
@@ -71,6 +71,30 @@ def take_suggestions(*, job: ImportJob, by: Author) -> tuple[int, int]:
     save_answers(job=job, answers=answers, by=by)
     _questions(job).filter(pk__in=[question.pk for question in backed]).update(said=AS_SUGGESTED)
     return len(backed), sum(question.rows for question in backed)
+
+
+@transaction.atomic
+def answer_guesses(*, job: ImportJob, keys: Collection[str], reply: str, by: Author) -> int:
+    """Give these guesses, open or settled, one of their choices; return their number.
+
+    Without a `reply` each is confirmed. Raises NotAllowed, NotAsked, NotNow, NotUnderstood.
+    """
+    by.must_write(job.township_id)
+    shown = job.sheets.filter(round=job.round).only("guesses")
+    choices = {
+        guess["question"]: guess["choices"]
+        for sheet in shown
+        for guess in sheet.guesses
+        if guess["question"] in keys
+    }
+    if not choices:
+        raise NotAsked("没有选中要答复的内容，或者它刚才重新核对时已经没有了。")
+    if reply and any(reply not in offered for offered in choices.values()):
+        raise NotUnderstood("请点列出的一个答复。")
+    answers = [(*all_rows_place(key), reply or offered[0]) for key, offered in choices.items()]
+    save_answers(job=job, answers=answers, by=by)
+    _questions(job).filter(mark__in=choices).update(said=reply or AS_SUGGESTED)
+    return len(choices)
 
 
 def answer_missing(*, job: ImportJob, question: str, void: bool, by: Author) -> int:

@@ -210,6 +210,7 @@ def map_sheets(*, job: ImportJob, mappings: Iterable[SheetMapping], by: Author) 
 def change_year(*, job: ImportJob, year: int, by: Author) -> ImportJob:
     """Change the job's year and preview again. Raises NotAllowed, NotNow."""
     by.must_write(job.township_id)
+    job.sheets.update(figures=[])  # those of another year are nothing to compare with
     return _restart_preview(job, year=year)
 
 

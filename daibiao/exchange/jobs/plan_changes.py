@@ -16,8 +16,11 @@ from daibiao.exchange.models import ImportJob, ImportSource, JobState
 from daibiao.exchange.pipeline import SheetReading, read_workbook
 from daibiao.exchange.plan.files import dump_plans, load_plans
 from daibiao.exchange.plan.reuse import PlanLibrary
+from daibiao.exchange.resolve.decisions import Decisions
+from daibiao.exchange.resolve.word_meanings import load_remembered_answers
 from daibiao.exchange.review.editor.changes import PlanEditor
 from daibiao.exchange.write import job_files
+from daibiao.exchange.write.guess_answers import settle_guesses
 from daibiao.exchange.write.import_run import build_workbook_context, with_file_name
 from daibiao.exchange.write.retained_workbooks import digest_of, log_opened
 from daibiao.exchange.write.saved_choices import plans_for
@@ -45,6 +48,10 @@ def read_sheet(job: ImportJob, file: str, sheet: str) -> SheetReading:
     for reading in read_workbook(
         workbook, with_file_name(workbook_context, file), library, file, digest, sheet
     ):
+        answers = {(f, s, int(row), cell): reply for f, s, row, cell, reply in job.answers}
+        decisions = Decisions(answers=answers, remembered=load_remembered_answers(job.township))
+        for at in range(len(reading.pages)):
+            settle_guesses(reading, at, decisions)
         return reading
     raise NotNow("文件里没有这张表。")
 

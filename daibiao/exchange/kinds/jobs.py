@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from django.db import models
 from django.db.models import TextChoices
 
@@ -102,6 +104,7 @@ class JobSheet(SealingModel):
     `columns` are [field, heading, is numeric] in the order of a row's cells, and `unread` [heading,
     cell count] for the others. `nearest` holds candidate registers for an unknown sheet. `cuts` are
     the cell boundaries on a photograph. `uncounted` gives the number of rows in no figure, and why.
+    `guesses` are as `Guess.as_json` gives them, and `notes` further sentences for the card.
     """
 
     job = models.ForeignKey(ImportJob, on_delete=models.CASCADE, related_name="sheets")
@@ -126,6 +129,8 @@ class JobSheet(SealingModel):
     doubt = models.TextField("待确认的原因", blank=True)
     figures = models.JSONField("得出的数字", default=list)
     missing = SealedJSON("表里已经没有的记录", default=list)
+    guesses = SealedJSON("猜测", default=list)
+    notes = SealedJSON("提示", default=list)
     cuts = models.JSONField("照片上的格线", default=dict)
 
     class Meta:
@@ -165,6 +170,10 @@ class JobSheet(SealingModel):
             )
         )
         return [*self.figures[:1], *rest]
+
+    @property
+    def open_guesses(self) -> list[dict[str, Any]]:
+        return [guess for guess in self.guesses if not guess["answer"]]
 
     @property
     def remark_words(self) -> str:

@@ -19,7 +19,8 @@ OTHER_RECORD = "是另一条，新增记录"
 KEEP_RECORD = "保留系统里的"
 TAKE_FILE = "改用表里的"
 VOID_RECORD = "作废这条记录"
-ANSWERS = frozenset({SAME_RECORD, OTHER_RECORD, KEEP_RECORD, TAKE_FILE, VOID_RECORD})
+SAME_MATTER = "是同一条，不再登记"
+ANSWERS = frozenset({SAME_RECORD, SAME_MATTER, OTHER_RECORD, KEEP_RECORD, TAKE_FILE, VOID_RECORD})
 MAX_SHOWN = 40  # characters of each value in a summary
 
 # Returns the choice that a user made for a problem of that line, or "".

@@ -40,7 +40,18 @@ def dump_plans(plans: Iterable[SheetPlan]) -> list[dict[str, Any]]:
 def load_plans(stored: Iterable[dict[str, Any]]) -> list[SheetPlan]:
     """Parse what `dump_plans` made. A plan sealed with a missing key is empty and left out."""
     sheets = [plan for plan in stored if plan]
-    return _adapter().validate_python({"version": 1, "sheets": sheets}).sheets if sheets else []
+    plans = _adapter().validate_python({"version": 1, "sheets": sheets}).sheets if sheets else []
+    for raw, plan in zip(sheets, plans, strict=True):
+        # Before guesses were asked about, a user who kept a plan had accepted its columns.
+        if not any("continues" in table for table in raw.get("tables", ())):
+            _confirm_columns(plan)
+    return plans
+
+
+def _confirm_columns(plan: SheetPlan) -> None:
+    for table in plan.tables:
+        for column in (*table.columns, *(c for feed in table.feeds for c in feed.columns)):
+            column.confirmed = True
 
 
 def write_plan_file(plans: Iterable[SheetPlan], path: Path) -> None:
@@ -68,6 +79,8 @@ def read_plan_file(path: Path) -> list[SheetPlan]:
             table.status = "read"
         table.edited = table.edited or table.status == "read"
         validate(table)
+    for plan in plans:
+        _confirm_columns(plan)
     return plans
 
 

@@ -54,13 +54,20 @@ class ColumnPlan(_Strict):
     """The use of a column. `words` maps a cell's text to the text that is read in its place.
 
     `block` counts from 0 where the columns repeat; each block has its own column for a field.
+    `origin` says who chose the use: the `heading` states it, the `user` chose it, or it is guessed
+    from the `content` or from a `similar` heading. A guess is asked about unless `confirmed`.
     """
 
     name: str
     use: str
-    origin: Literal["heading", "content", "user"] = "user"
+    origin: Literal["heading", "content", "similar", "user"] = "user"
     words: dict[str, str] = field(default_factory=dict)
     block: int = 0
+    confirmed: bool = False
+
+    @property
+    def is_guessed(self) -> bool:
+        return self.origin in ("content", "similar") and not self.confirmed
 
     def repeats(self, first: ColumnPlan) -> bool:
         """Return whether this is the same column as `first` in a later block."""
@@ -121,7 +128,8 @@ class TablePlan(_Strict):
     `feeds`) row rules; None until detected. `blocks` says whether the columns repeat, `related`
     whether the rows may feed other registers. `constants` give a field the same text in every
     row. `confirmed`: a user vouched that it is the congress's table. `set_aside` keeps the choices
-    made under other registers, for a user who goes back to one.
+    made under other registers, for a user who goes back to one. `continues` names the sheet
+    whose columns a table without a header has taken.
     """
 
     register: str | None = None
@@ -145,6 +153,7 @@ class TablePlan(_Strict):
     related: bool = True
     confirmed: bool = False
     edited: bool = False
+    continues: str = ""
     reason: str = ""
     alternatives: list[str] = field(default_factory=list)
     set_aside: dict[str, RegisterChoices] = field(default_factory=dict)

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Any
 
 from daibiao.catalogue import BY_CODE, REGISTERS
-from daibiao.exchange.detect.evidence import ANSWERS as TABLE_ANSWERS
 from daibiao.exchange.drafts.draft import Source
 from daibiao.exchange.merge.questions import ANSWERS as MERGE_ANSWERS
-from daibiao.exchange.merge.questions import KEEP_RECORD
+from daibiao.exchange.merge.questions import KEEP_RECORD, SAME_MATTER
+from daibiao.exchange.plan.guesses import Guess, SettledBy
 from daibiao.exchange.resolve.question_keys import question_of
 from daibiao.exchange.resolve.word_meanings import mark_of_word
 from daibiao.lib import dates
@@ -33,6 +33,7 @@ KEEP_WORDS = frozenset(
     ["照原样", "原样", "保留", "不改", "照写", "按原文", "照登", "照登记", "不变"]
 )
 SKIP_WORDS = frozenset(["不登记", "不导入", "跳过", "删除", "忽略", "不要", "作罢"])
+ALWAYS = "以后都这样"  # at the end of an answer: it is what the word means in later files too
 STANDINGS = {"作废": Standing.VOID, "取消": Standing.CANCELLED, "有效": Standing.CONFIRMED}
 # these ask whether to go on as written; there is no value to put in
 NO_VALUE = frozenset(
@@ -51,7 +52,7 @@ NO_VALUE = frozenset(
 )
 
 
-KEEP_NAME_CODES = frozenset({"deputy_unknown"})
+KEEP_NAME_CODES = frozenset({"deputy_unknown", "not_on_the_roster"})
 
 
 class DecisionKind(StrEnum):
@@ -66,8 +67,10 @@ class DecisionKind(StrEnum):
 class Decision:
     way: DecisionKind
     value: Any = None
+    is_recalled: bool = False  # the meaning that a word was given in an earlier import
 
 
+_COMMAS = "，, "
 MIN_NAMES = 2
 WAIT = Decision(DecisionKind.WAIT)
 Place = tuple[str, str, int, str]
@@ -95,9 +98,11 @@ class Decisions:
     remembered: dict[str, str] = field(default_factory=dict)
     fresh: dict[str, str] = field(default_factory=dict)
     void_missing: bool = False
+    confirm_tables: bool = False
     _rows: dict[tuple[str, str, int], dict[str, str]] = field(init=False, default_factory=dict)
     _general: dict[str, str] = field(init=False, default_factory=dict)
     _choices: dict[tuple[str, str, int], list[str]] = field(init=False, default_factory=dict)
+    _meant: dict[str, str] = field(init=False, default_factory=dict)
     _has_remembered_edits: bool = field(init=False, default=False)
     is_empty: bool = field(init=False, default=False)
 
@@ -106,7 +111,7 @@ class Decisions:
             if not row:
                 self._general[cell] = answer.strip()
                 continue
-            if answer.strip() in (*MERGE_ANSWERS, *TABLE_ANSWERS):
+            if answer.strip() in MERGE_ANSWERS:
                 self._choices.setdefault((file, sheet, row), []).append(answer.strip())
                 continue
             self._rows.setdefault((file, sheet, row), {})[cell] = answer.strip()
@@ -126,9 +131,34 @@ class Decisions:
         in_row = self._choices.get(source, ())
         given = (self._general.get(problem.key), *in_row, self.remembered.get(mark))
         answer = next((answer for answer in given if answer and answer in problem.choices), "")
-        if answer == KEEP_RECORD:  # the other choices settle the matter by what they write
+        if answer in (
+            KEEP_RECORD,
+            SAME_MATTER,
+        ):  # the other choices settle the matter by what they write
             self.fresh[mark] = answer
         return answer
+
+    def settle(self, guess: Guess, file: str, sheet: str, *, remember: bool = True) -> None:
+        """Give a guess about a table of that sheet its answer, if there is one."""
+        in_rows = (
+            cells.get(guess.cell)
+            for place, cells in self._rows.items()
+            if place[:2] == (file, sheet)
+        )
+        general = self._general.get(guess.key, "").removesuffix(ALWAYS).rstrip(_COMMAS)
+        general = guess.choices[0] if general in ACCEPT_WORDS else general
+        mark = f"guess:{guess.key}"
+        for answer, settled_by in (
+            *((given, SettledBy.USER) for given in (general, *in_rows)),
+            (guess.answer, guess.settled_by),
+            (self.remembered.get(mark), SettledBy.EARLIER),
+            (guess.choices[0] if self.accept and guess.evidence else "", SettledBy.SUGGESTION),
+        ):
+            if answer in guess.choices:
+                guess.answer, guess.settled_by = answer, settled_by
+                if remember and settled_by is not SettledBy.SHEET:
+                    self.fresh[mark] = answer
+                return
 
     def _answers_to_errors(self, line: Line) -> dict[str, str]:
         """Answers for all rows to what is wrong in this line, by field."""
@@ -182,26 +212,28 @@ class Decisions:
         mark = f"{mark_of(line)}:{problem.code}:{problem.field}"
         word_mark = mark_of_word(line.register, problem)
         cell_mark = mark_of_cell(line, problem)
-        answer = answer or next(
-            filter(None, map(self.remembered.get, (mark, word_mark, cell_mark))), ""
-        )
+        answer = answer or self.remembered.get(mark) or self.remembered.get(cell_mark, "")
+        is_recalled = not answer and word_mark in self.remembered
+        answer = self.remembered[word_mark] if is_recalled else answer
         if (
             not answer
             and self.accept
             and word_mark
             and (line.register, problem.field) in CONTENT_COLUMNS
         ):
-            answer = self.fresh.get(word_mark, "")  # a town's own kind is the same in every line
+            answer = self._meant.get(word_mark, "")  # a town's own kind is the same in every line
         if not answer and self.accept and problem.suggestion is not None and problem.evidence:
             answer = "按建议"
         decision = parse_reply(answer, line, problem)
         if decision.way is not DecisionKind.WAIT:
             self.fresh[mark] = answer
-            if cell_mark and not word_mark and answer not in ACCEPT_WORDS:
+            if cell_mark and not is_recalled and answer not in ACCEPT_WORDS:
                 self.fresh[cell_mark] = answer
             if word_mark and isinstance(decision.value, str):
-                self.fresh[word_mark] = decision.value  # remembered for later workbooks
-        return decision
+                self._meant[word_mark] = decision.value
+                if is_recalled or answer.endswith(ALWAYS):
+                    self.fresh[word_mark] = decision.value
+        return replace(decision, is_recalled=True) if is_recalled else decision
 
 
 def mark_of(line: Line) -> str:
@@ -229,6 +261,7 @@ def mark_of_cell(line: Line, problem: Problem) -> str:
 
 def parse_reply(reply: str, line: Line, problem: Problem) -> Decision:
     """Return the decision that a user's reply expresses, or WAIT."""
+    reply = reply.removesuffix(ALWAYS).rstrip(_COMMAS)
     word = remove_spaces(reply).rstrip("。.").lower()
     if not word:
         return WAIT

@@ -21,6 +21,7 @@ from daibiao.exchange.resolve.names import resolve
 from daibiao.exchange.resolve.people import BY_NAME
 from daibiao.exchange.resolve.questions import Questions
 from daibiao.exchange.resolve.verdicts import RowState
+from daibiao.reading.formatting import format_suggestion
 from daibiao.reading.lines import Line, Problem, Severity
 from daibiao.registers.columns import Kind
 
@@ -67,7 +68,8 @@ def move_to_remark(line: Line, problem: Problem) -> Problem:
 class Examined:
     """``state`` is None until the drafts have been compared with what is stored.
 
-    ``lost``: somebody or something that the line names is not known.
+    ``lost``: somebody or something that the line names is not known. ``recalled``: the
+    meanings of words that earlier imports supplied, in words.
     """
 
     line: Line
@@ -76,6 +78,7 @@ class Examined:
     drafts: list[Draft] = field(default_factory=list)
     problems: list[tuple[Problem, bool]] = field(default_factory=list)
     lost: bool = False
+    recalled: tuple[str, ...] = ()
 
 
 @dataclass(slots=True)
@@ -108,6 +111,11 @@ class Examiner:
         decided = self._decide(line, source)
         examined = Examined(line, source, _blocking_state(line, decided))
         examined.problems = [(p, d.way is not DecisionKind.WAIT) for p, d in decided]
+        examined.recalled = tuple(
+            f"“{p.written}”读作{format_suggestion(line.register, p.field, d.value)}"
+            for p, d in decided
+            if d.is_recalled and d.way is not DecisionKind.WAIT
+        )
         if examined.state is None:
             for problem, decision in decided:
                 apply_decision(line, problem, decision)

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
 
 from django.db.models import Model
 
@@ -14,10 +15,12 @@ from daibiao.exchange.layouts.parsers.matrix import Matrix
 from daibiao.exchange.layouts.parsers.table import Table
 from daibiao.exchange.layouts.splitters.logbook import LOG
 from daibiao.exchange.models import Did
+from daibiao.exchange.plan.guesses import Guess, GuessKind
 from daibiao.exchange.resolve.line import Examined
+from daibiao.exchange.resolve.sheet_checks import numbered
 from daibiao.exchange.resolve.verdicts import RowState, SheetVerdict
 from daibiao.lib.compat import with_old_names
-from daibiao.reading.lines import Line, Page, Problem, Severity
+from daibiao.reading.lines import YEAR_ONLY_FACT, Line, Page, Problem, Severity, Standing
 
 
 @with_old_names({"book": "workbook_id"})
@@ -26,7 +29,8 @@ class PageState:
     """One page of one file, with its verdict.
 
     For a stored workbook that is read again, `workbook_id` is its index, and `rows` maps each row
-    to examine to whether it is already written.
+    to examine to whether it is already written. `guesses` are those of its table, and `facts` what
+    their answers add to the lines, by row.
     """
 
     file: str
@@ -34,6 +38,8 @@ class PageState:
     verdict: SheetVerdict
     workbook_id: int | None = None
     rows: dict[int, bool] | None = None
+    guesses: Sequence[Guess] = ()
+    facts: dict[int, dict[str, Any]] = field(default_factory=dict)
 
     @property
     def slug(self) -> str:
@@ -57,10 +63,38 @@ class PageState:
 
     @property
     def lines(self) -> Iterator[Line]:
-        rows = self.rows
-        if rows is None:
-            return self.page.lines
-        return (line for line in self.page.lines if line.row in rows)
+        """The lines to examine, as the answers to the guesses make them."""
+        lines, rows = self.page.lines, self.rows
+        if self.guesses or self.facts:
+            lines = map(self._as_answered, lines)
+        return lines if rows is None else (line for line in lines if line.row in rows)
+
+    def _as_answered(self, line: Line) -> Line:
+        for guess in self.guesses:
+            if not guess.answer or guess.is_agreed:
+                continue
+            if guess.kind is GuessKind.HELD and line.standing is Standing.CONFIRMED:
+                line = replace(line, standing=Standing.PLANNED)
+            elif guess.kind is GuessKind.YEAR_ONLY:
+                unknown = line.facts.get(YEAR_ONLY_FACT, ())
+                line = replace(
+                    line,
+                    values={name: v for name, v in line.values.items() if name not in unknown},
+                    problems=[problem for problem in line.problems if problem.field not in unknown],
+                )
+            elif guess.kind is GuessKind.EQUAL_LINES and line.row in guess.rows:
+                line = numbered(line, guess.rows.index(line.row) + 2)
+        facts = self.facts.get(line.row)
+        return replace(line, facts=line.facts | facts) if facts else line
+
+    def holding(self, row: int) -> list[Problem]:
+        """Return the questions of the open guesses that keep a row from being written."""
+        return [
+            guess.as_problem()
+            for guess in self.guesses
+            if guess.holds and not guess.answer and (not guess.rows or row in guess.rows)
+            if not self.was_written(row)
+        ]
 
     def was_written(self, row: int) -> bool:
         return self.rows is not None and self.rows[row]

@@ -23,6 +23,7 @@ from daibiao.reading.values import as_text
 from daibiao.registers.columns import Column
 
 BY_NAME = "先按姓名登记"
+NO_DEPUTY = "不是代表，姓名记入备注"
 GROUP_FIELDS = ("member", "leader")
 ROSTER_VILLAGE = "person__village"
 IDENTIFYING_FIELDS = ("phone", "id_number", "birth", "sex")
@@ -298,6 +299,17 @@ def _report_not_found(lookup: Lookup, column: Column, name: Name) -> None:
         message = f"{named}不在代表名册中，请核对姓名，或先登记名册"
         lookup.add_problem(Severity.DOUBTFUL, "deputy_unknown", message, column.field)
     else:
-        message = f"{named}不在代表名册中，不算作代表，姓名留在备注里"
-        lookup.add_problem(Severity.REPAIRED, "not_on_the_roster", message, column.field)
+        # Anybody may lead or take part, but under 代表 a stranger's name is a question.
+        is_asked = "代表" in lookup.context.headings.get(column.field, "") and sounds_like_a_name(
+            name.text
+        )
+        if is_asked and not _NO_DEPUTY.search(lookup.remark) and not name.note:
+            message = f"{named}不在代表名册中，请核对姓名"
+            advice = {"suggestion": NO_DEPUTY, "evidence": "名册里也没有相近的姓名"}
+            lookup.add_problem(
+                Severity.DOUBTFUL, "not_on_the_roster", message, column.field, **advice
+            )
+        else:
+            message = f"{named}不在代表名册中，不算作代表，姓名留在备注里"
+            lookup.add_problem(Severity.REPAIRED, "not_on_the_roster", message, column.field)
         lookup.lost.append(f"{column.heading}：{as_text(name)}（名册中没有）")

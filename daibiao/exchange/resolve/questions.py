@@ -14,7 +14,9 @@ from daibiao.exchange.drafts.draft import Source
 from daibiao.exchange.merge.baseline import Baseline
 from daibiao.exchange.merge.similarity import Similarity, compare_text
 from daibiao.exchange.resolve.builders.common import ResolvedLine, build_row
+from daibiao.exchange.resolve.builders.roster import level_in_remark
 from daibiao.exchange.resolve.headcounts import PRESENT_FIELD_BY_SLUG, HeadcountIndex
+from daibiao.exchange.resolve.remark_facts import ROSTER_SLUG
 from daibiao.reading.formatting import format_suggestion
 from daibiao.reading.lines import POSSIBLY_UNREAD_FACT, Line, Problem, RowKind, Severity
 from daibiao.reading.lookups.spelling import plain
@@ -49,6 +51,8 @@ class Questions:
         if "person__birth" in line.values and is_minor(line, resolved.context.year):
             message, name = "不满 18 周岁，不能担任代表，请核对出生年月", "person__birth"
             missing.append(Problem(Severity.WRONG, "under_age", message, name, line.cell(name)))
+        if resolved.register == ROSTER_SLUG and (level := _ask_about_level(line, resolved)):
+            missing = [*(problem for problem in missing if problem.field != level.field), level]
         if missing:
             return missing
         return (
@@ -145,6 +149,21 @@ class Questions:
                     facts[tuple(key)][plain(as_text(imported))] = sources
             self.known_facts[rule.code] = facts
         return self.known_facts[rule.code]
+
+
+def _ask_about_level(line: Line, resolved: ResolvedLine) -> Problem | None:
+    """Ask whether 县代表 in a roster's remark is a second seat."""
+    remark, own = as_text(line.values.get("remark")), line.values.get("level") or ("township",)
+    own = (own,) if isinstance(own, str) else own
+    named = level_in_remark(remark)
+    more = [level for level in named if level not in (*own, *resolved.context.listed)]
+    if not more:
+        return None
+    message, levels = f"备注写的是“{remark}”，这位代表是哪几级的代表？", (*own, *more)
+    cell = line.cell("remark")
+    return Problem(
+        Severity.DOUBTFUL, "level_in_remark", message, "level", cell, levels, f"备注：{remark}"
+    )
 
 
 def _is_retyped(stored: str, text: str, lines: set[Source]) -> bool:

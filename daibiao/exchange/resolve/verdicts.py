@@ -10,12 +10,16 @@ from pathlib import PurePath
 from typing import Any
 
 from daibiao.exchange.merge.missing import Missing
+from daibiao.exchange.plan.guesses import Guess
 from daibiao.exchange.plan.model import UNWANTED, SheetPlan
 from daibiao.exchange.resolve.question_keys import question_of
 from daibiao.lib.sheets.model import GridLines
 from daibiao.reading.flaws import EMPTIED_FLAWS, TOTAL_DIFFERS
 from daibiao.reading.formatting import format_suggestion
 from daibiao.reading.lines import Problem, Severity, SheetOverview, columns_not_stored
+
+MAX_NOTICES = 3
+_ASSUMED = frozenset({"read_as", "deputy_name_typo", "village_typo", "ticked"})
 
 
 class RowState(StrEnum):
@@ -86,7 +90,8 @@ class SheetVerdict:
     """The result for one table.
 
     `left_out`: a user skipped it this time. `cuts`: the cell boundaries on the photograph that it
-    was read from.
+    was read from. `guesses` are what its reading assumes, open or settled, and `notes` say what
+    else a user should know about it.
     """
 
     sheet: str
@@ -105,6 +110,25 @@ class SheetVerdict:
     table: int = 0  # its place in the sheet's plan
     doubt: str = ""  # why a user must confirm the table
     missing: list[Missing] = field(default_factory=list)
+    guesses: list[Guess] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    recalled: Counter[str] = field(default_factory=Counter)  # rows, by the meaning of a word
+
+    @property
+    def all_notes(self) -> list[str]:
+        """The notes, with the remembered answers used and the columns passed over."""
+        recalled = [f"按以前的答复，{words}（{rows}行）" for words, rows in self.recalled.items()]
+        passed = "、".join(map(str, self.page.passed_over))
+        notes = [f"只供核对、不保存的列：{passed}"] if passed else []
+        return [*recalled, *self.notes, *notes]
+
+    @property
+    def notices(self) -> list[str]:
+        """The first few different things that were left empty, or taken for something near."""
+        alike = [asked for asked in self.problems if asked.problem.code in _ASSUMED]
+        messages = dict.fromkeys(asked.problem.message for asked in (*self.emptied, *alike))
+        more = [f"另有{len(messages) - MAX_NOTICES}处，见各行"] * (len(messages) > MAX_NOTICES)
+        return [*[*messages][:MAX_NOTICES], *more]
 
     @property
     def is_unknown(self) -> bool:
@@ -166,6 +190,8 @@ class SheetVerdict:
             "in_remark": [{"column": heading, "cells": cells} for heading, cells in self.in_remark],
             "uncounted": self.uncounted.as_json() if self.uncounted else None,
             "missing": [asdict(record) for record in self.missing],
+            "guesses": [guess.as_json() for guess in self.guesses],
+            "notes": self.all_notes,
             "problems": [asked.as_json() for asked in self.problems],
         }
 
@@ -259,6 +285,7 @@ class Verdict:
             or sheet.uncounted
             or sheet.emptied
             or sheet.differing
+            or any(not guess.answer for guess in sheet.guesses)
             or any(not record.void for record in sheet.missing)
             for sheet in sheets
         )

@@ -115,7 +115,9 @@ def test_remarks_that_are_dates_are_remarks(tmp_path: Path) -> None:
 
 def test_one_line_entered_twice_is_one_opinion(tmp_path: Path) -> None:
     here = desk.office()
-    verdict = desk.imported(here, desk.opinions(tmp_path / "a.xlsx", FIRST, SECOND, FIRST))
+    file = desk.opinions(tmp_path / "a.xlsx", FIRST, SECOND, FIRST)
+    assert desk.previewed(here, file).counts["doubtful"] == 1
+    verdict = desk.imported(here, file, accept=True)
     assert (verdict.counts["new"], verdict.counts["same"]) == (2, 1)
 
 

@@ -234,7 +234,7 @@ def test_choices_follow_their_rows_and_columns_into_the_next_version(clerk: Cler
 
 def test_a_forgotten_word_is_asked_again(clerk: Clerk) -> None:
     file = clerk.file("意见", *OPINIONS, "2025.4.1,马兰,东坡村,垃圾无人清运,甲乙")
-    clerk.load(file, answer="正在办理")
+    clerk.load(file, answer="正在办理，以后都这样")
     assert not questions(clerk.load(file))
     word = next(item for item in list_remembered(clerk.town) if "甲乙" in item.words)
     forget(township=clerk.town, key=word.key, by=desk.BY)

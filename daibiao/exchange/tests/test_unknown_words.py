@@ -42,7 +42,7 @@ def test_answer_for_an_unknown_word_applies_to_all_rows_and_later_imports(tmp_pa
     ]
     assert {problem.question for problem in asked} == {("result", "unknown_word", "甲乙")}
     assert len(asked) == 3
-    answers = {("", "", 0, question_of("G13", asked[0])): "办结"}
+    answers = {("", "", 0, question_of("G13", asked[0])): "办结，以后都这样"}
     confirm(wish=replace(desk.import_request(here, file), answers=answers), by=desk.BY)
     assert set(Opinion.objects.values_list("result", flat=True)) == {"closed"}
     later = desk.write_workbook(tmp_path / "b.xlsx", "群众意见", HEARD, opinion_row(9, "甲乙"))
@@ -54,7 +54,7 @@ def test_county_shares_a_learned_word_with_its_other_towns(tmp_path: Path) -> No
     here = desk.office()
     file = desk.write_workbook(tmp_path / "a.xlsx", "群众意见", HEARD, opinion_row(1, "甲乙"))
     (asked,) = problems(desk.previewed(here, file))
-    answers = {("", "", 0, question_of("G13", asked)): "办结"}
+    answers = {("", "", 0, question_of("G13", asked)): "办结，以后都这样"}
     confirm(wish=replace(desk.import_request(here, file), answers=answers), by=desk.BY)
     words = list(meanings(here))
     assert [(word.written, word.value) for word in words] == [("甲乙", "closed")]

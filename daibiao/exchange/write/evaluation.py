@@ -34,7 +34,7 @@ class ImportRequest:
 
     `left_out` lists the (file, sheet) pairs to skip. `recalled` holds the answers of the imports
     that this one replaces. `plans` fix how sheets are read. `void_missing` voids the records whose
-    rows have left a sheet.
+    rows have left a sheet. `confirm_tables` vouches that every table is the congress's.
     """
 
     township: Township
@@ -50,6 +50,7 @@ class ImportRequest:
     recalled: dict[str, str] = field(default_factory=dict)
     plans: Sequence[SheetPlan] = ()
     void_missing: bool = False
+    confirm_tables: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -131,4 +132,5 @@ def _decisions(request: ImportRequest) -> Decisions:
         request.answers,
         load_remembered_answers(request.township) | request.recalled,
         void_missing=request.void_missing,
+        confirm_tables=request.confirm_tables,
     )

@@ -18,6 +18,7 @@ from daibiao.exchange.merge.pairing import Origin, PairFinder, SheetId, correcti
 from daibiao.exchange.merge.state import Merge
 from daibiao.exchange.models import Did
 from daibiao.exchange.pipeline import PARSER_ERRORS, SheetReading, read_workbook
+from daibiao.exchange.plan.guesses import Guess
 from daibiao.exchange.plan.model import SheetPlan
 from daibiao.exchange.plan.reuse import PlanLibrary
 from daibiao.exchange.resolve.builders import AFTER_REGISTER, ORDER
@@ -26,6 +27,7 @@ from daibiao.exchange.resolve.builders.stages import detect_stages
 from daibiao.exchange.resolve.decisions import Decisions
 from daibiao.exchange.resolve.headcounts import HEAD_COUNTS, HeadcountIndex
 from daibiao.exchange.resolve.line import Examined, Examiner
+from daibiao.exchange.resolve.near_matters import NearMatters
 from daibiao.exchange.resolve.page_state import (
     PageState,
     drop_redundant_logs,
@@ -37,6 +39,7 @@ from daibiao.exchange.resolve.page_state import (
 )
 from daibiao.exchange.resolve.questions import Questions
 from daibiao.exchange.resolve.remark_facts import ROSTER_SLUG
+from daibiao.exchange.resolve.sheet_checks import check_page
 from daibiao.exchange.resolve.uncounted_rows import describe_lacking, summarize_uncounted
 from daibiao.exchange.resolve.verdicts import (
     FileVerdict,
@@ -47,6 +50,7 @@ from daibiao.exchange.resolve.verdicts import (
 )
 from daibiao.exchange.resolve.waiting_lines import MAY_WAIT, WaitingTracker
 from daibiao.exchange.write.first_pass import find_pairings, settle_pairings
+from daibiao.exchange.write.guess_answers import settle_guesses
 from daibiao.exchange.write.learned_headings import hints_of
 from daibiao.exchange.write.removed_rows import Withdrawals
 from daibiao.exchange.write.report_years import sets_year
@@ -59,7 +63,7 @@ from daibiao.homes.queries import required_equipment
 from daibiao.lib.sheets import NotAWorkbook, UnreadableFile, read
 from daibiao.lib.sheets.archives import is_archive
 from daibiao.reading.defaults import last_day
-from daibiao.reading.lines import RowKind, WorkbookContext
+from daibiao.reading.lines import Line, Page, RowKind, WorkbookContext
 
 log = logging.getLogger(__name__)
 NOT_READ = "程序读这个文件时出了错，整个文件没有读入。请把各张表分开另存后再导入，并告诉管理员。"
@@ -93,10 +97,12 @@ class Run:
     plans_to_save: list[SheetPlan] = field(default_factory=list)
     merge: Merge = field(init=False)
     withdrawals: Withdrawals = field(init=False)
+    near: NearMatters = field(init=False)
 
     def __post_init__(self) -> None:
         self.merge = Merge(Baseline(self.context.township.pk), self.decisions.choice)
         self.withdrawals = Withdrawals(self.merge, self.decisions)
+        self.near = NearMatters(self.context, self.merge, self.decisions)
 
     def run(self, files: Iterable[tuple[str, Path]]) -> Verdict:
         """Raises UnreadableFile; then nothing is written."""
@@ -125,6 +131,7 @@ class Run:
                 store.settle(drafts)
                 self._prepare(drafts)
         for piece in pieces:
+            piece.verdict.problems += _unattached_guesses(piece)
             piece.verdict.problems.sort(key=lambda asked: asked.row)
         self._find_missing(rereads)
         return self.verdict
@@ -215,20 +222,39 @@ class Run:
                 retained.file,
                 retained.digest,
             )
-            for page in (page for reading in readings for table in reading.pages for page in table):
+            for page, guesses in self._settled_pages(readings):
                 slug = BY_CODE[page.register].slug if page.register else ""
                 rows = retained.rows.get((page.sheet, slug))
                 if rows is not None:
                     verdict = SheetVerdict(page.sheet, slug, page.register, page.why)
                     file_verdict.sheets.append(verdict)
-                    pieces.append(PageState(retained.file, page, verdict, index, rows))
+                    own = list(check_page(page))
+                    for guess in own:
+                        self.decisions.settle(guess, retained.file, page.sheet)
+                    pieces.append(
+                        PageState(retained.file, page, verdict, index, rows, guesses + own)
+                    )
         return pieces
+
+    def _settled_pages(
+        self, readings: Iterable[SheetReading]
+    ) -> Iterator[tuple[Page, list[Guess]]]:
+        for reading in readings:
+            for at in range(len(reading.pages)):
+                guesses = settle_guesses(reading, at, self.decisions)
+                yield from ((page, guesses) for page in reading.pages[at])
 
     def _process_piece(self, piece: PageState, examiner: Examiner, store: Store) -> None:
         lines, register = piece.lines, BY_SLUG[piece.slug]
         day = register.day if sets_year(register) and piece.has_explicit_year else ""
+        self.context.headings = piece.page.headings
+        waits = any(guess.holds and not guess.answer for guess in piece.guesses)
         while chunk := list(islice(lines, CHUNK)):
-            examined_lines = [examiner.examine(line, piece.source(line.row)) for line in chunk]
+            examined_lines = [
+                (waits and _held_back(piece, line))
+                or examiner.examine(line, piece.source(line.row))
+                for line in chunk
+            ]
             for examined in examined_lines if piece.rows else ():
                 restrict_to_filling(examined, written=piece.was_written(examined.line.row))
             sheet = (piece.file, piece.page.sheet)
@@ -237,7 +263,9 @@ class Run:
             ):
                 mark_emptied(examined, revised=sheet in self.merge.revised)
             self._process_chunk(piece, examined_lines, store)
-            days = Counter(e.line.values.get(day) for e in examined_lines if day and e.drafts)
+            days = Counter(
+                e.line.values.get(day) for e in examined_lines if day and (e.drafts or waits)
+            )
             for day_value, times in days.items():
                 if (date := last_day(day_value)) is not None:
                     self.verdict.years[date.year] += times
@@ -252,6 +280,7 @@ class Run:
     ) -> None:
         store.settle([draft for examined in examined_lines for draft in examined.drafts])
         examined_lines = self._without_outdated(piece, examined_lines)
+        self.near.check(examined_lines)
         states = [examined.state or state_of(examined) for examined in examined_lines]
         self._drop_wrong_lines(examined_lines, states)
         piece.verdict.count_remark_cells(
@@ -270,6 +299,8 @@ class Run:
                 self.waiting.note(slug, examined, state, piece.workbook_id)
             if examined.line.kind is not RowKind.SECTION or examined.problems:
                 piece.verdict.state(examined.line.row, state)
+            if examined.recalled:
+                piece.verdict.recalled.update(examined.recalled)
             for problem, answered in examined.problems:
                 column = piece.page.headings.get(problem.field, "")
                 piece.verdict.problems.append(
@@ -320,6 +351,20 @@ class Run:
     def _prepare(self, drafts: list[Draft]) -> None:
         if self.prepared is not None:
             self.prepared.add(drafts)
+
+
+def _held_back(piece: PageState, line: Line) -> Examined | None:
+    """Return the line as doubtful if an open guess holds it back."""
+    asked = [(problem, False) for problem in piece.holding(line.row)]
+    source = piece.source(line.row)
+    return Examined(line, source, RowState.DOUBTFUL, problems=asked) if asked else None
+
+
+def _unattached_guesses(piece: PageState) -> Iterator[RowProblem]:
+    """Yield the questions of the open guesses that hold back no row."""
+    for guess in piece.verdict.guesses:
+        if not (guess.answer or guess.holds):
+            yield RowProblem(guess.row, "", guess.as_problem(), register=piece.verdict.code or "")
 
 
 def build_workbook_context(context: ImportContext) -> WorkbookContext:

@@ -78,7 +78,7 @@ def _answers(township: Township) -> Iterator[Remembered]:
             words = "{register}：{column}里的“{written}”是{means}".format(**meaning.in_words())
             yield Remembered(meaning.mark, "写法", words)
     if marks := {m for answers in by_batch.values() for m in answers if not m.startswith(MARK)}:
-        yield Remembered("rows:", "个别行", f"对个别行的答复，共 {len(marks)} 条")
+        yield Remembered("rows:", "个别行", f"对个别行和系统所猜内容的答复，共 {len(marks)} 条")
 
 
 @transaction.atomic

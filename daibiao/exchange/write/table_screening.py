@@ -1,33 +1,71 @@
-"""Turn the readings of an upload into pieces, holding back tables that a user must confirm."""
+"""Turn the readings of an upload into pieces, with the guesses that a user must confirm."""
 
 from __future__ import annotations
 
-import hashlib
 import logging
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import PurePosixPath
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.detect.evidence import (
     ANSWERS,
     IMPORT_IT,
     LEAVE_IT,
+    Evidence,
     Roster,
+    Support,
     deputy_names,
-    find_doubts,
+    weigh_evidence,
 )
 from daibiao.exchange.drafts.context import ImportContext
 from daibiao.exchange.drafts.draft import Source
 from daibiao.exchange.execute.tables import unread_page
+from daibiao.exchange.models import ImportedRow
 from daibiao.exchange.pipeline import PARSER_ERRORS, SHEET_FAILED, SheetReading
-from daibiao.exchange.plan.model import UNWANTED
+from daibiao.exchange.plan.guesses import Guess, GuessKind, SettledBy, guess_key
+from daibiao.exchange.plan.model import UNWANTED, PlanError, TablePlan
 from daibiao.exchange.resolve.decisions import Decisions
 from daibiao.exchange.resolve.page_state import PageState
 from daibiao.exchange.resolve.remark_facts import ROSTER_SLUG
+from daibiao.exchange.resolve.roster_offers import find_offers
+from daibiao.exchange.resolve.sheet_checks import check_page
 from daibiao.exchange.resolve.verdicts import FileVerdict, RowProblem, SheetVerdict
-from daibiao.reading.lines import Page, Problem, Severity
+from daibiao.exchange.write.guess_answers import settle_guesses
+from daibiao.reading.lines import Page
 
 log = logging.getLogger(__name__)
+
+MIN_VOUCHING_TABLES = 2
+
+
+@dataclass
+class _Table:
+    file: FileVerdict
+    reading: SheetReading
+    at: int
+    evidence: Evidence = field(default_factory=lambda: Evidence(Support.OWN))
+    guesses: list[Guess] = field(default_factory=list)
+
+    @property
+    def plan(self) -> TablePlan:
+        return self.reading.plan.tables[self.at]
+
+    @property
+    def pages(self) -> list[Page]:
+        return self.reading.pages[self.at]
+
+    @property
+    def folder(self) -> PurePosixPath:
+        return PurePosixPath(self.file.path).parent
+
+    def leave_unread(self, plan: TablePlan) -> None:
+        self.reading.pages[self.at] = [unread_page(self.reading.source, plan)]
+
+    def fail(self, error: Exception) -> None:
+        log.error("the lines of a table could not be read", exc_info=error)
+        self.leave_unread(replace(self.plan, status="unknown", reason=SHEET_FAILED))
 
 
 def screen(
@@ -36,65 +74,142 @@ def screen(
     decisions: Decisions,
 ) -> Iterator[PageState]:
     """Add each table's verdicts to its file, and yield the pages that are to be imported."""
-    tables = [(file, reading, at) for file, reading in readings for at in range(len(reading.pages))]
-    names, doubts = set[str](), {}
+    tables = [_Table(file, one, at) for file, one in readings for at in range(len(one.pages))]
+    _weigh(tables, context)
+    vouched = _vouched_folders(tables)
+    checks: dict[int, list[Guess]] = {}
+    for table in tables:
+        try:
+            _ask_whose(table, context, decisions, vouched=table.folder in vouched)
+            table.guesses += settle_guesses(table.reading, table.at, decisions)
+            checks |= {id(page): list(check_page(page)) for page in table.pages if page.register}
+        except (*PARSER_ERRORS, PlanError) as error:
+            table.fail(error)
+    uploaded = {BY_CODE[p.register].slug for table in tables for p in table.pages if p.register}
+    for table in tables:
+        for page in table.pages:
+            verdict = _add_verdict(table, page)
+            if verdict.register:
+                piece = PageState(table.file.path, page, verdict)
+                _add_guesses(piece, table, checks[id(page)], decisions)
+                _add_offers(piece, context, uploaded, decisions)
+                yield piece
+
+
+def _weigh(tables: list[_Table], context: ImportContext) -> None:
+    names = set[str]()
+    by_sheet: dict[tuple[str, str], _Table] = {}
     # Rosters come first: their names vouch for the other tables.
-    for file, reading, at in sorted(tables, key=lambda t: not _roster_pages(t[1].pages[t[2]])):
+    for table in sorted(tables, key=lambda one: not _roster_pages(one.pages)):
         roster = Roster(
             lambda n: n in names or context.people.is_known(n), context.has_roster or bool(names)
         )
+        first = by_sheet.get((table.file.path, table.plan.continues))
+        by_sheet[table.file.path, table.reading.plan.sheet] = table
         try:
-            doubts[id(reading), at] = _hold_back(file, reading, at, roster, decisions)
-            names.update(
-                deputy_names([line for p in _roster_pages(reading.pages[at]) for line in p.lines])
+            table.evidence = (
+                first.evidence
+                if first and not table.plan.confirmed
+                else weigh_evidence(table.reading.source, table.plan, table.pages, roster)
             )
-        except PARSER_ERRORS:
-            log.exception("the lines of a table could not be read")
-            failed = replace(reading.plan.tables[at], status="unknown", reason=SHEET_FAILED)
-            reading.pages[at] = [unread_page(reading.source, failed)]
-    for file, reading, at in tables:
-        for page in reading.pages[at]:
-            slug = BY_CODE[page.register].slug if page.register else None
-            verdict = SheetVerdict(page.sheet, slug, page.register, page.why, page=page.shown())
-            verdict.table, verdict.cuts = at, reading.original.cuts
-            if asked := doubts.get((id(reading), at)):
-                verdict.problems, verdict.doubt = [asked], asked.problem.message
-            file.sheets.append(verdict)
-            if slug:
-                yield PageState(file.path, page, verdict)
+            if table.evidence.support >= Support.NONE:
+                names.update(
+                    deputy_names([line for p in _roster_pages(table.pages) for line in p.lines])
+                )
+        except PARSER_ERRORS as error:
+            table.fail(error)
 
 
 def _roster_pages(pages: list[Page]) -> list[Page]:
     return [p for p in pages if p.register and BY_CODE[p.register].slug == ROSTER_SLUG]
 
 
-def _hold_back(
-    file: FileVerdict, reading: SheetReading, at: int, roster: Roster, decisions: Decisions
-) -> RowProblem | None:
-    """Replace the pages of a doubted table, and return the question unless it is answered."""
-    plan, code = reading.plan.tables[at], reading.plan.tables[at].register or ""
-    doubts = find_doubts(reading.source, plan, reading.pages[at], roster)
-    if not doubts:
-        return None
-    source = Source(file.path, reading.plan.sheet, plan.first_row)
-    message = f"格式像“{BY_CODE[code].name}”，但{'；'.join(doubts)}。请确认是否导入"
-    key = hashlib.blake2b(repr(source).encode(), digest_size=8).hexdigest()
-    problem = Problem(
-        Severity.DOUBTFUL,
-        "table_unconfirmed",
-        message,
-        cell=f"A{plan.first_row}",
-        choices=ANSWERS,
-        key=key,
-    )
-    answer = decisions.choice(source, problem)
-    if answer:
-        plan.confirmed = plan.edited = reading.is_own = True
-    if answer == LEAVE_IT:
+def _vouched_folders(tables: list[_Table]) -> set[PurePosixPath]:
+    """Return the folders of which, or of the whole upload, most tables are the congress's."""
+    read = [table for table in tables if any(page.register for page in table.pages)]
+    every = Counter(table.folder for table in read)
+    own = Counter(table.folder for table in read if table.evidence.support is Support.OWN)
+
+    def is_mostly_own(good: int, total: int) -> bool:
+        return good >= MIN_VOUCHING_TABLES and good * 2 > total
+
+    is_whole = is_mostly_own(own.total(), every.total())
+    return {folder for folder in every if is_whole or is_mostly_own(own[folder], every[folder])}
+
+
+def _ask_whose(
+    table: _Table, context: ImportContext, decisions: Decisions, *, vouched: bool
+) -> None:
+    """Ask about a table without evidence, and leave it unread until a user vouches for it."""
+    (support, doubt), plan, sheet = table.evidence, table.plan, table.reading.plan.sheet
+    if support is Support.OWN:
+        return
+    vouched = support > Support.AGAINST and (vouched or _was_imported(table, context))
+    if vouched and support is Support.NONE:
+        return
+    code, source = plan.register or "", Source(table.file.path, sheet, plan.first_row)
+    sentence = f"格式像“{BY_CODE[code].name}”，但{doubt}。请确认是否导入"
+    guess = Guess(GuessKind.OWNER, guess_key(source), sentence, ANSWERS, f"A{plan.first_row}", code)
+    if vouched:
+        guess.kind, guess.evidence = GuessKind.FOLDER, "一起导入的多是人大的台账"
+    if decisions.confirm_tables:
+        guess.answer, guess.settled_by = IMPORT_IT, SettledBy.USER
+    # The plan remembers the answer: it follows the table into a file of another name.
+    decisions.settle(guess, source.file, sheet, remember=False)
+    table.guesses.append(guess)
+    if guess.settled_by is SettledBy.USER:
+        plan.confirmed = plan.edited = table.reading.is_own = True
+    if guess.answer == LEAVE_IT:
         plan.status, plan.reason = "skip", UNWANTED
-    if answer != IMPORT_IT:
-        held = (
-            plan if answer else replace(plan, status="unknown", reason=message, alternatives=[code])
-        )
-        reading.pages[at] = [unread_page(reading.source, held)]
-    return None if answer else RowProblem(plan.first_row, "", problem, register=code)
+        table.leave_unread(plan)
+    elif guess.answer != IMPORT_IT and not vouched:
+        table.leave_unread(replace(plan, status="unknown", reason=sentence, alternatives=[code]))
+
+
+def _was_imported(table: _Table, context: ImportContext) -> bool:
+    """Return whether a sheet of this name and file has given records to this register before."""
+    return ImportedRow.objects.filter(
+        batch__township=context.township,
+        batch__undone_at=None,
+        table=BY_CODE[table.plan.register or ""].model._meta.label,
+        file=table.file.path,
+        sheet=table.reading.plan.sheet,
+    ).exists()
+
+
+def _add_verdict(table: _Table, page: Page) -> SheetVerdict:
+    slug = BY_CODE[page.register].slug if page.register else None
+    verdict = SheetVerdict(page.sheet, slug, page.register, page.why, page=page.shown())
+    verdict.table, verdict.cuts = table.at, table.reading.original.cuts
+    for guess in () if slug else table.guesses:
+        verdict.guesses.append(guess)
+        if guess.kind is GuessKind.OWNER and not guess.answer:
+            verdict.problems = [
+                RowProblem(guess.row, "", guess.as_problem(), register=guess.subject)
+            ]
+            verdict.doubt = guess.sentence
+    table.file.sheets.append(verdict)
+    return verdict
+
+
+def _add_guesses(piece: PageState, table: _Table, own: list[Guess], decisions: Decisions) -> None:
+    """Give a piece its table's guesses and its page's; those of the table are shown once."""
+    for guess in own:
+        decisions.settle(guess, piece.file, piece.page.sheet)
+    piece.guesses = [*table.guesses, *own]
+    is_shown = piece.page is next(
+        (page for page in table.pages if page.register == table.plan.register), table.pages[0]
+    )
+    piece.verdict.guesses += piece.guesses if is_shown else own
+
+
+def _add_offers(
+    piece: PageState, context: ImportContext, uploaded: Collection[str], decisions: Decisions
+) -> None:
+    if piece.slug != ROSTER_SLUG:
+        return
+    for offer in find_offers(piece.page, context, uploaded, piece.verdict.notes):
+        decisions.settle(offer.guess, piece.file, piece.page.sheet)
+        piece.verdict.guesses.append(offer.guess)
+        for row, facts in offer.facts.items() if offer.guess.is_agreed else ():
+            piece.facts.setdefault(row, {}).update(facts)

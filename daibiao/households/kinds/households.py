@@ -21,7 +21,7 @@ from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.author import Author
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.import_hints import ColumnImportHints, RegisterImportHints, Stage
+from daibiao.registers.import_hints import RegisterImportHints, Stage
 from daibiao.registers.joined_fields import JoinedFields, WriteContext
 from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
@@ -247,7 +247,6 @@ REGISTER = Register(
             kind=Kind.CHOICE,
             choices=PovertyStatus,
             aliases=("户类型",),
-            import_hints=ColumnImportHints(ignore_if_unreadable=True),
         ),
         DEPUTY,
         SINCE,

@@ -49,6 +49,7 @@ class Outcome(TextChoices):
     OPEN = "open", "正在调解"
     WRITTEN = "written", "书面协议"
     ORAL = "oral", "口头协议"
+    SETTLED = "settled", "已化解，形式未注明"
     FAILED = "failed", "调解不成"
     TRANSFERRED = "transferred", "转介"
     WITHDRAWN = "withdrawn", "撤回"
@@ -88,7 +89,7 @@ class Confirmation(TextChoices):
     REFUSED = "refused", "法院未确认"
 
 
-SETTLED = (Outcome.WRITTEN, Outcome.ORAL)
+SETTLED = (Outcome.WRITTEN, Outcome.ORAL, Outcome.SETTLED)
 
 
 class Dispute(Row):
@@ -153,6 +154,11 @@ class Dispute(Row):
         return stored.values_list("settled_on", flat=True).first() if stored else None
 
     @property
+    def agreement_name(self) -> str:
+        """What a settled dispute reached: 书面协议, 口头协议 or just 协议."""
+        return "协议" if self.outcome == Outcome.SETTLED else self.get_outcome_display()
+
+    @property
     def called(self) -> str:
         """A display name from village and kind, never from the parties."""
         return f"{self.village or ''}{self.get_kind_display()}纠纷"
@@ -163,7 +169,7 @@ HANDED_ON = frozenset({Outcome.TRANSFERRED, Outcome.FAILED, Outcome.WITHDRAWN})
 
 def _infer_settled_on(line: ParsedLineView) -> date | None:
     """Return the date found for a settled dispute, if the table has no settlement column."""
-    settled = line.likely("outcome") in (Outcome.WRITTEN, Outcome.ORAL)
+    settled = line.likely("outcome") in SETTLED
     return line.last_day("found_on") if settled and not line.has("settled_on") else None
 
 
@@ -234,9 +240,9 @@ REGISTER = Register(
             aliases=("调处结果", "化解情况"),
             import_hints=ColumnImportHints(
                 inference=ChoiceEvidence(
-                    final_values=("written", "oral"),
+                    final_values=("written", "oral", "settled"),
                     end_date_field="settled_on",
-                    likeliest_final="oral",
+                    likeliest_final="settled",
                     indicating_fields=("settled_on", "followed_up_on"),
                     undated_values=("open", "failed", "transferred", "withdrawn"),
                     requires_end_date=True,

@@ -9,13 +9,18 @@ from pathlib import Path
 
 from daibiao.exchange.actions import ImportRequest, confirm, preview
 from daibiao.exchange.plan.files import read_plan_file, write_plan_file
+from daibiao.exchange.plan.guesses import Guess, SettledBy
 from daibiao.exchange.resolve.verdicts import SheetVerdict, Verdict
 from daibiao.exchange.review.questions.grouping import (
     GroupedQuestion,
     GroupedQuestions,
     group_questions,
 )
-from daibiao.exchange.review.questions.question_workbook import read_answers, write_questions
+from daibiao.exchange.review.questions.question_workbook import (
+    read_answers,
+    with_choices,
+    write_questions,
+)
 from daibiao.exchange.write.import_run import walk
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line, progress
@@ -25,6 +30,12 @@ from daibiao.reading.lines import Severity
 from daibiao.registers.author import Author
 
 QUIET_SECONDS = 2.0
+SETTLED_BY = {
+    SettledBy.SHEET: "按表里的数",
+    SettledBy.SUGGESTION: "按建议",
+    SettledBy.USER: "按答复",
+    SettledBy.EARLIER: "按以前的答复",
+}
 STATES = (
     ("new", "新增"),
     ("changed", "更改"),
@@ -46,6 +57,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--commit", action="store_true", help="写入；不加只预览")
     parser.add_argument(
         "--accept-suggestions", action="store_true", help="有依据的建议全部采纳，没有依据的仍等人定"
+    )
+    parser.add_argument(
+        "--confirm-tables", action="store_true", help="看不出是不是人大的表，全部确认是人大的台账"
     )
     parser.add_argument("--answers", type=Path, metavar="FILE", help="填好“答复”的疑问表")
     parser.add_argument("--problems", type=Path, metavar="FILE.xlsx", help="把疑问写成一张表")
@@ -71,6 +85,7 @@ def run(args: argparse.Namespace) -> int:
         progress=throttled_progress(),
         plans=read_plan_file(args.plan) if args.plan else (),
         void_missing=args.void_missing,
+        confirm_tables=args.confirm_tables,
     )
 
     def save_plan(verdict: Verdict) -> None:
@@ -143,13 +158,27 @@ def _print_sheet_details(file: str, sheet: SheetVerdict) -> None:
     for missing in sheet.missing:
         print_line(f"    表里已经没有，{'作废' if missing.void else '仍保留'}：{missing.record}")
     if sheet.doubt:
-        print_line("    确认的办法：用 --problems 写出疑问表，答复后用 --answers 交回。")
-        return
-    questions = GroupedQuestions()
+        print_line("    确认的办法：加 --confirm-tables，或在 --problems 写出的疑问表里逐张答复。")
+    else:
+        _print_questions(file, sheet)
+
+
+def _print_questions(file: str, sheet: SheetVerdict) -> None:
+    for line in (*map(_format_guess, sheet.guesses), *sheet.all_notes):
+        print_line(f"    {line}")
+    questions, guessed = GroupedQuestions(), {guess.key for guess in sheet.guesses}
     for problem in sheet.problems:
-        questions.add(file, sheet.sheet, problem)
+        if problem.problem.key not in guessed:
+            questions.add(file, sheet.sheet, problem)
     for question in questions:
         print_line(f"    {_format_question(question)}")
+
+
+def _format_guess(guess: Guess) -> str:
+    evidence = f"（依据：{guess.evidence}）" if guess.evidence else ""
+    if guess.answer:
+        return f"{guess.sentence}{evidence} {SETTLED_BY[guess.settled_by]}：{guess.answer}"
+    return f"待确认：{with_choices(guess.sentence, guess.choices)}{evidence}"
 
 
 def _format_question(question: GroupedQuestion) -> str:

@@ -13,6 +13,7 @@ from django.db.models import F
 from django.http import QueryDict
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
 from django.utils import timezone
 from pytest_django import Settings
 
@@ -117,8 +118,13 @@ def test_wrong_rows_need_no_second_press(clerk: Client, tmp_path: Path, press: s
     assert (stored.state, stored.set_aside) == (JobState.DONE, 1)
 
 
-def test_first_import_takes_its_year_from_the_workbook(clerk: Client, tmp_path: Path) -> None:
+def test_first_import_takes_its_year_from_the_workbook(
+    clerk: Client, town: Township, tmp_path: Path
+) -> None:
     """The page of an empty office can only propose the present year."""
+    ReportYear.objects.create(
+        township=town, year=2026, first=date(2026, 1, 1), cut_off=date(2026, 12, 31)
+    )
     job = upload(clerk, tmp_path, GOOD, year=2026)
     assert (job.year, job.likely_year, job.state) == (2025, None, JobState.READY)
     assert "2025年 · " in clerk.get(f"/import/{job.pk}/").content.decode()
@@ -131,12 +137,13 @@ def test_workbook_of_another_year_can_be_imported_for_that_year(
     ReportYear.objects.create(
         township=town, year=2024, first=date(2024, 1, 1), cut_off=date(2024, 12, 31)
     )
+    ImportBatch.objects.create(township=town, year=2024)
     job = upload(clerk, tmp_path, GOOD, year=2024)
     assert "按 2025 年重新核对" in clerk.get(f"/import/{job.pk}/").content.decode()
     clerk.post(f"/import/{job.pk}/go-on/", {"year": "2025"})
     clerk.post(f"/import/{job.pk}/write/")
     clerk.get(f"/import/{job.pk}/")
-    assert ImportBatch.objects.get().year == 2025
+    assert ImportBatch.objects.latest("pk").year == 2025
     assert ReportYear.objects.filter(year=2025).count() == 1
     assert clerk.session["year"] == 2025
 
@@ -393,3 +400,40 @@ def test_an_older_version_of_a_workbook_is_named_as_such(clerk: Client, tmp_path
         warned.append("是旧版本" in clerk.post("/import/", form, follow=True).content.decode())
         clerk.post(f"/import/{ImportJob.objects.get(ticket=ticket).pk}/write/")
     assert warned == [False, False, False, True]
+
+
+def upload_tables(client: Client, *tables: str) -> str:
+    """Upload each text as a CSV file, and return the job's address."""
+    files = [SimpleUploadedFile(f"{at}.csv", text.encode()) for at, text in enumerate(tables)]
+    return str(client.post("/import/", {"year": "2025", "ticket": "t", "files": files})["Location"])
+
+
+def open_guesses() -> list[str]:
+    job = ImportJob.objects.get()
+    sheets = job.sheets.filter(round=job.round)
+    return [guess["question"] for sheet in sheets for guess in sheet.open_guesses]
+
+
+@pytest.mark.slow
+def test_one_press_confirms_many_tables(clerk: Client) -> None:
+    tables = (f"一览表\n日期,摘要,收入,支出\n2025.3.1,{text},,30" for text in ("买纸", "租车"))
+    address = upload_tables(clerk, *tables)
+    assert "都是人大的台账，导入" in clerk.get(address).content.decode()
+    form = {"guesses": "1", "guess": open_guesses(), "pick": "是人大的台账，导入"}
+    clerk.post(reverse("import-reply-all", args=[ImportJob.objects.get().pk]), form)
+    assert "写入 2 行" in clerk.get(address).content.decode()
+
+
+@pytest.mark.slow
+def test_a_guess_stands_on_its_card_until_it_is_confirmed(clerk: Client) -> None:
+    address = upload_tables(clerk, "代表培训计划\n培训时间,培训主题,参加人数\n2025.3.10,代表法,45")
+    page = clerk.get(address).content.decode()
+    assert page.count("这些活动已经举行了吗") == 1
+    assert "写入 0 行" in page
+    answer = reverse("import-reply-all", args=[ImportJob.objects.get().pk])
+    clerk.post(answer, {"guesses": "1", "guess": open_guesses(), "pick": "也许"})
+    assert open_guesses()
+    clerk.post(answer, {"guesses": "1", "guess": open_guesses(), "pick": "已经举行"})
+    page = clerk.get(address).content.decode()
+    assert "写入 1 行" in page
+    assert "改为：只是计划" in page

@@ -27,7 +27,7 @@ _FILLER = re.compile(r"^(?:于|在|已经?|尚?未|[还暂]?没有?|未予)+|[�
 _HANDED_IN = re.compile(r"^(?:[送报交递]来|收到|提交|上报|报送)了?(?=.{4})")  # 送来了落实情况报告
 _NOT_YET = re.compile(r"(?:还|尚|暂)?[没未]")
 _DATE_SUFFIX = re.compile(r"(?:时间|日期|日|年月日)$")
-_SUBMITTED = re.compile(r"(?:提交|上报|填报|填写)(?:时间|日期)")
+_SUBMITTED = re.compile(r"(?:提交|上报|填报|填写|创建)(?:时间|日期)")
 _HANDED_ON = re.compile(r"(?:派单|交办|转办|分办|批转)")
 MIN_STATE_CELLS = 3
 MIN_DATED_CELLS = 2

@@ -94,6 +94,8 @@ def assign_levels(match: Match, cells: dict[int, Samples]) -> None:
         current = match.headings.get(text.name)
         if level is None or current is None or not _are_seats(cells[current.column]):
             continue
+        if text.name == "remark" and cells[current.column].blank_count:
+            continue  # 县代表 beside a few names may be a second seat, which is asked about
         match.find(level, match.free(text.name))
         others = [h for h in match.rest if fields_like(h.text, match.kind.code).get(text.name)]
         if len(others) == 1:

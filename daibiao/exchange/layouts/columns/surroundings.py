@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
@@ -72,6 +73,9 @@ _BY_ELECTED = re.compile(r"(?<![含及和、/／（(或])[补增]选(?![后及�
 _OPENING_BRACKETS = frozenset("（(")
 SIGNATURE_ROWS = 3
 _EVENT_WORD = re.compile(r"次会议|人代会|培训|视察|调研|执法检查")
+_IN_SESSION = "in_session"
+_SESSION_LABEL = re.compile(r"会次|届次|会议|大会")
+_A_SESSION = re.compile(r"次(?:会议|大会|人代会)$")
 _DATES = (Kind.DATE, Kind.MONTH)
 
 
@@ -89,6 +93,8 @@ def parse_surroundings(
     if _is_by_election_roster(match, f"{place.title} {place.tab}"):
         values["_facts"] = {"by_election": True}
     traits = yes_no_in_title(match.kind, place.title)
+    if match.kind.field(_IN_SESSION) and _names_a_session(above):
+        traits.setdefault(_IN_SESSION, True)
     values |= {name: value for name, value in traits.items() if name not in match.columns}
     values = parse_title_choices(match.kind, place.title, {*match.columns, *values}) | values
     workbook = replace(
@@ -110,6 +116,27 @@ def parse_surroundings(
         parts = fuzzy_choice_in(match.kind, remove_spaces(place.sheet.name))
         values = {n: code for n, code in parts.items() if n not in match.columns} | values
     return values
+
+
+def _names_a_session(above: Sequence[Sequence[Any]]) -> bool:
+    """Whether a label gives the session of all rows: 会次：六次会议, but not 六次会议以来."""
+    pairs = (pair for row in above for pair in _label_value_pairs(row))
+    return any(
+        _SESSION_LABEL.search(label) and _A_SESSION.search(_BRACKETED.sub("", str(text)).strip())
+        for label, text in pairs
+    )
+
+
+def days_above(above: Sequence[Sequence[Any]], field: Field, year: int) -> list[date]:
+    """Return the days above a table that may be a field's; only one if its label says so."""
+    pairs = [(plain(label), text) for row in above for label, text in _label_value_pairs(row)]
+    named = [text for word, text in pairs if word in field.words - _BARE_DATE_LABELS]
+    vague = [
+        text for word, text in pairs if word in _BARE_DATE_LABELS or _SESSION_LABEL.search(word)
+    ]
+    texts = named[:1] or [_title(above), *vague]
+    days = (day_in(t, year) if isinstance(t, str) else parse_date_text(t, year) for t in texts)
+    return [day for day in days if isinstance(day, date)]
 
 
 def _is_signature_row(row: Sequence[Any]) -> bool:
@@ -202,6 +229,7 @@ def parse_labelled_values(
 ) -> Iterator[tuple[str, Any]]:
     """Values that labels over a table give every row: 发放时间：2025年1月10日, not 填报时间."""
     days = []  # 开会日期 over who was paid for it
+    named: set[str] = set()
     for row in above:
         pairs = list(_label_value_pairs(row))
         signed = any(plain(label) == "单位" for label, _ in pairs)
@@ -215,11 +243,14 @@ def parse_labelled_values(
                 field is not None
                 and (value := _parse_value(field, label, text, workbook.year)) is not None
             ):
-                yield field.name, value
+                # 票决时间 or 日期 beside 征集时间 is not the day of collection.
+                if field.kind is not Kind.DATE or field.name not in named:
+                    yield field.name, value
+                named |= {field.name} if word in field.called else set()
             elif field is None and _DATE_LABEL.search(word) and not is_due(word):
                 days += [day] if (day := parse_date_text(text, workbook.year)) is not None else []
     day_field = next((f for f in _unassigned_fields(match) if f.name == match.kind.day), None)
-    if day_field is not None and len(days) == 1:
+    if day_field is not None and day_field.name not in named and len(days) == 1:
         yield day_field.name, days[0]
 
 

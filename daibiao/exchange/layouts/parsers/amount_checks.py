@@ -16,6 +16,7 @@ from daibiao.exchange.layouts.columns.match import MONEY_FIELDS, Match
 from daibiao.exchange.layouts.parsers.table_body import Body
 from daibiao.lib import amounts
 from daibiao.lib.rows import cell_at
+from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line
 
@@ -41,14 +42,27 @@ class BalanceCheck:
     """Compares each row's amounts with the change in the balance; rows count from 1.
 
     `moved` holds the change for rows without an amount. `unmoved` holds rows whose amount left the
-    balance unchanged, if the ledger otherwise adds up.
+    balance unchanged, if the ledger otherwise adds up; `off` has the balance that other rows of
+    such a ledger should have.
     """
 
     def __init__(self, match: Match, body: Body) -> None:
         self.moved: dict[int, Any] = {}
         self.unmoved: set[int] = set()
+        self.off: dict[int, Any] = {}
         if match.matrix or not all(name in match.columns for name in (*MONEY_FIELDS, _BALANCE)):
             return
+        consistent = self._follow_balance(match, body)
+        if consistent < MIN_BALANCED_SHARE * (consistent + len(self.unmoved)):
+            self.unmoved = set()
+        # A balance that runs upwards, or sums in mixed units, do not add up row by row.
+        columns = [body.column(match.columns[name]) for name in (*MONEY_FIELDS, _BALANCE)]
+        has_units = any(str(cell).endswith(("元", "万")) for column in columns for cell in column)
+        if has_units or consistent < len(self.off):
+            self.off = {}
+
+    def _follow_balance(self, match: Match, body: Body) -> int:
+        """Note the rows that disagree with the balance, and return how many agree."""
         before: Any = None
         # the last row with an amount but no balance, and the balance before it
         unbalanced: tuple[int, Any] = (0, None)
@@ -67,15 +81,20 @@ class BalanceCheck:
                 if known is not None:
                     fits = abs(known + income - expense - balance) < TOLERANCE
                     consistent += fits
+                    if not (fits or skipped or balance == known):
+                        self.off[at + 1] = amounts.plain(known + income - expense)
                     self.unmoved |= {at + 1} if balance == known else set()
                     # the balance goes on as if the line without one had not been there
                     self.unmoved |= {skipped} if fits and skipped else set()
             before = balance  # after a line without a balance nothing is known
-        if consistent < MIN_BALANCED_SHARE * (consistent + len(self.unmoved)):
-            self.unmoved = set()
+        return consistent
 
     def check(self, line: Line, _: Sequence[Any]) -> None:
         income, expense = MONEY_FIELDS
+        if line.row in self.off and not line.problems:
+            written, expected = line.values.get(_BALANCE), self.off[line.row]
+            text = f"第{line.row}行的余额写的是{written}，按收支算是{expected}，请核对。"
+            line.repair(TOTAL_DIFFERS, text, field=_BALANCE)
         if line.row in self.unmoved:
             name = income if line.values.get(income) else expense
             line.doubt(

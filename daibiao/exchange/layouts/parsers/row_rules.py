@@ -38,7 +38,7 @@ from daibiao.lib.date_ranges import Month, Span
 from daibiao.reading import cells
 from daibiao.reading.date_cells import CONTINUED_FACT, TICKED, DateCellReader, is_historic_field
 from daibiao.reading.headings import Heading
-from daibiao.reading.lines import NAME_COLUMNS_FACT, Line, Standing
+from daibiao.reading.lines import NAME_COLUMNS_FACT, YEAR_ONLY_FACT, Line, Standing
 from daibiao.reading.remarks import Remark
 from daibiao.reading.schemas import UNSURE, Field, unsure_words
 from daibiao.reading.similarity import is_due
@@ -117,6 +117,10 @@ def merge_consecutive_days(days: tuple[Any, ...], row: Sequence[Any]) -> Span | 
     if consecutive and any(_RUNS_ON.search(cell) for cell in row if isinstance(cell, str)):
         return Span(days[0], days[-1])
     return days
+
+
+def _mark_year_only(line: Line, name: str) -> None:
+    line.facts[YEAR_ONLY_FACT] = (*line.facts.get(YEAR_ONLY_FACT, ()), name)
 
 
 class RowRule(Protocol):
@@ -304,7 +308,9 @@ class RowRules:
             basis = next(field.heading for field in self.match.kind.fields if field.name == nearest)
         else:
             line.values[name] = own or dt.date(self.days.guide.year, 1, 1)
-            basis = f"{self.days.guide.year}年"
+            basis = f"{self.days.guide.year}年" if own is None else "这一行的日期"
+            if own is None:
+                _mark_year_only(line, name)
         line.repair("ticked", f"“{heading}”只写了有，没有写日子，按{basis}登记", field=name)
 
     def _infer_date(self, line: Line) -> None:
@@ -315,7 +321,7 @@ class RowRules:
                 basis = next(
                     field.heading for field in self.match.kind.fields if field.name == name
                 )
-                self._note_inferred_date(line, basis)
+                self._note_inferred_date(line, basis, is_year=False)
                 return
         if (year := self.years.of(line.row) or self.years.carried(line.row)) is not None:
             line.values[self.day] = Month(year, 1)
@@ -335,7 +341,9 @@ class RowRules:
             line.values[self.day] = dt.date(self.days.guide.year, 1, 1)
             self._note_inferred_date(line, "本年度")
 
-    def _note_inferred_date(self, line: Line, basis: str) -> None:
+    def _note_inferred_date(self, line: Line, basis: str, *, is_year: bool = True) -> None:
+        if is_year and not self.match.matrix:
+            _mark_year_only(line, self.day)
         own = self.match.kind.field(self.day)
         heading = own.heading if own else ""
         if self.notice_rows.setdefault(basis, line.row) != line.row:

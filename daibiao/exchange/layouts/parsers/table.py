@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from functools import partial
+from operator import itemgetter
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
@@ -218,7 +219,7 @@ class Table:
         self.checks: list[Tally | SignatureCheck | GapCheck | BalanceCheck | RateCheck] = [
             *([rate] if rate.rate else []),
             *([gaps] if gaps.by_row else []),
-            *([balance] if balance.moved or balance.unmoved else []),
+            *([balance] if balance.moved or balance.unmoved or balance.off else []),
             *counting,
             *find_signature_checks(self.code, self.match.rest, self.body),
         ]
@@ -243,6 +244,18 @@ class Table:
             self.is_marked,
         )
         self.uses_other_cells = any(outside) or bool(self.sheet.struck)
+
+    @property
+    def needs_check(self) -> bool:
+        """Whether the table has totals, or rows that repeat each other."""
+        if self.total.totals or self.total.parts:
+            return True
+        places = [*self.match.columns.values()]
+        if not places or self.match.matrix:
+            return False
+        pick, width = itemgetter(*places), max(places) + 1
+        rows = [pick(r if len(r) >= width else [*r, *[""] * width]) for _, r in self.body.data()]
+        return len(set(rows)) < len(rows)
 
     def __iter__(self) -> Iterator[Line]:
         lines = self._lines()

@@ -16,6 +16,7 @@ from daibiao.reading.clerical_columns import is_needless
 from daibiao.reading.headings import Heading, is_auxiliary_heading
 from daibiao.reading.lines import Standing, UnreadColumn, cell_name
 from daibiao.reading.remarks import Remark
+from daibiao.reading.schemas import SEQ
 from daibiao.reading.validation import Flaw
 
 MAX_COLUMNS = 60
@@ -65,14 +66,17 @@ class UnmappedColumns:
         named = {h.column: h for h in headings if h.column not in taken}
         self.columns: list[tuple[int, str]] = []
         self.unread: list[UnreadColumn] = []
+        self.passed_over: list[UnreadColumn] = []
         for index in sorted({*named, *_unheaded_columns(body, taken)}):
             heading = named.get(index)
             word = heading.spellings[-1] if heading else ""
-            if heading and is_auxiliary_heading(word):
-                continue
             text = " ".join(heading.text.split()) if heading else f"{cell_name(0, index)[:-1]}列"
             filled = sum(raw not in ("", None) for _, raw in body.cells(index))
-            if filled:
+            if heading and is_auxiliary_heading(word):
+                self.passed_over += (
+                    [UnreadColumn(text, filled)] if filled and word not in SEQ else []
+                )
+            elif filled:
                 label = _SYSTEM_SUFFIX.sub("", text) or text
                 # 是否通过 and 时间 say of what only with 县级验收 over them
                 parent = heading.parent if heading and _NEEDS_PARENT.fullmatch(word) else ""

@@ -7,7 +7,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from daibiao.exchange.layouts.columns.match import Match
 from daibiao.exchange.layouts.parsers.duplicate_rows import is_no_opinion
 from daibiao.lib import amounts, numbered_items
 from daibiao.lib.rows import cell_at
@@ -21,21 +20,6 @@ _PARTY_SIZE = re.compile(r"等?(?:共|计)?(\d+|[一二两三四五六七八九�
 _NOBODY = re.compile(r"(?:无|没有?)(?:人|群众|选民|来访|$)|[/／—-]*$")
 VISITOR_COUNT_HEADING = re.compile(r"人数|人次|几人|几个人|多少人|同来|随行|陪同|另来|一起")
 _EXCLUDES_SPEAKER = re.compile(r"同来|随行|陪同|另|其他|一起")
-
-
-def count_rows_as_visitors(days: Match, opinions: Match) -> Match:
-    """Unassign false visitor and item counts, because the rows themselves are counted."""
-    for name in ("visitors", "items"):
-        index = days.columns.get(name)
-        if index is None or name in days.user_columns:
-            continue
-        # 条数 beside each voter numbers their opinions
-        if index in opinions.columns.values() or not VISITOR_COUNT_HEADING.search(
-            days.headings[name].text
-        ):
-            del days.columns[name], days.headings[name]
-    days.content_columns = {opinions.columns["speaker"], opinions.columns["content"]}
-    return days
 
 
 @dataclass(frozen=True)

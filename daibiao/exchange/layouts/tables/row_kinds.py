@@ -161,6 +161,8 @@ class RowClassifier:
                 if only:
                     return None  # asked of every row: a line of data has two words soon
                 only = value
+        if _MEAN in only and _COUNTS.match(remove_spaces(only)):
+            return RowKind.NOTE
         adds_up = self.seq is not None and _ADDS_UP.fullmatch(remove_spaces(only))
         if only == filled[0] and (adds_up or only.startswith(_SUMS)):
             return total_kind(remove_spaces(only)) or RowKind.TOTAL  # where lines have their number

@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
-from typing import Any
+from collections.abc import Iterable, Iterator
+from typing import Any, NamedTuple
 
 from daibiao.exchange.drafts.draft import Draft
 from daibiao.exchange.resolve.builders.common import ResolvedLine, build_linked_row, field_values
 from daibiao.lib.date_ranges import Month
+from daibiao.people.kinds.groups import GroupPart
 from daibiao.people.kinds.mandates import Level, Sex
-from daibiao.people.models import Mandate, MandateChange, Person
+from daibiao.people.models import Group, GroupRole, Mandate, MandateChange, Person
+from daibiao.places.models import District
 from daibiao.reading.choice_matching import parse_congress_levels as levels_in
 from daibiao.reading.lines import INHERITED_FIELDS_FACT, Name, Page
+from daibiao.reading.lookups.spelling import plain
 from daibiao.reading.values import first_of
 
 _SEX = re.compile(r"(?<![^，,、；;\s])[男女](?![^，,、；;\s])")  # 谭凤霞（女，苗族）
@@ -21,6 +24,21 @@ _ALSO_DEPUTY = re.compile(
     r"((?:[省市州县区镇乡]级?[、和及]?)+)(?:人大)?代表(?!：[否无不×✘])"
 )
 _NOT_DEPUTY = re.compile(r"不(?:是|兼|担任|再是)((?:[省市州县区镇乡]级?[、和及]?)+)(?:人大)?代表")
+
+
+_BARE_LEVEL = re.compile(
+    r"(?:^|[，,；;。\s])((?:[省市州县区]级?[、和及]?)+)(?:人大)?代表(?:$|[，,；;。\s])"
+)
+
+# Facts of a line: the group and the district that are to be created from it.
+GROUP_FACT = "new_group"
+DISTRICT_FACT = "new_district"
+
+
+class NamedDistrict(NamedTuple):
+    name: str
+    number: int
+    seats: int
 
 
 def build_mandates(resolved: ResolvedLine) -> list[Draft]:
@@ -35,7 +53,39 @@ def build_mandates(resolved: ResolvedLine) -> list[Draft]:
     # 只是县代表，不是乡代表
     if len(levels) > 1 and (denied := _NOT_DEPUTY.search(resolved.text("remark"))):
         levels = tuple(level for level in levels if level not in levels_in(denied[1]))
-    return [draft, *(_draft_mandate(resolved, person, level) for level in levels)]
+    mandates = [_draft_mandate(resolved, person, level) for level in levels]
+    return [draft, *mandates, *_draft_group(resolved, person), *_draft_district(resolved, person)]
+
+
+def _draft_group(resolved: ResolvedLine, person: Person) -> Iterator[Draft]:
+    if name := resolved.facts.get(GROUP_FACT):
+        groups = resolved.context.groups
+        group = next((one for known, one in groups.items() if plain(known) == plain(name)), None)
+        if group is None:
+            group = groups[name] = Group(township=resolved.context.township, name=name)
+            yield resolved.draft(group)
+        yield resolved.draft(GroupRole(group=group, person=person, part=GroupPart.MEMBER))
+
+
+def _draft_district(resolved: ResolvedLine, person: Person) -> Iterator[Draft]:
+    named, context = resolved.facts.get(DISTRICT_FACT), resolved.context
+    if named is None:
+        return
+    draft = context.districts.get(named.number)
+    if draft is None:
+        row = District(
+            township=context.township, number=named.number, seats=named.seats, remark=named.name
+        )
+        draft = context.districts[named.number] = resolved.draft(row)
+        draft.many["villages"] = context.villages.named_in(named.name)
+        yield draft
+    context.elected.append((draft, (person,)))
+
+
+def level_in_remark(remark: str) -> tuple[str, ...]:
+    """Return the levels that a remark names without saying more of them: 县代表."""
+    named = _BARE_LEVEL.search(remark)
+    return tuple(levels_in(named[1])) if named else ()
 
 
 def levels_listed(pages: Iterable[Page]) -> frozenset[str]:

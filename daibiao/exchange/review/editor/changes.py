@@ -149,13 +149,14 @@ class PlanEditor:
         table.title_row = max((row for row in above if row < table.first_row), default=0) + 1
 
     def set_columns(self, uses: Mapping[str, str]) -> None:
-        """Set uses by column name. A field moves from the column that held it."""
+        """Set or confirm uses by column name. A field moves from the column that held it."""
         columns = self.table.columns
         changed = [c for c in columns if uses.get(c.name, c.use) != c.use]
         new = {c.name: uses[first.name] for first in changed for c in columns if c.repeats(first)}
         new |= {column.name: uses[column.name] for column in changed}
         taken = {(new[c.name], c.block) for c in columns if new.get(c.name, EXTRA) not in USES}
         for column in columns:
+            column.confirmed = column.confirmed or column.name in uses
             if column.name in new:
                 column.use, column.origin, column.words = new[column.name], "user", {}
             elif (column.use, column.block) in taken:

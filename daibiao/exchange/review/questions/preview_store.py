@@ -85,6 +85,11 @@ class Recorder:
 
     def finish(self, verdict: Verdict) -> None:
         """Store the open questions and each sheet's counts, including sheets without lines."""
+        for file in verdict.files:
+            for one in file.sheets:
+                idle = {guess.key for guess in one.guesses if not guess.holds}
+                for asked in (asked for asked in one.problems if asked.problem.key in idle):
+                    self._questions.add(file.path, one.sheet, asked)  # no row carries these
         JobQuestion.objects.bulk_create(
             (self._build_question(question) for question in self._questions if question.is_open),
             batch_size=500,
@@ -99,7 +104,9 @@ class Recorder:
                     sheet_verdict.uncounted.as_json() if sheet_verdict.uncounted else {}
                 )
                 sheet.missing = [asdict(record) for record in sheet_verdict.missing]
-                sheet.save(update_fields=["place", "counts", "in_remark", "uncounted", "missing"])
+                sheet.guesses = [guess.as_json() for guess in sheet_verdict.guesses]
+                sheet.notes = [*sheet_verdict.all_notes, *sheet_verdict.notices]
+                sheet.save()
                 place += 1
 
     def _build_question(self, question: GroupedQuestion) -> JobQuestion:
@@ -225,6 +232,7 @@ def serialize_problem(register: str, problem: Problem, *, answered: bool) -> dic
         "evidence": problem.evidence or "",
         "choices": [choice for choice in choices if choice != words],
         "written": as_written,
+        "of_word": bool(problem.written) and problem.kind is Severity.DOUBTFUL,
         "no_value": problem.code in NO_VALUE or bool(problem.key),
         "only_choices": bool(problem.key),
         "must": problem.code == "missing_value" and not _may_stay_empty(register, problem.field),

@@ -57,7 +57,12 @@ def write_questions(verdict: Verdict, path: Path) -> None:
 
 def build_question_workbook(questions: Iterable[Row], per_row: Iterable[Row]) -> bytes:
     return write(
-        _table("疑问", "导入疑问（一种问题答一次，几行都算）", HEADING, questions),
+        _table(
+            "疑问",
+            "导入疑问（一种问题答一次，几行都算；答复后面加“以后都这样”，以后的表也照此读）",
+            HEADING,
+            questions,
+        ),
         _table("逐行", "逐行（只有个别行要另外答时才填）", PER_ROW_HEADINGS, per_row),
     )
 

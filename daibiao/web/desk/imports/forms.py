@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from daibiao.exchange.jobs.answers import MAX_REPLY_CHARS
 from daibiao.exchange.jobs.lifecycle import Upload
+from daibiao.exchange.resolve.decisions import ALWAYS
 from daibiao.web.desk.form_fields import TOO_LONG, KeyField
 from daibiao.web.form_input import ListField, PresenceField
 from daibiao.web.lenient_fields import FilesInput, PastedTextField
@@ -97,11 +98,17 @@ class AnswerFileForm(forms.Form):
 
 
 class BulkAnswerForm(forms.Form):
-    """Accept the `backed` suggestions, or void or keep a `missing` record ("" for all of them)."""
+    """Accept the `backed` suggestions, or void or keep a `missing` record ("" for all of them).
+
+    With `guesses`, the guesses whose keys are in `guess` get the answer `pick`, or are confirmed.
+    """
 
     backed = PresenceField()
     missing = forms.Field(required=False, widget=forms.HiddenInput)  # None if it was not sent
     void = PresenceField()
+    guesses = PresenceField()
+    guess = ListField(forms.SlugField(), required=False)
+    pick = forms.CharField(required=False, widget=forms.HiddenInput)
 
 
 class ReturnForm(forms.Form):
@@ -133,9 +140,12 @@ class AnswerForm(ReturnForm):
     )
     said.one_of_two = True  # type: ignore[attr-defined]  # read by parts/field.html
 
+    always = PresenceField()
+
     @property
     def reply(self) -> str:
-        return str(self.cleaned_data["pick"] or self.cleaned_data["said"])
+        reply = str(self.cleaned_data["pick"] or self.cleaned_data["said"])
+        return f"{reply}，{ALWAYS}" if reply and self.cleaned_data["always"] else reply
 
     @property
     def is_typed(self) -> bool:

@@ -15,6 +15,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.elections.queries import elections_of
 from daibiao.exchange.detect.contents_sheet import CONTENTS
+from daibiao.exchange.detect.evidence import ANSWERS as TABLE_ANSWERS
 from daibiao.exchange.detect.unknown_sheets import EMPTY
 from daibiao.exchange.jobs import lifecycle
 from daibiao.exchange.jobs.answers import (
@@ -22,6 +23,7 @@ from daibiao.exchange.jobs.answers import (
     NotUnderstood,
     answer,
     answer_everywhere,
+    answer_guesses,
     answer_missing,
     open_questions,
     take_suggestions,
@@ -30,6 +32,7 @@ from daibiao.exchange.jobs.answers import (
 from daibiao.exchange.layouts.legends.code_tables import EXPLAINED
 from daibiao.exchange.layouts.tables.election_tables import election_table_kind
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet, JobState
+from daibiao.exchange.plan.guesses import GuessKind
 from daibiao.exchange.resolve.decisions import WHOLE_ROW
 from daibiao.exchange.review.questions.question_workbook import read_answers
 from daibiao.exchange.write import job_files
@@ -105,9 +108,9 @@ def show_job(request: HttpRequest, pk: int) -> HttpResponse:
         return render(request, "desk/imports/running.html", context | _progress(job))
     if job.state == JobState.ASKING:
         open_sheets = lifecycle.open_sheets(job)
-        return render(
-            request, "desk/imports/identify_sheets.html", context | {"sheets": open_sheets}
-        )
+        doubted = sum(bool(sheet.open_guesses) for sheet in open_sheets)
+        context |= {"sheets": open_sheets, "doubted": doubted, "table_answers": TABLE_ANSWERS}
+        return render(request, "desk/imports/identify_sheets.html", context)
     if job.state == JobState.READY:
         return render(
             request, "desk/imports/preview.html", context | _preview_context(request, job)
@@ -152,7 +155,8 @@ def _preview_context(request: HttpRequest, job: ImportJob) -> dict[str, object]:
     is_picture = any(sheet.cuts for sheet in sheets.values())  # every value is compared
     rows, state, page = select_rows(request, job, "all" if is_picture else "")
     recognised = [sheet for sheet in sheets.values() if sheet.register]
-    pending = open_questions(job)
+    on_cards = {guess["question"] for sheet in sheets.values() for guess in sheet.guesses}
+    pending = [question for question in open_questions(job) if question.mark not in on_cards]
     _add_cuts(pending, sheets.values())
     add_question_texts(pending)
     backed = [question for question in pending if question.is_backed]
@@ -180,7 +184,21 @@ def _preview_context(request: HttpRequest, job: ImportJob) -> dict[str, object]:
 
 
 def _cards(sheets: Collection[JobSheet]) -> dict[str, Any]:
+    guesses = {
+        guess["question"]: guess
+        for sheet in sheets
+        if sheet.register
+        for guess in sheet.open_guesses
+    }
     return {
+        "open_guesses": len(guesses),
+        # Totals that disagree are acknowledged apart from the other guesses.
+        "open_totals": [key for key, one in guesses.items() if one["code"] == GuessKind.TOTAL],
+        "backed_guesses": [
+            key
+            for key, one in guesses.items()
+            if one["evidence"] and one["code"] != GuessKind.TOTAL
+        ],
         "sheets": [sheet for sheet in sheets if sheet.register],
         "missing": [(sheet, record) for sheet in sheets for record in sheet.missing],
     }
@@ -336,6 +354,11 @@ def _answer_in_bulk(job: ImportJob, by: Author, form: BulkAnswerForm) -> str:
     if cleaned["backed"]:
         questions, rows = take_suggestions(job=job, by=by)
         return f"{questions} 个疑问按建议答复，共 {rows} 行。"
+    if cleaned["guesses"]:
+        number = answer_guesses(job=job, keys=cleaned["guess"], reply=cleaned["pick"], by=by)
+        return (
+            f"{number} 处记下“{cleaned['pick']}”。" if cleaned["pick"] else f"确认了 {number} 处。"
+        )
     if cleaned["missing"] is not None:
         rows = answer_missing(job=job, question=cleaned["missing"], void=cleaned["void"], by=by)
         return f"{rows} 条记录{'将在写入时作废' if cleaned['void'] else '保留不动'}。"

@@ -177,6 +177,7 @@ PAPERS_BY_OUTCOME: dict[str, tuple[str, ...]] = {
     Outcome.OPEN: ("agreement", "referral"),
     Outcome.WRITTEN: ("agreement",),
     Outcome.ORAL: ("oral", "agreement"),
+    Outcome.SETTLED: ("oral", "agreement"),
     Outcome.FAILED: ("ended", "referral"),
     Outcome.TRANSFERRED: ("referral",),
 }

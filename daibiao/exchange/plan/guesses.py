@@ -1,0 +1,96 @@
+"""What the reading of a table assumes without a cell that says so, and how that was settled."""
+
+from __future__ import annotations
+
+import hashlib
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Any
+
+from daibiao.reading.lines import Problem, Severity
+
+
+class GuessKind(StrEnum):
+    """The values are the codes of the questions."""
+
+    OWNER = "table_unconfirmed"
+    FOLDER = "guessed_owner"
+    COLUMN = "guessed_column"
+    RELATED = "guessed_register"
+    DAY = "guessed_day"
+    YEAR_ONLY = "guessed_year"
+    HELD = "plan_or_held"
+    CONTINUED = "table_continued"
+    TOTAL = "total_unconfirmed"
+    EQUAL_LINES = "equal_lines"
+    GROUPS = "new_groups"
+    DISTRICTS = "new_districts"
+
+
+class SettledBy(StrEnum):
+    NOBODY = ""
+    SHEET = "sheet"  # the table's own total or balance
+    SUGGESTION = "suggestion"  # all backed suggestions were accepted
+    USER = "user"
+    EARLIER = "earlier"  # an answer in an earlier import
+
+
+@dataclass
+class Guess:
+    """One assumption about a table, in one sentence.
+
+    The first of `choices` agrees with it. With `evidence`, which is other cells of the upload, it
+    is accepted along with all backed suggestions. While it is open, a guess that `holds` keeps
+    `rows` (all, if empty) from being written; any other is not applied. `subject` is the column,
+    field or register that it is about. An answer is remembered under `key`.
+    """
+
+    kind: GuessKind
+    key: str
+    sentence: str
+    choices: tuple[str, ...]
+    cell: str
+    subject: str = ""
+    evidence: str = ""
+    holds: bool = True
+    rows: list[int] = field(default_factory=list)
+    answer: str = ""
+    settled_by: SettledBy = SettledBy.NOBODY
+
+    @property
+    def is_agreed(self) -> bool:
+        return self.answer == self.choices[0]
+
+    @property
+    def row(self) -> int:
+        return int(self.cell.lstrip("ABCDEFGHIJKLMNOPQRSTUVWXYZ"))
+
+    def as_problem(self) -> Problem:
+        return Problem(
+            Severity.DOUBTFUL,
+            self.kind.value,
+            self.sentence,
+            cell=self.cell,
+            evidence=self.evidence or None,
+            choices=self.choices,
+            key=self.key,
+        )
+
+    def as_json(self) -> dict[str, Any]:
+        return {
+            "question": self.key,
+            "code": self.kind.value,
+            "message": self.sentence,
+            "choices": list(self.choices),
+            "cell": self.cell,
+            "subject": self.subject,
+            "evidence": self.evidence or None,
+            "holds_rows": self.holds,
+            "answer": self.answer or None,
+            "settled_by": self.settled_by.value or None,
+        }
+
+
+def guess_key(*parts: object) -> str:
+    """Return a key that is the same wherever these parts are."""
+    return hashlib.blake2b(repr(parts).encode(errors="replace"), digest_size=8).hexdigest()

@@ -1,0 +1,125 @@
+"""Offer to create the groups and electoral districts that a roster names."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from daibiao.exchange.drafts.context import ImportContext
+from daibiao.exchange.plan.guesses import Guess, GuessKind, guess_key
+from daibiao.exchange.resolve.builders.roster import DISTRICT_FACT, GROUP_FACT, NamedDistrict
+from daibiao.lib import amounts
+from daibiao.lib.cell_text import is_nothing
+from daibiao.people.kinds.mandates import Level
+from daibiao.people.models import GroupRole
+from daibiao.places.models import District
+from daibiao.reading.lines import Line, Page, Standing
+from daibiao.reading.values import as_text
+
+CREATE_THEM = "建立并编入"
+LEAVE_THEM = "不建立"
+MAX_SEATS = 3  # 选举法 25
+MAX_NAMED = 3
+_VILLAGE = "person__village"
+_NUMBERED = re.compile(r"第?([\d一二三四五六七八九十]+)选区")
+
+
+@dataclass
+class Offer:
+    """A guess, and by row the facts that its acceptance adds to the lines."""
+
+    guess: Guess
+    facts: dict[int, dict[str, Any]]
+
+
+def find_offers(
+    page: Page, context: ImportContext, uploaded: Collection[str], notes: list[str]
+) -> Iterator[Offer]:
+    """Yield the offers of a roster; `uploaded` are the registers that have their own tables.
+
+    What cannot be offered is added to `notes`.
+    """
+    lines = [line for line in page.lines if line.standing is Standing.CONFIRMED]
+    if "groups" not in uploaded:
+        yield from _groups(lines, context)
+    if "districts" not in uploaded:
+        yield from _districts(page, lines, context, notes)
+
+
+def _groups(lines: list[Line], context: ImportContext) -> Iterator[Offer]:
+    named = [(line, text) for line in lines if (text := as_text(line.values.get("group")))]
+    roles = GroupRole.objects.filter(group__township=context.township)
+    grouped = set(roles.values_list("person__name", flat=True)) if named else set()
+    rows = {
+        line.row: text
+        for line, text in named
+        if not is_nothing(text) and _name_of(line) not in grouped
+    }
+    if names := [*dict.fromkeys(rows.values())]:
+        new = sum(not context.knows_group(name) for name in names)
+        created = f"建立{new}个小组，" if new else ""
+        guess = Guess(
+            GuessKind.GROUPS,
+            guess_key(GuessKind.GROUPS, sorted(names)),
+            f"名册写了{_listed(names)}：{created}把{len(rows)}名代表编入小组吗？不建立的，这一列不保存",
+            (CREATE_THEM, LEAVE_THEM),
+            named[0][0].cell("group"),
+            holds=False,
+        )
+        yield Offer(guess, {row: {GROUP_FACT: name} for row, name in rows.items()})
+
+
+def _districts(
+    page: Page, lines: list[Line], context: ImportContext, notes: list[str]
+) -> Iterator[Offer]:
+    rows: dict[str, list[int]] = defaultdict(list)
+    for line in lines:
+        levels = line.values.get("level") or (Level.TOWNSHIP,)
+        if Level.TOWNSHIP in levels and (name := _district_of(page, line)):
+            rows[name].append(line.row)
+    if not rows or District.objects.filter(township=context.township).exists():
+        return
+    if crowded := [name for name in rows if len(rows[name]) > MAX_SEATS]:
+        notes.append(
+            f"{_listed(crowded)}的代表超过{MAX_SEATS}名，而一个选区只能选1至{MAX_SEATS}名，"
+            "所以没有按名册建立选区"
+        )
+        return
+    guess = Guess(
+        GuessKind.DISTRICTS,
+        guess_key(GuessKind.DISTRICTS, sorted(rows)),
+        f"名册写了{_listed([*rows])}：建立{len(rows)}个选区，应选名额按名册的人数登记吗？",
+        (CREATE_THEM, LEAVE_THEM),
+        f"A{min(map(min, rows.values()))}",
+        holds=False,
+    )
+    numbers = [int(amounts.read_text(m[1]).value or 0) for m in map(_NUMBERED.search, rows) if m]
+    if len({*numbers} - {0}) < len(rows):
+        numbers = list(range(1, len(rows) + 1))
+    facts = {
+        row: {DISTRICT_FACT: NamedDistrict(name, number, len(rows[name]))}
+        for name, number in zip(rows, numbers, strict=True)
+        for row in rows[name]
+    }
+    yield Offer(guess, facts)
+
+
+def _district_of(page: Page, line: Line) -> str:
+    """Return the cell under a heading that ends with 选区, whether or not it gave the village."""
+    cells = [
+        (heading, text) for heading, _, text in (c.partition("：") for c in line.unmapped_cells)
+    ]
+    cells.append((page.headings.get(_VILLAGE, "").strip(), as_text(line.values.get(_VILLAGE))))
+    return next((text for name, text in cells if name.endswith(("选区", "选区名称"))), "")
+
+
+def _name_of(line: Line) -> str:
+    name = line.values.get("person__name")
+    return str(getattr(name, "text", name))
+
+
+def _listed(names: list[str]) -> str:
+    return "、".join(names[:MAX_NAMED]) + ("等" if names[MAX_NAMED:] else "")

@@ -1,0 +1,194 @@
+"""What an import assumes is shown, waits for an answer, and is asked once."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from daibiao.events.models import Event
+from daibiao.exchange.actions import confirm
+from daibiao.exchange.detect.guesses import LEAVE_EMPTY, ONLY_PLANNED, TO_REMARK
+from daibiao.exchange.merge.questions import OTHER_RECORD, SAME_MATTER
+from daibiao.exchange.plan.guesses import Guess, GuessKind, SettledBy
+from daibiao.exchange.resolve.roster_offers import CREATE_THEM
+from daibiao.exchange.resolve.sheet_checks import BY_LINES, COUNT_EACH
+from daibiao.exchange.resolve.verdicts import Verdict
+from daibiao.exchange.tests.clerk import Clerk, counts, questions
+from daibiao.households.models import Household, IncomeSurvey
+from daibiao.matters.models import Dispute, Opinion, Suggestion
+from daibiao.money.models import FundEntry
+from daibiao.people.models import Group, Mandate
+from daibiao.places.models import District
+from tests.support import desk
+
+pytestmark = pytest.mark.slow
+FUNDS = ("人大活动经费台账", "日期,摘要,拨入金额,支出金额")
+CAR = "2025.4.12,视察租车,,600"
+DISPUTES = ("矛盾纠纷排查化解台账", "排查时间,当事人,主要事实,调解结果")
+
+
+def guesses(verdict: Verdict) -> list[Guess]:
+    return [guess for file in verdict.files for sheet in file.sheets for guess in sheet.guesses]
+
+
+def call_backs(clerk: Clerk) -> Path:
+    rows = [
+        f"2025.3.{day},孙{name},{day}组路灯不亮,已办结,{('已回访', '无人接听')[day % 2]}"
+        for day, name in enumerate("一二三四五六", 1)
+    ]
+    return clerk.file("意见", "群众意见登记簿", "日期,反映人,反映内容,办理结果,电话回访情况", *rows)
+
+
+def test_guessed_secrecy_stays_in_the_remark_until_it_is_confirmed(clerk: Clerk) -> None:
+    verdict = clerk.load(call_backs(clerk), accept=True)
+    assert [(one.kind, one.answer) for one in guesses(verdict)] == [(GuessKind.COLUMN, "")]
+    assert verdict.to_look_at
+    assert not Opinion.objects.filter(secret=True).exists()
+    assert Opinion.objects.filter(remark__contains="电话回访情况").count() == 6
+
+
+def test_a_guess_is_asked_once(clerk: Clerk) -> None:
+    clerk.load(call_backs(clerk), answer=TO_REMARK)
+    again = clerk.load(call_backs(clerk))
+    assert (questions(again), counts(again)) == ([], {"same": 6})
+    assert guesses(again)[0].settled_by is SettledBy.EARLIER
+
+
+def test_rows_wait_for_a_guessed_day(clerk: Clerk) -> None:
+    file = clerk.file(
+        "建议", "标题,领衔代表,主办单位,创建时间", "关于修路的建议,王春生,交管站,2025-9-12"
+    )
+    assert counts(clerk.load(file)) == {"doubtful": 1}
+    clerk.load(file, accept=True)
+    assert Suggestion.objects.get().received_on == date(2025, 9, 12)
+
+
+def test_a_day_that_the_rows_contradict_is_the_question(clerk: Clerk) -> None:
+    rows = ("建议标题,领衔代表,交办日期", "关于修路的建议,王春生,2025.3.20")
+    file = clerk.file("建议", "代表建议清单", "日期：2025年12月8日", *rows)
+    assert [asked.problem.code for asked in questions(clerk.load(file))] == [GuessKind.DAY]
+    clerk.load(file, answer="2025年3月20日")
+    assert Suggestion.objects.get().received_on == date(2025, 3, 20)
+
+
+def test_an_unknown_day_can_stay_unknown(clerk: Clerk) -> None:
+    rows = ("2025年代表建议台账", "建议标题,领衔代表,承办单位", "关于修路的建议,王春生,交管站")
+    assert counts(clerk.load(clerk.file("建议", *rows))) == {"doubtful": 1}
+    clerk.load(clerk.file("建议", *rows), answer=LEAVE_EMPTY)
+    assert Suggestion.objects.get().received_on is None
+
+
+def test_planned_events_are_stored_as_planned(clerk: Clerk) -> None:
+    rows = ("代表培训计划", "培训时间,培训主题,培训地点,参加人数", "2025.3.10,代表法,镇会议室,45")
+    clerk.load(clerk.file("培训", *rows), answer=ONLY_PLANNED)
+    assert Event.objects.get().standing == "planned"
+
+
+@pytest.mark.parametrize(("total", "entries"), [("1200", 2), ("600", 1)])
+def test_the_total_settles_equal_payments(clerk: Clerk, total: str, entries: int) -> None:
+    rows = [(day, text, "", 600) for day, text in [("2025.4.12", "视察租车")] * 2]
+    file = clerk.folder / "经费.xlsx"
+    desk.write_workbook(file, FUNDS[0], FUNDS[1].split(","), *rows, ("合计", "", "", int(total)))  # type: ignore[arg-type]
+    assert questions(clerk.load(file)) == []
+    assert FundEntry.objects.count() == entries
+
+
+def test_equal_payments_without_a_total_are_a_question(clerk: Clerk) -> None:
+    file = clerk.file("经费", *FUNDS, CAR, CAR)
+    assert counts(clerk.load(file, accept=True)) == {"new": 1, "doubtful": 1}
+    clerk.load(file, answer=COUNT_EACH)
+    assert counts(clerk.load(file)) == {"same": 2}
+    assert FundEntry.objects.count() == 2
+
+
+def test_a_balance_that_disagrees_is_acknowledged_before_writing(clerk: Clerk) -> None:
+    rows = ("2025.1.5,县拨经费,1000,,1000", "2025.2.5,资料,,100,900", "2025.3.5,租车,,200,600")
+    file = clerk.file("经费", FUNDS[0], f"{FUNDS[1]},余额", *rows)
+    assert counts(clerk.load(file)) == {"doubtful": 3}
+    assert counts(clerk.load(file, answer=BY_LINES)) == {"new": 3}
+
+
+@pytest.mark.parametrize(("answer", "opinions"), [(SAME_MATTER, 1), (OTHER_RECORD, 2)])
+def test_a_matter_of_another_book_is_asked_about(clerk: Clerk, answer: str, opinions: int) -> None:
+    header = ("群众意见登记簿", "日期,反映人,反映内容,办理结果")
+    clerk.load(clerk.file("镇", *header, "2025.2.11,周来福,村口路灯坏了三盏,已办结"))
+    village = clerk.file("村", *header, "2025.2.11,周来福,村口三盏路灯不亮,已办结")
+    clerk.load(village, answer=answer)
+    assert Opinion.objects.count() == opinions
+    assert questions(clerk.load(village)) == []
+
+
+@pytest.mark.parametrize(
+    ("answer", "is_asked"), [("书面协议", True), ("书面协议，以后都这样", False)]
+)
+def test_an_answer_holds_for_later_files_only_if_she_says_so(
+    clerk: Clerk, answer: str, *, is_asked: bool
+) -> None:
+    clerk.load(
+        clerk.file("一", *DISPUTES, "2025.2.1,周来福、许长顺,柴草挡路,已处理"), answer=answer
+    )
+    assert Dispute.objects.get().outcome == "written"
+    later = clerk.load(clerk.file("二", *DISPUTES, "2025.9.1,吴秀梅、陶永年,田埂被挖,已处理"))
+    assert bool(questions(later)) is is_asked
+    notes = [] if is_asked else ["按以前的答复，“已处理”读作书面协议（1行）"]
+    assert later.files[0].sheets[0].all_notes == notes
+
+
+def test_settled_says_nothing_of_the_form(clerk: Clerk) -> None:
+    clerk.load(clerk.file("纠纷", *DISPUTES, "2025.2.1,周来福、许长顺,柴草挡路,调解成功"))
+    assert Dispute.objects.get().outcome == "settled"
+
+
+def test_a_roster_offers_its_groups_and_districts(clerk: Clerk) -> None:
+    rows = (
+        "高天,男,第3选区,第一小组,镇,",
+        "高田,女,第3选区,第二小组,镇,",
+        "吴敏,女,第5选区,第二小组,镇,",
+    )
+    file = clerk.file("名册", "人大代表名册", "姓名,性别,选区,所在小组,代表层级,备注", *rows)
+    offered = guesses(clerk.load(file, accept=True))
+    assert [one.kind for one in offered] == [GuessKind.GROUPS, GuessKind.DISTRICTS]
+    assert not Group.objects.exists()
+    clerk.load(file, answer=CREATE_THEM)
+    assert {group.name: group.roles.count() for group in Group.objects.all()} == {
+        "第一小组": 1,
+        "第二小组": 2,
+    }
+    assert {one.number: one.mandate_set.count() for one in District.objects.all()} == {3: 2, 5: 1}
+    assert guesses(clerk.load(file)) == []
+
+
+def test_a_level_in_a_remark_is_asked_about(clerk: Clerk) -> None:
+    file = clerk.file(
+        "名册",
+        "镇人大代表名册",
+        "姓名,性别,所在村,备注",
+        "高天,男,东坡村,县代表",
+        "高田,女,东坡村,",
+    )
+    assert [asked.problem.code for asked in questions(clerk.load(file))] == ["level_in_remark"]
+    clerk.load(file, accept=True)
+    assert {one.level for one in Mandate.objects.filter(person__name="高天")} == {
+        "township",
+        "county",
+    }
+
+
+def test_a_household_keeps_what_no_field_takes(clerk: Clerk) -> None:
+    rows = ("代表联系户登记", "户主姓名,所在村,户类型,家庭年收入", "周来福,东坡村,庚类,36000")
+    assert counts(clerk.load(clerk.file("联系户", *rows))) == {"doubtful": 1}
+    clerk.load(clerk.file("联系户", *rows), accept=True)
+    assert all(text in Household.objects.get().remark for text in ("庚类", "36000"))
+    assert not IncomeSurvey.objects.exists()
+
+
+def test_a_folder_vouches_for_a_table_without_a_title(clerk: Clerk) -> None:
+    bare = clerk.file("表", "日期,摘要,收入,支出", "2025.3.1,买纸,,30")
+    own = [clerk.file(name, *FUNDS, f"2025.4.1,{name},,50") for name in ("资料", "租车")]
+    assert [one.kind for one in guesses(desk.previewed(clerk.town, bare))] == [GuessKind.OWNER]
+    assert guesses(desk.previewed(clerk.town, bare, *own)) == []
+    confirm(wish=replace(desk.import_request(clerk.town, bare), confirm_tables=True), by=desk.BY)
+    assert FundEntry.objects.count() == 1

@@ -1,0 +1,58 @@
+"""Read a table as the answers to its guesses say; an open guess is not applied, or holds rows."""
+
+from __future__ import annotations
+
+from copy import deepcopy
+from dataclasses import replace
+
+from daibiao.exchange.detect.columns import complete
+from daibiao.exchange.detect.guesses import find_guesses
+from daibiao.exchange.execute.tables import execute
+from daibiao.exchange.pipeline import SheetReading, report_unread_cells
+from daibiao.exchange.plan.guesses import Guess, GuessKind
+from daibiao.exchange.plan.model import REMARK, UNWANTED, TablePlan
+from daibiao.exchange.resolve.decisions import Decisions
+
+
+def settle_guesses(reading: SheetReading, at: int, decisions: Decisions) -> list[Guess]:
+    """Return the guesses of a table's plan with their answers, and update its plan and pages.
+
+    Only answers change the plan: what is still open stays in it, to be asked again.
+    """
+    plan = reading.plan.tables[at]
+    guesses = list(find_guesses(reading.source, plan, reading.pages[at]))
+    if not guesses:
+        return []
+    read_by = deepcopy(plan)
+    for guess in guesses:
+        decisions.settle(guess, reading.plan.file, reading.plan.sheet)
+        if guess.answer:
+            _apply(guess, plan)
+        if guess.answer or not guess.holds:
+            _apply(guess, read_by)
+    if any(_changes_reading(guess) for guess in guesses):
+        read_by = complete(reading.source, replace(read_by, rules=None))
+        reading.pages[at] = execute(reading.source, read_by)
+        report_unread_cells(reading)
+    return guesses
+
+
+def _changes_reading(guess: Guess) -> bool:
+    if guess.kind is GuessKind.DAY:
+        return bool(guess.answer)
+    is_dropped = not guess.is_agreed and bool(guess.answer or not guess.holds)
+    return is_dropped and guess.kind not in (GuessKind.HELD, GuessKind.YEAR_ONLY)
+
+
+def _apply(guess: Guess, plan: TablePlan) -> None:
+    """Change the plan as the answer says; no answer counts as no."""
+    if guess.kind is GuessKind.DAY:
+        plan.constants[guess.subject] = guess.answer
+    elif guess.is_agreed:
+        return
+    elif guess.kind is GuessKind.COLUMN and (column := plan.column(guess.subject)):
+        column.use = REMARK
+    elif guess.kind is GuessKind.RELATED:
+        plan.disabled.append(f"related:{guess.subject}")
+    elif guess.kind is GuessKind.CONTINUED:
+        plan.status, plan.reason = "skip", UNWANTED
