@@ -12,6 +12,7 @@ from daibiao.exchange.layouts.tables import outcomes
 from daibiao.lib.cell_text import is_nothing, remove_spaces
 from daibiao.lib.rows import cell_at
 from daibiao.reading.choice_matching import match_choice_codes
+from daibiao.reading.date_cells import is_historic_field
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line
 from daibiao.reading.schemas import choice_words
@@ -54,6 +55,12 @@ class SecondStateRule:
         days = [field for field in fields if field.kind is Kind.DATE and not is_due(field.heading)]
         self.days = {word: f for f in days if f in free_fields for word in f.words}
         self.day_fields = [field for field in days if field not in free_fields]
+        proof = BY_CODE[match.kind.code].column(read.name).import_hints.inference if read else None
+        self.stated, self.undated = read, proof.undated_values if proof else ()
+        dates = proof.indicating_fields if proof and self.undated else ()
+        # Only a day of opening: a matter's end date says less than its state column.
+        openings = (f.name for f in self.day_fields if is_historic_field(f.name))
+        self.date_columns = [match.columns[name] for name in openings if name in dates]
 
     @property
     def read_from(self) -> list[Heading]:
@@ -61,7 +68,7 @@ class SecondStateRule:
 
     @property
     def applies(self) -> bool:
-        return bool(self.headings or self.method_headings)
+        return bool(self.headings or self.method_headings or self.date_columns)
 
     def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
         asked = self.state is not None and any(flaw.field == self.state.name for flaw in flaws)
@@ -80,6 +87,15 @@ class SecondStateRule:
                     line.values[self.may_close.name] = _CLOSED  # 已停用 beside 验收合格
                 self._read_fate(line, text)
                 self._read_step_date(line, text, heading.text.strip())
+        for column in self.date_columns:
+            self._read_undated_state(line, cell_at(row, column))
+
+    def _read_undated_state(self, line: Line, raw: Any) -> None:
+        """Take a state that stands in place of its date: 在建 under 挂牌日期, beside 未验收."""
+        if self.stated and self.stated.choices and isinstance(raw, str):
+            code = choice_words(self.stated.choices).get(remove_spaces(raw))
+            if code in self.undated:
+                line.values[self.stated.name] = code
 
     def _read_state(self, line: Line, text: str, flaws: list[Flaw]) -> None:
         field = self.state
