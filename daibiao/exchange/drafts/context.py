@@ -17,8 +17,8 @@ from daibiao.exchange.drafts.draft import Draft, Source
 from daibiao.exchange.models import ImportedRow
 from daibiao.households.kinds.households import Household
 from daibiao.households.kinds.pairings import Pairing
-from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Group, HandlingUnit, Mandate, Person
+from daibiao.people.queries import usual_level
 from daibiao.places.models import Home, Township, Village
 from daibiao.places.queries import period_of
 from daibiao.reading.lookups.events import EventLookup
@@ -48,7 +48,7 @@ class ImportContext:
     def __init__(self, township: Township, year: int, *, takes_names: bool = False) -> None:
         """With `takes_names`, any name is taken for a deputy while there is no roster."""
         self.township = township
-        self.year = year
+        self.year, self.level = year, usual_level(township)
         self.takes_names = takes_names
         self.today = timezone.localdate()
         self.new_names = False  # somebody was known by the name alone
@@ -196,19 +196,19 @@ class ImportContext:
 
     def _load_seats(self) -> None:
         rows = Mandate.objects.filter(
-            person__township=self.township, level=Level.TOWNSHIP, standing=Standing.CONFIRMED
+            person__township=self.township, level=self.level, standing=Standing.CONFIRMED
         )
         for pk, since, until in rows.values_list("person", "started_on", "ended_on"):
             self.seats[pk, since] = (self._persons[pk], since, until)
 
     def seat(self, mandate: Mandate) -> None:
-        """Remember a township mandate of this import."""
-        if mandate.level == Level.TOWNSHIP and mandate.standing == Standing.CONFIRMED:
+        """Remember a mandate of this import, if it is of the office's usual level."""
+        if mandate.level == self.level and mandate.standing == Standing.CONFIRMED:
             key = (self.uid(mandate.person), mandate.started_on)
             self.seats[key] = (mandate.person, mandate.started_on, mandate.ended_on)
 
     def in_office(self, day: date | None) -> list[Person]:
-        """Who held a township mandate on that day."""
+        """Who held a mandate of the usual level on that day."""
         persons = {}
         for person, since, until in self.seats.values():
             begun = day is None or since is None or since <= day

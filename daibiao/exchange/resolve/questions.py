@@ -153,7 +153,8 @@ class Questions:
 
 def _ask_about_level(line: Line, resolved: ResolvedLine) -> Problem | None:
     """Ask whether 县代表 in a roster's remark is a second seat."""
-    remark, own = as_text(line.values.get("remark")), line.values.get("level") or ("township",)
+    remark = as_text(line.values.get("remark"))
+    own = line.values.get("level") or (resolved.context.level.value,)
     own = (own,) if isinstance(own, str) else own
     named = level_in_remark(remark)
     more = [level for level in named if level not in (*own, *resolved.context.listed)]
@@ -217,15 +218,14 @@ def _check_required(line: Line, resolved: ResolvedLine) -> list[Problem]:
     if not lacking:
         return []
     asked = {problem.field for problem in line.problems}
-    return [
-        _missing_value_problem(line, resolved.register, name)
-        for name in lacking
-        if name not in asked
-    ]
+    return [_missing_value_problem(line, resolved, name) for name in lacking if name not in asked]
 
 
-def _missing_value_problem(line: Line, register: str, name: str) -> Problem:
+def _missing_value_problem(line: Line, resolved: ResolvedLine, name: str) -> Problem:
+    register, context = resolved.register, resolved.context
     suggestion, why = BY_SLUG[register].column(name).import_hints.suggested
+    if (register, name) == (ROSTER_SLUG, "level") and context.township.is_street:
+        suggestion, why = context.level.value, "街道的名册，没有写层级的是县级人大代表"
     why = "" if name in line.facts.get(POSSIBLY_UNREAD_FACT, ()) else why
     words = f"没有写{_heading(line, name)}"
     if BY_SLUG[register].is_roll and (day := line.values.get("event__held_on")):

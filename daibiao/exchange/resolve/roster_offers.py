@@ -35,18 +35,13 @@ class Offer:
     facts: dict[int, dict[str, Any]]
 
 
-def find_offers(
-    page: Page, context: ImportContext, uploaded: Collection[str], notes: list[str]
-) -> Iterator[Offer]:
-    """Yield the offers of a roster; `uploaded` are the registers that have their own tables.
-
-    What cannot be offered is added to `notes`.
-    """
+def find_offers(page: Page, context: ImportContext, uploaded: Collection[str]) -> Iterator[Offer]:
+    """Yield the offers of a roster; `uploaded` are the registers that have their own tables."""
     lines = [line for line in page.lines if line.standing is Standing.CONFIRMED]
     if "groups" not in uploaded:
         yield from _groups(lines, context)
     if "districts" not in uploaded:
-        yield from _districts(page, lines, context, notes)
+        yield from _districts(page, lines, context)
 
 
 def _groups(lines: list[Line], context: ImportContext) -> Iterator[Offer]:
@@ -72,26 +67,25 @@ def _groups(lines: list[Line], context: ImportContext) -> Iterator[Offer]:
         yield Offer(guess, {row: {GROUP_FACT: name} for row, name in rows.items()})
 
 
-def _districts(
-    page: Page, lines: list[Line], context: ImportContext, notes: list[str]
-) -> Iterator[Offer]:
+def _districts(page: Page, lines: list[Line], context: ImportContext) -> Iterator[Offer]:
     rows: dict[str, list[int]] = defaultdict(list)
     for line in lines:
-        levels = line.values.get("level") or (Level.TOWNSHIP,)
+        levels = line.values.get("level") or (context.level,)
         if Level.TOWNSHIP in levels and (name := _district_of(page, line)):
             rows[name].append(line.row)
     if not rows or District.objects.filter(township=context.township).exists():
         return
-    if crowded := [name for name in rows if len(rows[name]) > MAX_SEATS]:
-        notes.append(
-            f"{_listed(crowded)}的代表超过{MAX_SEATS}名，而一个选区只能选1至{MAX_SEATS}名，"
-            "所以没有按名册建立选区"
+    sentence = f"名册写了{_listed([*rows])}：建立{len(rows)}个选区，应选名额按名册的人数登记吗？"
+    if crowded := sum(len(deputies) > MAX_SEATS for deputies in rows.values()):
+        sentence = (
+            f"名册写了{_listed([*rows])}：建立{len(rows)}个选区吗？"
+            f"其中{crowded}个的代表多于{MAX_SEATS}名，而一个选区最多选{MAX_SEATS}名："
+            f"应选名额先记{MAX_SEATS}名，写入后请到“选区登记”核对、更正"
         )
-        return
     guess = Guess(
         GuessKind.DISTRICTS,
         guess_key(GuessKind.DISTRICTS, sorted(rows)),
-        f"名册写了{_listed([*rows])}：建立{len(rows)}个选区，应选名额按名册的人数登记吗？",
+        sentence,
         (CREATE_THEM, LEAVE_THEM),
         f"A{min(map(min, rows.values()))}",
         holds=False,
@@ -100,7 +94,7 @@ def _districts(
     if len({*numbers} - {0}) < len(rows):
         numbers = list(range(1, len(rows) + 1))
     facts = {
-        row: {DISTRICT_FACT: NamedDistrict(name, number, len(rows[name]))}
+        row: {DISTRICT_FACT: NamedDistrict(name, number, min(len(rows[name]), MAX_SEATS))}
         for name, number in zip(rows, numbers, strict=True)
         for row in rows[name]
     }

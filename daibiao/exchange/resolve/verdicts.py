@@ -90,8 +90,7 @@ class SheetVerdict:
     """The result for one table.
 
     `left_out`: a user skipped it this time. `cuts`: the cell boundaries on the photograph that it
-    was read from. `guesses` are what its reading assumes, open or settled, and `notes` say what
-    else a user should know about it.
+    was read from. `guesses` are what its reading assumes, open or settled.
     """
 
     sheet: str
@@ -111,16 +110,15 @@ class SheetVerdict:
     doubt: str = ""  # why a user must confirm the table
     missing: list[Missing] = field(default_factory=list)
     guesses: list[Guess] = field(default_factory=list)
-    notes: list[str] = field(default_factory=list)
     recalled: Counter[str] = field(default_factory=Counter)  # rows, by the meaning of a word
 
     @property
     def all_notes(self) -> list[str]:
-        """The notes, with the remembered answers used and the columns passed over."""
+        """Sentences that name the remembered answers used and the columns passed over."""
         recalled = [f"按以前的答复，{words}（{rows}行）" for words, rows in self.recalled.items()]
         passed = "、".join(map(str, self.page.passed_over))
         notes = [f"只供核对、不保存的列：{passed}"] if passed else []
-        return [*recalled, *self.notes, *notes]
+        return [*recalled, *notes]
 
     @property
     def notices(self) -> list[str]:

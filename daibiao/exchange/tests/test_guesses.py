@@ -21,7 +21,7 @@ from daibiao.households.models import Household, IncomeSurvey
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.money.models import FundEntry
 from daibiao.people.models import Group, Mandate
-from daibiao.places.models import District
+from daibiao.places.models import District, TownshipKind
 from tests.support import desk
 
 pytestmark = pytest.mark.slow
@@ -159,6 +159,25 @@ def test_a_roster_offers_its_groups_and_districts(clerk: Clerk) -> None:
     }
     assert {one.number: one.mandate_set.count() for one in District.objects.all()} == {3: 2, 5: 1}
     assert guesses(clerk.load(file)) == []
+
+
+def test_districts_with_more_than_three_deputies_are_offered_too(clerk: Clerk) -> None:
+    rows = [f"高{name},男,第{1 + at // 4}选区,镇" for at, name in enumerate("天田山川林")]
+    file = clerk.file("名册", "人大代表名册", "姓名,性别,选区,代表层级", *rows)
+    (offer,) = guesses(clerk.load(file, answer=CREATE_THEM))
+    assert "其中1个的代表多于3名" in offer.sentence
+    districts = [(one.seats, one.mandate_set.count()) for one in District.objects.all()]
+    assert districts == [(3, 4), (1, 1)]
+
+
+@pytest.mark.parametrize("title", ["人大代表名册", "城关街道人大代表名册"])
+def test_a_streets_deputies_are_the_countys(clerk: Clerk, title: str) -> None:
+    clerk.town.name, clerk.town.kind = "城关街道", TownshipKind.STREET
+    clerk.town.save()
+    rows = ("高天,男,东坡村,县代表", "高田,女,东坡村,")
+    clerk.load(clerk.file("名册", title, "姓名,性别,所在村,备注", *rows), accept=True)
+    seats = Mandate.objects.filter(person__name__in=("高天", "高田"))
+    assert [seat.level for seat in seats] == ["county", "county"]
 
 
 def test_a_level_in_a_remark_is_asked_about(clerk: Clerk) -> None:

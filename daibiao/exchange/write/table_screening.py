@@ -208,7 +208,7 @@ def _add_offers(
 ) -> None:
     if piece.slug != ROSTER_SLUG:
         return
-    for offer in find_offers(piece.page, context, uploaded, piece.verdict.notes):
+    for offer in find_offers(piece.page, context, uploaded):
         decisions.settle(offer.guess, piece.file, piece.page.sheet)
         piece.verdict.guesses.append(offer.guess)
         for row, facts in offer.facts.items() if offer.guess.is_agreed else ():

@@ -9,7 +9,6 @@ from django.db.models import Model
 from daibiao.exchange.drafts.context import ImportContext
 from daibiao.exchange.drafts.draft import Draft
 from daibiao.exchange.drafts.identity_keys import part_of_key
-from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Mandate, MandateChange
 
 
@@ -30,11 +29,11 @@ def build_district_seats(context: ImportContext) -> list[Draft]:
             for since in start_days.get(person.pk, ()):
                 row = Mandate(
                     person_id=person.pk,
-                    level=Level.TOWNSHIP,
+                    level=context.level,
                     started_on=since,
                     district_id=district.target.pk,
                 )
-                key = (person.pk, part_of_key(str(Level.TOWNSHIP)), since)
+                key = (person.pk, part_of_key(str(context.level)), since)
                 drafts.append(Draft(row, key, district.source))
     return drafts
 

@@ -10,7 +10,7 @@ from daibiao.exchange.drafts.draft import Draft
 from daibiao.exchange.resolve.builders.common import ResolvedLine, build_linked_row, field_values
 from daibiao.lib.date_ranges import Month
 from daibiao.people.kinds.groups import GroupPart
-from daibiao.people.kinds.mandates import Level, Sex
+from daibiao.people.kinds.mandates import Sex
 from daibiao.people.models import Group, GroupRole, Mandate, MandateChange, Person
 from daibiao.places.models import District
 from daibiao.reading.choice_matching import parse_congress_levels as levels_in
@@ -122,7 +122,7 @@ def _is_seated(resolved: ResolvedLine, person: Person, level: str) -> bool:
     """Whether another list gives them that seat: 是否兼镇代表：是 only repeats it."""
     if level in resolved.context.listed:
         return True
-    seats = resolved.context.seats.values() if level == Level.TOWNSHIP else ()
+    seats = resolved.context.seats.values() if level == resolved.context.level else ()
     return any(seated is person for seated, *_ in seats)
 
 
