@@ -31,6 +31,7 @@ from daibiao.reading.lines import Page, UnreadColumn, WorkbookContext
 from daibiao.reading.subjects import registers_named_by
 
 log = logging.getLogger(__name__)
+Detector = Callable[[PreparedSheet], list[TablePlan]]
 PARSER_ERRORS = (LookupError, ValueError, TypeError, AttributeError, ArithmeticError)
 SHEET_FAILED = "程序读这张表时出了错，没有读入，其他表不受影响。请修改读法，或告诉管理员"
 OUTSIDE = "所选范围以外的内容"
@@ -53,13 +54,15 @@ class SheetReading:
     pages: list[list[Page]] = field(default_factory=list)
 
 
-def read_workbook(
+def read_workbook(  # noqa: PLR0913 - the last four are optional
     workbook: Workbook,
     workbook_context: WorkbookContext,
     library: PlanLibrary,
     file: str = "",
     digest: str = "",
     only: str | None = None,
+    *,
+    detector: Detector = detect,
 ) -> Iterator[SheetReading]:
     """Yield the reading of each sheet, or `only` of the named one. No sheet stops the others."""
     reused = [library.find(sheet, file, digest) for sheet in workbook]
@@ -86,7 +89,9 @@ def read_workbook(
                 plan.tables = [unread_plan(sheet, CONTENTS)]
             else:
                 plan.tables = _or_continued(
-                    _plan_tables(source, found), source, partial(read_sheet, at - 1) if at else None
+                    _plan_tables(source, found, detector),
+                    source,
+                    partial(read_sheet, at - 1) if at else None,
                 )
         except (*PARSER_ERRORS, PlanError):
             log.exception("detection failed on a sheet")
@@ -119,11 +124,13 @@ def _or_continued(
     return [continued] if continued else tables
 
 
-def _plan_tables(source: PreparedSheet, reused: Reused | None) -> list[TablePlan]:
+def _plan_tables(
+    source: PreparedSheet, reused: Reused | None, detector: Detector
+) -> list[TablePlan]:
     """Return the reused tables, and detected ones for the rest of the sheet."""
     if reused and reused.fit is Fit.EXACT and reused.plan.tables:
         return reused.plan.tables
-    detected, saved = detect(source), reused.plan.tables if reused else []
+    detected, saved = detector(source), reused.plan.tables if reused else []
     if reused and reused.fit < Fit.ROWS:
         saved = [
             t

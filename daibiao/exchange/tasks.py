@@ -10,9 +10,10 @@ from django_tasks import task
 
 from daibiao.catalogue import REGISTERS
 from daibiao.exchange.actions import ImportRequest, confirm
+from daibiao.exchange.detect.cache import DetectionCache
 from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow, JobSheet, JobState
 from daibiao.exchange.models import ImportBatch
-from daibiao.exchange.plan.files import load_plans
+from daibiao.exchange.plan.files import dump_plans, load_plans
 from daibiao.exchange.resolve.page_state import PageState
 from daibiao.exchange.resolve.verdicts import Verdict
 from daibiao.exchange.review.questions.preview_store import Recorder
@@ -118,8 +119,10 @@ def _preview(job: ImportJob, *, year_corrected: bool = False) -> None:
     reporter = Reporter(job.folder)
     recorder = Recorder(job, reporter)
     request = wish_of(job, reporter, recorder)
+    cache = DetectionCache(load_plans(job_files.read_detected(job.folder)))
     with reduced_gc():
-        judged = evaluate_import(request, list(request.files))
+        judged = evaluate_import(request, list(request.files), cache.detect)
+    job_files.write_detected(job.folder, dump_plans(cache.used))
     verdict = judged.verdict
     if not year_corrected and (year := _year_of_first_import(job, verdict, recorder.round)):
         ImportJob.objects.filter(pk=job.pk).update(year=year)
@@ -127,7 +130,8 @@ def _preview(job: ImportJob, *, year_corrected: bool = False) -> None:
         _preview(job, year_corrected=True)
         return
     recorder.finish(verdict)
-    record_figures(job, recorder.round, judged)
+    with reduced_gc():
+        record_figures(job, recorder.round, judged)
     _publish_round(job, recorder.round, verdict, reporter.total)
     forget_before(job, recorder.round)
     current = ImportJob.objects.get(pk=job.pk)

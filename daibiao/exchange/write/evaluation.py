@@ -7,8 +7,10 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from daibiao.audit.queries import newest_entry
+from daibiao.exchange.detect.tables import detect
 from daibiao.exchange.drafts.context import ImportContext
 from daibiao.exchange.merge.state import Merge
+from daibiao.exchange.pipeline import Detector
 from daibiao.exchange.plan.model import SheetPlan
 from daibiao.exchange.plan.reuse import PlanLibrary
 from daibiao.exchange.resolve.decisions import Decisions, Place
@@ -76,11 +78,14 @@ def preview_import(request: ImportRequest) -> Verdict:
     return run.run(files)
 
 
-def evaluate_import(request: ImportRequest, files: list[tuple[str, Path]]) -> EvaluatedImport:
+def evaluate_import(
+    request: ImportRequest, files: list[tuple[str, Path]], detector: Detector = detect
+) -> EvaluatedImport:
     """Return the import ready for writing. Raises UnreadableFile."""
     since, prepared = newest_entry(), PendingWrites()
     decisions, retained = _decisions(request), _retained_workbooks(request, files)
     run = _create_run(request, decisions, retained, prepared)
+    run.detector = detector
     verdict = run.run(files)
     waiting = run.waiting.collect_waiting(run.context)
     waited = {line.source.file for line in waiting if line.workbook_id is None}

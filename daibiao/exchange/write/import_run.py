@@ -10,6 +10,7 @@ from itertools import groupby, islice
 from pathlib import Path
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
+from daibiao.exchange.detect.tables import detect
 from daibiao.exchange.drafts.context import ImportContext
 from daibiao.exchange.drafts.draft import Draft
 from daibiao.exchange.layouts.legends.code_tables import may_define_codes
@@ -17,7 +18,7 @@ from daibiao.exchange.merge.baseline import Baseline
 from daibiao.exchange.merge.pairing import Origin, PairFinder, SheetId, correction_key
 from daibiao.exchange.merge.state import Merge
 from daibiao.exchange.models import Did
-from daibiao.exchange.pipeline import PARSER_ERRORS, SheetReading, read_workbook
+from daibiao.exchange.pipeline import PARSER_ERRORS, Detector, SheetReading, read_workbook
 from daibiao.exchange.plan.guesses import Guess
 from daibiao.exchange.plan.model import SheetPlan
 from daibiao.exchange.plan.reuse import PlanLibrary
@@ -95,6 +96,7 @@ class Run:
     total: int = 0
     library: PlanLibrary = field(default_factory=PlanLibrary)
     plans_to_save: list[SheetPlan] = field(default_factory=list)
+    detector: Detector = detect
     merge: Merge = field(init=False)
     withdrawals: Withdrawals = field(init=False)
     near: NearMatters = field(init=False)
@@ -179,6 +181,7 @@ class Run:
                     self.library,
                     name,
                     digest_of(path),
+                    detector=self.detector,
                 )
                 readings += [(file_verdict, reading) for reading in found]
             except UnreadableFile as error:
@@ -221,6 +224,7 @@ class Run:
                 library,
                 retained.file,
                 retained.digest,
+                detector=self.detector,
             )
             for page, guesses in self._settled_pages(readings):
                 slug = BY_CODE[page.register].slug if page.register else ""

@@ -1,4 +1,4 @@
-"""The folder of one import job: its uploads under random names, and its progress.
+"""The folder of one import job: its uploads under random names, detected plans and progress.
 
 Progress and stop requests are files, so that they are visible while the import's transaction is
 open.
@@ -15,6 +15,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from django.conf import settings
 
@@ -23,6 +24,7 @@ OWNER_ONLY_FOLDER = 0o700
 PROGRESS = "progress"
 STOP = "stop"
 DEFERRED = "past"
+DETECTED = "detected"
 PROGRESS_INTERVAL = 0.3  # seconds between two notes of progress
 
 
@@ -67,6 +69,21 @@ def store_upload(name: str, chunks: Iterable[bytes]) -> tuple[str, int]:
 
 def remove(name: str) -> None:
     shutil.rmtree(folder(name), ignore_errors=True)
+
+
+def write_detected(name: str, plans: list[dict[str, Any]]) -> None:
+    path = folder(name) / DETECTED
+    with suppress(OSError):  # the job was given up meanwhile; without the file all is detected anew
+        path.touch(mode=OWNER_ONLY)
+        path.write_text(json.dumps(plans), encoding="utf-8")
+
+
+def read_detected(name: str) -> list[dict[str, Any]]:
+    """Return what `write_detected` stored; nothing if it is missing or incomplete."""
+    try:
+        return list(json.loads((folder(name) / DETECTED).read_text(encoding="utf-8")))
+    except (OSError, ValueError):
+        return []
 
 
 def ask_to_stop(name: str) -> None:
