@@ -32,8 +32,14 @@ def format_suggestion(register: str, field: str, value: Any) -> str:
         return FLAGS.get(field, ("否", "是"))[value]
     labels = labels_of(register, field)
     if isinstance(value, tuple) and labels:
-        return "、".join(labels.get(part, format_for_message(part).strip("“”")) for part in value)
-    return labels.get(value) or format_for_message(value).strip("“”")
+        return "、".join(labels.get(part, _unquoted(part)) for part in value)
+    return labels.get(value) or _unquoted(value)
+
+
+def _unquoted(value: Any) -> str:
+    """Format a value without the quotation marks of a message; its own stay."""
+    text = format_for_message(value)
+    return text[1:-1] if text.startswith("“") and text.endswith("”") else text
 
 
 def labels_of(register: str, field: str) -> dict[Any, str]:

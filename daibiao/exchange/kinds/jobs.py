@@ -40,6 +40,18 @@ RUNNING = (JobState.WAITING, JobState.READING, JobState.WRITING)
 OPEN = (*RUNNING, JobState.ASKING, JobState.READY)
 
 
+def _notable(figures: list[dict[str, str]]) -> list[dict[str, str]]:
+    """Return the first figure, then those that are not zero or have just moved; results first."""
+    rest = [one for one in figures[1:] if {one["value"], one["was"]} != {"0"}]
+    rest.sort(
+        key=lambda one: (
+            one["value"] == one["was"],
+            not one["code"].endswith(RESULT_FIGURE_SUFFIXES),
+        )
+    )
+    return [*figures[:1], *rest]
+
+
 class ImportJob(SealingModel):
     """An upload on its way to being written.
 
@@ -161,15 +173,14 @@ class JobSheet(SealingModel):
 
     @property
     def shown_figures(self) -> list[dict[str, str]]:
-        """The first figure, then those that are not zero or have just moved; results first."""
-        rest = [one for one in self.figures[1:] if {one["value"], one["was"]} != {"0"}]
-        rest.sort(
-            key=lambda one: (
-                one["value"] == one["was"],
-                not one["code"].endswith(RESULT_FIGURE_SUFFIXES),
-            )
-        )
-        return [*self.figures[:1], *rest]
+        """The notable figures of this table's rows."""
+        return _notable(self.figures)
+
+    @property
+    def year_figures(self) -> list[dict[str, str]]:
+        """The notable figures of its whole register, once the import is written."""
+        counted = (one for one in self.figures if "year" in one)
+        return _notable([one | {"value": one["year"], "was": one["year_was"]} for one in counted])
 
     @property
     def open_guesses(self) -> list[dict[str, Any]]:

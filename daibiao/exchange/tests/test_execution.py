@@ -7,6 +7,7 @@ from operator import methodcaller as do
 
 import pytest
 
+from daibiao.exchange.detect.cache import DetectionCache
 from daibiao.exchange.execute.tables import execute
 from daibiao.exchange.pipeline import SheetReading, read_workbook
 from daibiao.exchange.plan.files import dump_plans, load_plans
@@ -69,11 +70,55 @@ def test_a_rule_is_shown_and_runs_only_if_the_plan_names_it(
 ) -> None:
     reading = read(text)
     assert values(reading, "village")[1] == "东坡村"
-    assert sentence in next(label for name, label, _ in Overlay(reading, 0).rules if name == rule)
+    assert sentence in next(one.label for one in Overlay(reading, 0).switches if one.name == rule)
     (page,) = execute(reading.source, replace(reading.plan.tables[0], rules=[]))
     assert "village" not in list(page.lines)[1].values
     assert values(read(text, switch_off(rule)), "village")[1] is None
     assert values(read(text, switch_off(rule), switch_off("")), "village")[1] == "东坡村"
+
+
+@pytest.mark.parametrize(
+    ("text", "listed"),
+    [(TITLED, {"title:village": 2, "title:home": 2}), (CARRIED, {"carry:village": 4})],
+)
+def test_only_rules_that_change_cells_are_listed(text: str, listed: dict[str, int]) -> None:
+    switches = Overlay(read(text), 0).switches
+    assert {one.name: one.cells for one in switches if one.is_listed} == listed
+
+
+def test_a_value_from_the_title_is_an_added_column() -> None:
+    overlay = Overlay(read(TITLED), 0)
+    rows = list(overlay.rows(slice(0, 4)))
+    at = overlay.supply(rows).index("所在村")
+    assert [row.supplied[at] for row in rows] == ["", "", "东坡村", "东坡村"]
+
+
+def test_a_carried_value_is_shown_in_its_empty_cell() -> None:
+    overlay = Overlay(read(CARRIED), 0)
+    rows = list(overlay.rows(slice(2, 3)))
+    assert "所在村" not in overlay.supply(rows)
+    assert rows[0].cells[1].meaning == "东坡村"
+
+
+def test_a_home_with_a_word_for_unbuilt_in_place_of_its_day_is_not_built() -> None:
+    reading = read(
+        "人大代表之家建设情况表 代表之家名称|挂牌日期|建设情况 "
+        "东坡村代表之家|2024.11.8|未验收 西沟村代表之家|在建|未验收"
+    )
+    assert values(reading, "state") == ["built", "planned"]
+
+
+def test_only_a_changed_sheet_is_detected_again() -> None:
+    source, first = read(TITLED).source, DetectionCache()
+    first.detect(source)[0].reason = "changed by the caller"
+    stored = load_plans(dump_plans(first.used))
+    assert stored[0].tables == DetectionCache().detect(source)
+    stored[0].tables[0].reason = "kept"
+    again = DetectionCache(stored)
+    other_year = replace(source, workbook=replace(source.workbook, year=2024))
+    edited = read(TITLED.replace("高田", "高天")).source
+    kept = [again.detect(one)[0].reason == "kept" for one in (source, other_year, edited)]
+    assert kept == [True, False, False]
 
 
 def test_a_related_register_is_planned_with_its_columns_and_can_be_left_out() -> None:

@@ -86,3 +86,20 @@ def test_date_column_needed_by_a_figure_is_asked_without_preselection() -> None:
     (asked,) = find_column_questions([sheet], Hints(), counted_by_figures())
     assert "concluded_on" in dict(asked.columns[0].fields)
     assert asked.columns[0].likely == ""
+
+
+@pytest.mark.parametrize(("heading", "is_asked"), [("上报否", False), ("办结否", True)])
+def test_a_yes_no_column_is_asked_about_only_if_its_heading_fits_a_field(
+    heading: str, *, is_asked: bool
+) -> None:
+    top = [["日期", "反映人", "反映内容", heading]]
+    top += [[f"2025.3.{n}", "高田", f"{n}组路灯不亮", "是否"[n % 2]] for n in range(1, 7)]
+    sheet = JobSheet(
+        register="G13",
+        header=0,
+        top=top,
+        places={"received_on": 0, "speaker": 1, "content": 2},
+        unread=[[heading, 6]],
+        counts={"new": 6},
+    )
+    assert bool(find_column_questions([sheet], Hints(), counted_by_figures())) is is_asked

@@ -121,13 +121,22 @@
   /* after an answer: back to where the eye was */
   try {
     var key = "import-scroll:" + location.pathname,
-      at = sessionStorage.getItem(key);
+      at = JSON.parse(sessionStorage.getItem(key)),
+      sheet = document.querySelector(".imp-sheet"),
+      box = sheet ? sheet.parentNode : {};
     if (at && document.querySelector(".imp, .imp-sheet")) {
-      window.scrollTo(0, +at);
+      window.scrollTo(0, at[0]);
+      box.scrollTop = at[1];
+      box.scrollLeft = at[2];
     }
     sessionStorage.removeItem(key);
     document.addEventListener("submit", function (e) {
-      if (e.target.closest(".imp, .imp-sheet")) sessionStorage.setItem(key, String(window.scrollY));
+      if (e.target.closest(".imp, .imp-sheet")) {
+        sessionStorage.setItem(
+          key,
+          JSON.stringify([window.scrollY, box.scrollTop, box.scrollLeft]),
+        );
+      }
     });
   } catch (err) {}
 

@@ -201,6 +201,7 @@ def test_a_large_preview_takes_as_many_queries_as_a_small_one(
 ) -> None:
     clerk.get("/import/")  # the first page fills the cache of the menu, with one more query
     job = upload(clerk, tmp_path, GOOD, BAD)
+    queries(clerk, job)  # the first page after an upload also fills the desk's caches
     few = queries(clerk, job)
     sheet = job.sheets.get()
     row = JobRow.objects.get(job=job, state="doubtful")
@@ -324,6 +325,37 @@ def test_a_clerk_settles_an_overwritten_record(
     assert Opinion.objects.count() == records
 
 
+@pytest.mark.slow
+def test_a_register_has_one_card_with_the_years_figures_below_the_questions(
+    clerk: Client, tmp_path: Path
+) -> None:
+    clerk.post(f"/import/{upload(clerk, tmp_path, GOOD).pk}/write/")
+    quoted = (*BAD[:4], "“路灯”不亮", *BAD[5:])
+    books = {
+        "东.xlsx": [NEW],
+        "西.xlsx": [(*NEW[:2], "孙五", NEW[3], "井盖丢了", *NEW[5:]), quoted],
+    }
+    files = [
+        SimpleUploadedFile(name, desk.opinions(tmp_path / name, *rows).read_bytes())
+        for name, rows in books.items()
+    ]
+    page = clerk.post("/import/", {"year": "2025", "ticket": "two", "files": files}, follow=True)
+    (card,) = page.context["other_cards"]
+    assert (len(card.tables), card.waiting, card.figures[0]["value"]) == (2, 1, "3")
+    assert page.text.index("：“路灯”不亮") < page.text.index('id="cards"')
+    assert "反映人：孙二" in page.text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("listed", "is_reloaded"), [(0, True), (1, False)])
+def test_the_review_is_reloaded_for_a_question_that_it_does_not_list(
+    clerk: Client, tmp_path: Path, listed: int, *, is_reloaded: bool
+) -> None:
+    address = reverse("import-progress", args=[upload(clerk, tmp_path, BAD).pk])
+    answer = clerk.get(address, {"counts": 1, "listed": listed})
+    assert ("HX-Refresh" in answer.headers) is is_reloaded
+
+
 def grid_of(job: ImportJob) -> str:
     return f"/import/{job.pk}/sheets/{job.sheets.latest('pk').pk}/grid/"
 
@@ -375,7 +407,9 @@ def test_an_impossible_change_leaves_the_plan(
     assert ImportJob.objects.get().plans == []
 
 
-def test_yes_and_no_alone_preselect_no_field(clerk: Client, tmp_path: Path) -> None:
+def test_a_yes_no_column_that_fits_no_field_is_named_without_a_question(
+    clerk: Client, tmp_path: Path
+) -> None:
     rows = [
         ("2025.3.4", "王一", f"关于修{thing}的建议", word)
         for thing, word in zip("路桥渠井", "是否是否", strict=True)
@@ -385,8 +419,8 @@ def test_yes_and_no_alone_preselect_no_field(clerk: Client, tmp_path: Path) -> N
     )
     files = [SimpleUploadedFile(file.name, file.read_bytes())]
     page = clerk.post("/import/", {"year": "2025", "files": files}, follow=True).content.decode()
-    assert '<option value="fate">' in page
-    assert " selected>是" not in page
+    assert "记入备注的列：上报否" in page
+    assert "要您认一下" not in page
 
 
 @pytest.mark.slow

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
-from itertools import islice
+from itertools import islice, takewhile
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
@@ -31,6 +31,7 @@ from daibiao.exchange.plan.model import (
     PlanError,
     TablePlan,
 )
+from daibiao.exchange.review.editor.effects import Effects
 from daibiao.exchange.review.questions.preview_store import format_cell_value
 from daibiao.reading.formatting import format_suggestion, labels_of
 from daibiao.reading.lines import Line, RowKind, cell_name
@@ -73,6 +74,20 @@ class Word:
 
 
 @dataclass
+class Switch:
+    """A reshaping or rule that can be switched off; `cells` that it changes, if that is known."""
+
+    name: str
+    label: str
+    is_on: bool
+    cells: int | None = None
+
+    @property
+    def is_listed(self) -> bool:
+        return self.cells != 0
+
+
+@dataclass
 class ColumnView:
     """`options` are the possible meanings of its words; none if any text will do."""
 
@@ -105,6 +120,7 @@ class RowView:
     cells: list[CellView]
     column: ColumnView | None = None
     questions: list[Any] = field(default_factory=list)
+    supplied: list[str] = field(default_factory=list)
 
 
 class Overlay:
@@ -158,26 +174,27 @@ class Overlay:
         return list(name_columns([*place.header.headings, *unheaded_columns(place)]))
 
     @cached_property
-    def switches(self) -> list[tuple[str, str, bool]]:
-        """Name, sentence and state of each built-in reshaping that concerns the table."""
+    def switches(self) -> list[Switch]:
+        """The built-in reshapings and the row rules that concern the table."""
         sheet, table = self.reading.plan, self.plan
+        effects = Effects(self.reading.source, table)
         off, on = {*sheet.disabled, *table.disabled}, {*sheet.rewrites, *(table.presets or ())}
-        labels = REWRITE_LABELS | PRESET_LABELS
-        return [
-            (name, label, name not in off) for name, label in labels.items() if name in on | off
+        switches = [
+            Switch(name, label, name not in off)
+            for name, label in (REWRITE_LABELS | PRESET_LABELS).items()
+            if name in on | off
         ]
-
-    @property
-    def rules(self) -> list[tuple[str, str, bool]]:
-        """Name, sentence and state of each row rule that concerns the table."""
-        off = self.plan.disabled
-        names = dict.fromkeys([*(self.plan.rules or ()), *off])
-        return [
-            (name, label.format(self._rule_subject(name)), name not in off)
-            for rule, label in RULE_LABELS.items()
-            for name in names
-            if name.partition(":")[0] == rule
-        ]
+        for switch in switches:
+            if switch.is_on and switch.name in PRESET_LABELS:
+                # A plan names only the presets that reshaped something, so each is listed.
+                switch.cells = effects.of_preset(switch.name) or None
+        names = dict.fromkeys([*(table.rules or ()), *table.disabled])
+        for rule, label in RULE_LABELS.items():
+            for name in (name for name in names if name.partition(":")[0] == rule):
+                is_on = name not in table.disabled
+                cells = effects.of_rule(name) if is_on else None
+                switches.append(Switch(name, label.format(self._rule_subject(name)), is_on, cells))
+        return switches
 
     def _rule_subject(self, rule: str) -> str:
         subject, value = rule.partition(":")[2], self._rule_values.get(rule)
@@ -285,6 +302,30 @@ class Overlay:
             ]
             column = self._in_sheet.get(number - 1) if self.sideways else None
             yield RowView(number, label if any(row) else "", marks.get(number, ""), cells, column)
+
+    def supply(self, rows: list[RowView]) -> list[str]:
+        """Add to the rows the values that stand in none of their cells.
+
+        A value of an empty cell becomes its meaning. Returns the headings of the added columns.
+        """
+        page = next((page for page in self._pages if page.register == self.plan.register), None)
+        if not rows or page is None or page.layout != "table" or self.plan.layout != "table":
+            return []
+        texts: dict[int, dict[str, str]] = {row.number: {} for row in rows}
+        for line in takewhile(lambda line: line.row <= rows[-1].number, page.lines):
+            for name, value in line.values.items() if line.row in texts else ():
+                texts[line.row].setdefault(name, format_cell_value(line.register, name, value))
+        added = [
+            (name, heading)
+            for name, heading in self.fields
+            if name not in page.headings and any(values.get(name) for values in texts.values())
+        ]
+        for row in rows:
+            row.supplied = [texts[row.number].get(name, "") for name, _ in added]
+            for at, column in self._in_sheet.items():
+                if not row.cells[at].text:
+                    row.cells[at].meaning = texts[row.number].get(column.plan.use, "")
+        return [heading for _, heading in added]
 
     def _label(self, number: int) -> str:
         if self.plan.status != "read":

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
@@ -15,14 +16,17 @@ from daibiao.exchange.layouts.tables.column_fit import Samples, is_date, sample_
 from daibiao.exchange.review.questions.column_mapping import guess_header
 from daibiao.reading.choice_guesses import guess_choice
 from daibiao.reading.choice_matching import parse_yes_no
+from daibiao.reading.formatting import labels_of
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import LEFT_OUT, NO_HEADING_HINTS, Hints, hint_key
 from daibiao.reading.schemas import Field, register_schemas, schemas_by_code
+from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
 Counted = frozenset[tuple[str, str]]  # register code and field
 _COUNTED_KINDS = frozenset({Kind.CHOICE, Kind.NUMBER, Kind.MONEY, Kind.ITEMS})
 _NUMERIC_KINDS = frozenset({Kind.NUMBER, Kind.MONEY})
+_WHETHER = re.compile(r"是否|有无|与否|没有|[否吗了已]")
 MIN_FIT = 0.8
 MIN_FILLED_SHARE = 0.5
 MAX_WORDS = 12
@@ -116,6 +120,8 @@ def _ask_about_columns(
     for heading, cells in unread_columns.items():
         sample = sample_column(body, heading.column, heading.text.strip())
         plausible = sorted((f for f in free_fields if _is_plausible(sample, f)), key=_is_free_text)
+        if _is_yes_no(sample):
+            plausible = [f for f in plausible if _is_named_by(heading, sheet.register, f)]
         if plausible:
             examples = list(dict.fromkeys(map(str, sample.cells)))[:SHOWN_SAMPLES]
             sure = sum(not _is_free_text(f) for f in plausible) == 1 or len(plausible) == 1
@@ -135,6 +141,21 @@ def _ask_about_columns(
                 [(f.name, f.heading) for f in others],
                 plausible[0].name if sure else "",
             )
+
+
+def _is_yes_no(sample: Samples) -> bool:
+    """Whether the cells are only 是, 否 or ticks, which would fit any field."""
+    words = {str(cell).strip() for cell in sample.cells}
+    return all(len(w) == 1 and not w.isdigit() and parse_yes_no(w) is not None for w in words)
+
+
+def _is_named_by(heading: Heading, code: str, candidate: Field) -> bool:
+    """Whether a yes/no column's heading has a word of the field: 办结否, but not 上报否."""
+    subject = _WHETHER.sub("", plain(heading.text))
+    is_state = candidate.name == BY_CODE[code].state
+    labels = labels_of(code, candidate.name).values() if is_state else ()
+    words = " ".join((candidate.heading, *candidate.called, *labels))
+    return any(subject[at : at + 2] in words for at in range(len(subject) - 1))
 
 
 def _resembles_choice(sample: Samples, candidate: Field) -> bool:

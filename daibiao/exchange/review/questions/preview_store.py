@@ -73,15 +73,16 @@ class Recorder:
         JobRow.objects.bulk_create(rows, batch_size=500)
 
     def _collect_questions(self, piece: PageState, lines: Sequence[Examined]) -> None:
+        headings = piece.page.headings
         for examined in lines:
             for problem, answered in examined.problems:
-                heading = piece.page.headings.get(problem.field, "")
+                heading = headings.get(problem.field, "")
                 asked = RowProblem(
                     examined.line.row, heading, problem, answered, examined.line.register
                 )
                 self._questions.add(piece.file, piece.page.sheet, asked)
                 if problem.kind is not Severity.REPAIRED and asked.question not in self._first_rows:
-                    self._first_rows[asked.question] = describe_line(examined.line)
+                    self._first_rows[asked.question] = describe_line(examined.line, headings)
 
     def finish(self, verdict: Verdict) -> None:
         """Store the open questions and each sheet's counts, including sheets without lines."""
@@ -184,13 +185,17 @@ class Recorder:
         return row
 
 
-def describe_line(line: Line) -> str:
-    """Return what a line says, remarks included, without phone and identity numbers."""
+def describe_line(line: Line, headings: dict[str, str]) -> str:
+    """Return a line's values under the sheet's headings, without phone and identity numbers."""
     columns = (
         c for c in BY_CODE[line.register].columns if c.kind not in (Kind.PHONE, Kind.ID_NUMBER)
     )
-    words = (format_cell_value(line.register, c.field, line.values.get(c.field)) for c in columns)
-    return " · ".join(word[:MAX_SHOWN_CHARS] for word in (*words, *line.unmapped_cells) if word)
+    cells = (
+        f"{''.join(headings.get(c.field, '').split()) or c.heading}：{text}"
+        for c in columns
+        if (text := format_cell_value(line.register, c.field, line.values.get(c.field)))
+    )
+    return " · ".join(cell[:MAX_SHOWN_CHARS] for cell in (*cells, *line.unmapped_cells))
 
 
 def format_cell_value(register: str, name: str, value: Any) -> str:

@@ -1,16 +1,17 @@
-"""Count what each table would give, by writing the import in a transaction that is rolled back."""
+"""Count each table's figures and the year's, in a transaction that is rolled back."""
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator
+from dataclasses import dataclass, field
 from functools import reduce
 from operator import or_
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import DatabaseError, transaction
-from django.db.models import Q, Value
+from django.db.models import Q, QuerySet, Value
 
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet
 from daibiao.exchange.write.evaluation import EvaluatedImport
@@ -32,21 +33,26 @@ MAX_CHANGES = 500  # these are saved one by one
 def record_figures(job: ImportJob, number: int, judged: EvaluatedImport) -> None:
     """Store the figures on the sheets of round `number`, each with its value a round earlier.
 
-    This uses up `judged`.
+    `value` and `was` count the table's rows, `year` and `year_was` all of the year after the
+    import. This uses up `judged`.
     """
     changes = judged.verdict.counts["changed"] + len(judged.prepared.withdrawn)
     if judged.prepared.rows > MAX_ROWS or changes > MAX_CHANGES:
         return
     sheets = list(job.sheets.filter(round=number).exclude(register=""))
     earlier = {_identity(sheet): sheet.figures for sheet in job.sheets.filter(round=number - 1)}
+    years = {one["code"]: one.get("year") for figures in earlier.values() for one in figures}
     try:
         with transaction.atomic():
             batch = _write(job, judged)
+            counter = _FigureCounter(batch, judged.context.period)
             for sheet in sheets:
                 before = {one["code"]: one["value"] for one in earlier.get(_identity(sheet), ())}
-                counted = _count_figures(batch, sheet, judged.context.period)
                 sheet.figures = [
-                    one | {"was": before.get(one["code"], one["value"])} for one in counted
+                    one
+                    | {"was": before.get(one["code"], one["value"])}
+                    | {"year_was": years.get(one["code"]) or one["year"]}
+                    for one in counter.count(sheet)
                 ]
             transaction.set_rollback(True)
     except (ValidationError, Refused, DatabaseError):
@@ -84,29 +90,46 @@ def _written_keys(batch: ImportBatch, sheet: JobSheet) -> dict[str, set[int]]:
     return keys
 
 
-def _count_figures(batch: ImportBatch, sheet: JobSheet, period: Period) -> Iterator[dict[str, str]]:
-    written = _written_keys(batch, sheet)
-    townships = Township.objects.filter(pk=batch.township_id)
+def _figures_by_source(code: str) -> dict[Source, list[Figure]]:
     by_source: dict[Source, list[Figure]] = {}
     for figure in FIGURES:
         register = figure.source.register
         if (
             register
-            and register.code == sheet.register
+            and register.code == code
             and figure.kind in (Kind.STOCK, Kind.FLOW)
             and not figure.numerator
         ):
             by_source.setdefault(figure.source, []).append(figure)
-    for source, figures in by_source.items():
-        conditions = (Q(**{f"{path}__in": written[table]}) for table, path in source.noted_as)
-        rows = source.rows(townships, period).order_by()
-        imported_keys = rows.model._default_manager.filter(
-            reduce(or_, conditions, Q(pk=None))
-        ).values_list("pk", flat=True)
+    return by_source
+
+
+@dataclass
+class _FigureCounter:
+    """Counts the figures of a written batch; those of the year once for each source."""
+
+    batch: ImportBatch
+    period: Period
+    _years: dict[Source, list[str]] = field(default_factory=dict)
+
+    def count(self, sheet: JobSheet) -> Iterator[dict[str, str]]:
+        written = _written_keys(self.batch, sheet)
+        townships = Township.objects.filter(pk=self.batch.township_id)
+        for source, figures in _figures_by_source(sheet.register).items():
+            conditions = (Q(**{f"{path}__in": written[table]}) for table, path in source.noted_as)
+            rows = source.rows(townships, self.period).order_by()
+            imported = rows.model._default_manager.filter(reduce(or_, conditions, Q(pk=None)))
+            keys = list(imported.values_list("pk", flat=True))
+            values = self._measure(rows.filter(pk__in=keys), figures)
+            if source not in self._years:
+                has_more = rows.exclude(pk__in=keys).exists()
+                self._years[source] = self._measure(rows, figures) if has_more else values
+            for figure, value, year in zip(figures, values, self._years[source], strict=True):
+                named = {"code": figure.code, "name": figure.name, "unit": figure.unit}
+                yield named | {"value": value, "year": year}
+
+    def _measure(self, rows: QuerySet[Any], figures: list[Figure]) -> list[str]:
+        measures = {f"n{at}": f.measure.over(f.where(self.period)) for at, f in enumerate(figures)}
         # Django builds this several times faster than the same question put to aggregate().
-        whole = rows.filter(pk__in=list(imported_keys)).values(whole=Value(1))
-        measures = {f"n{at}": f.measure.over(f.where(period)) for at, f in enumerate(figures)}
-        values: dict[str, Any] = next(iter(whole.annotate(**measures)), {})
-        for at, figure in enumerate(figures):
-            value = str(normalize_number(values.get(f"n{at}")))
-            yield {"code": figure.code, "name": figure.name, "unit": figure.unit, "value": value}
+        values: dict[str, Any] = next(iter(rows.values(whole=Value(1)).annotate(**measures)), {})
+        return [str(normalize_number(values.get(name))) for name in measures]

@@ -31,8 +31,7 @@ from daibiao.exchange.jobs.answers import (
 )
 from daibiao.exchange.layouts.legends.code_tables import EXPLAINED
 from daibiao.exchange.layouts.tables.election_tables import election_table_kind
-from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet, JobState
-from daibiao.exchange.plan.guesses import GuessKind
+from daibiao.exchange.models import ImportBatch, ImportJob, JobQuestion, JobRow, JobSheet, JobState
 from daibiao.exchange.resolve.decisions import WHOLE_ROW
 from daibiao.exchange.review.questions.question_workbook import read_answers
 from daibiao.exchange.write import job_files
@@ -56,6 +55,7 @@ from daibiao.places.queries import period_of
 from daibiao.registers.author import Author
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.imports.access import get_job, get_job_status
+from daibiao.web.desk.imports.cards import build_cards
 from daibiao.web.desk.imports.column_mapping import column_questions
 from daibiao.web.desk.imports.forms import (
     AnswerFileForm,
@@ -155,8 +155,7 @@ def _preview_context(request: HttpRequest, job: ImportJob) -> dict[str, object]:
     is_picture = any(sheet.cuts for sheet in sheets.values())  # every value is compared
     rows, state, page = select_rows(request, job, "all" if is_picture else "")
     recognised = [sheet for sheet in sheets.values() if sheet.register]
-    on_cards = {guess["question"] for sheet in sheets.values() for guess in sheet.guesses}
-    pending = [question for question in open_questions(job) if question.mark not in on_cards]
+    pending = _row_questions(job, sheets.values())
     _add_cuts(pending, sheets.values())
     add_question_texts(pending)
     backed = [question for question in pending if question.is_backed]
@@ -166,7 +165,9 @@ def _preview_context(request: HttpRequest, job: ImportJob) -> dict[str, object]:
         "state": state,
         "page": page,
         "tables": build_tables(rows[page.bounds], sheets, job),
-        **_cards(sheets.values()),
+        **build_cards(sheets.values()),
+        "sheets": recognised,
+        "listed": len(pending),
         "records": sum(sheet.records for sheet in recognised),
         "uncounted": [sheet for sheet in recognised if sheet.uncounted],
         "unread": [
@@ -183,25 +184,10 @@ def _preview_context(request: HttpRequest, job: ImportJob) -> dict[str, object]:
     }
 
 
-def _cards(sheets: Collection[JobSheet]) -> dict[str, Any]:
-    guesses = {
-        guess["question"]: guess
-        for sheet in sheets
-        if sheet.register
-        for guess in sheet.open_guesses
-    }
-    return {
-        "open_guesses": len(guesses),
-        # Totals that disagree are acknowledged apart from the other guesses.
-        "open_totals": [key for key, one in guesses.items() if one["code"] == GuessKind.TOTAL],
-        "backed_guesses": [
-            key
-            for key, one in guesses.items()
-            if one["evidence"] and one["code"] != GuessKind.TOTAL
-        ],
-        "sheets": [sheet for sheet in sheets if sheet.register],
-        "missing": [(sheet, record) for sheet in sheets for record in sheet.missing],
-    }
+def _row_questions(job: ImportJob, sheets: Iterable[JobSheet]) -> list[JobQuestion]:
+    """Return the open questions that stand on no card."""
+    on_cards = {guess["question"] for sheet in sheets for guess in sheet.guesses}
+    return [question for question in open_questions(job) if question.mark not in on_cards]
 
 
 def _add_cuts(pending: Iterable[Any], sheets: Iterable[JobSheet]) -> None:
@@ -238,10 +224,12 @@ def show_progress(request: HttpRequest, pk: int) -> HttpResponse:
         return HttpResponse(status=HTTPStatus.NO_CONTENT)
     if "counts" in request.GET and job.state == JobState.READY:
         get_job(request, pk)  # the cards quote records
-        context |= _cards(list(job.sheets.filter(round=job.round)))
-        return render(
-            request, "desk/imports/tally.html", context | {"tally": count_states(job), "part": True}
-        )
+        sheets, listed = list(job.sheets.filter(round=job.round)), request.GET.get("listed", "")[:6]
+        # An answer may release rows that have questions of their own; only a new page lists them.
+        has_new = listed.isdecimal() and len(_row_questions(job, sheets)) > int(listed)
+        if job.is_stale or not has_new:
+            context |= {"tally": count_states(job), "part": True, "listed": listed}
+            return render(request, "desk/imports/tally.html", context | build_cards(sheets))
     response = HttpResponse(status=HTTPStatus.NO_CONTENT)
     response.headers["HX-Refresh"] = "true"
     return response

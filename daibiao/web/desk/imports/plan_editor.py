@@ -110,6 +110,7 @@ def _context(job: ImportJob, overlay: Overlay, table: int, page: Page) -> dict[s
     )
     page.query = f"table={table}"
     rows = list(overlay.rows(page.bounds))
+    supplied = overlay.supply(rows)
     _add_results(job, results, rows, by_row=not overlay.sideways)
     return {
         "job": job,
@@ -119,6 +120,8 @@ def _context(job: ImportJob, overlay: Overlay, table: int, page: Page) -> dict[s
         "tables": sheet.tables,
         "results": results,
         "rows": rows,
+        "supplied": supplied,
+        "span": 1 + len(supplied) + overlay.width,
         "page": page,
         "here": f"?table={table}&page={page.number}",
         "blocks": BLOCKS,

@@ -20,7 +20,7 @@ def format_question(question: JobQuestion) -> str:
     )
     if heading and register_heading and register_heading in message:
         return message.replace(register_heading, f"“{heading}”", 1)
-    return f"{heading}：{message}" if heading else message
+    return f"{heading}：{message}" if heading and not message.startswith(heading) else message
 
 
 def add_question_texts(questions: Iterable[Any]) -> None:
