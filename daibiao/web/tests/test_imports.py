@@ -420,7 +420,7 @@ def test_a_yes_no_column_that_fits_no_field_is_named_without_a_question(
     files = [SimpleUploadedFile(file.name, file.read_bytes())]
     page = clerk.post("/import/", {"year": "2025", "files": files}, follow=True).content.decode()
     assert "记入备注的列：上报否" in page
-    assert "要您认一下" not in page
+    assert 'id="columns"' not in page
 
 
 @pytest.mark.slow
