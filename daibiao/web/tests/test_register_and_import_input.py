@@ -211,15 +211,15 @@ def test_a_field_chosen_for_two_columns_is_marked_at_both(clerk: Client, job: Im
 
 @pytest.mark.slow
 def test_an_unoffered_answer_about_a_column_is_marked(clerk: Client, tmp_path: Path) -> None:
-    headings = ("提出日期", "领衔代表", "建议标题", "上报否")
+    headings = ("提出日期", "领衔代表", "建议标题", "丙栏")
     rows = [
-        ("2025.3.4", "王一", f"关于修{what}的建议", "是否"[at % 2])
+        ("2025.3.4", "王一", f"关于修{what}的建议", f"2025.6.{at + 1}")
         for at, what in enumerate("路桥渠井")
     ]
     job = upload(clerk, desk.write_workbook(tmp_path / "建议.xlsx", "代表建议", headings, *rows))
     name, address = f"c{job.sheets.get().place}-3", f"/import/{job.pk}/columns/"
     assert "没有这个选项" in error_at(rejected(clerk, address, {name: "moon"}), name)
-    assert "记下了" in clerk.post(address, {name: "fate"}, follow=True).text
+    assert "记下了" in clerk.post(address, {name: "concluded_on"}, follow=True).text
 
 
 @pytest.mark.slow
