@@ -103,7 +103,10 @@ class _Binding:
     def _contents_of(self, proof: Proof) -> Iterator[tuple[str, Content]]:
         """Yield each leaf with its name in the contents, or "" to leave it out of them."""
         if proof.register:
-            yield proof.name, build_bound_table(proof.register, self.scope, proof.keys)
+            yield (
+                self.scope.township.wording(proof.name),
+                build_bound_table(proof.register, self.scope, proof.keys),
+            )
             yield from self._sheets(proof.register, proof.keys) if proof.register.event_kind else ()
         elif proof.code == DOSSIERS:
             yield from _dossiers(self.scope, proof.keys)
@@ -157,7 +160,10 @@ def _dossiers(scope: Scope, persons: frozenset[int]) -> Iterator[tuple[str, Cont
     yield "履职情况汇总表", table
     for number, line in enumerate(lines):
         name = "" if number else f"履职登记表（{len(lines)}人，按汇总表的顺序）"
-        yield name, build_dossier_form(line.dossier, str(scope.township))
+        yield (
+            name,
+            build_dossier_form(line.dossier, str(scope.township), scope.township.wording.home),
+        )
 
 
 def _signed_papers(reports: frozenset[int]) -> Iterator[tuple[str, Content]]:

@@ -107,7 +107,10 @@ def _facts(entry: RegisterRow, showing: CellFormatter) -> Iterator[Fact]:
         value = make_cell_reader(register, column, showing)(entry.row)
         if text := format_day(value) if isinstance(value, date) else format_cell(value, None):
             is_number = column.kind in {Kind.NUMBER, Kind.MONEY}
-            yield column.heading, text + (unit_of(column) if is_number else "")
+            yield (
+                entry.township.wording(column.heading),
+                text + (unit_of(column) if is_number else ""),
+            )
 
 
 def _in_pairs(facts: Sequence[Fact]) -> Iterator[tuple[Fact, ...]]:

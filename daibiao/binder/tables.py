@@ -31,7 +31,7 @@ def build_printout(
     when = f"年度：{year}年" if year else f"截至：{format_day(timezone.localdate())}"
     names = (register.day, register.title, register.title.rpartition("__")[0])
     return PrintedRegister(
-        title=f"{town.name}{f'{year}年' if year else ''}{form_title(register.name)}",
+        title=f"{town.name}{f'{year}年' if year else ''}{form_title(town.wording(register.name))}",
         lines=(f"填报单位：{town.office}", when, f"共{len(printed.rows)}条"),
         columns=(NUMBERED, *(_column(column, names) for column in printed.columns)),
         rows=tuple((str(number), *row) for number, row in enumerate(printed.rows, start=1)),
@@ -76,7 +76,11 @@ def build_bound_table(register: Register, scope: Scope, keys: frozenset[int]) ->
     )
     table = build_printout(register, town, scope.year, filled)
     count = f"共{len(keys)}条" + (f"，其中{len(secret)}条要求保密，未列出" if secret else "")
-    title = f"{scope.home.name}{scope.year}年{form_title(register.name)}" if scope.home else ""
+    title = (
+        f"{scope.home.name}{scope.year}年{form_title(scope.township.wording(register.name))}"
+        if scope.home
+        else ""
+    )
     return replace(table, title=title or table.title, lines=(*table.lines[:-1], count), signed=())
 
 

@@ -9,11 +9,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
+from itertools import compress
 
 from django.db.models import Q
 
 from daibiao.documents.printed_form import PrintedForm
-from daibiao.dossier.counts import COUNTS, Count, attended
+from daibiao.dossier.counts import COUNTS, SESSIONS, Count, attended
 from daibiao.dossier.parts import Dossier
 from daibiao.dossier.printed_form import build_dossier_form
 from daibiao.dossier.queries import dossiers_of, mandates_of_all
@@ -72,7 +73,9 @@ def build_overview(township: Township, period: Period, today: date) -> list[Over
 def build_all_forms(township: Township, period: Period, today: date) -> list[PrintedForm]:
     """Return every deputy's one-page 履职登记表, in the order of the overview."""
     lines = build_overview(township, period, today)
-    return [build_dossier_form(line.dossier, str(township)) for line in lines]
+    return [
+        build_dossier_form(line.dossier, str(township), township.wording.home) for line in lines
+    ]
 
 
 def build_count_table(township: Township, period: Period, today: date) -> SheetTable:
@@ -83,6 +86,7 @@ def build_count_table(township: Township, period: Period, today: date) -> SheetT
 def count_table_of(lines: Sequence[OverviewRow], township: Township, period: Period) -> SheetTable:
     """Return the sheet of counts for some lines of the overview."""
     number = CellFormat.NUMBER
+    shown = [not (township.is_street and count is SESSIONS) for count in COUNTS]
     columns = (
         SheetColumn(heading="序号", cell_format=number, width=6),
         SheetColumn(heading="姓名", width=10),
@@ -90,7 +94,7 @@ def count_table_of(lines: Sequence[OverviewRow], township: Township, period: Per
         SheetColumn(heading="代表小组", width=18),
         *(
             SheetColumn(heading=f"{count.label}（{count.unit}）", cell_format=number, width=11)
-            for count in COUNTS
+            for count in compress(COUNTS, shown)
         ),
         SheetColumn(heading="备注", width=20),
     )
@@ -98,7 +102,7 @@ def count_table_of(lines: Sequence[OverviewRow], township: Township, period: Per
         SheetRow(
             cells=(
                 *(index, line.name, line.district, "、".join(line.groups)),
-                *(value for _, value in line.counts),
+                *(value for _, value in compress(line.counts, shown)),
                 f"{format_day(line.ended_on)}离任" if line.ended_on else "",
             )
         )

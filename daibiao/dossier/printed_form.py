@@ -17,6 +17,7 @@ from daibiao.dossier import counts
 from daibiao.dossier.parts import Basics, Dossier, DossierRecord
 from daibiao.dossier.queries import AROUND
 from daibiao.lib.date_text import format_day, format_month, format_month_day
+from daibiao.lib.office_wording import HOME
 
 # How a record reads in a list, where its title alone would not say what the deputy did.
 DEED_PATTERNS = {
@@ -32,14 +33,15 @@ TEXT_WIDTH = 20
 LINES_PER_PART = (5, 3, 5, 8, 6, 3, 3)  # of the parts two to eight
 
 
-def build_dossier_form(dossier: Dossier, town: str) -> PrintedForm:
+def build_dossier_form(dossier: Dossier, town: str, home: str = HOME) -> PrintedForm:
+    """Return the deputy's form; `home` is what the office calls its homes."""
     first, last = dossier.period.first, dossier.period.last
     parts = zip(dossier.parts[1:], part_summaries(dossier), LINES_PER_PART, strict=True)
     return PrintedForm(
         title=f"{town}人大代表履职登记表",
         under=(f"{format_day(first)}—{format_day(last)}", "根据台账汇总"),
         rows=(
-            *_basics_rows(dossier.basics),
+            *_basics_rows(dossier.basics, home),
             *(
                 _part_row(title, sentence, part.deeds, lines)
                 for (title, part), sentence, lines in parts
@@ -97,7 +99,7 @@ def _format_deed(deed: DossierRecord, *, with_year: bool) -> str:
     return f"{year}{day}{words}{absence}"
 
 
-def _basics_rows(basics: Basics) -> tuple[FormRow, ...]:
+def _basics_rows(basics: Basics, home: str) -> tuple[FormRow, ...]:
     seats = "；".join(
         f"{seat.level}代表，{_format_month(seat.since)}{'补选' if seat.by_election else '当选'}"
         + (f"，{_format_month(seat.until)}离任" if seat.until else "")
@@ -113,9 +115,7 @@ def _basics_rows(basics: Basics) -> tuple[FormRow, ...]:
         _label_value_row(
             ("单位职务", basics.post), ("选区", f"{district} {basics.village}".strip())
         ),
-        _label_value_row(
-            ("代表小组", "、".join(basics.groups)), ("代表之家", "、".join(basics.homes))
-        ),
+        _label_value_row(("代表小组", "、".join(basics.groups)), (home, "、".join(basics.homes))),
         _label_value_row(("任职", seats)),
     )
 

@@ -22,6 +22,7 @@ from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
 
 MAX_NAMES = 300
+USUAL_NAME_LENGTH = 3
 LEADER, VICE = "组长", "副组长"
 _ROLES = {LEADER: LEADER, VICE: VICE, "成员": "", "组员": ""}
 _SEXES = {str(sex.label): sex.value for sex in Sex}
@@ -31,6 +32,7 @@ _LEVEL = re.compile("([省市县区镇乡])级?(?:人大)?代表")
 _GROUP = re.compile(r"[^\W_]{1,18}小组|第?[一二三四五六七八九十\d]{1,3}组")
 _COUNT = re.compile(r"共?\d+[人名位]|\d{1,3}")
 _PHONE = re.compile(r"1\d{10}")
+_SPACED_PHONE = re.compile(r"(1\d\d)[ -](\d{4})[ -](\d{4})")
 _NAME = re.compile(r"[\u4e00-\u9fff]{2,4}|[\u4e00-\u9fff]{1,8}(?:·[\u4e00-\u9fff]{1,8})+")
 _NUMBERING = re.compile(r"(?<![\d第])\d{1,3}[.．、)）]|[①-⑳]")
 # 王　强: lists pad a name of two characters to the width of three.
@@ -64,8 +66,9 @@ class PastedDeputy:
 
     @property
     def is_doubtful(self) -> bool:
-        """Whether it may be a word rather than a name: it begins with no usual surname."""
-        return "·" not in self.name and not self.name.startswith(tuple(SURNAMES))
+        """Whether it may be a word rather than a name: it is long, or has no usual surname."""
+        is_usual = len(self.name) <= USUAL_NAME_LENGTH and self.name.startswith(tuple(SURNAMES))
+        return "·" not in self.name and not is_usual
 
 
 @dataclass
@@ -80,7 +83,7 @@ def parse_roster(text: str, town: Township) -> PastedRoster:
     """Return the deputies in the text's order. Raises Refused if there are none or too many."""
     villages = set(Village.objects.filter(township=town).values_list("name", flat=True))
     roster, heading = PastedRoster(), PastedDeputy("", usual_level(town))
-    for line in text.replace("\u3000", " ").splitlines():
+    for line in _SPACED_PHONE.sub(r"\1\2\3", text.replace("\u3000", " ")).splitlines():
         heading = _read_line(line, replace(heading, role=""), villages, roster)
         if len(roster.deputies) > MAX_NAMES:
             raise Refused(f"一次最多粘贴{MAX_NAMES}人，请分几次，或者导入 Excel。")
@@ -97,14 +100,15 @@ def _read_line(
     deputies, earlier = roster.deputies, len(roster.deputies)
     tokens = _TOKEN.findall(_PADDED_NAME.sub(r"\1\2", _NUMBERING.sub(" ", line)))
     first_detail = _detail(tokens[0][1], villages) if tokens else {}
-    for bracket, word, colon in tokens:
+    if "level" in first_detail:  # 县代表： begins a list of its own, outside the groups
+        heading = replace(heading, group="", village="")
+    for number, (bracket, word, colon) in enumerate(tokens, 1):
         is_after_name = len(deputies) > earlier and not colon
-        for piece in re.findall(r"[^\s、，,]+", bracket or word):
+        for piece in _pieces(bracket or word):
             detail = _detail(piece, villages)
-            if _COUNT.fullmatch(piece):
-                continue
             # In a line that begins with a group, the next group is a heading too.
-            is_heading = not bracket and detail.keys() & {"role", *first_detail}
+            is_last = number == len(tokens)
+            is_heading = not (bracket or is_last) and detail.keys() & {"role", *first_detail}
             if detail and is_after_name and not is_heading:
                 deputies[-1] = replace(deputies[-1], **detail)
             elif detail and not detail.keys() & {"sex", "phone"}:
@@ -121,6 +125,11 @@ def _read_line(
     return heading
 
 
+def _pieces(text: str) -> list[str]:
+    """Return the words, without head counts and serial numbers."""
+    return [piece for piece in re.findall(r"[^\s、，,]+", text) if not _COUNT.fullmatch(piece)]
+
+
 def _detail(word: str, villages: Collection[str]) -> dict[str, Any]:
     """Return the field that a word gives, or nothing."""
     if level := _LEVEL.fullmatch(word):
@@ -128,7 +137,7 @@ def _detail(word: str, villages: Collection[str]) -> dict[str, Any]:
     candidates = {
         "role": _ROLES.get(word),
         "sex": _SEXES.get(word),
-        "village": word if word in villages else None,
+        "village": next((v for v in (word, f"{word}村", f"{word}社区") if v in villages), None),
         "group": word if _GROUP.fullmatch(word) else None,
         "phone": word if _PHONE.fullmatch(word) else None,
     }
@@ -139,7 +148,9 @@ def _with_obstacles(deputies: Sequence[PastedDeputy], town: Township) -> Iterato
     listed = Person.objects.filter(
         township=town, mandates__standing=Standing.CONFIRMED, mandates__ended_on=None
     )
-    obstacles = dict.fromkeys(listed.values_list("name", flat=True), "名册里已有")
+    obstacles = dict.fromkeys(
+        listed.values_list("name", flat=True), "名册里已有，不改动；要补的请到名册里修改"
+    )
     for deputy in deputies:
         yield replace(deputy, obstacle=obstacles.get(deputy.name, ""))
         obstacles.setdefault(deputy.name, "上面已有；是同名的另一位，请单独登记")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
@@ -43,7 +43,7 @@ def format_printed_rows(
     readers = [make_cell_reader(register, column, showing) for column in columns]
     standing = register.standing.split("__")
     unmasked = may_unmask(part.viewer, register, township.pk)
-    rows = []
+    rows, wording = [], township.wording
     stored = stream(register, rows_of(register, township, part.year))
     present = map(in_present_round, load_rounds(register, township, stored))
     for row in hide_confidential(present, part.viewer, township.pk):
@@ -51,6 +51,9 @@ def format_printed_rows(
         if row.pk not in part.keys or is_struck(row_standing):
             continue
         cells = [format_cell(read(row), part.year) for read in readers]
+        cells = [
+            wording(text) if c.choices else text for c, text in zip(columns, cells, strict=True)
+        ]
         if unmasked:
             cells = [mask_text(text, part.viewer, township.pk) for text in cells]
         else:
@@ -58,7 +61,7 @@ def format_printed_rows(
         rows.append(
             tuple(_append_marks(columns, cells, status_marks(cells[-1], row_standing, row)))
         )
-    return PrintedRows(columns, tuple(rows))
+    return PrintedRows(tuple(replace(c, heading=wording(c.heading)) for c in columns), tuple(rows))
 
 
 def format_cell(value: Cell, year: int | None) -> str:

@@ -27,6 +27,10 @@ _PLACE = re.compile(
 _VENUE = re.compile(
     r"(?:会议室|中心|代表之家|联络站|村委会|村部|[小中]学|镇政府|乡政府|礼堂|卫生院|合作社)$"
 )
+# Deputies gather at the office, and then go to the place that the event is about.
+_GATHERING = re.compile(
+    r"[在到][^，。；]{0,16}(?:代表之家|联络站|政府|办事处)[^，。；]{0,3}集[合中](?=[，。；]|$)"
+)
 _VILLAGE = re.compile(r"[^，。、和]{2,4}(?<![农乡各全进本该驻个])(?:村|社区)")
 _HOUR = re.compile(
     r"(?:上午|下午|晚上|中午|早上)?\d{1,2}(?:[:：]\d\d|[点时](?:半|\d{1,2}分)?)(?![之以]?前)"
@@ -116,7 +120,7 @@ def _find_type(text: str) -> str | None:
 def _find_place(prose: str, villages: Sequence[str]) -> str:
     if labelled := _PLACE_LABEL.search(prose):
         return labelled[1] if len(labelled[1]) <= MAX_PLACE_LENGTH else ""
-    for match in _PLACE.finditer(_FORMER.sub("", prose)):
+    for match in _PLACE.finditer(_GATHERING.sub("", _FORMER.sub("", prose))):
         place = match[1]
         names_village = (
             any(map(place.__contains__, villages)) if villages else _VILLAGE.match(place)

@@ -68,7 +68,7 @@ EVENT_TYPES = {
     ),
     "presidium": EventType(
         name="主席团会议",
-        cue=r"主席团(?:第.{1,4}次)?会议",
+        cue=r"(?:主席团|(?<!党)工委)(?:第.{1,4}次)?会议",
         rank=0,
         register="presidium-meetings",
         count_field="present",

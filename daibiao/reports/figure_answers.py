@@ -7,9 +7,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
+from django.utils import timezone
+
+from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.everyday import HOW_MANY, everyday_label, figures_called
-from daibiao.figures.figure import Figure
+from daibiao.figures.figure import OWN_DEPUTIES, Figure
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
@@ -23,6 +26,8 @@ from daibiao.reports.values import format_value
 MAX_QUESTIONS = 20
 MAX_OFFERS = 3
 MONTHS = 12
+ALL_DEPUTIES = "deputies.persons"
+_NEAR_MONTH = re.compile("(?P<last>上个?月)|本月|这个月")
 _YEAR = re.compile(
     "(?P<year>20[0-9]{2})年度?|(?P<last>去年|上年度?)|今年(?:以来)?|本年度?|全年|现在|目前|现(?=有)"
 )
@@ -74,12 +79,14 @@ def answer_questions(text: str, town: Township, year: int) -> list[Answer]:
     A year or a part of one holds from where it is named. Plain words get no guesses.
     """
     answers: list[Answer] = []
-    period = None
+    period, text = None, _NEAR_MONTH.sub(_month_named, text)
     for question in [*filter(None, map(str.strip, _BETWEEN_QUESTIONS.split(text)))][:MAX_QUESTIONS]:
         if _YEAR.search(question) or _PART.search(question):
             period = _period_named(question, town, year, period)
         words = _PART.sub("", _YEAR.sub("", question))
         figures = _in_context(figures_called(words), answers)
+        if town.is_street:  # its deputies are those of higher congresses
+            figures = [BY_CODE[ALL_DEPUTIES] if f.code == OWN_DEPUTIES else f for f in figures]
         is_sure = len(figures) == 1
         if not figures and HOW_MANY.search(words):
             figures = search_figures(words, places_of(town))
@@ -88,6 +95,12 @@ def answer_questions(text: str, town: Township, year: int) -> list[Answer]:
             values = tuple(count_values(figures[:MAX_OFFERS], town, period))
             answers.append(Answer(question, period, values, is_sure))
     return answers
+
+
+def _month_named(found: re.Match[str]) -> str:
+    today = timezone.localdate()
+    day = today.replace(day=1) - timedelta(days=1) if found["last"] else today
+    return f"{day.year}年{day.month}月"
 
 
 def count_values(figures: Sequence[Figure], town: Township, period: Period) -> Iterator[Value]:

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, timedelta
 
+from django.utils import timezone
+
 from daibiao.documents import pdf
 from daibiao.documents.paper import Block, Kind, Paper, body, line
 from daibiao.homes.models import Reception
@@ -17,18 +19,18 @@ COLUMN_SHARES = (8, 5, 7)
 INVITATION = (
     "为方便群众反映意见建议，{home}安排人大代表接待群众，时间和代表如下。欢迎前来，不用预约。"
 )
-CHANGE_NOTE = "时间如有变动，以扫描代表之家门前二维码显示的安排为准。"
+CHANGE_NOTE = "时间如有变动，另行公告。"
 
 
 def build_reception_notice(home: Home, days: Sequence[Reception], ahead: int) -> bytes:
-    """`ahead`: how many days before the first one the notice is dated."""
+    """`ahead`: how many days before the first one the notice is dated at the latest."""
     held = [day.event.held_on for day in days if day.event.held_on]
-    issued_on = min(held) - timedelta(days=ahead)
+    issued_on = min(min(held) - timedelta(days=ahead), timezone.localdate())
     table = build_rota_table(days, issued_on.year)
     more = [f"地点：{home.address}。"] if home.address else []
     if home.phone and not is_private(home.phone):
         more.append(f"电话：{home.phone}。")
-    more.append(home.township.wording(CHANGE_NOTE))
+    more.append(CHANGE_NOTE)
     return pdf.write(
         Paper(
             title=line(f"{home}\n接待日公告"),

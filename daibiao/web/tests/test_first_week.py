@@ -41,6 +41,8 @@ def client_of(role: Role, town: Township) -> Client:
             "张建军 柳湾村 村支书|王强 上堡村 13800000002",
         ),
         ("第一小组 张建军 王强 第二小组 李秀英", "张建军 第一小组|王强 第一小组|李秀英 第二小组"),
+        ("陈桂花，女，柳湾，138 0000 2222 组长", "陈桂花 组长 柳湾村 女 13800002222"),
+        ("第一小组：张建军\n县代表：马文斌", "张建军 第一小组|马文斌"),
         ("张建军 第一小组\n王强 第二小组", "张建军 第一小组|王强 第二小组"),
     ],
 )
@@ -54,7 +56,7 @@ def test_pasted_lists_are_read(town: Township, text: str, expected: str) -> None
 def test_a_pasted_roster_makes_its_groups_and_adds_nobody_twice(town: Township) -> None:
     clerk = client_of(Role.CLERK, town)
     a_deputy(town, "王强")
-    text = "青山镇人大代表名单如下\n收到\n第一小组：张建军（组长）、李秀英（县代表）、王强"
+    text = "青山镇人大代表名单如下\n谢谢大家\n第一小组：张建军（组长）、李秀英（县代表）、王强"
     shown = clerk.post(PASTE, {"text": text})
     assert shown.context["roster"].unread == ["青山镇人大代表名单如下"]
     assert shown.content.decode().count("checked>") == 2
@@ -106,3 +108,10 @@ def test_a_visit_is_titled_by_deputy_day_and_village(town: Township) -> None:
     visit = {"deputy": "王建国", "visited_on": "2025-03-05", "head": "刘德福", "village": "柳湾村"}
     page = client_of(Role.CLERK, town).post("/registers/visits/new/", visit, follow=True)
     assert "<h1>王建国3月5日走访柳湾村</h1>" in page.content.decode()
+
+
+@pytest.mark.slow
+def test_a_reception_day_is_at_the_only_station(town: Township) -> None:
+    home = a_home(town)
+    page = client_of(Role.CLERK, town).get("/registers/receptions/new/").content.decode()
+    assert f'<option value="{home.name}" selected>' in page

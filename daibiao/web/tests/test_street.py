@@ -14,6 +14,8 @@ from daibiao.binder.queries import items_in_force
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Suggestion
+from daibiao.pasting.description import describe
+from daibiao.pasting.source import split_source
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Role
 from daibiao.people.queries import members_on
@@ -26,6 +28,7 @@ from daibiao.reminders.queries import dues_on
 from daibiao.reports.drafting import draft_paper
 from daibiao.reports.drafts.review import review
 from daibiao.reports.facts.scope import Scope
+from daibiao.reports.figure_answers import answer_questions
 from daibiao.reports.forms import BY_SLUG, FORMS
 from daibiao.reports.queries import wanted_for_draft
 from daibiao.reports.sentences.catalogue import subjects
@@ -130,3 +133,21 @@ def test_the_county_expects_no_sessions_or_own_deputies_of_a_street(street: Town
     assert [(total.value, total.towns) for total in table.totals[1:]] == [(1, 1), (1, 2)]
     missing = {row.town: row.missing for row in find_backlogs(Township.objects.all(), YEAR)[0]}
     assert "sessions" not in [register.slug for register in missing[street]]
+
+
+def test_the_box_counts_the_deputies_who_live_in_a_street(street: Township) -> None:
+    (answer,) = answer_questions("代表有多少名", street, 2025)
+    assert [value.amount for value in answer.values] == ["1名"]
+
+
+def test_last_month_is_a_period_of_the_box(street: Township) -> None:
+    (answer,) = answer_questions("上个月接待群众多少人", street, 2025)
+    assert answer.days == "2025年11月1日至2025年11月30日"
+
+
+def test_a_pasted_notice_may_call_the_committee_or_gather_at_the_station(street: Township) -> None:
+    meeting, tour = (
+        describe(split_source(text, frozenset()), text, ["柳湾村"])
+        for text in ("12月20日召开人大工委会议。", "12月20日在联络站集中，视察老旧小区改造。")
+    )
+    assert (meeting.type, tour.type, tour.place) == ("presidium", "tour", "")

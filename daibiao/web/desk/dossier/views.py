@@ -243,7 +243,9 @@ def export_dossier(request: HttpRequest, person: int, ending: str) -> HttpRespon
     if "training" in request.GET:
         title, form = "学时证明", training_certificate(access.person, access.period)
     else:
-        title, form = "履职登记表", build_dossier_form(access.dossier(), str(access.desk.town))
+        town = access.desk.town
+        title = "履职登记表"
+        form = build_dossier_form(access.dossier(), str(town), town.wording.home)
     name = f"{access.person}{title}（{access.period_label}）"
     return _forms_response(request, [form], name, ending) or redirect("dossier", person=person)
 

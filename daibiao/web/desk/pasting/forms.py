@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from functools import cached_property
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.core.validators import MaxLengthValidator
@@ -13,6 +13,7 @@ from django.http import QueryDict
 from django.utils import timezone
 from django.utils.html import conditional_escape
 
+from daibiao.catalogue.groups import applies_to
 from daibiao.entries.actions import InvalidForm
 from daibiao.entries.lookups import TownLookups, UnknownName
 from daibiao.entries.register_row import RegisterRow
@@ -82,11 +83,7 @@ class EventForm(forms.Form):
 
     is_wanted = forms.BooleanField(label="登记这一件", required=False, initial=True)
     same = forms.CharField(label="是不是已经登记过", required=False, widget=forms.Select)
-    type = forms.ChoiceField(
-        label="种类",
-        required=False,
-        choices=[("", "请选择"), *((k, t.name) for k, t in EVENT_TYPES.items())],
-    )
+    type = forms.ChoiceField(label="种类", required=False)
     day = DayField(label="日期", required=False, timing=Timing.EITHER)
     hours = _words("时间", 40)
     title = _words("主题", 200)
@@ -117,6 +114,12 @@ class EventForm(forms.Form):
         pasted: PastedText | None = None,
     ) -> None:
         super().__init__(data, prefix=prefix)
+        town = known.township
+        cast(forms.ChoiceField, self.fields["type"]).choices = [("", "请选择")] + [
+            (key, town.wording(kind.name))
+            for key, kind in EVENT_TYPES.items()
+            if applies_to(town, kind.register)
+        ]
         self.known, self.today = known, timezone.localdate()
         text = pasted.text if pasted else self["text"].value() or ""
         self.proposal = propose(text[: 2 * MAX_CHARACTERS], known, self.today)

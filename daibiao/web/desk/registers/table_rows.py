@@ -117,8 +117,9 @@ def _fit_columns(register: Register, columns: Sequence[Column], width: float) ->
     essential = {register.day, *states, title_column(register, columns)}
     remaining = width - (SENTENCE_WIDTH if register.title == "content" else MIN_FLEXIBLE_WIDTH)
     included = set()
+    asked_first = register.primary_fields
     for column in sorted(
-        columns, key=lambda column: (column.field not in essential, columns.index(column))
+        columns, key=lambda column: (column.field not in essential, column.field not in asked_first)
     ):
         needed = _width(column)
         if column.field in essential or needed <= remaining:

@@ -40,6 +40,8 @@ def _default_texts(slug: str, known: TownLookups, last_texts: dict[str, str]) ->
     )
     if slug in {"deputies", "mandate-changes"}:
         texts["level"] = usual_level(known.township)
+    if slug == "receptions" and len(known.homes) == 1:
+        texts["event__home"] = known.homes[0].name
     if _follows_village(slug):
         return texts
     return texts | {

@@ -38,7 +38,7 @@ class TownForm(RowForm):
         fields = ("name", "kind", "population", "home_name")
         help_texts = {
             "name": "报告、公文里用的全称，如：青山镇",
-            "kind": "街道没有人代会和主席团，文稿以人大工委署名",
+            "kind": "街道不开人代会，文稿以人大工委署名",
             "home_name": "菜单、页面和文稿都用这个叫法，已登记的名称不变",
             "population": "用来核对代表名额（选举法第十二条）",
         }

@@ -53,7 +53,7 @@ def show_overview(request: HttpRequest) -> HttpResponse:
 def settings_pages(desk: Desk) -> list[tuple[str, str, str]]:
     """Return the name, address and description of each page that the user may open."""
     own = (
-        ("乡镇", "settings-town", "名称 人口"),
+        ("乡镇", "settings-town", "名称 人口 街道 联络站 叫法"),
         ("代表之家标准", "settings-standards", ""),
         ("本地参数", "settings-parameters", "期限 补贴标准"),
         ("节假日", "settings-holidays", "放假 调休"),
