@@ -95,3 +95,8 @@ def test_a_new_office_is_led_to_its_first_steps(town: Township) -> None:
         page = desk_of(town)
     assert page.index("起步 ") < page.index("<h1") < page.index("2026年的人代会还没有登记")
     assert "还没有开人代会" not in page
+
+
+def test_a_telephone_call_comes_before_what_is_late() -> None:
+    dues = [due("late", -20), due("call", 2, "opinion.relay", is_default=True)]
+    assert [line.due.title for line in plan_week(dues, TODAY, {}, ()).lines] == ["call", "late"]

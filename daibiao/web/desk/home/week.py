@@ -21,6 +21,7 @@ from daibiao.web.desk.home.due_items import DueLine, build_due_line, group_of
 SHOWN = 5
 MAX_OF_A_KIND = 2  # while other kinds wait for a place
 PLANNED_EVENT = "announced."
+TELEPHONE_CALL = "opinion.relay"  # until it is made, nobody works on the matter
 COMPLAINTS = frozenset({"opinion.anew", "suggestion.dissatisfied"})
 ORDER = (Urgency.NEW, Urgency.LATE, Urgency.SOON, Urgency.WAITING, Urgency.NEXT, Urgency.GAP)
 
@@ -94,7 +95,8 @@ def _is_event_of(due: Due, day: date) -> bool:
 
 def _rank(due: Due, today: date, *, is_urged: bool) -> tuple[bool, int, date]:
     """A matter that was just urged waits for somebody else."""
-    return is_urged, ORDER.index(group_of(due, today)), due.ends or date.max
+    group = Urgency.NEW if due.kind == TELEPHONE_CALL else group_of(due, today)
+    return is_urged, ORDER.index(group), due.ends or date.max
 
 
 def _varied(dues: Sequence[Due]) -> list[Due]:
