@@ -19,7 +19,7 @@ from daibiao.exchange.detect.unknown_sheets import unread_page
 from daibiao.exchange.execute.choices import cell_text
 from daibiao.exchange.execute.operators import COUNT_COLUMN, name_columns
 from daibiao.exchange.execute.pages import PageBuilder
-from daibiao.exchange.execute.presets import PRESET_LABELS, SPLIT_CLAUSES
+from daibiao.exchange.execute.presets import NOT_PROPOSED, PRESET_LABELS, SPLIT_CLAUSES
 from daibiao.exchange.execute.related import build_pages
 from daibiao.exchange.execute.rewrites import PreparedSheet
 from daibiao.exchange.execute.table_shape import Shaped, cut_table, reshape, shape, split_sentences
@@ -124,7 +124,7 @@ def _detect_presets(
     protected = [
         h for n, h in name_columns(headings).items() if n in chosen or hints.field(register, h)
     ]
-    presets = PRESET_LABELS.keys() - {*plan.disabled}
+    presets = PRESET_LABELS.keys() - NOT_PROPOSED - {*plan.disabled}
     protected = list(headings) if plan.steps else protected
     table = reshape(table, source.workbook, presets, protected)
     splits, kind = detect_splits(table, hints, schemas_by_code().get(register))

@@ -80,6 +80,8 @@ PRESETS: dict[str, tuple[Reshape, str]] = {
     "join_month_marks": (join_month_marks, "各月的记号读作计划和完成时间"),
     "join_answers": (join_answers, "几个表示进展的列合为一列"),
 }
+# These run only where a plan names them. Without them their tables are asked about.
+NOT_PROPOSED = frozenset({"add_payment_total", "expand_compact_dates"})
 SPLIT_CLAUSES = "split_clauses"  # applied last, as the plan's `splits` say
 PRESET_LABELS = {name: label for name, (_, label) in PRESETS.items()} | {
     SPLIT_CLAUSES: "“应到7人，实到6人”这样的句子拆成各列"

@@ -66,21 +66,6 @@ def test_things_listed_in_a_cell_are_a_line_each() -> None:
     assert len(equipment) == 7
 
 
-def test_payments_by_event_need_no_total() -> None:
-    (paid,) = pages(
-        "误工补贴",
-        ["代表开会误工补贴"],
-        ["受领代表", "元月17日人代会（2天）", "7月30日人代会（1天）", "受领人签章"],
-        ["赵有田", 240, 120, ""],
-        ["李椿", 240, "", ""],
-    )
-    assert values_of(paid, "amount", "paid_on") == [
-        (240, dt.date(2023, 1, 17)),
-        (120, dt.date(2023, 7, 30)),
-        (240, dt.date(2023, 1, 17)),
-    ]
-
-
 def test_ticked_columns_give_the_absence_type() -> None:
     (away,) = pages(
         "请假登记",

@@ -19,25 +19,6 @@ def read(*rows: list[Any], called: str = "Sheet1") -> dict[str, list[Line]]:
     return {str(page.register): list(page.lines) for page in found}
 
 
-def test_four_digit_dates_under_deputy_names_are_read() -> None:
-    lines = read(
-        ["日期", "村", "走访户主", "联系办法"],
-        ["走访代表：李红"],
-        ["20241228", "东沟村", "王大山", "电话"],
-        ["0304", "东沟村", "王大山", "入户"],
-        [1128, "东沟村", "王大山", "入户"],
-        ["走访代表：周文"],
-        ["250611", "西沟村", "赵小兰", "入户"],
-    )["G23"]
-    assert [line.values["visited_on"] for line in lines] == [
-        dt.date(2024, 12, 28),
-        dt.date(2025, 3, 4),
-        dt.date(2025, 11, 28),
-        dt.date(2025, 6, 11),
-    ]
-    assert [line.values["deputy"].text for line in lines] == ["李红"] * 3 + ["周文"]
-
-
 def test_stacked_forms_are_recognised_by_repeated_labels() -> None:
     names = ("东沟村", "西沟村", "果品合作社")
     forms: list[list[Any]] = [["云台镇代表之家（一家一档）"]]

@@ -55,11 +55,11 @@ def test_an_ambiguous_outcome_is_settled_by_the_route() -> None:
         assert {problem.suggestion for problem in asked} == {means}
 
 
-def test_graded_synonyms_map_to_known_choices() -> None:
+def test_unknown_grades_are_asked_about() -> None:
     head = ["反映时间", "反映人", "反映内容", "满意度"]
     opinions = [["2023-05-06", "王一", "路坏了", word] for word in ("畅快", "大体畅快", "不畅快")]
-    degrees = [line.values["satisfaction"] for line in lines([head, *opinions])]
-    assert degrees == ["satisfied", "basically", "dissatisfied"]
+    asked = [[(p.field, p.code) for p in line.problems] for line in lines([head, *opinions])]
+    assert asked == [[("satisfaction", "unknown_word")]] * 3
 
 
 def test_another_registers_title_heading_and_a_place_column_are_recognised() -> None:

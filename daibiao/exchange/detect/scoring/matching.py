@@ -21,7 +21,6 @@ from daibiao.exchange.detect.scoring.heading_claims import (
 )
 from daibiao.exchange.detect.scoring.matrices import detect_matrix
 from daibiao.exchange.detect.scoring.numbered_lists import (
-    assign_completed_count,
     assign_numbered_lists,
 )
 from daibiao.exchange.detect.scoring.remaining_columns import assign_remaining
@@ -348,7 +347,6 @@ def _refine_match(result: Match, cells: dict[int, Samples], rows: Sequence[Seque
     prefer_filled_date_column(result, cells)
     assign_due_and_done(result, cells)
     assign_first_date(result, rows)
-    assign_completed_count(result, rows)
     guess_columns(result, cells)
     fix_rate_and_total(result, rows)
     assign_numbered_lists(result, cells)

@@ -41,7 +41,6 @@ def reassign_misplaced(match: Match, cells: Cells) -> None:
     prefer_full_title_column(match, cells)
     _reassign_ambiguous_choice(match, cells)
     _separate_choice_from_narrative(match, cells)
-    _reassign_narrative(match, cells)
     _reassign_non_dates(match, cells)
     _reassign_kinds(match, cells)
     _reassign_names(match, cells)
@@ -132,23 +131,6 @@ def _separate_choice_from_narrative(match: Match, cells: Cells) -> None:
                 match.find(field, heading)
                 match.find(text_fields[0], current)
                 return
-
-
-def _reassign_narrative(match: Match, cells: Cells) -> None:
-    """Give sentences to the field of text: 换了两盏灯，已亮 is no degree of satisfaction."""
-    for field in [field for field in match.kind.fields if field.kind is Kind.CHOICE]:
-        current, text_fields = match.headings.get(field.name), _free_text_fields(match)
-        sample = cells[current.column].texts if current else None
-        if (
-            current is None
-            or sample is None
-            or len(sample.cells) < MIN_CELLS
-            or len(text_fields) != 1
-        ):
-            continue
-        if _is_narrative(sample) and not sample.fit(field):
-            match.free(field.name)
-            match.find(text_fields[0], current)
 
 
 def _free_text_fields(match: Match) -> list[Field]:

@@ -1,16 +1,12 @@
-"""Assigns columns of numbered items, （1）修房（2）送化肥, and the count of completed ones."""
+"""Assigns columns of numbered items, （1）修房（2）送化肥."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
-from typing import Any
+from collections.abc import Iterable
 
 from daibiao.exchange.detect.scoring.misplaced_columns import Cells
 from daibiao.exchange.layouts.columns.match import Match
-from daibiao.lib import amounts, numbered_items
-from daibiao.reading.headings import Heading
-from daibiao.reading.schemas import SEQ
 from daibiao.registers.columns import Kind
 
 _LIST_START = re.compile(r"\s*(?:[（(][1１一][)）]|[1１][.．、](?!\d)|①)")
@@ -18,10 +14,6 @@ _FIRST = re.compile(r"\s*[（(]?[1１①一][)）.．、]?")
 _SECOND = re.compile(r"[（(]?[2２②二][)）.．、]|②")
 MIN_LIST_SHARE = 0.5
 MIN_CELLS = 4
-
-_MEASURES = "measures"
-_MEASURES_DONE = "measures_done"
-MIN_PAIRS = 5
 
 
 def assign_numbered_lists(match: Match, cells: Cells) -> None:
@@ -69,28 +61,3 @@ def are_lists(cells: Cells, column: int) -> bool:
     texts = [str(cell) for cell in cells[column].cells]
     lists = sum(bool(_FIRST.match(text) and _SECOND.search(text)) for text in texts)
     return len(texts) >= MIN_CELLS and lists >= MIN_LIST_SHARE * len(texts)
-
-
-def assign_completed_count(match: Match, rows: Sequence[Sequence[Any]]) -> None:
-    """Assign the one column whose numbers never exceed the measures listed: 已做到（项）."""
-    done = next((field for field in match.open if field.name == _MEASURES_DONE), None)
-    listed = match.columns.get(_MEASURES)
-    if done is None or listed is None:
-        return
-    unknown = [h for h in match.unknown_headings if h.spellings[-1] not in SEQ]
-    counting = [heading for heading in unknown if _counts_listed_items(rows, listed, heading)]
-    if len(counting) == 1:
-        match.find(done, counting[0])
-
-
-def _counts_listed_items(rows: Sequence[Sequence[Any]], listed: int, heading: Heading) -> bool:
-    pairs = [
-        (number, len(numbered_items.split(str(row[listed]))))
-        for row in rows
-        if max(listed, heading.column) < len(row) and row[listed] not in ("", None)
-        if (number := amounts.read(row[heading.column]).value) is not None
-    ]
-    is_never_more = all(0 <= number <= most for number, most in pairs)
-    return (
-        len(pairs) >= MIN_PAIRS and is_never_more and any(number == most for number, most in pairs)
-    )

@@ -27,7 +27,7 @@ from daibiao.exchange.detect.scoring.misplaced_columns import (
     second_units,
 )
 from daibiao.exchange.detect.scoring.name_columns import PLACES, assign_people, assign_places
-from daibiao.exchange.detect.scoring.number_columns import assign_composition, assign_grouped_sums
+from daibiao.exchange.detect.scoring.number_columns import assign_composition
 from daibiao.exchange.detect.scoring.text_columns import (
     assign_remark,
     assign_session_title,
@@ -98,7 +98,6 @@ def guess_columns(match: Match, cells: Cells) -> None:
     assign_places(match, cells, _unrecognized_headings(match))
     _assign_by_similarity(match, cells)
     _assign_dates_in_order(match, cells)
-    assign_grouped_sums(match, cells)
     assign_yes_no(match, cells, _unrecognized_headings(match))
     _assign_money(match, cells)
     _assign_subject(match, cells)

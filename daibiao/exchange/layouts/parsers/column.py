@@ -16,16 +16,14 @@ from daibiao.exchange.layouts.parsers.notice import TableNotice
 from daibiao.exchange.layouts.parsers.table_body import Body
 from daibiao.lib.sheets import ERRORS
 from daibiao.reading.cells import CellParser, ParsedCell, cell_parser_for
-from daibiao.reading.choice_matching import match_choice_codes, preferred_label
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
-from daibiao.reading.schemas import Field, choice_words
+from daibiao.reading.schemas import Field
 from daibiao.reading.similarity import is_due
 from daibiao.registers.columns import Kind
 
 # (choices, word) → its meaning if another word of the column has the usual one
 _SECOND_MEANINGS = {("Topic", "卫生"): "environment"}
-MAX_WORD_LENGTH = 8
-MAX_CONTEXT_WORDS = 40
 
 MIN_BLANKS = 2
 _EMPTY = ("", None)
@@ -52,10 +50,7 @@ def with_column_context(
     if not field.choices:
         return read
     others = {raw.strip() for raw in {*cells()} if isinstance(raw, str) and raw}
-    meanings = {
-        **_second_meanings(field.choices, others),
-        **infer_graded_words(field.choices, others),
-    }
+    meanings = _second_meanings(field.choices, others)
 
     def known(raw: Any) -> ParsedCell:
         code = meanings.get(raw.strip()) if isinstance(raw, str) else None
@@ -73,31 +68,6 @@ def _second_meanings(choices: str, others: set[str]) -> Mapping[str, str]:
         for word, code in words.items()
         if {*match_choice_codes(choices, word)} <= taken and code not in taken
     }
-
-
-def infer_graded_words(choices: str, words: set[str]) -> dict[str, str]:
-    """Map unknown words by analogy with a known scale: 称心, 大体称心, 不称心 like 满意."""
-    known = choice_words(choices)
-    short = {word for word in words if len(word) <= MAX_WORD_LENGTH}
-    unknown = [word for word in short if word not in known and len(word) > 1]
-    if not unknown or len(words) > MAX_CONTEXT_WORDS:
-        return {}
-    meanings: dict[str, str] = {}
-    for root in unknown:
-        grades = {word.removesuffix(root) for word in short if word.endswith(root)}
-        if len(grades) == 1:
-            continue
-        scales = {
-            model: [known[grade + model] for grade in grades]
-            for model in known
-            if len(model) > 1 and all(grade + model in known for grade in grades)
-        }
-        scales = {m: scale for m, scale in scales.items() if len({*scale}) == len(grades)}
-        # of several the one by which the choice itself is called: 满意, not 可以
-        preferred = [m for m in scales if m == preferred_label(choices, known[m])] or [*scales]
-        if len({tuple(scales[model]) for model in preferred}) == 1:
-            meanings |= dict(zip((g + root for g in grades), scales[preferred[0]], strict=True))
-    return meanings
 
 
 # The column's parser and cache.
