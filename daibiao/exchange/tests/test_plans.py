@@ -292,13 +292,14 @@ def test_a_long_name_is_found_behind_a_title_and_a_part_of_it_is_asked(clerk: Cl
     assert GroupRole.objects.get(person=person).group.name == "第一小组"
 
 
-def test_a_failing_sheet_does_not_stop_the_next(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failing_sheet_does_not_stop_the_next() -> None:
     def failing(source: Any) -> Any:
         return detect(source) if source.sheet.name == "好" else int("坏")
 
-    monkeypatch.setattr(pipeline, "detect", failing)
     sheets = [Sheet(name, [[*row.split(",")] for row in OPINIONS]) for name in "坏好"]
-    bad, good = pipeline.pages(Workbook(sheets, "xlsx"), CONTEXT)
+    workbook = Workbook(sheets, "xlsx")
+    readings = pipeline.read_workbook(workbook, CONTEXT, pipeline.PlanLibrary(), detector=failing)
+    bad, good = (page for reading in readings for pages in reading.pages for page in pages)
     assert (bad.why, len([*good.lines])) == (pipeline.SHEET_FAILED, 3)
 
 
