@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import time
 
 from django.db import transaction
 
-from daibiao.congress.actions import require_no_poll
+from daibiao.congress.actions import require_no_poll, sitting_of
 from daibiao.congress.agenda_templates import (
     JOINT_METHOD,
     METHOD,
@@ -27,6 +29,7 @@ from daibiao.congress.models import (
     Tenure,
     Voices,
 )
+from daibiao.congress.starting_hour import move_times, parse_hour
 from daibiao.events.actions import note_correction
 from daibiao.events.models import Event, EventKind
 from daibiao.lib.numerals import in_chinese
@@ -58,14 +61,26 @@ def apply_agenda_template(*, event: Event, template: str, by: Author) -> int:
     head = "乡长" if town.endswith("乡") else "镇长"
     lines = TEMPLATES[template][1]
     items = [line.item(year=year, last=year - 1, town=town, head=head) for line in lines]
-    slots = dict.fromkeys(line.slot for line in lines)
-    sittings = {slot: _get_or_create_sitting(event, slot, by) for slot in slots if slot}
+    usual = sorted({line.slot for line in lines if line.slot}, key=lambda slot: slot.begins_at)
+    sittings = {
+        slot: _get_or_create_sitting(event, moved, by)
+        for slot, moved in zip(usual, _from_starting_hour(event, usual), strict=True)
+    }
     for number, (line, item) in enumerate(zip(lines, items, strict=True), last + 1):
         item.event, item.position = event, number
         item.sitting = sittings[line.slot] if line.slot else None
     save_new(rows=items, township=event.township_id, by=by)
     _renumber(event, list(event.agenda.all()), by)
     return len(items)
+
+
+def _from_starting_hour(event: Event, slots: Sequence[SittingSlot]) -> Sequence[SittingSlot]:
+    """The slots moved so that the first begins at the session's hour, if it has one."""
+    hour = sitting_of(event).begins_at or parse_hour(event.hours)
+    if not (hour and slots):
+        return slots
+    times = move_times([slot.begins_at for slot in slots], slots[0].begins_at, hour)
+    return [replace(slot, begins_at=at) for slot, at in zip(slots, times, strict=True)]
 
 
 def last_day(event: Event) -> int:
@@ -292,8 +307,24 @@ def delete_item(*, item: AgendaItem, by: Author) -> None:
     voices = Voices.objects.filter(vote__item=item)
     for rows in (voices, item.votes.all(), item.candidates.all(), [item]):
         delete(rows=rows, township=item.event.township_id, by=by, verb="drop")
+    _renumber(item.event, list(item.event.agenda.all()), by)  # a new item follows their count
 
 
+@transaction.atomic
 def save_sitting(*, sitting: Sitting, by: Author) -> None:
-    """Save the meeting's start time, guests and deadline. Raises NotAllowed."""
+    """Save the meeting's start time, guests and deadline. Raises NotAllowed.
+
+    Until the meeting opens, the sittings of its first day follow a new start time.
+    """
+    hour = None if sitting.opened_at else sitting.begins_at
+    if hour and hour != sitting_of(sitting.event).begins_at:
+        _move_first_day(sitting.event, hour, by)
     save(row=sitting, township=sitting.event.township_id, by=by)
+
+
+def _move_first_day(event: Event, hour: time, by: Author) -> None:
+    times = {row: row.begins_at for row in event.sittings.filter(day=0) if row.begins_at}
+    if old := next((at for row, at in times.items() if row.is_for_all), None):
+        for row, at in zip(times, move_times(list(times.values()), old, hour), strict=True):
+            row.begins_at = at
+            save_if_changed(row, event.township_id, by)

@@ -21,6 +21,7 @@ from daibiao.people.models import Person
 from daibiao.registers.standing import Standing
 
 CHAIR = "人大主席"
+HEAD = "主任委员"
 
 
 @dataclass(frozen=True)
@@ -65,7 +66,9 @@ class Proposals:
         ]
         return list(dict.fromkeys(known))
 
-    def _holding(self, post: str) -> list[str]:
+    def holding(self, post: str) -> list[str]:
+        """Who holds a post, or sits on a body, on the eve of the meeting."""
+
         def is_same(other: str) -> bool:
             if is_chair(post) or is_government(post):
                 return post_key(other) == post_key(post)
@@ -117,7 +120,7 @@ class Proposals:
 
     def _host(self, sitting: SessionSitting | None) -> str:
         """A chair who is no longer a deputy still opens the preparatory meeting."""
-        chairs = self._holding(CHAIR)[:1]
+        chairs = self.holding(CHAIR)[:1]
         if sitting is None:
             return "".join(self._deputies(chairs))
         is_outgoing = sitting.kind == SittingKind.PREPARATORY and not self._deputies(chairs)
@@ -126,15 +129,25 @@ class Proposals:
     def _speaker(self, office: str) -> str:
         if office == "主席团":
             return self._speaker("人大副主席") or self._speaker(CHAIR)
-        names = self._holding(office) if office else []
+        if not office:
+            return ""
         posts = {name: post for post, name in self.holders if post.startswith(office)}
-        return f"{posts.get(names[0], office)}{names[0]}" if names else ""
+        names = sorted(self.holding(office), key=lambda name: posts.get(name) != office + HEAD)
+        return f"{posts.get(names[0], office)}{names[0]}" if names else self._last_speaker(office)
+
+    def _last_speaker(self, office: str) -> str:
+        """The deputy who last reported for a body that the register of posts does not know."""
+        items = AgendaItem.objects.filter(event__in=self._earlier, speaker__startswith=office)
+        last = items.exclude(speaker=office).order_by("event__held_on").last()
+        return last.speaker if last and last.speaker.endswith(tuple(self._roster)) else ""
 
     def _names(self, item: AgendaItem) -> list[str]:
+        if item.topic == Topic.PRESIDIUM:
+            posts = (CHAIR, "人大副主席", "主席团")
+            return self._deputies([name for post in posts for name in self.holding(post)])
         if item.topic in SLATE_POSTS:
-            body = "主席团" if item.topic == Topic.PRESIDIUM else "代表资格审查委员会"
-            return self._deputies(self._holding(body))
+            return self._deputies(self.holding("代表资格审查委员会"))
         if item.is_by_election:
             return []
-        names = self._holding(item.post)
+        names = self.holding(item.post)
         return (self._deputies(names) if is_chair(item.post) else names)[: item.places or 1]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from daibiao.demo import vocabulary
+from daibiao.demo.vocabulary import CHAIR
 from daibiao.people.actions import create_deputy_codes, grant, open_account
 from daibiao.people.models import HandlingUnit, Identity, Person, Role, User
 from daibiao.places.models import Township
@@ -25,7 +26,7 @@ class Account:
 
 ACCOUNTS = (
     Account(login="maxiaoyun", name="马晓芸", role=Role.CLERK, town=vocabulary.MAIN_TOWN_CODE),
-    Account(login="zhuxi", name="苏文海", role=Role.PRESIDIUM, town=vocabulary.MAIN_TOWN_CODE),
+    Account(login="zhuxi", name=CHAIR, role=Role.PRESIDIUM, town=vocabulary.MAIN_TOWN_CODE),
     Account(login="wangjianguo", name="王建国", role=Role.DEPUTY, town=vocabulary.MAIN_TOWN_CODE),
     Account(login="jianshe", name=UNIT, role=Role.UNIT, town=vocabulary.MAIN_TOWN_CODE),
     Account(login="gaomin", name="高敏", role=Role.COUNTY),
@@ -57,11 +58,7 @@ def generate_accounts(*, by: Author) -> None:
 
 
 def _grant_second_identity(town: Township, *, by: Author) -> None:
-    """苏文海 sits on the presidium and is a deputy: one account, two identities."""
-    person = Person.objects.filter(township=town, name="苏文海").first()
+    """The chairperson is also a deputy: one account, two identities."""
+    person = Person.objects.get(township=town, name=CHAIR)
     user = User.objects.get(username="zhuxi")
-    if person is None:
-        identity = Identity(user=user, role=Role.CLERK, township=town)
-    else:
-        identity = Identity(user=user, role=Role.DEPUTY, township=town, person=person)
-    grant(identity=identity, by=by)
+    grant(identity=Identity(user=user, role=Role.DEPUTY, township=town, person=person), by=by)

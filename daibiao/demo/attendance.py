@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import date, timedelta
 
 from daibiao.demo.builder import DemoBuilder
@@ -13,11 +14,14 @@ STEP = 7  # days that follow each other begin with other deputies
 
 
 def build_full_roll(
-    builder: DemoBuilder, event: Event, missing: tuple[Presence, ...]
+    builder: DemoBuilder, event: Event, missing: tuple[Presence, ...], needed: Collection[str] = ()
 ) -> list[Attendance]:
-    """Every township deputy in office on the day; a few of them are not there."""
+    """Every township deputy in office on the day; a few are away, but none of the `needed`."""
     persons = builder.deputies_on(event.held_on or date.min)
-    away = dict(zip((p.pk for p in builder.some(persons, len(missing))), missing, strict=False))
+    drawn = builder.some(persons, len(missing))
+    others = (row for row in reversed(persons) if row not in drawn and row.name not in needed)
+    keys = ((next(others) if row.name in needed else row).pk for row in drawn)
+    away = dict(zip(keys, missing, strict=False))
     return [
         _build_attendance(event, person, away.get(person.pk, Presence.PRESENT))
         for person in persons

@@ -14,6 +14,7 @@ from daibiao.congress.kinds.party_support import SupportKind
 from daibiao.congress.models import (
     AgendaItem,
     DeputyReport,
+    ElectionResult,
     FiscalLine,
     Inquiry,
     PartySupport,
@@ -39,8 +40,20 @@ SITTING_LENGTH = timedelta(hours=3)
 TIME_PER_ITEM = timedelta(minutes=25)
 
 SESSIONS = (
-    ((1, 16), ("关于政府工作报告的决议", "关于财政预算的决议", "关于主席团工作报告的决议"), ()),
-    ((7, 22), ("关于批准财政决算的决议", "关于票决民生实事项目的决定"), ("副镇长", "人大副主席")),
+    (
+        (1, 16),
+        (
+            "关于政府工作报告的决议",
+            "关于{last}年预算执行情况和{year}年预算的决议",
+            "关于主席团工作报告的决议",
+        ),
+        (),
+    ),
+    (
+        (7, 22),
+        ("关于批准{last}年财政决算的决议", "关于{year}年民生实事项目的决定"),
+        ("副镇长", "人大副主席"),
+    ),
 )
 ABSENCES = (Presence.SICK, Presence.PRIVATE, Presence.PRIVATE, Presence.ABSENT)
 TOPICS = ("研究年度工作计划", "听取建议办理情况汇报", "研究视察评议方案", "审议小组活动安排")
@@ -106,8 +119,10 @@ def generate_votes(
 
 
 def generate_congress(builder: DemoBuilder, year: int, scale: Scale) -> None:
-    for number, (day, resolutions, posts) in enumerate(SESSIONS, start=1):
-        add_session(builder, demo_date(year, *day), resolutions, posts, number + 2 * (year - 2022))
+    for number, (month_day, titles, posts) in enumerate(SESSIONS, start=1):
+        day = demo_date(year, *month_day)
+        resolutions = tuple(title.format(year=day.year, last=day.year - 1) for title in titles)
+        add_session(builder, day, resolutions, posts, number + 2 * (year - 2022))
     add_budget(builder, demo_date(year, 1, 16))
     add_presidium_meetings(builder, year, scale)
     add_reports_to_voters(builder, year, scale)
@@ -136,7 +151,8 @@ def add_session(
         held_on=day,
         place="镇政府会议室",
     )
-    roll = build_full_roll(builder, event, ABSENCES if not posts else ABSENCES[:3])
+    leaders = _leaders(builder, day) if builder.town.code == MAIN_TOWN_CODE else []
+    roll = build_full_roll(builder, event, ABSENCES if not posts else ABSENCES[:3], leaders)
     kinds = [row.presence for row in roll]
     session = Session(
         event=event,
@@ -182,6 +198,12 @@ def add_session(
 def _chair(builder: DemoBuilder, day: date) -> str:
     deputies = builder.deputies_on(day)
     return next((row for row in deputies if row.post.endswith("人大主席")), deputies[0]).name
+
+
+def _leaders(builder: DemoBuilder, day: date) -> list[str]:
+    """The chair and those elected so far, who host and report."""
+    elected = ElectionResult.objects.filter(session__event__township=builder.town)
+    return [_chair(builder, day), *elected.values_list("name", flat=True)]
 
 
 def _add_tenures(builder: DemoBuilder, session: Session, day: date, posts: tuple[str, ...]) -> None:

@@ -7,6 +7,7 @@ from itertools import cycle
 
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import demo_date, shift_date
+from daibiao.demo.vocabulary import CHAIR, MAIN_TOWN_CODE
 from daibiao.dossier.actions import answer, object_to
 from daibiao.dossier.models import Objection, Outcome
 from daibiao.events.models import Attendance, Presence
@@ -55,11 +56,22 @@ def generate_deputies(builder: DemoBuilder, years: range) -> None:
     )
     if chair := next(cadres, None):
         chair.post = f"{builder.town.name[-1]}人大主席"
+        if builder.town.code == MAIN_TOWN_CODE:
+            _name_chair(builder, chair)
     add_higher_seats(builder)
     record_all(rows=builder.mandates, township=builder.town.pk, by=builder.by)
     add_groups(builder)
     for year in years:
         add_mandate_change(builder, year)
+
+
+def _name_chair(builder: DemoBuilder, chair: Person) -> None:
+    """Give the chair the name of the presidium's account; a namesake takes the chair's."""
+    for mandate in builder.mandates:
+        if mandate.person.name == CHAIR:
+            mandate.person.name = chair.name
+    chair.name, chair.sex = CHAIR, Sex.MALE
+    builder.names.add(CHAIR)
 
 
 def generate_street_deputies(builder: DemoBuilder) -> None:

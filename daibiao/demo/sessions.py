@@ -24,20 +24,24 @@ from daibiao.congress.preparation import apply_agenda_template, delete_item, sav
 from daibiao.congress.results import results_of
 from daibiao.congress.role_proposals import Proposals
 from daibiao.congress.roles import list_roles, save_roles
+from daibiao.congress.rules import is_government
 from daibiao.congress.tenures import write_tenures
 from daibiao.congress.timetable import Timetable, write_roll
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.congress import add_budget
 from daibiao.demo.dates import demo_date
 from daibiao.events.models import Event
+from daibiao.matters.kinds.bills import BillDecision
+from daibiao.matters.models import Bill
 from daibiao.people.models import Person
 from daibiao.registers.actions import save
-from daibiao.session_papers.actions import issue_paper
+from daibiao.session_papers.actions import issue_paper, save_text
 from daibiao.session_papers.facts import load_meeting_facts
 from daibiao.supervision.models import LivelihoodProject
 
 PRESIDIUM_SIZE = 7
-RESOLVED_ON = {"政府": Topic.GOVERNMENT, "财政": Topic.BUDGET, "主席团": Topic.OWN_WORK}
+NOTICE_PERIOD = timedelta(days=10)
+RESOLVED_ON = {"政府": Topic.GOVERNMENT, "算": Topic.BUDGET, "主席团": Topic.OWN_WORK}
 SPEAKERS = {"镇长": "镇长何志强", "财政所": "财政所所长曹玉梅"}
 DISCUSSION = "代表们同意各项报告，建议加强村道养护，保障农村饮水安全。"
 
@@ -45,12 +49,16 @@ DISCUSSION = "代表们同意各项报告，建议加强村道养护，保障农
 def hold_sessions(builder: DemoBuilder) -> None:
     """Give each session the proceedings that lead to the results in its register row."""
     add_budget(builder, demo_date(min(builder.sessions) - 1, 1, 16))  # its accounts are reviewed
+    prefix = f"{builder.town.name[0]}人"
+    save_text(township=builder.town.pk, key="number_prefix", text=prefix, by=builder.by)
     for events in builder.sessions.values():
         for event in events:
             came = Timetable(event).came
             present = [row for row in builder.deputies_on(_day(event).date()) if row.pk in came]
             _prepare_agenda(builder, event.session)
             _name_people(builder, event, present)
+            sent_on = _day(event).date() - NOTICE_PERIOD
+            issue_paper(facts=load_meeting_facts(event), key="notice", on=sent_on, by=builder.by)
             _vote(builder, event.session)
             write_tenures(event=event, results=results_of(event), by=builder.by)
             facts = load_meeting_facts(event)
@@ -74,13 +82,15 @@ def _prepare_agenda(builder: DemoBuilder, session: Session) -> None:
     for item in event.agenda.all():
         if item.topic == Topic.METHOD or (item.decision and not titles.get(item.topic)):
             delete_item(item=item, by=by)
-        elif item.decision:
+    for item in event.agenda.all():
+        if item.decision:
             item.decision, item.title = titles[item.topic], f"表决{titles[item.topic]}"
             item.published_on = _day(event).date() + timedelta(days=7)
             save(row=item, township=builder.town.pk, by=by)
         elif item.sitting and item.sitting.kind == SittingKind.GROUPS:
             item.said = DISCUSSION
             save(row=item, township=builder.town.pk, by=by)
+    _add_bill_votes(builder, event)
     if "" in titles:
         _add_project_vote(builder, event, titles[""])
     for winner in winners:
@@ -94,6 +104,23 @@ def _prepare_agenda(builder: DemoBuilder, session: Session) -> None:
             is_by_election=True,
         )
         save_item(item=item, names=f"{winner.name}（主席团）", by=by)
+        for candidate in item.candidates.all() if is_government(winner.post) else ():
+            candidate.occupation = "镇党委委员"
+            save(row=candidate, township=builder.town.pk, by=by)
+
+
+def _add_bill_votes(builder: DemoBuilder, event: Event) -> None:
+    bills = Bill.objects.filter(township=builder.town, decision=BillDecision.LISTED)
+    for bill in bills.filter(received_on=event.held_on):
+        item = AgendaItem(
+            event=event,
+            title=f"表决{bill.title}",
+            deciding=Deciding.QUESTION,
+            way=VoteWay.HANDS,
+            book="bills",
+            row=bill.pk,
+        )
+        save_item(item=item, names=None, by=builder.by)
 
 
 def _add_project_vote(builder: DemoBuilder, event: Event, decision: str) -> None:
@@ -118,13 +145,13 @@ def _add_project_vote(builder: DemoBuilder, event: Event, decision: str) -> None
 
 def _name_people(builder: DemoBuilder, event: Event, present: Sequence[Person]) -> None:
     roles, chair = list_roles(event), event.session.host
-    standing = {chair, *event.session.elected.values_list("name", flat=True)}
+    proposals = Proposals(event, {row.pk for row in builder.deputies_on(_day(event).date())})
+    chairs = [chair, *proposals.holding("人大副主席")]
+    standing = {*chairs, *event.session.elected.values_list("name", flat=True)}
     others = [row.name for row in present if row.name not in standing]
-    presidium = [chair, *others[: PRESIDIUM_SIZE - 1]]
+    presidium = [*chairs, *others][:PRESIDIUM_SIZE]
     offices = {**SPEAKERS, "代表资格审查委员会": f"代表资格审查委员会主任委员{chair}"}
-    chosen = Proposals(
-        event, {row.pk for row in builder.deputies_on(_day(event).date())}
-    ).for_roles(roles)
+    chosen = proposals.for_roles(roles)
     chosen |= {role.key: offices[role.stored] for role in roles if role.stored in offices}
     chosen |= {
         f"names-{event.agenda.get(topic=Topic.PRESIDIUM).pk}": "、".join(presidium),

@@ -126,7 +126,8 @@ def _centred(words: str, font: Font, size: float, above: float = 0) -> Element:
 
 
 def _cover(cover: Cover) -> Iterator[Element]:
-    yield _centred(cover.owner, TITLE_FONT, 26, above=150)
+    for number, words in enumerate(cover.owner.split("\n")):
+        yield _centred(words, TITLE_FONT, 26, above=4 if number else 150)
     yield _centred(cover.title, TITLE_FONT, 42, above=24)
     yield _centred(cover.subtitle, HEI_FONT, 20, above=20)
     for number, words in enumerate(cover.lines):

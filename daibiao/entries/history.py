@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
@@ -15,6 +16,8 @@ from daibiao.entries.form_fields import FormField, get_form_fields
 from daibiao.entries.register_row import RegisterRow
 from daibiao.exports.cell_formatter import format_iso_dates
 from daibiao.lib.date_text import format_day
+from daibiao.matters.kinds.opinions import ROUND_FIELDS
+from daibiao.matters.models import Opinion, Rework
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.masking import mask_value
 from daibiao.registers.standing import Standing
@@ -43,6 +46,7 @@ VERBS = {
     "slip": "给了本人一张回执",
     "part": "从同一件事里分出来",
 }
+ROUND_VERBS = {"rework": "退回重办", "close": "登记结果"}
 STANDING_COLUMN = Column(field="standing", heading="状态", kind=Kind.CHOICE, choices=Standing)
 MERGE_WINDOW = timedelta(seconds=2)  # an event and its own columns are two entries of one save
 
@@ -58,7 +62,7 @@ class ColumnChange:
 
 @dataclass(frozen=True)
 class HistoryEntry:
-    """One act: who, when, what."""
+    """One act: who, when, what. `round` names the later round of an opinion that it concerns."""
 
     at: datetime
     who: str
@@ -66,21 +70,30 @@ class HistoryEntry:
     changes: tuple[ColumnChange, ...]
     why: str = ""
     entry: int = 0
+    round: str = ""
 
     @property
     def label(self) -> str:
-        return VERBS.get(self.verb, "修改")
+        label = VERBS.get(self.verb, "修改")
+        return f"{self.round}：{ROUND_VERBS.get(self.verb, label)}" if self.round else label
 
 
-def history_of(held: RegisterRow) -> list[HistoryEntry]:
-    """Return the acts on the row and on its shared row, newest first."""
+def history_of(held: RegisterRow, *, with_rounds: bool = False) -> list[HistoryEntry]:
+    """Return the acts on the row and on its shared row, newest first.
+
+    `with_rounds` adds those on an opinion's later rounds.
+    """
     acts: list[HistoryEntry] = []
-    last_values: dict[tuple[str, str], Any] = {}
-    columns = _logged_columns(held)
-    entries = audit.history_of(held.places)
+    last_values: dict[str, dict[tuple[str, str], Any]] = defaultdict(dict)
+    columns, rounds = _logged_columns(held), {}
+    if with_rounds and isinstance(held.row, Opinion):
+        rounds = {(Rework._meta.label, row.pk): str(row) for row in held.row.related("reworks")}
+        columns |= _round_columns(columns)
+    entries = audit.history_of([*held.places, *rounds])
     row_names = _load_row_names(entries, columns)
     for entry in entries:
-        act = _build_act(entry, columns, last_values, row_names)
+        name = rounds.get((entry.table, entry.row or 0), "")
+        act = replace(_build_act(entry, columns, last_values[name], row_names), round=name)
         if acts and _is_same_save(acts[-1], act):
             acts[-1] = _merge_acts(acts[-1], act)
         else:
@@ -105,7 +118,8 @@ def _merge_acts(before: HistoryEntry, act: HistoryEntry) -> HistoryEntry:
 
 def _is_same_save(before: HistoryEntry, act: HistoryEntry) -> bool:
     soon = act.at - before.at <= MERGE_WINDOW
-    return soon and before.verb == act.verb and before.who == act.who and act.verb != "show"
+    is_same = (before.verb, before.who, before.round) == (act.verb, act.who, act.round)
+    return soon and is_same and act.verb != "show"
 
 
 Columns = dict[tuple[str, str], tuple[Column, Any]]
@@ -129,6 +143,15 @@ def _logged_columns(register_row: RegisterRow) -> Columns:
     row = register_row.standing_row
     columns[row._meta.label, "standing"] = (STANDING_COLUMN, row._meta.get_field("standing"))
     return columns
+
+
+def _round_columns(columns: Columns) -> Columns:
+    """The opinion's columns that each later round has again."""
+    return {
+        (Rework._meta.label, name): column
+        for (_, name), column in columns.items()
+        if name in ROUND_FIELDS
+    }
 
 
 def _locate_field(register_row: RegisterRow, form_field: FormField) -> tuple[str, Any]:
@@ -170,7 +193,8 @@ def _build_act(
         if entry.verb != "add" or after not in (None, "", False):
             changes.append(_build_change(column, field, (before, after), row_names))
     reasons = (entry.change.get(name) for name in ("why", "opened", "file"))
-    why = str(next(filter(None, reasons), ""))
+    # A later round's complaint is a field named `why`, so a correction logs both its texts.
+    why = str(_old_and_new(next(filter(None, reasons), ""), "")[1])
     who = entry.actor_name or "本机操作员"
     visible = [
         change

@@ -6,6 +6,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 
+from django.utils import timezone
+
+from daibiao.audit.queries import history_of
 from daibiao.files.models import Attachment
 from daibiao.matters.kinds.opinion_choices import Route
 from daibiao.matters.kinds.rounds import FIRST_ROUND
@@ -53,6 +56,25 @@ def rounds_of(opinion: Opinion, files: Iterable[Attachment] = ()) -> list[Opinio
             zip(rows, handlers, starts, strict=True), FIRST_ROUND
         )
     ]
+
+
+def assignment_days(opinion: Opinion) -> dict[int, date]:
+    """By number, the day on which each later round went to its handler.
+
+    That is the day of the complaint, unless the log shows a choice of handler during the round.
+    """
+    reworks = {(Rework._meta.label, row.pk): row for row in opinion.related("reworks")}
+    days = {row.number: row.asked_on for row in reworks.values()}
+    present: Rework | None = None
+    for entry in history_of([(Opinion._meta.label, opinion.pk), *reworks]) if reworks else ():
+        row = reworks.get((entry.table, entry.row or 0))
+        if row and (present is None or row.number > present.number):
+            present = row
+        elif present and entry.change.keys() & {"route", "unit_id", "awaits_decision"}:
+            day = timezone.localdate(entry.at)
+            if present.asked_on <= day <= (present.resulted_on or day):
+                days[present.number] = day
+    return days
 
 
 def present_round_number(opinion: Opinion) -> int:

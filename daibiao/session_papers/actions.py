@@ -66,11 +66,15 @@ def issue_paper(*, facts: MeetingFacts, key: str, on: date, by: Author) -> Issue
     if key == "minutes":
         _ask_about_blanks(facts, by)
         take_counts_from_roll(event=event, by=by)
+        # What is signed for a meeting that was never opened states no decisions of the presidium.
+        facts.sitting.has_brief_minutes |= not facts.is_held
         facts.sitting.signed_on = on
         save_sitting(sitting=facts.sitting, by=by)
     if state.versions and not state.is_outdated and state.versions[-1].texts == facts.texts:
         return state.versions[-1]
     version = len(state.versions) + 1
+    if key == "notice" and not event.invitations.exists():
+        draft = replace(draft, dated=day_or_blank(min(on, facts.days[0])))
     if key == "notice" and draft.letterhead:
         draft = replace(draft, number=facts.text("number_prefix") + _number_notice(facts, on, by))
     kind, _, subject = key.rpartition("-")

@@ -13,6 +13,8 @@ from daibiao.congress.results import VoteResult
 from daibiao.congress.role_proposals import Proposals
 from daibiao.congress.roles import nominees
 from daibiao.congress.rules import is_chair, is_government, may_stand
+from daibiao.congress.starting_hour import parse_hour
+from daibiao.congress.tenures import BODIES
 from daibiao.events.models import Event
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.strokes import sort_by_strokes
@@ -36,14 +38,25 @@ NAMES_PER_LINE = 5
 WEEKDAYS = "一二三四五六日"
 
 
-def format_meeting_time(facts: MeetingFacts) -> str:
-    """The meeting's days and the hour at which it begins."""
+def stated_hour(facts: MeetingFacts) -> str:
+    """The hour that the clerk entered for the whole meeting, or ""."""
+    return format_time(facts.sitting.begins_at) or facts.event.hours
+
+
+def _calling_hour(facts: MeetingFacts) -> str:
+    """The stated hour, unless deputies who came then would miss the first sitting."""
+    first = next(iter(facts.timetable.general), None)
+    if first is None or first.begins_at is None:
+        return stated_hour(facts)
+    stated = facts.sitting.begins_at or parse_hour(facts.event.hours)
+    is_in_time = stated and first.day == 0 and stated <= first.begins_at
+    return stated_hour(facts) if is_in_time else format_time(first.begins_at)
+
+
+def format_meeting_time(facts: MeetingFacts, hour: str = "") -> str:
+    """The meeting's days and the hour at which it begins, or the given `hour`."""
     event, first = facts.event, next(iter(facts.timetable.general), None)
-    hour = (
-        format_time(facts.sitting.begins_at)
-        or event.hours
-        or format_time(first.begins_at if first else None)
-    )
+    hour = hour or _calling_hour(facts)
     day = first.held_on if first else event.held_on
     if day is None:
         return BLANK
@@ -146,10 +159,7 @@ def build_candidate_list(facts: MeetingFacts, result: VoteResult) -> Draft:
 
 def build_nominee_list(facts: MeetingFacts) -> Draft:
     """The candidates of every post, with their occupations and who nominated them."""
-    posts = dict(Person.objects.filter(pk__in=facts.members).values_list("name", "post"))
-    holders = reversed(Proposals(facts.event, facts.members).holders)
-    posts |= {name: post for post, name in holders if is_chair(post) or is_government(post)}
-    parts = {}
+    posts, parts = _present_posts(facts), {}
     for item in facts.elections:
         by_name = {row.name: row for row in nominees(item)}
         rows = [
@@ -164,6 +174,20 @@ def build_nominee_list(facts: MeetingFacts) -> Draft:
         subtitle="（按姓名笔画排列）",
         body=sections(parts) if len(parts) > 1 else "\n".join(*parts.items()),
     )
+
+
+def _present_posts(facts: MeetingFacts) -> dict[str, str]:
+    """By name: a leading post, else the roster's, else that of an official at the last session.
+
+    A head of government need not be a deputy of this congress, so the whole roster counts.
+    """
+    holders = Proposals(facts.event, facts.members).holders[::-1]
+    posts = {name: post for post, name in holders if not post.startswith(BODIES)}
+    roster = Person.objects.filter(township=facts.event.township_id).exclude(post="")
+    rows = roster.values_list("pk", "name", "post")
+    for pk, name, post in sorted(rows, key=lambda row: row[0] in facts.members):
+        posts[name] = posts[facts.names.get(pk, name)] = post
+    return posts | {name: post for post, name in holders if is_chair(post) or is_government(post)}
 
 
 def build_counter_list(facts: MeetingFacts) -> Draft:

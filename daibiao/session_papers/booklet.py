@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -14,8 +15,13 @@ from daibiao.session_papers.versions import PaperState
 
 # They can only be written during the session.
 WRITTEN_IN_SESSION = frozenset({Topic.BILLS, Topic.BUDGET_REVIEW, "announcement"})
-# Reports that are voted on. Those of the government are never written here.
-MAIN_REPORTS = (Topic.GOVERNMENT, Topic.BUDGET, Topic.OWN_WORK)
+# The main reports, by the titles under which they are heard.
+# Those of the government are never written here.
+MAIN_REPORTS = {
+    Topic.GOVERNMENT: re.compile("政府.*工作.*报告"),
+    Topic.BUDGET: re.compile("[预决]算(?!审查).*报告"),
+    Topic.OWN_WORK: re.compile("主席团工作报告"),
+}
 
 
 def build_booklet(facts: MeetingFacts, states: Sequence[PaperState]) -> Volume:
@@ -27,8 +33,7 @@ def build_booklet(facts: MeetingFacts, states: Sequence[PaperState]) -> Volume:
             contents.append(ContentsLine(state.name, 2, len(leaves)))
             leaves.append(Leaf(replace(draft, letterhead="").paper()))
     contents += _separate_reports(facts, {state.key for state in states if state.paper})
-    congress, mark, meeting = facts.name.partition("人民代表大会")
-    cover = Cover(congress + mark, "会议材料汇编", meeting, (facts.issuer, facts.span))
+    cover = Cover(facts.title("").strip(), "会议材料汇编", "", (facts.issuer, facts.span))
     return Volume(f"{facts.name}材料汇编", tuple(leaves), cover, tuple(contents))
 
 
@@ -42,8 +47,10 @@ def _is_bound(facts: MeetingFacts, state: PaperState) -> bool:
 
 
 def _separate_reports(facts: MeetingFacts, bound: set[str]) -> Iterator[ContentsLine]:
-    topics = {result.item.topic for result in facts.results} - bound
-    for topic in MAIN_REPORTS:
-        if topic in topics:
+    items = [result.item for result in facts.results]
+    for topic, title in MAIN_REPORTS.items():
+        if topic not in bound and any(
+            row.topic == topic or title.search(row.title) for row in items
+        ):
             name = "财政报告及草案" if topic is Topic.BUDGET else str(topic.label)
             yield ContentsLine(name, 2, note="另发")

@@ -26,6 +26,7 @@ from daibiao.session_papers.presidium_business import (
 )
 
 NAME_BLANK = BLANK * 3
+VALIDATION = "（主席团确认后，宣布）经主席团确认，本次选举有效。"
 
 
 def build_script(
@@ -66,6 +67,8 @@ def build_round_script(facts: MeetingFacts, result: VoteResult, due: NextVote, i
     else:
         lines.append(_call_of(item, due))
     lines.append(_balloting(facts, item))
+    if item.post and not any(vote.ballots.is_void for vote in result.votes[index : index + 1]):
+        lines.append(VALIDATION)
     if index < len(result.votes):
         lines.append(_count_line(facts, result, index))
     else:
@@ -126,9 +129,9 @@ def _attendance_lines(facts: MeetingFacts, sitting: SessionSitting | None) -> It
 def _item_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
     item = result.item
     if item.speaker:
-        yield _call_speaker(item)
+        yield _call_speaker(facts, item)
     if item.topic == Topic.OATH:
-        yield from _oath_lines(facts)
+        yield from _oath_lines(facts, item.sitting)
     elif item.deciding == Deciding.QUESTION:
         yield from _motion_lines(facts, result)
     elif item.sitting and item.sitting.kind == SittingKind.GROUPS:
@@ -150,13 +153,14 @@ def _presidium_lines(
         yield matter.says + facts.text("script_presidium")
 
 
-def _call_speaker(item: AgendaItem) -> str:
+def _call_speaker(facts: MeetingFacts, item: AgendaItem) -> str:
     who = f"{item.speaker}{NAME_BLANK}" if is_unnamed(item.speaker) else item.speaker
+    call = "下面由我" if facts.is_host(item.sitting, item.speaker) else f"请{who}"
     subject = item.title.removeprefix("听取")
     if subject == item.title or not subject.endswith(("报告", "汇报", "说明")):
-        return f"现在{item}。请{who}作说明。"
+        return f"现在{item}。{call}作说明。"
     about = "关于" if "的" in subject and not subject.startswith("关于") else ""
-    return f"请{who}作{about}{subject}。（{subject[-2:]}毕）"
+    return f"{call}作{about}{subject}。（{subject[-2:]}毕）"
 
 
 def _deliberation_lines(facts: MeetingFacts) -> Iterator[str]:
@@ -168,12 +172,13 @@ def _deliberation_lines(facts: MeetingFacts) -> Iterator[str]:
     yield describe_deadline(facts)
 
 
-def _oath_lines(facts: MeetingFacts) -> Iterator[str]:
+def _oath_lines(facts: MeetingFacts, sitting: SessionSitting | None) -> Iterator[str]:
     yield facts.text("script_certificates")
     unelected = "，".join(item.post + NAME_BLANK for item in facts.elections)
+    leader = facts.oath_leader
     values = {
         "当选人": facts.describe_elected() or unelected or NAME_BLANK,
-        "领誓人": facts.oath_leader or NAME_BLANK,
+        "领誓人": "我" if facts.is_host(sitting, leader) else leader or NAME_BLANK,
     }
     yield facts.text("script_oath", values)
     heads = [
@@ -182,11 +187,13 @@ def _oath_lines(facts: MeetingFacts) -> Iterator[str]:
         if result.item.post and not post_key(result.item.post)[1] and result.passed is not False
     ]
     for head in sorted(heads, key=is_government, reverse=True):
-        yield f"请新当选的{head}作表态发言。（发言毕）"
+        call = "下面由我" if facts.is_host(sitting, head) else f"请新当选的{head}"
+        yield f"{call}作表态发言。（发言毕）"
 
 
-def _balloting(facts: MeetingFacts, item: AgendaItem) -> str:
-    return facts.text("script_ballot", {"监票人": "", "票": ballot_name(item)})
+def _balloting(facts: MeetingFacts, item: AgendaItem, kinds: int = 1) -> str:
+    each = "每人一张" if kinds == 1 else f"共{kinds}种，每人每种一张"
+    return facts.text("script_ballot", {"监票人": "", "票": ballot_name(item), "张数": each})
 
 
 def _counter_lines(facts: MeetingFacts) -> Iterator[str]:
@@ -210,6 +217,10 @@ def _present_motion(facts: MeetingFacts, item: AgendaItem) -> Iterator[str]:
         yield f"请工作人员宣读{drafts or '办法草案'}。（宣读毕）"
         unnamed = f"总监票人：{NAME_BLANK}；监票人：{NAME_BLANK}；计票人：{NAME_BLANK}"
         yield f"现在宣读监票、计票人员建议名单。{facts.counters or unnamed}。"
+    elif item.book == "bills" and not item.decision:
+        title = item.title.removeprefix("审议").removeprefix("表决")
+        yield facts.text("script_draft", {"草案": f"《{title}》"})
+        return
     else:
         subject = item.decision or item.title.removeprefix("通过")
         is_text = item.decision or subject != item.title
@@ -244,7 +255,9 @@ def _election_lines(facts: MeetingFacts, results: Sequence[VoteResult]) -> Itera
         names = "、".join(ballot_order(item, nominees(item))) or NAME_BLANK
         yield f"{item.post}应选{item.places}{unit}，{who}是：{names}。"
     yield f"获得全体{facts.who}过半数，即{majority(facts.due)}张以上赞成票的，始得{won}。"
-    yield from (*_counter_lines(facts), _balloting(facts, first), "现在宣布结果。")
+    yield from (*_counter_lines(facts), _balloting(facts, first, len(results)))
+    is_void = any(result.votes and result.votes[0].ballots.is_void for result in results)
+    yield f"{VALIDATION if first.post and not is_void else ''}现在宣布结果。"
     for result in results:
         yield from _result_lines(facts, result)
     if any(not result.votes for result in results):

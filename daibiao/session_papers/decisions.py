@@ -133,19 +133,20 @@ def build_announcement(facts: MeetingFacts) -> Draft:
         f"{'、'.join(names)}当选{f'为{_full_post(facts, post)}' if post else ''}。"
         for post, names in winners.items()
     ]
-    projects = [
-        row
+    projects = "；".join(
+        row.name
         for result in facts.results
         if result.item.deciding == Deciding.PROJECTS
         for row in result.elected
-    ]
-    adopted = [f"《{title}》" for title in titles]
+    )
+    adopted = "".join(f"《{title}》" for title in titles)
     parts = {
-        "选举结果": "\n".join(elected),
-        "民生实事项目": f"会议票决确定下列项目：\n{numbered(projects)}" if projects else "",
-        "决议和决定": f"会议通过下列文件：\n{numbered(adopted)}" if adopted else "",
+        "选举结果": "".join(elected),
+        "民生实事项目": f"会议票决确定下列项目：{projects}。" if projects else "",
+        "决议和决定": f"会议通过了{adopted}。" if adopted else "",
     }
-    values = {"时间": facts.span, "结果": sections(parts) or BLANK}
+    subject = "表决" if not winners else "选举和表决" if adopted or projects else "选举"
+    values = {"时间": facts.span, "公布事项": subject, "结果": sections(parts) or BLANK}
     return Draft(
         title=facts.title("公告"),
         body=facts.text("announcement", values),

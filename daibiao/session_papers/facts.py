@@ -132,6 +132,16 @@ class MeetingFacts:
             return self.host
         return sitting.host or ("各组召集人" if sitting.kind == SittingKind.GROUPS else self.host)
 
+    def is_host(self, sitting: SessionSitting | None, who: str) -> bool:
+        """Whether `who`, with or without a post before the name, chairs the sitting."""
+        host = self.host_of(sitting)
+        return bool(host and who) and (who.endswith(host) or host.endswith(who))
+
+    @property
+    def is_held(self) -> bool:
+        """Whether it was opened on its page, or has signed minutes."""
+        return bool(self.sitting.opened_at or self.sitting.signed_on)
+
     @property
     def unexplained(self) -> list[str]:
         """Who was expected and is neither present, on leave nor absent."""

@@ -244,7 +244,7 @@ def _sitting_line(facts: MeetingFacts, sitting: SessionSitting) -> str:
 
 def _derived_lines(facts: MeetingFacts, item: AgendaItem) -> Iterator[str]:
     """What follows from the other items: the presidium's decisions, and who swore."""
-    if facts.sitting.has_brief_minutes:
+    if facts.sitting.has_brief_minutes or not facts.is_held:
         return
     yield from (matter.records for matter in business_of(facts, item))
     if item.topic == Topic.OATH and (sworn := facts.describe_elected()):

@@ -36,7 +36,7 @@ def business_of(facts: MeetingFacts, item: AgendaItem) -> list[Business]:
         return []
     opening, review = _key_sittings(facts)
     if sitting == opening:
-        return list(_arrangements(facts))
+        return list(_arrangements(facts, sitting))
     return list(_submissions(facts)) if sitting == review else []
 
 
@@ -70,7 +70,7 @@ def describe_candidates(facts: MeetingFacts, *, joint: bool | None = None) -> st
     )
 
 
-def _arrangements(facts: MeetingFacts) -> Iterator[Business]:
+def _arrangements(facts: MeetingFacts, during: SessionSitting) -> Iterator[Business]:
     yield Business("会议日程", "会议日程（草案）已经印发，请审议。", "通过会议日程。")
     plenaries = {
         sitting.name: facts.host_of(sitting) or BLANK
@@ -80,7 +80,11 @@ def _arrangements(facts: MeetingFacts) -> Iterator[Business]:
     if len(names := set(plenaries.values())) == 1 and BLANK not in names:
         plenaries = {"各次全体会议": names.pop()}
     hosts = "，".join(f"{sitting}由{name}主持" for sitting, name in plenaries.items())
-    yield Business("执行主席分工", f"建议{hosts}。", f"决定{hosts}。")
+    spoken = "，".join(
+        f"{sitting}由{'我' if facts.is_host(during, name) else name}主持"
+        for sitting, name in plenaries.items()
+    )
+    yield Business("执行主席分工", f"建议{spoken}。", f"决定{hosts}。")
     deadline = describe_deadline(facts)
     yield Business("截止时间", f"建议{deadline}", f"决定{deadline}")
     if facts.elections:
@@ -99,7 +103,7 @@ def _submissions(facts: MeetingFacts) -> Iterator[Business]:
         for item in items
         if item.topic in {Topic.BILLS, Topic.BUDGET_REVIEW}
     ):
-        yield Business("审查报告", f"请审议{reviews}。（审议毕）", f"通过{reviews}。")
+        yield Business("审查报告", f"请审议{reviews}。", f"通过{reviews}。")
     if facts.elections:
         joint = describe_candidates(facts, joint=True)
         received = f"代表联名提名的有：{joint}。" if joint else "没有收到代表联名提名。"

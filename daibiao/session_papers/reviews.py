@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
+from django.utils import timezone
 
 from daibiao.congress.kinds.agenda import Topic
 from daibiao.congress.kinds.fiscal import STAGES, Budget, Side, budget_of
+from daibiao.congress.models import AgendaItem
 from daibiao.congress.results import VoteResult
 from daibiao.elections.kinds.candidates import Opinion
 from daibiao.elections.models import Election
@@ -19,7 +21,7 @@ from daibiao.entries.first_session import election_before
 from daibiao.events.models import Event, EventKind
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.strokes import sort_by_strokes
-from daibiao.matters.kinds.bills import BillKind
+from daibiao.matters.kinds.bills import BillDecision, BillKind, BillResult
 from daibiao.matters.models import Bill
 from daibiao.matters.session_suggestions import suggestions_of_session
 from daibiao.people.kinds.mandates import EndReason, Level
@@ -36,6 +38,17 @@ from daibiao.session_papers.drafts import (
 )
 from daibiao.session_papers.facts import MeetingFacts
 
+END_CAUSES: dict[str, str] = {
+    EndReason.MOVED: "因离开本行政区域",
+    EndReason.RESIGNED: "因辞职被接受",
+    EndReason.ABSENT: "因未经批准两次不出席本级人民代表大会会议",
+    EndReason.RECALLED: "因被罢免",
+    EndReason.NATIONALITY: "因丧失国籍",
+    EndReason.RIGHTS: "因被依法剥夺政治权利",
+    EndReason.CAPACITY: "因丧失行为能力",
+    EndReason.DIED: "因去世",
+}
+
 
 def _report(
     facts: MeetingFacts, result: VoteResult, subject: str, body: str, issuer: str = ""
@@ -50,16 +63,18 @@ def _report(
     )
 
 
-def _since_last_session(facts: MeetingFacts) -> date:
-    """The day after the session before; a year back if none is registered."""
+def _since_last_session(event: Event) -> tuple[date, date]:
+    """From the day after the session before, or a year back, to this session's last day."""
+    first = event.held_on or timezone.localdate()
     last = Event.objects.filter(
-        township=facts.event.township_id,
+        township=event.township_id,
         kind=EventKind.SESSION,
         standing=Standing.CONFIRMED,
-        held_on__lt=facts.days[0],
+        held_on__lt=first,
     ).last()
     ended = (last.ended_on or last.held_on) if last else None
-    return ended + timedelta(days=1) if ended else facts.days[0] - timedelta(days=365)
+    since = ended + timedelta(days=1) if ended else first - timedelta(days=365)
+    return since, event.ended_on or first
 
 
 def build_credentials_report(facts: MeetingFacts, result: VoteResult) -> Draft:
@@ -106,31 +121,50 @@ def _describe_election(facts: MeetingFacts, election: Election) -> str:
 
 
 def _describe_changes(facts: MeetingFacts) -> str:
-    span = (_since_last_session(facts), facts.days[1])
+    span = _since_last_session(facts.event)
     mandates = Mandate.objects.filter(
         person__township=facts.event.township_id, level=Level.TOWNSHIP, standing=Standing.CONFIRMED
     )
     ended = mandates.filter(ended_on__range=span).exclude(end_reason=EndReason.TERM)
     lines = [
-        f"{facts.names[row.person_id]}的代表资格于{day_or_blank(row.ended_on)}终止"
-        + (f"（{row.get_end_reason_display()}）。" if row.end_reason else "。")
+        facts.names[row.person_id]
+        + (f"{END_CAUSES[row.end_reason]}，其" if row.end_reason in END_CAUSES else "的")
+        + f"代表资格于{day_or_blank(row.ended_on)}终止。"
         for row in ended
     ]
     if new := [facts.names[row.person_id] for row in mandates.filter(started_on__range=span)]:
         lines.append(
             f"上次会议以来，有关选区依法选出代表{len(new)}名：{'、'.join(sort_by_strokes(new))}。"
+            "经代表资格审查委员会审查，当选人符合代表的基本条件，选举符合法定程序，当选有效。"
         )
     return "\n".join(lines) or "上次会议以来，代表没有变动。"
 
 
-def build_bills_report(facts: MeetingFacts, result: VoteResult) -> Draft:
-    listed = [r.item.row for r in facts.results if r.item.book == "bills"]
-    received = Bill.objects.filter(
-        Q(received_on__range=(_since_last_session(facts), facts.days[1])) | Q(pk__in=listed),
-        township=facts.event.township_id,
+def _bills_of(event: Event, items: Sequence[AgendaItem]) -> QuerySet[Bill]:
+    listed = [item.row for item in items if item.book == "bills"]
+    return Bill.objects.filter(
+        Q(received_on__range=_since_last_session(event)) | Q(pk__in=listed),
+        township=event.township_id,
         kind=BillKind.BILL,
         standing=Standing.CONFIRMED,
     )
+
+
+def check_listed_bills(event: Event, items: Sequence[AgendaItem]) -> list[str]:
+    """A sentence for each bill that was put on the session's agenda and has none of its `items`."""
+    if event.kind != EventKind.SESSION:
+        return []
+    linked = [item.row for item in items if item.book == "bills"]
+    bills = _bills_of(event, items).filter(decision=BillDecision.LISTED)
+    return [
+        f"“{bill.title}”已决定列入议程，议程里还没有这一项。请加一项表决，在“结果写回哪一件”里选它。"
+        for bill in bills.exclude(result=BillResult.WITHDRAWN)
+        if bill.pk not in linked and not any(bill.title in item.title for item in items)
+    ]
+
+
+def build_bills_report(facts: MeetingFacts, result: VoteResult) -> Draft:
+    received = _bills_of(facts.event, [each.item for each in facts.results])
     rows = [
         (bill.title, bill.lead or "", bill.get_decision_display() or "待主席团决定")
         for bill in received.select_related("lead")

@@ -13,6 +13,8 @@ from daibiao.congress.models import StandingText
 
 PLACEHOLDER = re.compile(r"\{([^{}\n]*)\}")
 ALWAYS_AVAILABLE = frozenset({"会议", "乡镇"})
+# An office may write these out in words.
+OPTIONAL = frozenset({"张数", "公布事项"})
 LETTERHEAD_KEYS = ("letterhead", "number_prefix")
 MAX_LETTERHEAD = 30
 MAX_TEXT = 10_000
@@ -51,7 +53,7 @@ def validate(key: str, text: str) -> None:
     )
     if unknown := used - offered:
         raise ValidationError(f"{_format_placeholders(unknown)}无法自动填写，请改成文字。")
-    if missing := offered - used:
+    if missing := offered - used - OPTIONAL:
         raise ValidationError(f"请保留{_format_placeholders(missing)}，这里按登记的内容填写。")
 
 

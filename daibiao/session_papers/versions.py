@@ -8,20 +8,27 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from daibiao.congress.models import IssuedPaper
+from daibiao.session_papers.advance_papers import format_meeting_time, stated_hour
 from daibiao.session_papers.catalogue import Content, MeetingPaper, Section, list_meeting_papers
 from daibiao.session_papers.drafts import BLANK, Draft
 from daibiao.session_papers.facts import MeetingFacts
 
 # Raised when built-in texts change, so that what was issued before does not seem corrected.
-WORDING = 2
-REWORDED = frozenset(
-    {"timetable", "credentials", "suggestions", "bills", "budget_review", "decision"}
-    | {"announcement", "certificate"}
-)
+WORDING = 3
+# By kind, the wording in which it last changed.
+REWORDED = {
+    **dict.fromkeys(("timetable", "bills", "budget_review", "decision", "certificate"), 2),
+    **dict.fromkeys(("notice", "method", "candidates", "credentials"), 3),
+    **dict.fromkeys(("suggestions", "announcement"), 3),
+}
 # They are published under a number, and are drafts without one.
 NUMBERED_ON_ISSUE = frozenset({"notice", "announcement"})
 # Later records do not change what deputies were sent or have heard.
 FINAL_ONCE_OPENED = frozenset({"notice", "suggestions", "own_work"})
+# Quick to build, and with blanks only where a record is missing.
+CHECKED_FOR_BLANKS = frozenset(
+    {"notice", "timetable", "project-method", "scrutineers", "projects", "budget_review"}
+)
 
 
 @dataclass(frozen=True)
@@ -66,12 +73,20 @@ class PaperState:
         if not isinstance(now, Draft):
             return False
         then = Draft(**last.content)
-        if last.wording < WORDING and last.kind in REWORDED:
+        if last.wording < REWORDED.get(last.kind, 0):
             return self._outcomes_in(now) != self._outcomes_in(then)
         return now.statements != then.statements
 
     def _outcomes_in(self, draft: Draft) -> set[str]:
-        """The candidates and resolutions that a paper of results names, in whatever words."""
+        """What a reworded paper must still say, such as its winners, in whatever words."""
+        if self.key == "notice":  # it used to give the stated hour even after the first sitting
+            stated = format_meeting_time(self.facts, stated_hour(self.facts))
+            called = format_meeting_time(self.facts)
+            return {text.replace(called, stated) for text in draft.statements}
+        if self.key == "method":
+            return {text for text in draft.statements if "\t" in text}
+        if self.key == "candidates":
+            return {text.partition("\t")[0] for text in draft.statements}
         if self.section is Section.MATERIALS:
             return set()
         items = [result.item for result in self.facts.results]
@@ -82,8 +97,17 @@ class PaperState:
         return {name for name in names | {item.decision for item in items} if name in text}
 
     @property
+    def has_blanks(self) -> bool:
+        """Whether a paper for the deputies still lacks a record."""
+        draft = self.content() if self.key in CHECKED_FOR_BLANKS else None
+        return isinstance(draft, Draft) and BLANK in draft.body
+
+    @property
     def draft_mark(self) -> str:
-        """What marks a paper that awaits its number or a new issue; empty for any other."""
+        """What marks a paper that awaits its number, the close or a new issue; else empty."""
+        sitting = self.facts.sitting
+        if self.key == "minutes" and not (sitting.closed_at or sitting.signed_on or self.versions):
+            return f"（草稿，会议尚未{'结束' if sitting.opened_at else '召开'}）"
         if not self.versions and self.key in NUMBERED_ON_ISSUE:
             return "（草稿，尚未印发）"
         if not self.is_outdated:

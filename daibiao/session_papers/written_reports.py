@@ -36,6 +36,12 @@ def _find_report(facts: MeetingFacts, kind: Q) -> Report | None:
     return rows.defer("paragraphs", "pressed").first()
 
 
+def reported_year(facts: MeetingFacts) -> int:
+    """The year that the session's reports look back on."""
+    first = facts.days[0]
+    return first.year - (first.month <= LAST_MONTH_REPORTING_ON_PAST_YEAR)
+
+
 def find_work_report(facts: MeetingFacts) -> Report | None:
     """The presidium's report. A first session hears the one on the term, if there is one."""
     renewed = Q(form="", name__regex="(人大|主席团).*工作报告")
@@ -59,9 +65,8 @@ def build_suggestions_report(facts: MeetingFacts, result: VoteResult) -> Draft:
     """The office's own report, or else the one that the writer drafts from the register."""
     if report := _find_report(facts, Q(form="suggestions")):
         return build_work_report(facts, report)
-    first = facts.days[0]
-    is_early = first.month <= LAST_MONTH_REPORTING_ON_PAST_YEAR
-    period = Period.year(first.year - 1) if is_early else Period(date(first.year, 1, 1), first)
+    first, year = facts.days[0], reported_year(facts)
+    period = Period.year(year) if year < first.year else Period(date(year, 1, 1), first)
     text = draft_paper(BY_SLUG["suggestions"], Scope(facts.event.township, period)).draft
     draft = _as_draft(facts, text)
     return replace(

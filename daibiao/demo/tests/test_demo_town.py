@@ -9,13 +9,20 @@ import pytest
 
 from daibiao.audit.queries import first_broken, head_matches
 from daibiao.catalogue import REGISTERS
+from daibiao.congress.role_checks import check_roles
+from daibiao.congress.role_proposals import Proposals
+from daibiao.congress.roles import list_roles
 from daibiao.demo.deputies import make_fake_id_number
+from daibiao.events.models import Event
 from daibiao.figures.count import Value, count
 from daibiao.matters.models import Letter, Opinion
-from daibiao.people.models import Person
+from daibiao.people.models import Person, User
 from daibiao.places.models import Home, Township
 from daibiao.places.queries import period_of
 from daibiao.registers.register import Register
+from daibiao.session_papers.facts import load_meeting_facts
+from daibiao.session_papers.reviews import check_listed_bills
+from daibiao.session_papers.versions import paper_states
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("story")]
 
@@ -124,3 +131,19 @@ def test_answers_and_units_fit_their_matters() -> None:
     permits = Opinion.objects.filter(content__contains="残疾证").exclude(unit=None)
     assert {str(opinion.unit) for opinion in permits} == {"民政办"}
     assert not Opinion.objects.filter(content__contains="村村").exists()
+
+
+@pytest.mark.slow
+def test_the_sessions_give_no_cause_for_a_warning() -> None:
+    chair = User.objects.get(username="zhuxi")
+    for event in Event.objects.filter(township__code="qingshan", sitting__closed_at__isnull=False):
+        facts = load_meeting_facts(event)
+        states = paper_states(facts)
+        assert facts.host == chair.name
+        assert check_roles(Proposals(event, facts.members), list_roles(event)) == []
+        assert check_listed_bills(event, list(event.agenda.all())) == []
+        assert [key for key, state in states.items() if state.draft_mark] == []
+        budget = states[f"decision-{event.agenda.get(topic='budget').pk}"].content()
+        assert f"{facts.days[0].year - 1}年" in budget.title
+        assert budget.number.startswith("青人〔")
+    assert chair.identities.get(role="deputy").person.post == "镇人大主席"

@@ -27,7 +27,7 @@ from daibiao.matters.feedback import STATES_WITH_RESULT
 from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Opinion
-from daibiao.matters.opinion_rounds import OpinionRound, result_files, rounds_of
+from daibiao.matters.opinion_rounds import OpinionRound, assignment_days, result_files, rounds_of
 from daibiao.matters.status import REJECTED_AGAIN, REOPENED, DeadlineContext, status_of
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.registers.standing import Standing
@@ -132,7 +132,7 @@ def build_progress(
     return SlipProgress(
         state="代表会答复您" if is_with_deputy else STATE_LABELS[status.state],
         is_waiting=is_waiting,
-        marks=(*_first_round_steps(opinion, state, first), *_later_round_steps(later)),
+        marks=(*_first_round_steps(opinion, state, first), *_later_round_steps(opinion, later)),
         may_rate=may_rate,
         status_text=_mask_personal_data(opinion, opinion.content) if was_read else "",
         added=tuple(
@@ -195,11 +195,15 @@ def _suggestion_steps(opinion: Opinion) -> Iterator[ProgressStep]:
         yield ProgressStep("政府答复", "done", suggestion.replied_on, reply)
 
 
-def _later_round_steps(rounds: Sequence[OpinionRound]) -> Iterator[ProgressStep]:
+def _later_round_steps(opinion: Opinion, rounds: Sequence[OpinionRound]) -> Iterator[ProgressStep]:
+    assigned = assignment_days(opinion)
     for one in rounds:
         row = one.row
         yield ProgressStep("您不满意，退回重新办理", "done", one.began_on, one.objection)
-        yield ProgressStep("交给谁办", "done" if one.handler else "now", None, one.handler)
+        if one.handler:
+            yield ProgressStep("交给谁办", "done", assigned[one.number], one.handler)
+        else:
+            yield ProgressStep("交给谁办", "now")
         if not row.resulted_on:
             yield ProgressStep(NEW_RESULT, "now" if one.handler else "next")
             continue

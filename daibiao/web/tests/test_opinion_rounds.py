@@ -10,14 +10,16 @@ from typing import Any
 import openpyxl
 import pytest
 from django.test import Client
+from django.urls import reverse
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.entries.workflow_steps import required_fields_of
 from daibiao.exchange.resolve.verdicts import RowState
 from daibiao.exports.printed_rows import format_printed_rows
 from daibiao.exports.sheet import SheetPart, export
-from daibiao.matters.feedback import Feedback, finish_rework, record_feedback
+from daibiao.matters.feedback import Feedback, finish_rework, reassign_rework, record_feedback
 from daibiao.matters.models import Opinion, Rework
+from daibiao.matters.opinion_rounds import assignment_days
 from daibiao.matters.steps import step_of
 from daibiao.ops.archive import iter_documents
 from daibiao.people.models import Role
@@ -141,3 +143,31 @@ def test_a_slip_issued_after_a_bare_result_says_whom_to_ask(
     Opinion.objects.filter(pk=opinion.pk).update(result="closed", resulted_on="2025-03-10")
     slip = issue(opinion=opinion, by=OPERATOR)
     assert "答复内容没有登记，请问镇人大干事" in client.get(f"/slip/{slip.code}/").text
+
+
+@pytest.mark.slow
+def test_the_history_tells_the_later_rounds(opinion: Opinion, client: Client) -> None:
+    satisfy(reject(opinion))
+    client.force_login(an_account(Role.CLERK, opinion.township))
+    told, answered, reopened, *_ = client.get(f"/registers/opinions/{opinion.pk}/").context[
+        "history"
+    ]
+    assert (reopened.label, reopened.why) == ("第2次办理：退回重办", "又不亮了")
+    assert "已换线路。" in [change.after for change in answered.changes]
+    assert (told.label, told.changes[-1].after) == ("第2次办理：反馈本人", "满意")
+
+
+@pytest.mark.slow
+@pytest.mark.today("2025-03-15")
+def test_a_later_round_is_dated_by_the_choice_of_its_handler(
+    opinion: Opinion, client: Client
+) -> None:
+    reject(opinion)
+    slip, user = issue(opinion=opinion, by=OPERATOR), an_account(Role.UNIT, opinion.township)
+    unit = user.identities.get().unit
+    assert assignment_days(Opinion.objects.get(pk=opinion.pk)) == {2: date(2025, 3, 12)}
+    reassign_rework(opinion=opinion, route="township", unit=unit, on=date(2025, 3, 15), by=OPERATOR)
+    assert "3月15日" in client.get(f"/slip/{slip.code}/").text.rpartition("交给谁办")[2]
+    client.force_login(user)
+    form = client.get(reverse("unit-opinion-anew", args=[opinion.pk])).context["form"]
+    assert form["result"].value() == "closed"

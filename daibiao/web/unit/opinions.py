@@ -27,6 +27,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.typed_dates import Timing
 from daibiao.matters.assignments import RequestDetails
 from daibiao.matters.feedback import ANSWERS, finish_rework
+from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.models import Opinion, Rework
 from daibiao.matters.opinion_requests import submit_request
 from daibiao.matters.selectors import opinions_of_unit
@@ -159,7 +160,9 @@ def record_rework_result(request: HttpRequest, pk: int) -> HttpResponse:
     if rework is None:
         messages.info(request, StepUnavailable.__doc__ or "")
         return redirect("unit-opinion", pk=pk)
-    form = ReworkResultForm(posted_data(request), initial={"on": unit_context.today})
+    form = ReworkResultForm(
+        posted_data(request), initial={"on": unit_context.today, "result": Result.CLOSED}
+    )
 
     def write() -> None:
         finish_rework(rework=rework, by=unit_context.author, **form.cleaned_data)

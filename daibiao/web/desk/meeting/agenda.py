@@ -28,6 +28,9 @@ from daibiao.congress.preparation import (
     typed_agenda,
 )
 from daibiao.congress.results import result_of, results_of
+from daibiao.congress.role_checks import check_roles
+from daibiao.congress.role_proposals import Proposals
+from daibiao.congress.roles import list_roles
 from daibiao.congress.session_deadlines import SessionDeadline, list_session_deadlines
 from daibiao.entries.live_attendance import members_of
 from daibiao.entries.meeting_results import rename_project, updating_meeting_results
@@ -36,6 +39,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.places.limits import limits_of
 from daibiao.session_papers.decisions import usual_wording
 from daibiao.session_papers.facts import load_meeting_facts
+from daibiao.session_papers.reviews import check_listed_bills
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.meeting.access import (
     get_meeting,
@@ -73,13 +77,19 @@ def show_agenda(request: HttpRequest, pk: int) -> HttpResponse:
             messages.success(request, "已保存。")
             return redirect("meeting-agenda", pk=pk)
     slug, row = register_row_key(event)
+    members = members_of(event)
+    items = _checked_items(event, members)
     context = {
         "desk": desk,
         "event": event,
         "here": "agenda",
         "sitting": sitting_of(event),
         "form": form,
-        "items": _checked_items(event),
+        "items": items,
+        "doubts": [
+            *check_listed_bills(event, [item for item, _ in items]),
+            *check_roles(Proposals(event, members), list_roles(event)),
+        ],
         "sittings": event.sittings.all(),
         "templates": [(key, TEMPLATES[key][0]) for key in _templates(event)],
         "typed": [] if event.agenda.exists() else typed_agenda(event),
@@ -91,15 +101,15 @@ def show_agenda(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "desk/meeting/agenda.html", context, status=status)
 
 
-def _checked_items(event: Event) -> list[tuple[AgendaItem, list[str]]]:
+def _checked_items(event: Event, members: frozenset[int]) -> list[tuple[AgendaItem, list[str]]]:
     """Each item with what is wrong with its candidates."""
     results = results_of(event)
-    problems = check_nominations(event, results, members_of(event))
+    problems = check_nominations(event, results, members)
     return [(result.item, problems.get(result.item.pk, [])) for result in results]
 
 
 def _warn(request: HttpRequest, saved: AgendaItem) -> None:
-    if problems := dict(_checked_items(saved.event))[saved]:
+    if problems := dict(_checked_items(saved.event, members_of(saved.event)))[saved]:
         messages.warning(request, f"已保存，请核对：{''.join(problems)}")
 
 

@@ -13,6 +13,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.congress.actions import sitting_of
+from daibiao.congress.kinds.agenda import Topic
 from daibiao.congress.kinds.sessions import Official, without_answer_mark
 from daibiao.documents.meeting_sheets import (
     SeatingPlan,
@@ -31,6 +32,7 @@ from daibiao.session_papers.output import ENDINGS, find_paper, render
 from daibiao.session_papers.reviews import budgets
 from daibiao.session_papers.standing_texts import DEFAULTS, LETTERHEAD_KEYS, NAMES, own_texts
 from daibiao.session_papers.versions import paper_states
+from daibiao.session_papers.written_reports import reported_year
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.homes.pdf_responses import pdf_response as as_pdf
 from daibiao.web.desk.meeting.access import (
@@ -76,9 +78,12 @@ def list_documents(request: HttpRequest, pk: int) -> HttpResponse:
         else:
             messages.success(request, f"{row}已登记印发，原文已留存。")
         return redirect("meeting-papers", pk=pk)
+    states, topics = paper_states(facts), {result.item.topic for result in facts.results}
     context = {
         "here": "papers",
-        "papers": list(paper_states(facts).values()),
+        "papers": list(states.values()),
+        "lacks_work_report": Topic.OWN_WORK in topics - states.keys(),
+        "report_year": reported_year(facts),
         "problems": [text for budget in budgets(facts) for text in budget.problems()],
     }
     return render_page(request, event, "documents", context)

@@ -41,6 +41,7 @@ class SittingForm(forms.ModelForm[Sitting]):
             "guests": forms.Textarea(attrs={"rows": 3}),
         }
         help_texts = {
+            "begins_at": "开会以前改这里，第一天的各场随之调整",
             "deadline": "不填的，到表决前的主席团会议开始为止",
             "counters": "在“人选”里填了监票人、计票人的，以那里的为准",
             "guests": "一行写一位，例如：镇长 张三。列席人员不计入到会代表。",
@@ -53,6 +54,7 @@ class SittingForm(forms.ModelForm[Sitting]):
             del self.fields["counters"]
         if self.instance.event.kind != EventKind.SESSION:
             del self.fields["deadline"]
+            self.fields["begins_at"].help_text = ""
 
 
 class ItemForm(forms.ModelForm[AgendaItem]):

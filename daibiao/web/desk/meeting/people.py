@@ -17,6 +17,7 @@ from daibiao.congress.models import AgendaItem
 from daibiao.congress.nominations import check_nominations
 from daibiao.congress.preparation import save_item
 from daibiao.congress.results import results_of
+from daibiao.congress.role_checks import check_roles, check_speakers
 from daibiao.congress.role_proposals import Proposals
 from daibiao.congress.roles import Group, Role, list_roles, nominees, save_roles, split_names
 from daibiao.entries.live_attendance import members_of
@@ -118,7 +119,11 @@ def edit_people(request: HttpRequest, pk: int) -> HttpResponse:
         "projects": projects,
         "roster": sort_by_strokes({*deputies, *(name for _, name in proposals.holders)}),
         "titled": [post + name for post, name in proposals.holders],
-        "problems": [text for texts in problems.values() for text in texts],
+        "problems": [
+            *(text for texts in problems.values() for text in texts),
+            *check_roles(proposals, roles),
+            *check_speakers(roles, form.initial),
+        ],
         "details": [row for item in items if item.chooses for row in item.candidates.all()],
     }
     return render_page(request, event, "people", context, is_wrong=bool(form.errors))

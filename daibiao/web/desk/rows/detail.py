@@ -98,7 +98,7 @@ def show_row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "shares": shares,
         "lacks": () if shares else missing_headings(entry),
         "sources": find_source_lines(entry.places),
-        "history": history_of(entry),
+        "history": history_of(entry, with_rounds=True),
         "rolls": isinstance(entry.shared, Event) and standing_of(entry) in CALLED,
         "notice": write_notice(entry) if desk.may_write and is_planned(entry) else "",
         "roll": [(known.called(row.person), row) for row in _attendance(entry)],
