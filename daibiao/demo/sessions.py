@@ -71,6 +71,14 @@ def _day(event: Event, at: time = time.min) -> datetime:
     return datetime.combine(day, at, timezone.get_current_timezone())
 
 
+def _describe_candidate(builder: DemoBuilder, item: AgendaItem) -> None:
+    """A candidate for the government is not on the roster, which gives the others' posts."""
+    if is_government(item.post):
+        candidate = item.candidates.get()
+        candidate.occupation = "镇党委委员"
+        save(row=candidate, township=builder.town.pk, by=builder.by)
+
+
 def _prepare_agenda(builder: DemoBuilder, session: Session) -> None:
     """The usual agenda with the register's resolutions; projects are chosen at mid-year."""
     event, by, winners = session.event, builder.by, list(session.elected.all())
@@ -104,9 +112,7 @@ def _prepare_agenda(builder: DemoBuilder, session: Session) -> None:
             is_by_election=True,
         )
         save_item(item=item, names=f"{winner.name}（主席团）", by=by)
-        for candidate in item.candidates.all() if is_government(winner.post) else ():
-            candidate.occupation = "镇党委委员"
-            save(row=candidate, township=builder.town.pk, by=by)
+        _describe_candidate(builder, item)
 
 
 def _add_bill_votes(builder: DemoBuilder, event: Event) -> None:
