@@ -67,7 +67,7 @@ def _conclude_suggestions(builder: DemoBuilder, closing: date) -> None:
     unrated = Suggestion.objects.filter(
         township=builder.town, replied_on__lt=closing - RECENT, satisfaction="", ratings=None
     )
-    for paper in unrated:
+    for paper in unrated.order_by("-replied_on", "pk")[1:]:  # the latest awaits its deputy
         paper.satisfaction = Satisfaction.SATISFIED
         paper.concluded_on = (paper.replied_on or closing) + WEEK
         _save(builder, paper)

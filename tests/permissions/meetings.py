@@ -19,7 +19,7 @@ from tests.permissions.access import Example, Who
 from tests.support.builders import OPERATOR, a_session
 from tests.support.office import WRITERS, TwoTowns
 
-FIRST = "通过会议议程"
+FIRST = "表决示例事项"  # a title that no demo session has
 
 
 def a_meeting(town: Township) -> Event:

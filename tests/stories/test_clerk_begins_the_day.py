@@ -43,7 +43,7 @@ def test_an_overdue_reply_is_written_down_in_three_touches(desk: Desk) -> None:
     expect(desk.page.locator("#main").get_by_text("已登记答复。")).to_be_visible()
     expect(desk.page.get_by_text("已答复，待代表评价")).to_be_visible()
     desk.open("/due/")
-    expect(desk.page.locator(".todo-row").filter(has_text=title)).to_have_count(0)
+    expect(late.filter(has_text=title)).to_have_count(0)
     assert desk.complaints == []
 
 

@@ -33,7 +33,7 @@ def test_the_keyboard_alone_is_enough(desk: Desk) -> None:
     desk.page.keyboard.press("Tab")
     desk.page.keyboard.type("yanshi-2025-kandian")
     desk.page.keyboard.press("Enter")
-    expect(desk.page.get_by_role("heading", level=1)).to_contain_text("待办")
+    expect(desk.page.get_by_role("heading", level=1)).to_contain_text("先办这")
     desk.page.keyboard.press("Tab")
     expect(desk.page.get_by_role("link", name="跳到正文")).to_be_focused()
     desk.page.keyboard.press("Enter")

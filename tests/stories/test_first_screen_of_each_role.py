@@ -57,6 +57,7 @@ def the_chairperson_decides_on_the_first_screen(desk: Desk, asked: Opinion) -> N
     leave = desk.page.locator(".decide li").filter(has_text="王建国请假")
     leave.get_by_role("button").click()
     desk.reads("已批准：王建国请假")
+    desk.page.locator(".decide summary").click()
     more = desk.page.locator(".decide li").filter(has_text=asked.content)
     more.get_by_role("button", name="同意延期").click()
     desk.reads("已同意延期到")
