@@ -253,8 +253,10 @@ def test_dates_without_a_year_do_not_determine_the_import_year(tmp_path: Path) -
 def test_error_in_one_workbook_does_not_stop_the_others(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def faulty(workbook: Workbook, book: WorkbookContext, *more: Any) -> Iterator[SheetReading]:
-        yield from read_workbook(workbook, book, *more)
+    def faulty(
+        workbook: Workbook, book: WorkbookContext, *more: Any, **options: Any
+    ) -> Iterator[SheetReading]:
+        yield from read_workbook(workbook, book, *more, **options)
         if book.called == "a":
             raise KeyError(book.called)
 

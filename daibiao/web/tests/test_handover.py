@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import io
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 from unittest.mock import patch
 from urllib.parse import quote
@@ -10,6 +10,7 @@ from zipfile import ZipFile
 
 import pytest
 from django.test import Client
+from django.utils import timezone
 from pytest_django import Settings
 
 from daibiao.audit.models import Entry
@@ -152,3 +153,12 @@ def test_a_term_that_is_there_is_not_begun_again(clerk: Client) -> None:
     html = post_next_term(clerk, sure="1").content.decode()  # type: ignore[attr-defined]
     assert "第19届已经登记，新的一届应当是第20届" in html
     assert Term.objects.count() == 1
+
+
+@pytest.mark.slow
+def test_the_handover_lists_new_and_long_waiting_matters(town: Township, clerk: Client) -> None:
+    today = timezone.localdate()
+    (waiting,) = some_opinions(town, 1, today - timedelta(days=50))
+    town.opinion_set.update(route="village", handed_over_on=waiting.received_on)
+    some_opinions(town, 1, today)
+    assert "已等 50 天" in clerk.get("/handover/").content.decode()

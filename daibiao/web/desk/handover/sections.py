@@ -18,14 +18,14 @@ from daibiao.people.models import Identity
 from daibiao.places.limits import limits_of
 from daibiao.places.queries import parameters
 from daibiao.plans.queries import year_plan
-from daibiao.registers.due import Urgency
 from daibiao.registers.status import describe_term
 from daibiao.reminders.queries import dues_of
 from daibiao.web.desk.access import Desk
+from daibiao.web.desk.home.due_items import GROUPS
 from daibiao.web.desk.home.due_items import build_due_line as due_line
 
 MAX_DUES_LISTED = 200
-URGENCY_ORDER = (Urgency.LATE, Urgency.SOON, Urgency.NEXT, Urgency.GAP, Urgency.BACKLOG)
+URGENCY_ORDER = [urgency for urgency, _, _ in GROUPS]
 
 
 @dataclass(frozen=True)
