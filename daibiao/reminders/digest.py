@@ -11,13 +11,15 @@ from daibiao.documents.printed_register import PrintedColumn, PrintedRegister
 from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.matters.models import Suggestion
 from daibiao.places.models import Township
-from daibiao.registers.due import Due, Urgency, describe_days_left
+from daibiao.registers.due import Due, Urgency
+from daibiao.registers.status import describe_term
 
 MAX_PRINTED_ITEMS = 18
 MAX_MESSAGE_ITEMS = 5
 URGENCY_LABELS = (
     (Urgency.LATE, "已逾期"),
     (Urgency.SOON, "七日内到期"),
+    (Urgency.WAITING, "等待较久"),
     (Urgency.NEXT, "七日后到期"),
 )
 COLUMNS = (
@@ -40,7 +42,9 @@ def sort_by_deadline(dues: Iterable[Due]) -> list[Due]:
 
 def summarize_urgency(dues: Iterable[Due], today: date) -> str:
     """Return counts by urgency as text: 已逾期2件，七日内到期3件."""
-    counts = Counter(due.urgency(today) for due in dues)
+    counts = Counter(
+        Urgency.WAITING if _has_waited(due, today) else due.urgency(today) for due in dues
+    )
     return "，".join(
         f"{label}{counts[urgency]}件" for urgency, label in URGENCY_LABELS if counts[urgency]
     )
@@ -54,7 +58,7 @@ def build_sheet(town: Township, today: date, dues: Iterable[Due]) -> PrintedRegi
     rows = [
         (
             str(n),
-            due.marked(describe_days_left(due.ends or today, today)),
+            describe_term(due, today),
             due.title,
             due.detail,
             due.authority,
@@ -97,8 +101,16 @@ def describe_deadlines(dues: Sequence[Due], today: date) -> list[str]:
     """Return one line for each item: 第2025-12号建议还有3天到期."""
     labels = label_by_number(dues)
     return [
-        due.marked(f"{labels[due]}{_describe_days_left(due.ends or today, today)}") for due in dues
+        labels[due] + describe_term(due, today).replace(" ", "")
+        if due.is_default
+        else due.marked(f"{labels[due]}{_describe_days_left(due.ends or today, today)}")
+        for due in dues
     ]
+
+
+def _has_waited(due: Due, today: date) -> bool:
+    """Nobody is late against a default term."""
+    return due.is_default and due.urgency(today) is Urgency.LATE
 
 
 def _describe_days_left(ends: date, today: date) -> str:
