@@ -253,8 +253,8 @@ def test_undo_import(office: Installation) -> None:
 
 
 def test_words(office: Installation) -> None:
-    learned = office.json("words", *TOWN)["words"]
-    assert {word["written"]: word["means"] for word in learned} == {"技术、政策": "实用技术"}
+    """The README accepts suggestions, and only 以后都这样 makes an answer a word's meaning."""
+    assert office.json("words", *TOWN) == {"words": [], "handed_down": False}
 
 
 def test_demo(tmp_path: Path) -> None:

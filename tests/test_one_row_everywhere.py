@@ -58,7 +58,7 @@ def a_form(slug: str, known: TownLookups) -> SubmittedForm:
     mine = (
         mine.filter(**{f"{source_register.day}__year": known.year}) if source_register.day else mine
     )
-    mine = mine.filter(year=known.year) if slug == "plan-items" else mine
+    mine = mine.filter(year=known.year) if slug in {"plan-items", "fiscal-lines"} else mine
     row = mine.order_by("pk").last()
     assert row is not None
     texts = build_form_texts(load(slug, row.pk, known), known)

@@ -127,13 +127,14 @@ def test_merging_an_opinion_later_keeps_last_years_figures(known: TownLookups, r
 
 @pytest.mark.django_db
 def test_later_extension_does_not_make_a_late_reply_timely(known: TownLookups) -> None:
-    texts = BEGUN["suggestions"] | {"received_on": EARLY.isoformat()}
+    handed = date(2025, 9, 1)  # due in December, and extensible into the new year
+    texts = BEGUN["suggestions"] | {"received_on": handed.isoformat()}
     form = SubmittedForm(slug="suggestions", texts=texts, today=TODAY)
     paper = register_row(form=form, known=known, by=BY).row
-    assign_units(paper=paper, hands=step_inputs.assignment_to(paper), on=EARLY, by=BY)
+    assign_units(paper=paper, hands=step_inputs.assignment_to(paper), on=handed, by=BY)
     before = figures(known)
     assert before["suggestions.overdue"] == 1
-    extend(paper=paper, until=date(2025, 9, 1), on=NEXT_YEAR, by=BY)
+    extend(paper=paper, until=date(2026, 2, 1), on=NEXT_YEAR, by=BY)
     assert figures(known) == before
 
 

@@ -35,7 +35,7 @@ def file(tmp_path: Path) -> Path:
     Township.objects.create(code="other", name="邻镇", county=county)
     workbook = desk.write_workbook(tmp_path / "a.xlsx", "群众意见", HEARD, ROW)
     (asked,) = desk.problems(desk.previewed(here, workbook))
-    answers = {("", "", 0, question_of("G13", asked.problem)): "办结"}
+    answers = {("", "", 0, question_of("G13", asked.problem)): "办结，以后都这样"}
     confirm(wish=replace(desk.import_request(here, workbook), answers=answers), by=desk.BY)
     return workbook
 

@@ -8,6 +8,7 @@ import pytest
 from django.test import Client
 
 from daibiao.matters.models import Opinion, Suggestion
+from daibiao.matters.opinion_rounds import rounds_of
 from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
@@ -39,7 +40,6 @@ def test_an_opinion_is_raised_with_its_words_and_followed_to_the_answer(
     page = clerk.get(f"/registers/opinions/{opinion.pk}/").content.decode()
     assert "写成了代表建议" in page
     assert paper.title in page
-    way = build_progress(
-        opinion, status_of(opinion, DeadlineContext.load(town, opinion.received_on))
-    )
+    status = status_of(opinion, DeadlineContext.load(town, opinion.received_on))
+    way = build_progress(opinion, status, rounds_of(opinion))
     assert [mark.name for mark in way.marks][-2:] == ["代表写成了正式建议", "政府答复"]
