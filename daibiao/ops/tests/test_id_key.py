@@ -151,6 +151,8 @@ def test_a_backup_with_open_card_numbers_is_sealed_under_the_sheets_key(
     older = MigrationExecutor(connection).migrate([("money", "0006_deduction")])
     assert card in stored("money_bankcard", "number")
     create_backup(tmp_path / "old.backup", state=older.apps)
+    executor = MigrationExecutor(connection)
+    executor.migrate(executor.loader.graph.leaf_nodes())
 
     here.unlink()
     restore_new_computer(tmp_path / "old.backup", "")
