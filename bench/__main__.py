@@ -19,6 +19,7 @@ BENCHMARKS = {
     "saving": ("the same forms without the shared form layer", ""),
     "pasting": ("the empty form of a register", ""),
     "binder": ("Pillow scaling the same photographs", ""),
+    "second_copy": ("a full copy", ""),
     "writers": ("Django's default SQLite settings", ""),
     "shortcuts": ("Django without them", ""),
 }

@@ -83,6 +83,18 @@ def _append(entries: Sequence[Entry]) -> None:
     head.save(update_fields=["digest"])
 
 
+@transaction.atomic
+def relink_chain() -> None:
+    """Recompute the digests after entries were lost with a damaged file. The caller logs that."""
+    last, changed = INITIAL_DIGEST, []
+    for entry in Entry.objects.order_by("pk").iterator():
+        last = digest_of(last, entry.digested())
+        if entry.digest != last:
+            changed.append(Entry(pk=entry.pk, digest=last))
+    Entry.objects.bulk_update(changed, ["digest"], batch_size=500)
+    Head.objects.update_or_create(pk=1, defaults={"digest": last})
+
+
 def _encode_masked(change: dict[str, Any]) -> EncodedJson:
     """Return the JSON without identity and card numbers, which could never be erased from it."""
     text = encode_json(change)

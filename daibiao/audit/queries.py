@@ -9,7 +9,7 @@ from operator import or_
 from typing import Any, TypeVar
 
 from django.db import connection
-from django.db.models import F, Max, Q
+from django.db.models import F, Max, Q, QuerySet
 
 from daibiao.audit.models import Entry, Head, Line, OlderEntry, OlderLog
 from daibiao.audit.rules import INITIAL_DIGEST, digest_of, unpack_row
@@ -63,6 +63,7 @@ def head_matches() -> bool:
     )
 
 
+READING_VERBS = ("show", "export", "print")
 RESTORING_VERBS = ("add", "undo")
 Place = tuple[str, int]  # a table and the key of a row
 
@@ -83,6 +84,13 @@ def written_since(entry: int, township: int) -> Iterator[tuple[str, range]]:
     for table, row, last in later.values_list("table", "row", "last").iterator():
         if row is not None:
             yield table, range(row, (last or row) + 1)
+
+
+def count_rows_written(entries: QuerySet[Entry]) -> int:
+    """Return how many different rows these entries added, changed or deleted."""
+    writes = entries.filter(row__isnull=False).exclude(verb__in=READING_VERBS).order_by()
+    spans = writes.values_list("table", "row", "last").distinct()
+    return sum(last - row + 1 if row and last else 1 for _, row, last in spans)
 
 
 def changed_since(entry: int, rows: Collection[Place]) -> int:

@@ -14,8 +14,8 @@ from daibiao.lib.storage_faults import Fault, fault_of
 
 TRACE = "DAIBIAO_TRACE"  # set it to see where an unexpected error came from
 DAMAGED = (
-    "数据库有损坏，请从备份恢复：双击桌面图标（或运行 daibiao open --icon），按提示办理；"
-    "也可以换一个空的数据文件夹，运行 daibiao restore 备份文件。"
+    "数据库有损坏，请从备份恢复：双击桌面图标（或运行 daibiao open --icon），"
+    "还能读的记录会先救出来；也可以换一个空的数据文件夹，运行 daibiao restore 备份文件。"
 )
 FAULTS = {
     Fault.FULL: "磁盘已满，{place} 只剩 {free} MB：这一次没有写成，原有的内容没有变。"
@@ -32,7 +32,7 @@ def describe_error(error: Exception) -> str:
         return str(error)
     if isinstance(error, ValidationError):
         return "；".join(error.messages)
-    if fault := fault_of(error):
+    if fault := diagnose(error):
         place = _affected_folder(error)
         return FAULTS[fault].format(place=place, free=free_megabytes(place))
     if isinstance(error, DatabaseError | ImproperlyConfigured):
@@ -43,7 +43,15 @@ def describe_error(error: Exception) -> str:
     return f"程序出错，没有做完：{name}（{one_line(error)}）。设 {TRACE}=1 再运行可以看到出处。"
 
 
-def _affected_folder(error: Exception) -> Path:
+def diagnose(error: BaseException | None) -> Fault | None:
+    """Like `fault_of`, but SQLite also reports a full disk as one that fails or is unwritable."""
+    fault = fault_of(error)
+    if fault in {Fault.DISK, Fault.UNWRITABLE} and not free_megabytes(_affected_folder(error)):
+        return fault if isinstance(error, OSError) else Fault.FULL
+    return fault
+
+
+def _affected_folder(error: BaseException | None) -> Path:
     """The folder that the error names, else that of the data."""
     if named := getattr(error, "filename", None):
         return Path(named).absolute().parent

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
-from django.db import DatabaseError, connection
+from pathlib import Path
+
+from django.conf import settings
+from django.db import DatabaseError, connection, connections
 
 from daibiao.lib.refusal import Refused
 from daibiao.lib.storage_faults import Fault, fault_of
@@ -19,6 +22,14 @@ def require_intact() -> None:
     """Serving a damaged database would damage more. Raises Damaged."""
     if not is_intact():
         raise DatabaseDamaged(DAMAGED)
+
+
+def is_file_damaged() -> bool:
+    """Whether there is an SQLite file that fails the check. It is closed afterwards."""
+    try:
+        return Path(settings.CONFIGURATION.database["NAME"]).is_file() and not is_intact()
+    finally:
+        connections.close_all()  # Windows moves no open file
 
 
 def is_intact() -> bool:

@@ -26,6 +26,7 @@ log = logging.getLogger(__name__)
 FIRST_HOUR = 7  # digests go out when the office opens
 
 MINUTE = 60
+COPY_REST = 4  # a large county spends at most a fifth of its time on the second copy
 
 
 def run_nightly_if_due(now: datetime) -> None:
@@ -71,15 +72,18 @@ def start() -> None:
 
     _repeat(sweep, first=5, every=60 * MINUTE)
     _repeat(send_messages, first=MINUTE, every=MINUTE)
-    _repeat(second_copy.synchronize, first=MINUTE, every=5 * MINUTE)
+    _repeat(second_copy.synchronize_if_written, first=MINUTE, every=2 * MINUTE, rest=COPY_REST)
     # a computer that is off at night catches up soon after it is switched on
     _repeat(lambda: run_nightly_if_due(timezone.localtime()), first=10 * MINUTE, every=10 * MINUTE)
 
 
-def _repeat(work: Callable[[], object], *, first: float, every: float) -> None:
+def _repeat(work: Callable[[], object], *, first: float, every: float, rest: float = 0) -> None:
+    """Pause for `every` seconds between runs, or for `rest` times the last run if that is more."""
+
     def loop() -> None:
         time.sleep(first)
         while True:
+            began = time.monotonic()
             with activity.busy():
                 if activity.is_retired:
                     return
@@ -88,6 +92,6 @@ def _repeat(work: Callable[[], object], *, first: float, every: float) -> None:
                 except Exception:  # tried again next time
                     log.exception("periodic work")
                 connections.close_all()
-            time.sleep(every)
+            time.sleep(max(every, rest * (time.monotonic() - began)))
 
     threading.Thread(target=loop, name="periodic", daemon=True).start()

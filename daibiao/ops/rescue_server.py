@@ -1,37 +1,44 @@
-"""A minimal web server that offers to restore a backup when the database is damaged."""
+"""A minimal web server that offers one remedy when the program cannot start."""
 
 from __future__ import annotations
 
 import secrets
 import threading
-from collections.abc import Callable
-from functools import partial
+from collections.abc import Callable, Mapping
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from socketserver import TCPServer
+from typing import Protocol
 
 from django.db import connections
 from django.template import Context, Engine
 
-from daibiao.ops.backup import recovery
 from daibiao.ops.error_messages import describe_error
 from daibiao.ops.network import LOOPBACK_HOST
 
 WAIT_SECONDS = 3600
-TEMPLATE = Path(__file__).with_name("rescue.html")
-Repair = Callable[[Callable[[], Path]], tuple[Path | None, str]]
+TEMPLATES = Path(__file__).with_name("rescue_pages")
+
+
+class Rescue(Protocol):
+    """A remedy and its page. Both methods return variables for the template."""
+
+    template: str
+
+    def offer(self) -> Mapping[str, object]: ...
+    def carry_out(self) -> Mapping[str, object]: ...
 
 
 class RescueServer(ThreadingHTTPServer):
     """Listens on loopback under a secret path, which only the icon's user learns."""
 
-    def __init__(self, repair: Repair) -> None:
+    def __init__(self, rescue: Rescue) -> None:
         super().__init__((LOOPBACK_HOST, 0), RescueHandler)
-        self.repair = repair
+        self.rescue = rescue
         self.secret_path = f"/{secrets.token_urlsafe(16)}/"
-        self.candidate: recovery.BackupCandidate | None = None
-        self.result: dict[str, object] = {}
+        self.offer: Mapping[str, object] = {}
+        self.result: Mapping[str, object] = {}
         self.lock = threading.Lock()
         self.finished = threading.Event()
 
@@ -44,18 +51,16 @@ class RescueServer(ThreadingHTTPServer):
         with self.lock:
             try:
                 if confirmed and not self.result:
-                    damaged_folder, address = self.repair(
-                        partial(recovery.replace_damaged, self.candidate)
-                    )
-                    self.result = {"aside": damaged_folder, "address": address}
+                    self.result = self.rescue.carry_out()
                 elif not self.result:
-                    self.candidate = recovery.newest_valid_backup()
+                    self.offer = self.rescue.offer()
             except Exception as error:  # noqa: BLE001 - this page is the only place to say it
                 problem = describe_error(error)
             finally:
                 connections.close_all()
-        context = Context({"backup": self.candidate, "problem": problem, **self.result})
-        return Engine().from_string(TEMPLATE.read_text(encoding="utf-8")).render(context).encode()
+        context = Context({"problem": problem, **self.offer, **self.result})
+        template = Engine(dirs=[str(TEMPLATES)]).get_template(self.rescue.template)
+        return template.render(context).encode()
 
 
 class RescueHandler(BaseHTTPRequestHandler):
@@ -84,13 +89,9 @@ class RescueHandler(BaseHTTPRequestHandler):
         """Log nothing: the path is a secret, and on Windows there is no console."""
 
 
-def offer_restore(show: Callable[[str], None], repair: Repair) -> bool:
-    """Pass the offer's URL to `show` and wait; return whether it was accepted and carried out.
-
-    `repair` runs the given restore while no server does, and returns the folder with the damaged
-    files and the URL at which to go on.
-    """
-    with RescueServer(repair) as server:
+def offer_rescue(show: Callable[[str], None], rescue: Rescue) -> bool:
+    """Pass the offer's URL to `show` and wait; return whether it was accepted and carried out."""
+    with RescueServer(rescue) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         show(f"http://{LOOPBACK_HOST}:{server.server_address[1]}{server.secret_path}")
         server.finished.wait(WAIT_SECONDS)

@@ -16,7 +16,8 @@ from django.core.exceptions import (
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 
-from daibiao.lib.storage_faults import Fault, fault_of
+from daibiao.lib.storage_faults import Fault
+from daibiao.ops.error_messages import diagnose
 from daibiao.people.models import User
 from daibiao.web.account.login import LoginAttempt, render_login_page
 from daibiao.web.database_busy import is_busy, render_busy_page, resubmit_context
@@ -29,7 +30,8 @@ from daibiao.web.saved_input import SavedInput, capture_input
 SESSION_EXPIRED = "登录已经过期。您填的还在这一页上：按保存，登录以后接着做。"
 # Advice for the user, by kind of fault.
 FAULTS = {
-    Fault.FULL: "服务器的磁盘满了，请告诉系统管理员清理磁盘。",
+    Fault.FULL: "服务器的磁盘满了，请告诉系统管理员清理磁盘。"
+    "装在自己电脑上的，再双击一次桌面图标，按提示腾出空间。",
     Fault.UNWRITABLE: "服务器的数据文件夹写不进去，请告诉系统管理员。",
     Fault.DAMAGED: "数据库有损坏，请马上告诉系统管理员，先不要再录入。"
     "装在自己电脑上的，再双击一次桌面图标，按提示恢复。",
@@ -129,7 +131,7 @@ def server_error(request: HttpRequest) -> HttpResponse:
         retry_context = resubmit_context(request)
     except (OSError, SuspiciousOperation):  # the upload was interrupted or too large
         retry_context = {}
-    fault = fault_of(sys.exception())
+    fault = diagnose(sys.exception())
     why = FAULTS.get(fault, "") if fault else ""
     return render(
         request,

@@ -58,22 +58,37 @@ def _chunks(source: IO[bytes], size: int) -> Iterator[tuple[bytes, bytes]]:
     yield index.to_bytes(8) + b"\1", chunk
 
 
-@contextmanager
-def decrypted(path: Path, code: str = "") -> Iterator[Path]:
-    """Yield a plain backup: `path` itself, or a temporary copy opened with `code` or a stored key.
-
-    Raises Mistyped, NeedsCode, NotABackup, OSError.
-    """
-    typed = Key(recovery_code.read(code)) if code else None
+def mark_of(path: Path) -> str | None:
+    """Return the mark of the key that a file is encrypted under; None for a plain file."""
     with path.open("rb") as source:
         magic, mark = source.read(len(MAGIC)), source.read(MARK_BYTES).decode("ascii", "replace")
-    if magic != MAGIC:
-        yield path
-        return
+    return mark if magic == MAGIC else None
+
+
+def find_key(path: Path, code: str = "") -> Key | None:
+    """Return the key of a backup, from `code` or this computer's keys; None for a plain one.
+
+    Raises InvalidRecoveryCode, NeedsCode, OSError.
+    """
+    typed = Key(recovery_code.read(code)) if code else None
+    if (mark := mark_of(path)) is None:
+        return None
     key = typed if typed and typed.mark == mark else reload_key_ring().keys.get(mark)
     if key is None:
         why = "这个恢复码打不开这份备份" if typed else "这份备份是加密的"
         raise NeedsCode(f"{why}，请录入编号为 {mark} 的恢复码单上的8组数字。")
+    return key
+
+
+@contextmanager
+def decrypted(path: Path, key: Key | None) -> Iterator[Path]:
+    """Yield a plain backup: `path` itself without a key, else a temporary copy.
+
+    Raises NotABackup, OSError.
+    """
+    if key is None:
+        yield path
+        return
     data: Path = settings.CONFIGURATION.data
     data.mkdir(parents=True, exist_ok=True, mode=0o700)
     with TemporaryDirectory(prefix=".decrypted-", dir=data) as folder:

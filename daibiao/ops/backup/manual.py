@@ -1,32 +1,35 @@
-"""Manual backups, and restoring a backup over existing data."""
+"""The local backup folder: manual backups, making room, and restoring over existing data."""
 
 from __future__ import annotations
 
 import shutil
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from django.conf import settings
-from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
 from daibiao.audit.actions import Note, note
+from daibiao.lib.refusal import Refused
 from daibiao.ops.backup import rotation
-from daibiao.ops.backup.archive import Manifest, open_reader
-from daibiao.ops.backup.create import create_backup
-from daibiao.ops.backup.restore import load_tables, restore_files
+from daibiao.ops.backup.archive import BackupReader
+from daibiao.ops.backup.create import create_pooled_backup, lock_pool
+from daibiao.ops.backup.opening import pool_files_of
+from daibiao.ops.backup.pool import AttachmentPool
+from daibiao.ops.backup.restore import load_tables, restore_files, verify
 from daibiao.ops.id_key import select_key
-from daibiao.ops.schema_version import require_compatible
 from daibiao.registers.author import Author
 
 FOLDER = "backups"
 MANUAL_NAME = "daibiao-{now:%Y-%m-%d-%H%M%S}.backup"
 # Names of uploaded backups that await confirmation.
-UPLOADED_NAME = "brought.backup"
+UPLOADED_NAME = "brought-{}.backup"
 MERGE_NAME = "joining.backup"
 MOST = 20
+ALWAYS_KEPT = 3  # however full the disk is
 LOG_TABLE = "ops.Backup"
 
 
@@ -44,14 +47,14 @@ def folder() -> Path:
     return path
 
 
-def create_manual_backup() -> Path:
+def create_manual_backup(*, prune: bool = True) -> Path:
     """Make a manual backup and prune old manual ones. Nightly ones are pruned separately."""
     now = timezone.localtime()
     while (path := folder() / MANUAL_NAME.format(now=now)).exists():  # never overwrite
         now += timedelta(seconds=1)
-    create_backup(path)
+    create_pooled_backup(path)
     manual = sorted(p for p in _files() if rotation.day_of(p) is None)
-    for old in manual[:-MOST]:
+    for old in manual[:-MOST] if prune else ():
         old.unlink(missing_ok=True)
     return path
 
@@ -78,24 +81,62 @@ def _files() -> Iterator[Path]:
     return (p for p in folder().glob("daibiao-*.backup") if p.is_file() and not p.is_symlink())
 
 
-def replace_with(path: Path) -> tuple[Manifest, Path]:
-    """Restore over the current data; return the manifest and a backup of the replaced data.
+def list_uploads() -> list[Path]:
+    """Return the uploaded backups whose restore was refused and may be tried again."""
+    return list(folder().glob(UPLOADED_NAME.format("*")))
 
-    Current uploads are kept. On NotABackup or OSError the data is unchanged.
+
+def prune_pool() -> None:
+    """Delete the attachments that no local backup lists. An unreadable backup keeps them all."""
+    with suppress(Refused), lock_pool():
+        uploaded = {*list_uploads(), folder() / MERGE_NAME}
+        needed = pool_files_of({*folder().glob("*.backup")} - uploaded)
+        for path in AttachmentPool(folder()).find_unneeded(needed):
+            path.unlink(missing_ok=True)
+
+
+def removable_backups() -> list[Path]:
+    """Return the backups on the data's volume that may go to make room, oldest first."""
+    place: Path = rotation.folder() or settings.CONFIGURATION.data / FOLDER
+    if not place.is_dir() or place.stat().st_dev != settings.CONFIGURATION.data.stat().st_dev:
+        return []
+
+    def by_age(pattern: str) -> list[Path]:
+        return sorted(place.glob(pattern), key=lambda path: path.stat().st_mtime)
+
+    return by_age("before-upgrade-*.backup")[:-1] + by_age("daibiao-*.backup")[:-ALWAYS_KEPT]
+
+
+def remove_old_backups(wanted_bytes: int) -> int:
+    """Delete the oldest backups until that much of the disk is free; return how many went."""
+    removed = 0
+    for path in removable_backups():
+        if free_bytes() >= wanted_bytes:
+            break
+        path.unlink(missing_ok=True)
+        removed += 1
+    if removed:
+        prune_pool()
+    return removed
+
+
+def replace_with(backup: BackupReader, *, allow_missing: bool = False) -> tuple[int, Path]:
+    """Restore over the current data, keeping current uploads.
+
+    Returns how many attachments were not found, and a backup of the replaced data. On Refused or
+    OSError the data is unchanged.
     """
-    with open_reader(path) as backup:
-        backup.check()
-        require_compatible("这份备份", backup.manifest.migrations.items(), MigrationLoader(None))
-        before = create_manual_backup()
-        restore_files(backup, settings.CONFIGURATION)
-        try:
-            load_tables(backup)
-        finally:
-            select_key()
-        return backup.manifest, before
+    missing = verify(backup, allow_missing=allow_missing)
+    before = create_manual_backup(prune=False)  # pruning could take the one that is being read
+    restore_files(backup, settings.CONFIGURATION)
+    try:
+        load_tables(backup)
+    finally:
+        select_key()
+    return missing, before
 
 
-def save_upload(chunks: Iterator[bytes], name: str = UPLOADED_NAME) -> Path:
+def save_upload(chunks: Iterator[bytes], name: str) -> Path:
     """Save an uploaded backup in the backup folder and return its path."""
     path = folder() / name
     with path.open("wb") as file:

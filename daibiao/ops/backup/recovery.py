@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 from pathlib import Path
@@ -11,26 +12,30 @@ from tempfile import mkdtemp
 
 from django.conf import settings
 from django.db import connections
-from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
-from daibiao.lib.atomic_write import copy_atomically
+from daibiao.audit.actions import Note, note
 from daibiao.lib.drives import drives
 from daibiao.lib.refusal import Refused
 from daibiao.lib.retry import retry_if_locked
 from daibiao.ops.backup import manual, second_copy
-from daibiao.ops.backup.archive import BackupReader, open_reader, read_manifest
+from daibiao.ops.backup.archive import BackupReader, read_manifest
 from daibiao.ops.backup.create import KEY
-from daibiao.ops.backup.encryption import decrypted
-from daibiao.ops.backup.restore import load_tables, restore_files
+from daibiao.ops.backup.opening import copy_folders, open_backup
+from daibiao.ops.backup.restore import load_tables, restore_files, verify
+from daibiao.ops.backup.salvage import Salvage, salvage
 from daibiao.ops.id_key import select_key
-from daibiao.ops.schema_version import require_compatible
+from daibiao.ops.one_time_urls import is_empty
+from daibiao.ops.schema_setup import make_tables
 from daibiao.people.models import User
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 
 # The log goes first: left behind alone, it would be replayed into the next database.
 DATABASE_SUFFIXES = ("-wal", "-shm", "")
+DATA_LOST = (
+    "台账是空的，但这台电脑上有以前的备份：台账文件可能丢了。请先恢复最近的一份，不要重新录入。"
+)
 
 
 @dataclass(frozen=True)
@@ -39,81 +44,128 @@ class BackupCandidate:
     made: datetime
 
 
+@dataclass(frozen=True)
+class Repair:
+    """What was done about a damaged database; its files are in `damaged_folder`."""
+
+    damaged_folder: Path
+    salvage: Salvage
+
+
 def find_backups() -> list[BackupCandidate]:
     """Return the backups on this computer and on attached drives, newest first."""
-    folders: set[Path] = set()
-    for root in drives():
-        with suppress(OSError):
-            folders.update(root.glob(f"{second_copy.FOLDER_PREFIX}*"))
-    return _candidates(folders)
+    return _newest_first([*_own_backups(), *_copies_in(copy_folders(drives()))])
+
+
+def backups_in(place: Path) -> list[BackupCandidate]:
+    """Return the backups in a folder that somebody named, or in its folders of second copies."""
+    return _newest_first([*_plain_backups(place), *_copies_in([place, *copy_folders([place])])])
+
+
+def is_data_lost() -> bool:
+    """Whether the database is empty although this installation has made backups of real data."""
+    return is_empty() and bool(second_copy.load().made or _plain_backups(manual.folder()))
 
 
 def newest_valid_backup() -> BackupCandidate | None:
-    """Return this installation's newest backup that reads without a fault."""
-    for candidate in _candidates(set()):
-        with (
-            suppress(Refused, OSError),
-            decrypted(candidate.path) as plain,
-            open_reader(plain) as read,
-        ):
-            _verify(read)
+    """Return this installation's newest backup whose tables read without a fault."""
+    for candidate in _newest_first(_own_backups()):
+        with suppress(Refused, OSError), open_backup(candidate.path) as backup:
+            verify(replace(backup, sources=()), allow_missing=True)
             return candidate
     return None
 
 
-def _candidates(folders: set[Path]) -> list[BackupCandidate]:
+def _own_backups() -> list[BackupCandidate]:
+    stick = second_copy.locate(second_copy.load())
+    return [*_plain_backups(manual.folder()), *_copies_in([stick] if stick else [])]
+
+
+def _plain_backups(folder: Path) -> list[BackupCandidate]:
     found = []
-    local = manual.folder()
-    for path in (*local.glob("daibiao-*.backup"), *local.glob("before-upgrade-*.backup")):
+    for path in (*folder.glob("daibiao-*.backup"), *folder.glob("before-upgrade-*.backup")):
         with suppress(Refused, OSError):
             manifest = read_manifest(path)
             if manifest.rows.get(User._meta.db_table):
                 found.append(BackupCandidate(path, datetime.fromisoformat(manifest.made_at)))
-    for folder in filter(None, {*folders, second_copy.locate(second_copy.load())}):
+    return found
+
+
+def _copies_in(folders: Iterable[Path]) -> list[BackupCandidate]:
+    found = []
+    for folder in folders:
         with suppress(OSError):
             found += [BackupCandidate(*copy) for copy in second_copy.copies_in(folder).items()]
-    return sorted(found, key=lambda candidate: candidate.made, reverse=True)
+    return found
 
 
-def restore_new_computer(path: Path, code: str) -> datetime:
-    """Fill an installation that has no account yet; return the time of the backup's data.
+def _newest_first(found: Iterable[BackupCandidate]) -> list[BackupCandidate]:
+    return sorted(set(found), key=lambda candidate: candidate.made, reverse=True)
+
+
+def restore_new_computer(backup: BackupReader, *, allow_missing: bool = False) -> int:
+    """Fill an installation that has no account yet; return how many attachments were not found.
 
     Raises Refused or OSError.
     """
-    with decrypted(path, code) as plain, open_reader(plain) as backup:
-        _verify(backup)
-        if Township.objects.exists():
-            manual.create_manual_backup()
-        _install(backup, path)
-        # Check-in codes, login slips and spare second-factor codes derive from this key.
-        if KEY in backup.manifest.digests:
-            with backup.zip.open(KEY) as key:
-                copy_atomically(key, settings.CONFIGURATION.key_file)
-        return datetime.fromisoformat(backup.manifest.made_at)
+    missing = verify(backup, allow_missing=allow_missing)
+    if Township.objects.exists():
+        manual.create_manual_backup(prune=False)
+    restore_files(backup, settings.CONFIGURATION)
+    load_tables(backup)
+    select_key()
+    # Check-in codes, login slips and spare second-factor codes derive from this key.
+    if KEY in backup.manifest.digests:
+        backup.extract(KEY, settings.CONFIGURATION.key_file)
+    return missing
 
 
-def replace_damaged(candidate: BackupCandidate | None) -> Path:
-    """Move the SQLite files into a new folder, which is returned, and restore `candidate`.
+def repair_damaged(candidate: BackupCandidate | None) -> Repair:
+    """Move the SQLite files aside, restore `candidate`, and add what is still readable in them.
 
-    Keys and uploads stay. Without a candidate no database is left, so the first page will ask for
-    a backup. If restoring fails, the damaged files are put back. No server may be running.
+    Keys and uploads stay. If there is no candidate and nothing to salvage, no database is left, so
+    the first page will ask for a backup. On an error the damaged files are put back. No server may
+    be running.
     """
     database = Path(settings.CONFIGURATION.database["NAME"])
     damaged_folder = Path(mkdtemp(prefix=f"damaged-{timezone.localdate()}-", dir=database.parent))
     _move_database(database, damaged_folder)
     try:
-        if candidate:
-            with decrypted(candidate.path) as plain, open_reader(plain) as backup:
-                _verify(backup)
-                _install(backup, candidate.path)
+        outcome = _rebuild(candidate, damaged_folder / database.name)
     except BaseException:
-        connections.close_all()
-        for suffix in DATABASE_SUFFIXES:
-            Path(f"{database}{suffix}").unlink(missing_ok=True)
+        _delete_database(database)
         _move_database(damaged_folder / database.name, database.parent)
         damaged_folder.rmdir()
         raise
-    return damaged_folder
+    if not candidate and not outcome.succeeded:
+        _delete_database(database)
+    return Repair(damaged_folder, outcome)
+
+
+def _rebuild(candidate: BackupCandidate | None, damaged: Path) -> Salvage:
+    if candidate:
+        with open_backup(candidate.path) as backup:
+            verify(backup, allow_missing=True)
+            restore_files(backup, settings.CONFIGURATION)
+            load_tables(backup)
+    else:
+        make_tables()
+    outcome = salvage(damaged)
+    if outcome.succeeded:
+        select_key()
+        change = {"folder": damaged.parent.name, "unreadable": outcome.damaged_tables}
+        entry = Note(verb="salvage", table=manual.LOG_TABLE, row=None, change=change)
+        note(actor=None, actor_name=Author.operator().name, notes=[entry])
+    elif candidate:
+        select_key()
+        manual.log_use("restore", candidate.path, Author.operator())
+    return outcome
+
+
+def _delete_database(database: Path) -> None:
+    connections.close_all()
+    for suffix in DATABASE_SUFFIXES:
+        Path(f"{database}{suffix}").unlink(missing_ok=True)
 
 
 def _move_database(database: Path, folder: Path) -> None:
@@ -121,15 +173,3 @@ def _move_database(database: Path, folder: Path) -> None:
     for suffix in DATABASE_SUFFIXES:
         if (file := Path(f"{database}{suffix}")).exists():
             retry_if_locked(partial(file.replace, folder / file.name))
-
-
-def _verify(backup: BackupReader) -> None:
-    backup.check()
-    require_compatible("这份备份", backup.manifest.migrations.items(), MigrationLoader(None))
-
-
-def _install(backup: BackupReader, path: Path) -> None:
-    restore_files(backup, settings.CONFIGURATION)
-    load_tables(backup)
-    select_key()
-    manual.log_use("restore", path, Author.operator())

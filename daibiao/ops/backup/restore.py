@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Callable
-from pathlib import Path, PurePosixPath
+from pathlib import Path
 
 from django.apps import apps
 from django.apps.registry import Apps
@@ -15,10 +15,11 @@ from django.db.migrations.loader import MigrationLoader
 
 from daibiao.audit.queries import first_broken, head_matches
 from daibiao.configuration import Configuration
-from daibiao.lib.atomic_write import atomic_file, copy_atomically
 from daibiao.lib.refusal import Refused
-from daibiao.ops.backup.archive import BackupReader, Manifest, NotABackup, open_reader
-from daibiao.ops.backup.create import KEY, MANY, UPLOADS
+from daibiao.ops.backup.archive import BackupReader, Manifest, NotABackup, digest_of
+from daibiao.ops.backup.create import KEY, UPLOADS, report_rows
+from daibiao.ops.backup.opening import upload_path
+from daibiao.ops.backup.pool import read_file
 from daibiao.ops.backup.restore_marker import (
     HALF_IN_POSTGRESQL,
     RestoreInterrupted,
@@ -50,29 +51,38 @@ class NotEmpty(Refused):
     """There is something already; a backup is never mixed with it."""
 
 
-def restore(path: Path, progress: Progress = lambda _: None) -> Manifest:
-    """Restore the backup. On NotABackup, NotEmpty or OSError the data folder is unchanged."""
+def restore(
+    backup: BackupReader, progress: Progress = lambda _: None, *, allow_missing: bool = False
+) -> int:
+    """Restore the backup, and return how many of its attachments were not found.
+
+    On Refused or OSError the data folder is unchanged.
+    """
     configuration: Configuration = settings.CONFIGURATION
-    with open_reader(path) as backup:
-        progress("检查备份是否完整……")
-        backup.check()
-        steps = backup.manifest.migrations.items()
-        require_compatible("这份备份", steps, MigrationLoader(None))
-        if is_unfinished(configuration):
-            _clear_interrupted(configuration)
-        require_empty(configuration)
-        database_existed = _database_file(configuration).exists()
-        set_marker(configuration)
-        try:
-            load_tables(backup, progress)
-            restore_files(backup, configuration)
-            select_key()
-        except BaseException:
-            _clear(configuration, was_there=database_existed)
-            raise
-        finally:
-            clear_marker(configuration)
-    return backup.manifest
+    progress("检查备份是否完整……")
+    missing = verify(backup, allow_missing=allow_missing)
+    if is_unfinished(configuration):
+        _clear_interrupted(configuration)
+    require_empty(configuration)
+    database_existed = _database_file(configuration).exists()
+    set_marker(configuration)
+    try:
+        load_tables(backup, progress)
+        restore_files(backup, configuration)
+        select_key()
+    except BaseException:
+        _clear(configuration, was_there=database_existed)
+        raise
+    finally:
+        clear_marker(configuration)
+    return missing
+
+
+def verify(backup: BackupReader, *, allow_missing: bool = False) -> int:
+    """Raise Refused unless this version can restore it; return the count of missing attachments."""
+    missing = backup.check(allow_missing=allow_missing)
+    require_compatible("这份备份", backup.manifest.migrations.items(), MigrationLoader(None))
+    return missing
 
 
 def require_empty(configuration: Configuration) -> None:
@@ -124,8 +134,7 @@ def _load(backup: BackupReader, table: Table, progress: Progress) -> None:
         raise NotABackup(f"备份里的“{table._meta.verbose_name}”写不进去，没有恢复。") from error
     if written != backup.manifest.rows[name]:
         raise NotABackup(f"备份里的“{table._meta.verbose_name}”行数不对，没有恢复。")
-    if written >= MANY:
-        progress(f"{table._meta.verbose_name}：{written} 行")
+    report_rows(table, written, progress)
 
 
 def _create_backup_schema(manifest: Manifest) -> Apps:
@@ -143,18 +152,14 @@ def _leaf_migrations() -> list[tuple[str, str]]:
 def restore_files(backup: BackupReader, configuration: Configuration) -> None:
     configuration.uploads.mkdir(parents=True, exist_ok=True, mode=0o700)
     for name in backup.files(UPLOADS):
-        inside = PurePosixPath(name).relative_to(UPLOADS)
-        if inside.is_absolute() or ".." in inside.parts:
-            raise NotABackup("备份里有不属于上传文件夹的文件，没有恢复。")
-        target = configuration.uploads.joinpath(*inside.parts)
-        target.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        with backup.zip.open(name) as source:
-            copy_atomically(source, target)
+        target = upload_path(name)
+        digest = backup.listed.get(name) or backup.manifest.digests[name]
+        if not target.is_file() or digest_of(read_file(target)) != digest:
+            backup.extract(name, target)
     decrypt_uploads()
     # a key of the environment, or one that `init` has made, is kept
     if KEY in backup.manifest.digests and not configuration.key_file.exists():
-        with atomic_file(configuration.key_file) as made, backup.zip.open(KEY) as source:
-            made.write_bytes(source.read())
+        backup.extract(KEY, configuration.key_file)
 
 
 def _database_file(configuration: Configuration) -> Path:

@@ -11,7 +11,7 @@ from django.conf import settings
 from django.utils import timezone
 
 from daibiao.audit.queries import first_written
-from daibiao.ops.backup.create import LAST, create_backup
+from daibiao.ops.backup.create import LAST, create_pooled_backup
 
 NAME = "daibiao-{day:%Y-%m-%d}.backup"
 # the last seven days, of the last five weeks one each, of the last twelve months one each
@@ -79,7 +79,7 @@ def create_daily_backup(day: date) -> Path | None:
         return None
     where.mkdir(parents=True, exist_ok=True, mode=0o700)
     path = where / NAME.format(day=day)
-    create_backup(path)
+    create_pooled_backup(path)
     return path
 
 

@@ -1,77 +1,95 @@
-"""Keep encrypted copies of the backups on a stick or share, whenever it is present."""
+"""Keep encrypted copies of the current data on a stick or share, whenever it is present."""
 
 from __future__ import annotations
 
 import hashlib
-import os
+import json
 import shutil
-from contextlib import suppress
+from collections.abc import Iterable
+from contextlib import AbstractContextManager, suppress
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import date, datetime
+from enum import StrEnum
 from pathlib import Path
+from tempfile import SpooledTemporaryFile
 
 from django.conf import settings
+from django.db import DatabaseError
 from django.utils import timezone
 
 from daibiao.audit.actions import Note, note
-from daibiao.lib.atomic_write import atomic_file, delete_temporary_files
+from daibiao.audit.queries import newest_entry
+from daibiao.lib.atomic_write import delete_temporary_files
 from daibiao.lib.drives import drives, is_folder, on_same_disk
 from daibiao.lib.encryption import Key
 from daibiao.lib.file_lock import LockTimeout, NotLocked, exclusive_lock
 from daibiao.lib.refusal import Refused
-from daibiao.ops.backup import manual, rotation
-from daibiao.ops.backup.archive import NotABackup, open_reader, read_manifest
-from daibiao.ops.backup.encryption import decrypt, encrypt
+from daibiao.lib.storage_faults import Fault, fault_of
+from daibiao.ops.backup import rotation
+from daibiao.ops.backup.archive import NotABackup, digest_of, read_chunks, write_to
+from daibiao.ops.backup.create import new_manifest, write_files, write_tables
+from daibiao.ops.backup.opening import COPY_FOLDER_PREFIX, pool_files_of
+from daibiao.ops.backup.pool import AttachmentPool, read_file, write_verified
+from daibiao.ops.backup.tables import write_stamp
 from daibiao.ops.error_messages import describe_error
+from daibiao.ops.one_time_urls import is_empty
 from daibiao.ops.state_files import read_state, write_state
-from daibiao.people.models import User
 from daibiao.registers.author import Author
 from daibiao.registers.id_keys import reload_key_ring
 
 STATE_FILE = "second_copy.json"
 LOCK_FILE = "second_copy.lock"
 LOG_TABLE = "ops.SecondCopy"
-FOLDER_PREFIX = "代表之家备份-"
 FILE_NAME = "daibiao-%Y-%m-%d-%H%M%S-encrypted.backup"
 LOCK_SECONDS = 60
 SPARE_BYTES = 10_000_000
+IN_MEMORY_BYTES = 32_000_000  # a town's tables need no space on a disk that may be full
 MIN_COPIES = 2  # never deleted to make room
-MAX_AGE_DAYS = 7
 STILL_COPYING = "上一份备份还在复制，设置没有改动。请等复制完再试。"
 ABSENT = "没有找到存放第二份备份的U盘或共享文件夹。接上以后会自动补存。"
+FULL = "存放第二份备份的U盘或共享文件夹满了{lacking}。请清理，或者换一个位置。"
+
+
+class Cause(StrEnum):
+    """Why the last attempt failed."""
+
+    ABSENT = "absent"
+    FULL = "full"
+    OTHER = "other"
+
+
+class NoRoom(Refused):
+    """The copy does not fit, even without the older ones."""
 
 
 @dataclass(frozen=True)
 class CopyState:
-    """`made_at` dates the data in the newest verified copy; `problem` is the last attempt's."""
+    """The newest verified copy, and the `problem` of the last attempt with its `cause`.
+
+    `made_at` dates the copy's data, `entry` is the last audit entry in it, `fingerprint` identifies
+    its content, and `stamp` is the database's `write_stamp` when it was last found current.
+    """
 
     folder: str = ""
     made_at: str = ""
     same_disk: bool = False
     problem: str = ""
+    cause: str = ""
+    entry: int = 0
+    fingerprint: str = ""
+    stamp: str = ""
 
     @property
     def made(self) -> datetime | None:
-        return datetime.fromisoformat(self.made_at) if self.made_at else None
+        return timezone.localtime(datetime.fromisoformat(self.made_at)) if self.made_at else None
+
+    @property
+    def file_name(self) -> str:
+        return self.made.strftime(FILE_NAME) if self.made else ""
 
 
 def load() -> CopyState:
     return read_state(STATE_FILE, CopyState)
-
-
-def off_disk_age() -> int | None:
-    """Return the age in days of the newest backup on another disk, or None if there is none.
-
-    The stick or share is not touched: an unreachable one must not hold up a page.
-    """
-    state = load()
-    days = [timezone.localdate(state.made)] if state.made and not state.same_disk else []
-    with suppress(OSError):
-        if (nightly := rotation.folder()) and not on_same_disk(
-            nightly, settings.CONFIGURATION.data
-        ):
-            days += rotation.backups_by_day()
-    return max(0, (timezone.localdate() - max(days)).days) if days else None
 
 
 def lacks_sheet() -> bool:
@@ -84,7 +102,7 @@ def suggested_places() -> list[Path]:
 
 
 def set_destination(place: Path, by: Author) -> CopyState:
-    """Copy a fresh backup into `place`, and use it from now on if that works.
+    """Copy the data into `place`, and use it from now on if that works.
 
     Raises Refused or OSError; then the former place stays in use.
     """
@@ -93,12 +111,12 @@ def set_destination(place: Path, by: Author) -> CopyState:
         raise Refused(f"没有找到文件夹“{place}”。请插好U盘，或者写文件夹的完整路径。")
     if place.resolve().is_relative_to(data.resolve()):
         raise Refused("第二份备份不能放在本系统的数据文件夹里。请选U盘或共享文件夹。")
-    parent = place.parent if place.name.startswith(FOLDER_PREFIX) else place
+    parent = place.parent if place.name.startswith(COPY_FOLDER_PREFIX) else place
     # The key's mark keeps apart the offices that use one share.
-    folder = parent / f"{FOLDER_PREFIX}{_key().mark}"
+    folder = parent / f"{COPY_FOLDER_PREFIX}{_key().mark}"
     folder.mkdir(exist_ok=True)
-    with exclusive_lock(data / LOCK_FILE, LOCK_SECONDS, busy=STILL_COPYING):
-        state = _copy(manual.create_manual_backup(), folder)
+    with _lock():
+        state = _copy(folder, CopyState())
         write_state(STATE_FILE, state)
     _log(state.folder, by)
     return state
@@ -106,37 +124,76 @@ def set_destination(place: Path, by: Author) -> CopyState:
 
 def disable(by: Author) -> None:
     """Stop copying; the copies stay where they are. Raises NotLocked; then copying goes on."""
-    with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS, busy=STILL_COPYING):
+    with _lock():
         write_state(STATE_FILE, CopyState())
     _log("", by)
 
 
-def synchronize() -> CopyState:
-    """Copy the newest backup unless it is there. A failure is recorded, not raised."""
+def _lock() -> AbstractContextManager[None]:
+    return exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS, busy=STILL_COPYING)
+
+
+def synchronize_if_written() -> CopyState:
+    """Like `synchronize`, but without reading the tables if the database was not written to."""
+    state = load()
+    folder = locate(state)
+    # Another stick may have taken the place of the one with the newest copy.
+    is_there = folder is not None and (folder / state.file_name).is_file()
+    if is_there and not state.problem and state.stamp == write_stamp():
+        return state
+    return synchronize()
+
+
+def synchronize(*, maintain_on: date | None = None) -> CopyState:
+    """Make a copy unless the newest holds the same data. A failure is recorded, not raised.
+
+    With `maintain_on`, also verify that day's share of the attachments and delete unneeded ones.
+    """
     if not load().folder:
         return CopyState()
     try:
-        with exclusive_lock(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS):
-            return _copy_newest()
+        with _lock():
+            return _update(maintain_on)
     except LockTimeout:
         return replace(load(), problem="上一份还在复制，这一份随后补存。")
     except NotLocked as error:
-        return replace(load(), problem=str(error))
+        return _record(replace(load(), problem=str(error), cause=Cause.OTHER))
 
 
-def _copy_newest() -> CopyState:
+def _update(maintain_on: date | None) -> CopyState:
     state = load()
     if not state.folder:  # copying was stopped during the wait for the lock
         return state
     try:
         if (folder := locate(state)) is None:
-            state = replace(state, problem=ABSENT)
-        elif source := _newest_backup():
-            state = _copy(source, folder)
-    except (Refused, OSError) as error:
-        state = replace(state, problem=describe_error(error))
+            return _record(replace(state, problem=ABSENT, cause=Cause.ABSENT))
+        if is_empty():  # it waits to be restored, and its copy would pass for the latest
+            return state
+        if maintain_on:
+            AttachmentPool(folder, _key()).scrub(maintain_on)
+        state = _copy(folder, state)
+        if maintain_on:
+            _delete(_find_unneeded(folder, copies_in(folder), ()))
+    except (Refused, OSError, DatabaseError) as error:
+        state = _describe_failure(state, error)
+    return _record(state)
+
+
+def _describe_failure(state: CopyState, error: Exception) -> CopyState:
+    if (folder := locate(state)) is None:
+        return replace(state, problem=ABSENT, cause=Cause.ABSENT)
+    if isinstance(error, NoRoom):
+        return replace(state, problem=str(error), cause=Cause.FULL)
+    is_there = Path(getattr(error, "filename", None) or "").is_relative_to(folder)
+    if is_there and fault_of(error) is Fault.FULL:
+        return replace(state, problem=FULL.format(lacking=""), cause=Cause.FULL)
+    return replace(state, problem=describe_error(error), cause=Cause.OTHER)
+
+
+def _record(state: CopyState) -> CopyState:
     if state != load():
-        write_state(STATE_FILE, state)
+        with suppress(OSError):  # a full disk, which has its own warning
+            write_state(STATE_FILE, state)
     return state
 
 
@@ -165,60 +222,83 @@ def copies_in(folder: Path) -> dict[Path, datetime]:
     return found
 
 
-def _newest_backup() -> Path | None:
-    """Skip those of an installation that waits to be restored: they would pass for the latest."""
-    paths = (manual.folder() / backup.name for backup in manual.list_backups())
-    return next((p for p in paths if read_manifest(p).rows.get(User._meta.db_table)), None)
-
-
 def _key() -> Key:
     if (key := reload_key_ring().current) is None:
         raise Refused("这台电脑上没有密钥，第二份备份无法加密。请先在“设置 › 恢复码”里录入恢复码。")
     return key
 
 
-def _copy(source: Path, folder: Path) -> CopyState:
-    made_at = read_manifest(source).made_at
-    target = folder / timezone.localtime(datetime.fromisoformat(made_at)).strftime(FILE_NAME)
-    if not target.exists() or load().made_at != made_at:
-        key = _key()
-        with open_reader(source) as backup:
-            backup.check()
+def _copy(folder: Path, last: CopyState) -> CopyState:
+    """Write the attachments first and the tables last, so that a visible copy is always whole."""
+    data: Path = settings.CONFIGURATION.data
+    pool, manifest = AttachmentPool(folder, _key()), new_manifest()
+    entry, stamp = newest_entry(), write_stamp()  # first: what is written meanwhile counts as new
+    with SpooledTemporaryFile(IN_MEMORY_BYTES, dir=data) as plain:
+        with write_to(plain, manifest) as backup:
+            write_tables(backup)
+            digests = pool.identify_attachments()
+            write_files(backup, digests)
+        state = CopyState(
+            folder=str(folder),
+            made_at=manifest.made_at,
+            same_disk=on_same_disk(folder, data),
+            entry=entry,
+            fingerprint=hashlib.sha256(json.dumps(manifest.digests).encode()).hexdigest(),
+            stamp=stamp,
+        )
+        lacking = pool.find_lacking(digests)
+        is_same = state.fingerprint == last.fingerprint and not lacking
+        if is_same and _is_whole(folder / last.file_name):
+            return replace(state, made_at=last.made_at)
         delete_temporary_files(folder)
-        _make_room(folder, source.stat().st_size + SPARE_BYTES)
-        with atomic_file(target) as partial:
-            _write_and_verify(source, partial, key)
-        _thin_out(folder, target)
-    return CopyState(str(folder), made_at, on_same_disk(folder, settings.CONFIGURATION.data))
-
-
-def _write_and_verify(source: Path, target: Path, key: Key) -> None:
-    with source.open("rb") as plain, target.open("wb") as copy:
-        expected = hashlib.file_digest(plain, "sha256").digest()
+        size = plain.tell() + sum(path.stat().st_size for path in lacking.values())
+        _make_room(folder, size + SPARE_BYTES, map(pool.path_of, digests.values()))
+        pool.add(lacking)
         plain.seek(0)
-        copy.writelines(encrypt(plain, key))
-        copy.flush()
-        os.fsync(copy.fileno())
-        if hasattr(os, "posix_fadvise"):  # read back from the medium, not from memory
-            os.posix_fadvise(copy.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
-    digest = hashlib.sha256()
-    with target.open("rb") as written, suppress(NotABackup):
-        for chunk in decrypt(written, key):
-            digest.update(chunk)
-    if digest.digest() != expected:
-        raise Refused("写进去的备份读回来不一样，U盘可能坏了。请换一个。")
+        digest = digest_of(read_chunks(plain))
+        plain.seek(0)
+        target = folder / state.file_name
+        write_verified(plain, target, digest, pool.key)
+    _thin_out(folder, target)
+    return state
 
 
-def _make_room(folder: Path, needed: int) -> None:
-    """Delete the oldest copies if that makes the new one fit."""
-    usage, older = shutil.disk_usage(folder), list(copies_in(folder))[MIN_COPIES:]
+def _is_whole(copy: Path) -> bool:
+    try:
+        return copy.is_file() and bool(digest_of(read_file(copy, _key())))
+    except NotABackup:
+        return False
+
+
+def _make_room(folder: Path, needed: int, in_use: Iterable[Path]) -> None:
+    """Delete the oldest copies, and then their attachments, if that makes the new one fit."""
+    usage = shutil.disk_usage(folder)
     missing = needed - usage.free if usage.total else 0  # some shares report no size
-    if missing > sum(path.stat().st_size for path in older):
-        raise Refused(f"{folder} 的空间不够，还差 {missing // 1_000_000 + 1} MB。请清理或换一个。")
-    while missing > 0:
+    if missing <= 0:
+        return
+    copies = list(copies_in(folder))
+    older, unneeded = copies[MIN_COPIES:], _find_unneeded(folder, copies[:MIN_COPIES], in_use)
+    if (lacking := missing - sum(path.stat().st_size for path in older + unneeded)) > 0:
+        raise NoRoom(FULL.format(lacking=f"，还差 {lacking // 1_000_000 + 1} MB"))
+    while missing > 0 and older:
         oldest = older.pop()
         missing -= oldest.stat().st_size
         oldest.unlink()
+    if missing > 0:
+        _delete(unneeded)
+
+
+def _find_unneeded(folder: Path, copies: Iterable[Path], in_use: Iterable[Path]) -> list[Path]:
+    """Return the attachments that none of `copies` lists. An unreadable copy keeps them all."""
+    try:
+        return AttachmentPool(folder).find_unneeded({*pool_files_of(copies), *in_use})
+    except Refused:
+        return []
+
+
+def _delete(paths: Iterable[Path]) -> None:
+    for path in paths:
+        path.unlink(missing_ok=True)
 
 
 def _thin_out(folder: Path, newest: Path) -> None:
@@ -230,8 +310,7 @@ def _thin_out(folder: Path, newest: Path) -> None:
         *list(copies)[:MIN_COPIES],
         *(by_day[day] for day in rotation.retained_days(by_day)),
     }
-    for path in copies.keys() - retained:
-        path.unlink(missing_ok=True)
+    _delete(copies.keys() - retained)
 
 
 def _log(folder: str, by: Author) -> None:

@@ -9,6 +9,7 @@ from contextlib import contextmanager
 from datetime import date, datetime, time
 from decimal import Decimal
 from itertools import islice
+from pathlib import Path
 from typing import Any, cast
 from uuid import UUID
 
@@ -17,6 +18,7 @@ from django.apps.registry import Apps
 from django.db import connection, transaction
 from django.db.models import Field, Max, Model
 
+from daibiao.audit.queries import newest_digest
 from daibiao.registers.resealing import as_stored
 from daibiao.registers.sealed import SEALED, SealedText
 
@@ -55,6 +57,18 @@ def snapshot() -> Iterator[None]:
         with connection.cursor() as cursor:
             cursor.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ READ ONLY")
         yield
+
+
+def write_stamp() -> str:
+    """Return a cheap value that changes with every write, also one that is not in the audit log."""
+    if connection.vendor == "sqlite":
+        files = (Path(f"{connection.settings_dict['NAME']}{end}") for end in ("", "-wal"))
+        written = [file.stat().st_mtime_ns for file in files if file.exists()]
+    else:
+        with connection.cursor() as cursor:
+            cursor.execute("SELECT pg_snapshot_xmax(pg_current_snapshot())::text")
+            written = cursor.fetchone()
+    return f"{newest_digest()} {written}"
 
 
 def columns_of(table: Table) -> list[Field[Any, Any]]:

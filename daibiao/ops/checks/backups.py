@@ -4,43 +4,43 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from daibiao.lib.refusal import Refused
+from daibiao.ops import health
 from daibiao.ops.backup import rotation, second_copy
-from daibiao.ops.backup.archive import NotABackup, open_reader
+from daibiao.ops.backup.archive import open_reader
+from daibiao.ops.backup.pool import AttachmentPool
+from daibiao.ops.backup.recovery import DATA_LOST, is_data_lost
 from daibiao.ops.id_key import key_state
 
 WHERE = "在“设置—恢复码”里，或者运行 daibiao key"
 
 
 def check_newest_backup() -> Iterator[str]:
-    """Yield a message if the newest nightly backup fails verification."""
+    """Yield a message if the newest nightly backup, or an attachment that it lists, is damaged."""
     path = rotation.newest()
     if path is None:
         return
     try:
-        with open_reader(path) as backup:
+        with open_reader(path, [AttachmentPool(path.parent).read]) as backup:
             backup.check()
-    except (NotABackup, OSError):
+    except (Refused, OSError):
         yield f"最近一份备份 {path} 已经损坏。请运行 daibiao backup 另做一份，并检查那块盘。"
 
 
 def check_backup_age() -> Iterator[str]:
-    if rotation.folder() is None:
-        return
-    last = rotation.last_made()
-    if last is None:
+    if is_data_lost():
+        yield DATA_LOST
+    elif rotation.folder() and rotation.last_made() is None:
         yield "还没有备份。请把 daibiao tick 加进定时任务，或者运行 daibiao backup 文件名。"
-    elif rotation.days_since_backup():
-        yield f"最近一次备份在 {last:%Y-%m-%d}。请检查定时任务里的 daibiao tick。"
+    else:
+        yield from (finding.as_sentence() for finding in health.backup_findings())
 
 
 def check_second_copy() -> Iterator[str]:
-    if rotation.folder() is None:
+    if rotation.folder() is None and not second_copy.load().folder:
         return
-    age = second_copy.off_disk_age()
-    if age is None:
-        yield "这块硬盘以外还没有备份。请在“设置 › 备份和恢复”里选一个U盘或共享文件夹。"
-    elif age > second_copy.MAX_AGE_DAYS:
-        yield f"这块硬盘以外，最近一份备份是{age}天前的。{second_copy.load().problem}"
+    if (finding := health.second_copy_finding()).level is not health.Level.GOOD:
+        yield finding.as_sentence()
     if second_copy.lacks_sheet():
         yield "还没有打印恢复码单，换了电脑就打不开第二份备份。请在“设置 › 恢复码”里打印。"
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 import os
-import shutil
 import stat
 import zlib
 from collections.abc import Iterator
@@ -17,8 +16,8 @@ from daibiao.documents.pdf import NoChineseFont, available_families, system_font
 from daibiao.exchange.models import BookBytes
 from daibiao.files.models import Attachment
 from daibiao.files.store import is_intact
+from daibiao.ops.health import disk_findings
 
-LEAST_FREE = 500_000_000
 GROUP_AND_OTHER_BITS = stat.S_IRWXG | stat.S_IRWXO
 HAS_MODES = os.name == "posix"  # elsewhere the bits say nothing of who may read
 
@@ -30,9 +29,7 @@ def check_files() -> Iterator[str]:
     for key in (configuration.key_file, configuration.id_key_file):
         if key.is_file() and _is_open_to_others(key):
             yield f"密钥 {key} 别的用户也能读。请运行 chmod 600 {key}。"
-    free = shutil.disk_usage(configuration.data).free if configuration.data.is_dir() else 0
-    if free < LEAST_FREE:
-        yield f"磁盘只剩 {free // 1_000_000} MB。请清理，否则会写不进去。"
+    yield from (finding.as_sentence() for finding in disk_findings())
     yield from _check_workbooks()
 
 

@@ -8,8 +8,8 @@ import sys
 import tempfile
 import time
 import webbrowser
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
 
@@ -20,11 +20,12 @@ from django.utils.html import escape
 from daibiao import __version__
 from daibiao.lib.file_lock import exclusive_lock
 from daibiao.lib.refusal import Refused
-from daibiao.ops import network
+from daibiao.lib.storage_faults import Fault
+from daibiao.ops import health, network
 from daibiao.ops.commands import init
 from daibiao.ops.commands.serve import port
 from daibiao.ops.error_messages import DAMAGED, describe_error
-from daibiao.ops.integrity import DatabaseDamaged, is_intact
+from daibiao.ops.integrity import is_file_damaged
 from daibiao.ops.network import LOOPBACK_HOST, Listener
 from daibiao.ops.one_time_urls import OneTimePage, is_empty, issue_url
 from daibiao.ops.output import print_line, progress
@@ -43,6 +44,7 @@ START_TIMEOUT = 180  # seconds for the first start of a slow computer
 LOG = "serve.log"
 START_LOCK_FILE = "starting"
 STILL_STARTING = "上一次启动或恢复还没有结束。请过几分钟再打开；一直这样，请重启电脑。"
+DISK_FULL = "磁盘已满，没有启动。请清理磁盘，或者双击桌面图标（daibiao open --icon）删除旧备份。"
 # on Windows it would else end with the window in which it was started, or open one of its own
 NO_WINDOW: int = getattr(subprocess, "CREATE_NO_WINDOW", 0)
 # an installer's Python must not import what the user installed for another one
@@ -50,6 +52,10 @@ ISOLATED = ["-I"] if sys.flags.isolated else []
 ERROR_PAGE = """<!doctype html><html lang="zh-CN"><meta charset="utf-8">\
 <title>代表之家没有打开</title>
 <h1>代表之家没有打开</h1><p>{said}</p><p>台账没有动。处理好以后，再双击一次图标。</p></html>"""
+
+
+class CannotStart(Refused):
+    """The disk is full or the database damaged, and no remedy was accepted."""
 
 
 class NotStarted(Refused):
@@ -70,8 +76,8 @@ def run(args: argparse.Namespace) -> int:
     try:
         return _open(args)
     except (Refused, OSError, DatabaseError) as error:
-        # There is no window in which to read a sentence; damage has had its own page.
-        if args.icon and not isinstance(error, DatabaseDamaged):
+        # There is no window in which to read a sentence; an obstacle has had its own page.
+        if args.icon and not isinstance(error, CannotStart):
             _show_error_page(describe_error(error))
         raise
 
@@ -85,19 +91,42 @@ def _open(args: argparse.Namespace) -> int:
     if args.stop:
         print_line("已停止。")
         return 0
-    if _is_damaged():
-        from daibiao.ops.rescue_server import offer_restore  # noqa: PLC0415 - would slow every start
-
-        show = partial(_browse, args, "数据库有损坏，请在这一页恢复")
-        if args.icon and offer_restore(show, partial(_repair, args.port)):
-            return 0
-        raise DatabaseDamaged(DAMAGED)
+    if (obstacle := _find_obstacle()) is not None:
+        return _rescue(args, obstacle)
     running = running or _start_once(args.port)
     page = _first_page(forgotten=args.forgotten)
     if page == "/" and (is_moving or network.needs_restart()):
         page = NETWORK_PAGE
     _browse(args, "正在运行", running.address + page)
+    for finding in health.all_findings():
+        if finding.level is health.Level.URGENT:
+            progress(finding.as_sentence())
     return 0
+
+
+def _find_obstacle() -> Fault | None:
+    if health.is_disk_full():  # first, because SQLite cannot open even a sound file then
+        return Fault.FULL
+    return Fault.DAMAGED if is_file_damaged() else None
+
+
+def _rescue(args: argparse.Namespace, obstacle: Fault) -> int:
+    """From the icon, offer the remedy on a page of its own. Raises CannotStart otherwise."""
+    from daibiao.ops import rescue_server, rescues  # noqa: PLC0415 - would slow every start
+
+    def start() -> str:
+        address = _start_once(args.port).address
+        return address + _first_page(forgotten=False, restoring=obstacle is Fault.DAMAGED)
+
+    rescue: rescue_server.Rescue
+    if obstacle is Fault.FULL:
+        rescue, label, refusal = rescues.FullDisk(start), "磁盘已满，请在这一页清理", DISK_FULL
+    else:
+        rescue = rescues.DamagedDatabase(_server_stopped, start)
+        label, refusal = "数据库有损坏，请在这一页恢复", DAMAGED
+    if args.icon and rescue_server.offer_rescue(partial(_browse, args, label), rescue):
+        return 0
+    raise CannotStart(refusal)
 
 
 def _browse(args: argparse.Namespace, label: str, address: str) -> None:
@@ -111,27 +140,14 @@ def _must_move() -> bool:
     return network.needs_restart() and network.is_port_usable(network.load_setting().listener)
 
 
-def _is_damaged() -> bool:
-    try:
-        return Path(settings.CONFIGURATION.database["NAME"]).is_file() and not is_intact()
-    finally:
-        connections.close_all()  # Windows moves no open file
-
-
-def _repair(wanted: int | None, replace_database: Callable[[], Path]) -> tuple[Path | None, str]:
-    """Restore and start; return the folder with the damaged files and the URL to go on at."""
-    damaged_folder = None
+@contextmanager
+def _server_stopped() -> Iterator[None]:
     with exclusive_lock(
         settings.CONFIGURATION.data / START_LOCK_FILE, START_TIMEOUT, busy=STILL_STARTING
     ):
-        if _is_damaged():  # the offer of another click on the icon may have been accepted
-            if running := _running():
-                _stop(running)
-            damaged_folder = replace_database()
-    address = _start_once(wanted).address
-    return damaged_folder, address + (
-        f"{issue_url(OneTimePage.BEGIN)}restore/" if is_empty() else "/"
-    )
+        if is_file_damaged() and (running := _running()):
+            _stop(running)
+        yield
 
 
 def _show_error_page(text: str) -> None:
@@ -145,9 +161,9 @@ def _running() -> RunningServer | None:
     return known if known and known.answers else None
 
 
-def _first_page(*, forgotten: bool) -> str:
+def _first_page(*, forgotten: bool, restoring: bool = False) -> str:
     if is_empty():
-        return issue_url(OneTimePage.BEGIN)
+        return issue_url(OneTimePage.BEGIN) + ("restore/" if restoring else "")
     return issue_url(OneTimePage.FORGOTTEN) if forgotten else "/"
 
 

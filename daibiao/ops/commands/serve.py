@@ -104,9 +104,20 @@ def run(args: argparse.Namespace) -> int:
         server.serve()
     finally:
         supervisor.end()
-        clear_own_record()
+        _finish()
     progress("已停止。")
     return 0
+
+
+def _finish() -> None:
+    """Bring the second copy up to date; `daibiao open --stop` waits until the record is gone."""
+    try:
+        from daibiao.ops.backup import second_copy  # noqa: PLC0415 - would slow every start
+
+        if problem := second_copy.synchronize().problem:
+            progress(f"第二份备份没有存成：{problem}")
+    finally:
+        clear_own_record()
 
 
 def prepare() -> None:

@@ -11,9 +11,11 @@ from django.utils import timezone
 
 from daibiao.events.models import Event
 from daibiao.files.actions import clean
+from daibiao.lib.refusal import Refused
 from daibiao.matters.models import Opinion
-from daibiao.ops.backup import second_copy
-from daibiao.ops.backup.rotation import create_daily_backup, prune
+from daibiao.ops.backup import manual, rotation, second_copy
+from daibiao.ops.backup.pool import AttachmentPool
+from daibiao.ops.backup.recovery import DATA_LOST, is_data_lost
 from daibiao.ops.packing import delete_old_archives
 from daibiao.places.actions import set_report_year
 from daibiao.places.models import ReportYear, Township
@@ -35,21 +37,27 @@ def delete_unused_attachments(today: date) -> str:
 
 
 def make_daily_backup(today: date) -> str:
-    """Make the day's backup, and prune older ones."""
-    backup = create_daily_backup(today)
-    removed = prune()
+    """Make the day's backup and the second copy; a failure of one does not stop the other."""
+    if is_data_lost():  # backups of nothing would push out the real ones
+        raise Refused(DATA_LOST)
+    copy = second_copy.synchronize(maintain_on=today)
+    if folder := rotation.folder():
+        AttachmentPool(folder).scrub(today)
+    backup = rotation.create_daily_backup(today)
+    removed = rotation.prune()
+    manual.prune_pool()
     parts = [f"已写 {backup.name}"] if backup else []
     if removed:
         parts.append(f"移走旧备份 {len(removed)} 份")
-    if problem := second_copy.synchronize().problem:
-        parts.append(f"第二份没有存成：{problem}")
+    if copy.problem:
+        parts.append(f"第二份没有存成：{copy.problem}")
     return "，".join(parts)
 
 
 def delete_expired_data(today: date) -> str:
     """Delete expired sessions, old archives, remembered answers and numbers of deleted texts."""
     del today
-    _delete_old_answers()
+    _delete_old_request_files()
     delete_orphaned_numbers()
     sessions, _ = Session.objects.filter(expire_date__lt=timezone.now()).delete()
     archives = delete_old_archives()
@@ -59,8 +67,8 @@ def delete_expired_data(today: date) -> str:
     return "，".join(parts)
 
 
-def _delete_old_answers() -> None:
-    for file in settings.CONFIGURATION.sent_forms.glob("*.answer"):
+def _delete_old_request_files() -> None:
+    for file in (*settings.CONFIGURATION.sent_forms.glob("*.answer"), *manual.list_uploads()):
         if file.stat().st_mtime < time.time() - ANSWER_RETENTION_SECONDS:
             file.unlink(missing_ok=True)
 

@@ -20,6 +20,7 @@ from daibiao.lib.recovery_code import format_code
 from daibiao.money.actions import save_card
 from daibiao.money.models import BankCard
 from daibiao.ops.backup.create import create_backup
+from daibiao.ops.backup.opening import open_backup
 from daibiao.ops.backup.recovery import restore_new_computer
 from daibiao.ops.checks.backups import check_id_key
 from daibiao.ops.id_key import WrongKey, add_recovery_code, key_state, reset_key, select_key
@@ -155,7 +156,8 @@ def test_a_backup_with_open_card_numbers_is_sealed_under_the_sheets_key(
     executor.migrate(executor.loader.graph.leaf_nodes())
 
     here.unlink()
-    restore_new_computer(tmp_path / "old.backup", "")
+    with open_backup(tmp_path / "old.backup") as old:
+        restore_new_computer(old)
     assert card not in stored("money_bankcard", "number")
     add_recovery_code(code=code, by=OPERATOR)
 

@@ -16,9 +16,9 @@ from daibiao.audit.models import OlderEntry, OlderLog
 from daibiao.audit.queries import is_chain_intact
 from daibiao.exchange.models import BookBytes
 from daibiao.files import store
-from daibiao.lib.atomic_write import copy_atomically
 from daibiao.ops.backup.archive import BackupReader, NotABackup, open_reader
 from daibiao.ops.backup.create import UPLOADS
+from daibiao.ops.backup.opening import sources_in
 from daibiao.ops.backup.tables import load, reset_sequences
 from daibiao.ops.schema_setup import atomic_schema_change
 from daibiao.ops.town_merge.plan import MergePlan, plan_merge, read_table
@@ -31,7 +31,7 @@ from daibiao.registers.author import Author
 
 def preview_merge(path: Path, county: str = "") -> MergePlan:
     """Return what a merge would do. Raises MergeConflict, NotABackup, OSError."""
-    with open_reader(path) as backup:
+    with open_reader(path, sources_in([path.parent])) as backup:
         backup.check()
         return plan_merge(backup, county)
 
@@ -41,7 +41,7 @@ def merge_backup(path: Path, county: str = "", by: Author | None = None) -> Merg
 
     Raises MergeConflict, NotABackup or OSError, and then writes nothing.
     """
-    with open_reader(path) as backup:
+    with open_reader(path, sources_in([path.parent])) as backup:
         backup.check()
         with atomic_schema_change():
             meeting = plan_merge(backup, county)
@@ -116,8 +116,5 @@ def _copy_attachments(backup: BackupReader) -> None:
         if inside.parts[0] != store.FOLDER or ".." in inside.parts:
             continue
         target = uploads.joinpath(*inside.parts)
-        if target.exists():
-            continue
-        target.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        with backup.zip.open(name) as source:
-            copy_atomically(source, target)
+        if not target.exists():
+            backup.extract(name, target)

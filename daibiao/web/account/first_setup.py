@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import datetime
 from http import HTTPStatus
 from pathlib import Path
 from typing import Any
@@ -18,13 +17,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
-from daibiao.lib.file_lock import exclusive_lock
+from daibiao.lib.file_lock import NotLocked, exclusive_lock
 from daibiao.lib.numerals import to_number
 from daibiao.lib.refusal import Refused
-from daibiao.ops.backup import manual, recovery
-from daibiao.ops.error_messages import describe_error
+from daibiao.ops.backup import recovery
 from daibiao.ops.first_setup import NewOffice, NotEmpty, create_first_office
-from daibiao.ops.id_key import try_code
 from daibiao.ops.one_time_urls import OneTimePage, is_empty, is_valid_code, revoke_code
 from daibiao.people.rules import MIN_PASSWORD_LENGTH
 from daibiao.places.actions import TownshipPlan
@@ -33,6 +30,7 @@ from daibiao.places.village_names import parse_village_names
 from daibiao.registers.author import Author
 from daibiao.web.account.login import LoginAttempt, complete_login
 from daibiao.web.account.sessions import Device
+from daibiao.web.backup_source import BackupSourceForm, render_restored
 from daibiao.web.form_input import posted_data, status_of
 
 MAX_TERM = 99
@@ -114,22 +112,30 @@ def set_up_office(request: HttpRequest, code: str) -> HttpResponse:
         return redirect("login")
     if not is_valid_code(OneTimePage.BEGIN, code):
         return render(request, "web/link_expired.html", status=HTTPStatus.NOT_FOUND)
+    if request.method != "POST" and "anew" not in request.GET and recovery.is_data_lost():
+        return redirect("begin-restore", code)
     form = _form(request)
-    if request.method == "POST" and form.is_valid():
-        try:
-            user = create_first_office(_office(form))
-        except NotEmpty:
-            return redirect("login")
-        except Refused as error:
-            form.add_error(None, str(error))
-        except ValidationError as error:
-            _add_errors(form, error)
-        else:
-            revoke_code(OneTimePage.BEGIN)
-            return complete_login(request, user, LoginAttempt(target="/import/"), Device.SHARED)
+    if request.method == "POST" and form.is_valid() and (response := _create_office(request, form)):
+        return response
     return render(
         request, "web/setup.html", {"form": form, "entrance": code}, status=status_of(form)
     )
+
+
+def _create_office(request: HttpRequest, form: ClerkForm) -> HttpResponse | None:
+    """Create the office and log its clerk in; None after adding the reason to the form."""
+    try:
+        user = create_first_office(_office(form))
+    except NotEmpty:
+        return redirect("login")
+    except Refused as error:
+        form.add_error(None, str(error))
+    except ValidationError as error:
+        _add_errors(form, error)
+    else:
+        revoke_code(OneTimePage.BEGIN)
+        return complete_login(request, user, LoginAttempt(target="/import/"), Device.SHARED)
+    return None
 
 
 def _form(request: HttpRequest) -> ClerkForm:
@@ -161,34 +167,25 @@ def _add_errors(form: ClerkForm, error: ValidationError) -> None:
 # Restore from the first page of a new installation, under its one-time code.
 
 
-class RestoreForm(forms.Form):
+class RestoreForm(BackupSourceForm):
     found = forms.ChoiceField(label="找到的备份", required=False)
-    file = forms.FileField(
-        label="备份文件",
-        help_text="在U盘或共享文件夹的“代表之家备份”里，选日期最近的一个",
-        widget=forms.FileInput(attrs={"accept": ".backup"}),
-    )
-    code = forms.CharField(
-        label="恢复码单上的8组数字",
-        required=False,
-        max_length=90,
-        help_text="自动存的第二份备份必须填。自己下载的备份可以先不填，身份证号和银行卡号暂不显示",
-        widget=forms.TextInput(attrs={"autocomplete": "off", "inputmode": "numeric"}),
-    )
+    field_order = ("found",)
 
     def __init__(self, *args: Any) -> None:
         super().__init__(*args)
-        self.fields["code"].one_of_two = True  # type: ignore[attr-defined]
         choices = [
             (str(one.path), f"{timezone.localtime(one.made):%Y-%m-%d %H:%M}（{one.path.parent}）")
             for one in recovery.find_backups()
         ]
         if choices:
             self.fields["found"] = forms.ChoiceField(label="找到的备份", choices=choices)
-            self.fields["file"].required = False
             self.fields["file"].label = "或者另选备份文件"
         else:
             del self.fields["found"]
+        self.fields["folder"].label = "或者填备份所在的文件夹"
+
+    def listed_choice(self) -> Path | None:
+        return Path(found) if (found := self.cleaned_data.get("found")) else None
 
 
 @sensitive_post_parameters("code")
@@ -206,26 +203,12 @@ def restore_from_backup(request: HttpRequest, code: str) -> HttpResponse:
             with exclusive_lock(lock, LOCK_SECONDS, busy=STILL_RESTORING):
                 if not is_empty():  # the button was pressed twice
                     return redirect("login")
-                backup_time = _restore(form.cleaned_data)
-                revoke_code(OneTimePage.BEGIN)
-        except (Refused, OSError) as error:
-            form.add_error(None, describe_error(error))
+                missing = form.restore_with(recovery.restore_new_computer)
+        except NotLocked as error:
+            form.add_error(None, str(error))
         else:
-            closed, wrong = try_code(form.cleaned_data["code"], Author.operator())
-            context = {"made": backup_time, "closed": closed, "wrong": wrong}
-            return render(request, "desk/settings/restored.html", context)
-    if form["file"].data and "file" not in form.errors:
-        # Browsers empty a file field, so the next attempt would fall back on a found backup.
-        form.add_error("file", "请重新选择备份文件。")
-    return render(
-        request, "web/setup_restore.html", {"form": form, "entrance": code}, status=status_of(form)
-    )
-
-
-def _restore(data: dict[str, Any]) -> datetime:
-    path = manual.save_upload(data["file"].chunks()) if data["file"] else Path(data["found"])
-    try:
-        return recovery.restore_new_computer(path, data["code"])
-    finally:
-        if data["file"]:
-            path.unlink(missing_ok=True)
+            if missing is not None:
+                revoke_code(OneTimePage.BEGIN)
+                return render_restored(request, form, Author.operator(), missing)
+    context = {"form": form, "entrance": code, "is_lost": recovery.is_data_lost()}
+    return render(request, "web/setup_restore.html", context, status=status_of(form))

@@ -6,6 +6,7 @@ import os
 import stat
 import time
 from collections.abc import Iterator
+from io import BytesIO
 from pathlib import Path
 
 import pytest
@@ -16,7 +17,11 @@ from django.test import Client
 
 from daibiao.figures.count import count
 from daibiao.homes.models import Equipment
+from daibiao.lib.encryption import Key
 from daibiao.lib.periods import Period
+from daibiao.lib.recovery_code import format_code
+from daibiao.ops.backup import manual
+from daibiao.ops.backup.encryption import encrypt
 from daibiao.ops.one_time_urls import OneTimePage, issue_url
 from daibiao.people.models import Role, Term, User
 from daibiao.places.models import ReportYear, Township, Village
@@ -160,8 +165,18 @@ def test_in_january_the_report_of_last_year_is_offered() -> None:
         assert f'href="/report/{report.pk}/"' in client.get("/").content.decode()
 
 
-def test_a_refused_restore_asks_for_the_file_again() -> None:
-    data = {"file": SimpleUploadedFile("a.backup", b"damaged"), "code": "353969"}
-    page = Client().post(issue_url(OneTimePage.BEGIN) + "restore/", data).content.decode()
-    assert "请重新选择备份文件" in page
-    assert 'value="353969"' in page
+def test_a_file_that_is_no_backup_is_one_mistake() -> None:
+    data = {"file": SimpleUploadedFile("a.backup", b"damaged")}
+    page = Client().post(issue_url(OneTimePage.BEGIN) + "restore/", data)
+    assert list(page.context["form"].errors) == ["file"]
+    assert manual.list_uploads() == []
+
+
+def test_the_file_is_kept_while_the_code_is_corrected() -> None:
+    url, client = issue_url(OneTimePage.BEGIN) + "restore/", Client()
+    key = Key.new()
+    file = SimpleUploadedFile("a.backup", b"".join(encrypt(BytesIO(b"no zip"), key)))
+    form = client.post(url, {"file": file, "code": "353969"}).context["form"]
+    assert (list(form.errors), form["code"].value()) == (["code"], "353969")
+    again = client.post(url, {"kept": form["kept"].value(), "code": format_code(key.secret)})
+    assert "不是本系统的备份" in again.text  # so it was decrypted

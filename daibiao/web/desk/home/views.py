@@ -21,9 +21,8 @@ from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.series import MonthValue, by_months
 from daibiao.lib.periods import Period
 from daibiao.messages.queries import unread
-from daibiao.ops import network
+from daibiao.ops import health, network
 from daibiao.ops.backup import second_copy
-from daibiao.ops.backup.rotation import days_since_backup
 from daibiao.ops.id_key import must_be_printed
 from daibiao.places.limits import limits_of
 from daibiao.places.models import Township
@@ -191,8 +190,7 @@ def show_dashboard(request: HttpRequest) -> HttpResponse:
         "desk": desk,
         "today": today,
         "from_county": unread_by(desk.town) if desk.may_write else (),
-        "computer": _computer_status() if may_manage_backups(desk) else None,
-        "days_without_backup": days_since_backup() if desk.may_write else 0,
+        "computer": _computer_status(desk),
         "no_holidays_of": records.no_holidays_of if desk.may_write else None,
         "session": records.session,
         "week": week,
@@ -212,12 +210,16 @@ def show_dashboard(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/home/home.html", context)
 
 
-def _computer_status() -> dict[str, object]:
-    """What whoever looks after the computer should know each day."""
-    age, setting = second_copy.off_disk_age(), network.load_setting()
+def _computer_status(desk: Desk) -> dict[str, object]:
+    """What whoever looks after the computer should know; other writers see the worst."""
+    if not may_manage_backups(desk):
+        findings = [*health.disk_findings(), *health.backup_findings()] if desk.may_write else []
+        return {"urgent": findings}
+    findings, setting = health.all_findings(), network.load_setting()
     return {
-        "age": age,
-        "is_safe": age is not None and age <= second_copy.MAX_AGE_DAYS,
+        "may_remedy": True,
+        "urgent": [finding for finding in findings if finding.level is health.Level.URGENT],
+        "other": [finding for finding in findings if finding.level is not health.Level.URGENT],
         "must_print_code": must_be_printed() or second_copy.lacks_sheet(),
         "is_unreachable": bool(setting.address) and (setting.has_moved or network.needs_restart()),
     }

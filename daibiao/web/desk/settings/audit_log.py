@@ -58,6 +58,7 @@ VERBS = ROW_VERBS | {
     "remove": "移除",
     "reprint": "重印",
     "revoke": "收回",
+    "salvage": "抢救",
     "set": "设定",
     "sign": "签发",
     "unsign": "撤销签发",
