@@ -55,7 +55,7 @@ def main() -> None:
 
 
 def requests(clerk: Client, times: int) -> dict[str, Request]:
-    speech = Report.objects.get(form="presidium")
+    speech = Report.objects.filter(form="presidium").latest("year")
     page, paragraphs = f"/report/{speech.pk}/", draft_of_report(speech).paragraphs
     index = next(
         n for n, p in enumerate(paragraphs) if p.recipe and "inspections" in p.recipe.subjects

@@ -57,7 +57,7 @@ from daibiao.demo.papers import generate_papers
 from daibiao.demo.photos import generate_photos
 from daibiao.demo.places import generate_places
 from daibiao.demo.plans import generate_plan, plan_next_year
-from daibiao.demo.reports import generate_published_report, generate_report
+from daibiao.demo.reports import generate_heard_report, generate_published_report, generate_report
 from daibiao.demo.sessions import hold_sessions
 from daibiao.demo.slips import generate_slips
 from daibiao.demo.stories import generate_stories
@@ -150,6 +150,8 @@ def _add_showcase(builder: DemoBuilder) -> None:
     generate_slips(builder)
     generate_handling_states(builder, YEAR)
     finish_other_matters(builder, YEAR)
+    if YEAR - 1 in builder.sessions:
+        generate_heard_report(builder, YEAR - 1)
     generate_published_report(builder, YEAR)
     plan_next_year(builder, YEAR)
     generate_stories(builder, YEAR)

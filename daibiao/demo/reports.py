@@ -77,6 +77,16 @@ def generate_report(builder: DemoBuilder, written: int) -> None:
     create_table(township=builder.town, name=name, data=build_county_workbook(), by=builder.by)
 
 
+def generate_heard_report(builder: DemoBuilder, written: int) -> None:
+    """Sign off the presidium's report on that year, which the next January's session heard."""
+    year = shifted_year(written)
+    period = period_of(builder.town, year)
+    start = Start(township=builder.town, year=year, period=period, form="presidium")
+    report = start_report(start=start, by=builder.by)
+    decide(report=report, version=report.version, decision=Decision("accept_all"), by=builder.by)
+    sign_off(report=report, wish=SignOff(version=report.version), by=builder.by)
+
+
 def build_county_workbook() -> bytes:
     """An empty table as a county sends it round."""
     columns = (

@@ -17,7 +17,7 @@ from daibiao.lib.numerals import in_chinese
 from daibiao.lib.strokes import sort_by_strokes
 from daibiao.session_papers.ballots import ballot_name, ballot_order
 from daibiao.session_papers.drafts import BLANK, Draft, format_moment
-from daibiao.session_papers.facts import MeetingFacts
+from daibiao.session_papers.facts import MeetingFacts, bill_title, is_bill_vote
 from daibiao.session_papers.presidium_business import (
     Business,
     business_of,
@@ -217,9 +217,8 @@ def _present_motion(facts: MeetingFacts, item: AgendaItem) -> Iterator[str]:
         yield f"请工作人员宣读{drafts or '办法草案'}。（宣读毕）"
         unnamed = f"总监票人：{NAME_BLANK}；监票人：{NAME_BLANK}；计票人：{NAME_BLANK}"
         yield f"现在宣读监票、计票人员建议名单。{facts.counters or unnamed}。"
-    elif item.book == "bills" and not item.decision:
-        title = item.title.removeprefix("审议").removeprefix("表决")
-        yield facts.text("script_draft", {"草案": f"《{title}》"})
+    elif is_bill_vote(item):
+        yield facts.text("script_draft", {"草案": f"《{bill_title(item)}》"})
         return
     else:
         subject = item.decision or item.title.removeprefix("通过")

@@ -17,7 +17,7 @@ from daibiao.session_papers.drafts import (
     numbered,
     sections,
 )
-from daibiao.session_papers.facts import MeetingFacts
+from daibiao.session_papers.facts import MeetingFacts, bill_title, is_bill_vote
 from daibiao.session_papers.standing_texts import DEFAULTS
 
 
@@ -140,12 +140,16 @@ def build_announcement(facts: MeetingFacts) -> Draft:
         for row in result.elected
     )
     adopted = "".join(f"《{title}》" for title in titles)
+    bills = "".join(
+        f"《{bill_title(r.item)}》" for r in facts.results if r.passed and is_bill_vote(r.item)
+    )
     parts = {
         "选举结果": "".join(elected),
         "民生实事项目": f"会议票决确定下列项目：{projects}。" if projects else "",
+        "代表议案": f"会议通过了{bills}。" if bills else "",
         "决议和决定": f"会议通过了{adopted}。" if adopted else "",
     }
-    subject = "表决" if not winners else "选举和表决" if adopted or projects else "选举"
+    subject = "表决" if not winners else "选举和表决" if adopted or projects or bills else "选举"
     values = {"时间": facts.span, "公布事项": subject, "结果": sections(parts) or BLANK}
     return Draft(
         title=facts.title("公告"),

@@ -175,6 +175,15 @@ class MeetingFacts:
         return fill(self.texts.get(key, DEFAULTS[key]), {**common, **(values or {})})
 
 
+def is_bill_vote(item: AgendaItem) -> bool:
+    """Whether the vote is on a bill itself, rather than on a resolution about it."""
+    return item.book == "bills" and not item.decision
+
+
+def bill_title(item: AgendaItem) -> str:
+    return item.title.removeprefix("审议").removeprefix("表决").strip("《》")
+
+
 def load_meeting_facts(event: Event, known: TownLookups | None = None) -> MeetingFacts:
     members = members_of(event)
     known = known or TownLookups(event.township, event.held_on.year if event.held_on else 0)

@@ -11,7 +11,7 @@ from daibiao.congress.models import AgendaItem, SessionSitting
 from daibiao.congress.roles import nominees
 from daibiao.session_papers.ballots import ballot_order
 from daibiao.session_papers.drafts import BLANK, format_moment
-from daibiao.session_papers.facts import MeetingFacts
+from daibiao.session_papers.facts import MeetingFacts, bill_title, is_bill_vote
 
 
 @dataclass(frozen=True)
@@ -117,6 +117,9 @@ def _submissions(facts: MeetingFacts) -> Iterator[Business]:
         number = len(nominees(item)) or BLANK
         words = f"将{number}个民生实事候选项目提请大会票决，从中选定{item.places}项。"
         yield Business("民生实事候选项目", f"建议{words}", f"决定{words}")
+    if bills := "".join(f"《{bill_title(item)}》" for item in items if is_bill_vote(item)):
+        words = f"将{bills}列入本次会议议程，提请大会表决。"
+        yield Business("代表议案", f"建议{words}", f"决定{words}")
     if drafts := "".join(
         f"《{item.decision}（草案）》" for item in items if item.decision and not item.chooses
     ):

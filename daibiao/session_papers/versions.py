@@ -14,12 +14,12 @@ from daibiao.session_papers.drafts import BLANK, Draft
 from daibiao.session_papers.facts import MeetingFacts
 
 # Raised when built-in texts change, so that what was issued before does not seem corrected.
-WORDING = 3
+WORDING = 4
 # By kind, the wording in which it last changed.
 REWORDED = {
     **dict.fromkeys(("timetable", "bills", "budget_review", "decision", "certificate"), 2),
-    **dict.fromkeys(("notice", "method", "candidates", "credentials"), 3),
-    **dict.fromkeys(("suggestions", "announcement"), 3),
+    **dict.fromkeys(("notice", "method", "candidates", "credentials", "suggestions"), 3),
+    "announcement": 4,
 }
 # They are published under a number, and are drafts without one.
 NUMBERED_ON_ISSUE = frozenset({"notice", "announcement"})
