@@ -12,7 +12,7 @@ from daibiao.matters.anonymization import anonymize_text
 from daibiao.matters.kinds.handlings import Answer, Request, Wish
 from daibiao.matters.models import Dispute, Opinion, Round, Suggestion
 from daibiao.matters.phone_relays import set_unreached
-from daibiao.matters.status import OFFICE, REJECTED_AGAIN, DeadlineContext, status_of
+from daibiao.matters.status import OFFICE, REJECTED_AGAIN, DeadlineContext, open_opinions, status_of
 from daibiao.messages.actions import notify_users
 from daibiao.messages.models import Notice
 from daibiao.messages.recipients import accounts_of
@@ -99,6 +99,26 @@ def notifying_new_holder(row: object, by: Author) -> Iterator[None]:
         notify_holder(row, by)
     if isinstance(row, Opinion) and row.unit_id != getattr(stored, "unit_id", None):
         notify_former_handler(row, Holder(Party.UNIT, key=row.unit_id))
+
+
+@contextmanager
+def relaying_for(user: User) -> Iterator[None]:
+    """Give the office the opinions whose holder the enclosed change leaves without an account."""
+    holders = {
+        (identity.township, Holder(party, key=key))
+        for identity in user.identities.select_related("township")
+        for party, key in ((Party.UNIT, identity.unit_id), (Party.DEPUTY, identity.person_id))
+        if key and identity.township and user.is_active
+    }
+    yield
+    for town, holder in holders:
+        if accounts_of(holder, town):
+            continue
+        terms = DeadlineContext.load(town, timezone.localdate())
+        for opinion in open_opinions(Opinion.objects.filter(township=town)):
+            if status_of(opinion, terms).is_with(holder.party, holder.key):
+                # Whoever manages accounts may not write to the town's registers.
+                notify_holder(opinion, Author.operator())
 
 
 def notify_former_handler(opinion: Opinion, former: Holder) -> None:

@@ -74,6 +74,17 @@ def test_the_office_relays_a_letter_to_a_deputy_without_an_account(roles: Roles)
     assert status(roles).is_with(Party.DEPUTY, roles.person.pk)
 
 
+@pytest.mark.parametrize("way", ["close/", "identities/revoke/"])
+def test_the_office_takes_over_when_the_holders_account_ends(roles: Roles, way: str) -> None:
+    roles.letter()
+    assert status(roles).is_with(Party.DEPUTY, roles.person.pk)
+    identity = Identity.objects.get(role=Role.DEPUTY)
+    account = reverse("one-account", args=[identity.user_id])
+    roles.clerk.post(account + way, {"identity": identity.pk})
+    assert status(roles).is_with(Party.OFFICE)
+    assert "请电话转告" in read(roles.clerk, "/")
+
+
 def test_a_unit_is_chosen_and_one_without_an_account_is_telephoned(roles: Roles) -> None:
     HandlingUnit.objects.update(name="村镇建设办")
     pk = roles.letter().opinion_id

@@ -18,6 +18,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.entries.account_handover import find_account_handover
+from daibiao.matters.notifications import relaying_for
 from daibiao.people import actions, factors
 from daibiao.people.account_permissions import accounts_of, get_account_manager
 from daibiao.people.entry_codes import why_no_code
@@ -164,8 +165,9 @@ def revoke_identity(request: HttpRequest, account: int) -> HttpResponse:
         raise Http404
     identity = form.cleaned_data["identity"]
     search = str(identity)
-    if _try_action(request, actions.revoke, identity=identity, by=desk.author):
-        messages.info(request, f"{user}的身份“{search}”已收回，马上生效。")
+    with relaying_for(user):
+        if _try_action(request, actions.revoke, identity=identity, by=desk.author):
+            messages.info(request, f"{user}的身份“{search}”已收回，马上生效。")
     if "back" in request.GET or not accounts_of(manager).filter(pk=account).exists():
         return redirect("accounts")
     return redirect("one-account", account)
@@ -191,8 +193,9 @@ def run_account_action(request: HttpRequest, account: int, verb: str) -> HttpRes
     if verb not in VERBS:
         raise Http404
     action, message = VERBS[verb]
-    if _try_action(request, action, user=user, by=desk.author):
-        messages.info(request, message.format(login=user.username))
+    with relaying_for(user):
+        if _try_action(request, action, user=user, by=desk.author):
+            messages.info(request, message.format(login=user.username))
     return redirect("one-account", account)
 
 
