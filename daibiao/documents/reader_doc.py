@@ -13,6 +13,7 @@ from legacy_doc import extract_text
 
 from daibiao.documents.errors import UnreadableDocument
 from daibiao.documents.parsed_document import ParsedDocument
+from daibiao.lib.processes import end_group, start_group
 
 TIMEOUT_SECONDS = 60
 NOTICE = (
@@ -46,15 +47,12 @@ def convert_to_docx(data: bytes) -> bytes | None:
         command = [converter, f"-env:UserInstallation={folder.as_uri()}", "--headless"]
         command += ["--infilter=MS Word 97", "--convert-to", "docx", "paper.doc"]
         try:
-            subprocess.run(  # noqa: S603 - no argument comes from the user
-                command,
-                cwd=folder,
-                stdout=subprocess.DEVNULL,
-                stderr=subprocess.DEVNULL,
-                timeout=TIMEOUT_SECONDS,
-                check=True,
-            )
-            return (folder / "paper.docx").read_bytes()
+            launcher = start_group(command, cwd=folder)
+            try:
+                failed = launcher.wait(TIMEOUT_SECONDS)
+            finally:
+                end_group(launcher)  # soffice only starts the program that does the work
+            return None if failed else (folder / "paper.docx").read_bytes()
         except (OSError, subprocess.SubprocessError):
             return None
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import os
+import select
 from email.message import EmailMessage
 from io import BytesIO
 from pathlib import Path
@@ -10,7 +12,7 @@ from zipfile import ZipFile
 import pytest
 from pypdf import PdfWriter
 
-from daibiao.documents import pdf
+from daibiao.documents import pdf, reader_doc
 from daibiao.documents.errors import UnreadableDocument
 from daibiao.documents.paper import Paper, line
 from daibiao.documents.parsed_document import describe_omissions
@@ -35,6 +37,23 @@ def test_without_an_office_suite_a_doc_gives_its_text(monkeypatch: pytest.Monkey
     document = parse_document(FOLDER / "word-97.doc")
     assert document.text == read(FOLDER / "plain.docx")
     assert "没有读取" in document.notice
+
+
+@pytest.mark.slow
+def test_a_converter_that_hangs_is_ended_with_what_it_started(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    pipe, launcher = tmp_path / "pipe", tmp_path / "soffice"
+    os.mkfifo(pipe)
+    launcher.write_text(f"#!/bin/sh\n(echo started; exec sleep 300) >'{pipe}' &\nwait\n")
+    launcher.chmod(0o700)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
+    monkeypatch.setattr(reader_doc, "TIMEOUT_SECONDS", 2)
+    with os.fdopen(os.open(pipe, os.O_RDONLY | os.O_NONBLOCK), "rb", buffering=0) as output:
+        assert "没有读取" in parse_document(FOLDER / "word-97.doc").notice
+        assert output.read(100) == b"started\n"
+        select.select([output], [], [], 60)
+        assert output.read(100) == b""  # None while a process still holds the pipe
 
 
 def test_embedded_text_in_another_format_is_named() -> None:

@@ -19,6 +19,7 @@ from django.utils.html import escape
 
 from daibiao import __version__
 from daibiao.lib.file_lock import exclusive_lock
+from daibiao.lib.processes import NO_WINDOW
 from daibiao.lib.refusal import Refused
 from daibiao.lib.storage_faults import Fault
 from daibiao.ops import health, network
@@ -45,8 +46,6 @@ LOG = "serve.log"
 START_LOCK_FILE = "starting"
 STILL_STARTING = "上一次启动或恢复还没有结束。请过几分钟再打开；一直这样，请重启电脑。"
 DISK_FULL = "磁盘已满，没有启动。请清理磁盘，或者双击桌面图标（daibiao open --icon）删除旧备份。"
-# on Windows it would else end with the window in which it was started, or open one of its own
-NO_WINDOW: int = getattr(subprocess, "CREATE_NO_WINDOW", 0)
 # an installer's Python must not import what the user installed for another one
 ISOLATED = ["-I"] if sys.flags.isolated else []
 ERROR_PAGE = """<!doctype html><html lang="zh-CN"><meta charset="utf-8">\
