@@ -34,9 +34,9 @@ class Activity:
         finally:
             self.end()
 
-    def touch(self) -> None:
-        """Somebody used the process: its idle time starts again."""
-        self._last_used = time.monotonic()
+    def touch(self, linger: float = 0) -> None:
+        """Somebody used the process: its idle time starts again, after `linger` seconds."""
+        self._last_used = time.monotonic() + linger
 
     def retire_if_idle(self, seconds: float) -> bool:
         """Return True once the process was used, but not for that long, and no thread is busy."""

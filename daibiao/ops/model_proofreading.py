@@ -13,6 +13,7 @@ from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelPro
 
 POLL_SECONDS = 2.0
 IDLE_SECONDS = 600  # then the memory that the model takes is given back
+EDITING_SECONDS = 5 * 60  # the worker stays for the next paragraph: the model is slow to load
 _BATCH_SIZE = 8
 log = logging.getLogger(__name__)
 
@@ -42,7 +43,7 @@ def process_batch(second: ModelProofreader) -> bool:
     if waiting:
         with activity.busy():
             second.read(waiting)
-            activity.touch()
+            activity.touch(linger=EDITING_SECONDS)
     return bool(waiting)
 
 

@@ -21,6 +21,7 @@ from django_tasks_db.models import DBTaskResult
 from django_tasks_db.utils import is_locked_database_exception
 
 from daibiao.exchange.jobs.crash_recovery import resume
+from daibiao.exchange.kinds.jobs import OPEN, ImportJob
 from daibiao.exchange.write.job_files import Ending
 from daibiao.ops.idle import activity
 from daibiao.ops.locks import exclusive
@@ -28,7 +29,8 @@ from daibiao.ops.model_proofreading import poll_queue
 from daibiao.ops.parent_watch import end_with_parent
 
 INTERVAL = 0.5  # seconds between two looks for work
-IDLE_SECONDS = 5 * 60  # then the worker of an office PC ends
+IDLE_SECONDS = 30  # then the worker of an office PC ends
+PREVIEW_SECONDS = 5 * 60  # it stays this much longer for the answers to an import's preview
 PID_FILE = "worker.pid"
 
 
@@ -45,7 +47,8 @@ class QuietWorker(Worker):
     def run_task(self, db_task_result: DBTaskResult[Any, Any]) -> None:
         with activity.busy():
             super().run_task(db_task_result)
-            activity.touch()
+            previews = ImportJob.objects.filter(task=db_task_result.id, state__in=OPEN)
+            activity.touch(linger=PREVIEW_SECONDS if previews.exists() else 0)
 
     def retire(self) -> None:
         self.running = False

@@ -99,6 +99,14 @@ def test_only_an_idle_used_process_retires() -> None:
     assert activity.retire_if_idle(0)
 
 
+def test_a_process_lingers_only_until_its_next_use() -> None:
+    activity = Activity()
+    activity.touch(linger=3600)
+    assert not activity.retire_if_idle(0)
+    activity.touch()
+    assert activity.retire_if_idle(0)
+
+
 @pytest.mark.django_db
 def test_a_paragraph_to_proofread_calls_the_worker(data: Path) -> None:
     assert not has_pending_work(since=0)

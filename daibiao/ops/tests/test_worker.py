@@ -140,3 +140,25 @@ finally:
 def test_a_busy_database_does_not_end_the_worker(environ: dict[str, str]) -> None:
     assert daibiao(environ, "init").returncode == 0
     run_script(environ, BUSY)
+
+
+LINGERING = """
+from django_tasks_db.models import DBTaskResult
+from daibiao.exchange.jobs.lifecycle import write
+from daibiao.exchange.models import ImportJob
+from daibiao.ops.idle import activity
+from daibiao.ops.worker import QuietWorker
+def may_end_after_its_tasks():
+    QuietWorker(queue_names=["default"], interval=0, batch=True, backend_name="default",
+        startup_delay=False, max_tasks=None, worker_id="test", excluded_queue_names=[]).run()
+    return activity.retire_if_idle(0)
+assert not may_end_after_its_tasks()
+write(job=ImportJob.objects.get(), by=author_of(user))
+assert may_end_after_its_tasks()
+assert ImportJob.objects.get().state == "done"
+"""
+
+
+def test_the_worker_stays_for_a_preview_and_ends_after_the_import(environ: dict[str, str]) -> None:
+    assert daibiao(environ, "init").returncode == 0
+    run_script(environ, BUILD.replace(str(ROWS), "3") + LINGERING)
