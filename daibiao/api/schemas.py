@@ -8,7 +8,7 @@ from typing import Annotated, Any
 from ninja import Field, Schema
 from ninja.errors import HttpError
 
-from daibiao.ops.town_arguments import FIRST_YEAR, LAST_YEAR
+from daibiao.ops.parser import FIRST_YEAR, LAST_YEAR
 
 Year = Annotated[int, Field(ge=FIRST_YEAR, le=LAST_YEAR)]
 

@@ -54,7 +54,8 @@ def dispatch(argv: list[str]) -> int:
     if argv[0] == "--version":
         print_line(f"daibiao {__version__}")
         return 0
-    command = find_command(argv[0], argv[1:])
+    # The general entry lists every option; one for a single option has no description.
+    command = find_command(argv[0], [] if {"-h", "--help"} & set(argv) else argv[1:])
     set_up(command.needs)
     module = cast(CommandModule, importlib.import_module(command.path))
     parser = Parser(command.name, command.help)

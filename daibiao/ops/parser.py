@@ -1,12 +1,17 @@
-"""An argparse parser with Chinese help and error messages."""
+"""An argparse parser with Chinese help and error messages, and types of arguments."""
 
 from __future__ import annotations
 
 import argparse
 import re
+from datetime import date
 from typing import NoReturn
 
 from daibiao.lib.refusal import Refused
+
+# The first people's congresses met in 1954; years outside this range are typos.
+FIRST_YEAR = 1954
+LAST_YEAR = 2200
 
 HEADINGS = {"positional arguments": "参数", "options": "选项"}
 ERROR_TRANSLATIONS = (
@@ -66,3 +71,16 @@ def translate_error(message: str) -> str:
         if pattern.fullmatch(message):
             return pattern.sub(chinese, message)
     return f"命令写法不对（{message}）"
+
+
+def parse_year(text: str) -> int:
+    if not (text.isascii() and text.isdigit() and FIRST_YEAR <= int(text) <= LAST_YEAR):
+        raise argparse.ArgumentTypeError(f"年度“{text}”不对，请写四位数字，如 2025")
+    return int(text)
+
+
+def parse_day(text: str) -> date:
+    try:
+        return date.fromisoformat(text)
+    except ValueError as error:
+        raise argparse.ArgumentTypeError(f"日期“{text}”不对，请写成 2025-11-20") from error

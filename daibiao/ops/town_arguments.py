@@ -3,16 +3,12 @@
 from __future__ import annotations
 
 import argparse
-from datetime import date
 
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
+from daibiao.ops.parser import parse_day, parse_year
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
-
-# The first people's congresses met in 1954; years outside this range are typos.
-FIRST_YEAR = 1954
-LAST_YEAR = 2200
 
 
 class UnknownTown(Refused):
@@ -42,16 +38,3 @@ def period_from_args(town: Township, args: argparse.Namespace) -> Period:
     except ValueError as error:
         first = period_of(town, args.year).first
         raise Refused(f"截至日 {args.as_of} 早于统计期的第一天 {first}，请改 --as-of。") from error
-
-
-def parse_year(text: str) -> int:
-    if not (text.isascii() and text.isdigit() and FIRST_YEAR <= int(text) <= LAST_YEAR):
-        raise argparse.ArgumentTypeError(f"年度“{text}”不对，请写四位数字，如 2025")
-    return int(text)
-
-
-def parse_day(text: str) -> date:
-    try:
-        return date.fromisoformat(text)
-    except ValueError as error:
-        raise argparse.ArgumentTypeError(f"日期“{text}”不对，请写成 2025-11-20") from error

@@ -13,7 +13,8 @@ from daibiao.binder.queries import checklists_for, items_in_force
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_line, progress
-from daibiao.ops.town_arguments import find_town, parse_year
+from daibiao.ops.parser import parse_year
+from daibiao.ops.town_arguments import find_town
 from daibiao.walls.queries import home_named
 
 

@@ -10,7 +10,7 @@ from daibiao.demo.county import MAX_TOWNS, MAX_YEARS, DemoOptions, generate_coun
 from daibiao.demo.description import describe_demo, is_demo_installed, is_taken
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.ops.town_arguments import parse_day
+from daibiao.ops.parser import parse_day
 
 
 class DemoConflict(Refused):

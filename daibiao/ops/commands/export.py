@@ -12,7 +12,8 @@ from daibiao.exports.audit_log import log_export
 from daibiao.exports.blank_sheet import export_blank
 from daibiao.exports.sheet import export, register_named
 from daibiao.ops.output import print_line
-from daibiao.ops.town_arguments import find_town, parse_year
+from daibiao.ops.parser import parse_year
+from daibiao.ops.town_arguments import find_town
 from daibiao.registers.author import Author
 
 

@@ -24,7 +24,8 @@ from daibiao.exchange.review.questions.question_workbook import (
 from daibiao.exchange.write.import_run import walk
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.ops.town_arguments import find_town, parse_year
+from daibiao.ops.parser import parse_year
+from daibiao.ops.town_arguments import find_town
 from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.lines import Severity
 from daibiao.registers.author import Author

@@ -14,7 +14,8 @@ from daibiao.entries.actions import InvalidForm
 from daibiao.entries.lookups import TownLookups
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line
-from daibiao.ops.town_arguments import find_town, parse_day
+from daibiao.ops.parser import parse_day
+from daibiao.ops.town_arguments import find_town
 from daibiao.pasting.actions import ConfirmedEvent, record_event
 from daibiao.pasting.proposal import MAX_CHARACTERS, Proposal, propose
 from daibiao.registers.author import Author

@@ -11,6 +11,7 @@ from daibiao.documents.parsed_document import ParsedDocument, describe_omissions
 from daibiao.documents.reader import parse_document
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line, progress
+from daibiao.ops.parser import UsageError, parse_day, parse_year
 from daibiao.proofreading.facts import Facts, HouseStyle
 from daibiao.proofreading.language_model.proofreader import (
     CODE,
@@ -31,6 +32,19 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "file", type=Path, metavar="FILE", help="要校对的文稿（.docx .doc .wps .pdf .txt）"
     )
+    parser.add_argument("--town", metavar="CODE", help="拿这个乡镇的台账来对")
+    parser.add_argument(
+        "--year",
+        type=parse_year,
+        metavar="YYYY",
+        help="和 --town 一起用：年度；不写就取标题里的年份",
+    )
+    parser.add_argument(
+        "--as-of",
+        type=parse_day,
+        metavar="DATE",
+        help="和 --town 一起用：截至哪一天，如 2025-11-20",
+    )
     parser.add_argument("--hints", action="store_true", help="逐条列出提示；不写就只报提示的条数")
     parser.add_argument(
         "--ignore",
@@ -46,6 +60,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
+    if args.year or args.as_of:
+        raise UsageError("--year 和 --as-of 是拿台账对数字用的，请加上 --town，或者去掉它们。")
     return check(parse_document(args.file), Facts(), args)
 
 

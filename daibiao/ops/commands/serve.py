@@ -62,6 +62,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--host", default="127.0.0.1", metavar="地址", help="默认 127.0.0.1，只有本机能用"
     )
     parser.add_argument("--port", default=8000, type=port, metavar="端口", help="默认 8000")
+    parser.add_argument("--init", action="store_true", help="先做 daibiao init 做的事，再提供服务")
     parser.set_defaults(**vars(network.load_setting().listener))  # the choice saved in the browser
 
 
