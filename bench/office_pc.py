@@ -6,7 +6,8 @@ Each PYTHON is the interpreter of an installation (default: this one); the other
 ratios to the first. A start is `daibiao open` until the page it opens has arrived, the other pages
 load behind it. Processor time is shown too, because it depends less on what else the machine does.
 RSS counts shared libraries once per process, PSS once.
---after-use also imports, writes a report and waits 16 minutes.
+--after-use also imports, writes a report with its PDF, and measures a minute later; with --long
+also after 16 minutes, when the page process has been replaced.
 """
 
 from __future__ import annotations
@@ -68,7 +69,7 @@ def memory(data: Path, label: str) -> dict[str, float]:
     }
 
 
-def measure(python: str, data: Path, *, after_use: bool) -> dict[str, float]:
+def measure(python: str, data: Path, *, after_use: bool, long: bool) -> dict[str, float]:
     starts = []
     for _ in range(1 + STARTS):
         click(python, data, "--stop")
@@ -90,6 +91,9 @@ def measure(python: str, data: Path, *, after_use: bool) -> dict[str, float]:
         day = [sys.executable, "-m", "tests.support.first_day_walk", addresses[-1], SAMPLE]
         subprocess.run(day, cwd=data, env={**os.environ, "PYTHONPATH": str(PROJECT)}, check=True)
         figures |= memory(data, "right after use")
+        time.sleep(60)
+        figures |= memory(data, "a minute later")
+    if after_use and long:
         time.sleep(IDLE_AFTER_USE_SECONDS)
         figures |= memory(data, "idle after use")
     return figures
@@ -99,12 +103,13 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("pythons", nargs="*", default=[sys.executable], type=os.path.abspath)
     parser.add_argument("--after-use", action="store_true")
+    parser.add_argument("--long", action="store_true")
     args = parser.parse_args()
     first: dict[str, float] = {}
     for python in args.pythons:
         with tempfile.TemporaryDirectory() as folder:
             try:
-                figures = measure(python, Path(folder), after_use=args.after_use)
+                figures = measure(python, Path(folder), after_use=args.after_use, long=args.long)
             finally:
                 click(python, Path(folder), "--stop")
         first = first or figures

@@ -25,7 +25,6 @@ from tests.support.standalone import FOLDER
 from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.documents import docx, html, pdf, txt
 from daibiao.documents.reader import read
-from daibiao.ops.preload import preload_fonts
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from daibiao.reports.paper.exporting import export
@@ -45,7 +44,6 @@ def main() -> None:
     daibiao("init")
     generate_county(DemoOptions(towns=1), lambda _: None)
     town = Township.objects.get(code=CODE)
-    preload_fonts()  # as a worker and `daibiao report -o OUT.pdf` do when they start
     for name, step in steps(town, args.template).items():
         took = [timed(step) for _ in range(args.times + 1)]
         say(name, took[0], took[1:])

@@ -12,7 +12,7 @@ from daibiao.lib.file_lock import exclusive_lock
 from daibiao.ops import office_pc
 from daibiao.ops.output import use_utf8
 from daibiao.ops.parent_watch import end_with_parent
-from daibiao.ops.preload import schedule_preload
+from daibiao.ops.preload import SERVER_DELAY, preload_proofreader
 from daibiao.settings import CONFIGURATION
 
 # seconds
@@ -38,4 +38,4 @@ else:
         else nullcontext()
     ):
         _ = get_resolver().url_patterns  # every page is read before the first visitor comes
-    schedule_preload()
+    preload_proofreader(SERVER_DELAY)

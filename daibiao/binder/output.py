@@ -35,7 +35,7 @@ class NothingToBind(Refused):
 def write_volume(
     scope: Scope, evidence: Sequence[Evidence], ending: str, progress: Progress
 ) -> bytes:
-    """Return the file; `ending` is a key of WRITERS. Raises NothingToBind, NoChineseFont."""
+    """Return the file; `ending` is a key of WRITERS. Raises NothingToBind, PdfUnavailable."""
     if scope.period.first > scope.today:
         raise NothingToBind(scope)
     volume = assemble_volume(scope, evidence, progress)
@@ -45,7 +45,7 @@ def write_volume(
 
 
 def write_record_sheet(entry: RegisterRow, ending: str) -> bytes:
-    """Return an event's sheet as the volume binds it. Raises NoChineseFont."""
+    """Return an event's sheet as the volume binds it. Raises PdfUnavailable."""
     showing = CellFormatter(year=entry.year, namesakes=namesakes(entry.township))
     sheet = build_record_sheet(entry, showing)
     return _write(Volume(entry.shared.title, (Leaf(sheet),)), entry.township, ending)

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import asdict, dataclass, field
 from enum import Enum
 
-from daibiao.documents.pdf import available_families, render_first_page, system_fonts, typeset
+from daibiao.documents.pdf import available_families, render_first_page, typeset
 from daibiao.documents.pdf_data import Json
 from daibiao.lib.office_wording import Wording
 from daibiao.lib.qr import drawing
@@ -94,7 +94,7 @@ def _data(board: Board, size: Size, colour: Colour) -> dict[str, Json]:
         "scope": board.wording(SCOPE),
         "rules_title": board.wording("代表之家制度"),
         "code": drawing(board.address) if board.address else "",
-        "fonts": available_families(system_fonts()),
+        "fonts": available_families(),
     }
 
 
@@ -122,4 +122,4 @@ class Label:
 def write_labels(items: Iterable[Label]) -> bytes:
     """Six to a sheet of A4, with lines to cut along."""
     drawn = [{**asdict(label), "code": drawing(label.address)} for label in items]
-    return typeset("labels.typ", {"labels": drawn, "fonts": available_families(system_fonts())})
+    return typeset("labels.typ", {"labels": drawn, "fonts": available_families()})

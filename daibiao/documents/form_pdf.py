@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict
 
 from daibiao.documents import printed_form
-from daibiao.documents.pdf import available_families, system_fonts, typeset
+from daibiao.documents.pdf import available_families, typeset
 from daibiao.documents.pdf_data import Json
 from daibiao.documents.printed_form import PrintedForm
 
@@ -20,14 +20,13 @@ SHEET: dict[str, Json] = {
 
 
 def write(*forms: PrintedForm) -> bytes:
-    """Each form on a page of its own. Raises NoChineseFont."""
-    fonts = system_fonts()
+    """Each form on a page of its own. Raises PdfUnavailable."""
     data = {
         "pages": [page_data(printed) for printed in forms],
         "sheet": SHEET,
-        "fonts": available_families(fonts),
+        "fonts": available_families(),
     }
-    return typeset("form.typ", {"form": data}, fonts)
+    return typeset("form.typ", {"form": data})
 
 
 def page_data(printed: PrintedForm) -> dict[str, Json]:

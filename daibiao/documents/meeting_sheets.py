@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 
-from daibiao.documents.pdf import available_families, system_fonts, typeset
+from daibiao.documents.pdf import available_families, typeset
 
 MAX_SEATS_PER_ROW = 12
 
@@ -28,16 +28,10 @@ def split_into_rows(names: Sequence[str], across: int) -> list[list[str]]:
 
 
 def write_seating(plan: SeatingPlan) -> bytes:
-    """Raises NoChineseFont."""
-    fonts = system_fonts()
-    return typeset(
-        "seating.typ", {"plan": {**asdict(plan), "fonts": available_families(fonts)}}, fonts
-    )
+    """Raises PdfUnavailable."""
+    return typeset("seating.typ", {"plan": {**asdict(plan), "fonts": available_families()}})
 
 
 def write_cards(names: Sequence[str]) -> bytes:
-    """Two cards a page, each printed twice so that it stands folded. Raises NoChineseFont."""
-    fonts = system_fonts()
-    return typeset(
-        "cards.typ", {"cards": {"names": list(names), "fonts": available_families(fonts)}}, fonts
-    )
+    """Two cards a page, each printed twice so that it stands folded. Raises PdfUnavailable."""
+    return typeset("cards.typ", {"cards": {"names": list(names), "fonts": available_families()}})

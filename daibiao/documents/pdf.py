@@ -1,22 +1,20 @@
-"""Write documents as PDF and check fonts. The only module that imports the PDF engine."""
+"""Write documents as PDF and check fonts."""
 
 from __future__ import annotations
 
 import json
 import shutil
 import sys
-from functools import lru_cache
+from functools import cache
 from pathlib import Path
-from threading import Lock
-
-import typst
 
 from daibiao.documents import printed_register
+from daibiao.documents.errors import PdfUnavailable
 from daibiao.documents.paper import Paper
 from daibiao.documents.pdf_data import Json, build_paper_data, wanted_fonts
+from daibiao.documents.pdf_process import ask_engine
 from daibiao.documents.printed_register import PrintedRegister
 from daibiao.documents.text_filter import filter_texts
-from daibiao.lib.refusal import Refused
 
 PACKAGE_ROOT = Path(__file__).parent.parent
 # Fonts that a package brings without telling the system: Debian's texlive-lang-chinese has a 仿宋;
@@ -32,7 +30,7 @@ TEMPLATES = Path(__file__).parent / "templates"
 UNDRAWABLE = "\U0010fffd"  # no font draws it: what looks like it is missing too
 
 
-class NoChineseFont(Refused):
+class NoChineseFont(PdfUnavailable):
     """No Chinese font is installed; Chinese would come out as empty boxes."""
 
     def __init__(self) -> None:
@@ -43,47 +41,33 @@ class NoChineseFont(Refused):
         )
 
 
-def write(paper: Paper, fonts: typst.Fonts | None = None) -> bytes:
-    fonts = fonts or system_fonts()
-    data = {**build_paper_data(paper), "fonts": available_families(fonts)}
-    return typeset(
-        "certificate.typ" if paper.is_certificate else "paper.typ", {"paper": data}, fonts
-    )
+def write(paper: Paper) -> bytes:
+    data = {**build_paper_data(paper), "fonts": available_families()}
+    return typeset("certificate.typ" if paper.is_certificate else "paper.typ", {"paper": data})
 
 
-def write_register(register: PrintedRegister, fonts: typst.Fonts | None = None) -> bytes:
+def write_register(register: PrintedRegister) -> bytes:
     """Write a register as a ruled table on landscape A4."""
-    fonts = fonts or system_fonts()
-    data = {**printed_register.build_register_data(register), "fonts": available_families(fonts)}
-    return typeset("book.typ", {"book": data}, fonts)
+    data = {**printed_register.build_register_data(register), "fonts": available_families()}
+    return typeset("book.typ", {"book": data})
 
 
-def typeset(template: str, inputs: dict[str, Json], fonts: typst.Fonts | None = None) -> bytes:
+def typeset(template: str, inputs: dict[str, Json]) -> bytes:
     """The template filled with data that is handed over as JSON, never pasted into markup."""
-    return _require_bytes(
-        _compiler(template, fonts).compile(format="pdf", sys_inputs=_json_inputs(inputs))
-    )
+    return _fill(TEMPLATES / template, inputs, options={"format": "pdf"})[0]
 
 
 def typeset_in(folder: Path, template: str, inputs: dict[str, Json]) -> bytes:
     """Like `typeset`, for a long document that reads its pictures from `folder`."""
     for file in TEMPLATES.glob("*.typ"):
         shutil.copyfile(file, folder / file.name)
-    compiler = typst.Compiler(folder / template, root=folder, font_paths=system_fonts())
     # Tags for screen readers cost more memory than the pages, and this is for the printer.
-    output = compiler.compile(format="pdf", sys_inputs=_json_inputs(inputs), pdf_tags=False)
-    return _require_bytes(output)
+    return _fill(folder / template, inputs, options={"format": "pdf", "pdf_tags": False})[0]
 
 
 def query(template: str, inputs: dict[str, Json], label: str) -> Json:
     """Lay the template out, and return the value of its metadata with that label."""
-    compiler = typst.Compiler(
-        TEMPLATES / template,
-        root=TEMPLATES,
-        font_paths=system_fonts(),
-        sys_inputs=_json_inputs(inputs),
-    )
-    return json.loads(compiler.query(label, field="value", one=True))
+    return json.loads(_fill(TEMPLATES / template, inputs, label=label)[0])
 
 
 def render_first_page(template: str, inputs: dict[str, Json], ppi: float) -> bytes:
@@ -93,43 +77,29 @@ def render_first_page(template: str, inputs: dict[str, Json], ppi: float) -> byt
 
 def render_pages(template: str, inputs: dict[str, Json], ppi: float) -> list[bytes]:
     """Every page as a PNG."""
-    output = _compiler(template).compile(format="png", ppi=ppi, sys_inputs=_json_inputs(inputs))
-    return [_require_bytes(page) for page in (output if isinstance(output, list) else [output])]
+    return _fill(TEMPLATES / template, inputs, options={"format": "png", "ppi": ppi})
 
 
-def _compiler(template: str, fonts: typst.Fonts | None = None) -> typst.Compiler:
-    return typst.Compiler(TEMPLATES / template, root=TEMPLATES, font_paths=fonts or system_fonts())
-
-
-def _json_inputs(inputs: dict[str, Json]) -> dict[str, str]:
+def _fill(template: Path, inputs: dict[str, Json], **job: object) -> list[bytes]:
     shown = filter_texts(inputs)
-    return {name: json.dumps(value, ensure_ascii=False) for name, value in shown.items()}
+    texts = {name: json.dumps(value, ensure_ascii=False) for name, value in shown.items()}
+    return _ask(template=str(template), root=str(template.parent), inputs=texts, **job)
 
 
-def _require_bytes(output: bytes | list[bytes] | None) -> bytes:
-    if not isinstance(output, bytes):
-        raise TypeError(f"the PDF engine returned {type(output).__name__}")
-    return output
+def _ask(**job: object) -> list[bytes]:
+    folders = [str(folder) for folder in FONT_FOLDERS if folder.is_dir()]
+    return ask_engine({"font_folders": folders, **job})
 
 
-def system_fonts() -> typst.Fonts:
-    """Return the installed fonts, waiting if another thread is scanning for them."""
-    with _FONT_SCAN_LOCK:
-        return scan_fonts()
+@cache
+def installed_families() -> frozenset[str]:
+    """The names of all font families on this machine."""
+    return frozenset(name.decode() for name in _ask())
 
 
-_FONT_SCAN_LOCK = Lock()
-
-
-@lru_cache(maxsize=1)
-def scan_fonts() -> typst.Fonts:
-    """Takes 0.1 to 0.2 s, so it is done once."""
-    return typst.Fonts(font_paths=[folder for folder in FONT_FOLDERS if folder.is_dir()])
-
-
-def available_families(fonts: typst.Fonts) -> dict[str, list[Json]]:
+def available_families() -> dict[str, list[Json]]:
     """For each use the families that are really there, best first; digits may have their own."""
-    installed = set(fonts.families())
+    installed = installed_families()
     by_use = {
         use: [f for f in families if f in installed] for use, families in wanted_fonts().items()
     }
@@ -138,7 +108,7 @@ def available_families(fonts: typst.Fonts) -> dict[str, list[Json]]:
     return {use: [*_digits_of(families, installed), *families] for use, families in by_use.items()}
 
 
-def _digits_of(families: list[str], installed: set[str]) -> list[Json]:
+def _digits_of(families: list[str], installed: frozenset[str]) -> list[Json]:
     """The digits of FandolFang have no serifs, those of its sister have."""
     is_needed = families[0].startswith("FandolFang") and "FandolSong" in installed
     return [{"name": "FandolSong", "covers": "latin-in-cjk"}] if is_needed else []
@@ -148,9 +118,9 @@ def _digits_of(families: list[str], installed: set[str]) -> list[Json]:
 
 
 def missing_glyphs(words: str) -> list[str]:
-    """The characters of the words that cannot be printed, each once. Raises NoChineseFont."""
+    """The characters of the words that cannot be printed, each once. Raises PdfUnavailable."""
     characters = [character for character in dict.fromkeys(words) if not character.isspace()]
-    fonts = available_families(system_fonts())["song"]
+    fonts = available_families()["song"]
     images = render_pages(
         "glyphs.typ", {"glyphs": {"signs": [*characters, UNDRAWABLE], "fonts": fonts}}, ppi=72
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, dataclass, field
 from enum import Enum
 
-from daibiao.documents.pdf import available_families, render_first_page, system_fonts, typeset
+from daibiao.documents.pdf import available_families, render_first_page, typeset
 from daibiao.documents.pdf_data import Json
 from daibiao.lib.office_wording import Wording
 from daibiao.lib.qr import drawing
@@ -65,5 +65,5 @@ def _data(poster: Poster, size: PosterSize) -> dict[str, Json]:
         "width": size.value[0],
         "height": size.value[1],
         "code": drawing(poster.address) if poster.address else "",
-        "fonts": available_families(system_fonts()),
+        "fonts": available_families(),
     }

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 
-from daibiao.documents.pdf import available_families, system_fonts, typeset
+from daibiao.documents.pdf import available_families, typeset
 
 
 @dataclass(frozen=True)
@@ -33,7 +33,6 @@ class SignInSheet:
 
 
 def write(sheet: SignInSheet) -> bytes:
-    """Raises NoChineseFont."""
-    fonts = system_fonts()
-    data = {**asdict(sheet), "fonts": available_families(fonts)}
-    return typeset("signin.typ", {"sheet": data}, fonts)
+    """Raises PdfUnavailable."""
+    data = {**asdict(sheet), "fonts": available_families()}
+    return typeset("signin.typ", {"sheet": data})

@@ -22,7 +22,7 @@ StorePicture = Callable[[Picture], str | None]
 
 
 def write(volume: Volume) -> bytes:
-    """Raises NoChineseFont."""
+    """Raises PdfUnavailable."""
     # As files, hundreds of photographs are not copied with every copy of the data.
     with TemporaryDirectory(prefix="daibiao-volume-") as name:
         folder, numbers = Path(name), count()
@@ -37,7 +37,7 @@ def write(volume: Volume) -> bytes:
 
 
 def first_pages(volume: Volume) -> list[int]:
-    """Return the number of each leaf's first page in the PDF. Raises NoChineseFont."""
+    """Return the number of each leaf's first page in the PDF. Raises PdfUnavailable."""
     data = _volume_data(volume, lambda _: None)
     return list(pdf.query(TEMPLATE, {"volume": data}, "<first-pages>"))
 
@@ -56,7 +56,7 @@ def _volume_data(volume: Volume, store: StorePicture) -> dict[str, Json]:
             "caption": record_sheet.CAPTION_SIZE,
             "text_pitch": volume_text.PITCH,
         },
-        "fonts": pdf.available_families(pdf.system_fonts()),
+        "fonts": pdf.available_families(),
     }
 
 

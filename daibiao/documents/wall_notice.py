@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from daibiao.documents.paper import Paper
-from daibiao.documents.pdf import available_families, system_fonts, typeset
+from daibiao.documents.pdf import available_families, typeset
 from daibiao.documents.pdf_data import build_paper_data
 
 A4_TO_A3 = 2**0.5
@@ -13,13 +13,11 @@ NAME_PITCH = 32.0
 
 
 def write(paper: Paper) -> bytes:
-    """A PDF. Raises NoChineseFont."""
-    fonts, data = system_fonts(), build_paper_data(paper)
+    """A PDF. Raises PdfUnavailable."""
+    data = build_paper_data(paper)
     sheet = {
         name: value if isinstance(value, str) else value * A4_TO_A3
         for name, value in data["sheet"].items()
     }
     sheet |= {"inner": MARGIN, "outer": MARGIN, "table_size": NAME_SIZE, "table_pitch": NAME_PITCH}
-    return typeset(
-        "paper.typ", {"paper": {**data, "sheet": sheet, "fonts": available_families(fonts)}}, fonts
-    )
+    return typeset("paper.typ", {"paper": {**data, "sheet": sheet, "fonts": available_families()}})

@@ -18,7 +18,7 @@ ENDINGS = (WORD, PDF)
 
 
 def write(made: BuiltPaper, ending: str) -> bytes:
-    """Return the file's bytes. Only a `Roll` can be a workbook. Raises NoChineseFont for a PDF."""
+    """Return the file's bytes. Only a `Roll` can be a workbook. Raises PdfUnavailable for a PDF."""
     if isinstance(made, Paper):
         return docx.write(made) if ending == WORD else pdf.write(made)
     if isinstance(made, Roll) and ending == EXCEL:

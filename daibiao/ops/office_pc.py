@@ -1,6 +1,6 @@
 """Single-process mode for an office PC: load lazily, and restart when idle to free memory.
 
-Fonts and word lists take hundreds of megabytes, which only the end of a process gives back.
+Word lists take hundreds of megabytes, which only the end of a process gives back.
 """
 
 from __future__ import annotations

@@ -1,47 +1,17 @@
-"""Preload fonts and word lists in the background."""
+"""Load word lists ahead of their use."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from contextlib import suppress
-from threading import Thread, Timer
+from threading import Timer
 
-from daibiao.documents.paper import Block, Kind, Paper, line
-from daibiao.documents.pdf import write
-from daibiao.lib.refusal import Refused
-
-# In seconds; delayed so as not to slow the first page.
-FONT_DELAY = 10
-PROOFREADING_DELAY = 30
+SERVER_DELAY = 30  # seconds; so as not to slow the first page
 
 
-def preload_fonts() -> None:
-    """Typeset a small document in the background, to load the template and fonts."""
-    Thread(target=_typeset_sample, name="warm", daemon=True).start()
-
-
-def schedule_preload() -> None:
-    """Schedule the loading of fonts, then of the proofreader's word lists and patterns."""
-    _after(FONT_DELAY, _typeset_sample)
-    _after(PROOFREADING_DELAY, _load_proofreader)
-
-
-def preload_proofreader() -> None:
+def preload_proofreader(delay: float = 1) -> None:
     """Read the proofreader's word lists in the background, once the current page has been sent."""
-    _after(1, _load_proofreader)
-
-
-def _after(seconds: float, work: Callable[[], None]) -> None:
-    timer = Timer(seconds, work)
+    timer = Timer(delay, _load_proofreader)
     timer.daemon = True
     timer.start()
-
-
-def _typeset_sample() -> None:
-    sample_block = Block(Kind.BODY, line("预热，不保存。第1次。"))
-    headings = (Block(Kind.HEADING_1, line("一、预热")), Block(Kind.HEADING_2, line("（一）预热")))
-    with suppress(Refused):
-        write(Paper(title=line("预热"), blocks=(*headings, sample_block), issuer=line("本机")))
 
 
 def _load_proofreader() -> None:

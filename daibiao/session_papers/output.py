@@ -31,7 +31,7 @@ ALWAYS_SERVED = {
 
 
 def render(content: Printable, ending: str) -> bytes:
-    """A Word file or a PDF. Raises NoChineseFont."""
+    """A Word file or a PDF. Raises PdfUnavailable."""
     if isinstance(content, Volume):
         return volume_docx.write(content) if ending == "docx" else volume_pdf.write(content)
     if isinstance(content, tuple):

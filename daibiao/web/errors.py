@@ -16,6 +16,7 @@ from django.core.exceptions import (
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 
+from daibiao.documents.errors import PdfUnavailable
 from daibiao.lib.storage_faults import Fault
 from daibiao.ops.error_messages import diagnose
 from daibiao.people.models import User
@@ -133,6 +134,8 @@ def server_error(request: HttpRequest) -> HttpResponse:
         retry_context = {}
     fault = diagnose(sys.exception())
     why = FAULTS.get(fault, "") if fault else ""
+    if isinstance(error := sys.exception(), PdfUnavailable):
+        why = str(error)
     return render(
         request,
         "web/500.html",

@@ -6,7 +6,6 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-import typst
 
 from daibiao.documents import pdf
 from daibiao.documents.page_standard import BODY_FONT
@@ -30,16 +29,17 @@ def test_text_is_never_interpreted_as_markup(words_of: Words) -> None:
     assert "".join(nasty.split()) in "".join(text.split())
 
 
-def test_missing_chinese_fonts_are_reported(paper: Paper) -> None:
+def test_missing_chinese_fonts_are_reported(paper: Paper, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(pdf, "installed_families", lambda: frozenset({"DejaVu Sans"}))
     with pytest.raises(pdf.NoChineseFont, match="没有可用的中文字体"):
-        pdf.write(paper, typst.Fonts(include_system_fonts=False))
+        pdf.write(paper)
 
 
 @pytest.mark.needs("fonts")
 def test_the_body_is_set_in_the_best_face_that_the_machine_has(
     paper: Paper, tmp_path: Path
 ) -> None:
-    here = set(pdf.system_fonts().families())
+    here = pdf.installed_families()
     best = next(family for family in BODY_FONT.families if family in here)
     (tmp_path / "made.pdf").write_bytes(pdf.write(paper))
     used = run(program("pdffonts"), tmp_path / "made.pdf").lower()

@@ -12,7 +12,8 @@ from pathlib import Path
 from django.conf import settings
 
 from daibiao.configuration import Configuration
-from daibiao.documents.pdf import NoChineseFont, available_families, system_fonts
+from daibiao.documents.errors import PdfUnavailable
+from daibiao.documents.pdf import available_families
 from daibiao.exchange.models import BookBytes
 from daibiao.files.models import Attachment
 from daibiao.files.store import is_intact
@@ -75,6 +76,6 @@ def check_attachments() -> Iterator[str]:
 def check_pdf_font() -> Iterator[str]:
     """Check that a Chinese font is available for PDFs."""
     try:
-        available_families(system_fonts())
-    except NoChineseFont as error:
+        available_families()
+    except PdfUnavailable as error:
         yield str(error)

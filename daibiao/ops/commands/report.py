@@ -10,11 +10,10 @@ from typing import Any
 
 from daibiao.documents.paper import Paper
 from daibiao.events.columns import CAMPAIGN
-from daibiao.exchange.write.unwritten_rows import left_in
+from daibiao.exchange.queries import left_in
 from daibiao.figures.codes import base_of, filters_of
 from daibiao.ops.commands.figures import warn_of_unwritten
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.ops.preload import preload_fonts
 from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
 from daibiao.proofreading.typos.bigrams import reduced_notice
 from daibiao.reports.drafts.conversion import draft_of
@@ -49,8 +48,6 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(args: argparse.Namespace) -> int:
     writer_for(args.out)
-    if args.out.suffix.lower() == ".pdf":
-        preload_fonts()  # reads the fonts while the figures are counted
     town = find_town(args.town)
     past = read_uploaded_report(args.file)
     report, context = renew_text(

@@ -31,5 +31,5 @@ def writer_for(path: Path) -> Callable[[Paper], bytes]:
 
 
 def export(paper: Paper, path: Path) -> None:
-    """Write the file atomically. Raises UnknownFormat, OSError or NoChineseFont."""
+    """Write the file atomically. Raises UnknownFormat, OSError or PdfUnavailable."""
     write_atomically(path, writer_for(path)(paper))

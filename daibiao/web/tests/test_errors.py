@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import sqlite3
+from pathlib import Path
 
 import pytest
 from django.db import OperationalError
 from django.test import Client
 from django.urls import reverse
 
+from daibiao.documents.pdf_process import end_idle_engines
 from daibiao.people.models import Role
 from tests.support.builders import a_township, an_account
 
@@ -50,3 +52,12 @@ def test_error_page_keeps_the_submitted_form(
     assert answer.status_code == 500
     assert "1. 王建国 &lt;b&gt;参加&lt;/b&gt;</textarea>" in page
     assert "磁盘满了" in page
+
+
+@pytest.mark.slow
+def test_a_pdf_that_cannot_be_made_is_explained(
+    clerk: Client, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    end_idle_engines()
+    monkeypatch.setattr("sys.executable", str(tmp_path / "missing"))
+    assert "排版程序没有正常运行" in clerk.get(reverse("due-digest")).content.decode()

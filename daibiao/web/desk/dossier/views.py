@@ -23,7 +23,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from daibiao.activities.models import Campaign
 from daibiao.documents import form_docx, form_pdf
-from daibiao.documents.pdf import NoChineseFont
+from daibiao.documents.errors import PdfUnavailable
 from daibiao.documents.printed_form import PrintedForm
 from daibiao.dossier import counts
 from daibiao.dossier.actions import answer, object_to
@@ -274,7 +274,7 @@ def _forms_response(
     write, content_type, disposition = WRITERS[ending]
     try:
         data = write(*pages)
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         messages.error(request, str(error))
         return None
     name = quote(f"{name}.{ending}")

@@ -12,7 +12,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
-from daibiao.documents.pdf import NoChineseFont
+from daibiao.documents.errors import PdfUnavailable
 from daibiao.election_papers.ballot_proofs import BallotProof, load_ballot_proof
 from daibiao.election_papers.notices_candidates import order_of
 from daibiao.election_papers.template import PaperContext
@@ -116,7 +116,7 @@ def _round_context(access: ElectionAccess, result: PollResult) -> dict[str, Any]
 def _proof(access: ElectionAccess, poll: Poll) -> BallotProof | None:
     try:
         return load_ballot_proof(PaperContext(records=access.records, on=access.election.day), poll)
-    except NoChineseFont:
+    except PdfUnavailable:
         return None
 
 
@@ -187,6 +187,6 @@ def download_ballot_proof(request: HttpRequest, election: int, poll: int) -> Htt
             messages.success(request, f"{poll_row.contest}选票：{read.name}已校对。")
     except ValidationError as error:
         messages.error(request, "；".join(error.messages))
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         messages.error(request, str(error))
     return redirect("election-district", election, poll_row.contest_id)

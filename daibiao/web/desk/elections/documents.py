@@ -19,8 +19,8 @@ from django.utils.safestring import mark_safe
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.documents import html, wall_notice
+from daibiao.documents.errors import PdfUnavailable
 from daibiao.documents.paper import Paper, line
-from daibiao.documents.pdf import NoChineseFont
 from daibiao.documents.printed_register import PrintedRegister as Roll
 from daibiao.election_papers.ballot_proofs import ballots_to_print
 from daibiao.election_papers.catalogue import BY_CODE, FORMS, NOTICES, SESSION_NOTICE
@@ -114,7 +114,7 @@ def download_document(request: HttpRequest, election: int, code: str, ending: st
             data = wall_notice.write(document)
         else:
             data = write(document, ending)
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         messages.error(request, str(error))
         return redirect("election-papers", election)
     content_type = CONTENT_TYPES[ending]

@@ -17,7 +17,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from daibiao.documents import docx
 from daibiao.documents.boards import COLOURS, SIZES, Colour, Size, preview, write
-from daibiao.documents.pdf import NoChineseFont
+from daibiao.documents.errors import PdfUnavailable
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.homes.actions import hang_board
 from daibiao.homes.models import BoardPrint
@@ -95,7 +95,7 @@ def preview_board(request: HttpRequest, home: int) -> HttpResponse:
     shown = boards_of([home_row], timezone.localdate(), site_url(request))[home_row.pk]
     try:
         png = preview(with_photos(shown), colour=_colour(request))
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         return HttpResponse(
             str(error),
             status=HTTPStatus.UNPROCESSABLE_ENTITY,
@@ -117,7 +117,7 @@ def download_board(request: HttpRequest, home: int) -> HttpResponseBase:
             home=home_row, on=timezone.localdate(), site=site_url(request), by=desk.author
         )
         data = write(printed.board, form.cleaned_data["size"] or Size.WALL, _colour(request))
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         messages.error(request, str(error))
         return redirect("home-board", home=home_row.pk)
     return pdf_response(data, f"{home_row}展板第{printed.row.edition}版")

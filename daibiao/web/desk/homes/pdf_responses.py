@@ -10,7 +10,7 @@ from django.http import FileResponse, HttpRequest
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect
 
-from daibiao.documents.pdf import NoChineseFont
+from daibiao.documents.errors import PdfUnavailable
 from daibiao.web.site import NO_ADDRESS, site_url
 
 
@@ -32,7 +32,7 @@ def labels_response(
         return redirect(back)
     try:
         data = draw(site)
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         messages.error(request, str(error))
         return redirect(back)
     return None if data is None else pdf_response(data, name)

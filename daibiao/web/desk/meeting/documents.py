@@ -15,13 +15,13 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.congress.actions import sitting_of
 from daibiao.congress.kinds.agenda import Topic
 from daibiao.congress.kinds.sessions import Official, without_answer_mark
+from daibiao.documents.errors import PdfUnavailable
 from daibiao.documents.meeting_sheets import (
     SeatingPlan,
     split_into_rows,
     write_cards,
     write_seating,
 )
-from daibiao.documents.pdf import NoChineseFont
 from daibiao.entries.roll import roll_of
 from daibiao.events.models import Event, Presence
 from daibiao.lib.refusal import Refused
@@ -137,7 +137,7 @@ def download_document(request: HttpRequest, pk: int, kind: str, ending: str) -> 
     name, content = found
     try:
         data = render(content, ending)
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         messages.error(request, str(error))
         return redirect("meeting", pk=pk)
     return file_response(data, f"{name} {event.title}", ending)
@@ -154,7 +154,7 @@ def download_seating_sheet(request: HttpRequest, pk: int, kind: str) -> HttpResp
     name, write = SHEETS[kind]
     try:
         data = write(desk, event, int(across) if across.isdecimal() else DEFAULT_SEATS_PER_ROW)
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         messages.error(request, str(error))
         return redirect("meeting-agenda", pk=pk)
     return as_pdf(data, f"{name} {event.title}".replace("/", "、"))

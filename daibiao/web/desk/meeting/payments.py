@@ -17,7 +17,8 @@ from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.congress.actions import sitting_of
 from daibiao.congress.timetable import Timetable
-from daibiao.documents.pdf import NoChineseFont, write_register
+from daibiao.documents.errors import PdfUnavailable
+from daibiao.documents.pdf import write_register
 from daibiao.documents.printed_register import PrintedColumn, PrintedRegister
 from daibiao.entries.live_attendance import members_of
 from daibiao.entries.meeting_subsidies import days_attended, duration
@@ -305,7 +306,7 @@ def download_signature_list(request: HttpRequest, pk: int) -> HttpResponseBase:
         return pdf_response(
             write_register(printout), f"误工补贴签领表 {event.title}".replace("/", "、")
         )
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         messages.error(request, str(error))
         return redirect("meeting-money", pk=pk)
 

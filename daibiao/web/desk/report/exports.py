@@ -10,7 +10,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from daibiao.documents.pdf import NoChineseFont
+from daibiao.documents.errors import PdfUnavailable
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.people.queries import author_of
 from daibiao.reports.actions import note_export
@@ -55,7 +55,7 @@ def export_report(request: HttpRequest, report: int, ending: str) -> HttpRespons
         paper, name = paper_of(draft, open_spans, dress_of(row), pictures_of(row, draft)), row.name
     try:
         data = WRITERS[f".{ending}"](paper)
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         context = {"desk": desk, "report": row, "why": str(error)}
         return render(
             request, "desk/report/export.html", context, status=HTTPStatus.UNPROCESSABLE_ENTITY

@@ -10,7 +10,7 @@ from django.http.response import HttpResponseBase
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from daibiao.documents.pdf import NoChineseFont
+from daibiao.documents.errors import PdfUnavailable
 from daibiao.documents.posters import POSTER_SIZES, preview_poster, write_poster
 from daibiao.walls.annual_poster import build_poster
 from daibiao.web.desk.access import get_desk
@@ -29,7 +29,7 @@ def serve_poster_preview(request: HttpRequest) -> HttpResponseBase:
     desk = get_desk(request)
     try:
         png = preview_poster(build_poster(desk.town, desk.period, site_url(request)))
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         return HttpResponse(
             str(error),
             status=HTTPStatus.UNPROCESSABLE_ENTITY,
@@ -47,7 +47,7 @@ def download_poster(request: HttpRequest, size: str) -> HttpResponseBase:
     content = build_poster(desk.town, desk.period, site_url(request))
     try:
         data = write_poster(content, POSTER_SIZES[size])
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         return HttpResponse(
             str(error),
             status=HTTPStatus.UNPROCESSABLE_ENTITY,

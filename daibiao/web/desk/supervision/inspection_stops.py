@@ -13,8 +13,8 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.documents import pdf
+from daibiao.documents.errors import PdfUnavailable
 from daibiao.documents.paper import Block, Kind, Paper, line
-from daibiao.documents.pdf import NoChineseFont
 from daibiao.supervision.actions import count_sheets, set_route
 from daibiao.supervision.kinds.stops import FULL
 from daibiao.supervision.models import Inspection
@@ -104,6 +104,6 @@ def download_score_sheet(request: HttpRequest, pk: int) -> HttpResponseBase:
     )
     try:
         return as_pdf(pdf.write(paper), f"{event.title}评分表".replace("/", "、"))
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         messages.error(request, str(error))
         return redirect("stops", pk=pk)

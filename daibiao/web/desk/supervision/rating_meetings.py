@@ -12,8 +12,8 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
+from daibiao.documents.errors import PdfUnavailable
 from daibiao.documents.paper import Paper, line
-from daibiao.documents.pdf import NoChineseFont
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.rating_meetings import (
     DEPUTIES,
@@ -127,7 +127,7 @@ def download_paper(
         raise Http404
     try:
         data = output.render(_content(paper, desk, meeting, known), ending)
-    except NoChineseFont as error:
+    except PdfUnavailable as error:
         messages.error(request, str(error))
         return redirect("rating", slug=slug, pk=pk)
     return file_response(data, f"{meeting.kind.name} {PAPER_NAMES[paper]}", ending)
