@@ -15,6 +15,7 @@ BENCHMARKS = {
     "office": ("Django's admin", ""),
     "first_screens": ("a list page", ""),
     "drafting": ("the page of figures", ""),
+    "cold_start": ("a bare start of Django", ""),
     "session_kit": ("python-docx", ""),
     "saving": ("the same forms without the shared form layer", ""),
     "pasting": ("the empty form of a register", ""),

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
 from daibiao.documents.front_matter import (
@@ -15,15 +14,14 @@ from daibiao.documents.front_matter import (
 )
 from daibiao.documents.outline import parse_numbering
 from daibiao.documents.paper import Part
+from daibiao.lib.lazy_regex import lazy_re
 
-ATTACHMENT_LIST = re.compile(r"附件[：:]\s*")
-ATTACHMENT_NUMBER = re.compile(r"\d{1,2}[.．、]")
-PRINTED = re.compile(rf"(.*?)\s*((?=\S)(?:{DATE.pattern})(?:【[^【】]*】)*\s*印[发制]?)\s*")
-_COPIES = re.compile(r"(?:抄\s*[送报]|主题词)\s*[：:]")
-_OTHER_IMPRINT_LINE = re.compile(
-    r"(?:[主分]?送|[报发]|报送|打印|校对)\s*[：:]|[（(]?共印\s*\d+\s*份"
-)
-_POSTSCRIPT = re.compile(r"[（(].{2,60}[）)]|(?:联系人|联系电话|电话)[：:].{1,50}")
+ATTACHMENT_LIST = lazy_re(r"附件[：:]\s*")
+ATTACHMENT_NUMBER = lazy_re(r"\d{1,2}[.．、]")
+PRINTED = lazy_re(rf"(.*?)\s*((?=\S)(?:{DATE.pattern})(?:【[^【】]*】)*\s*印[发制]?)\s*")
+_COPIES = lazy_re(r"(?:抄\s*[送报]|主题词)\s*[：:]")
+_OTHER_IMPRINT_LINE = lazy_re(r"(?:[主分]?送|[报发]|报送|打印|校对)\s*[：:]|[（(]?共印\s*\d+\s*份")
+_POSTSCRIPT = lazy_re(r"[（(].{2,60}[）)]|(?:联系人|联系电话|电话)[：:].{1,50}")
 _MAX_LINES_TO_TABLE = 4  # lines from an attachment's label to its table
 MAX_IMPRINT_CHARS = 200
 

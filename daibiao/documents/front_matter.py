@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 from daibiao.documents.outline import is_heading, parse_numbering
 from daibiao.documents.paper import Part
+from daibiao.lib.lazy_regex import lazy_re
 
 MAX_TITLE_CHARS = 60
 MAX_LINE_CHARS = 30  # of a title in several lines, of a signature
@@ -15,38 +16,38 @@ MAX_LINES = 4  # of a title, of a corner note
 _BLANK = "0-9XxＸ×*＊_＿〇Oo"
 _NUMERALS = "一二三四五六七八九十〇零○"
 _COUNT = rf"[\d{_NUMERALS}]{{1,3}}"
-DATE = re.compile(
+DATE = lazy_re(
     rf"[{_BLANK}\s]{{1,8}}年[{_BLANK}\s]{{1,4}}月(?:[{_BLANK}\s]{{1,4}}日)?"
     rf"|[{_NUMERALS}]{{4}}年[{_NUMERALS}]{{1,3}}月(?:[{_NUMERALS}]{{1,3}}日)?"
     r"|20\d\d\.\d{1,2}\.\d{1,2}"
 )
-BODY_NAME = re.compile(
+BODY_NAME = lazy_re(
     r"(?:政府|主席团|委员会|常委会|办公室|办事处|大会|人大|工委|党委|秘书处|[办站所局组])(?:[（(]盖?章[）)])?$"
 )
-ANNEX = re.compile(rf"附\s*[件表录]\s*({_COUNT}(?:[-－.]\d{{1,2}})?)?(?:\s*[：:]\s*|\s+|$)")
+ANNEX = lazy_re(rf"附\s*[件表录]\s*({_COUNT}(?:[-－.]\d{{1,2}})?)?(?:\s*[：:]\s*|\s+|$)")
 # the word that says what kind of paper it is
 _KINDS = (
     "报告|总结|汇报|方案|通知|规定|办法|条例|细则|讲话|致辞|发言|函|简报|简况|纪要|决议|决定|公告|公报"
     "|请示|批复|说明|名单|主持词"
 )
-_ENDS_IN_KIND = re.compile(rf"(?:{_KINDS}|表|清单)(?:[（(][^（）()]{{1,8}}[）)])?$")
-TITLE_END = re.compile(
+_ENDS_IN_KIND = lazy_re(rf"(?:{_KINDS}|表|清单)(?:[（(][^（）()]{{1,8}}[）)])?$")
+TITLE_END = lazy_re(
     rf"(?:{_KINDS}|计划|要点|意见|制度|材料|情况|工作|议程|安排|回顾|节录）|草案）|稿）|(?<!代)表|清单)$"
 )
-_SUBTITLE = re.compile(
+_SUBTITLE = lazy_re(
     r"[—－–-]{1,2}|[（(].*(?:会议|通过|修正|年|月|日)|[（(][^（）()]{0,8}(?:书面|草案|稿|摘要)[^（）()]{0,4}[）)]$"
 )
 # 镇人大主席　王建国: whoever speaks stands between title and 各位代表
-_SPEAKER = re.compile(
+_SPEAKER = lazy_re(
     r"(?:[\u4e00-\u9fffXx×＊*]{2,24}(?:主席|主任|镇长|乡长|书记|代表|委员|组长)[ \u3000]*)?"
     r"[\u4e00-\u9fff·Xx×＊*]{1,4}(?:[ \u3000]+[\u4e00-\u9fffXx×＊*]{1,2})?"
 )
-SIGNER = re.compile(r"\s*签\s*发\s*人\s*[：:]\s*")
-_NUMBER = re.compile(
+SIGNER = lazy_re(r"\s*签\s*发\s*人\s*[：:]\s*")
+_NUMBER = lazy_re(
     rf"[\u4e00-\u9fffXx×]{{1,12}}\s*[〔\[【（(﹝［][{_BLANK}\s]{{2,6}}[〕\]】）)﹞］]\s*第?[{_BLANK}\s]{{0,6}}号"
     rf"(?:{SIGNER.pattern}.{{0,20}})?"
 )
-_CORNER = re.compile(
+_CORNER = lazy_re(
     rf".*(?:(?:会议?|参阅)(?:文件|材料|资料)|(?:文件|材料|资料)\s*(?:之{_COUNT}|[（(]?{_COUNT}[）)]?))[）)]?"
     rf"|[（(]?(?:内部(?:资料|文件|材料)|注意保[存密]|会后收回|[秘机绝]密|[特加]急).{{0,12}}"
     rf"|\d{{6}}|{ANNEX.pattern}"

@@ -2,23 +2,22 @@
 
 from __future__ import annotations
 
-import re
-
 from daibiao.documents.paper import HEADINGS, Kind
+from daibiao.lib.lazy_regex import lazy_re
 
 _CHINESE = "[一二三四五六七八九十百〇零]{1,4}"
 _NUMBERINGS = (
     (
         Kind.HEADING_1,
-        re.compile(rf"{_CHINESE}(?:[、．.]|[ \u3000]+(?=\S))|第{_CHINESE}[章编节部分]"),
+        lazy_re(rf"{_CHINESE}(?:[、．.]|[ \u3000]+(?=\S))|第{_CHINESE}[章编节部分]"),
     ),
-    (Kind.HEADING_1, re.compile(r"[壹贰叁肆伍陆柒捌玖拾](?:[、．.]|[ \u3000]+(?=\S))")),
-    (Kind.HEADING_2, re.compile(rf"[（(]{_CHINESE}[)）]")),
-    (Kind.HEADING_3, re.compile(r"\d{1,2}(?:[．、]|\.(?!\d))")),
-    (Kind.HEADING_4, re.compile(r"[（(]\d{1,2}[)）]")),
+    (Kind.HEADING_1, lazy_re(r"[壹贰叁肆伍陆柒捌玖拾](?:[、．.]|[ \u3000]+(?=\S))")),
+    (Kind.HEADING_2, lazy_re(rf"[（(]{_CHINESE}[)）]")),
+    (Kind.HEADING_3, lazy_re(r"\d{1,2}(?:[．、]|\.(?!\d))")),
+    (Kind.HEADING_4, lazy_re(r"[（(]\d{1,2}[)）]")),
 )
 # 2025年工作回顾: the great parts of a report often bear no number
-_PART = re.compile(
+_PART = lazy_re(
     r"(?:\d{4}年度?|[二][〇○零一二三四五六七八九]{3}年度?|过去[一五]年|[今明去]年|一年来|五年来|今后[一五]?年?|下一步|下一阶段|[上下]半年)"
     r"[^，。；：！？、\s]{0,14}(?:回顾|总结|主要工作|安排|打算|任务|计划|思路|情况|重点|建议|目标|举措|措施|[的点]工作|工作意见)"
 )

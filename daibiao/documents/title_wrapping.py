@@ -2,30 +2,30 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 from itertools import combinations, pairwise
 
 from daibiao.documents.page_standard import COLUMNS
 from daibiao.documents.paper import Line, Run, text_of
 from daibiao.documents.signature_layout import text_width
+from daibiao.lib.lazy_regex import lazy_re
 
 # 20 characters of 22 pt fit on a line; two are left free so that the title does not touch the edge
 MAX_LINE_CHARS = 18
 _MAX_LINES = 3
 _FORBIDDEN = 1000
-_GOOD_AFTER = re.compile(
+_GOOD_AFTER = lazy_re(
     r"(?:关于|人民代表大会|人大主席团|主席团|常务委员会|常委会|委员会|代表大会|人民政府|办公室|人大|会议|代表"
     r"|贯彻落实|开展|年度|年|届|次会议|[省市县区乡镇]|街道|[》）”、])$"
 )
-_GOOD_BEFORE = re.compile(r"关于|《|（|“|工作|情况|实施|述职|办理|会议")
-_NEVER_BEFORE = re.compile(r"[的了之和与及》）”、，：。年月日届次]")
-_UNBREAKABLE = re.compile(
+_GOOD_BEFORE = lazy_re(r"关于|《|（|“|工作|情况|实施|述职|办理|会议")
+_NEVER_BEFORE = lazy_re(r"[的了之和与及》）”、，：。年月日届次]")
+_UNBREAKABLE = lazy_re(
     r"\d+(?:年度?|月|日|届|次)?|第[一二三四五六七八九十百〇\d]+[届次]|人大代表|人大主席团|代表之家|社会主义"
     r"|中国特色|新时代|现代化|代表大会"
 )
-_OCCASION = re.compile("[—（][^。]*在[^。]+会议?上）?")
-_QUOTED = re.compile("《[^》]*》|“[^”]*”|（[^）]*）")
+_OCCASION = lazy_re("[—（][^。]*在[^。]+会议?上）?")
+_QUOTED = lazy_re("《[^》]*》|“[^”]*”|（[^）]*）")
 
 
 def title_lines(title: Line) -> tuple[Line, ...]:

@@ -14,7 +14,6 @@ from daibiao.documents import page_standard
 from daibiao.documents.chart_bars import Bar, bars_of
 from daibiao.documents.paper import Block
 from daibiao.documents.word_xml import Element, clean, el, paragraph, run, val
-from daibiao.lib.sheets.table import write_plain_workbook
 
 _OFFICE = "http://schemas.openxmlformats.org"
 _A = f"{_OFFICE}/drawingml/2006/main"
@@ -66,6 +65,9 @@ def _node(
 
 
 def _part(bars: list[Bar], document: Part, number: int) -> Part:
+    # few papers have a chart, and the libraries for workbooks are slow to load
+    from daibiao.lib.sheets.table import write_plain_workbook  # noqa: PLC0415
+
     package = document.package
     rows: list[list[str | float]] = [["", "数量"]]
     rows += [[clean(bar.name), bar.value] for bar in bars]

@@ -1,14 +1,18 @@
-"""Where imported rows came from."""
+"""Where imported rows came from, and what imports left unwritten."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from functools import reduce
 from operator import or_
+from typing import Any
 
 from django.db.models import Q
 
+from daibiao.exchange.kinds.unwritten import OPEN, LeftBook
 from daibiao.exchange.models import ImportedRow
+from daibiao.places.models import Township
 
 
 def find_source_lines(rows: Iterable[tuple[str, int]]) -> list[ImportedRow]:
@@ -18,3 +22,54 @@ def find_source_lines(rows: Iterable[tuple[str, int]]) -> list[ImportedRow]:
     lines = list(imported.select_related("batch").order_by("-pk"))
     unique = {(line.file, line.sheet, line.line): line for line in reversed(lines)}
     return list(unique.values())[::-1]
+
+
+@dataclass(frozen=True)
+class Left:
+    """The unwritten rows and sheets of one township and year."""
+
+    year: int
+    workbooks: Sequence[LeftBook]
+
+    def __bool__(self) -> bool:
+        return bool(self.workbooks)
+
+    @property
+    def rows(self) -> int:
+        return sum(len(workbook.lines) for workbook in self.workbooks)
+
+    @property
+    def sheets(self) -> int:
+        return sum(len(workbook.sheets) for workbook in self.workbooks)
+
+    @property
+    def words(self) -> str:
+        """How much is missing, to be put before 没有写入."""
+        parts = [f"{self.rows} 行"] if self.rows else []
+        parts += [f"{self.sheets} 张表"] if self.sheets else []
+        return " 和 ".join(parts) + " "
+
+    def as_json(self) -> dict[str, Any]:
+        files = [workbook.file for workbook in self.workbooks]
+        return {"rows": self.rows, "sheets": self.sheets, "files": files}
+
+    @property
+    def files(self) -> str:
+        names = [f"《{workbook.file}》" for workbook in self.workbooks]
+        return "、".join(names[:3]) + (f" 等 {len(names)} 个文件" if names[3:] else "")
+
+
+def left_in(township: Township, year: int) -> Left:
+    open_workbooks = LeftBook.objects.filter(batch__township=township, batch__year=year, **OPEN)
+    return Left(year, list(open_workbooks.select_related("batch")))
+
+
+def left_by_year(township: Township) -> list[Left]:
+    """What is open of each year, the newest first."""
+    by_year: dict[int, list[LeftBook]] = {}
+    open_workbooks = LeftBook.objects.filter(batch__township=township, **OPEN).select_related(
+        "batch"
+    )
+    for workbook in open_workbooks.order_by("-batch__year", "pk"):
+        by_year.setdefault(workbook.batch.year, []).append(workbook)
+    return [Left(year, workbooks) for year, workbooks in by_year.items()]

@@ -4,16 +4,18 @@ from __future__ import annotations
 
 import re
 
+from daibiao.lib.lazy_regex import lazy_re
+
 _WIDE: dict[int, int | str | None] = {0xFF10 + i: 0x30 + i for i in range(10)}
 _WIDE |= {0xFF21 + i: 0x41 + i for i in range(26)} | {0xFF41 + i: 0x61 + i for i in range(26)}
 _WIDE |= {ord("／"): "/", ord("．"): ".", ord("％"): "%", ord("＋"): "+", ord("－"): "-"}
 _WIDE |= {0x3000: " ", 0xA0: " ", 0x2002: " ", 0x2003: " ", 0x200B: None, 0xFEFF: None}
-_SPACE = re.compile(r"\s+")
+_SPACE = lazy_re(r"\s+")
 # Most texts need no change, and one search is cheaper than two rewrites.
-_UNTIDY = re.compile(f"[\\s{''.join(map(chr, _WIDE))}]")
+_UNTIDY = lazy_re(f"[\\s{''.join(map(chr, _WIDE))}]")
 
 # A ditto mark or phrase, with optional dashes and brackets around it.
-_DITTO = re.compile(
+_DITTO = lazy_re(
     r"[-—–―_~～.·…=|（(\[「]*"
     r"(?:[〃″“”\"＂〞〟々]+|[↑⇑⇧⬆]|'{2,}|′{2,}|’{2,}|`{2,}|、、|,,"
     r"|[同仝][上前左]?(?:同|一?[行栏格条])?|同[上前]?[日天月村人组]|同上[项站家户处所类款]|上同|同样"

@@ -13,6 +13,7 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from daibiao.lib.cell_text import half_width, is_nothing
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN, to_chinese
 
 EPOCH = dt.date(1899, 12, 30)
@@ -50,52 +51,48 @@ class ParsedDates:
 
 
 NOTHING = ParsedDates()
-_CHINESE = re.compile(
+_CHINESE = lazy_re(
     r"[〇○零一二三四五六七八九十廿]+(?=\s*[年月日号])|(?<=月)[一二三四五六七八九十廿]+"
 )
-_DONE_ON = re.compile(
-    r"(已[^\d（()）]{1,8})[（(]([^（()）]*\d[^（()）]*)[)）]"
-)  # 已反馈（4月15日）
-_BRACKET = re.compile(r"[（(\[【][^）)\]】]*[）)\]】]")
-_NOISE = re.compile(
+_DONE_ON = lazy_re(r"(已[^\d（()）]{1,8})[（(]([^（()）]*\d[^（()）]*)[)）]")  # 已反馈（4月15日）
+_BRACKET = lazy_re(r"[（(\[【][^）)\]】]*[）)\]】]")
+_NOISE = lazy_re(
     r"(星期|礼拜|周)[一二三四五六日天]|(上|下|中)午|早上|晚上|晚|凌晨|\d{1,2}[:：]\d{2}(:\d{2})?|"
     r"^(?:准备|计划|预计|打算|拟|定)[于在]?(?=[\d元])|(?<=[日号月\d])(?:召?开|举[行办])$|"
     r"\d{1,2}[时点](\d{1,2}分|整|半)?|左右|前后|以前|之前|开始|当天|(?<=[日号月\d])[前起止]$"
 )
 _SEP = r"\s*[年./\-—–·、,，。]\s*"
-_FULL = re.compile(
+_FULL = lazy_re(
     rf"(\d{{4}}){_SEP}(\d{{1,2}})(?:\s*[月./\-—–·、,，。]\s*|\s+(?=\d+\s*[日号]))(\d{{1,2}})"
     r"(?!\d|\s*月)(?:\s*[日号])?"
 )
 # 23.5.6 is a day, 12.1-12.3 are two
-_SHORT_YEAR = re.compile(
+_SHORT_YEAR = lazy_re(
     r"(\d{2})\s*(?:年\s*|([./\-、])(?=\d{1,2}\2))(\d{1,2})\s*[月./\-、]\s*(\d{1,2})(?!\d|\s*月)(?:\s*[日号])?"
 )
 # as spreadsheets in English write it
-_YEAR_LAST = re.compile(r"(\d{1,2})([./\-])(\d{1,2})\2((?:19|20)\d{2})(?!\d)")
-_COMPACT_DATE = re.compile(r"((?:19|20)\d{2})(0[1-9]|1[0-2])([0-3]\d)(?!\d)")
+_YEAR_LAST = lazy_re(r"(\d{1,2})([./\-])(\d{1,2})\2((?:19|20)\d{2})(?!\d)")
+_COMPACT_DATE = lazy_re(r"((?:19|20)\d{2})(0[1-9]|1[0-2])([0-3]\d)(?!\d)")
 _YEAR_MONTH = re.compile(
     r"(\d{4})\s*[年./\-—·]\s*(\d{1,2})(?!\d)\s*月?份?\s*(上旬|中旬|下旬|底|末|初|上半月|下半月)?"
 )
 # 24年3月份; 2年3个月 is how long something takes
-_SHORT_YEAR_MONTH = re.compile(
+_SHORT_YEAR_MONTH = lazy_re(
     r"(?<!\d)([0-3]\d)\s*年\s*(\d{1,2})\s*月份?\s*(上旬|中旬|下旬|底|末|初|上半月|下半月)?"
 )
-_COMPACT_MONTH = re.compile(r"((?:19|20)\d{2})(0[1-9]|1[0-2])(?!\d)")
-_MONTH_DAY = re.compile(r"(\d{1,2})\s*[月./\-·]\s*(\d{1,2})(?!\d)(?:\s*[日号])?(?!月)")
-_MONTH = re.compile(r"(\d{1,2})\s*月份?\s*(上旬|中旬|下旬|底|末|初|上半月|下半月)?")
-_DAY = re.compile(r"(\d{1,2})(?!\d|\s*[人名位户条个件份次元])(?:\s*[日号])?(?!月|年)")
-_YEAR = re.compile(r"((?:19|20)\d{2})\s*年?度?$")
-_BETWEEN = re.compile(r"\s*(--|[-—–―~～－至到])+\s*|\s*[、,，;；和及与&\s/+]\s*|(?<=[日号])(?=\d)")
-_RANGE = re.compile(r"[-—–―~～－至到]")
-_THIS_YEAR = re.compile(r"^(?:今年|本年度?|当年|公元|['’‘](?=\d))")
-_LUNAR = re.compile(rf"农历|阴历|旧历|[正腊冬]月|闰.月|月初[{ONE_TO_TEN}]")
-_NUMERALS = re.compile(r"[〇零一二三四五六七八九十廿]+")
-_ALL_NUMERALS = re.compile(
-    r"[〇零一二三四五六七八九十廿]+([./\-][〇零一二三四五六七八九十廿]+){1,2}"
-)
-_SPACED = re.compile(r"(?<=\d{4}) +(\d{1,2}) +(?=\d{1,2}$)")
-_ENGLISH = re.compile(
+_COMPACT_MONTH = lazy_re(r"((?:19|20)\d{2})(0[1-9]|1[0-2])(?!\d)")
+_MONTH_DAY = lazy_re(r"(\d{1,2})\s*[月./\-·]\s*(\d{1,2})(?!\d)(?:\s*[日号])?(?!月)")
+_MONTH = lazy_re(r"(\d{1,2})\s*月份?\s*(上旬|中旬|下旬|底|末|初|上半月|下半月)?")
+_DAY = lazy_re(r"(\d{1,2})(?!\d|\s*[人名位户条个件份次元])(?:\s*[日号])?(?!月|年)")
+_YEAR = lazy_re(r"((?:19|20)\d{2})\s*年?度?$")
+_BETWEEN = lazy_re(r"\s*(--|[-—–―~～－至到])+\s*|\s*[、,，;；和及与&\s/+]\s*|(?<=[日号])(?=\d)")
+_RANGE = lazy_re(r"[-—–―~～－至到]")
+_THIS_YEAR = lazy_re(r"^(?:今年|本年度?|当年|公元|['’‘](?=\d))")
+_LUNAR = lazy_re(rf"农历|阴历|旧历|[正腊冬]月|闰.月|月初[{ONE_TO_TEN}]")
+_NUMERALS = lazy_re(r"[〇零一二三四五六七八九十廿]+")
+_ALL_NUMERALS = lazy_re(r"[〇零一二三四五六七八九十廿]+([./\-][〇零一二三四五六七八九十廿]+){1,2}")
+_SPACED = lazy_re(r"(?<=\d{4}) +(\d{1,2}) +(?=\d{1,2}$)")
+_ENGLISH = lazy_re(
     r"(?P<a>\d{1,2})?[\s-]*(?P<m>jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[.\s-]*"
     r"(?P<b>\d{1,2}(?!\d))?,?[\s-]*(?P<y>\d{4}|\d{2})?$",
     re.IGNORECASE,
@@ -104,7 +101,7 @@ _ENGLISH_MONTHS = "janfebmaraprmayjunjulaugsepoctnovdec"
 
 
 # Fast path for nearly all dates: 2025.3.4, 2025-03-04, 2025年3月4日, 3月4日.
-_COMMON_FORMAT = re.compile(
+_COMMON_FORMAT = lazy_re(
     r"(?:(20[0-4][0-9])[年./-]|(?=[0-9]+月))(0?[1-9]|1[0-2])[月./-](0?[1-9]|[12][0-9]|3[01])日?"
 )
 
@@ -163,7 +160,7 @@ def _is_order_ambiguous(match: re.Match[str]) -> bool:
     return first != other and max(first, other) <= MONTHS
 
 
-_YEAR_END = re.compile(r"年(?:底|末|内|终)(?:之?前|以前)?")
+_YEAR_END = lazy_re(r"年(?:底|末|内|终)(?:之?前|以前)?")
 
 
 def _normalize(text: str) -> str:

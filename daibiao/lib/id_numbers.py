@@ -11,6 +11,7 @@ import unicodedata
 from collections.abc import Iterator
 from typing import Any
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.nested_texts import map_texts, texts_in
 
 MIN_DIGITS = 15
@@ -20,7 +21,7 @@ LABEL_REACH = 12  # characters before a number in which its label may stand
 
 _SPACER = "[ \u3000\u00a0-]"
 # Written in one piece, in fours as on a card, or as region, birthday and serial number.
-_CANDIDATE = re.compile(
+_CANDIDATE = lazy_re(
     rf"\d(?<!\d\d)(?:\d{{14,22}}[XxＸｘ×]?"
     rf"|\d{{3}}(?:{_SPACER}\d{{4}}){{3}}(?:{_SPACER}?\d{{1,2}}[\dXx]?)?"
     rf"|\d{{5}}{_SPACER}(?:\d{{8}}|\d{{4}}{_SPACER}\d{{4}}){_SPACER}\d{{3}}[\dXx]"
@@ -28,14 +29,14 @@ _CANDIDATE = re.compile(
 )
 _REGION = r"(?:1[1-5]|2[1-3]|3[1-7]|4[1-6]|5[0-4]|6[1-5]|71|8[1-3])\d{4}"
 _MONTH_AND_DAY = r"(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])"
-_IDENTITY = re.compile(
+_IDENTITY = lazy_re(
     rf"{_REGION}(?:(?:19|20)\d\d{_MONTH_AND_DAY}\d{{3}}[\dX]|\d\d{_MONTH_AND_DAY}\d{{3}})"
 )
-_UNIONPAY = re.compile(r"6[02]\d{14,17}")
-_OTHER_CARD = re.compile(r"[3459]\d{15,18}")
-_LABEL = re.compile(r"身份证|身份号|证件号|卡号|[账帐][号户]|银行卡|社保卡|一卡通|一折通|存折")
-_IN_A_CODE = re.compile(r"[0-9A-Za-z]{3}$")  # such as a digest
-_AFTER_A_POINT = re.compile(r"\d\.$")
+_UNIONPAY = lazy_re(r"6[02]\d{14,17}")
+_OTHER_CARD = lazy_re(r"[3459]\d{15,18}")
+_LABEL = lazy_re(r"身份证|身份号|证件号|卡号|[账帐][号户]|银行卡|社保卡|一卡通|一折通|存折")
+_IN_A_CODE = lazy_re(r"[0-9A-Za-z]{3}$")  # such as a digest
+_AFTER_A_POINT = lazy_re(r"\d\.$")
 MAX_FRACTION_DIGITS = 17  # of a float; after "1." anything longer is an item of a numbered list
 
 

@@ -6,6 +6,7 @@ import re
 from functools import lru_cache
 
 from daibiao.lib.cell_text import is_nothing
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_chinese
 
 _CIRCLED = "①②③④⑤⑥⑦⑧⑨⑩⑪⑫⑬⑭⑮⑯⑰⑱⑲⑳"
@@ -22,24 +23,24 @@ _OTHER_CIRCLES = {
     )
     for at in range(count)
 }
-_OTHER_CIRCLE = re.compile(f"[{''.join(map(chr, _OTHER_CIRCLES))}]")
+_OTHER_CIRCLE = lazy_re(f"[{''.join(map(chr, _OTHER_CIRCLES))}]")
 _MARKS = (
-    re.compile(r"[（(](\d{1,2})[)）]"),
-    re.compile(rf"([{_CIRCLED}])"),
-    re.compile(r"(?<![\d.])(\d{1,2})\s*(?:[、．]|[.](?!\d|20\d\d年)|[.](?=20\d\d年)|[)）])"),
-    re.compile(r"[（(]([一二三四五六七八九十]{1,3})[)）]"),
-    re.compile(r"(?:(?<=^)|(?<=[\s；;。，,]))([一二三四五六七八九十]{1,3})(?:、|是)"),
-    re.compile(r"[第其]([一二三四五六七八九十]{1,3})[，,、：:]"),
-    re.compile(r"(?:议题|议程|事项)([一二三四五六七八九十]{1,3}|\d{1,2})\s*[：:、.．]"),
+    lazy_re(r"[（(](\d{1,2})[)）]"),
+    lazy_re(rf"([{_CIRCLED}])"),
+    lazy_re(r"(?<![\d.])(\d{1,2})\s*(?:[、．]|[.](?!\d|20\d\d年)|[.](?=20\d\d年)|[)）])"),
+    lazy_re(r"[（(]([一二三四五六七八九十]{1,3})[)）]"),
+    lazy_re(r"(?:(?<=^)|(?<=[\s；;。，,]))([一二三四五六七八九十]{1,3})(?:、|是)"),
+    lazy_re(r"[第其]([一二三四五六七八九十]{1,3})[，,、：:]"),
+    lazy_re(r"(?:议题|议程|事项)([一二三四五六七八九十]{1,3}|\d{1,2})\s*[：:、.．]"),
 )
 # A cheap pre-check for the first marker of any style; few texts have one.
-_FIRST = re.compile(
+_FIRST = lazy_re(
     # Distinct first characters make the search three times as fast.
     r"①|（(?:0?[1１]|一)[)）]|\((?:0?[1１]|一)[)）]|0[1１]\s*[、．.)）]|1\s*[、．.)）]|１\s*[、．.)）]"
     r"|一[、是]|[第其]一[，,、：:]|议题[一1]|议程[一1]|事项[一1]"
 )
-_LINES = re.compile(r"[\n\r；;|｜]+")
-_SEVERAL = re.compile(rf"{_FIRST.pattern}|\n|\r|[；;|｜]")
+_LINES = lazy_re(r"[\n\r；;|｜]+")
+_SEVERAL = lazy_re(rf"{_FIRST.pattern}|\n|\r|[；;|｜]")
 _EDGES = " \u3000\n\t；;。，,、"
 
 

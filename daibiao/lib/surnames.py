@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
+
+from daibiao.lib.lazy_regex import lazy_re
 
 SURNAMES = frozenset(
     "伍聂王李张刘陈杨黄赵吴周徐孙马朱胡郭何林罗高郑梁谢宋唐许韩邓冯曹彭曾肖萧田董潘袁蔡蒋余于杜叶程魏苏"
@@ -23,17 +24,17 @@ RARE = frozenset(
     "伊暴厉束幸韶印宿怀从咸籍阴能苍闻贡劳申扶堵宰寿通尚农别充慕习宦鱼容慎终居衡步满弘国广禄东沃利蔚越师"
     "融空那毋养须丰相后红益公督楚法汝钦归海帅况有琴伯赏墨哈年爱言福水云昌凤皮危粟老普依买撖朵禾牙虎"
 )
-DOUBLE = re.compile(r"欧阳|上官|司马|诸葛|令狐|皇甫|尉迟|东方|慕容|司徒|夏侯|端木|公孙|轩辕")
+DOUBLE = lazy_re(r"欧阳|上官|司马|诸葛|令狐|皇甫|尉迟|东方|慕容|司徒|夏侯|端木|公孙|轩辕")
 # what Tibetan and Mongolian names without a surname are made of: 扎西次仁, 乌云其其格
-_MINORITY_NAME = re.compile(
+_MINORITY_NAME = lazy_re(
     r"(?:扎西|次仁|卓玛|央金|普布|尼玛|边巴|达瓦|平措|桑珠|罗布|强巴|多吉|拉姆|德吉|格桑|洛桑|旺堆|曲珍|白玛|"
     r"次旦|索朗|旦增|丹增|仁青|顿珠|贡布|巴桑|米玛|拉巴|次央|曲扎|加措|嘉措|江村|江措|旺姆|旺久|益西|土登|群培|"
     r"巴特尔|其其格|高娃|格日勒|图雅|巴雅尔|朝克图|毕力格|乌云|乌兰|苏和|哈斯|那仁|萨仁|斯琴|娜仁|阿拉坦|宝音|"
     r"德力格尔|额尔德尼|吉日嘎拉|呼和|白音|朝鲁|塔娜|托娅|通拉嘎){2,3}"
 )
-_NAME_CHARACTERS = re.compile(r"[一-鿿㐀-䶿]{2,3}|[一-鿿·]{4,12}")
+_NAME_CHARACTERS = lazy_re(r"[一-鿿㐀-䶿]{2,3}|[一-鿿·]{4,12}")
 # 陈述, 金额, 高中, 白天 and whoever else begins like a person
-_NO_PERSON = re.compile(
+_NO_PERSON = lazy_re(
     r"(村|镇|乡|县|社|组|局|所|站|办|部|委|(?<![小喜春银金桂玉])会|校|院|厂|队|户|界|层|[人干社羊]群|们|员|长|任|记|席|导|众|等"
     r"|[高初其当集]中|[专农之大国公老厂店亲]家|[村居选人公农市移渔牧乡]民)$"
 )

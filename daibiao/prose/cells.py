@@ -7,25 +7,27 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 
-PLAIN_NUMBER = re.compile(r"\d{1,9}(?:\.\d{1,4})?|[xXｘＸ×_＿]{2,8}|[（(]\s*[）)]")
+from daibiao.lib.lazy_regex import lazy_re
+
+PLAIN_NUMBER = lazy_re(r"\d{1,9}(?:\.\d{1,4})?|[xXｘＸ×_＿]{2,8}|[（(]\s*[）)]")
 # 1,234, +5%, 3/4, 持平: never recomputed, but must be flagged if carried over from last year.
-_OTHER_NUMBER = re.compile(
+_OTHER_NUMBER = lazy_re(
     r"(?!(?:19|20)\d\d\s?[.．/\-—年])(?=.*\d)[\d.．,，/／+＋\-－—±约近超余多↑↓▲▼\s]{1,14}[%％]?"
     "|(?:基本)?持平"
 )
 # tables drawn in plain text; 接待情况表（人次｜条数） names the columns behind the first
-_BORDERS = re.compile("[｜|]")
-_BRACKETED_HEADERS = re.compile(r"（([^（）\n]*[｜|][^（）\n]*)）")
+_BORDERS = lazy_re("[｜|]")
+_BRACKETED_HEADERS = lazy_re(r"（([^（）\n]*[｜|][^（）\n]*)）")
 # 主席团会议次数：6 is a row of two cells
-_LABELLED = re.compile(
+_LABELLED = lazy_re(
     r"^((?!.*(?:电话|手机|邮编|编号|号码|QQ|传真|序号|页|附[件表录]))"
     r"(?:\d{1,2}[.．、])?[\u4e00-\u9fff（）%]{2,16})[：: ](?=\d{1,6}(?:\.\d+)?[ ]*$)",
     re.MULTILINE,
 )
 # copied from a web page or a PDF, a table has only spaces; 合 计 is one cell
-_GAP = re.compile(r"(?<=\S)(?!(?<=[合总小])\s+计)[ \u3000]+(?=\S)")
-_NO_ROW = re.compile("[。，；：\t]|电话|传真|邮编")
-_NUMBER = re.compile(rf"(?:{PLAIN_NUMBER.pattern})(?![年月日\d])[\u4e00-\u9fff%％]{{0,3}}")
+_GAP = lazy_re(r"(?<=\S)(?!(?<=[合总小])\s+计)[ \u3000]+(?=\S)")
+_NO_ROW = lazy_re("[。，；：\t]|电话|传真|邮编")
+_NUMBER = lazy_re(rf"(?:{PLAIN_NUMBER.pattern})(?![年月日\d])[\u4e00-\u9fff%％]{{0,3}}")
 _MAX_CAPTION_LENGTH = 40
 
 

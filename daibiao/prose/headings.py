@@ -5,24 +5,25 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN
 
 _HAN = "[一二三四五六七八九十百零〇]+"
 # the outermost style first: a paragraph takes the first style that fits
 _STYLES: tuple[tuple[str, re.Pattern[str]], ...] = (
-    ("chapter", re.compile(rf"第{_HAN}[章节编篇部]分?[\s　、：:]*")),
-    ("article", re.compile(rf"第(?:{_HAN}|\d+)条[\s　：:、]*")),
-    ("（一）", re.compile(rf"[（(]{_HAN}[)）]、?\s*")),
-    ("一、", re.compile(rf"{_HAN}[、.．]\s*")),
-    ("一 ", re.compile(rf"{_HAN}[ \u3000]+(?=\S)")),
-    ("一是", re.compile(rf"{_HAN}(?:是|要|抓)(?=[^，。]{{2,}})|其[{ONE_TO_TEN}][，、是]")),
-    ("（1）", re.compile(r"[（(]\d{1,2}[)）]、?\s*|[\u2474-\u2487]")),
-    ("①", re.compile(r"[\u2460-\u2473]")),
-    ("1、", re.compile(r"\d{1,2}、\s*")),
-    ("1.", re.compile(r"\d{1,2}[.．](?!\d)\s*")),
-    ("——", re.compile(r"(?:——|—|--)(?=[\u4e00-\u9fff])")),
+    ("chapter", lazy_re(rf"第{_HAN}[章节编篇部]分?[\s　、：:]*")),
+    ("article", lazy_re(rf"第(?:{_HAN}|\d+)条[\s　：:、]*")),
+    ("（一）", lazy_re(rf"[（(]{_HAN}[)）]、?\s*")),
+    ("一、", lazy_re(rf"{_HAN}[、.．]\s*")),
+    ("一 ", lazy_re(rf"{_HAN}[ \u3000]+(?=\S)")),
+    ("一是", lazy_re(rf"{_HAN}(?:是|要|抓)(?=[^，。]{{2,}})|其[{ONE_TO_TEN}][，、是]")),
+    ("（1）", lazy_re(r"[（(]\d{1,2}[)）]、?\s*|[\u2474-\u2487]")),
+    ("①", lazy_re(r"[\u2460-\u2473]")),
+    ("1、", lazy_re(r"\d{1,2}、\s*")),
+    ("1.", lazy_re(r"\d{1,2}[.．](?!\d)\s*")),
+    ("——", lazy_re(r"(?:——|—|--)(?=[\u4e00-\u9fff])")),
 )
-_ENDS = re.compile(r"[。：:！!？?；;]")
+_ENDS = lazy_re(r"[。：:！!？?；;]")
 
 
 @dataclass(frozen=True, kw_only=True)

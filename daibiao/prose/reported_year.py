@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from enum import IntEnum
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.dates import YEAR_DIGITS, Date, parse_year
 from daibiao.prose.spans import Span
 
@@ -17,45 +18,45 @@ LAST_SESSION_MONTH = 6
 BODY_SHARE = 0.75
 MAX_TITLE_LENGTH = 30
 
-YEAR = re.compile(rf"(?<!\d)({YEAR_DIGITS})(?=\s?年)")
+YEAR = lazy_re(rf"(?<!\d)({YEAR_DIGITS})(?=\s?年)")
 _YEAR = rf"{YEAR.pattern}\s?年度?"
 _REVIEW = "总结|报告|汇报|回顾|述职|小结|情况|通报|简报|纪实"
 _PLAN = "计划|打算|要点|安排|预案|方案"
-_GENRE = re.compile(f"{_REVIEW}|{_PLAN}")
-_MASTHEAD = re.compile(r".*(?:〔\d+〕|第.{1,4}期|\d月\d+日|文件$|材料之?.?$)|附件|[^\d]{0,12}简报$")
-_BODY = re.compile("[。；]|[：:]$|^[一二]、")
-_BARE_YEAR = re.compile(r"(?<![\d〔])(20[1-9]\d)(?![\d.〕—~至-]|\s?年)")
-_BLANK_YEAR = re.compile("[xXｘＸ×*＊_＿□ 　]{2}年")
-_REPORTS_ON = re.compile(
+_GENRE = lazy_re(f"{_REVIEW}|{_PLAN}")
+_MASTHEAD = lazy_re(r".*(?:〔\d+〕|第.{1,4}期|\d月\d+日|文件$|材料之?.?$)|附件|[^\d]{0,12}简报$")
+_BODY = lazy_re("[。；]|[：:]$|^[一二]、")
+_BARE_YEAR = lazy_re(r"(?<![\d〔])(20[1-9]\d)(?![\d.〕—~至-]|\s?年)")
+_BLANK_YEAR = lazy_re("[xXｘＸ×*＊_＿□ 　]{2}年")
+_REPORTS_ON = lazy_re(
     rf"(?<!做好){_YEAR}(?:以来|全年|上半年)?的?(?:(?:主要|各项|[镇乡]?人大|主席团)的?){{0,2}}(?:工作|履职情况)"
     f"(?!{_PLAN}|思路|任务|重点|部署|目标|建议|设想)"
 )
-_SUBTITLE = re.compile(
+_SUBTITLE = lazy_re(
     rf"^(?:[—－–-]{{1,2}}[^\d，。]{{0,20}}|[（(]){_YEAR}(?!.{{1,3}}月)[^，。]{{0,30}}$"
 )
-_REVIEW_HEADING = re.compile(
+_REVIEW_HEADING = lazy_re(
     rf"^(?:一、|第一部分)?\s*(?:关于|过去的)?{_YEAR}[^，。\d]{{0,12}}(?:回顾|主要工作|工作情况|工作总结)$"
 )
-_BEFORE_OWN_DATE = re.compile(
+_BEFORE_OWN_DATE = lazy_re(
     r"\s*(?:([—－–-]{1,4})|[（(])?\s?|.*(?:填[报表]|汇报)(?:日期|时间)[：:\t]\s?"
 )
-_AFTER_OWN_DATE = re.compile(
+_AFTER_OWN_DATE = lazy_re(
     r"\s?([^，。\n]{0,16}在[^，。\n]{4,40})?[）)]?[ \u3000\r]*$", re.MULTILINE
 )
 _AT_CLAUSE_START = rf"(?<![^\s。！：，、）]){_YEAR}"
-_ACCOUNT = re.compile(
+_ACCOUNT = lazy_re(
     rf"{_AT_CLAUSE_START}(?:以来)?(?:[，,]|(?=我))"
     r"(?![^。\n]{0,30}(?:将|拟|(?<![主重])要|打算|计划|思路|任务|安排|我们想)|是)"
 )
-_OUTLOOK = re.compile(
+_OUTLOOK = lazy_re(
     rf"{_AT_CLAUSE_START}的?(?:主要|重点)?(?:工作)?(?:任务|打算|安排|思路|计划|要点)[：:]?\s*\n"
 )
-SINGLE_YEAR = re.compile(rf"{YEAR.pattern}(?!年(?:以来|至|到|-|—))")
-_WITH_A_COUNT = re.compile(
+SINGLE_YEAR = lazy_re(rf"{YEAR.pattern}(?!年(?:以来|至|到|-|—))")
+_WITH_A_COUNT = lazy_re(
     rf"{SINGLE_YEAR.pattern}(?=年(?:(?!将|拟|计划|安排|打算|任务|力争|争取|想|[是要])[^。\n]){{0,30}}"
     r"\d[次件条名个项人场])"
 )
-_TERM = re.compile("本届|换届以来|任期|届内|[三四五]年(?:来|的?工作)")
+_TERM = lazy_re("本届|换届以来|任期|届内|[三四五]年(?:来|的?工作)")
 
 
 class Basis(IntEnum):

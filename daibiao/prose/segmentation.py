@@ -8,17 +8,18 @@ from functools import cache, lru_cache
 from itertools import repeat
 from pathlib import Path
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.spans import Span
 
 # Both include the closing punctuation. A statement also ends at a semicolon.
-SENTENCE = re.compile(r"[^。！？\n]+[。！？]*[”’」]?")
-STATEMENT = re.compile(r"[^。！？；;\n]+[。！？；;]?")
+SENTENCE = lazy_re(r"[^。！？\n]+[。！？]*[”’」]?")
+STATEMENT = lazy_re(r"[^。！？；;\n]+[。！？；;]?")
 MAX_WORD_LENGTH = 4
 MAX_PHRASE_LENGTH = 6
 UNKNOWN_COST = 18.0
 _PADDING = " \t\r\u2002\u2003\u3000\xa0\ufeff"
-_CLOSING = re.compile("[。！？]+[”’」]?$")
-_STROKE = re.compile(r"(?<=[次条件起人户个%％元名项])[ \t]*[／/|｜](?=\s*[\u4e00-\u9fff]{2,8}\d)")
+_CLOSING = lazy_re("[。！？]+[”’」]?$")
+_STROKE = lazy_re(r"(?<=[次条件起人户个%％元名项])[ \t]*[／/|｜](?=\s*[\u4e00-\u9fff]{2,8}\d)")
 _FREQUENCIES = Path(__file__).parent / "words" / "frequencies.txt"
 
 

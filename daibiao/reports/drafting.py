@@ -32,7 +32,7 @@ from daibiao.reports.periods import first_half
 from daibiao.reports.picture_edits import LANDSCAPE_WIDTH_MM, PORTRAIT_WIDTH_MM
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.sentences.rendering import Renderer
-from daibiao.reports.uploads.reader import PICTURE_KEY_CHARS
+from daibiao.reports.uploads.structure import PICTURE_KEY_CHARS
 
 YEARS_OF_A_TERM = 5
 MAX_PHOTOS = 3

@@ -19,7 +19,7 @@ from daibiao.reports.pictures import picture_files
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.storage import UndoableAction, write_draft
-from daibiao.reports.uploads.reader import PICTURE_KEY_CHARS
+from daibiao.reports.uploads.structure import PICTURE_KEY_CHARS
 
 LANDSCAPE_WIDTH_MM = 130
 PORTRAIT_WIDTH_MM = 80

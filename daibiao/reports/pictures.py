@@ -10,7 +10,7 @@ from daibiao.files.models import Attachment
 from daibiao.files.queries import content_of, files_of
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.models import Report
-from daibiao.reports.uploads.reader import PICTURE_KEY_CHARS
+from daibiao.reports.uploads.structure import PICTURE_KEY_CHARS
 
 
 def picture_files(report: Report) -> dict[str, Attachment]:

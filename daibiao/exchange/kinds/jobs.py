@@ -9,7 +9,6 @@ from django.db.models import TextChoices
 
 from daibiao.catalogue import BY_CODE
 from daibiao.places.models import Township
-from daibiao.reading.lines import columns_not_stored
 from daibiao.registers.sealed import SealedJSON, SealedWords
 from daibiao.registers.sealing_model import SealingModel
 
@@ -193,6 +192,9 @@ class JobSheet(SealingModel):
     @property
     def unread_words(self) -> str:
         """The columns of which nothing is stored."""
+        # every command loads the models, and only an import needs the readers
+        from daibiao.reading.lines import columns_not_stored  # noqa: PLC0415
+
         named = columns_not_stored(self.unread, dict(self.in_remark))[:MAX_LISTED_COLUMNS]
         return "、".join(f"{heading}（{cells} 格）" for heading, cells in named)
 

@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import zlib
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
-from typing import Any
 
 from django.db import transaction
 from django.utils import timezone
 
 from daibiao.audit.actions import Note, note
-from daibiao.exchange.kinds.unwritten import OPEN, LeftBook
+from daibiao.exchange.kinds.unwritten import LeftBook
 from daibiao.exchange.models import BookBytes, ImportBatch, ImportSource
+from daibiao.exchange.queries import Left, left_in
 from daibiao.exchange.resolve.verdicts import FileVerdict, RowState, Verdict
 from daibiao.exchange.write.retained_workbooks import (
     PackedFile,
@@ -30,57 +29,6 @@ class NotKept(Refused):
 
 
 WRITTEN_STATES = (RowState.NEW, RowState.CHANGED, RowState.SAME)
-
-
-@dataclass(frozen=True)
-class Left:
-    """The unwritten rows and sheets of one township and year."""
-
-    year: int
-    workbooks: Sequence[LeftBook]
-
-    def __bool__(self) -> bool:
-        return bool(self.workbooks)
-
-    @property
-    def rows(self) -> int:
-        return sum(len(workbook.lines) for workbook in self.workbooks)
-
-    @property
-    def sheets(self) -> int:
-        return sum(len(workbook.sheets) for workbook in self.workbooks)
-
-    @property
-    def words(self) -> str:
-        """How much is missing, to be put before 没有写入."""
-        parts = [f"{self.rows} 行"] if self.rows else []
-        parts += [f"{self.sheets} 张表"] if self.sheets else []
-        return " 和 ".join(parts) + " "
-
-    def as_json(self) -> dict[str, Any]:
-        files = [workbook.file for workbook in self.workbooks]
-        return {"rows": self.rows, "sheets": self.sheets, "files": files}
-
-    @property
-    def files(self) -> str:
-        names = [f"《{workbook.file}》" for workbook in self.workbooks]
-        return "、".join(names[:3]) + (f" 等 {len(names)} 个文件" if names[3:] else "")
-
-
-def left_in(township: Township, year: int) -> Left:
-    open_workbooks = LeftBook.objects.filter(batch__township=township, batch__year=year, **OPEN)
-    return Left(year, list(open_workbooks.select_related("batch")))
-
-
-def left_by_year(township: Township) -> list[Left]:
-    """What is open of each year, the newest first."""
-    by_year: dict[int, list[LeftBook]] = {}
-    open_workbooks = LeftBook.objects.filter(batch__township=township, **OPEN).select_related(
-        "batch"
-    )
-    for workbook in open_workbooks.order_by("-batch__year", "pk"):
-        by_year.setdefault(workbook.batch.year, []).append(workbook)
-    return [Left(year, workbooks) for year, workbooks in by_year.items()]
 
 
 def record_leftovers(

@@ -8,7 +8,7 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from daibiao.exchange.write.unwritten_rows import left_in
+from daibiao.exchange.queries import left_in
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands.figures import warn_of_unwritten
 from daibiao.ops.output import print_json, print_line, progress

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from typing import Any
 
-from daibiao.exchange.write.unwritten_rows import Left, left_in
+from daibiao.exchange.queries import Left, left_in
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import FigureResult, Value, count
 from daibiao.figures.figure import Figure, Kind

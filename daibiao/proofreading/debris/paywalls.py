@@ -31,8 +31,8 @@ _NOTICE_FILLER = (
     "[该本此点您的请如需可后为已到再即见]|当前|今日|下载|查看|阅读|浏览|复制|显示|继续|使用|开放|用户|用尽|用完|升级|加入|高清|无|免费下?|附件|专[栏题]"
     r"|内容|文章|范文|版本?|全部|不限次数|若要|服务|身份|输入密码|温馨提示：|[\d.]+元|[*＊=—…↓>]"
 )
-_LEADING_FILLER = re.compile(f"(?:{_NOTICE_FILLER})*$")
-_TRAILING_FILLER = re.compile(f"(?:，?(?:{_NOTICE_FILLER}))*")
+_LEADING_FILLER = lazy_re(f"(?:{_NOTICE_FILLER})*$")
+_TRAILING_FILLER = lazy_re(f"(?:，?(?:{_NOTICE_FILLER}))*")
 
 
 def find_paywall_notices(text: str) -> Iterator[tuple[int, int]]:

@@ -9,8 +9,6 @@ from pathlib import Path
 from typing import Any
 from zipfile import BadZipFile
 
-import numpy as np
-
 from daibiao.lib.refusal import Refused
 from daibiao.proofreading.language_model.conversion import SCALE_SUFFIX
 from daibiao.proofreading.language_model.network import Network
@@ -38,6 +36,8 @@ class Model:
 
 def load_model(path: Path) -> Model:
     """Return the model stored at `path`. Raises Refused if the file is not one."""
+    import numpy as np  # noqa: PLC0415 - only offices with the model need it
+
     try:
         with path.open("rb") as stream, np.load(stream, allow_pickle=False) as stored:
             words, likelihoods = json.loads(stored["words"].tobytes())
@@ -50,7 +50,7 @@ def load_model(path: Path) -> Model:
 
 
 def _dequantize(stored: Any, name: str) -> Any:
-    numbers = stored[name].astype(np.float32)
+    numbers = stored[name].astype("float32")
     if f"{name}{SCALE_SUFFIX}" in stored.files:
         numbers *= stored[f"{name}{SCALE_SUFFIX}"]
     return numbers

@@ -5,15 +5,16 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.language.confusables import confusables_of
 from daibiao.prose.spans import occurrences
 
 _NAME_LENGTH = 3
 _CONTEXT_LENGTH = 12
-_TWO_PEOPLE_CUE = re.compile(
+_TWO_PEOPLE_CUE = lazy_re(
     "兄弟|弟兄|本家|堂[兄弟哥]|姐妹|兄妹|姐弟|父子|父女|儿子|女儿|弟弟|哥哥|妹妹|姐姐|同名|两人|同姓"
 )
-_PLACE = re.compile("[\u4e00-\u9fff]?[村镇乡县组路店桥]")
+_PLACE = lazy_re("[\u4e00-\u9fff]?[村镇乡县组路店桥]")
 
 
 def find_name_variants(

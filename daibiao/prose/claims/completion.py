@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
@@ -29,14 +28,14 @@ _TOTALS = frozenset({"累计", "合计"})
 _TRAILING_BASES = {"share": Against.SHARE, "norm": Against.EACH}
 _LOOKAHEAD_WORDS = 2
 _SUPERLATIVES = ("最多", "最少", "最勤", "最好", "居首", "领先")
-_BY_EACH = re.compile("(?:按|按照|以)每[^，。；、]*$")
+_BY_EACH = lazy_re("(?:按|按照|以)每[^，。；、]*$")
 _CONTEXT_LENGTH = 16
-_WAS_MET = re.compile(r"[^，。；\d]{0,6}的要求，[^。；\d每]*(?:共|累计)")
-_ONLY_ONE = re.compile("[仅单光][^，。；\\d]{2,10}就")  # 仅英买里村就收集34条
+_WAS_MET = lazy_re(r"[^，。；\d]{0,6}的要求，[^。；\d每]*(?:共|累计)")
+_ONLY_ONE = lazy_re("[仅单光][^，。；\\d]{2,10}就")  # 仅英买里村就收集34条
 _CATEGORY_UNITS = frozenset("条件起项")  # 反映最多的是道路问题56条: a kind, not one person or place
 
 # 两村, 三个代表之家, 这两名代表
-_COLLECTIVE_REFERENCE = re.compile(
+_COLLECTIVE_REFERENCE = lazy_re(
     "(?:这|上述|以上)?[两二三四五六七八九十](?:个|家|名|位)?"
     "(?:代表之家|代表小组|代表|小组|社区|单位|站所|[村组人家站])"
 )

@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.content import THING_BY_COLUMN
 from daibiao.prose.claims.heading_subjects import subject_of
 from daibiao.prose.claims.introductions import Introductions
@@ -21,31 +22,31 @@ from daibiao.prose.reported_year import SINGLE_YEAR, Basis
 
 _HEADING_TIMES = (
     (
-        re.compile(
+        lazy_re(
             "换届以来|本届(?:以来|工作|任期)|历年|任期(?:工作|回顾)|近年来"
             "|(?<![〇○零一二])[两三四五]年(?:来|间|的?(?:主要)?工作|回顾)"
             "|20\\d\\d年?[—－–~～至-]{1,2}20\\d\\d年"
         ),
         Time.YEARS,
     ),
-    (re.compile("往年"), Time.PAST),
-    (re.compile("(?<![上下前后])半年|年中(?:工作)?(?:小结|总结|汇报|盘点)|阶段性"), Time.UNCLEAR),
-    (re.compile("春节|元旦|中秋|国庆|重阳|七一|(?:活动|宣传|走访|接待)[月周]"), Time.EVENT),
+    (lazy_re("往年"), Time.PAST),
+    (lazy_re("(?<![上下前后])半年|年中(?:工作)?(?:小结|总结|汇报|盘点)|阶段性"), Time.UNCLEAR),
+    (lazy_re("春节|元旦|中秋|国庆|重阳|七一|(?:活动|宣传|走访|接待)[月周]"), Time.EVENT),
 )
-_OTHER_BODY = re.compile(
+_OTHER_BODY = lazy_re(
     "(?:^|[、）).．\\s])(?:驻[镇乡])?"
     "([镇乡](?:人民)?政府|[省市县区]、?[县区]?级?人大(?:代表|常委会)|兄弟乡镇|外地|女代表|党员代表|政协)"
     "(?:的?(?:主要)?(?:工作|做法|经验|履职|活动)(?!报告)[^，]*|(?<=人大代表))$"
 )
-_REQUIREMENTS = re.compile("(?:考核|工作|建设|具体|基本|有关)(?:标准|要求|指标|细则)[：:]?\\s*$")
+_REQUIREMENTS = lazy_re("(?:考核|工作|建设|具体|基本|有关)(?:标准|要求|指标|细则)[：:]?\\s*$")
 
 MAX_HEADING_LENGTH = 32
 MYSELF = "本人"
 _DIGIT = "[0-9〇○零一二三四五六七八九十]"
-_DATED = re.compile(rf"年{_DIGIT}{{1,3}}月")
-_DATE_LINE = re.compile(rf"\s*[（(]?{_DIGIT}{{4}}年{_DIGIT}{{1,3}}月[）)]?\s*")  # below the title
+_DATED = lazy_re(rf"年{_DIGIT}{{1,3}}月")
+_DATE_LINE = lazy_re(rf"\s*[（(]?{_DIGIT}{{4}}年{_DIGIT}{{1,3}}月[）)]?\s*")  # below the title
 _DEPUTY = "代表"
-_PLANS = re.compile(
+_PLANS = lazy_re(
     r"打算|下一?步|明年|来年|下一?年度|下(?:一|半)?年度?(?:工作)?(?:安排|计划|打算|思路)|今后|工作(?:安排|计划|思路|要点|目标|设想)"
     r"|年的?(?:主席团|人大)?工作(?:意见|建议)|努力方向|主要任务|目标任务|重点任务|年的?重点工作|总体要求|年计划|活动计划|学习计划"
     r"|新的?一年|下一?阶段|拟[办开做]|要[做办抓干](?:好?的|什么|哪些)"
@@ -53,42 +54,40 @@ _PLANS = re.compile(
     r"|(?:预期|奋斗)目标|(?:改进|整改|前进|主攻)(?:方向|措施)|展望20\d\d|新任务|工作建议"
     r"|(?:后[续段]|下期|接下来|新年度|继续[抓做办]好)的?.{0,3}工作|对新一届.{0,6}建议)[：:]?\s*$"
 )
-_DONE = re.compile(
-    r"[总小]结|回顾|汇报|报告|完成情况|落实情况|进展|(?:情况|成效|工作)(?=[和及与暨])"
-)
+_DONE = lazy_re(r"[总小]结|回顾|汇报|报告|完成情况|落实情况|进展|(?:情况|成效|工作)(?=[和及与暨])")
 # 上半年工作总结及下半年打算: the account comes first, and the plans have a heading of their own
-_AND_PLANS = re.compile(
+_AND_PLANS = lazy_re(
     r"[和及与暨、](?:下半年|第?[二三四]季度|20\d\d年|[明来]年|下一?[步年]|下一?阶段|今后|新的?一年)度?的?"
     r"(?:主要|重点)?(?:工作)?(?:安排|计划|打算|思路|要点|设想|谋划|展望|重点|任务)"
 )
-_TWO_LINE_TITLE = re.compile(
+_TWO_LINE_TITLE = lazy_re(
     r"(\s*(?:.{1,40}\n+)?.{0,40}(?:总结|报告|情况|回顾)(?:[和及与暨]\n+|\n+(?=[和及与暨](?:20|[下明今]))))"
 )
-_PERSONAL_REPORT = re.compile(
+_PERSONAL_REPORT = lazy_re(
     r"我是[^，。\n]{0,14}代表|本人(?:是|作为|自|于|积极|认真)|作为一名[^，。\n]{0,10}代表，我"
     r"|\A[^\n。]{0,20}代表(?:个人)?述职(?:报告|材料)\s*\n"
 )
-_OWN_TOWN = re.compile("镇|乡|街道|主席团")
-_OTHER_LEVEL = re.compile("[省市县区](?=人大|人民代表大会|代表|政府)")
+_OWN_TOWN = lazy_re("镇|乡|街道|主席团")
+_OTHER_LEVEL = lazy_re("[省市县区](?=人大|人民代表大会|代表|政府)")
 _LIST_STYLES = frozenset({"一是", "——", "①"})
 # numbers, running text, and the head of a table drawn with spaces (项目　　数量)
-_YEAR_ALONE = re.compile(r"(?<=[望眸顾])20\d\d(?!\d)")  # 展望2025 counts nothing
+_YEAR_ALONE = lazy_re(r"(?<=[望眸顾])20\d\d(?!\d)")  # 展望2025 counts nothing
 _COUNT = r"\d(?![\dxX×*_○〇＿]*年|\d?(?:月?[-—–~～至到]+\d{1,2})?(?:月(?!\d)|季度))"
-_NOT_HEADING = re.compile(rf"{_COUNT}|[，。\t]|^\S+　{{2,}}\S+$")
-_PROSE_PUNCTUATION = re.compile("[。；，]")
-_BLANK_LINE = re.compile(r"\n[ \t\r]*\n")
-_YEAR_FIGURES = re.compile(r"年度?(?:同期)?的?(?:主要|有关|工作)?(?:数据|数字|基数)")
-_SPEAKER = re.compile("主席|书记|[镇乡]长|主任|报告人|作者|执笔|（")
-_LABELLED = re.compile(r"\s*(其中)?[^，。；：:\d]{2,16}(?=[：:]\s*\d[\d.]*\D{0,4}$)")
+_NOT_HEADING = lazy_re(rf"{_COUNT}|[，。\t]|^\S+　{{2,}}\S+$")
+_PROSE_PUNCTUATION = lazy_re("[。；，]")
+_BLANK_LINE = lazy_re(r"\n[ \t\r]*\n")
+_YEAR_FIGURES = lazy_re(r"年度?(?:同期)?的?(?:主要|有关|工作)?(?:数据|数字|基数)")
+_SPEAKER = lazy_re("主席|书记|[镇乡]长|主任|报告人|作者|执笔|（")
+_LABELLED = lazy_re(r"\s*(其中)?[^，。；：:\d]{2,16}(?=[：:]\s*\d[\d.]*\D{0,4}$)")
 # 新街社区：…, 杉木村。…: the place owns the whole paragraph, even if it is not in the registers.
-_PLACE_LABEL = re.compile(
+_PLACE_LABEL = lazy_re(
     r"\s*【?(?![各全每本该]|行政|覆盖|建制|所辖|下辖|建设|打造|.{0,4}[乡农进入驻到](?:村|社区))([\u4e00-\u9fff]{2,4}(?:村|社区|(?<!联络|工作|接待|代表|活动)站|片区))[：】。]"
 )
-_FIRST = re.compile(r"\s*一、")
+_FIRST = lazy_re(r"\s*一、")
 _CLOSING_MARKS = tuple("。；：:;，,、")
 # 位置：村委会东侧 over 站长：曹粟 are a list of labels, no headings
 _LABEL = r"[ \t　]*[\u4e00-\u9fff]{2,8}[：:][ \t　]*\S[^\n]*"
-_LABELS = re.compile(rf"(?:^|(?<=\n)){_LABEL}(?:\r?\n{_LABEL})+")
+_LABELS = lazy_re(rf"(?:^|(?<=\n)){_LABEL}(?:\r?\n{_LABEL})+")
 _OpenHeading = tuple[str, ClaimScope, tuple[Word, ...]]  # style, scope, words
 
 

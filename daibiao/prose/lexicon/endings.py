@@ -5,11 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator
 
+from daibiao.lib.lazy_regex import lazy_re
+
 IsKnown = Callable[[str], bool]
-_LIST = re.compile(
+_LIST = lazy_re(
     r"([\u4e00-\u9fff]{1,10}(?:、[\u4e00-\u9fff]{1,10})*)(?:、|和|及|与|以及)([\u4e00-\u9fff]{2,24})"
 )
-_HOW_MANY = re.compile("(?:[两二三四五六七八九十]个?)?")
+_HOW_MANY = lazy_re("(?:[两二三四五六七八九十]个?)?")
 _VILLAGE = "村"
 MAX_ITEM_LENGTH = 8
 MAX_ENDING_LENGTH = 10

@@ -5,8 +5,9 @@ Bureaucratic phrases are recognised by their first and last words alone: 采取�
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
+
+from daibiao.lib.lazy_regex import lazy_re
 
 _VERY = "(?:最|很|更|较|比较|颇|深|广|普遍|都|也)?"
 _DONE = "[抓做办干搞开走谈推落管用学讲访活听查跟联]得"
@@ -24,7 +25,7 @@ _STOCK_PHRASES = (
 # 内容很实在, 效果十分明显; 很不满意 is an answer that is counted
 _DEGREE = "(?:很|十分|非常|格外|更加|越来越)(?!不?满意|少|多?次)[\u4e00-\u9fff]{1,3}"
 _NUMBER = r"[\d两二三四五六七八九十]"
-_COMMENT = re.compile(
+_COMMENT = lazy_re(
     rf"(?:{_DEGREE}|{_DONE}{_VERY}[\u4e00-\u9fff]{{1,4}}|{_VERY}(?:受到?|得到|赢得){_PEOPLE}的?{_PRAISE}"
     rf"|{_STOCK_PHRASES})(?=[，。；：,;\n]|$)"
     # 逾期未改的2条由主席牵头督办
@@ -151,7 +152,7 @@ _PHRASES = (
     rf"({_LEADING})(?={_DEPUTIES}(?:{_GENERIC_PRAISE}){_ENDS})",
     rf"{_DEPUTIES}(?!{_ANY_RUN}(?:参加|述职|走访|视察))({_GENERIC_PRAISE}){_ENDS}",
 )
-_PATTERNS = tuple(map(re.compile, _PHRASES))
+_PATTERNS = tuple(map(lazy_re, _PHRASES))
 
 
 def find_comments(text: str, start: int, end: int) -> Iterator[tuple[int, int]]:

@@ -4,36 +4,34 @@ from __future__ import annotations
 
 import re
 
+from daibiao.lib.lazy_regex import lazy_re
+
 _MARK = "[一二三四五六][、.．]|[（(][一二三四五六][)）]|第[一二三]部分"
 _HEADING = rf"(?:^|\n)[ \t\u3000]*(?:{_MARK})?[ \u3000]?(?:关于)?"
 _HEADING_END = r"[：:。]?\s*(?:\n|$)"
 _WORK = "(?:以来|一年)?的?(?:主要|人大|主席团)?的?"
-_LAST_YEARS_WORK = re.compile(
+_LAST_YEARS_WORK = lazy_re(
     rf"{_HEADING}去年{_WORK}工作的?(?:简要)?(?:回顾|情况|总结)?{_HEADING_END}"
     rf"|(?:报告|汇报|回顾)(?:一下)?去年{_WORK}工作|[将把就]去年{_WORK}工作[^，。\n]{{0,16}}(?:报告|汇报)"
 )
 _PLANS = "(?:安排|打算|思路|任务|计划|要点|重点|设想|意见|建议)"
-_THIS_YEARS_PLANS = re.compile(
+_THIS_YEARS_PLANS = lazy_re(
     rf"(?:工作[和及与、]|去年的[^。\n]{{1,14}})今年的?(?:主要|工作)?的?{_PLANS}"
 )
-_REVIEW = re.compile(
-    rf"{_HEADING}(?:过去的?一年|20\d\d年){_WORK}工作的?(?:回顾|情况)?{_HEADING_END}"
-)
-_OUTLOOK = re.compile(
-    rf"{_HEADING}今年的?(?:主要|重点)?(?:工作的?)?(?:主要)?{_PLANS}?{_HEADING_END}"
-)
-_DELIVERED = re.compile(r"^[\s—－–（(-]*20\d\d年0?[1-4]月\d{1,2}日", re.MULTILINE)
-_SIGNED_IN_SPRING = re.compile(r"\n\s*20\d\d年0?[1-3]月\d{1,2}日\s*\Z")
-_LAST_YEAR = re.compile("(?<![比较与同])去年(?:以来)?(?!同期|结转|遗留|的\\d)")
-_COUNTED_THIS_YEAR = re.compile(
+_REVIEW = lazy_re(rf"{_HEADING}(?:过去的?一年|20\d\d年){_WORK}工作的?(?:回顾|情况)?{_HEADING_END}")
+_OUTLOOK = lazy_re(rf"{_HEADING}今年的?(?:主要|重点)?(?:工作的?)?(?:主要)?{_PLANS}?{_HEADING_END}")
+_DELIVERED = lazy_re(r"^[\s—－–（(-]*20\d\d年0?[1-4]月\d{1,2}日", re.MULTILINE)
+_SIGNED_IN_SPRING = lazy_re(r"\n\s*20\d\d年0?[1-3]月\d{1,2}日\s*\Z")
+_LAST_YEAR = lazy_re("(?<![比较与同])去年(?:以来)?(?!同期|结转|遗留|的\\d)")
+_COUNTED_THIS_YEAR = lazy_re(
     r"今年(?:(?!要|将|拟|计划|打算|争取|力争)[^。\n]){0,40}?\d[件条次名人场个起户期项]"
 )
-_TO_DO_THIS_YEAR = re.compile(
+_TO_DO_THIS_YEAR = lazy_re(
     rf"今年，?[^，。\n]{{0,6}}(?:要|将|拟|打算|准备|计划)|\n[^，。\n]{{0,12}}今年的?(?:工作|{_PLANS}|怎么)[^，。\n]{{0,4}}。?\n"
 )
-_NEXT_YEAR = re.compile("[明来]年")
+_NEXT_YEAR = lazy_re("[明来]年")
 # a paper whose very first count is of 去年
-_OPENS_WITH_LAST_YEAR = re.compile(
+_OPENS_WITH_LAST_YEAR = lazy_re(
     r"(?:(?!\d[件条次名人场个起户期项]).)*?"
     r"\n去年(?![比较同])[^。\n]{0,60}\d[件条次名]",
     re.DOTALL,
@@ -41,7 +39,7 @@ _OPENS_WITH_LAST_YEAR = re.compile(
 _OPENING_LENGTH = 400
 _MIN_EARLY_MENTIONS = 2
 _MIN_TOTAL_MENTIONS = 5
-_YEARS = re.compile("(?<![比较与同])去年|今年|(?<![比较与同提以之目])前年")
+_YEARS = lazy_re("(?<![比较与同])去年|今年|(?<![比较与同提以之目])前年")
 _SHIFTED = {"前年": "去年", "去年": "今年", "今年": "明年"}
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 
 _DIGIT = "[0-9〇一二三四五六七八九十两]"
@@ -95,7 +96,7 @@ def year_of(text: str) -> int:
 
 # The first pattern that matches at an offset wins.
 _PATTERNS: tuple[tuple[re.Pattern[str], Meaning], ...] = tuple(
-    (re.compile(pattern), meaning)
+    (lazy_re(pattern), meaning)
     for pattern, meaning in (
         (rf"截[至止]到?(?:{_YEAR})?{_MONTH}{_DAY}", _cut_off),
         (rf"(?<![日号])[到至](?:{_YEAR})?{_MONTH}{_DAY}为?止", _cut_off),
@@ -182,7 +183,7 @@ _PATTERNS: tuple[tuple[re.Pattern[str], Meaning], ...] = tuple(
         ),
     )
 )
-_PREFILTER = re.compile(r"[年月季届周天]|星期|[前后]，|阶段|[冬夏]|\d日|会议")
+_PREFILTER = lazy_re(r"[年月季届周天]|星期|[前后]，|阶段|[冬夏]|\d日|会议")
 
 
 def find_times(text: str, start: int, end: int) -> Iterator[tuple[int, int, str]]:

@@ -5,21 +5,20 @@ The vocabulary is in `words/claims/`, one file per role. The caller supplies the
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import cached_property
 from itertools import zip_longest
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.lexicon.endings import expand_shared_endings
 from daibiao.prose.lexicon.filler import find_comments, find_officialese
 from daibiao.prose.lexicon.times import find_times
 from daibiao.prose.words import families, inflected_verbs, rows
 
 _CONTEXT_PATTERNS = tuple(
-    (re.compile(pattern), role, "".join(meaning))
-    for pattern, role, *meaning in rows("claims/there")
+    (lazy_re(pattern), role, "".join(meaning)) for pattern, role, *meaning in rows("claims/there")
 )
 
 
@@ -56,12 +55,12 @@ STOPS = {
     **dict.fromkeys("。！？!?；;\n", Role.SENTENCE),
 }
 # XX镇 is the town itself
-_IGNORED_CHARACTER = re.compile(
+_IGNORED_CHARACTER = lazy_re(
     r"[\s“”\"'‘’《》〈〉「」【】\[\]…·\-_*#＿0-9.%％]"
     r"|[xXｘＸ×](?=[xXｘＸ×]{0,9}[镇乡])"
 )
 # 两次评议共测评14个站所
-_SEVERAL = re.compile(
+_SEVERAL = lazy_re(
     "(?:这|上述|以上|分为?|分成)?[两二三四五六七八九十](?:个(?=(?:人大)?代表|小组)|个村|个社区|个家|个组|个站所|次|场|类|项|期|轮|批|种|大类|个方面)"
 )
 _SEVERAL_INITIALS = frozenset("两二三四五六七八九十这上以分")
@@ -79,8 +78,8 @@ _COMPARISON_VERBS = (
     "约占",
     "领先",
 )
-_TITLE = re.compile("《([^《》\n]{4,40})》")
-_CLASS = re.compile("[A-D](?=(?:[、和及][A-D])+类)")
+_TITLE = lazy_re("《([^《》\n]{4,40})》")
+_CLASS = lazy_re("[A-D](?=(?:[、和及][A-D])+类)")
 _OBJECTS = frozenset({Role.THING, Role.NAME, Role.TOWN, Role.CLAUSE})  # 多方争取，… plans nothing
 _CLASSIFYING_FILLER = "常规"  # a line of `idle.txt`
 # Two more of its lines: colloquial places and times.

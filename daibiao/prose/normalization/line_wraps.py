@@ -8,42 +8,41 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.headings import heading_of
 from daibiao.prose.normalization.change import HAN, Change
 
 Line = re.Match[str]  # its indent and its words
-_LINE = re.compile(r"^\f?([^\S\n]*)(\S(?:[^\n]*\S)?)", re.MULTILINE)
+_LINE = lazy_re(r"^\f?([^\S\n]*)(\S(?:[^\n]*\S)?)", re.MULTILINE)
 # characters in a line of a page
 _MIN_PAGE_WIDTH = 15
 _MAX_PAGE_WIDTH = 50
 _WIDTH_TOLERANCE = 2.5  # numbers are not split, and punctuation never starts a line
 _MIN_CHUNK_LENGTH = 200
-_CHUNK_NUMBER = re.compile(r"(?:[2-9]|[1-9]\d)、")
+_CHUNK_NUMBER = lazy_re(r"(?:[2-9]|[1-9]\d)、")
 _INDENT = 2
 _MIN_WRAPPED_LINES = 3  # needed to infer a page width
-_CLOSED = re.compile(r"[。！？；：!?;:.…][”’）)]?$|[）)]$")
-_PROSE_PUNCTUATION = re.compile("[，。；、,;]")
-_COLUMNS = re.compile(r"[\t|｜]|\S[ \u3000]{2,}\S")
-_PAGE_NUMBER = re.compile(
-    r"[-—–－] ?\d{1,3} ?[-—–－]|第 ?\d+ ?页[ ，/]*(?:共 ?\d+ ?页)?|\d+ ?/ ?\d+"
-)
-_PARAGRAPH_OPENER = re.compile(
+_CLOSED = lazy_re(r"[。！？；：!?;:.…][”’）)]?$|[）)]$")
+_PROSE_PUNCTUATION = lazy_re("[，。；、,;]")
+_COLUMNS = lazy_re(r"[\t|｜]|\S[ \u3000]{2,}\S")
+_PAGE_NUMBER = lazy_re(r"[-—–－] ?\d{1,3} ?[-—–－]|第 ?\d+ ?页[ ，/]*(?:共 ?\d+ ?页)?|\d+ ?/ ?\d+")
+_PARAGRAPH_OPENER = lazy_re(
     "各位|同志们|附件|以上(?:报告|汇报|总结)|特此|[#*•·]"
     r"|(?:[上中下]午|晚上)?\d{1,2}[:：]\d\d(?:[-—–~～至][\d:：]{4,5})?[ \u3000]"  # of an agenda
 )
-_LABEL = re.compile(f"[{HAN}]{{2,6}}[：:]")
+_LABEL = lazy_re(f"[{HAN}]{{2,6}}[：:]")
 _INLINE_STYLE = "一是"
 _HEADING_STYLES = frozenset({"chapter", "一、", "（一）", "——"})
-_ENDS_SOON = re.compile("[^，。]{0,12}。|[^。]{1,12}$")
+_ENDS_SOON = lazy_re("[^，。]{0,12}。|[^。]{1,12}$")
 _QUANTITY_PATTERN = r"\d[余多万]?(?:[人户场]次|[件条次名个户起场项元%％人])"
-_QUANTITY = re.compile(_QUANTITY_PATTERN)
-_LAST_QUANTITY = re.compile(f"{_QUANTITY_PATTERN}$")
-_IN_WORDS = re.compile(f"[{HAN}，、]")
-_NUMBER = re.compile(r"[\d.]+%?")
-_TRAILING_COMMA = re.compile(rf"[{HAN}\d][，、,]$")
+_QUANTITY = lazy_re(_QUANTITY_PATTERN)
+_LAST_QUANTITY = lazy_re(f"{_QUANTITY_PATTERN}$")
+_IN_WORDS = lazy_re(f"[{HAN}，、]")
+_NUMBER = lazy_re(r"[\d.]+%?")
+_TRAILING_COMMA = lazy_re(rf"[{HAN}\d][，、,]$")
 # ——2025年1月16日在青山镇 / 第十八届人民代表大会第八次会议上
-_SUBTITLE = re.compile(r"[—（(][^，。\n]*在[^，。\n]*(?<![上）)])\n[^，。\n]{0,24}上[）)]?")
-_IMPOSSIBLE_BREAK = re.compile(
+_SUBTITLE = lazy_re(r"[—（(][^，。\n]*在[^，。\n]*(?<![上）)])\n[^，。\n]{0,24}上[）)]?")
+_IMPOSSIBLE_BREAK = lazy_re(
     rf"[{HAN}》”）]\n[，。；、]|(?:\d\n+(?:[余多万]?(?:[人户场]次|[件条次名个户起场项元人])|[%％])|(?<=\d)[人户场]\n+次)[，。；、,;]"
 )
 

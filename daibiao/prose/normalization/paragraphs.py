@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.prose.normalization.change import HAN, Change
 
@@ -22,8 +23,8 @@ _PART = (
     rf"{_YEAR}的?(?:(?:主要|重点)?(?:工作)?的?(?:任务|计划|打算|安排|思路|要点|回顾|情况)|主要工作)"
 )
 _END = "(?:[。！？]”?|(?<=如下)：)"
-_SPACED_END = re.compile(rf"(?:{_END}|：(?={_SPACE}+{_MARK}))({_SPACE}+)(?=\S)")
-_BARE_END = re.compile(
+_SPACED_END = lazy_re(rf"(?:{_END}|：(?={_SPACE}+{_MARK}))({_SPACE}+)(?=\S)")
+_BARE_END = lazy_re(
     rf"{_END}()(?={_MARK}[{HAN}\d“]|\d[.、][{HAN}]|{_PART}(?![，。、的是中])|各位代表[，！：]|——)"
 )
 # A space that is not a blank to fill (应到 名) and does not separate a number from its words.
@@ -32,14 +33,14 @@ _GAP = (
     rf"(?![名人个件条次项年月日户起场万元届%](?![{HAN}])|[年月]{_SPACE}|[\d.]++ ?(?![ 年月.、]))"
 )
 _HEADING_TEXT = rf"[^\s。；]{{2,45}}{_GAP}"
-_SPACED_HEADING = re.compile(rf"{_SPACE}*(?={_MARK}|{_PART}{_SPACE}){_HEADING_TEXT}")
-_ANY_SPACED_HEADING = re.compile(rf"{_SPACE}*{_HEADING_TEXT}")
-_BARE_HEADING = re.compile(
+_SPACED_HEADING = lazy_re(rf"{_SPACE}*(?={_MARK}|{_PART}{_SPACE}){_HEADING_TEXT}")
+_ANY_SPACED_HEADING = lazy_re(rf"{_SPACE}*{_HEADING_TEXT}")
+_BARE_HEADING = lazy_re(
     rf"{_SPACE}*(?:{_PART}|{_MARK}[^\s。；：]{{2,30}}?)(?<![、，对于在至到好])(?P<gap>)"
     rf"(?={_MARK}|一是|1[.、][{HAN}]|{_YEAR}(?:[，是]|以来)|各位代表)"
 )
-_ANY_SPACE = re.compile(_SPACE)
-_SPACE_IN_TEXT = re.compile(rf"[{HAN}] [{HAN}]")
+_ANY_SPACE = lazy_re(_SPACE)
+_SPACE_IN_TEXT = lazy_re(rf"[{HAN}] [{HAN}]")
 _MIN_MERGED_LINE_LENGTH = 300
 _MIN_BREAKS = 2
 _MAX_SPACED_RATIO = 0.7  # above this, a space after each sentence is just the writer's habit

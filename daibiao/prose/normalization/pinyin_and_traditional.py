@@ -6,13 +6,14 @@ import re
 from collections.abc import Iterator, Mapping
 from functools import cache
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.normalization.change import HAN, Change
 from daibiao.prose.words import words
 
 _TONED = "āáǎàēéěèīíǐìōóǒòūúǔùǖǘǚǜ"
-_PINYIN = re.compile(rf"\((?<=[{HAN}]\()[a-zü]{{0,4}}[{_TONED}][a-z]{{0,3}}\)")
-_HAN = re.compile(f"[{HAN}]")
-_ALSO_A_NAME = re.compile("於")
+_PINYIN = lazy_re(rf"\((?<=[{HAN}]\()[a-zü]{{0,4}}[{_TONED}][a-z]{{0,3}}\)")
+_HAN = lazy_re(f"[{HAN}]")
+_ALSO_A_NAME = lazy_re("於")
 _MAX_INTENDED_PINYIN = 4  # a writer may annotate a few hard names for reading aloud
 _CHARACTERS_PER_TRADITIONAL = 10  # convert only above one in this many
 _MIN_TRADITIONAL = 4

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.normalization.change import HAN, Change
 
 _SPACE = "[ \xa0]"
@@ -16,18 +17,18 @@ _UNIT = (
     "[年月日时点号届次名位人个件条项户起场家天周份期批篇万亿元余多分岁亩米吨斤座所处盏台辆张套本册票]"
     "|[趟轮门堂节种类间只头株棵支道段遍章版]|公[里顷斤]|[平立]方|小时|千米"
 )
-_SPACED = re.compile(
+_SPACED = lazy_re(
     rf"(?:(?<=[{HAN}，。；：、（“）”—]){_SPACE})?(?<![\d.])\d+(?:[.,]\d+)*"
     rf"(?:(?P<share>{_SPACE}?[%％](?:{_SPACE}(?=[{HAN}，。；、）]))?)|{_SPACE}(?={_UNIT}))"
 )
-_SPACE_AT_NUMBER = re.compile(rf"{_SPACE}(?:\d|(?<=[\d%％].))")
-_SENTENCE = re.compile("[，。；]")
-_FINAL_UNIT = re.compile(r"\S{1,2}(?: |$)|[个次件条名]")  # a measure word, and no next column
+_SPACE_AT_NUMBER = lazy_re(rf"{_SPACE}(?:\d|(?<=[\d%％].))")
+_SENTENCE = lazy_re("[，。；]")
+_FINAL_UNIT = lazy_re(r"\S{1,2}(?: |$)|[个次件条名]")  # a measure word, and no next column
 # before 年 they may be a year that was left out
-_INDENT = re.compile(r"^[ \xa0\u3000]++(?![年\n\t]|[^\n]*\t)|\r(?=\n)", re.MULTILINE)
-_LETTER_SPACED = re.compile(rf" [{HAN}，。；、](?: [{HAN}，。；、]){{7}}")
+_INDENT = lazy_re(r"^[ \xa0\u3000]++(?![年\n\t]|[^\n]*\t)|\r(?=\n)", re.MULTILINE)
+_LETTER_SPACED = lazy_re(rf" [{HAN}，。；、](?: [{HAN}，。；、]){{7}}")
 # far from any other, as the ends of lines are; before a measure word it may be a blank
-_WRAP_SPACE = re.compile(
+_WRAP_SPACE = lazy_re(
     rf" (?<=\S{{12}} )(?<=[{HAN}，、] )(?=[{HAN}]\S{{11}}|[{HAN}]\S*。$)"
     "(?![名人个件条次项年月日户起场万元届])",
     re.MULTILINE,

@@ -8,29 +8,28 @@ import re
 from collections.abc import Iterator
 from unicodedata import normalize
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.prose.normalization.change import HAN, Change
 
-_INVISIBLE = re.compile("[\u200b-\u200f\u2060\ufeff]+")
-_WIDE = re.compile(r"[０-９％](?:[０-９％]|[．.](?=[０-９]))*")
+_INVISIBLE = lazy_re("[\u200b-\u200f\u2060\ufeff]+")
+_WIDE = lazy_re(r"[０-９％](?:[０-９％]|[．.](?=[０-９]))*")
 _MASKED = "[*镇乡县市区村省年月届名人个件条次万]"
-_BOLD = re.compile(
-    rf"(?<!\*)\*\*(?!{_MASKED}|社区|街道|同志|公司)[^*\n，。]{{1,40}}\*\*(?!{_MASKED})"
-)
+_BOLD = lazy_re(rf"(?<!\*)\*\*(?!{_MASKED}|社区|街道|同志|公司)[^*\n，。]{{1,40}}\*\*(?!{_MASKED})")
 _TO_FULL_WIDTH = dict(zip(",;:!", "，；：！", strict=True))
 _WORD = f"[{HAN}%‰”’》）)]"
 # not in 3,500, 8:30, &nbsp;
-_NARROW = re.compile(rf"[,;:!](?:(?<={_WORD}.)(?![,;/])|(?<=\d,)(?= ?[{HAN}“]))[ ]?")
+_NARROW = lazy_re(rf"[,;:!](?:(?<={_WORD}.)(?![,;/])|(?<=\d,)(?= ?[{HAN}“]))[ ]?")
 # not in 三.加强, 报告.docx, nor where the digits are lost: 修路.公里
-_DOT = re.compile(
+_DOT = lazy_re(
     rf"\.(?<={_WORD}\.)(?<![{ONE_TO_TEN}]\.)(?<!^..[)）]\.)(?![万亿]|个百分点|公里)"
     rf"(?= *(?:$|[{HAN}“”]|\d+[{HAN}]))[ ]?",
     re.MULTILINE,
 )
 _MAX_ITEM_LENGTH = 6  # characters, with its mark
-_ITEM_BEFORE = re.compile(f"、[{HAN}]+$")
-_ITEM_AFTER = re.compile(f"[{HAN}]+、")
-_BRACKETS = re.compile(rf"\((?=[^()（）\n]*[{HAN}])[^()（）\n]*\)")
+_ITEM_BEFORE = lazy_re(f"、[{HAN}]+$")
+_ITEM_AFTER = lazy_re(f"[{HAN}]+、")
+_BRACKETS = lazy_re(rf"\((?=[^()（）\n]*[{HAN}])[^()（）\n]*\)")
 
 
 def remove_invisible(text: str) -> Iterator[Change]:

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from itertools import repeat
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.quantities.notation import CROSSES, FIRST_OF_A_MARK, MARK, MARK_BEGINS
 from daibiao.prose.quantities.slots import Slot, find_slots
 
@@ -15,29 +16,29 @@ _PLACEHOLDER = (
     rf"(?=[某oO]|{MARK_BEGINS})(?:(?!#){MARK}|(?:某[某]?)(?=[镇乡县区市村])|○{{1,20}}"
     r"|[oO0]{3,20}(?=[镇乡县区市村]))"
 )
-_YEAR = re.compile(
+_YEAR = lazy_re(
     rf"{MARK_BEGINS}(?:(?:19|20)[\d{CROSSES}*_＿○□]?[{CROSSES}*_＿○□]{{1,3}}|{MARK}|\b20\d?(?=年))(?=\s?年)"
 )
-_DAY = re.compile(rf"{MARK_BEGINS}{MARK}(?=\s?(?:月|日(?![报志常前益])|号(?![召文角码称])))")
-_TERM = re.compile(
+_DAY = lazy_re(rf"{MARK_BEGINS}{MARK}(?=\s?(?:月|日(?![报志常前益])|号(?![召文角码称])))")
+_TERM = lazy_re(
     rf"{MARK_BEGINS}(?:(?<=第){MARK}(?=\s?[届次])"
     rf"|{MARK}(?=\s?[届大次](?:会|人|三|一|二|四|中|代|$|[，。])))"
 )
-_HOMES = re.compile(
+_HOMES = lazy_re(
     rf"{_PLACEHOLDER}(?:\s?村|社区)?(?:\s?[＼\\/／、，]\s?{_PLACEHOLDER}(?:村|社区)?)*"
     r"(?=(?:等[^，。；\n]{0,8}?)?[“\"]?(?:人大)?代表(?:之家|联络站|工作站|联络室))"
 )
-_NAME = re.compile(rf"{_PLACEHOLDER}")
+_NAME = lazy_re(rf"{_PLACEHOLDER}")
 # The first character of any pattern above, so that the text is scanned only once. Digits match only
 # where they are not a plain number.
-_MAY_BEGIN = re.compile(
+_MAY_BEGIN = lazy_re(
     rf"[某oO{FIRST_OF_A_MARK}](?:(?<!\d)|(?=\d{{0,9}}\.?[{CROSSES}*_＿○□]|0\d?年|[oO0]{{2}}))"
 )
-_TOWN = re.compile(r"\s?(?:镇|乡|街道|人大|党委|政府|党工委)")
-_VILLAGE = re.compile(r"\s?(?:村|社区|居委)")
-_OTHER_PLACE = re.compile(r"\s?[县区市省]")
-_VALID_PRECEDING = re.compile(r"[^0-9A-Za-z.@_*+&-]$")
-_RUNNING_TEXT = re.compile(r"[\u4e00-\u9fff”》、，。；）)\s：:]|$")
+_TOWN = lazy_re(r"\s?(?:镇|乡|街道|人大|党委|政府|党工委)")
+_VILLAGE = lazy_re(r"\s?(?:村|社区|居委)")
+_OTHER_PLACE = lazy_re(r"\s?[县区市省]")
+_VALID_PRECEDING = lazy_re(r"[^0-9A-Za-z.@_*+&-]$")
+_RUNNING_TEXT = lazy_re(r"[\u4e00-\u9fff”》、，。；）)\s：:]|$")
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import dataclass, field
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.quantities import implied_nouns, nouns
 from daibiao.prose.quantities.candidate import Candidate
 from daibiao.prose.quantities.verbs import VERBAL_NOUNS, ending_verb, leading_verb, starting_verb
 from daibiao.prose.words import words
 
-_ADVERBS = re.compile(
+_ADVERBS = lazy_re(
     r"^(?:全年|今年|年内|本年度|一年来|近年来|近[一二三两五]年|先后|共(?!同)|累计|共计|总计|积极|依法|认真"
     r"|扎实|分别|还|已|并|均|即|其中|会后|办理中|截至[目前月年底]+|目前|现已|其余|余下|各类|主要|全[市县区镇乡]|[上下本当]年度?"
     r"|到年底|年底|上午的?|下午|会议|大会|另|每年|每月|每季度|[0-9]{1,2}月|：|:|“"
     r"|(?:计划|拟|将|力争)(?=[走召开举组培视]))+"
 )
-_CONNECTED = re.compile(r"(?:、|和|及|以及)$")
-_PUNCTUATION = re.compile(r"[，。；：！？,;:!?、\n（）()]")
+_CONNECTED = lazy_re(r"(?:、|和|及|以及)$")
+_PUNCTUATION = lazy_re(r"[，。；：！？,;:!?、\n（）()]")
 _GROWTH = frozenset(["增长", "上升", "下降", "增加", "减少", "提高", "提升", "降低"])
 _TOTALS = frozenset(["合计", "共计", "总计", "累计", "共", "计"])
 _WEAK_VERBS = frozenset(
@@ -27,25 +27,25 @@ _SHARE_UNITS = frozenset(["%", "‰", "分", "个百分点", "百分点"])
 _LINKS = frozenset(words("links"))
 _VOTES = frozenset(["赞成", "同意", "反对", "弃权"])
 # a rate or a limit that moves: 由52%提高到71%, 延长至180天
-_CHANGE_TO = re.compile(r"^.*(?:[长高升加展大降少低短][到至]|^[由从到至增减])$")
-_INTRANSITIVE = re.compile("^(?:增长|上升|下降|增加|减少|提高|提升|降低)$|[在到至]$")
-_COMPARES = re.compile(r"^(?:比|较|同比|环比)")
+_CHANGE_TO = lazy_re(r"^.*(?:[长高升加展大降少低短][到至]|^[由从到至增减])$")
+_INTRANSITIVE = lazy_re("^(?:增长|上升|下降|增加|减少|提高|提升|降低)$|[在到至]$")
+_COMPARES = lazy_re(r"^(?:比|较|同比|环比)")
 # 每人每天100元, 年均不足1万元: how often, not what
-_RATES = re.compile(r"(?:[每按][一]?[人天年村月场户名次个]|[年月人户]均)+$")
+_RATES = lazy_re(r"(?:[每按][一]?[人天年村月场户名次个]|[年月人户]均)+$")
 
 
 # 对未办结的4件, 与去年受理的40件
-_TOWARDS = re.compile(r"^(?:对|将|把|与|就)(?:去年|上年)?")
+_TOWARDS = lazy_re(r"^(?:对|将|把|与|就)(?:去年|上年)?")
 # 交科室办理21只, 转交有关部门办理56件
-_HANDED = re.compile("^转?交(?:由|给)?[^办]{2,8}办理$")
-_OPINIONS = re.compile("建议、批评和意见|建议、批评、意见|建议、意见和批评")
-_BRACKET = re.compile("（([^（）]{1,12})）$")
-_LEAD_IN = re.compile(
+_HANDED = lazy_re("^转?交(?:由|给)?[^办]{2,8}办理$")
+_OPINIONS = lazy_re("建议、批评和意见|建议、批评、意见|建议、意见和批评")
+_BRACKET = lazy_re("（([^（）]{1,12})）$")
+_LEAD_IN = lazy_re(
     "(?<=.{2})(?:先后|累计|分别|人均|户均|(?<!闭会)期间|已经?|(?<![其年])[中前后时]|(?<!公)共(?![同有产建])|现场|当场)"
     "(?:现场|共|累计|先后)?"
 )
-_PRAISED = re.compile(r"^(?:优秀|先进|重点)")
-_SYMBOLS_ONLY = re.compile(r"[^\u4e00-\u9fffA-Za-z]*")
+_PRAISED = lazy_re(r"^(?:优秀|先进|重点)")
+_SYMBOLS_ONLY = lazy_re(r"[^\u4e00-\u9fffA-Za-z]*")
 
 
 @dataclass(frozen=True, kw_only=True)

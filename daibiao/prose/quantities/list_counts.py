@@ -4,34 +4,33 @@ from __future__ import annotations
 
 import re
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.prose.quantities.candidate import Candidate
 from daibiao.prose.quantities.notation import Writing
 
-_LIST_CUE = re.compile(r"(?:以下|下列|如下|下述|下面|上述|这)$")
+_LIST_CUE = lazy_re(r"(?:以下|下列|如下|下述|下面|上述|这)$")
 # the words of slogans and plans: 三个转变, 五个重点, 四个意识
-_SLOGAN_NOUNS = re.compile(
+_SLOGAN_NOUNS = lazy_re(
     r"(?:方面|环节|重点(?!项目|工程|件|建议|企业|单位)|转变|到位|结合|确保|坚持|强化|关键|原则|统一"
     r"|提升|突破|注重|抓手|层面|维度|特点|亮点|不足|误区|关系|优势|目标|定位|导向|同步|起来|严格|必须"
     r"|意识|自信|确立|维护|服从|全面|不|百分之百|务必|革命|从|更|新|进一步|文明)"
 )
-_ITEMS = re.compile(
+_ITEMS = lazy_re(
     r"(?:重点|主要|具体|中心|核心)?"
     r"(?:工作|任务|意见|要求|希望|措施|建议|问题|体会|打算|举措|议程|要点|想法|制度|机制)"
 )
-_LIST_VERBS = re.compile(
+_LIST_VERBS = lazy_re(
     r"(?:做好|抓好|抓实|抓牢|突出|围绕|落实好|继续|强化|着力|重点|把握|讲|谈|(?<!所)提|注意|处理好|干好"
     r"|做到|紧扣|完成好|实现|等)$"
 )
-_FIRST_ITEM = re.compile(r"\s*(?:一[是要、]|其一|首先|第一|[（(]一[）)]|1[、.．）)]|①|⑴|[—-]{2})")
-_OPENING = re.compile(r"([^，。；：:（(\d\n]{0,14})([：:（(])")
-_COLLECTING_VERB = re.compile(
-    r"(?:提出|收集|查摆|梳理|归纳|反映|整改|征求|反馈|形成|汇总)(?:了|出)?$"
-)
-_BOUNDARY = re.compile(r"[，。；：！？,;:\s\d]")
+_FIRST_ITEM = lazy_re(r"\s*(?:一[是要、]|其一|首先|第一|[（(]一[）)]|1[、.．）)]|①|⑴|[—-]{2})")
+_OPENING = lazy_re(r"([^，。；：:（(\d\n]{0,14})([：:（(])")
+_COLLECTING_VERB = lazy_re(r"(?:提出|收集|查摆|梳理|归纳|反映|整改|征求|反馈|形成|汇总)(?:了|出)?$")
+_BOUNDARY = lazy_re(r"[，。；：！？,;:\s\d]")
 _TWO_DIGITS = 2
-_AND = re.compile("、|和|及|与")
-_COLLECTED_NOUN = re.compile("的?(?:问题|意见|建议)")
+_AND = lazy_re("、|和|及|与")
+_COLLECTED_NOUN = lazy_re("的?(?:问题|意见|建议)")
 
 
 def counts_the_list_before(candidate: Candidate) -> bool:

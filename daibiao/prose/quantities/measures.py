@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.words import words
 
 UNAMBIGUOUS = words("measures")
@@ -80,7 +81,7 @@ GUARDED_AFTER_DIGITS = {
     "期": "间|限",
 }
 
-_AFTER_DIGITS = {unit: re.compile(words) for unit, words in GUARDED_AFTER_DIGITS.items()}
+_AFTER_DIGITS = {unit: lazy_re(words) for unit, words in GUARDED_AFTER_DIGITS.items()}
 WORDS = sorted({*UNAMBIGUOUS, *GUARDED}, key=len, reverse=True)
 # 20余件（套）, 94项（次）: a second measure word in brackets
 _EITHER = "(?:[（(](?:人次|[次项件条套份处个张户场期批家人名座册])[）)])?"

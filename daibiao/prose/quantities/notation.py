@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 from enum import Enum
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import NUMERAL
 from daibiao.prose.quantities.measures import MEASURE
 
@@ -38,7 +39,7 @@ _PERCENT_SIGN = "[%％‰]"
 FIRST_OF_A_MARK = rf"\d{CROSSES}_\uff3f*\uff0a+&\-\uff0b□■◻▢○◯●△▲◇◆☆★?\uff1f#〇"
 MARK_BEGINS = f"(?=[{FIRST_OF_A_MARK}])"
 _BEGINS = rf"(?=[{FIRST_OF_A_MARK}{NUMERAL}数几大将接逾近上约超（(\[［【])"
-QUANTITY = re.compile(
+QUANTITY = lazy_re(
     _BEGINS + rf"(?P<before>{_BEFORE})?"
     rf"(?P<number>(?P<mark>(?:{MARK}|〇{{2,40}})(?:{_TO}{MARK})?)|(?P<empty>{EMPTY})"
     rf"|(?P<arabic>{ARABIC}(?:{_PERCENT_SIGN}?{_TO}{ARABIC})?)"

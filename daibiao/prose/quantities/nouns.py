@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.quantities.verbs import VERBAL_NOUNS, starting_verb, without_verb
 from daibiao.prose.words import pairs, words
 
@@ -13,31 +14,31 @@ EVENT_UNITS = frozenset(["次", "场", "场次", "批", "批次", "轮", "回", 
 # a category in front of its number (农业农村16件) counts one kind of what came before
 NOUN_BY_UNIT = {"件": "建议", "只": "意见", "条": "意见", "项": "事项"}
 _TOPICS = words("topics")
-_RATE = re.compile(r"((?:(?<!和)基本)?[\u4e00-\u9fff]{2}(?:成功)?(?:率|度|占比)|增幅|增速)")
-_GENERIC_PREFIX = re.compile(
+_RATE = lazy_re(r"((?:(?<!和)基本)?[\u4e00-\u9fff]{2}(?:成功)?(?:率|度|占比)|增幅|增速)")
+_GENERIC_PREFIX = lazy_re(
     r"^(?:[全本我]?[镇乡县区市街道]{1,2}(?:辖区)?内的?|辖区内?的?|[xX×*]+[镇乡县村]"
     r"|各[类种级项]|相关|有关|一批|(?:专职|兼职)(?!人员)|办公室|类似|[省市县区乡镇、]*[两二三四]级)+(?=[\u4e00-\u9fff]{2})"
 )
-_PLACE_PREFIX = re.compile(r"^(?:社区|小区|街道)(?=.{1,4}[站点家室]$)")
-_STOP = re.compile(
+_PLACE_PREFIX = lazy_re(r"^(?:社区|小区|街道)(?=.{1,4}[站点家室]$)")
+_STOP = lazy_re(
     r"联系(?![点户村站人制])|参加|参与|编入|编为|配齐|配备|分成|分为|打分|走访|立足|选出|开展|进行|组织|提出|旁听|通过|实行|公示|分赴|共(?=[设建有计同])"
     r"|答复|完成|实现|开放|安装|深入|履行|参训|得到|获得|交(?![通流易警])|接待(?![日站室点])|当月|当年|当场|全部|领衔|牵头|结对|结成|围绕|到会|列席|出席|当选|逐|被|在|向|对|为|的|每|已|均|来|并|与|或|等|处理|于"
 )
-_PREDICATE_START = re.compile(r"[为给用在向对与相逐并已均未]|没有|全部|将|以上|以内|左右")
-_LINKED = re.compile(r"(?<=.{2})(?:和|及|以及|[中里内上])$")
-_EVENT = re.compile(
+_PREDICATE_START = lazy_re(r"[为给用在向对与相逐并已均未]|没有|全部|将|以上|以内|左右")
+_LINKED = lazy_re(r"(?<=.{2})(?:和|及|以及|[中里内上])$")
+_EVENT = lazy_re(
     r"(?:会|会议|活动|培训|班|检查|视察|调研|座谈|评议|询问|走访|考察|行动|述职|接待|回访|授课|讲座|日|选举|报告)$"
 )
-_MONEY = re.compile(
+_MONEY = lazy_re(
     r"(?:资金|经费|费用?|款|金|投资|收入|支出|补助|补贴|产值|税收|预算|造价|价|额|工资|贷款|资产|利税|效益|债务)$"
 )
-_RAISED = re.compile(r"^(?:筹资|融资|集资|筹集|筹措|争取|投入|拨付|下拨|挤出|募集)$")
-_FUNDS = re.compile(r"(?:经费|资金|投资|费用)")
+_RAISED = lazy_re(r"^(?:筹资|融资|集资|筹集|筹措|争取|投入|拨付|下拨|挤出|募集)$")
+_FUNDS = lazy_re(r"(?:经费|资金|投资|费用)")
 # 停工项目复工3个
-_PROJECT_STAGE = re.compile("项目(开工|复工|竣工|投产|落地|签约|完工)$")
-_HAN = re.compile(r"[\u4e00-\u9fff]{1,12}")
+_PROJECT_STAGE = lazy_re("项目(开工|复工|竣工|投产|落地|签约|完工)$")
+_HAN = lazy_re(r"[\u4e00-\u9fff]{1,12}")
 # 居民围坐一起, 代表来到联络站: whatever they do, the people come first
-_PEOPLE = re.compile(
+_PEOPLE = lazy_re(
     ".{0,8}?(?:代表|居民|村民|群众|选民|学生|党员|干部|职工|老人|儿童)"
     "(?!之家|小组|团|户|家|的|联络|中|资格|培训|队|骨干|教师)(?=.)"
 )
@@ -85,7 +86,7 @@ def last_rate(clause: str) -> str:
 
 
 # 反映强烈的问题, 用工、用地等难题, 80岁以上老人
-_QUALIFIED = re.compile(
+_QUALIFIED = lazy_re(
     "^.*(?:等方面的?|年均|人均|户均|》)(?=.{2})|^.*(?:的|等)(?=.{2})|^[0-9]+岁以上的?"
 )
 

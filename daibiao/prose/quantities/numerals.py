@@ -4,41 +4,40 @@ clause.
 
 from __future__ import annotations
 
-import re
-
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import NUMERAL
 from daibiao.prose.quantities.candidate import Candidate
 from daibiao.prose.quantities.verbs import ending_verb, leading_verb
 
-_PREVIOUS_ITEM = re.compile(
+_PREVIOUS_ITEM = lazy_re(
     rf"[{NUMERAL}][余多]?[次名个项场件条期份家户处篇台位][\u4e00-\u9fff]{{2,10}}[、和]$"
 )
 _VAGUE_MEASURES = frozenset(["种", "批", "类", "方面", "个方面", *"段层道面把头口本分"])
-_THINGS = re.compile(
+_THINGS = lazy_re(
     r"[^，。；：\n]{0,8}?(?:站|点|家|室|组|队|村|区|社|厂|园|所|会|校|库|桥|企业|项目|议案|建议"
     r"|决议|决定|活动|报告|实事|好事|提案)"
 )
 _PERSONS = frozenset("名位户")
-_PLACES = re.compile(
+_PLACES = lazy_re(
     r"(?:行政|自然)?村|社区|(?:人大)?(?:代表)?(?:小组|之家|联络站)|代表团|单位|部门|乡镇|调研组"
     r"|(?:基层|驻镇|镇直|派驻)?站所|选区"
 )
 # 票决产生的六件民生实事, 全年七次主席团会议
-_COUNTED = re.compile(
+_COUNTED = lazy_re(
     "[件条项](?:人大)?(?:代表|重点|年度|票决)?(?:建议|议案|(?:民生|惠民)实事)|[件项]实事(?=[，。；已均全中])|起(?:矛盾|纠纷)"
     "|[次期场](?:主席团会|代表(?:培训|视察)|培训|执法检查)"
     "|个(?:固定|村级|镇级)?(?:代表(?:小组|联络[站点]|之家)|候选项目|承办单位)"
 )
 _REGISTER_UNITS = frozenset("次期场件")
-_THING = re.compile("(?:会议?|培训|辅导|视察|调研|检查|建议)$")
-_LISTED = re.compile(rf"(?:[\u4e00-\u9fff]：|[{NUMERAL}][次期场件]、)$")
-_ENDS = re.compile("[，。；、和\n]|$")
+_THING = lazy_re("(?:会议?|培训|辅导|视察|调研|检查|建议)$")
+_LISTED = lazy_re(rf"(?:[\u4e00-\u9fff]：|[{NUMERAL}][次期场件]、)$")
+_ENDS = lazy_re("[，。；、和\n]|$")
 _HOMES = ("之家", "联络站", "联络点")
-_HELD = re.compile("组织|召开|举办|举行|开展|听取|集中")
+_HELD = lazy_re("组织|召开|举办|举行|开展|听取|集中")
 _SUBJECTS = ("对", "就")
 _LONG_NUMERAL = 3
 _SINGLE = frozenset("项件条名起户")  # 已就其中一项作了报告, but not 其中一项重要工作
-_DESCRIPTION = re.compile("[就是]|重要|主要|关键|工作|任务|内容")
+_DESCRIPTION = lazy_re("[就是]|重要|主要|关键|工作|任务|内容")
 _WEAK_VERBS = frozenset("为由从至到作看走打出带")
 
 

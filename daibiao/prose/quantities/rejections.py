@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import NUMERAL
 from daibiao.prose.quantities.candidate import Candidate
 from daibiao.prose.quantities.list_counts import announces_a_list, counts_the_list_before
@@ -12,45 +13,43 @@ from daibiao.prose.quantities.measures import NOT_AFTER_A_MARK, is_another_word
 from daibiao.prose.quantities.notation import Writing
 from daibiao.prose.quantities.numerals import follows_verb, is_adverbial_frequency, is_indefinite
 
-_GLUED = re.compile(r"[0-9０-９A-Za-z.+/@¥￥$#&]$|(?<!\d)[0-9]-$")
-_FAMOUS = re.compile(
+_GLUED = lazy_re(r"[0-9０-９A-Za-z.+/@¥￥$#&]$|(?<!\d)[0-9]-$")
+_FAMOUS = lazy_re(
     r"八项规定|六项纪律|三个代表(?!之家|小组|联络|团|工作|活动)|四个全面|四项基本原则|两个文明|四套班子|三个百分之百"
 )
 # 一个项目、一个小组、一抓到底 describes a way of working.
 _ONE = "一[个名位套](?:项目|问题|建议|小组|专班|领导|班子|方案|台账|清单)"
-_ONE_NEXT = re.compile(f"(?:项目|问题|建议)[、，]?{_ONE}")
-_ONE_BEFORE = re.compile(f"一[个件项条](?:项目|问题|建议)(?:、{_ONE})*、?$")
+_ONE_NEXT = lazy_re(f"(?:项目|问题|建议)[、，]?{_ONE}")
+_ONE_BEFORE = lazy_re(f"一[个件项条](?:项目|问题|建议)(?:、{_ONE})*、?$")
 _REPEATED = frozenset("一三两五十千百万")
 _QUOTE_PAIRS = (("“", "”"), ("《", "》"), ("〈", "〉"), ("「", "」"), ("‘", "’"))
 _MAX_NAME_LENGTH = 14
-_CLOSES = re.compile("[”》〉」’]")
+_CLOSES = lazy_re("[”》〉」’]")
 
 _NUM = rf"[0-9０-９{NUMERAL}xX\u00d7]"
-_ORDINAL = re.compile(
-    rf"(?:第|其)(?:{_NUM}+[、，至到和]第?)*(?:{_NUM}+[条项次款]?[、，至到和])*\s?$"
-)
-_REFERENCE_PREFIX = re.compile(
+_ORDINAL = lazy_re(rf"(?:第|其)(?:{_NUM}+[、，至到和]第?)*(?:{_NUM}+[条项次款]?[、，至到和])*\s?$")
+_REFERENCE_PREFIX = lazy_re(
     r"(?:(?<![目当会此年])前|(?:^|[，。；、：:为将对])以[上下]|上述|下列|每|这|那|逐)$"
 )
-_DETERMINER = re.compile(
+_DETERMINER = lazy_re(
     r"(?:[同某每逐各这那哪另首头任再半整全唯统]|(?<![线网会余剩留])[上下]|(?<!先)后|(?<![目当会此])前)$"
 )
-_SESSION = re.compile(
+_SESSION = lazy_re(
     r"(?:会议|全会|全体|人代会|党代会|全委会|主席团会议|常委会会议|代表大会|人民代表大会)"
 )
-_TERM = re.compile(r"(?:届|人大|代表大会|全委会?|中央)(?:第?[一二三四五六七八九十0-9、]+次、)*$")
+_TERM = lazy_re(r"(?:届|人大|代表大会|全委会?|中央)(?:第?[一二三四五六七八九十0-9、]+次、)*$")
 # 三次、四次会议; 三次会议和四次会议
-_FIRST_OF_TWO = re.compile("[、和与及]第?[一二三四五六七八九十]{1,3}次会议")
-_SECOND_OF_TWO = re.compile("(?:届|人大)第?[一二三四五六七八九十]{1,3}次(?:会议)?[、和与及]$")
-_NAMED_PHASE = re.compile(r"(?:工程|项目|建设|改造)")
+_FIRST_OF_TWO = lazy_re("[、和与及]第?[一二三四五六七八九十]{1,3}次会议")
+_SECOND_OF_TWO = lazy_re("(?:届|人大)第?[一二三四五六七八九十]{1,3}次(?:会议)?[、和与及]$")
+_NAMED_PHASE = lazy_re(r"(?:工程|项目|建设|改造)")
 
-_EVERY = re.compile(
+_EVERY = lazy_re(
     r"每[一1]?[名位个][^，。；]{0,6}(?:代表|委员)[^。；]*(?:不少于|不低于|不得[少低]于)$"
 )
-_FEWER = re.compile(r"(?:少于|不足|低于|不满|未满|缺席|超过|多于|高于)$")
-_DEADLINE = re.compile(r"^[ ]?(?:以|之)?(?:内|后|前)(?![后来往])")
-_JOINT = re.compile(r"^[^，。；\n]{0,8}(?:联名|附议|联署|签名)")
-_PAYWALL = re.compile(
+_FEWER = lazy_re(r"(?:少于|不足|低于|不满|未满|缺席|超过|多于|高于)$")
+_DEADLINE = lazy_re(r"^[ ]?(?:以|之)?(?:内|后|前)(?![后来往])")
+_JOINT = lazy_re(r"^[^，。；\n]{0,8}(?:联名|附议|联署|签名)")
+_PAYWALL = lazy_re(
     r"付费|登录后|会员[专免下价优]|下载|VIP|vip|范文|每日更新|更多[资材]料|开通(?:会员|VIP|vip|下载)|关注公众号"
 )
 

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import NUMERAL, to_number
 from daibiao.prose.quantities.candidate import CONTEXT_LENGTH, Candidate
 from daibiao.prose.quantities.counted import SlotReader
@@ -19,39 +20,39 @@ from daibiao.prose.quantities.notation import (
 )
 from daibiao.prose.quantities.rejections import rejection_reason
 
-_SUM = re.compile(
+_SUM = lazy_re(
     rf"(?<=[计数额为：:])(?P<before>)(?P<number>(?P<arabic>{ARABIC}))(?P<measure>)"
     r"(?=[，。；、）,;)\s]|$)"
 )
-_SUM_WORD = re.compile(r"(?:合计|共计|总计|小计|累计|总数|总额)[为：:]?\s*$")
-_NOUN = re.compile(
+_SUM_WORD = lazy_re(r"(?:合计|共计|总计|小计|累计|总数|总额)[为：:]?\s*$")
+_NOUN = lazy_re(
     r"(?<=[\u4e00-\u9fff])(?P<before>)"
     r"(?P<number>(?P<arabic>[0-9]{1,4}(?:\.[0-9]+)?))(?P<measure>)(?=[，。；、](?![0-9]))"
 )
-_PLUS = re.compile(
+_PLUS = lazy_re(
     r"(?P<number>(?P<mark>\+{2,}))(?P<measure>)(?=[\u4e00-\u9fff])(?![镇乡县区市村街年月日号届某])"
 )
-_IDENTIFIER_LABEL = re.compile(
+_IDENTIFIER_LABEL = lazy_re(
     r"(?:[第年月日号类图表注例附件卷册版编之其期届十百千万至到]"
     r"|电话|邮编|热线|编号|证号|号码|代码|手机|传真|文号|型号)[：:]?$"
 )
-_YEAR = re.compile(r"(?:19|20)\d\d")
+_YEAR = lazy_re(r"(?:19|20)\d\d")
 # a shorter clause is a label or a heading mark
 _MIN_CLAUSE_LENGTH = 4
 
-_ARTICLE = re.compile(
+_ARTICLE = lazy_re(
     rf"[\s#*]*第[{NUMERAL}0-9]+条(?:之[{NUMERAL}]+)?(?:[\s:：、]|[^，。的款第和至、]|$)"
 )
-_LAST_ARTICLE = re.compile(r"自[^，。]{0,24}(?:起)?(?:施行|执行|实施|生效)")
-_TITLE = re.compile(r"(?:规定|办法|条例|细则|规则|决定|制度|守则)(?:[（(][^）)]*[)）])?$")
+_LAST_ARTICLE = lazy_re(r"自[^，。]{0,24}(?:起)?(?:施行|执行|实施|生效)")
+_TITLE = lazy_re(r"(?:规定|办法|条例|细则|规则|决定|制度|守则)(?:[（(][^）)]*[)）])?$")
 _TITLE_LINES = 3
 _MIN_OBLIGATIONS = 5
 # one line that begins so may be a quotation
 _MIN_ARTICLES = 2
 
 # 七八十 is a range; 1-2, 3至5 are written as one
-_ADJACENT_NUMERALS = re.compile("([二三四五六七八])([三四五六七八九])([十百千]?)")
-_TO = re.compile(r"[%％‰]?(?:[-~～—–－]+|至|到)")
+_ADJACENT_NUMERALS = lazy_re("([二三四五六七八])([三四五六七八九])([十百千]?)")
+_TO = lazy_re(r"[%％‰]?(?:[-~～—–－]+|至|到)")
 # groups of a match that say it is written with 约 余 多 万 以上
 _ROUNDED_GROUPS = ("before", "more", "myriad", "over")
 _APPROXIMATE_GROUPS = ("before", "more", "over", "odd", "after")

@@ -8,13 +8,13 @@ and take none: 【图片#4f0c…/120】, 【注#】. So does the sign of a merge
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import accumulate
 from typing import ClassVar
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 from daibiao.lib.round_numbers import QUANTITY
 from daibiao.reports.drafts.recipe import Recipe
@@ -22,13 +22,13 @@ from daibiao.reports.drafts.recipe import Recipe
 # A code may carry filters: opinions.received@village=清水村
 _SINGLE_CODE = r"[a-z0-9_]+(?:\.[a-z0-9_]+)+(?:@[a-z0-9_]+=[^\s【】#/@=]+)*"
 CODE = rf"{_SINGLE_CODE}(?:\+{_SINGLE_CODE})*"  # a sum of figures
-TOKEN = re.compile(rf"【([^【】#\n]*)#({CODE})(?:/([万亿]))?】")
-_INSET = re.compile(r"【图片#([0-9a-f]{16})/([1-9]\d{0,2})】|【注#】|【并([左上])#】")
+TOKEN = lazy_re(rf"【([^【】#\n]*)#({CODE})(?:/([万亿]))?】")
+_INSET = lazy_re(r"【图片#([0-9a-f]{16})/([1-9]\d{0,2})】|【注#】|【并([左上])#】")
 _JOINS = {"left": "左", "up": "上"}
-_NUMBER = re.compile(r"\d+(?:\.\d+)?")
-MARKS = re.compile(r"【(?:去年的事，请核|待核)】")
-_NOT_IN_A_CHIP = re.compile(r"[【】#\s]")
-_CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f\u200b\u2028\u2029\ufeff\ufffe\uffff\ud800-\udfff]")
+_NUMBER = lazy_re(r"\d+(?:\.\d+)?")
+MARKS = lazy_re(r"【(?:去年的事，请核|待核)】")
+_NOT_IN_A_CHIP = lazy_re(r"[【】#\s]")
+_CONTROL = lazy_re(r"[\x00-\x08\x0b-\x1f\x7f\u200b\u2028\u2029\ufeff\ufffe\uffff\ud800-\udfff]")
 RECORD_PREFIX = "record."
 BODY = "body"
 NOTE = "note"

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.rule import Finding
 from daibiao.prose.lexicon.times import SESSION
 from daibiao.reports.drafts.draft import Chip, CutsAChip, Draft, Piece
@@ -17,22 +17,22 @@ from daibiao.reports.renewing.tables.unstructured import BARE_NUMBER, NO_MEASURE
 
 _N = "[0-9一二三四五六七八九十]{1,3}"
 _WHO = "请写明由谁报告"
-_A_NAME = re.compile("[\u4e00-\u9fff·]{2,8}")
+_A_NAME = lazy_re("[\u4e00-\u9fff·]{2,8}")
 _PATTERNS_AND_MESSAGES = (
-    (re.compile("(?<=[席任])[ \u3000]*[\u4e00-\u9fff·]{2,4}$"), _WHO),
-    (re.compile(f"{SESSION}$"), "台账里没有登记下一次会议，请写明是第几次"),
-    (re.compile(f"第?{_N}届(?:人大)?第?{_N}次$|之{_N}$"), "这是去年的会次或材料编号，请写今年的"),
-    (re.compile("[0-9〇○零一二三四五六七八九十]{4}年[^年]{2,6}日$"), "请写明是哪一天"),
-    (re.compile(r"20\d\d[./-]\d{1,2}[./-]\d{1,2}$"), "请写明是哪一天"),
-    (re.compile(r"[〔\[【（(]20\d\d[〕\]】）)]第?\d{1,4}号$"), "这是去年的文号，请写今年的"),
-    (re.compile(rf"(?:{ANY_TIME}|20\d\d年)$"), "请核对说的是不是这份报告的时间"),
-    (re.compile(f"{ROUGH_SHARE}$"), ROUGH_SHARE_MESSAGE),
+    (lazy_re("(?<=[席任])[ \u3000]*[\u4e00-\u9fff·]{2,4}$"), _WHO),
+    (lazy_re(f"{SESSION}$"), "台账里没有登记下一次会议，请写明是第几次"),
+    (lazy_re(f"第?{_N}届(?:人大)?第?{_N}次$|之{_N}$"), "这是去年的会次或材料编号，请写今年的"),
+    (lazy_re("[0-9〇○零一二三四五六七八九十]{4}年[^年]{2,6}日$"), "请写明是哪一天"),
+    (lazy_re(r"20\d\d[./-]\d{1,2}[./-]\d{1,2}$"), "请写明是哪一天"),
+    (lazy_re(r"[〔\[【（(]20\d\d[〕\]】）)]第?\d{1,4}号$"), "这是去年的文号，请写今年的"),
+    (lazy_re(rf"(?:{ANY_TIME}|20\d\d年)$"), "请核对说的是不是这份报告的时间"),
+    (lazy_re(f"{ROUGH_SHARE}$"), ROUGH_SHARE_MESSAGE),
     (
-        re.compile("图[ \u3000]?[0-9一二三四五六七八九十]{1,2}$"),
+        lazy_re("图[ \u3000]?[0-9一二三四五六七八九十]{1,2}$"),
         "原来的图没有带过来，请补上图，或者删去这一行",
     ),
-    (re.compile("(?:(?!在)[\u4e00-\u9fff]){2,3}[镇乡]$"), NOT_OURS),
-    (re.compile(f"{BARE_NUMBER}[\u4e00-\u9fff]{{0,2}}$"), NO_MEASURE),
+    (lazy_re("(?:(?!在)[\u4e00-\u9fff]){2,3}[镇乡]$"), NOT_OURS),
+    (lazy_re(f"{BARE_NUMBER}[\u4e00-\u9fff]{{0,2}}$"), NO_MEASURE),
 )
 
 

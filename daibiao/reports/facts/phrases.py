@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import in_chinese, to_number
 
 MIN_PHRASE = 2
@@ -18,13 +19,13 @@ _ACTOR = "(?:.{0,4}[镇乡]人大(?:主席团)?)?(?:组织)?(?:部分|全体)?[�
 _NUMERAL = "[0-9一二三四五六七八九十]{1,3}"
 # A title that was noted as a spoken clause cannot stand where a sentence needs a noun.
 _SPOKEN = "咋|怎么|啥|一遍|一下|的事$|^(?:在(?!建)|[赴到去挨把给看查听说议]|定(?!点)|审(?!计))"
-_SERIAL = re.compile(r"[（(]第?[一二三四五六七八九十\d]{1,3}[期次批场]?[）)]$")
-_CLAUSES = re.compile("[，,。；;：:！？\n]")
-_ATTRIBUTED = re.compile(
+_SERIAL = lazy_re(r"[（(]第?[一二三四五六七八九十\d]{1,3}[期次批场]?[）)]$")
+_CLAUSES = lazy_re("[，,。；;：:！？\n]")
+_ATTRIBUTED = lazy_re(
     "(?:代表们?|群众|村民|大家|主席|负责人).{0,6}(?:反映|建议|指出|认为|表示|提出|发现|要求)"
 )
-_AHEAD = re.compile("下一步|今后|将(?![近军])")
-_TELLS_SOMETHING = re.compile(
+_AHEAD = lazy_re("下一步|今后|将(?![近军])")
+_TELLS_SOMETHING = lazy_re(
     "[0-9了，。；]|已|开展|组织|召开|举办|完成|完工|建成|办结|参加|配合|进行"
 )
 _NOTHING = frozenset(

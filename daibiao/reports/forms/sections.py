@@ -5,17 +5,18 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.reports.drafts.draft import BODY, MARKS, Draft, Paragraph
 from daibiao.reports.sentences.catalogue import subjects
 
 SHORTCOMINGS = "shortcomings"
 MAX_HEADING = 30
-OUTLOOK = re.compile(
+OUTLOOK = lazy_re(
     "下一步|明年|来年|今后|下半年|新的一年|打算|主要任务|年的?工作(?:安排|计划|思路|要点|建议)"
 )
-_OPENS_OUTLOOK = re.compile("(?:各位代表[，！])?(?:下一步|明年|新的一年)")
-_ADMITS = re.compile("[还仍也]?存在.{0,12}(?:不足|问题|差距)|(?:还|仍)有.{0,6}(?:差距|不足)|的不足")
-_FAULTS_TITLE = re.compile("存在.{0,4}(?:问题|不足)|主要问题|问题[和与及]不足|不足之处")
+_OPENS_OUTLOOK = lazy_re("(?:各位代表[，！])?(?:下一步|明年|新的一年)")
+_ADMITS = lazy_re("[还仍也]?存在.{0,12}(?:不足|问题|差距)|(?:还|仍)有.{0,6}(?:差距|不足)|的不足")
+_FAULTS_TITLE = lazy_re("存在.{0,4}(?:问题|不足)|主要问题|问题[和与及]不足|不足之处")
 
 
 def is_prose(paragraph: Paragraph) -> bool:

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from itertools import chain, takewhile
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.reports.drafts.draft import MARKS, merge_text
 from daibiao.reports.drafts.sentences import Pieces, chips_of, plain_text
 from daibiao.reports.facts.store import Facts
@@ -13,24 +14,24 @@ from daibiao.reports.forms.last_year_marks import strip_marks
 from daibiao.reports.renewing.last_years import has_dated_cue
 
 _NAME = "“([^“”。]{2,30})”"
-_GOAL = re.compile(f"{_NAME}[的这一总体发展奋斗战略]{{0,6}}(?:目标|定位)")
-_PRACTICE = re.compile(
+_GOAL = lazy_re(f"{_NAME}[的这一总体发展奋斗战略]{{0,6}}(?:目标|定位)")
+_PRACTICE = lazy_re(
     f"(?:创新|探索|首创|打造|推行|擦亮)[^，。；“]{{0,6}}{_NAME}|{_NAME}[^，。；“]{{0,4}}(?:品牌|工作法)"
 )
-_COMMON_NAMES = re.compile("代表之家|联络站|回头看")
+_COMMON_NAMES = lazy_re("代表之家|联络站|回头看")
 # A sentence that frames the report is the office's own from end to end.
-_OPENING = re.compile("(?:领导|指导)[^，。]{0,6}下，.*(?:履行|履职|行使|围绕|紧扣)|思想为指导")
-_LOOKS_AHEAD = re.compile(
+_OPENING = lazy_re("(?:领导|指导)[^，。]{0,6}下，.*(?:履行|履职|行使|围绕|紧扣)|思想为指导")
+_LOOKS_AHEAD = lazy_re(
     "总体要求|指导思想是|总体思路|^(?:下一步|明年|新的一年|今后)，.*(?:以下|如下|下列|我们将)"
 )
-_INTRODUCES = re.compile("(?:以下|如下|下列)[^，。]{0,10}[。：]$")
-_RULE = re.compile(
+_INTRODUCES = lazy_re("(?:以下|如下|下列)[^，。]{0,10}[。：]$")
+_RULE = lazy_re(
     "始终|坚持|严格(?:执行|落实)|实行|充分发挥|定期|每[年月周季]|(?:落实|执行|健全|完善)[^，]*(?:制度|机制)"
 )
-_UNFINISHED = re.compile("^(?:为了?|在|对|针对|按照|根据|结合|通过|围绕)")
-_RECURRING = re.compile(r"每个?[年月周季][^，]{0,6}?\d+[日号次]|“[^”]*”|^20\d\d年")
-_OPEN_END = re.compile("[，；]$|(?<![。！？：])(?<![。！？]”)$")
-_CLAUSE_END = re.compile("([，；])(?![^“]*”|[^【]*】)")
+_UNFINISHED = lazy_re("^(?:为了?|在|对|针对|按照|根据|结合|通过|围绕)")
+_RECURRING = lazy_re(r"每个?[年月周季][^，]{0,6}?\d+[日号次]|“[^”]*”|^20\d\d年")
+_OPEN_END = lazy_re("[，；]$|(?<![。！？：])(?<![。！？]”)$")
+_CLAUSE_END = lazy_re("([，；])(?![^“]*”|[^【]*】)")
 
 
 def goal_in(text: str) -> str:

@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterator
 
 from daibiao.lib.date_text import format_day
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
 from daibiao.prose.document import parse
 from daibiao.prose.lexicon.times import SESSION
@@ -19,7 +20,7 @@ from daibiao.reports.renewing.edits import UNCHECKED, Edit
 
 OTHER_PERIOD_MESSAGE = "原来那份写的是另一段时间，请核对这里说的时间"
 _N = "[0-9一二三四五六七八九十两]{1,3}"
-_A_QUARTER = re.compile(r"(?<![前后头至到、\d一二三四])第?([一二三四1-4])季度")
+_A_QUARTER = lazy_re(r"(?<![前后头至到、\d一二三四])第?([一二三四1-4])季度")
 # where a stretch ends
 UNTIL = (
     rf"(?:截至|截止到?)(?:20\d\d年)?(?:{_N}月(?:{_N}日|[底末])?|年[底末])|{_N}月?[至到—－~-]{_N}月份?"
@@ -29,8 +30,8 @@ ANY_TIME = (
     rf"{UNTIL}|(?:今年|本届|上次会议|(?:20\d\d年)?{_N}月(?:{_N}日)?|20\d\d年)以来|{_N}年来|半年来|全年|[上下]半年"
     rf"|(?:第?{_N}[至到、])?第?{_N}季度|20\d\d年{_N}月{_N}日(?=在|\s*\Z)|{SESSION}"
 )
-_UNTIL = re.compile(UNTIL)
-_ANY_TIME = re.compile(ANY_TIME)
+_UNTIL = lazy_re(UNTIL)
+_ANY_TIME = lazy_re(ANY_TIME)
 _NINE_MONTHS = 274  # days
 
 

@@ -18,6 +18,7 @@ from daibiao.figures.codes import filter_columns, filtered_code, require_figure
 from daibiao.figures.comparisons import AGAINST, GROWTH, MORE
 from daibiao.figures.contributions import share_code
 from daibiao.figures.rounding import scale_amount
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.office_wording import TOWN
 from daibiao.reports.drafts.draft import Chip, Piece, chip, merge_text
 from daibiao.reports.drafts.recipe import Length
@@ -32,7 +33,7 @@ from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.sentences.time_words import scope_words
 from daibiao.reports.values import format_number
 
-_TOKEN = re.compile(r"\{[^{}]*\}|[^{}\[\]<>|]+|.")
+_TOKEN = lazy_re(r"\{[^{}]*\}|[^{}\[\]<>|]+|.")
 _CLOSERS = {"[": "]", "<": ">"}
 
 Filled = Sequence[Piece] | None  # None: the fact is not known
@@ -41,7 +42,7 @@ MAX_ITEMS_WITHOUT_ETC = 2
 MIN_SORTED_SHARE = Decimal("0.8")  # with fewer rows sorted, the largest group is not known
 _FIGURE = r"(\w+(?:\.\w+)+)"
 _COMPARISONS = {"=": operator.eq, ">": operator.gt}
-_DOUBLED_STOPS = re.compile("[，、；：。]{2,}")
+_DOUBLED_STOPS = lazy_re("[，、；：。]{2,}")
 _STOPS_BY_WEIGHT = "、，；：。"
 MIN_TELLING_GROWTH = 10  # per cent
 
@@ -298,26 +299,26 @@ class Renderer:
         return [cited] if cited else None
 
     _SYNTAX: ClassVar[tuple[tuple[re.Pattern[str], Callable[..., Filled]], ...]] = (
-        (re.compile(r"\?([\w.:]+)([=>])([\w.:]+)"), _comparison),
-        (re.compile(r"([?!])(.+)"), _condition),
-        (re.compile(r"\$highlights"), _highlights),
-        (re.compile(r"\$(\w+)"), _word),
-        (re.compile("等"), _etc),
-        (re.compile("new_term"), _new_term),
-        (re.compile(re.escape(TOWN_FIGURE)), _town),
-        (re.compile(_FIGURE), _figure),
-        (re.compile(f"about {_FIGURE}"), _rounded),
-        (re.compile(f"more {_FIGURE}"), _increase),
-        (re.compile(r"answer (\w+)"), _deputys_answer),
-        (re.compile(f"cell {_FIGURE}"), _cell),
-        (re.compile(f"{_FIGURE}%{_FIGURE}"), _share),
-        (re.compile(rf"{_FIGURE}@(\w+)=(\w+)"), _figure_of_case),
-        (re.compile(rf"{_FIGURE} by (\w+)"), _largest_groups),
-        (re.compile(rf"stated (\w+) {_FIGURE}"), _stated),
-        (re.compile(r"note (\w+)"), _note),
-        (re.compile(rf"(\w+):{COUNT}"), _count),
-        (re.compile(r"(other )?(\w+):(\w+)(?:\*(\d))?"), _list),
-        (re.compile(r"(\w+)"), _detail),
+        (lazy_re(r"\?([\w.:]+)([=>])([\w.:]+)"), _comparison),
+        (lazy_re(r"([?!])(.+)"), _condition),
+        (lazy_re(r"\$highlights"), _highlights),
+        (lazy_re(r"\$(\w+)"), _word),
+        (lazy_re("等"), _etc),
+        (lazy_re("new_term"), _new_term),
+        (lazy_re(re.escape(TOWN_FIGURE)), _town),
+        (lazy_re(_FIGURE), _figure),
+        (lazy_re(f"about {_FIGURE}"), _rounded),
+        (lazy_re(f"more {_FIGURE}"), _increase),
+        (lazy_re(r"answer (\w+)"), _deputys_answer),
+        (lazy_re(f"cell {_FIGURE}"), _cell),
+        (lazy_re(f"{_FIGURE}%{_FIGURE}"), _share),
+        (lazy_re(rf"{_FIGURE}@(\w+)=(\w+)"), _figure_of_case),
+        (lazy_re(rf"{_FIGURE} by (\w+)"), _largest_groups),
+        (lazy_re(rf"stated (\w+) {_FIGURE}"), _stated),
+        (lazy_re(r"note (\w+)"), _note),
+        (lazy_re(rf"(\w+):{COUNT}"), _count),
+        (lazy_re(r"(other )?(\w+):(\w+)(?:\*(\d))?"), _list),
+        (lazy_re(r"(\w+)"), _detail),
     )
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.surnames import SURNAMES
 
 SOMEBODY = "一位村民"
@@ -17,15 +18,15 @@ _NOT_A_NAME = (
     "高兴|高度|常常|常年|都|向|于|来|安全|安置|方便|方面|关心|关切|关注|时常|多|连|成员|文化|文明"
     "|纷纷|简要|严|万分|曾|许多|房屋|包括|路过|车辆|周边|周围|任何|解决|全|温暖|农|田间|计划|仍"
 )
-_NAMED_RESIDENT = re.compile(
+_NAMED_RESIDENT = lazy_re(
     f"(?:{_ROLE})(?!{_NOT_A_NAME})(?P<name>[{''.join(sorted(SURNAMES))}]"
     f"[\u4e00-\u9fff]{{1,2}}?)(?<![的们了])(?={_AFTER_NAME}|[、，。]|$)"
 )
-_PRIVATE_MATTER = re.compile(
+_PRIVATE_MATTER = lazy_re(
     "[我他她]家|家[里中]|本人|丈夫|妻子|儿[子媳]|女儿|孙[子女]|[父母]亲|老伴|离婚|赡养|分家"
     "|患[有病了上]|身患|因病|瘫痪|精神病|尿毒症|癌|申请.{0,6}(?:低保|救助|五保)|低保.{0,2}(?:停|取消)|举报|投诉"
 )
-_CONTACT_DETAILS = re.compile(r"[^，。；\n]*(?:[\d*＊][ -]?){7,}[^，。；\n]*[，；]?")
+_CONTACT_DETAILS = lazy_re(r"[^，。；\n]*(?:[\d*＊][ -]?){7,}[^，。；\n]*[，；]?")
 
 
 def named_residents(text: str) -> list[re.Match[str]]:

@@ -6,6 +6,7 @@ import re
 from datetime import date
 from typing import Any
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.matters.kinds.disputes import DisputeKind
 from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.satisfaction import Satisfaction
@@ -17,13 +18,13 @@ MIN_PART_LENGTH = 4
 MAX_PART_LENGTH = 70
 # Village and month are enough for neighbours to recognise a family's quarrel.
 INTIMATE_DISPUTES = (DisputeKind.MARRIAGE, DisputeKind.MEDICAL)
-_REPORTING = re.compile("(?:一位|几位)?(?:村民|群众|居民|果农|农户)?反映[，：说]?")
-_COURTESY = re.compile("您|感谢|谢谢|特此|^请|^望|^已?(?:办结|处理|解决|答复|办理)$")
+_REPORTING = lazy_re("(?:一位|几位)?(?:村民|群众|居民|果农|农户)?反映[，：说]?")
+_COURTESY = lazy_re("您|感谢|谢谢|特此|^请|^望|^已?(?:办结|处理|解决|答复|办理)$")
 # Who wrote, and the writer's 现在, no longer hold where a paper quotes the words.
-_WE_OR_NOW = re.compile("^(?:我(?:单位|[站所办院局校村镇乡]|中心|们)|现在|目前)")
-_DEMAND = re.compile("(?:^|(?<=[。，；\n]))(?:为此，?|现|特)?(?:建议|恳请|请求)")
-_CAUSE = re.compile("因[^，。]{2,30}?(?:产生|发生|引发|引起)(?:纠纷|争执|争吵|矛盾|异议|分歧)")
-_NAME = re.compile("[^、，, /；和与]+")
+_WE_OR_NOW = lazy_re("^(?:我(?:单位|[站所办院局校村镇乡]|中心|们)|现在|目前)")
+_DEMAND = lazy_re("(?:^|(?<=[。，；\n]))(?:为此，?|现|特)?(?:建议|恳请|请求)")
+_CAUSE = lazy_re("因[^，。]{2,30}?(?:产生|发生|引发|引起)(?:纠纷|争执|争吵|矛盾|异议|分歧)")
+_NAME = lazy_re("[^、，, /；和与]+")
 
 
 def propose_from_columns(row: Any, until: date) -> dict[str, str]:

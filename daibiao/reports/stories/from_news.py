@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.reports.stories.anonymizing import anonymize, is_private_matter
 
 MAX_PART_LENGTH = 200
@@ -18,13 +19,13 @@ _CUES = {
     "situation": "查看|察看|来到|走进|了解到|听取|询问|观摩|讲解|示范|围坐",
 }
 _SPEAKER = {
-    "problem": re.compile("^[^，]{0,12}?(?:反映|发现|指出)[，：]?"),
-    "action": re.compile("^[^，]{0,12}?(?:建议|提议)[，：]?"),
+    "problem": lazy_re("^[^，]{0,12}?(?:反映|发现|指出)[，：]?"),
+    "action": lazy_re("^[^，]{0,12}?(?:建议|提议)[，：]?"),
 }
-_ITEM = re.compile("^(?:[一二三四五六][是要]|其[一二三]，)")
-_SENTENCE = re.compile("[^。！\n]+[。！]")
-_ANNOUNCES_EVENT = re.compile(r"\d\s*月\s*\d+\s*日|^近日|^日前")
-_ONLY_COUNTS = re.compile(r"(?:意见|建议|问题)\d+[条个件]")
+_ITEM = lazy_re("^(?:[一二三四五六][是要]|其[一二三]，)")
+_SENTENCE = lazy_re("[^。！\n]+[。！]")
+_ANNOUNCES_EVENT = lazy_re(r"\d\s*月\s*\d+\s*日|^近日|^日前")
+_ONLY_COUNTS = lazy_re(r"(?:意见|建议|问题)\d+[条个件]")
 
 
 def propose_from_news(news: str, *, as_lists: bool) -> dict[str, str]:

@@ -16,15 +16,13 @@ from daibiao.documents.reader_docx import read_picture_part
 from daibiao.documents.reader_insets import EmbeddedPicture, Omission
 from daibiao.files.pictures import Picture, convert_document_picture
 from daibiao.files.rules import MAX_FILES_PER_ROW, FileRejected
-from daibiao.reports.uploads.structure import SourceInset, SourceStructure
+from daibiao.reports.uploads.structure import PICTURE_KEY_CHARS, SourceInset, SourceStructure
 
 MAX_ENTRY_CHARS = 200  # characters of a line, with its dots
 _HEADING = re.compile(r"目[录次]")
 _ENTRY = re.compile(
     r"(?P<words>[^\t]+?(?:\t[^\t]+?)?)(?:\t|…|[.．·—_-]{3})[\s….．·—_-]*[（(]?\d{1,3}[）)\s—-]*"
 )
-
-PICTURE_KEY_CHARS = 16  # a digest prefix, unique within one report
 
 
 def without_contents(text: str) -> tuple[str, int]:

@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+PICTURE_KEY_CHARS = 16  # a digest prefix, unique within one report
+
 
 @dataclass(frozen=True)
 class SourceInset:

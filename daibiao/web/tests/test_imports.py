@@ -19,8 +19,8 @@ from pytest_django import Settings
 
 from daibiao.exchange import tasks
 from daibiao.exchange.models import ImportBatch, ImportJob, ImportSource, JobRow, JobState
+from daibiao.exchange.queries import left_in
 from daibiao.exchange.tests.overwritten_records import an_overwritten_opinion
-from daibiao.exchange.write.unwritten_rows import left_in
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Role
 from daibiao.places.models import ReportYear, Township

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.lexicon.vocabulary import words_of
 from daibiao.reports.renewing.matching.figure_words import FILTER_KINDS
@@ -13,11 +14,11 @@ _CLAUSE_ENDS = "，。；：\n"
 _WORDS = r"[^，。；：\n\d]"
 _AND_OTHERS = re.compile(rf"{_WORDS}*?等(?![待候级于])")
 # what says outright that there are others beside them
-_AMONG_OTHERS = re.compile(
+_AMONG_OTHERS = lazy_re(
     rf"{_WORDS}*?(?:[及和与或]者?其[他它]|为主(?![要线题])|在内)|{_WORDS}*?（(?:含|包括|主要|多[为是]){_WORDS}*）"
 )
-_AND = re.compile("、|..[和及]..")
-_A_DIGIT = re.compile(r"\d")
+_AND = lazy_re("、|..[和及]..")
+_A_DIGIT = lazy_re(r"\d")
 
 
 def without_examples(text: str, claim: Claim) -> Claim:

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from math import log1p
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.reports.renewing.matching.result import Binding
 
 NO_FIGURE = "-"
@@ -15,13 +16,13 @@ NEW_SENTENCE = "s"
 NEW_CLAUSE = "c"
 SAME_CLAUSE = "l"
 CONTEXT_CHARS = 300
-_NUMBER = re.compile(r"\d+(?:\.\d+)?")
-_IGNORED = re.compile(r"[^\S\n]|【[^【】]{2,8}核】")
+_NUMBER = lazy_re(r"\d+(?:\.\d+)?")
+_IGNORED = lazy_re(r"[^\S\n]|【[^【】]{2,8}核】")
 _TO_FULL_WIDTH = str.maketrans(",;:(!?", "，；：（。。")
-_STOP = re.compile("[。！？]")
-_PAUSE = re.compile("[，；：（]")
-_END = re.compile("[，。；：、（\n]")
-_UP_TO_A_NUMBER = re.compile("^(?:.*0)?[^，—]*")
+_STOP = lazy_re("[。！？]")
+_PAUSE = lazy_re("[，；：（]")
+_END = lazy_re("[，。；：、（\n]")
+_UP_TO_A_NUMBER = lazy_re("^(?:.*0)?[^，—]*")
 _MAX_HEADING_CHARS = 35
 _LINES_UP = 12
 

@@ -13,6 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from math import log
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.lexicon.vocabulary import Role, Word, words_of
 from daibiao.reports.renewing.classifier.context import (
@@ -28,10 +29,10 @@ from daibiao.reports.renewing.classifier.context import (
 from daibiao.reports.renewing.matching.result import Binding, register_of
 from daibiao.reports.renewing.matching.scoring import fits_of
 
-_DOER = re.compile("主席团|[全我][镇乡]|[镇乡]人大|我们|各")
-_BACK = re.compile("[^，]{0,3}(?:这|以上|上述|该|他|她)")
+_DOER = lazy_re("主席团|[全我][镇乡]|[镇乡]人大|我们|各")
+_BACK = lazy_re("[^，]{0,3}(?:这|以上|上述|该|他|她)")
 _NARROWER = {
-    kind: re.compile(words)
+    kind: lazy_re(words)
     for kind, words in {
         "place": "[^各每进入驻个到行下乡农逐全、和走包联]村|[^各每个、（村]社区|片区|园区|选区",
         "home": "[村区这该](?:人大)?(?:代表)?(?:之家|联络站)|[该本][家站]|这里",
@@ -51,8 +52,8 @@ _NARROWER = {
 
 NGRAM_PREFIXES = frozenset("bkasvhrtfgn")  # numerous, and individually weak
 SIZE = "m"  # then how far the number is from what towns usually count; 0 is as usual
-_OF_ALL = re.compile("全年|一年来|今年|年内|本年|全[镇乡]")
-_CUE = re.compile(
+_OF_ALL = lazy_re("全年|一年来|今年|年内|本年|全[镇乡]")
+_CUE = lazy_re(
     f"{_OF_ALL.pattern}|0年|累计|共|先后|合计|总计|各类|各|其中|目前|截至|现有|此外|另|同时|还|并"
     "|期间|活动中|该|这|等"
 )
@@ -60,7 +61,7 @@ _NARROWING = frozenset({Role.WHEN, Role.MOOD, Role.AGAINST, Role.BODY, Role.TOWN
 _MAX_NEIGHBOURS = 40
 _MAX_SIBLINGS = 5
 _IN_A_SENTENCE = frozenset({NEW_CLAUSE, SAME_CLAUSE})
-_TURN = re.compile(f"{_OF_ALL.pattern}|其中|比|较|；")
+_TURN = lazy_re(f"{_OF_ALL.pattern}|其中|比|较|；")
 
 
 def owner_features(context: NumberContext) -> Iterator[str]:

@@ -16,6 +16,7 @@ from daibiao.events.models import Event, EventKind
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.codes import AND, FREE_TEXT_CATEGORIES, NAMED_IN_TEXTS
 from daibiao.figures.source import Source
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.units import HandlingUnit
 from daibiao.people.models import Group, Person
@@ -27,11 +28,11 @@ from daibiao.registers.standing import Standing
 from daibiao.reports.renewing.gazetteer.index import TownNames
 
 MIN_ALIAS_CHARS = 2
-_WISHING = re.compile("^(?:希望|想要|想|愿意|打算)")
-_DOING = re.compile("^(?:搭|学|扩大|办理|发展|制作)(?=..)")
-_FROM = re.compile("^[省市县区镇乡]委?(?=..)")
-_HOW_MUCH = re.compile(r"(?:\d.*|情况|大|小)$")
-_LACKS = re.compile("^缺[少乏]?(?=.)")
+_WISHING = lazy_re("^(?:希望|想要|想|愿意|打算)")
+_DOING = lazy_re("^(?:搭|学|扩大|办理|发展|制作)(?=..)")
+_FROM = lazy_re("^[省市县区镇乡]委?(?=..)")
+_HOW_MUCH = lazy_re(r"(?:\d.*|情况|大|小)$")
+_LACKS = lazy_re("^缺[少乏]?(?=.)")
 _VERB_OBJECT_CHARS = 4
 # 上级点明 is also written 上级点出.
 _SYNONYMS = (("点明", "点出"), ("点明", "指出"), ("自查", "自己查出"), ("自查", "自己找出"))
@@ -60,9 +61,9 @@ _SESSIONS = (
 )
 _AREAS = ("片区", "片", "片组", "组团")
 _MIN_MATTER_CHARS = 4
-_NOT_SPENT = re.compile("经费|拨付|结转|补助")
-_LAW = re.compile("《([^《》]{4,})》")  # 《农产品质量安全法》贯彻实施
-_QUOTED_CAMPAIGN = re.compile("“[^”]{4,}”.+")
+_NOT_SPENT = lazy_re("经费|拨付|结转|补助")
+_LAW = lazy_re("《([^《》]{4,})》")  # 《农产品质量安全法》贯彻实施
+_QUOTED_CAMPAIGN = lazy_re("“[^”]{4,}”.+")
 _ADDED_SUFFIXES = ("费", "工程")  # 代表活动误餐费, 河堤加固工程
 _DROPPED_SUFFIXES = ("项目", "工程", "情况", "工作")
 

@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import takewhile
 
 from daibiao.figures.codes import EXCEPT, figure_of
 from daibiao.figures.contributions import share_code
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.reports.renewing.matching.result import Binding
 
-_SHARE = re.compile("(?:【待核】)?[，,（(]?约?占(?:比|到|(?:代表|建议|意见)?总数的?)?[为达]?")
-_OTHER_TOPICS = re.compile("(?:【待核】)?[，、；]其[他它](?:方面|领域|类)?的?(?:建议)?")
+_SHARE = lazy_re("(?:【待核】)?[，,（(]?约?占(?:比|到|(?:代表|建议|意见)?总数的?)?[为达]?")
+_OTHER_TOPICS = lazy_re("(?:【待核】)?[，、；]其[他它](?:方面|领域|类)?的?(?:建议)?")
 _TOPIC = "@topic="
 ROUNDING_POINTS = 0.51
 CONFIDENCE = 0.8
 
-_TOGETHER = re.compile(
+_TOGETHER = lazy_re(
     r"^[，,、（(；;]?(?:(?:以上|上述)[^，。；、\d]{0,6}|这)?(?:[两二三四五六七八九十2-9][类项个种样头者家村组处]?(?:意见|问题|相加|加起来)?)?"
     r"(?:总共|一共|合计|共计|总计|合起来|加起来|共)(?:有|为|达|是)?$"
 )

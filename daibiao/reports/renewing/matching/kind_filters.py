@@ -6,13 +6,13 @@ Any choice column of a register can filter its figures. The terms are the `by` l
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from itertools import takewhile
 
 from daibiao.figures.codes import figure_of, filter_columns, filtered_code, require_figure
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.claim import UNCLEAR, Claim
 from daibiao.prose.claims.scope import Against
 from daibiao.prose.lexicon.vocabulary import KNOWN, THINGS, Names, Role
@@ -25,18 +25,18 @@ _KIND_TERMS = frozenset(word for values in CHOICE_TERMS.values() for word in val
 # 女代表15名，少数民族代表3名 are both of all deputies
 TRAITS = frozenset({"女代表", "男代表"})
 _TRAIT_COLUMNS = frozenset({"nation", "schooling"})
-_OF_WOMEN = re.compile("[女妇]")
-_OF_THOSE = re.compile("其中|当中|里面")
-_SUCH = re.compile(
+_OF_WOMEN = lazy_re("[女妇]")
+_OF_THOSE = lazy_re("其中|当中|里面")
+_SUCH = lazy_re(
     r"(?:这|此|该|上述)一?(?:类|方面)的?[^，。；：\d]{0,6}$"
     r"|(?:[。；\n]|其中)[^，。；：\d]{2,8}(?:方面|类)，[^，。；：\d]{0,10}$"
 )
 _MAX_LOOKBACK = 26
 _THAT = ("这", "此", "该", "上述")
 _PERSONS = frozenset({"名", "人", "位"})
-_STOP = re.compile("[，。；：、（(,;:]")
-_AMONG_THEM = re.compile("代表(?:当中|之中|中|里)，")  # 镇人大代表中，农民26名
-_AROUND = re.compile("^(?:其中|来自|包括|含|有)+|(?:的|有|为|共|达|是)+$")
+_STOP = lazy_re("[，。；：、（(,;:]")
+_AMONG_THEM = lazy_re("代表(?:当中|之中|中|里)，")  # 镇人大代表中，农民26名
+_AROUND = lazy_re("^(?:其中|来自|包括|含|有)+|(?:的|有|为|共|达|是)+$")
 CACHE_SIZE = 2000
 
 

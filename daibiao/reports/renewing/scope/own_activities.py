@@ -5,24 +5,24 @@ There is a figure that excludes both, but none that excludes only one.
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 
+from daibiao.lib.lazy_regex import lazy_re
 from daibiao.reports.renewing.matching.result import Binding
 from daibiao.reports.renewing.scope.position import NumberInPlace
 from daibiao.reports.renewing.scope.remarks import qualifier_objection
 
 _OWN = {"activities.held": "activities.own", "activities.attendances": "activities.own_attendances"}
-_TOTAL_CODE = re.compile(r"activities\.(?:held|attendances)\b")
+_TOTAL_CODE = lazy_re(r"activities\.(?:held|attendances)\b")
 _EVENT_KIND = "(?:学习|代表|集中|专题)?(?:培训|视察调研|调研视察|视察|调研|执法检查)"
 _EVENT_KINDS = rf"{_EVENT_KIND}(?:(?:[、和与及]|以及){_EVENT_KIND})*(?:活动)?"
-EXCLUDED_EVENTS = re.compile(
+EXCLUDED_EVENTS = lazy_re(
     rf"(?:不含|不包[括含]|不计|不算|扣除|剔除|除去|去掉|除了?)(?:参加|组织|开展)?{_EVENT_KINDS}"
     r"(?:[以之]?外|在内)?(?=[，。；）\n]|$|(?<=外))"
     rf"|(?<![^，。；（\n]){_EVENT_KINDS}(?:除外|另计|[以之]外|不在内|不计在内)"
 )
-_SENTENCE_END = re.compile("[。；\n]")
-_A_NUMBER = re.compile(r"\d")
+_SENTENCE_END = lazy_re("[。；\n]")
+_A_NUMBER = lazy_re(r"\d")
 _CONTEXT_CHARS = 120
 
 

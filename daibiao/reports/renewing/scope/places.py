@@ -37,12 +37,12 @@ _COMMUNITIES = lazy_re(
 _OTHERS_BEFORE = lazy_re(rf"(?:{_A_HOME}{_SOME}|{_SOME}{_WORDS}{_A_HOME})[、和及与]{_WORDS}$")
 
 _OPENING_HOME = "(?:人大)?(?:代表之家|代表联络站|联络站)"
-_OPENING = re.compile(
+_OPENING = lazy_re(
     r"\s*(?:[（(]?[一二三四五六七八九十\d]{1,2}[、．.）)是])?"
     rf"(?P<place>(?:(?![我本])[^\W\d各全每个的在进建好级镇乡和与]{{2,3}}(?:村|社区)|[镇乡]?中心){_OPENING_HOME})(?![、和与及等])"
 )
 # the paragraph has turned to the town, or to another place
-_SCOPE_CHANGE = re.compile(
+_SCOPE_CHANGE = lazy_re(
     "[全我本][镇乡]|[镇乡]人大|主席团|各(?:个|村|站|代表|家)|其[他余]|像这样|缩影|之一|[这那]样的|所有|\\d个(?:村级)?"
     + _OPENING_HOME
 )
@@ -68,10 +68,10 @@ _DAYS = "reception.days"
 _VISITORS = "reception.visitors"
 _RECEIVERS = "reception.deputies"
 _RECEPTION_FILTER = "@channel=reception"
-_DAY = re.compile("接待日")
-_YEAR = re.compile("全年|今年|一年|本年|累计")
-_DURING = re.compile("(?<![和及与、])(?<!走访)接待(?:过程)?[中时]")
-_ON_THE_SPOT = re.compile("现场|当场|当面")
+_DAY = lazy_re("接待日")
+_YEAR = lazy_re("全年|今年|一年|本年|累计")
+_DURING = lazy_re("(?<![和及与、])(?<!走访)接待(?:过程)?[中时]")
+_ON_THE_SPOT = lazy_re("现场|当场|当面")
 RECEPTION_OR_YEAR = Evidence(
     Reason.NARROWED_EARLIER, "前面说的是接待日，没有说清是接待日收集的还是全年的"
 )

@@ -35,42 +35,42 @@ _NOT_COUNTED = (
 )
 # counted in a way of its own
 _OTHER_BASIS = "(?<![^，（])(?:[只单仅][算计]|按[^，]{1,6}口径|按?[^，（）]{0,4}(?:并案|[去剔]重))"
-_WITHOUT = re.compile(
+_WITHOUT = lazy_re(
     rf"(?:{_EXCLUDING}){_WORDS}+|{_WORDS}+?(?:{_NOT_COUNTED})|{_OTHER_BASIS}{_WORDS}*"
 )
-_EXCEPT = re.compile(
+_EXCEPT = lazy_re(
     rf"(?<![消排清拆根扫破去废免切])(?<!(?<!化)解)除(?:(?P<what>{_WORDS}+?)[以之]?外(?![出来地])"
     rf"|了(?P<too>{_WORDS}+)，)"
 )
-_ALSO = re.compile("[还又另也]")  # 除了开会，还…
-_THE_USUAL = re.compile("例会|例行|常规")
+_ALSO = lazy_re("[还又另也]")  # 除了开会，还…
+_THE_USUAL = lazy_re("例会|例行|常规")
 # 按这个速度, 最多的一年: what follows was not counted in this year
-_NOT_ACTUAL = re.compile(
+_NOT_ACTUAL = lazy_re(
     f"(?<![^，])(?:[按照][这此]{_WORDS}*(?:速度|进度|[推测计估]算)|(?:折|推|估)算下来|最[多少]的一年"
     "|(?:原[先来]|起初|[最当]初|[此先]前)(?:上?报|统计|估[计算]|以为)的?(?:数[字据]?)?是?"
     "|两[镇乡](?:加在一起|合计|合起来))(?=[，：])"
 )
 # 经筛选: the register has them as they came in
-_SIFTED = re.compile(
+_SIFTED = lazy_re(
     f"(?<![^，])(?:经过?|同类){_WORDS}{{0,4}}(?:筛[选查]|归并|合并|立案){_WORDS}{{0,4}}(?=，)"
 )
 # 有5起是从去年带过来的; 38件是去年的两倍 compares
-_OF_EARLIER = re.compile(
+_OF_EARLIER = lazy_re(
     rf"^[都还]?[是系属为][从由]?(?:[上去往前]一?年|上届)(?![^，]*[倍半最]){_WORDS}*的(?=，|$)"
 )
-_WITH = re.compile(rf"(?P<what>(?:连同|加上|算上){_WORDS}+)(?<!在内)，{_WORDS}*$")
+_WITH = lazy_re(rf"(?P<what>(?:连同|加上|算上){_WORDS}+)(?<!在内)，{_WORDS}*$")
 # 连同其他方面，全年共…: with the rest it is the whole
-_THE_REST = re.compile("..(?:其[他它余]|别的)(?!单位|部门|乡镇|机关|年)")
-_CARRIED_OVER = re.compile("结转|遗留|积案")
+_THE_REST = lazy_re("..(?:其[他它余]|别的)(?!单位|部门|乡镇|机关|年)")
+_CARRIED_OVER = lazy_re("结转|遗留|积案")
 # the deputies' own ways of hearing people, and no office's
-_A_CHANNEL = re.compile("^(?!.*[办所局院委]).*(?:走访|扫码|留言|座谈)")
-_CLOSED_CODE = re.compile("settled|concluded")  # these count what was carried over
-_UNTIL = re.compile(r"^[\u4e00-\u9fff]{0,6}（(截[至止]到?(?:\d{4}年)?(?:[1-9]|10)月[^（）]{0,4})）")
-_PART_CODE = re.compile("@|at_reception|intersession")
-_TIME_FILTERED_CODE = re.compile(r"[\w.]+@in=[\d-]+")
-_OF_EACH_TIME = re.compile("(?:半年|季度|月份?)各")
+_A_CHANNEL = lazy_re("^(?!.*[办所局院委]).*(?:走访|扫码|留言|座谈)")
+_CLOSED_CODE = lazy_re("settled|concluded")  # these count what was carried over
+_UNTIL = lazy_re(r"^[\u4e00-\u9fff]{0,6}（(截[至止]到?(?:\d{4}年)?(?:[1-9]|10)月[^（）]{0,4})）")
+_PART_CODE = lazy_re("@|at_reception|intersession")
+_TIME_FILTERED_CODE = lazy_re(r"[\w.]+@in=[\d-]+")
+_OF_EACH_TIME = lazy_re("(?:半年|季度|月份?)各")
 # One field narrows the number, unless the sentence turns to the whole again.
-_ONE_FIELD = re.compile(
+_ONE_FIELD = lazy_re(
     "(?:(?:围绕|聚焦|紧扣|针对|在)(?:(?![、和与及等各]|重点)[^，]){2,6}领域"
     "|(?:围绕|聚焦|针对)(?:[^，、和与及等各]{2,6}方面|(?:经济发展|群众利益|社会稳定)(?=开展|组织|听取)))"
     "(?!.*(?:全年|一年来|累计|共))"
@@ -87,7 +87,7 @@ _CONTEXT_CHARS = 120
 _TWO_SENTENCES_CHARS = 160
 
 # 各小组均, 上下半年各: the number is of each
-_OF_EACH = re.compile(
+_OF_EACH = lazy_re(
     r"各[^，；：、\d]{1,6}?(?:均(?![已按衡])|都(?!已)|分别)|^都|人人|村村|组组|家家(?!户)|站站|场场|次次"
     "|(?:年[中末初底]|半年|[春夏秋冬][季天]?|季度|月份?|[两三][次场期])各(?![级类项种村代承]|组(?!织))"
 )
@@ -106,7 +106,7 @@ _THAT_ONE = (
     "[可但]?(?:它|他们?|她们?|此举)(?![^。]*全[镇乡])"
 )
 # the number's own clause may take it back: 只要有事就上门，全年走访200户
-_IN_ALL = re.compile("全年(?!只)|今年|本年|年内|一年[下来]|共|(?<![年期])累计")
+_IN_ALL = lazy_re("全年(?!只)|今年|本年|年内|一年[下来]|共|(?<![年期])累计")
 
 
 def qualified_by(find: Finder) -> Judge:

@@ -23,13 +23,14 @@ from daibiao.exchange.jobs.lifecycle import NotUploaded, Upload
 from daibiao.exchange.jobs.plan_changes import reopen
 from daibiao.exchange.kinds.jobs import OPEN
 from daibiao.exchange.models import BookBytes, ImportBatch, ImportJob, JobState
+from daibiao.exchange.queries import left_by_year, left_in
 from daibiao.exchange.review.recovery.detection import changes, find_overwrites
 from daibiao.exchange.review.recovery.restore import dismiss, restore
 from daibiao.exchange.write.interrupted_batches import describe_incomplete, incomplete_batches
 from daibiao.exchange.write.retained_workbooks import log_opened
 from daibiao.exchange.write.saved_choices import forget, list_remembered
 from daibiao.exchange.write.source_workbooks import current_sources
-from daibiao.exchange.write.unwritten_rows import close, files_of, left_by_year, left_in
+from daibiao.exchange.write.unwritten_rows import close, files_of
 from daibiao.lib.refusal import Refused
 from daibiao.places.models import Township
 from daibiao.registers.personal_data import PersonalData
