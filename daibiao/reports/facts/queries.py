@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.congress.kinds.fiscal import Side
@@ -92,11 +92,15 @@ def coming_plan_items(scope: Scope) -> Rows:
         township__in=scope.towns, standing=Standing.CONFIRMED, group=None, home=None
     ).exclude(state=PlanState.CANCELLED)
     if scope.is_year or scope.is_several_years:
-        return items.filter(year=scope.year + 1)
-    after = scope.period.last + timedelta(days=1)
-    return items.filter(
-        year=scope.year, due__startswith=f"{scope.year}-", due__gte=f"{after:%Y-%m}"
-    )
+        items = items.filter(year=scope.year + 1)
+    else:
+        after = scope.period.last + timedelta(days=1)
+        items = items.filter(
+            year=scope.year, due__startswith=f"{scope.year}-", due__gte=f"{after:%Y-%m}"
+        )
+    # A task that recurs is named once, not as 5月督办代表建议、9月督办代表建议.
+    same = items.filter(township=OuterRef("township"), content=OuterRef("content"))
+    return items.exclude(Exists(same.filter(due__lt=OuterRef("due"))))
 
 
 def unreached_villages(scope: Scope) -> Rows:
