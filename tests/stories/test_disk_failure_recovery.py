@@ -70,9 +70,9 @@ def attach_photo(desk: Desk, photo: Path) -> None:
 
 def record_opinion(desk: Desk, content: str) -> None:
     desk.open("/registers/opinions/new/")
-    desk.page.locator("[name=content]").fill(content)
-    desk.submit("保存", exact=True)
-    desk.reads(content)
+    desk.page.get_by_label("反映内容").fill(content)
+    desk.submit("登记", exact=True)
+    expect(desk.page.locator("#main")).to_contain_text(content)
 
 
 @contextmanager

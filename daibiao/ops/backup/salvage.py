@@ -13,6 +13,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
+from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import DatabaseError, connection
@@ -155,7 +156,7 @@ def _copy_counters(source: sqlite3.Connection) -> None:
 
 def _owner_of(table: Table) -> Table:
     """Return the model that a link table belongs to, or the table itself."""
-    owner = table._meta.auto_created
+    owner: Any = table._meta.auto_created  # the stubs call it a bool
     return owner if isinstance(owner, type) else table
 
 

@@ -233,7 +233,7 @@ def _copy(folder: Path, last: CopyState) -> CopyState:
     data: Path = settings.CONFIGURATION.data
     pool, manifest = AttachmentPool(folder, _key()), new_manifest()
     entry, stamp = newest_entry(), write_stamp()  # first: what is written meanwhile counts as new
-    with SpooledTemporaryFile(IN_MEMORY_BYTES, dir=data) as plain:
+    with SpooledTemporaryFile(IN_MEMORY_BYTES, dir=str(data)) as plain:
         with write_to(plain, manifest) as backup:
             write_tables(backup)
             digests = pool.identify_attachments()

@@ -118,6 +118,7 @@ def _finish() -> None:
         if problem := second_copy.synchronize().problem:
             progress(f"第二份备份没有存成：{problem}")
     finally:
+        connections.close_all()
         clear_own_record()
 
 
