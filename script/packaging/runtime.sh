@@ -1,6 +1,7 @@
 # The private Python of each installer: conda-forge's interpreter, the pinned wheels, the program.
 # shellcheck shell=bash
 
+runtime_version=3.13 # supported until October 2029; after a change run script/lock-runtime
 cache=${DAIBIAO_BUILD_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/daibiao-package}
 network_hint="请检查网络和镜像设置后再运行一次。(A download failed: check the network and your mirrors.)"
 
@@ -11,7 +12,7 @@ conda_create() {
 }
 
 conda_platform() { case "$1" in amd64) echo linux-64 ;; arm64) echo linux-aarch64 ;; windows) echo win-64 ;; esac; }
-library_folder() { if [ "$1" = windows ]; then echo Lib; else echo lib/python3.11; fi; }
+library_folder() { if [ "$1" = windows ]; then echo Lib; else echo "lib/python$runtime_version"; fi; }
 
 # Always named: left alone, pip takes wheels for the builder's newer glibc.
 pip_platforms() {
@@ -21,15 +22,32 @@ pip_platforms() {
     echo --platform=manylinux{_2_{28..17},2014}_$machine
 }
 
+# Sets `$builder`: the installers' Python for this machine, with pip and the pinned wheels. Byte code
+# and word tables are valid for one version of Python, and pip reads markers as the one that runs it.
+make_builder() {
+    local pins folder
+    pins=requirements/runtime-$(dpkg --print-architecture).txt
+    folder=$cache/builder-$(digest "$pins" requirements/base.txt | cut -c1-12)
+    builder=$folder/bin/python3
+    [ ! -f "$folder/complete" ] || return 0
+    say "· 编译用的 Python $runtime_version"
+    rm -rf "${cache:?}"/builder-*
+    conda_create "$folder" --no-deps --file "$pins"
+    "$builder" -m ensurepip >/dev/null
+    pip_install "$folder/wheels" --require-hashes --only-binary :all: -r requirements/base.txt
+    echo "$folder/wheels" >"$folder/lib/python$runtime_version/site-packages/wheels.pth"
+    touch "$folder/complete"
+}
+
 pip_install() {
-    python -m pip install --quiet --disable-pip-version-check --root-user-action=ignore --no-input \
+    "$builder" -m pip install --quiet --disable-pip-version-check --root-user-action=ignore --no-input \
         --no-compile --no-deps --target "$@" || stop "依赖没有装上：$network_hint"
     rm -rf "${1:?}/bin"
 }
 
 # Unchecked byte code stays valid when an installer changes the times of the files.
 compile_folder() {
-    python -W ignore -m compileall -q -f -j 0 --invalidation-mode unchecked-hash -s "$1" "$1"
+    "$builder" -W ignore -m compileall -q -f -j 0 --invalidation-mode unchecked-hash -s "$1" "$1"
 }
 
 # dependencies TARGET: builds what does not change with our own code once, and sets `$dependencies`
@@ -44,16 +62,16 @@ dependencies() {
     conda_create "$new" --platform "$(conda_platform "$target")" --relocate-prefix /opt/daibiao --no-deps --file "$pins"
     rm -rf "$new"/conda-meta/pip-* "$library"/site-packages/pip* # added unasked, and not pinned
     # shellcheck disable=SC2046
-    pip_install "$library/site-packages" $(pip_platforms "$target") --python-version 3.11 \
+    pip_install "$library/site-packages" $(pip_platforms "$target") --python-version "$runtime_version" \
         --require-hashes --only-binary :all: -r requirements/base.txt
     python script/packaging/licenses.py "$new" "$library/site-packages"
-    rm -rf "$library"/{test,idlelib,tkinter,turtledemo,lib2to3,ensurepip,config-*} "$new"/{conda-meta,include,etc,man}
+    rm -rf "$library"/{test,idlelib,tkinter,turtledemo,ensurepip,config-*} "$new"/{conda-meta,include,etc,man}
     if [ "$target" = windows ]; then
         rm -rf "${new:?}"/{lib,bin,libs,Tools,Scripts,share/zoneinfo,Library/{include,lib},DLLs/_tkinter.pyd}
     else
-        find "$new/bin" -mindepth 1 ! -name python3.11 -delete
+        find "$new/bin" -mindepth 1 ! -name python3 ! -name "python$runtime_version" -delete
         rm -rf "$new"/{compiler_compat,sbin,share/{man,info},lib/{pkgconfig,cmake,libpython*},ssl/certs} \
-            "$library"/lib-dynload/{_tkinter,_curses,readline,nis}*
+            "$library"/lib-dynload/{_tkinter,_curses,readline}*
         ln -s /etc/ssl/certs "$new/ssl/certs" # a mail server may have the county's own certificate
     fi
     find "$new" \( -name '*.pdb' -o -name '*.a' -o -name '*.pyc' \) -delete

@@ -44,13 +44,11 @@ OutFile "${OUTPUT}"
     CreateShortcut "${LINK}" "${PYTHON}" "${OPEN} --icon ${OPTIONS}" "$INSTDIR\daibiao.ico"
 !macroend
 
-; Stops the server, and gives up before deleting anything if a process still uses the files.
-!macro RemoveProgram
-    SetOutPath "$INSTDIR"
-    ${If} ${FileExists} "$INSTDIR\python\python311.dll"
-        ExecWait '"${PYTHON}" ${OPEN} --stop'
+; Waits until no process runs PROGRAM, which Windows then lets us open for writing; else gives up.
+!macro AwaitEnd PROGRAM
+    ${If} ${FileExists} "${PROGRAM}"
         ${For} $1 1 30
-            FileOpen $0 "$INSTDIR\python\python311.dll" a
+            FileOpen $0 "${PROGRAM}" a
             ${IfThen} $0 != "" ${|} ${Break} ${|}
             Sleep 1000
         ${Next}
@@ -60,6 +58,16 @@ OutFile "${OUTPUT}"
         ${EndIf}
         FileClose $0
     ${EndIf}
+!macroend
+
+; Stops the server, and gives up before deleting anything if a process still uses the files.
+!macro RemoveProgram
+    SetOutPath "$INSTDIR"
+    ${If} ${FileExists} "${PYTHON}"
+        ExecWait '"${PYTHON}" ${OPEN} --stop'
+    ${EndIf}
+    !insertmacro AwaitEnd "${PYTHON}"
+    !insertmacro AwaitEnd "$INSTDIR\python\python.exe"
     RMDir /r "$INSTDIR\python"
     Delete "${AT_LOGIN}"
 !macroend
