@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from datetime import date
+from itertools import islice
 from random import Random
 
 from django.db import transaction
@@ -70,6 +71,7 @@ from daibiao.demo.town_profiles import (
     Size,
     scale_of,
     size_of,
+    town_names,
 )
 from daibiao.demo.work_list import (
     generate_pending_work,
@@ -83,7 +85,6 @@ from daibiao.places.models import County, HomeName, Township, TownshipKind
 from daibiao.registers.author import Author
 
 YEAR = REFERENCE_DATE.year
-MAX_TOWNS = 1 + len(vocabulary.TOWNS)
 MAX_YEARS = 4
 EARLIER_YEAR_FACTOR = 0.85  # a year's volume relative to the following year
 
@@ -108,8 +109,7 @@ def generate_county(options: DemoOptions, report_progress: Callable[[str], objec
 def _create_county(options: DemoOptions, on_progress: Callable[[str], object]) -> None:
     by = Author.operator()
     county = found_county(county=County(name=vocabulary.COUNTY, city=vocabulary.CITY), by=by)
-    names = ((vocabulary.MAIN_TOWN, vocabulary.MAIN_TOWN_CODE), *vocabulary.TOWNS)[: options.towns]
-    for name, code in names:
+    for name, code in islice(town_names(), options.towns):
         random = Random(f"{options.seed}-{code}")  # noqa: S311 - a story, not a secret
         is_story = code == vocabulary.MAIN_TOWN_CODE
         kind = TownshipKind.from_name(name) or TownshipKind.TOWN

@@ -1,10 +1,13 @@
-"""The size, yearly record counts and record-keeping gaps of each demo town."""
+"""The name, size, yearly record counts and record-keeping gaps of each demo town."""
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, fields, replace
+from itertools import count, product
 from random import Random
+
+from daibiao.demo import vocabulary
 
 SHARE = (0.08, 0.3)  # what happens in a neighbouring town, as a share of the main town
 
@@ -125,6 +128,16 @@ RECORD_KEEPING = {
     "taihe": RecordKeeping(is_punctual=True, empty_registers=("money",)),
     "changling": RecordKeeping(is_behind=True),
 }
+
+
+def town_names() -> Iterator[tuple[str, str]]:
+    """Yield the name and code of the story town, then of its neighbours, without end."""
+    yield vocabulary.MAIN_TOWN, vocabulary.MAIN_TOWN_CODE
+    yield from vocabulary.TOWNS
+    for turn in count(1):
+        number = str(turn) if turn > 1 else ""
+        for end, beginning in product(vocabulary.NAME_ENDINGS, vocabulary.NAME_BEGINNINGS):
+            yield f"{beginning[0]}{end[0]}{number}镇", f"{beginning[1]}{end[1]}{number}"
 
 
 def size_of(random: Random) -> Size:

@@ -16,6 +16,17 @@ TOWNS = (
     ("安口镇", "ankou"), ("长岭镇", "changling"), ("清水乡", "qingshui"), ("槐树镇", "huaishu"),
     ("沙河镇", "shahe"), ("北原乡", "beiyuan"), ("南川镇", "nanchuan"), ("古城镇", "gucheng"),
 )  # fmt: skip
+# Further towns are named by one syllable of each list.
+NAME_BEGINNINGS = (
+    ("东", "dong"), ("西", "xi"), ("金", "jin"), ("杨", "yang"), ("桃", "tao"), ("杏", "xing"),
+    ("枣", "zao"), ("榆", "yu"), ("梅", "mei"), ("兰", "lan"), ("鹿", "lu"), ("凤", "feng"),
+    ("永", "yong"), ("新", "xin"), ("高", "gao"), ("铜", "tong"),
+)  # fmt: skip
+NAME_ENDINGS = (
+    ("桥", "qiao"), ("坡", "po"), ("林", "lin"), ("溪", "xi"), ("岗", "gang"), ("田", "tian"),
+    ("塘", "tang"), ("关", "guan"), ("寨", "zhai"), ("坝", "ba"), ("湖", "hu"), ("集", "ji"),
+    ("店", "dian"),
+)  # fmt: skip
 VILLAGES = (
     "柳湾村", "上堡村", "三岔村", "石沟村", "红崖村", "杏树坪村", "大庄村", "马家河村",
     "下堡村", "梁家峪村", "新民社区", "东坡村", "西坪村", "槐树湾村", "高台村", "沙沟村",

@@ -70,7 +70,7 @@ def test_demo_command_prints_links_and_logins_and_is_idempotent(
 
 
 @pytest.mark.parametrize(
-    "options", [("--towns", "0"), ("--towns", "99"), ("--years", "0"), ("--towns", "many")]
+    "options", [("--towns", "0"), ("--years", "99"), ("--years", "0"), ("--towns", "many")]
 )
 def test_invalid_demo_options_exit_2(
     options: tuple[str, str], capsys: pytest.CaptureFixture[str]

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from itertools import islice
 from random import Random
 
-from daibiao.demo.town_profiles import RECORD_KEEPING, RecordKeeping, scale_of, size_of
+from daibiao.demo.town_profiles import RECORD_KEEPING, RecordKeeping, scale_of, size_of, town_names
 from daibiao.demo.vocabulary import TOWNS
 
 MOST_SEATS = 3  # of a district; a village has two
@@ -26,6 +27,12 @@ def test_demo_town_covers_at_least_one_year() -> None:
     assert RecordKeeping(is_new=True).years(range(2024, 2026)) == range(2025, 2026)
     assert RecordKeeping(is_behind=True).years(range(2024, 2026)) == range(2024, 2025)
     assert RecordKeeping(is_behind=True).years(range(2025, 2026)) == range(2025, 2026)
+
+
+def test_any_number_of_towns_have_names_and_codes_of_their_own() -> None:
+    towns = list(islice(town_names(), 1000))
+    assert towns[1 : len(TOWNS) + 1] == list(TOWNS)
+    assert len({name for name, _ in towns}) == len({code for _, code in towns}) == 1000
 
 
 def test_habits_refer_to_existing_demo_towns() -> None:

@@ -6,7 +6,7 @@ import argparse
 
 from django.utils import timezone
 
-from daibiao.demo.county import MAX_TOWNS, MAX_YEARS, DemoOptions, generate_county
+from daibiao.demo.county import MAX_YEARS, DemoOptions, generate_county
 from daibiao.demo.description import describe_demo, is_demo_installed, is_taken
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line, progress
@@ -19,8 +19,20 @@ class DemoConflict(Refused):
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     defaults = DemoOptions()
-    parser.add_argument("--towns", type=int, default=defaults.towns, metavar="N", help="几个乡镇")
-    parser.add_argument("--years", type=int, default=defaults.years, metavar="Y", help="几年的台账")
+    parser.add_argument(
+        "--towns",
+        type=int,
+        default=defaults.towns,
+        metavar="N",
+        help="几个乡镇，多少个都可以，名称自动生成",
+    )
+    parser.add_argument(
+        "--years",
+        type=int,
+        default=defaults.years,
+        metavar="Y",
+        help=f"几年的台账，最多 {MAX_YEARS} 年",
+    )
     parser.add_argument("--seed", type=int, default=defaults.seed, metavar="S", help="随机数种子")
     parser.add_argument(
         "--as-of", type=parse_day, metavar="DATE", help="故事讲到哪一天，默认今天；如 2025-11-20"
@@ -29,8 +41,10 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    _check_range("--towns", args.towns, MAX_TOWNS)
-    _check_range("--years", args.years, MAX_YEARS)
+    if args.towns < 1:
+        raise Refused(f"--towns 要写 1 或更大的整数，现在是 {args.towns}。")
+    if not 1 <= args.years <= MAX_YEARS:
+        raise Refused(f"--years 要写 1 到 {MAX_YEARS} 之间的整数，现在是 {args.years}。")
     if is_taken():
         raise DemoConflict(
             "代码 qingshan 已经是别的乡镇在用，演示县没有装入。请换一个 DAIBIAO_DATA。"
@@ -44,11 +58,6 @@ def run(args: argparse.Namespace) -> int:
         )
     _show(as_json=args.json)
     return 0
-
-
-def _check_range(option: str, number: int, maximum: int) -> None:
-    if not 1 <= number <= maximum:
-        raise Refused(f"{option} 要写 1 到 {maximum} 之间的整数，现在是 {number}。")
 
 
 def _show(*, as_json: bool) -> None:
