@@ -21,6 +21,7 @@ BENCHMARKS = {
     "pasting": ("the empty form of a register", ""),
     "binder": ("Pillow scaling the same photographs", ""),
     "second_copy": ("a full copy", ""),
+    "county": ("an eighth of the towns, and PostgreSQL's JIT", ""),
     "writers": ("Django's default SQLite settings", ""),
     "shortcuts": ("Django without them", ""),
 }

@@ -113,11 +113,7 @@ class Configuration:
     def schema(self) -> str:
         """The county's PostgreSQL schema, or "" for the default one."""
         options = str(self.database.get("OPTIONS", {}).get("options", ""))
-        return (
-            options.removeprefix(SEARCH_PATH_OPTION)
-            if options.startswith(SEARCH_PATH_OPTION)
-            else ""
-        )
+        return options.rpartition(SEARCH_PATH_OPTION)[2] if SEARCH_PATH_OPTION in options else ""
 
     @property
     def static_root(self) -> Path:
@@ -170,7 +166,7 @@ def postgresql(url: str, *, pooled: bool = False) -> dict[str, Any]:
     if schema:
         if not SCHEMA.fullmatch(schema):
             raise InvalidSetting(_DATABASE_HINT.format(why="schema 只能用小写字母、数字和 _"))
-        options["options"] = f"{SEARCH_PATH_OPTION}{schema}"
+        options["options"] = f"{options.get('options', '')} {SEARCH_PATH_OPTION}{schema}".lstrip()
     if pooled:
         options["pool"] = {"min_size": 1, "max_size": POOL_SIZE, "timeout": POOL_TIMEOUT_SECONDS}
     return {

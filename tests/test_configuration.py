@@ -103,6 +103,13 @@ class TestDatabaseUrl:
         assert served.database["CONN_MAX_AGE"] == 0
         assert (served.workers, served.is_office_pc) == (2, False)
 
+    def test_own_options_are_kept_beside_a_schema(self, tmp_path: Path) -> None:
+        url = "postgres://db/county?schema=yunchuan&options=-c%20work_mem%3D16MB"
+        configuration = read(tmp_path, DATABASE_URL=url)
+        options = configuration.database["OPTIONS"]["options"]
+        assert options == "-c work_mem=16MB -c search_path=yunchuan"
+        assert configuration.schema == "yunchuan"
+
     def test_a_socket_folder_is_a_host(self, tmp_path: Path) -> None:
         database = read(tmp_path, DATABASE_URL="postgresql:///county?host=/run/pg").database
         assert (database["HOST"], database["PORT"]) == ("/run/pg", "")
