@@ -15,7 +15,6 @@ from daibiao.places.models import Township
 from daibiao.registers.row_creation import record
 from tests.support.builders import (
     OPERATOR,
-    a_county,
     a_report,
     a_township,
     a_training,
@@ -110,26 +109,6 @@ def test_a_deputys_page_takes_as_many_queries_after_a_busy_year(address: str) ->
     at_two = busy(2)
     assert busy(20) == at_two
     assert at_two <= BUDGET[address]
-
-
-OF_COUNTY = (
-    "/county/",
-    "/county/export/",
-    "/county/figures/opinions.received/",
-    "/county/missing/",
-)
-
-
-@pytest.mark.parametrize("address", OF_COUNTY)
-def test_a_countys_page_takes_as_many_queries_for_six_towns_as_for_one(address: str) -> None:
-    county = a_county()
-    client = Client()
-    client.force_login(an_account(Role.COUNTY, a_township(county=county)))
-    at_one = count_queries(client, address)
-    for number in range(5):
-        some_opinions(a_township(f"town-{number}", f"{number}镇", county), 10)
-    assert count_queries(client, address) == at_one
-    assert at_one <= BUDGET[address]
 
 
 def test_the_page_of_an_opinion_takes_as_many_queries_at_a_thousand_rows_as_at_ten() -> None:

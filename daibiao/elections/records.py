@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from functools import cached_property
-from typing import TypeVar
+from typing import Any, TypeVar
 
-from django.db.models import Q, QuerySet
+from django.db.models import F, Model, Q, QuerySet
 
 from daibiao.elections.kinds.candidates import CandidateState
 from daibiao.elections.kinds.elections import ElectionKind
@@ -31,34 +31,81 @@ from daibiao.elections.results import PollResult, result_of
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Mandate
 from daibiao.people.queries import in_office
-from daibiao.places.limits import limits_of
+from daibiao.places.limits import limits_of_each
 from daibiao.places.models import District
 from daibiao.registers.due import Limits
 from daibiao.registers.standing import Standing
 
 Row = TypeVar("Row", Candidate, Station, Proxy, Poll)
+AnyRow = TypeVar("AnyRow", bound=Model)
+OwnRow = TypeVar("OwnRow", Contest, Done, Objection)
 CONFIRMED = {"standing": Standing.CONFIRMED}
 PROPOSED = tuple(state for state in CandidateState if state is not CandidateState.WRITTEN_IN)
 
 
+class ElectionGroup:
+    """Elections that are read together: each table once for all of them, when first needed."""
+
+    def __init__(self, elections: Sequence[Election]) -> None:
+        self.elections = elections
+        self._tables: dict[type[Model], dict[int, list[Any]]] = {}
+
+    def by_election(self, rows: QuerySet[AnyRow], path: str) -> dict[int, list[AnyRow]]:
+        """Return the rows by the key of the election to which `path` leads.
+
+        The result is kept by model, so each model must always be asked for with the same `rows`.
+        """
+        if rows.model not in self._tables:
+            keys = [election.pk for election in self.elections]
+            grouped = defaultdict(list)
+            for row in rows.annotate(election_key=F(path)).filter(election_key__in=keys):
+                grouped[row.election_key].append(row)
+            self._tables[rows.model] = grouped
+        return self._tables[rows.model]
+
+    @cached_property
+    def limits(self) -> dict[int, Limits]:
+        """The local settings in force on each election's day, by its key."""
+        limits = limits_of_each([(election.township, election.day) for election in self.elections])
+        return {election.pk: own for election, own in zip(self.elections, limits, strict=True)}
+
+
 @dataclass(frozen=True)
 class ElectionRecords:
-    """Lazy, cached access to an election; the query count does not grow with its districts."""
+    """Lazy, cached access to an election; the query count does not grow with its districts.
+
+    With a `group`, the queries behind its progress and statistics are shared by the whole group.
+    """
 
     election: Election
+    group: ElectionGroup | None = field(default=None, compare=False, repr=False)
+
+    @cached_property
+    def _group(self) -> ElectionGroup:
+        return self.group or ElectionGroup([self.election])
+
+    def _rows(self, rows: QuerySet[AnyRow], path: str) -> list[AnyRow]:
+        return self._group.by_election(rows, path)[self.election.pk]
+
+    def _own_rows(self, rows: QuerySet[OwnRow]) -> list[OwnRow]:
+        """Return the rows that point at the election itself, each with the election attached."""
+        own = self._rows(rows, "election")
+        for row in own:
+            row.election = self.election
+        return own
 
     @cached_property
     def done(self) -> dict[str, list[Done]]:
         """The completions of each step or notice, oldest first."""
         by_step = defaultdict(list)
-        for row in self.election.done.order_by("on", "pk"):
+        for row in self._own_rows(Done.objects.order_by("on", "pk")):
             by_step[row.what].append(row)
         return dict(by_step)
 
     @cached_property
     def limits(self) -> Limits:
         """The local settings in force on election day."""
-        return limits_of(self.election.township, self.election.day)
+        return self._group.limits[self.election.pk]
 
     def number(self, code: str) -> int | None:
         limit = self.limits.get(code)
@@ -84,20 +131,20 @@ class ElectionRecords:
 
     @cached_property
     def contests(self) -> list[Contest]:
-        rows = self.election.contests.filter(**CONFIRMED).order_by("number")
-        return list(rows.prefetch_related("villages"))
+        rows = Contest.objects.filter(**CONFIRMED).order_by("number")
+        return self._own_rows(rows.prefetch_related("villages"))
 
     @cached_property
     def candidates(self) -> dict[int, list[Candidate]]:
         """The candidates by district, in ballot order, with write-ins last."""
-        rows = Candidate.objects.filter(contest__election=self.election, **CONFIRMED)
+        rows = self._rows(Candidate.objects.filter(**CONFIRMED), "contest__election")
         ordered = sorted(rows, key=lambda candidate: (candidate.position or 999, candidate.pk))
         return _by_contest(ordered)
 
     @cached_property
     def stations(self) -> dict[int, list[Station]]:
-        rows = Station.objects.filter(contest__election=self.election, **CONFIRMED)
-        return _by_contest(rows.order_by("pk"))
+        rows = Station.objects.filter(**CONFIRMED).order_by("pk")
+        return _by_contest(self._rows(rows, "contest__election"))
 
     @cached_property
     def proxies(self) -> dict[int, list[Proxy]]:
@@ -108,19 +155,19 @@ class ElectionRecords:
 
     @cached_property
     def objections(self) -> list[Objection]:
-        return list(self.election.objections.filter(**CONFIRMED).order_by("received_on", "pk"))
+        return self._own_rows(Objection.objects.filter(**CONFIRMED).order_by("received_on", "pk"))
 
     @cached_property
     def polls(self) -> dict[int, list[Poll]]:
-        rows = Poll.objects.filter(contest__election=self.election).select_related("contest")
-        return _by_contest(rows.order_by("number").prefetch_related("candidates", "elected"))
+        rows = Poll.objects.select_related("contest").prefetch_related("candidates", "elected")
+        return _by_contest(self._rows(rows.order_by("number"), "contest__election"))
 
     @cached_property
     def tallies(self) -> dict[int, list[Tally]]:
         """The current count sheet entries, by poll key."""
         by_poll = defaultdict(list)
-        rows = Tally.objects.filter(poll__contest__election=self.election, is_replaced=False)
-        for row in rows.select_related("station").order_by("station", "entry"):
+        rows = Tally.objects.filter(is_replaced=False).select_related("station")
+        for row in self._rows(rows.order_by("station", "entry"), "poll__contest__election"):
             by_poll[row.poll_id].append(row)
         return dict(by_poll)
 
@@ -138,18 +185,15 @@ class ElectionRecords:
     @cached_property
     def credentials(self) -> dict[int, Credential]:
         """The credentials, by candidate key."""
-        rows = Credential.objects.filter(candidate__contest__election=self.election)
+        rows = self._rows(Credential.objects.all(), "candidate__contest__election")
         return {row.candidate_id: row for row in rows}
 
     @cached_property
     def sitting_before(self) -> frozenset[int]:
         """The person keys of the deputies in office on election day, to count re-elections."""
-        mandates = Mandate.objects.filter(
-            in_office(self.election.day),
-            level=self.election.level,
-            person__township=self.election.township_id,
-        )
-        return frozenset(mandates.values_list("person", flat=True))
+        path = "person__township__election"
+        mandates = Mandate.objects.filter(in_office(F(f"{path}__day")), level=F(f"{path}__level"))
+        return frozenset(mandate.person_id for mandate in self._rows(mandates, path))
 
     @cached_property
     def voters_before(self) -> int | None:

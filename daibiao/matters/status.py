@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date
 
@@ -29,7 +30,7 @@ from daibiao.matters.steps.opinions import (
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.matters.workday_deadlines import next_workday_deadline
 from daibiao.people.models import HandlingUnit, Person
-from daibiao.places.limits import limits_of
+from daibiao.places.limits import limits_of, limits_of_each
 from daibiao.places.models import Township
 from daibiao.places.queries import calendar
 from daibiao.registers.due import ActionPage, Due, Limits, shorten
@@ -74,6 +75,15 @@ class DeadlineContext:
     @classmethod
     def load(cls, town: Township, today: date) -> DeadlineContext:
         return cls(today, limits_of(town, today), calendar())
+
+    @classmethod
+    def load_each(cls, towns: Iterable[Township], today: date) -> dict[Township, DeadlineContext]:
+        """Load the contexts of several towns with the queries of one."""
+        wanted = [(town, today) for town in towns]
+        if not wanted:
+            return {}
+        days, limits = calendar(), limits_of_each(wanted)
+        return {town: cls(today, own, days) for (town, _), own in zip(wanted, limits, strict=True)}
 
 
 def status_of(row: Matter, terms: DeadlineContext) -> Status:

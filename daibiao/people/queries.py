@@ -7,7 +7,7 @@ from datetime import date, timedelta
 
 from django.conf import settings
 from django.contrib.auth.models import AnonymousUser
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from daibiao.people.kinds.mandates import Level, Mandate, Person
@@ -20,7 +20,7 @@ WRITERS = (Role.CLERK, Role.PRESIDIUM)
 REGISTER_READERS = (*WRITERS, Role.COUNTY, Role.SYSTEM)
 
 
-def in_office(day: date, prefix: str = "") -> Q:
+def in_office(day: date | F, prefix: str = "") -> Q:
     """Return a filter for confirmed mandates that have begun and not ended by `day`."""
     return (
         Q(**{f"{prefix}standing": Standing.CONFIRMED})

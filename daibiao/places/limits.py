@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 
 from daibiao.places.models import Township
 from daibiao.places.parameters import BY_CODE
-from daibiao.places.queries import parameters
+from daibiao.places.queries import Setting, parameters, parameters_of_each
 from daibiao.registers.due import Limit, Limits
 
 
@@ -23,7 +23,15 @@ def standard(codes: Iterable[str]) -> Limits:
 
 def limits_of(township: Township, on: date) -> Limits:
     """Return the limits in force in a township on a day, in one query."""
-    settings = parameters(township, on)
+    return _as_limits(parameters(township, on))
+
+
+def limits_of_each(wanted: Sequence[tuple[Township, date]]) -> list[Limits]:
+    """Return the limits in force in each township on its day, in one query."""
+    return [_as_limits(settings) for settings in parameters_of_each(wanted)]
+
+
+def _as_limits(settings: Mapping[str, Setting]) -> Limits:
     return {
         code: Limit(setting.value, setting.source)
         for code, setting in settings.items()

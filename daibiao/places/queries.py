@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -113,8 +113,27 @@ def parameters(
 ) -> dict[str, Setting]:
     """All settings of a township on a day, in one query."""
     declared = {parameter.code: parameter for parameter in wanted}
+    return _in_force(declared, values_of_place(township).filter(code__in=declared, since__lte=on))
+
+
+def parameters_of_each(wanted: Sequence[tuple[Township, date]]) -> list[dict[str, Setting]]:
+    """All settings of each township on its day, in one query."""
+    towns = [town for town, _ in wanted]
+    counties = {town.county_id for town in towns if town.county_id}
+    values = list(_values(Q(township__in=towns) | Q(county__in=counties)))
+
+    def of_town(town: Township, on: date) -> Iterable[LocalValue]:
+        places = ((town.pk, None), (None, town.county_id))
+        return (v for v in values if (v.township_id, v.county_id) in places and v.since <= on)
+
+    return [_in_force(BY_CODE, of_town(town, on)) for town, on in wanted]
+
+
+def _in_force(
+    declared: Mapping[str, Parameter], values: Iterable[LocalValue]
+) -> dict[str, Setting]:
     by_code: dict[str, LocalValue] = {}
-    for local in values_of_place(township).filter(code__in=declared, since__lte=on):
+    for local in values:
         above = by_code.get(local.code)
         if above is None or local.county_id or not above.is_fixed:
             by_code[local.code] = local
@@ -123,7 +142,10 @@ def parameters(
 
 def values_of_place(township: Township) -> QuerySet[LocalValue]:
     """Return the county's values and then the township's, each by date; later ones override."""
-    place_filter = Q(township=township) | Q(county__isnull=False, county=township.county_id)
+    return _values(Q(township=township) | Q(county__isnull=False, county=township.county_id))
+
+
+def _values(place_filter: Q) -> QuerySet[LocalValue]:
     own_last = F("township").asc(nulls_first=True)
     return LocalValue.objects.filter(place_filter, withdrawn=False).order_by(
         own_last, "since", "pk"

@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 
 from daibiao.elections.models import Election
 from daibiao.elections.queries import OPEN, ContestLine, StepState, lines_of
-from daibiao.elections.records import ElectionRecords
+from daibiao.elections.records import ElectionGroup, ElectionRecords
 from daibiao.elections.statistics import ElectionStatistics, compute_statistics, sum_statistics
 from daibiao.people.kinds.mandates import Level
 from daibiao.places.models import Township
@@ -33,24 +33,26 @@ class ElectionProgress:
 def elections_in(
     townships: QuerySet[Township], today: date, level: Level = Level.TOWNSHIP
 ) -> list[ElectionProgress]:
-    """A line for every township, also for one that has not begun. A fixed number of queries for
-    each election that goes on."""
+    """A line for every township, also one that has not begun, in a fixed number of queries."""
     rows = Election.objects.filter(
         township__in=townships, level=level, day__gte=today - SHOWN_AFTER_VOTE, kind="general"
     ).exclude(standing=Standing.VOID)
     newest = {row.township_id: row for row in rows.select_related("township").order_by("day", "pk")}
     electing = (town for town in townships if level != Level.TOWNSHIP or not town.is_street)
-    return [_progress(town, newest.get(town.pk), today) for town in electing]
+    group = ElectionGroup(list(newest.values()))
+    return [
+        _progress(town, ElectionRecords(newest[town.pk], group), today)
+        if town.pk in newest
+        else ElectionProgress(town)
+        for town in electing
+    ]
 
 
-def _progress(town: Township, election: Election | None, today: date) -> ElectionProgress:
-    if election is None:
-        return ElectionProgress(town)
-    records = ElectionRecords(election)
+def _progress(town: Township, records: ElectionRecords, today: date) -> ElectionProgress:
     lines = [line for line in lines_of(records, today) if line.state in OPEN]
     late = tuple(line for line in lines if line.state is StepState.LATE)
     numbers = sum_statistics(compute_statistics(records).values())
-    return ElectionProgress(town, election, lines[0] if lines else None, late, numbers)
+    return ElectionProgress(town, records.election, lines[0] if lines else None, late, numbers)
 
 
 def total_of(rows: Sequence[ElectionProgress]) -> ElectionStatistics:

@@ -63,7 +63,7 @@ def escalated_to(county: County) -> QuerySet[Opinion]:
 def with_status(opinions: Iterable[Opinion]) -> list[tuple[Opinion, Status]]:
     """Pair opinions of several towns with their status under each town's own terms."""
     rows, today = list(opinions), timezone.localdate()
-    terms = {town: DeadlineContext.load(town, today) for town in {row.township for row in rows}}
+    terms = DeadlineContext.load_each({row.township for row in rows}, today)
     return [(row, status_of(row, terms[row.township])) for row in rows]
 
 

@@ -1,0 +1,94 @@
+"""No page of the county takes more queries for more towns."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+from django.db import connection
+from django.test import Client
+from django.test.utils import CaptureQueriesContext
+
+from daibiao.exchange.models import ImportBatch
+from daibiao.people.models import Role
+from daibiao.places.models import Township
+from daibiao.places.parameter_values import ParameterInput, set_parameter
+from daibiao.rollup.circulars import confirm_read, send_circular
+from daibiao.rollup.models import Circular, Receipt
+from daibiao.rollup.table_requests import build_request_form, send_back
+from tests.permissions.county import a_matter_above, a_taken_file
+from tests.support.builders import (
+    OPERATOR,
+    a_deputy,
+    a_home,
+    a_township,
+    a_training,
+    an_account,
+    some_opinions,
+)
+from tests.support.election import a_first_round, an_election, counted, declared
+from tests.support.office import TwoTowns
+from tests.support.permission_walk import ADDRESSES, client_of, example, who_may
+from tests.support.query_budget import BUDGET
+
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+ROUTES = [a for a in ADDRESSES if a.startswith("county/") and who_may(a).answer != 405]
+TABLE = build_request_form("统计", ["培训场次"])
+
+
+def take_part(town: Township, notice: Circular) -> None:
+    """Give the town something on each of the county's pages."""
+    a_deputy(town, "李春梅")
+    a_home(town, "镇代表之家")
+    a_training(town)
+    a_matter_above(town)
+    a_taken_file(town)
+    ImportBatch.objects.create(township=town, year=2025)
+    wanted = ParameterInput(
+        code="opinion.told_back_days", value=9, source="镇里的规定", since=date(2025, 1, 1)
+    )
+    set_parameter(place=town, wanted=wanted, by=OPERATOR)
+    poll = a_first_round(an_election(town).contests.get(number=2))
+    counted(poll, (600, 0, 600, 0), {"赵铁柱": 320, "孙桂花": 250})
+    declared(poll)
+    receipt, _ = Receipt.objects.get_or_create(circular=notice, township=town)
+    confirm_read(receipt=receipt, by=OPERATOR)
+    send_back(receipt=receipt, file=TABLE, by=OPERATOR)
+
+
+def count_after_a_write(client: Client, town: Township, addresses: list[str]) -> dict[str, int]:
+    counts = {}
+    for address in addresses:
+        some_opinions(town, 1)  # what a page keeps until the next write is asked for again
+        with CaptureQueriesContext(connection) as seen:
+            assert client.get(address).status_code in {200, 404}, address
+        counts[address] = len(seen)
+    return counts
+
+
+def test_every_county_page_takes_as_many_queries_with_more_towns() -> None:
+    office = TwoTowns()
+    town, county, client = office.town, office.town.county, client_of(office, "county")
+    assert county
+    notice = Circular(county=county, title="统计", words="请填报")
+    send_circular(circular=notice, towns=[town], form=TABLE, by=OPERATOR)
+
+    def add_towns(numbers: range) -> None:
+        for number in numbers:
+            neighbour = a_township(f"town-{number}", f"{number}镇", county)
+            if number % 2:  # the others send files
+                an_account(Role.CLERK, neighbour)
+            take_part(neighbour, notice)
+
+    take_part(town, notice)
+    add_towns(range(2))
+    draft = {"source": "usual", "first": "2025-01-01", "last": "2025-12-31"}
+    report = client.post("/county/report/", draft).headers["Location"]
+    addresses = [*(example(route, office) for route in ROUTES), report]
+    addresses.append("/county/figures/opinions.received/")
+    client.get("/county/", {"year": 2025})
+    count_after_a_write(client, town, addresses)  # what is loaded once for each process
+    with_few = count_after_a_write(client, town, addresses)
+    add_towns(range(2, 6))
+    assert count_after_a_write(client, town, addresses) == with_few
+    assert {a: n for a, n in with_few.items() if n > BUDGET.get(a, n)} == {}
