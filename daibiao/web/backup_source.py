@@ -22,6 +22,7 @@ from daibiao.ops.backup.opening import copy_folders, open_backup
 from daibiao.ops.error_messages import describe_error
 from daibiao.ops.id_key import try_code
 from daibiao.registers.author import Author
+from daibiao.web.backup_uploads import store_backup
 
 Result = TypeVar("Result")
 Result_co = TypeVar("Result_co", covariant=True)
@@ -93,7 +94,7 @@ class BackupSourceForm(forms.Form):
         if upload := self.cleaned_data.get("file"):
             self._drop_upload()
             token = secrets.token_hex(16)
-            manual.save_upload(upload.chunks(), manual.UPLOADED_NAME.format(token))
+            store_backup(upload, manual.UPLOADED_NAME.format(token))
         path = manual.folder() / manual.UPLOADED_NAME.format(token)
         if not token or not path.is_file():
             return None

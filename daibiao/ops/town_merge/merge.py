@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import json
+import os
 from collections.abc import Iterator
 from dataclasses import replace
-from itertools import chain
 from pathlib import Path, PurePosixPath
 
 from django.conf import settings
@@ -20,8 +20,9 @@ from daibiao.ops.backup.archive import BackupReader, NotABackup, open_reader
 from daibiao.ops.backup.create import UPLOADS
 from daibiao.ops.backup.opening import sources_in
 from daibiao.ops.backup.tables import load, reset_sequences
+from daibiao.ops.error_messages import free_megabytes
 from daibiao.ops.schema_setup import atomic_schema_change
-from daibiao.ops.town_merge.plan import MergePlan, plan_merge, read_table
+from daibiao.ops.town_merge.plan import MergeConflict, MergePlan, plan_merge, read_table
 from daibiao.ops.town_merge.rewrite_rows import rewrite_lines, tables_to_copy
 from daibiao.places.actions import found_county
 from daibiao.places.models import County
@@ -29,20 +30,31 @@ from daibiao.registers import search
 from daibiao.registers.author import Author
 
 
-def preview_merge(path: Path, county: str = "") -> MergePlan:
-    """Return what a merge would do. Raises MergeConflict, NotABackup, OSError."""
+def preview_merge(path: Path, county: str = "", *, is_checked: bool = False) -> MergePlan:
+    """Return what a merge would do; a file that `is_checked` is not read through again.
+
+    Raises MergeConflict, NotABackup, OSError.
+    """
     with open_reader(path, sources_in([path.parent])) as backup:
-        backup.check()
-        return plan_merge(backup, county)
+        if not is_checked:
+            backup.check()
+        meeting = plan_merge(backup, county)
+        _require_room(backup)
+        return meeting
 
 
 def merge_backup(path: Path, county: str = "", by: Author | None = None) -> MergePlan:
     """Merge the backup, logged as `by` or the operator.
 
-    Raises MergeConflict, NotABackup or OSError, and then writes nothing.
+    Raises MergeConflict, NotABackup or OSError, and then writes no row. Attachments that were
+    copied until then serve a second attempt, or go with the nightly cleanup.
     """
     with open_reader(path, sources_in([path.parent])) as backup:
         backup.check()
+        plan_merge(backup, county)
+        _require_room(backup)
+        # Before the transaction, which makes every other writer wait.
+        _copy_attachments(backup)
         with atomic_schema_change():
             meeting = plan_merge(backup, county)
             if meeting.is_new_county:
@@ -53,7 +65,6 @@ def merge_backup(path: Path, county: str = "", by: Author | None = None) -> Merg
                 _copy_audit_log(backup, meeting, by or Author.operator())
             except (ValueError, KeyError, TypeError, StopIteration, DatabaseError) as error:
                 raise NotABackup("备份里有一张表读不懂或写不进去，没有并入任何内容。") from error
-            _copy_attachments(backup)
             search.build()
     return meeting
 
@@ -64,14 +75,12 @@ def _copy_rows(backup: BackupReader, meeting: MergePlan) -> None:
         if table._meta.db_table in backup.manifest.rows:
             with backup.table(table._meta.db_table) as lines:
                 load(table, rewrite_lines(table, lines, meeting.move))
-    workbooks = list(read_table(backup, BookBytes._meta.db_table))
     known = set(BookBytes.objects.values_list("digest", flat=True))
-    new = [workbook for workbook in workbooks if workbook["digest"] not in known]
-    if new:
-        rows = (
-            [workbook["id"] + meeting.move.by, *list(workbook.values())[1:]] for workbook in new
-        )
-        load(BookBytes, (json.dumps(row).encode() for row in chain([list(new[0])], rows)))
+    for workbook in read_table(backup, BookBytes._meta.db_table):  # singly: each may be large
+        if workbook["digest"] not in known:
+            workbook["id"] += meeting.move.by
+            row = (list(workbook), list(workbook.values()))
+            load(BookBytes, (json.dumps(line).encode() for line in row))
     reset_sequences([*models, BookBytes])
 
 
@@ -108,13 +117,30 @@ def _renumber_entries(lines: Iterator[bytes], log: OlderLog, offset: int) -> Ite
         yield json.dumps([*values, log.pk], ensure_ascii=False).encode()
 
 
-def _copy_attachments(backup: BackupReader) -> None:
-    """Skip existing files: they are named by digest and so are identical."""
-    uploads = Path(settings.MEDIA_ROOT)
+def _attachments(backup: BackupReader) -> Iterator[tuple[str, Path]]:
+    """Yield each attachment's name in the backup and its place here."""
     for name in backup.files(UPLOADS):
         inside = PurePosixPath(name).relative_to(UPLOADS)
-        if inside.parts[0] != store.FOLDER or ".." in inside.parts:
-            continue
-        target = uploads.joinpath(*inside.parts)
-        if not target.exists():
+        if inside.parts[0] == store.FOLDER and ".." not in inside.parts:
+            yield name, Path(settings.MEDIA_ROOT).joinpath(*inside.parts)
+
+
+def _require_room(backup: BackupReader) -> None:
+    """Counts the attachments in the file itself; an automatic backup only lists its own."""
+    missing = {name for name, target in _attachments(backup) if not target.exists()}
+    members = (member for member in backup.zip.infolist() if member.filename in missing)
+    needed = sum(member.file_size for member in members) // 1_000_000
+    if needed > (free := free_megabytes(store.folder())):
+        raise MergeConflict(
+            f"照片和附件要 {needed} MB，{settings.MEDIA_ROOT} 只剩 {free} MB。"
+            "请清理磁盘，或者换一块大的盘。"
+        )
+
+
+def _copy_attachments(backup: BackupReader) -> None:
+    """Existing files are identical, being named by digest; a new time keeps them from cleanup."""
+    for name, target in _attachments(backup):
+        if target.exists():
+            os.utime(target)
+        else:
             backup.extract(name, target)

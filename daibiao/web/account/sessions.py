@@ -61,9 +61,15 @@ def expire_sessions(get_response: View) -> View:
     def with_limits(request: HttpRequest) -> HttpResponse:
         has_cookie = settings.SESSION_COOKIE_NAME in request.COOKIES
         stamp = request.session.get(STAMP) if has_cookie else None
-        if stamp is not None:
-            _expire_or_touch(request, *stamp)
-        return get_response(request)
+        if stamp is None:
+            return get_response(request)
+        _expire_or_touch(request, *stamp)
+        arrived = time()
+        response = get_response(request)
+        # Waiting for a long upload or restore is not being idle.
+        if time() - arrived >= TOUCH_INTERVAL and (stamp := request.session.get(STAMP)):
+            request.session[STAMP] = [stamp[0], int(time()), stamp[2]]
+        return response
 
     return with_limits
 

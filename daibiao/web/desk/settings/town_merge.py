@@ -12,10 +12,12 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.refusal import Refused
 from daibiao.ops.backup import manual
+from daibiao.ops.error_messages import describe_error
 from daibiao.ops.town_merge.merge import merge_backup, preview_merge
 from daibiao.ops.town_merge.plan import MergePlan, describe_plan
 from daibiao.people.models import Role
 from daibiao.places.models import County
+from daibiao.web.backup_uploads import store_backup
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.form_input import (
     status_of,
@@ -55,8 +57,8 @@ def merge_town(request: HttpRequest) -> HttpResponse:
             if form.cleaned_data["seen"]:
                 return _merge_previewed(request, desk, form)
             preview = _preview_upload(form)
-        except Refused as error:
-            form.add_error("file", f"没有并入，现在的台账没有变。{error}")
+        except (Refused, OSError) as error:
+            form.add_error("file", f"没有并入，现在的台账没有变。{describe_error(error)}")
     context = {"desk": desk, "counties": County.objects.order_by("pk"), "form": form, **preview}
     return render(request, "desk/settings/merge_town.html", context, status=status_of(form))
 
@@ -64,7 +66,7 @@ def merge_town(request: HttpRequest) -> HttpResponse:
 def _preview_upload(form: MergeForm) -> dict[str, object]:
     """Store and preview the backup; it stays until merged or replaced. Raises Refused."""
     file, county = form.cleaned_data["file"], form.cleaned_data["county"]
-    path = manual.save_upload(file.chunks(), manual.MERGE_NAME)
+    path = store_backup(file, manual.MERGE_NAME)
     try:
         summary = preview_merge(path, county)
     except Refused:
@@ -76,7 +78,8 @@ def _preview_upload(form: MergeForm) -> dict[str, object]:
 def _merge_previewed(request: HttpRequest, desk: Desk, form: MergeForm) -> HttpResponse:
     """Merge the file, provided that it is the one previewed. Raises Refused."""
     path, county = manual.folder() / manual.MERGE_NAME, form.cleaned_data["county"]
-    if not path.is_file() or _fingerprint(preview_merge(path, county)) != form.cleaned_data["seen"]:
+    previewed = path.is_file() and _fingerprint(preview_merge(path, county, is_checked=True))
+    if previewed != form.cleaned_data["seen"]:
         raise Refused(CHANGED)
     backup = manual.create_manual_backup()
     summary = merge_backup(path, county, desk.author)
