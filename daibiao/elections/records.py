@@ -59,7 +59,7 @@ class ElectionGroup:
             keys = [election.pk for election in self.elections]
             grouped = defaultdict(list)
             for row in rows.annotate(election_key=F(path)).filter(election_key__in=keys):
-                grouped[row.election_key].append(row)
+                grouped[row.election_key].append(row)  # type: ignore[attr-defined]
             self._tables[rows.model] = grouped
         return self._tables[rows.model]
 
