@@ -26,7 +26,7 @@ from daibiao.lib.file_lock import try_lock
 from daibiao.lib.retry import retry_if_locked
 from daibiao.ops.backup import manual
 from daibiao.ops.one_time_urls import OneTimePage, is_empty, is_valid_code
-from daibiao.web.desk.access import get_desk, may_manage_backups
+from daibiao.web.identity import get_user_scope, is_backup_manager
 
 View = Callable[[HttpRequest], HttpResponse]
 # The server package's nginx.conf has the same size and routes.
@@ -62,9 +62,10 @@ def _may_send(request: HttpRequest, route: ResolverMatch) -> bool:
     if route.url_name == "begin-restore":
         return is_empty() and is_valid_code(OneTimePage.BEGIN, route.kwargs["code"])
     try:
-        return may_manage_backups(get_desk(request))
+        _, scope = get_user_scope(request)
     except PermissionDenied:
         return False
+    return scope.identity is not None and is_backup_manager(scope.identity)
 
 
 def _refuse(request: HttpRequest, why: str, status: HTTPStatus) -> HttpResponse:

@@ -15,6 +15,7 @@ from daibiao.people.queries import (
     must_change_password,
     scope_of,
 )
+from daibiao.places.models import Township
 from daibiao.web.masking import set_viewer
 
 IDENTITY = "identity"  # session key of the active identity's pk
@@ -33,6 +34,16 @@ class MustChangePassword(PermissionDenied):
 
 class NoDesk(PermissionDenied):
     """The account may read no township's registers, so error pages offer no desk link."""
+
+
+def is_backup_manager(identity: Identity) -> bool:
+    """Return whether the identity may manage backups: an administrator, or the only town's clerk.
+
+    A backup contains the whole database.
+    """
+    if identity.role == Role.CLERK:
+        return Township.objects.count() == 1
+    return identity.role == Role.SYSTEM
 
 
 def get_user_scope(request: HttpRequest) -> tuple[User, TownScope]:

@@ -14,7 +14,7 @@ from django.utils import timezone
 from daibiao.figures.cut_off import same_days_last_year
 from daibiao.lib.periods import Period
 from daibiao.matters.steps.step import Step
-from daibiao.people.models import Identity, Role, User
+from daibiao.people.models import Identity, User
 from daibiao.people.queries import TownScope, author_in
 from daibiao.people.visibility import mask_text, may_see, may_unmask, refusal_for
 from daibiao.places.models import ReportYear, Township
@@ -23,7 +23,7 @@ from daibiao.registers.author import Author
 from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
 from daibiao.web.desk.usage import usage_key
-from daibiao.web.identity import NoDesk, get_user_scope
+from daibiao.web.identity import NoDesk, get_user_scope, is_backup_manager
 from daibiao.web.masking import mark_read_only
 from daibiao.web.office_wording import activate_wording
 
@@ -178,13 +178,7 @@ def _period(year: int, years: tuple[ReportYear, ...]) -> Period:
 
 
 def may_manage_backups(desk: Desk) -> bool:
-    """Return whether the user may manage backups: an administrator, or the only town's clerk.
-
-    A backup contains the whole database.
-    """
-    if desk.identity.role == Role.CLERK:
-        return Township.objects.count() == 1
-    return desk.identity.role == Role.SYSTEM
+    return is_backup_manager(desk.identity)
 
 
 # Names of earlier releases.
