@@ -207,6 +207,7 @@ def _handle(builder: DemoBuilder, paper: Suggestion, number: int) -> None:
 def generate_disputes(builder: DemoBuilder, year: int, scale: Scale) -> None:
     """Of this year's cases most are settled; some of last year's are settled only now."""
     outcomes = [SETTLED[number % 5 // 3] for number in range(scale.settled + scale.carried_over)]
+    outcomes[-1:] = [Outcome.SETTLED for _ in outcomes[-1:]]
     outcomes += [Outcome.TRANSFERRED] * scale.transferred + [Outcome.FAILED] * scale.failed
     outcomes += [Outcome.WITHDRAWN] * scale.withdrawn + [Outcome.OPEN] * scale.unsettled
     days = builder.days(year, len(outcomes))

@@ -67,7 +67,7 @@ FIGURES = (
         name="化解矛盾纠纷",
         day="settled_on",
         where=SETTLED_NOW,
-        counts="协议（书面或口头）日期在期内的矛盾纠纷，不论哪年排查；未填化解时间的按排查时间算",
+        counts="化解日期在期内的矛盾纠纷，不论哪年排查；未填化解时间的按排查时间算",
         example="排查化解群众矛盾纠纷22起。",
     ),
     cases(
@@ -100,6 +100,14 @@ FIGURES = (
         where=SETTLED_NOW & has(outcome=Outcome.ORAL),
         counts="期内化解的矛盾纠纷中达成口头协议的",
         example="达成口头协议9起。",
+    ),
+    cases(
+        code="disputes.form_not_stated",
+        name="已化解，形式未注明",
+        day="settled_on",
+        where=SETTLED_NOW & has(outcome=Outcome.SETTLED),
+        counts="期内化解的矛盾纠纷中没有注明是书面协议还是口头协议的",
+        example="另有2起已化解，未注明协议形式。",
     ),
     cases(
         code="disputes.transferred",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from decimal import Decimal
 
 import pytest
@@ -165,6 +166,15 @@ def test_a_paper_refused_or_withdrawn_is_not_pending(office: Office) -> None:
         )
     assert office.value("suggestions.received") == 3
     assert office.value("suggestions.pending") == 1
+
+
+def test_a_case_settled_in_no_stated_form_counts_on_the_day_of_settlement(office: Office) -> None:
+    for day in (date(2022, 12, 31), date(2023, 1, 1), YEAR.last, date(2023, 11, 21)):
+        Dispute.objects.create(
+            township=office.township, found_on=date(2022, 12, 1), outcome="settled", settled_on=day
+        )
+    assert office.value("disputes.form_not_stated") == office.value("disputes.settled") == 2
+    assert office.value("disputes.written") == office.value("disputes.oral") == 0
 
 
 def test_case_with_three_deputies_counts_once(office: Office) -> None:

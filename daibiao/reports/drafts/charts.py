@@ -60,6 +60,7 @@ CHARTS = (
         slug="disputes", name="矛盾纠纷化解结果", unit="起",
         bars=(
             ("书面协议", "disputes.written"), ("口头协议", "disputes.oral"),
+            ("已化解，形式未注明", "disputes.form_not_stated"),
             ("正在调解", "disputes.open"), ("转介", "disputes.transferred"),
             ("调解不成", "disputes.failed"),
         ),

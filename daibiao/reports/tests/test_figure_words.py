@@ -15,7 +15,7 @@ WITHOUT_WORDS = {
     "homes": "names",
     "opinions": "closed",
     "reception": "items turns",
-    "disputes": "base",
+    "disputes": "base form_not_stated",
     "deputy_reports": "in_term",
 }
 OF_NAMES = {"代表", "小组", "代表之家", "单位", "某事"}
