@@ -25,6 +25,7 @@ import pytest
 from openpyxl import load_workbook
 
 from daibiao.documents.reader import read
+from daibiao.exchange.review.questions.question_workbook import ANSWER, HEADING, MESSAGE
 from daibiao.ops.commands import COMMANDS
 from tests.support.command_line import TIMEOUT, Installation, clean_environment
 from tests.support.data_folders import demo_office, empty_office
@@ -252,9 +253,21 @@ def test_undo_import(office: Installation) -> None:
     assert office.json("undo-import", "1") == {"batch": 1, "town": "qingsui", "undone": True}
 
 
-def test_words(office: Installation) -> None:
-    """The README accepts suggestions, and only 以后都这样 makes an answer a word's meaning."""
-    assert office.json("words", *TOWN) == {"words": [], "handed_down": False}
+def test_words(empty: Installation, tmp_path: Path) -> None:
+    """An answer that ends with 以后都这样 teaches a word."""
+    town = PROJECT / "tests/samples/registers/dev/qingsui/town.json"
+    empty.run("town", "--from", town, "--code", "qingsui")
+    file, asked = tmp_path / "群众意见.csv", tmp_path / "疑问.xlsx"
+    file.write_text("日期,反映人,反映内容,办理结果\n2023.3.4,孙一,渠道淤堵,甲乙", encoding="utf-8")
+    empty.run("import", file, *TOWN_YEAR, "--problems", asked, code=1)
+    questions = load_workbook(asked)
+    for row in questions.worksheets[0].iter_rows():
+        if "甲乙" in str(row[HEADING.index(MESSAGE)].value):
+            row[HEADING.index(ANSWER)].value = "办结，以后都这样"
+    questions.save(asked)
+    empty.run("import", file, *TOWN_YEAR, "--answers", asked, "--commit")
+    words = empty.json("words", *TOWN)["words"]
+    assert [(word["written"], word["means"]) for word in words] == [("甲乙", "办结")]
 
 
 def test_demo(tmp_path: Path) -> None:
