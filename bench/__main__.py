@@ -10,6 +10,7 @@ from pathlib import Path
 # By name: what it is measured beside, and its arguments.
 BENCHMARKS = {
     "importing": ("calamine alone", "--rows 100000 --times 1 --ways calamine commit"),
+    "reimporting": ("the first import", ""),
     "figures": ("the same counts in bare SQL", "--rows 10000"),
     "lists": ("the bare SQL of each page", "--rows 10000 --times 12"),
     "office": ("Django's admin", ""),

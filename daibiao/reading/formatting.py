@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import datetime as dt
+from collections.abc import Mapping
+from functools import cache
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
@@ -42,7 +44,8 @@ def _unquoted(value: Any) -> str:
     return text[1:-1] if text.startswith("“") and text.endswith("”") else text
 
 
-def labels_of(register: str, field: str) -> dict[Any, str]:
+@cache
+def labels_of(register: str, field: str) -> Mapping[Any, str]:
     """Map codes to labels for a choice column; empty for any other."""
     columns = BY_CODE[register].columns if register in BY_CODE else ()
     choices = next((column.choices for column in columns if column.field == field), None)

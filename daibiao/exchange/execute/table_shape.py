@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import Any
 
 from daibiao.exchange.execute.operators import Grid, GridRow, column_letter, name_columns, run_step
@@ -71,7 +72,11 @@ class Shaped:
         headings: dict[int, Heading] = {}
         for heading in (h for part in self.parts(how) for h in part.headings):
             headings.setdefault(heading.column, heading)
-        return name_columns([*headings.values(), *unheaded_columns(self.place)])
+        return name_columns([*headings.values(), *self._unheaded])
+
+    @cached_property
+    def _unheaded(self) -> list[Heading]:
+        return unheaded_columns(self.place)
 
 
 def unheaded_columns(place: TableRegion) -> list[Heading]:

@@ -30,12 +30,15 @@ FIXED_LAYOUTS: dict[str, Callable[[PreparedSheet], Iterable[Page]]] = {
 }
 
 
-def execute(source: PreparedSheet, plan: TablePlan) -> list[Page]:
-    """Return one page for each register that the table feeds. Raises PlanError."""
+def execute(source: PreparedSheet, plan: TablePlan, shaped: Shaped | None = None) -> list[Page]:
+    """Return one page for each register that the table feeds. Raises PlanError.
+
+    `shaped` is the table as the plan shapes it, if the caller has it already.
+    """
     if plan.status != "read":
         pages = [unread_page(source, plan)]
     elif plan.has_columns:
-        table = shape(source, plan)
+        table = shaped or shape(source, plan)
         pages = read_shaped(PageBuilder(source, plan, table))
         pages = [_readdress(page, table, plan, source.sheet) for page in pages]
     else:

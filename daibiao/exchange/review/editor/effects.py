@@ -10,6 +10,7 @@ from typing import Any
 
 from daibiao.exchange.detect.columns import complete
 from daibiao.exchange.execute.rewrites import PreparedSheet
+from daibiao.exchange.execute.table_shape import Shaped
 from daibiao.exchange.execute.tables import execute
 from daibiao.exchange.pipeline import PARSER_ERRORS
 from daibiao.exchange.plan.model import PlanError, TablePlan
@@ -21,8 +22,8 @@ _Lines = dict[tuple[str, int, int], tuple[dict[str, Any], list[Any]]]
 
 
 class Effects:
-    def __init__(self, source: PreparedSheet, plan: TablePlan) -> None:
-        self.source, self.plan = source, plan
+    def __init__(self, source: PreparedSheet, plan: TablePlan, shaped: Shaped | None) -> None:
+        self.source, self.plan, self.shaped = source, plan, shaped
 
     def of_rule(self, name: str) -> int | None:
         """Return the number of cells, or None if it cannot be told."""
@@ -37,18 +38,19 @@ class Effects:
         if last - self.plan.first_row > MAX_ROWS:
             return None
         with suppress(PlanError, *PARSER_ERRORS):
-            plan = complete(self.source, without) if without.rules is None else without
-            return _count_differences(self._lines, self._read(plan))
+            if without.rules is None:
+                return _count_differences(self._lines, self._read(complete(self.source, without)))
+            return _count_differences(self._lines, self._read(without, self.shaped))
         return None
 
     @cached_property
     def _lines(self) -> _Lines:
-        return self._read(self.plan)
+        return self._read(self.plan, self.shaped)
 
-    def _read(self, plan: TablePlan) -> _Lines:
+    def _read(self, plan: TablePlan, shaped: Shaped | None = None) -> _Lines:
         lines: _Lines = {}
         seen = Counter[tuple[str, int]]()
-        for line in (line for page in execute(self.source, plan) for line in page.lines):
+        for line in (line for page in execute(self.source, plan, shaped) for line in page.lines):
             seen[line.register, line.row] += 1
             rest = [line.standing, line.facts, [problem.code for problem in line.problems]]
             lines[line.register, line.row, seen[line.register, line.row]] = line.values, rest

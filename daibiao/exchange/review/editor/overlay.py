@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -40,6 +40,7 @@ from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
 MAX_WORDS = 80
+MAX_WORDS_OF_TABLE = 380  # each is two inputs of one form, which may send 1,000
 MAX_LINES = 2000  # lines read to show what words mean
 SAMPLES = 3
 USE_LABELS = {EXTRA: "备注并参考", REMARK: "只记入备注", IGNORE: "不导入"}
@@ -97,6 +98,7 @@ class ColumnView:
     options: list[str] = field(default_factory=list)
     words: list[Word] = field(default_factory=list)
     more_words: int = 0
+    has_unsaved_words: bool = False
 
 
 @dataclass
@@ -121,6 +123,15 @@ class RowView:
     column: ColumnView | None = None
     questions: list[Any] = field(default_factory=list)
     supplied: list[str] = field(default_factory=list)
+
+
+def _shorten_word_lists(views: Collection[ColumnView]) -> None:
+    """Cut the longest lists until the words of all columns fit into the page's form."""
+    limit = MAX_WORDS
+    while sum(min(len(view.words), limit) for view in views) > MAX_WORDS_OF_TABLE:
+        limit -= 1
+    for view in views:
+        view.words, view.more_words = view.words[:limit], len(view.words[limit:])
 
 
 class Overlay:
@@ -156,7 +167,7 @@ class Overlay:
         )
         return [*USE_LABELS.items(), *cross, *self.fields]
 
-    @property
+    @cached_property
     def constants(self) -> list[tuple[str, str, str]]:
         constants = self.plan.constants
         return [(name, label, constants[name]) for name, label in self.fields if name in constants]
@@ -177,7 +188,7 @@ class Overlay:
     def switches(self) -> list[Switch]:
         """The built-in reshapings and the row rules that concern the table."""
         sheet, table = self.reading.plan, self.plan
-        effects = Effects(self.reading.source, table)
+        effects = Effects(self.reading.source, table, self.shaped)
         off, on = {*sheet.disabled, *table.disabled}, {*sheet.rewrites, *(table.presets or ())}
         switches = [
             Switch(name, label, name not in off)
@@ -227,6 +238,7 @@ class Overlay:
                 view = ColumnView(column, heading.column, [*islice(filter(None, texts), SAMPLES)])
                 self._add_words(view, rows)
                 views[heading.column] = view
+        _shorten_word_lists(views.values())
         return views
 
     def _add_words(self, view: ColumnView, rows: dict[int, Any]) -> None:
@@ -249,14 +261,13 @@ class Overlay:
                 )
                 meanings[cell_text(rows.get(line.row - 1, ()), view.index)][meaning] = None
         counts = Counter(cell_text(row, view.index) for row in rows.values())
-        words = [
+        view.words = [
             Word(text, count, "／".join(meanings[text]), view.plan.words.get(text))
             for text, count in counts.most_common()
             if view.options
             or text in view.plan.words
             or (text and (kind in _NAMES or "未读出" in meanings[text]))
         ]
-        view.words, view.more_words = words[:MAX_WORDS], len(words[MAX_WORDS:])
 
     @property
     def heads(self) -> list[tuple[str, ColumnView | None]]:

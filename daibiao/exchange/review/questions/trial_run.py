@@ -46,13 +46,14 @@ def record_figures(job: ImportJob, number: int, judged: EvaluatedImport) -> None
         with transaction.atomic():
             batch = _write(job, judged)
             counter = _FigureCounter(batch, judged.context.period)
+            written = _written_keys(batch, sheets)
             for sheet in sheets:
                 before = {one["code"]: one["value"] for one in earlier.get(_identity(sheet), ())}
                 sheet.figures = [
                     one
                     | {"was": before.get(one["code"], one["value"])}
                     | {"year_was": years.get(one["code"]) or one["year"]}
-                    for one in counter.count(sheet)
+                    for one in counter.count(sheet, written[sheet.pk])
                 ]
             transaction.set_rollback(True)
     except (ValidationError, Refused, DatabaseError):
@@ -74,19 +75,20 @@ def _write(job: ImportJob, judged: EvaluatedImport) -> ImportBatch:
     return batch
 
 
-def _written_keys(batch: ImportBatch, sheet: JobSheet) -> dict[str, set[int]]:
-    """Return the keys, by table, of the rows from this table and not others on its sheet."""
-    same = {"sheet__file": sheet.file, "sheet__sheet": sheet.sheet}
-    lines = JobRow.objects.filter(job=sheet.job_id, round=sheet.round, **same).values_list(
-        "sheet", "line"
-    )
-    others = {line for _, line in lines} - {line for pk, line in lines if pk == sheet.pk}
-    keys = defaultdict(set)
-    for table, row, line in batch.rows.filter(file=sheet.file, sheet=sheet.sheet).values_list(
-        "table", "row", "line"
-    ):
-        if line not in others:
-            keys[table].add(row)
+def _written_keys(batch: ImportBatch, sheets: list[JobSheet]) -> dict[int, dict[str, set[int]]]:
+    """Return for each table the keys, by model, of its rows and not of others on its sheet."""
+    owners = defaultdict[tuple[str, str, int], set[int]](set)
+    lines = JobRow.objects.filter(sheet__in=sheets)
+    for file, name, line, pk in lines.values_list("sheet__file", "sheet__sheet", "line", "sheet"):
+        owners[file, name, line].add(pk)
+    tables = defaultdict[tuple[str, str], set[int]](set)
+    for sheet in sheets:
+        tables[sheet.file, sheet.sheet].add(sheet.pk)
+    keys: dict[int, dict[str, set[int]]] = {sheet.pk: defaultdict(set) for sheet in sheets}
+    written = batch.rows.values_list("file", "sheet", "line", "table", "row")
+    for file, name, line, table, row in written:
+        for pk in owners.get((file, name, line)) or tables[file, name]:
+            keys[pk][table].add(row)
     return keys
 
 
@@ -112,15 +114,16 @@ class _FigureCounter:
     period: Period
     _years: dict[Source, list[str]] = field(default_factory=dict)
 
-    def count(self, sheet: JobSheet) -> Iterator[dict[str, str]]:
-        written = _written_keys(self.batch, sheet)
+    def count(self, sheet: JobSheet, written: dict[str, set[int]]) -> Iterator[dict[str, str]]:
         townships = Township.objects.filter(pk=self.batch.township_id)
         for source, figures in _figures_by_source(sheet.register).items():
             conditions = (Q(**{f"{path}__in": written[table]}) for table, path in source.noted_as)
             rows = source.rows(townships, self.period).order_by()
             imported = rows.model._default_manager.filter(reduce(or_, conditions, Q(pk=None)))
             keys = list(imported.values_list("pk", flat=True))
-            values = self._measure(rows.filter(pk__in=keys), figures)
+            values = (
+                self._measure(rows.filter(pk__in=keys), figures) if keys else ["0"] * len(figures)
+            )
             if source not in self._years:
                 has_more = rows.exclude(pk__in=keys).exists()
                 self._years[source] = self._measure(rows, figures) if has_more else values
