@@ -59,6 +59,7 @@ def edit_plan(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
     if button.is_valid():
         action = button.cleaned_data["do"]
         form = rejected[action] = FORMS[action](request.POST, auto_id=f"{action}-%s")
+        rejected |= form.parts
         if (place := _try_change(form, job, reading, table, by)) is not None:
             here = f"{request.path}?table={place}&page={page.number}"
             return redirect("import-job", pk=pk) if form.cleaned_data["leave"] else redirect(here)
@@ -91,7 +92,7 @@ def _try_change(
 
 
 def _form_context(overlay: Overlay, rejected: dict[str, ChangeForm]) -> dict[str, Any]:
-    """Return what the page's forms show; `rejected` holds the posted one, by its button."""
+    """Return what the page's forms show; `rejected` holds the posted one and its parts."""
     context: dict[str, Any] = {"rejected": rejected}
     frame_form = FrameForm(auto_id="frame-%s")
     for form in rejected.values():
@@ -100,6 +101,8 @@ def _form_context(overlay: Overlay, rejected: dict[str, ChangeForm]) -> dict[str
             frame_form = form
         elif isinstance(form, CellForm):
             context["chosen"] = form.cell
+    unplaced = (form for form in rejected.values() if not isinstance(form, CellForm))
+    context["errors"] = [text for form in unplaced for text in form.error_texts]
     return context | {"frame_form": frame_form.fit_to(overlay.plan)}
 
 

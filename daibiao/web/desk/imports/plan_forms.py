@@ -1,4 +1,8 @@
-"""The forms of the import plan editor: one for each change, named by the button `do`."""
+"""The forms of the import plan editor, named by the button `do`.
+
+The page sends `ReadingForm`, which is made of the forms of single changes. Each of these is still
+taken alone, under its released name.
+"""
 
 from __future__ import annotations
 
@@ -34,6 +38,8 @@ BLOCKS = {"none": "各列不重复", "beside": "同样的列左右并排", "time
 EMPTY_MEANING = "留空"
 MAX_TEXT = 5000
 MAX_ROW = 9_999_999
+WORDS_PREFIX = re.compile(r"(words\d+)-column")
+STEP_INPUTS = ("step-op", "step-column", "step-text")
 NOT_A_NUMBER = "行数请填数字，例如 3。"
 
 
@@ -95,6 +101,11 @@ class ChangeForm(forms.Form):
     def show_input(self, overlay: Overlay) -> None:
         """Put rejected input into the parts of the page that are drawn from the overlay."""
 
+    @property
+    def parts(self) -> dict[str, ChangeForm]:
+        """The forms of which this one is made, by their names in `FORMS`."""
+        return {}
+
 
 class ConfirmForm(ChangeForm):
     def apply(self, editor: PlanEditor) -> None:
@@ -143,8 +154,13 @@ class FrameForm(ChangeForm):
         return self
 
     def apply(self, editor: PlanEditor) -> None:
+        editor.set_frame(self.frame)
+        editor.set_register(self.cleaned_data["register"])
+
+    @property
+    def frame(self) -> Frame:
         cleaned = self.cleaned_data
-        frame = Frame(
+        return Frame(
             layout=cleaned["layout"],
             first_row=cleaned["first_row"] or 1,
             last_row=cleaned["last_row"],
@@ -152,8 +168,6 @@ class FrameForm(ChangeForm):
             last_column=cleaned["last_column"],
             header_size=cleaned["header_size"] or 0,
         )
-        editor.set_frame(frame)
-        editor.set_register(cleaned["register"])
 
 
 class AlternativeForm(ChangeForm):
@@ -173,7 +187,9 @@ class WordsForm(ChangeForm):
 
     @property
     def meanings(self) -> dict[str, str | None]:
-        pairs = zip(self.cleaned_data["word"], self.cleaned_data["meaning"], strict=False)
+        pairs = zip(
+            self.cleaned_data.get("word", ()), self.cleaned_data.get("meaning", ()), strict=False
+        )
         return {word: "" if text == EMPTY_MEANING else text or None for word, text in pairs}
 
     def apply(self, editor: PlanEditor) -> None:
@@ -183,7 +199,9 @@ class WordsForm(ChangeForm):
         meanings = self.meanings
         for column in overlay.columns.values():
             for word in column.words if column.plan.name == self.cleaned_data["column"] else ():
-                word.chosen = meanings.get(word.text, word.chosen)
+                chosen = meanings.get(word.text, word.chosen)
+                column.has_unsaved_words |= chosen != word.chosen
+                word.chosen = chosen
 
 
 class UsesForm(ChangeForm):
@@ -228,7 +246,7 @@ class StepForm(ChangeForm):
     op = forms.ChoiceField(
         label="加一步",
         choices=[(name, operator.label) for name, operator in OPERATORS.items()],
-        error_messages=NOT_OFFERED,
+        error_messages={**NOT_OFFERED, "required": "请选要做什么，或者去掉列前的勾。"},
     )
     column = ListField(CellTextField(), required=False)
     text = CellTextField(label="分隔符或筛选的词", max_length=MAX_TEXT)
@@ -273,7 +291,83 @@ class RecordRowForm(SkipRowForm):
         editor.edit(Edit(self.cleaned_data["row"], action="record"))
 
 
+class ReadingForm(ChangeForm):
+    """All that the page lets one change about a table. What was left as it is confirms no guess.
+
+    `filled` and `filled_text` are the constants that the plan has already.
+    """
+
+    drop_step = ListField(KeyField(), required=False)
+    filled = ListField(CellTextField(), required=False)
+    filled_text = ListField(CellTextField(strip=True, max_length=MAX_TEXT), required=False)
+
+    def __init__(self, data: Any, **options: Any) -> None:
+        super().__init__(data, **options)
+        self.frame, self.uses = FrameForm(data, auto_id="frame-%s"), UsesForm(data)
+        prefixes = (match[1] for name in data if (match := WORDS_PREFIX.fullmatch(name)))
+        self.words = [WordsForm(data, prefix=prefix) for prefix in prefixes]
+        optional = {
+            "switches": (SwitchesForm(data), "blocks" in data),
+            "constant": (ConstantForm(data, prefix="fill"), data.get("fill-text", "").strip()),
+            "add_step": (StepForm(data, prefix="step"), any(map(data.get, STEP_INPUTS))),
+        }
+        self.given: dict[str, ChangeForm] = {
+            name: form for name, (form, is_given) in optional.items() if is_given
+        }
+
+    @property
+    def parts(self) -> dict[str, ChangeForm]:
+        words = {f"words{at}": form for at, form in enumerate(self.words)}
+        return {"frame": self.frame, "columns": self.uses, **words, **self.given}
+
+    def is_valid(self) -> bool:
+        validity = [super().is_valid(), *(part.is_valid() for part in self.parts.values())]
+        return all(validity)
+
+    @property
+    def constants(self) -> dict[str, str]:
+        names, texts = (self.cleaned_data.get(name, ()) for name in ("filled", "filled_text"))
+        return dict(zip(names, texts, strict=False))
+
+    def apply(self, editor: PlanEditor) -> None:
+        """Change the parts before the whole: a new range or register drops what no longer fits."""
+        table = editor.table
+        self._change_columns(editor)
+        for name, text in self.constants.items():
+            editor.set_constant(name, text)
+        if switches := self.given.get("switches"):
+            switches.apply(editor)
+        for at in sorted(set(self.cleaned_data["drop_step"]), reverse=True):
+            editor.remove_step(at)
+        for name in ("constant", "add_step"):
+            if name in self.given:
+                self.given[name].apply(editor)
+        editor.set_frame(self.frame.frame)
+        register = self.frame.cleaned_data["register"]
+        if register != table.register or table.status != "read":
+            editor.set_register(register)
+
+    def _change_columns(self, editor: PlanEditor) -> None:
+        # Repeated columns share their words, so all differences are taken before the first is set.
+        for name, words in [self._new_words(form, editor.table) for form in self.words]:
+            if words:
+                editor.set_words(name, words)
+        present = {column.name: column.use for column in editor.table.columns}
+        editor.set_columns({n: use for n, use in self.uses.uses.items() if use != present.get(n)})
+
+    @staticmethod
+    def _new_words(form: WordsForm, table: TablePlan) -> tuple[str, dict[str, str | None]]:
+        name = form.cleaned_data["column"]
+        present = column.words if (column := table.column(name)) else {}
+        return name, {w: text for w, text in form.meanings.items() if text != present.get(w)}
+
+    def show_input(self, overlay: Overlay) -> None:
+        typed = self.constants
+        overlay.constants = [(n, label, typed.get(n, text)) for n, label, text in overlay.constants]
+
+
 FORMS: dict[str, type[ChangeForm]] = {
+    "reading": ReadingForm,
     "confirm": ConfirmForm,
     "skip": SkipForm,
     "reset": ResetForm,
