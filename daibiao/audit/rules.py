@@ -12,7 +12,10 @@ from typing import Any
 
 from django.core.serializers.json import DjangoJSONEncoder
 
+from daibiao.lib.date_ranges import YearOnly
+
 INITIAL_DIGEST = "0" * 64
+_DAY_TYPES = frozenset({date, YearOnly})
 
 
 class EncodedJson(str):
@@ -67,9 +70,9 @@ def unpack_row(change: dict[str, Any], index: int) -> dict[str, Any]:
 
 def _format_dates(column: Sequence[Any]) -> Sequence[Any]:
     """Return the column with dates as ISO text, formatting each distinct date once for speed."""
-    if date not in set(map(type, column)):
+    if _DAY_TYPES.isdisjoint(map(type, column)):
         return column
-    texts = {day: day.isoformat() if type(day) is date else day for day in set(column)}
+    texts = {day: day.isoformat() if type(day) in _DAY_TYPES else day for day in set(column)}
     return [*map(texts.__getitem__, column)]
 
 

@@ -22,6 +22,7 @@ from daibiao.entries.register_row import RegisterRow, wrap_row
 from daibiao.exports.cell_formatter import CellFormatter
 from daibiao.exports.rows import namesakes, rows_of
 from daibiao.files.queries import files_of
+from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.lib.sheets.table import CellFormat
 from daibiao.registers.register import Register
@@ -138,7 +139,8 @@ def _has_more_than_its_row(entry: RegisterRow) -> bool:
 
 
 def _name_of(event: Any) -> str:
-    day = f"{event.held_on.month}月" if event.month_only else format_month_day(event.held_on)
+    has_month = event.month_only and not is_year_only(event.held_on)
+    day = f"{event.held_on.month}月" if has_month else format_month_day(event.held_on)
     return f"{day}　{event.title}"
 
 

@@ -14,7 +14,7 @@ from daibiao.entries.general_register import event_kind
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow, build_unsaved_row
 from daibiao.events.models import Event, EventKind
-from daibiao.lib.date_ranges import Month
+from daibiao.lib.date_ranges import Month, is_year_only
 from daibiao.matters.models import Suggestion
 from daibiao.matters.numbering import check_number_is_free, next_number
 from daibiao.people.models import HandlingUnit, Mandate
@@ -26,7 +26,7 @@ from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
 from daibiao.registers.child_rows import inherit_details
 from daibiao.registers.related_rows import relink, save_if_changed
-from daibiao.registers.standing import Standing
+from daibiao.registers.standing import Row, Standing
 
 PERSON_PREFIX = "person__"
 
@@ -62,6 +62,8 @@ def _set_field(entry: RegisterRow, owner: Any, field: Any, value: Any) -> None:
         setattr(owner, field.name, value)
         return
     setattr(owner, field.name, _convert_value(field, value))
+    if isinstance(field, DateField) and isinstance(owner, Row):
+        owner.year_only = owner.year_only_mark()
     if isinstance(field, DateField) and entry.register.day.endswith(field.name):
         _set_date_extent(entry, owner, value)
 
@@ -75,7 +77,7 @@ def _convert_value(field: Any, value: Any) -> Any:
 def _set_date_extent(entry: RegisterRow, owner: Any, value: Any) -> None:
     names = {field.name for field in owner._meta.concrete_fields}
     if "month_only" in names:
-        owner.month_only = isinstance(value, Month)
+        owner.month_only = isinstance(value, Month) or is_year_only(value)
     if "ended_on" in names and owner is entry.shared:
         owner.ended_on = last_of(value)
 

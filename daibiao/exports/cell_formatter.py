@@ -11,6 +11,7 @@ from typing import Any
 
 from django.db.models import Manager, Model
 
+from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.date_text import format_day, format_month
 from daibiao.lib.sheets.table import Cell
 from daibiao.people.models import Person
@@ -70,6 +71,8 @@ class CellFormatter:
 def _format_scalar(column: Column, value: Any) -> Cell:
     if column.choices is not None:
         return str(column.choices(value).label)
+    if is_year_only(value):
+        return format_day(value)
     if column.kind is Kind.YES_NO:
         return yes_or_no(column, answer=value)
     if column.kind is Kind.MONTH:
@@ -93,9 +96,11 @@ def numbered(texts: list[str]) -> str:
 
 
 def day(value: date | None, *, month_only: bool = False, until: date | None = None) -> Cell:
-    """Return the cell for a date, a month without a day, or a date range."""
+    """Return the cell for a date, a year or month without a day, or a date range."""
     if value is None:
         return None
+    if is_year_only(value):
+        return format_day(value)
     if month_only:
         return f"{format_month(value)}{_part_of_month(value)}"
     if until is not None and until != value:

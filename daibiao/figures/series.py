@@ -1,7 +1,7 @@
 """Break a figure down by month or by a column of its register.
 
 The parts use the figure's rows and measure, so they add up to it, except that a distinct count may
-count one thing in several parts.
+count one thing in several parts, and that a row dated only by its year is in no month.
 """
 
 from __future__ import annotations
@@ -106,6 +106,7 @@ def _by_day(
     own = figures[0].source.day  # a step without a date stands in the month of its row
     dated = F(path) if own in ("", path) else Coalesce(path, own)
     day = dated if adds_up else TruncMonth(dated)
+    rows = figures[0].source.without_unknown_months(rows.alias(dated=dated), "dated", period)
     by_day = rows.values(in_period=Value(index), day=day)
     daily: Values = by_day.annotate(**aggregates)
     return daily

@@ -4,15 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import date
+from functools import partial
 from typing import Any
 
 from django.db.models import Model, QuerySet
+from django.utils import timezone
 
 from daibiao.figures.cut_off import counted_until
-from daibiao.lib.periods import Period
+from daibiao.lib.periods import HALF_A_YEAR, Period
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
-from daibiao.registers.standing import Standing
+from daibiao.registers.standing import Row, Standing
 
 Rows = Callable[[QuerySet[Township], Period], QuerySet[Any]]
 
@@ -38,6 +41,34 @@ class Source:
     subtitle: str = ""
     by_name: bool = False
     about: str = "系统设置"
+
+    def __post_init__(self) -> None:
+        if self.day:
+            object.__setattr__(self, "rows", partial(self._rows_of_known_months, self.rows))
+
+    def _rows_of_known_months(
+        self, rows: Rows, townships: QuerySet[Township], period: Period
+    ) -> QuerySet[Any]:
+        """Leave a row that is dated only by its year out of a month, a quarter or a half-year."""
+        found = rows(townships, period)
+        new_year = date(period.last.year, 1, 1)
+        is_year_so_far = period == Period(new_year, max(new_year, timezone.localdate()))
+        if period.last - period.first > HALF_A_YEAR or is_year_so_far or new_year not in period:
+            return found
+        return self.without_unknown_months(found, self.day, period)
+
+    def without_unknown_months(
+        self, rows: QuerySet[Any], path: str, period: Period
+    ) -> QuerySet[Any]:
+        """Return the rows without those whose date at `path` stands for a year of the period."""
+        *links, _ = self.day.split("__")
+        owner = rows.model
+        for link in links:
+            owner = owner._meta.get_field(link).related_model
+        if not issubclass(owner, Row):
+            return rows
+        new_years = [date(year, 1, 1) for year in range(period.first.year, period.last.year + 1)]
+        return rows.exclude(**{"__".join([*links, "year_only"]): True, f"{path}__in": new_years})
 
 
 def table(model: type[Model]) -> str:

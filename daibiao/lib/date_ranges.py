@@ -1,4 +1,4 @@
-"""Dates that are not a single day: months, spans and lists of days.
+"""Dates that are not a single day: years, months, spans and lists of days.
 
 A day is a plain ``datetime.date``; what a clerk leaves open stays open here.
 """
@@ -8,11 +8,32 @@ from __future__ import annotations
 import datetime as dt
 import itertools
 from calendar import monthrange
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date
 from itertools import groupby
 from typing import Any, TypeGuard
+
+
+class YearOnly(dt.date):
+    """A day of which only the year is known. It sorts and is stored as 1 January."""
+
+    __slots__ = ()
+
+    @classmethod
+    def of(cls, year: int) -> YearOnly:
+        return cls(year, 1, 1)
+
+
+def is_year_only(value: object) -> bool:
+    # Arithmetic on a date keeps its class, so the class alone does not tell.
+    return type(value) is YearOnly and (value.month, value.day) == (1, 1)
+
+
+def unknown_days(values: Mapping[str, Any]) -> dict[str, YearOnly]:
+    """Return those values of a row marked `year_only` that stand for a year."""
+    days = {name: value for name, value in values.items() if type(value) is dt.date}
+    return {name: YearOnly.of(d.year) for name, d in days.items() if (d.month, d.day) == (1, 1)}
 
 
 @dataclass(frozen=True, slots=True, order=True)

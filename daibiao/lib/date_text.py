@@ -1,24 +1,25 @@
-"""Format a day or a month in Chinese, without leading zeros: 2026年3月5日, 3月5日, 2026年3月."""
+"""Format a day or a month in Chinese, without leading zeros: 2026年3月5日, 3月5日, 2026年3月.
+
+A day of which only the year is known is always written 2026年.
+"""
 
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from daibiao.lib.date_ranges import Month
+from daibiao.lib.date_ranges import Month, is_year_only
 
 
 def format_day(day: date) -> str:
     """Return 2026年3月5日."""
-    return f"{day.year}年{day.month}月{day.day}日"
+    return f"{day.year}年" + ("" if is_year_only(day) else f"{day.month}月{day.day}日")
 
 
 def format_month_day(day: date) -> str:
     """Return 3月5日."""
-    return f"{day.month}月{day.day}日"
+    return f"{day.year}年" if is_year_only(day) else f"{day.month}月{day.day}日"
 
 
 def format_month(when: date | Month) -> str:
     """Return 2026年3月."""
-    return f"{when.year}年{when.month}月"
+    return f"{when.year}年" + ("" if is_year_only(when) else f"{when.month}月")

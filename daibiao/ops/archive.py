@@ -168,7 +168,8 @@ def _event_folders(township: Township) -> dict[int, str]:
     folders = {}
     for event in Event.objects.filter(township=township):
         register = REGISTERS_BY_EVENT_KIND.get(EventKind(event.kind))
-        day = f"{event.held_on:%Y-%m}" if event.held_on and event.month_only else event.held_on
+        known = "%Y" if event.year_only else "%Y-%m"
+        day = f"{event.held_on:{known}}" if event.held_on and event.month_only else event.held_on
         name = safe_file_name(f"{day or '未定日期'} {event.title}")
         folders[event.pk] = f"{register.name if register else '会议活动'}/{name}"
     return folders

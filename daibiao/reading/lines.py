@@ -8,8 +8,8 @@ A ``Line`` is one fact as written (or, where a cell holds several, the line they
 those of the register's columns. An empty cell has no entry. Clean values by kind of column:
 
 ======== =============================================================================
-date     ``datetime.date``; ``Month`` (no day written); ``Span`` (10日至11日); a tuple of
-         dates when one cell holds several events
+date     ``datetime.date``; ``YearOnly``; ``Month`` (no day written); ``Span`` (10日至11日); a
+         tuple of dates when one cell holds several events
 number   ``int`` or ``Decimal`` (whole numbers are always ``int``); money in yuan
 name     ``Name(text, note)``: 杜松（双峪村） → ``Name("杜松", "双峪村")``
 names    tuple of ``Name``

@@ -14,6 +14,7 @@ from daibiao.exchange.layouts.columns.surroundings import days_above
 from daibiao.exchange.plan.guesses import Guess, GuessKind, guess_key
 from daibiao.exchange.plan.model import ColumnPlan, TablePlan
 from daibiao.lib.cell_text import remove_spaces
+from daibiao.lib.date_ranges import is_year_only
 from daibiao.reading.formatting import format_suggestion
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import YEAR_ONLY_FACT, Line, Page, cell_name
@@ -31,7 +32,7 @@ TO_REMARK = "不对，记入备注"
 OWN_REGISTER_ONLY = "不对，只登记本台账"
 WERE_HELD = "已经举行"
 ONLY_PLANNED = "只是计划"
-BY_YEAR = "先记在1月，计入数字"
+BY_YEAR = "只记年份，计入全年数字"
 LEAVE_EMPTY = "日期留空，暂不计入"
 JOIN_IT = "接上一张表"
 NOT_CONTINUED = "不是续表，不导入"
@@ -207,11 +208,11 @@ def _day_guess(
 def _year_guess(
     source: PreparedSheet, plan: TablePlan, kind: RegisterSchema, lines: list[Line]
 ) -> Iterator[Guess]:
-    """Ask before rows without a day are filed under January, which lets their year count them."""
+    """Ask before rows without a day are given a year, which then counts them."""
     marked = (line for line in lines if kind.day in line.facts.get(YEAR_ONLY_FACT, ()))
     days = [day for line in marked if (day := first_of(line.values.get(kind.day)))]
     # Columns of months or meetings may have given the lines days of their own since.
-    if {(day.month, day.day) for day in days} == {(1, 1)}:
+    if days and all(map(is_year_only, days)):
         day = max(days)
         heading = BY_CODE[kind.code].column(kind.day).heading
         yield Guess(
@@ -219,7 +220,7 @@ def _year_guess(
             guess_key(
                 GuessKind.YEAR_ONLY, kind.code, plan.fingerprint.header, source.workbook.year
             ),
-            f"表里没有“{heading}”。要计入{day.year}年的数字，只能先记在1月名下，以后再补日期",
+            f"表里没有“{heading}”。各行只记作{day.year}年，计入全年的数字，不计入哪个月",
             (BY_YEAR, LEAVE_EMPTY),
             f"A{plan.first_row}",
             subject=kind.day,

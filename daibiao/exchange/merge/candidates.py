@@ -28,6 +28,7 @@ from daibiao.exchange.merge.similarity import (
     contradicts,
     key_columns,
 )
+from daibiao.lib.date_ranges import is_year_only
 from daibiao.registers.register import Register
 
 MAX_RIVALS = 20  # missing records compared with one row; the limit keeps the cost linear
@@ -61,14 +62,15 @@ class Pair:
     @property
     def only_completes(self) -> bool:
         """Whether no identifying value is replaced."""
-        return self.old.key.get(self.column) in BLANK
+        old = self.old.key.get(self.column)
+        return old in BLANK or is_year_only(old)
 
 
 @cache
 def _detail_columns(table: type[Model]) -> tuple[str, ...]:
     """Return the describing columns, without those that change as a matter is handled."""
     skipped = {"id", "township_id", "event_id", "household_id", "remark", "hidden_speaker"}
-    skipped |= {"answer", "progress", *key_columns(table)}
+    skipped |= {"answer", "progress", "year_only", *key_columns(table)}
     return tuple(
         field.attname
         for field in table._meta.concrete_fields

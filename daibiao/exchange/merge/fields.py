@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from datetime import date
 from typing import Any
 
 from django.db.models import Field, ForeignKey, Model, TextField
@@ -22,17 +23,20 @@ from daibiao.exchange.merge.questions import (
     later_round_notice,
 )
 from daibiao.exchange.merge.state import Merge
+from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.matters.kinds.opinions import ROUND_FIELDS
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.reading.lines import Problem
 from daibiao.reading.lookups.spelling import plain
+from daibiao.registers.standing import Row
 
 # columns moved aside on a confidential row, and where they go
 HIDDEN: dict[type[Model], dict[str, str]] = {
     Opinion: {"speaker": "hidden_speaker", "phone": "hidden_phone"}
 }
 ALWAYS_COMPARED = ("standing", "month_only")
+NOT_COMPARED = ("township", "year_only")  # the second follows from the dates
 DIGITS = re.compile(r"\d+")
 STOPS = " 。；;，,、"
 
@@ -52,7 +56,7 @@ class FieldMerger:
         changed = [
             field
             for field in known._meta.concrete_fields
-            if not (field.primary_key or field.name == "township" or _is_hidden(field, known))
+            if not (field.primary_key or field.name in NOT_COMPARED or _is_hidden(field, known))
             and field.name not in kept
             and self._should_update(draft, known, field, edits)
         ]
@@ -62,6 +66,8 @@ class FieldMerger:
         for field in changed:
             draft.before[field.attname] = field.value_from_object(known)
             setattr(known, field.name, getattr(draft.row, field.name))
+        if changed and isinstance(known, Row) and known.year_only != known.year_only_mark():
+            draft.before["year_only"], known.year_only = known.year_only, known.year_only_mark()
 
     def _fields_of_later_round(self, draft: Draft, known: Model) -> tuple[str, ...]:
         """Return the columns in which the file gives a later round of a reopened opinion.
@@ -92,6 +98,8 @@ class FieldMerger:
     def _should_update(
         self, draft: Draft, known: Model, field: Field[Any, Any], edits: dict[str, Any]
     ) -> bool:
+        if field.name == "month_only" and _has_only_year_of(draft.row, known):
+            return False
         new, old = self._value(draft.row, field), self._value(known, field)
         differs = new != old and _prevails(field, new, old, fills=draft.fills)
         if field.attname not in edits:
@@ -183,6 +191,17 @@ def _label(field: Any) -> str:
     return str(getattr(field, "verbose_name", "") or field.related_model._meta.verbose_name)
 
 
+def _has_only_year_of(row: Model, known: Model) -> bool:
+    """Whether the file gives just the year of a date that the record knows better."""
+    stored = vars(known)
+    years = ((name, day) for name, day in vars(row).items() if is_year_only(day))
+    return any(_is_only_year_of(day, stored.get(name)) for name, day in years)
+
+
+def _is_only_year_of(new: date, old: object) -> bool:
+    return old != new and str(old).startswith(str(new.year))  # the history holds days as text
+
+
 def _is_hidden(field: Field[Any, Any], known: Model) -> bool:
     """Whether the row keeps this field confidential; no import may expose it again."""
     return field.name in HIDDEN.get(type(known), ()) and getattr(known, "secret", False)
@@ -201,6 +220,8 @@ def _is_less_exact(field: Field[Any, Any], new: Any, old: Any) -> bool:
     """
     if isinstance(old, str) and new != old and new == mask_id_numbers(old):
         return True
+    if is_year_only(new):
+        return _is_only_year_of(new, old)
     if field.name == "birth":
         return str(old).startswith(str(new))
     if field.name == "number" and field.model is Suggestion:

@@ -15,6 +15,7 @@ from django.db.models import Model
 from daibiao.events.models import Event
 from daibiao.exchange.drafts.identity_keys import identity_of, part_of_key
 from daibiao.households.models import Household
+from daibiao.lib.date_ranges import is_year_only, unknown_days
 from daibiao.people.models import Group, Person
 from daibiao.places.models import Home
 from daibiao.reading.lookups.spelling import plain
@@ -66,6 +67,8 @@ def key_columns(table: type[Model]) -> tuple[str, ...]:
 def content_key(table: type[Model], values: Values) -> dict[str, Any]:
     """Return the normalised identifying values of a record, one for each spreadsheet cell."""
     key = {name: part_of_key(values[name]) for name in key_columns(table)}
+    if values.get("year_only"):
+        key |= unknown_days(key)
     if values.get("hidden_speaker"):
         key["speaker"] = plain(values["hidden_speaker"])
     if table is Event:
@@ -81,6 +84,8 @@ def compare_cell(table: type[Model], column: str, old: Any, new: Any) -> Similar
     if column in ("year", "term", "reporter"):
         return Similarity.DIFFERENT
     if isinstance(old, date) and isinstance(new, date):
+        if old.year == new.year and (is_year_only(old) or is_year_only(new)):
+            return Similarity.LIKELY
         one_off = register is not None and register.slug in ONE_OFF
         days = abs((new - old).days)
         likely = days < 2 * WEEK if table is Event else one_off and days <= MONTH

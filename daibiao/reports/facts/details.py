@@ -12,6 +12,7 @@ from typing import Any
 from daibiao.congress.kinds.fiscal import budget_of
 from daibiao.events.models import Presence
 from daibiao.figures.rounding import scale_amount
+from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.date_text import format_day
 from daibiao.registers.standing import Standing
 from daibiao.reports.facts import phrases
@@ -107,7 +108,7 @@ def month(path: str) -> Detail:
 
     def write(row: Any, scope: Scope) -> str:
         on: date | None = value_at(row, path)
-        if on is None or on > scope.cut_off:
+        if on is None or on > scope.cut_off or is_year_only(on):
             return ""
         has_year = scope.is_several_years or on.year != scope.year
         return f"{on.year}年" * has_year + f"{on.month}月"
@@ -138,7 +139,7 @@ def latest_day(*paths: str) -> Detail:
 def event_day(*, with_year: bool = False) -> Detail:
     def write(row: Any, _: Scope) -> str:
         on = row.event.held_on
-        if on is None:
+        if on is None or is_year_only(on):
             return ""
         day = "" if row.event.month_only else f"{on.day}日"
         return f"{on.year}年" * with_year + f"{on.month}月{day}"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date, timedelta
 from pathlib import Path
 
@@ -26,6 +27,7 @@ from daibiao.people.models import Role
 from daibiao.places.models import ReportYear, Township
 from tests.support import desk
 from tests.support.builders import a_report, a_township, an_account
+from tests.support.forms import form_having, open_form
 
 pytestmark = pytest.mark.django_db
 GOOD = ("2025.3.4", "", "孙一", "柳湾村", "渠道淤堵，浇不上水", "镇级交办", "正在办理")
@@ -384,6 +386,65 @@ def test_a_record_that_left_the_file_is_voided_on_request(clerk: Client, tmp_pat
     clerk.post(f"{address}reply/", {"missing": "", "void": "1"})
     clerk.post(f"{address}write/")
     assert Opinion.objects.get(standing="void").speaker == GOOD[2]
+
+
+@pytest.mark.slow
+def test_one_press_makes_several_changes_and_another_takes_them_back(
+    clerk: Client, tmp_path: Path
+) -> None:
+    job = upload(clerk, tmp_path, GOOD, NEW)
+    form = open_form(clerk, grid_of(job), "use")
+    assert [control.text for control in form.controls if control.tag == "button"] == ["按修改重读"]
+    words = next(name for name, sent in form.values.items() if sent == [GOOD[-1]])
+    changes = {
+        words.replace("-word", "-meaning"): "办结",
+        "fill-field": "answer",
+        "fill-text": "已修",
+    }
+    step = {"step-op": "keep_rows", "step-column": "反映人", "step-text": GOOD[2]}
+    assert form.send(clerk, do="reading", **changes, **step).status_code == 302
+    (table,) = ImportJob.objects.get().plans[0]["tables"]
+    assert table["constants"] == {"answer": "已修"}
+    assert [one["op"] for one in table["steps"]] == ["keep_rows"]
+    assert not any(column["confirmed"] for column in table["columns"])
+    open_form(clerk, grid_of(job), "use").send(clerk, do="reading", drop_step=0, filled_text="")
+    clerk.post(f"/import/{job.pk}/write/")
+    assert [*Opinion.objects.values_list("result", "answer")] == [("closed", "")] * 2
+
+
+@pytest.mark.slow
+def test_a_rejected_reading_keeps_all_of_its_input(clerk: Client, tmp_path: Path) -> None:
+    address = grid_of(upload(clerk, tmp_path, GOOD))
+    form = open_form(clerk, address, "use")
+    words = next(name for name, sent in form.values.items() if sent == [GOOD[-1]])
+    typed = {words.replace("-word", "-meaning"): "办结", "fill-text": "某天", "step-text": "逗号"}
+    answer = form.send(clerk, do="reading", last_row="9", **typed)
+    assert "请选要做什么" in answer.content.decode()
+    again = form_having(answer, address, "use")
+    assert {name: again.value(name) for name in typed} == typed
+    assert again.value("last_row") == "9"
+    assert ImportJob.objects.get().plans == []
+
+
+@pytest.mark.slow
+def test_a_day_known_only_by_its_year_is_shown_so_and_can_be_given(
+    clerk: Client, town: Township, tmp_path: Path
+) -> None:
+    heading, row = ("反映人", "反映内容", "办理结果"), ("孙一", "渠道淤堵", "已办结")
+    file = desk.write_workbook(tmp_path / "意见.xlsx", "2025年群众意见登记簿", heading, row)
+    desk.imported(town, file, accept=True)
+    pk = Opinion.objects.get().pk
+    for address in ("/registers/opinions/?year=2025", f"/registers/opinions/{pk}/"):
+        page = clerk.get(address, follow=True).content.decode()
+        assert "渠道淤堵" in page
+        assert not re.search(r"(?<!1)1月1日", page)
+    edit = f"/registers/opinions/{pk}/edit/"
+    form = open_form(clerk, edit, "received_on")
+    assert form.value("received_on") == "2025年"
+    assert form.send(clerk, speaker="孙二").status_code == 302
+    assert Opinion.objects.get().year_only
+    open_form(clerk, edit, "received_on").send(clerk, received_on="2025年1月1日")
+    assert Opinion.objects.values_list("month_only", "year_only").get() == (False, None)
 
 
 @pytest.mark.parametrize(

@@ -34,7 +34,7 @@ from daibiao.exchange.layouts.parsers.progress import CommentRule, ProgressRule
 from daibiao.exchange.layouts.parsers.second_state import SecondStateRule
 from daibiao.exchange.layouts.parsers.table_body import Body
 from daibiao.exchange.layouts.parsers.withdrawals import WithdrawalRule
-from daibiao.lib.date_ranges import Month, Span
+from daibiao.lib.date_ranges import Month, Span, YearOnly, is_year_only
 from daibiao.reading import cells
 from daibiao.reading.date_cells import CONTINUED_FACT, TICKED, DateCellReader, is_historic_field
 from daibiao.reading.headings import Heading
@@ -244,14 +244,13 @@ class RowRules:
         return str(row[place]).replace("元月", "1月") if 0 <= place < len(row) else ""
 
     def read_date(self, line: Line, field: Field, raw: Any, section: dict[str, Any]) -> Flaw | None:
-        """Read a date cell into the line; a bare 2016年 is accepted for historical fields."""
+        """Read a date cell into the line; a bare 2016年 is accepted where the row can keep it."""
         year = None
-        if (
-            field.kind is Kind.DATE
-            and is_historic_field(field.name)
-            and not isinstance(raw, dt.date)
-        ):
-            year = _YEAR.fullmatch(cells.as_text(raw))
+        if field.kind is Kind.DATE and not isinstance(raw, dt.date):
+            if is_historic_field(field.name):
+                year = _YEAR.fullmatch(cells.as_text(raw))
+            elif isinstance(raw, str) and raw.endswith("年") and self._may_lack_day(line, field):
+                year = _YEAR.fullmatch(raw)  # as an export writes it
         if year is None:
             flaw = self.days.read(line, field, raw, section)
             month = line.values.get(field.name)
@@ -260,12 +259,15 @@ class RowRules:
             if isinstance(month, Month) and by_its_end:
                 line.values[field.name] = month.last  # 12月底前 is a day, and so is 限12月
             return flaw
-        line.values[field.name] = dt.date(int(year[1]), 1, 1)
+        line.values[field.name] = YearOnly.of(int(year[1]))
         heading = self.match.headings[field.name].text.strip()
-        line.repair(
-            "year_only", f"“{heading}”只写了{year[1]}年，按当年1月1日登记", field=field.name
-        )
+        line.repair("year_only", f"“{heading}”只写了{year[1]}年，只登记年份", field=field.name)
         return None
+
+    def _may_lack_day(self, line: Line, field: Field) -> bool:
+        """Whether it is the row's own day, or a step of a row whose day is unknown too."""
+        is_step = is_year_only(line.values.get(self.day)) and not is_due(field.heading)
+        return field.name == self.day or is_step
 
     def find_cancellations(self, line: Line, row: Sequence[Any]) -> list[Remark]:
         """Return remarks that void or cancel a line: not held, or of another register."""
@@ -307,7 +309,7 @@ class RowRules:
             line.values[name] = days[nearest]
             basis = next(field.heading for field in self.match.kind.fields if field.name == nearest)
         else:
-            line.values[name] = own or dt.date(self.days.guide.year, 1, 1)
+            line.values[name] = own or YearOnly.of(self.days.guide.year)
             basis = f"{self.days.guide.year}年" if own is None else "这一行的日期"
             if own is None:
                 _mark_year_only(line, name)
@@ -324,21 +326,21 @@ class RowRules:
                 self._note_inferred_date(line, basis, is_year=False)
                 return
         if (year := self.years.of(line.row) or self.years.carried(line.row)) is not None:
-            line.values[self.day] = Month(year, 1)
+            line.values[self.day] = YearOnly.of(year)
             line.facts[CONTINUED_FACT] = year < self.days.guide.year
             self._note_inferred_date(line, "写明的年度")
             return
         matter = self.match.kind.slug not in EVENT_REGISTERS and register.state
         if self.is_of_its_year or (self.names_year and matter):
-            line.values[self.day] = Month(self.days.guide.year, 1)
+            line.values[self.day] = YearOnly.of(self.days.guide.year)
             self._note_inferred_date(line, "表名写明的年度")
         elif matter and self.step_dates:
             days = (first_of(line.values.get(name)) for name in self.step_dates)
             first = min(filter(None, days), default=None)
-            line.values[self.day] = Month(first.year if first else self.days.guide.year, 1)
+            line.values[self.day] = YearOnly.of(first.year if first else self.days.guide.year)
             self._note_inferred_date(line, "其他日期所在的年度")
         elif register.import_hints.use_workbook_year and not line.facts.get("carried_over"):
-            line.values[self.day] = dt.date(self.days.guide.year, 1, 1)
+            line.values[self.day] = YearOnly.of(self.days.guide.year)
             self._note_inferred_date(line, "本年度")
 
     def _note_inferred_date(self, line: Line, basis: str, *, is_year: bool = True) -> None:
@@ -362,11 +364,11 @@ class RowRules:
             return []
         goes_on = register.state or register.import_hints.use_workbook_year
         if goes_on and (year := self.years.carried(line.row)) is not None:
-            line.values[self.day] = Month(year, 12)  # 2023年定的，今年6月收尾
+            line.values[self.day] = YearOnly.of(year)  # 2023年定的，今年6月收尾
             return []
         texts = (cell for cell in row if isinstance(cell, str)) if goes_on else ()
         if any(map(_FROM_LAST_YEAR.search, texts)):
-            line.values[self.day] = Month(self.days.guide.year - 1, 12)
+            line.values[self.day] = YearOnly.of(self.days.guide.year - 1)
             heading = self.match.headings[self.day].text.strip()
             words = f"“{heading}”没有填，写明是上年结转的，按上一年登记"
             line.repair("usual", words, field=self.day)

@@ -17,7 +17,7 @@ from daibiao.exchange.drafts.context import ImportContext
 from daibiao.exchange.drafts.draft import Draft, Source
 from daibiao.exchange.drafts.identity_keys import key_of
 from daibiao.exchange.merge.pairing import correction_key
-from daibiao.lib.date_ranges import Month
+from daibiao.lib.date_ranges import Month, YearOnly
 from daibiao.lib.surnames import sounds_like_a_name
 from daibiao.reading.values import Convert, as_text, converter, first_of, same
 from daibiao.registers.rule_validation import derive
@@ -101,10 +101,12 @@ def field_values(resolved: ResolvedLine, table: type[Model], prefix: str = "") -
             values[short] = value
         elif value or type(value) is not tuple:
             values[short] = value if convert is same else convert(value)
+            if type(value) is YearOnly and "year_only" in _fields_of(table):
+                values["year_only"] = True
     day = BY_SLUG[resolved.register].day
     if (
         day in steps
-        and type(resolved.values.get(day)) is Month
+        and type(resolved.values.get(day)) in (Month, YearOnly)
         and "month_only" in _fields_of(table)
     ):
         values["month_only"] = True

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import date
 from typing import Any
 
 from daibiao.activities.models import Activity
@@ -24,6 +23,7 @@ from daibiao.exchange.resolve.builders.roll_calls import (
     find_roll_call_event,
     is_unrecorded,
 )
+from daibiao.lib.date_ranges import YearOnly
 from daibiao.people.models import Person
 from daibiao.reading.lookups.events import (
     EventLookup,
@@ -161,7 +161,7 @@ def attendance_event(resolved: ResolvedLine) -> tuple[Event, Draft]:
     existing = resolved.context.event_lookup.attended(row.held_on, title)
     if existing is None and row.held_on is None and session_number(title):
         # the year suffices until the session register gives the day
-        row.held_on, row.month_only = date(resolved.context.year, 1, 1), True
+        row.held_on, row.month_only, row.year_only = YearOnly.of(resolved.context.year), True, True
         existing = resolved.context.event_lookup.attended(row.held_on, title)
     existing = existing or find_earlier_event(resolved, row)
     if existing is None and is_congress(title):

@@ -16,7 +16,7 @@ from django.db import transaction
 from django.db.models import Model
 
 from daibiao.audit import actions as audit
-from daibiao.exchange.merge.fields import ALWAYS_COMPARED, is_blank_or_default
+from daibiao.exchange.merge.fields import ALWAYS_COMPARED, NOT_COMPARED, is_blank_or_default
 from daibiao.exchange.merge.similarity import key_columns
 from daibiao.exchange.models import Did, ImportedRow
 from daibiao.exchange.review.recovery.detection import Detector, Overwrite, changes, is_missing
@@ -190,7 +190,7 @@ def _maybe_inherited(row: Model, old: dict[str, Any]) -> Iterator[str]:
     for column in row._meta.concrete_fields:
         value = column.value_from_object(row)
         is_shared = value == old.get(column.attname) and not is_blank_or_default(column, value)
-        if is_shared and column.name not in ("township", *ALWAYS_COMPARED):
+        if is_shared and column.name not in (*NOT_COMPARED, *ALWAYS_COMPARED):
             yield str(column.verbose_name)
 
 

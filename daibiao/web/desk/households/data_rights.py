@@ -21,6 +21,7 @@ from daibiao.entries.history import history_of
 from daibiao.entries.register_row import RegisterRow
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.households.queries import INCOMES, HouseholdHistory, load_history, total_of
+from daibiao.lib.date_ranges import is_year_only
 from daibiao.ops.erasure import erase_households, erase_incomes
 from daibiao.registers.personal_data import PersonalData
 from daibiao.web.desk.erasure_form import ErasureForm
@@ -116,6 +117,8 @@ def _section(
 def _format_cell(value: Any) -> str:
     if value is None or value == "":
         return "—"
+    if is_year_only(value):
+        return format_chinese_day(value)
     if isinstance(value, date):
         return f"{value.year}.{value.month}.{value.day}"  # a cell is narrow
     return format_value(value)

@@ -11,7 +11,7 @@ from django.core.exceptions import FieldDoesNotExist
 from django.db.models import Model
 
 from daibiao.exports.cell_formatter import format_iso_dates, yes_or_no
-from daibiao.lib.date_text import format_month_day
+from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.lib.masks import mask_phones
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.joined_fields import FormerMember
@@ -67,7 +67,7 @@ def format_value(value: object, column: Column, year: int | None) -> str:
     if isinstance(value, bool):
         return yes_or_no(column, answer=value)
     if isinstance(value, date):
-        return ("" if value.year == year else f"{value.year}年") + format_month_day(value)
+        return format_month_day(value) if value.year == year else format_day(value)
     if isinstance(value, int | Decimal):
         return f"{value.normalize():,f}" if isinstance(value, Decimal) else f"{value:,}"
     items: Any = value.all() if hasattr(value, "all") else value
