@@ -428,12 +428,24 @@
     );
   }
   document.addEventListener("outbox:sent", refresh);
-  /* what is typed while the answer is on its way stays */
+  /* what is typed while the answer is on its way stays, and so does a note opened for typing */
+  var openNotes = [];
   document.addEventListener("htmx:beforeSwap", function (event) {
-    if (event.detail.target.id === "votes" && isTyped()) event.detail.shouldSwap = false;
+    if (event.detail.target.id !== "votes") return;
+    if (isTyped()) event.detail.shouldSwap = false;
+    openNotes = [].map.call(
+      day.querySelectorAll("details[open] > [data-said]:not([data-sent])"),
+      function (form) {
+        return form.getAttribute("action");
+      },
+    );
   });
+  function reopenNote(form) {
+    if (openNotes.indexOf(form.getAttribute("action")) >= 0) form.parentNode.open = true;
+  }
   document.addEventListener("htmx:afterSwap", function (event) {
     remember(event.detail.target);
+    each("details > [data-said]", reopenNote, event.detail.target);
     showWaiting();
   });
   /* what was taken out of the outbox is no longer shown as done; what is being typed elsewhere stays */
