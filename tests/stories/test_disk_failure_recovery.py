@@ -122,7 +122,7 @@ def test_everything_comes_back_from_the_stick_and_the_sheet(
     for groups, outcome in ((sheet[::-1], "打不开这份备份"), (sheet, "照片和附件没有找到")):
         page.get_by_label("8组数字").fill(" ".join(groups))
         desk.submit("恢复")
-        desk.reads(outcome)
+        expect(page.locator("#main")).to_contain_text(outcome)
     page.get_by_label("备份所在的文件夹").fill(str(stick))
     desk.submit("恢复")
     desk.reads("已经恢复")
