@@ -6,11 +6,9 @@ A row with a completion date is complete; rows with 已说清 resemble those wit
 from __future__ import annotations
 
 import math
-import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from functools import lru_cache
 from itertools import islice
 from typing import Any, NamedTuple
 
@@ -26,10 +24,6 @@ from daibiao.reading.choice_matching import (
 from daibiao.reading.schemas import UNSURE, YES_NO, RegisterSchema, choice_words, unsure_words
 from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import Kind
-
-_DEGREE = re.compile(r"(很|非常|十分|特别|基本|比较|较为?|不太|不)?([一-鿿]{2,4})")
-# 很满意 is as good as 满意 where the register has no better
-_EQUIVALENT_DEGREES = dict.fromkeys(("很", "非常", "十分", "特别"), "")
 
 Cells = Callable[[str], Iterable[tuple[int, Any]]]
 Features = dict[str, str]  # column → feature of its cell in one row
@@ -64,46 +58,6 @@ MAX_WORDS = 40
 MIN_VOTE_SHARE = 0.7
 LEVEL_LABELS = {"county": "县级部门", "township": "镇里的站所", "village": "村里"}
 LEVELS = (("county", "县区局"), ("township", "镇乡站所"), ("village", "村社"))
-
-
-# Map graded words onto a scale: 赞同, 基本赞同, 不赞同 parallel 满意, 基本满意, 不满意.
-_EQUIVALENT_DEGREES |= dict.fromkeys(("比较", "较", "较为"), "基本") | {"不太": "不"}
-_LOWER_DEGREES = ("基本", "不")
-
-
-def match_by_degree(choices: str, word: str, others: Collection[str]) -> tuple[str, str] | None:
-    """Return (the word's code on the scale, a related word as evidence), or None."""
-    scale = _scale(choices)
-    parts = _DEGREE.fullmatch(word)
-    if not scale or parts is None:
-        return None
-    degree, stem = parts[1] or "", parts[2]
-    listed = (
-        f"{lower}{stem}" for lower in _LOWER_DEGREES if f"{lower}{stem}" in choice_words(choices)
-    )
-    related = [other for other in (*others, *listed) if other != word and other.endswith(stem)]
-    evidence = next((other for other in related if other.removesuffix(stem) in _LOWER_DEGREES), "")
-    if degree not in _LOWER_DEGREES and not evidence:
-        return None
-    return (
-        (scale[_EQUIVALENT_DEGREES.get(degree, degree)], evidence or related[0])
-        if related
-        else None
-    )
-
-
-@lru_cache(maxsize=64)
-def _scale(choices: str) -> Mapping[str, str]:
-    """Degree → code, for a choice that has 满意, 基本满意 and 不满意."""
-    words = choice_words(choices)
-    for word, code in words.items():
-        scale = {
-            "": code,
-            **{degree: words.get(f"{degree}{word}", code) for degree in _LOWER_DEGREES},
-        }
-        if len({*scale.values()}) == len(scale):
-            return scale
-    return {}
 
 
 class Guess(NamedTuple):
@@ -146,22 +100,10 @@ class ContextGuesser:
         if not field.choices:
             return NO_GUESS
         return (
-            self._by_degree(name, field.choices, word)
-            or self._by_subject(name, field.choices, word)
+            self._by_subject(name, field.choices, word)
             or self._by_related_word(name, field.choices, word)
             or self._choice(name, field.choices, word)
         )
-
-    def _by_degree(self, name: str, choices: str, word: str) -> Guess | None:
-        """Guess from the column's scale: 很赞同 beside 基本赞同."""
-        others = {str(raw).strip() for _, raw in self.cells(name) if raw}
-        code, neighbour = match_by_degree(choices, word, others) or ("", "")
-        why = (
-            f"和同一栏的“{neighbour}”相比，“{word}”相当于{preferred_label(choices, code)}"
-            if code
-            else ""
-        )
-        return Guess(code, why) if code else None
 
     def _opposite(self, name: str, word: str) -> Guess:
         """Guess the opposite answer if all other words of the column give the same one."""

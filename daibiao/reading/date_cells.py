@@ -207,20 +207,10 @@ class DateCellReader:
         own = own and year != section.get("_year")  # 上年度转来 stands over it
         if own and (typo := self.typo(line, raw, value)):
             return typo
-        if not written.unclear or self._resolve_by_row_order(line, name, raw, value):
+        if not written.unclear:
             return None
         same = "两种读法都在同一个月里"
         return Flaw(name, "date_as_number", cells.as_text(raw), value, same)
-
-    def _resolve_by_row_order(self, line: Line, name: str, raw: Any, value: Any) -> bool:
-        """Read 3.1 between 3.8 and 3.15 as 3.10; return whether exactly one reading is in order."""
-        if name != self.day or not isinstance(value, dt.date):
-            return False
-        resolved = self.guide.in_order(line.row - 1, value, cells.as_text(raw))
-        if resolved is None:
-            return False
-        line.values[name] = resolved
-        return True
 
     def typo(self, line: Line, raw: Any, day: dt.date) -> Flaw | None:
         """Return a flaw if the main date's year differs from its neighbours', else None."""

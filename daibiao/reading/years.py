@@ -73,22 +73,6 @@ class YearGuide:
         days = "和".join(format_month_day(day) for day in (above, below) if day)
         return Month(neighbour.year, neighbour.month), f"相邻的行是{neighbour.year}年{days}"
 
-    def in_order(self, row: int, day: dt.date, text: str) -> dt.date | None:
-        """Return the only reading of 3.1 (3月1日 or 3月10日) that fits the row order, or None."""
-        at = bisect_left(self.every, row, key=itemgetter(0))
-        above = self.every[at - 1][1] if at else None
-        at += at < len(self.every) and self.every[at][0] == row
-        below = self.every[at][1] if at < len(self.every) else None
-        if (above is None and below is None) or not text[-1:].isdigit():
-            return None
-        ten = to_calendar_date(PartialDate(day.year, day.month, day.day * 10), day.year)
-        fitting = [
-            date
-            for date in (day, ten)
-            if date and _order(above or date) <= _order(date) <= _order(below or date)
-        ]
-        return fitting[0] if len(fitting) == 1 else None
-
     def begins(self, row: int) -> bool:
         """Return whether no date is written above the row."""
         return not self.rows or row <= self.rows[0]
@@ -179,10 +163,6 @@ def _in_year(days: list[tuple[int, dt.date]], year: int) -> list[tuple[int, dt.d
         (row, to_calendar_date(PartialDate(year, day.month, day.day), year) or day)
         for row, day in days
     ]
-
-
-def _order(day: dt.date) -> tuple[int, int]:
-    return day.month, day.day
 
 
 def _in_order(above: dt.date | None, date: dt.date, below: dt.date | None) -> bool:

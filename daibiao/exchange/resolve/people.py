@@ -18,7 +18,7 @@ from daibiao.places.models import Village
 from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.departed_people import DIED
 from daibiao.reading.lines import NAME_COLUMNS_FACT, Name, Severity
-from daibiao.reading.lookups.people import NOBODY, FoundPerson, PersonHints, is_age_note
+from daibiao.reading.lookups.people import NOBODY, FoundPerson, PersonHints
 from daibiao.reading.values import as_text
 from daibiao.registers.columns import Column
 
@@ -233,8 +233,6 @@ def _must_be_known(lookup: Lookup, column: Column) -> bool:
 
 def _hints(lookup: Lookup, name: Name) -> PersonHints:
     line, villages = lookup.line, lookup.context.villages
-    if is_age_note(name.note):
-        return PersonHints(note=name.note)
     if name.note and (named_village := villages.find(name.note).village):  # 李建设（大李庄）
         return PersonHints(own=(named_village,))
     own: list[Village | None] = []

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import itertools
-import re
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -26,7 +24,6 @@ class PersonHints:
     phone: str = ""
     group: str = ""
     sex: str = ""
-    note: str = ""  # behind the name: 大
 
 
 NO_HINTS = PersonHints()
@@ -43,8 +40,6 @@ class FoundPerson:
 
 
 NOBODY = FoundPerson()
-_ELDER = re.compile(r"年?[大长老]者?的?|年[纪龄]大[的者]?")
-_YOUNGER = re.compile(r"年?[小幼少]者?的?|年轻[的者]?|年[纪龄][小轻][的者]?")
 
 
 def _are_different(a: Person, b: Person) -> bool:
@@ -60,22 +55,6 @@ def _is_namesake(a: Person, b: Person) -> bool:
     pairs = ((a.birth[:4], b.birth[:4]), (a.sex, b.sex), (plain(a.phone), plain(b.phone)))
     birth, sex, phone = (bool(one and other and one != other) for one, other in pairs)
     return birth and (sex or phone)
-
-
-def is_age_note(note: str) -> bool:
-    """Return whether a name's note distinguishes namesakes by age: 王丽娟（大）."""
-    return bool(_ELDER.fullmatch(note) or _YOUNGER.fullmatch(note))
-
-
-def _by_age(persons: list[Person], note: str) -> list[Person]:
-    """Return the elder or the younger of one name, where the roster says when each was born."""
-    if not is_age_note(note):
-        return []
-    first, *others = sorted(persons, key=lambda person: person.birth)
-    births = [first.birth, *(person.birth for person in others)]
-    if any(not a or b.startswith(a) for a, b in itertools.pairwise(births)):
-        return []
-    return [first if _ELDER.fullmatch(note) else others[-1]]
 
 
 class People:
@@ -169,7 +148,6 @@ class People:
     def _disambiguate(self, persons: list[Person], hints: PersonHints) -> FoundPerson:
         group = plain(hints.group)
         for matches in (
-            _by_age(persons, hints.note),
             [p for p in persons if p.village in hints.own],
             [p for p in persons if hints.phone and p.phone == hints.phone],
             [p for p in persons if group and group in self.groups[id(p)]],

@@ -113,15 +113,6 @@ def test_their_telephone_tells_namesakes_apart() -> None:
     assert PEOPLE.find("陈小满", PersonHints(phone="00011112222")).person is CHEN_EAST
 
 
-def test_their_age_tells_namesakes_apart() -> None:
-    elder, younger = (Person(name="王丽娟", birth=year) for year in ("1964-09", "1991-02"))
-    people = People([younger, elder])
-    assert people.find("王丽娟", PersonHints(note="大")).person is elder
-    assert people.find("王丽娟", PersonHints(note="年轻的")).person is younger
-    assert people.find("王丽娟", PersonHints(note="中")).person is None
-    assert PEOPLE.find("陈小满", PersonHints(note="大")).person is None  # no births
-
-
 def test_a_nearby_village_only_suggests_a_namesake() -> None:
     match = PEOPLE.find("陈小满", PersonHints(near=(LOWER,)))
     assert (match.person, match.likely) == (None, CHEN_LOWER)
