@@ -17,6 +17,7 @@ from daibiao.figures.count import count
 from daibiao.lib.sheets import read
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
+from daibiao.reading.lines import Severity
 from tests.support.shared_samples import SAMPLES
 from tools.evaluate.workbooks import imported, town
 
@@ -84,16 +85,20 @@ def read_figures(here: Township, rows: Rows, path: Path) -> tuple[dict[str, Any]
     return {code: one.value for code, one in counted.items() if one.value}, verdict
 
 
-def is_told(verdict: Verdict, heading: str) -> bool:
-    """Return whether something is asked or guessed, or the new heading is named as not read."""
-    return any(
-        sheet.is_unknown
-        or sheet.guesses
-        or sheet.counts["doubtful"]
-        or sheet.counts["wrong"]
-        or heading in dict(sheet.unread + sheet.in_remark)
-        for sheet in verdict.files[0].sheets
-    )
+def doubts_of(verdict: Verdict) -> set[tuple[object, ...]]:
+    """Return what is asked or guessed, without the cells' addresses, which a change moves."""
+    doubts: set[tuple[object, ...]] = set()
+    for sheet in verdict.files[0].sheets:
+        asked = (one for one in sheet.problems if one.problem.kind is not Severity.REPAIRED)
+        doubts |= {(one.row, one.problem.code, one.problem.field) for one in asked}
+        doubts |= {(guess.kind, guess.subject) for guess in sheet.guesses}
+        if sheet.is_unknown:
+            doubts.add(("unknown",))
+    return doubts
+
+
+def is_named_as_unread(verdict: Verdict, heading: str) -> bool:
+    return any(heading in dict(sheet.unread + sheet.in_remark) for sheet in verdict.files[0].sheets)
 
 
 @pytest.mark.parametrize("seed", [1, *(pytest.param(n, marks=pytest.mark.nightly) for n in (2, 3))])
@@ -104,11 +109,14 @@ def test_no_figure_changes_in_silence(seed: int, tmp_path: Path) -> None:
     silent = []
     for name in chance.sample(sorted(samples), SAMPLES_A_SEED):
         rows, header = samples[name]
-        before, _ = read_figures(here, rows, tmp_path / name)
+        before, original = read_figures(here, rows, tmp_path / name)
         for how in ("rename", "add", "shuffle"):
             changed, heading = change_columns(rows, header, how, chance)
             after, verdict = read_figures(here, changed, tmp_path / name)
-            # A column that was only added explains nothing by being named as unread.
-            if after != before and not is_told(verdict, heading if how == "rename" else ""):
+            # What the unchanged file asks too explains nothing, nor does an added column unread.
+            is_explained = doubts_of(verdict) - doubts_of(original) or (
+                how == "rename" and is_named_as_unread(verdict, heading)
+            )
+            if after != before and not is_explained:
                 silent.append((name, changed[header], before.items() ^ after.items()))
     assert silent == []
