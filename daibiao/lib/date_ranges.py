@@ -30,6 +30,11 @@ def is_year_only(value: object) -> bool:
     return type(value) is YearOnly and (value.month, value.day) == (1, 1)
 
 
+def known_day(day: dt.date | None) -> dt.date | None:
+    """Return the day, or None if only its year is known: no deadline counts from that."""
+    return None if is_year_only(day) else day
+
+
 def unknown_days(values: Mapping[str, Any]) -> dict[str, YearOnly]:
     """Return those values of a row marked `year_only` that stand for a year."""
     days = {name: value for name, value in values.items() if type(value) is dt.date}

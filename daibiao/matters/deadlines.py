@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
+from daibiao.lib.date_ranges import known_day
 from daibiao.lib.months import months_after
 from daibiao.places.limits import standard
 from daibiao.registers.due import RECORDED_DEADLINE, Limits
@@ -57,5 +58,5 @@ def propose_deadline(route: str, handed_over: date, limits: Limits) -> date | No
 
 def days_after(start: date | None, code: str, limits: Limits) -> date | None:
     """Return `start` plus the days of the limit `code`, or None if either is missing."""
-    limit = limits.get(code)
+    start, limit = known_day(start), limits.get(code)
     return start + timedelta(days=limit.number) if start and limit else None

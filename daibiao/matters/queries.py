@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import Q
 
+from daibiao.lib.date_ranges import known_day
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.months import months_after
 from daibiao.matters import deadlines
@@ -122,8 +123,8 @@ def _to_reply(suggestion: Suggestion, handed: date, limits: Limits) -> Due:
         verb="登记答复",
         blank="replied_on",
         step="reply",
-        began=handed,
-        ends=ends,
+        began=known_day(handed),
+        ends=ends if known_day(handed) else suggestion.due_on,
     )
 
 

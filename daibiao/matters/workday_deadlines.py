@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
+from daibiao.lib.date_ranges import known_day
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.workdays import Calendar
 from daibiao.matters.kinds import opinions, suggestions
@@ -35,7 +36,7 @@ def next_workday_deadline(row: Any, limits: Limits, days: Calendar | None = None
 
 def _term(start: date | None, code: str, limits: Limits, days: Calendar) -> dict[str, Any]:
     """Return the `Due` fields of a deadline counted in working days from `start`."""
-    if start is None:
+    if (start := known_day(start)) is None:
         return {"words": "没有起算日"}
     count = limits[code].number
     ends = days.add_workdays(start, count)

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import StrEnum
 
+from daibiao.lib.date_ranges import known_day
 from daibiao.registers.due import Due, describe_days_left
 
 # How long after its deadline a matter moves from the reminders to the backlog.
@@ -92,7 +93,7 @@ def describe_term(due: Due, today: date) -> str:
 
 def with_deadline(due: Due, start: date | None, days: int, today: date) -> Due:
     """Return `due`, ending `days` after `start` if it has no date, and marked if it is backlog."""
-    if due.ends is None and start is not None:
+    if due.ends is None and (start := known_day(start)):
         authority = f"未规定期限，默认{days}天内办理"
         due = replace(
             due, began=start, ends=start + timedelta(days), authority=authority, is_default=True

@@ -17,6 +17,7 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read
 from daibiao.matters.models import Suggestion
+from daibiao.matters.status import DeadlineContext, status_of
 from daibiao.places.models import Township
 
 pytestmark = pytest.mark.slow
@@ -64,3 +65,11 @@ def test_a_later_file_gives_the_day_and_an_undated_one_leaves_it(clerk: Clerk) -
     assert stored.get() == (date(2025, 9, 12), None)
     clerk.load(clerk.file("建议", *UNDATED), accept=True)
     assert stored.get() == (date(2025, 9, 12), None)
+
+
+def test_no_deadline_counts_from_it(clerk: Clerk) -> None:
+    clerk.load(clerk.file("建议", *UNDATED), accept=True)
+    terms = DeadlineContext.load(clerk.town, date(2025, 6, 1))
+    due = status_of(Suggestion.objects.get(), terms).due
+    assert due is not None
+    assert (due.began, due.ends) == (None, None)
