@@ -99,7 +99,7 @@ class DateCellReader:
         if column.kind is Kind.MONTH and isinstance(value, Month):
             value = value.as_span() or value
         line.values[column.name] = value
-        flaw = self._find_flaw(line, column.name, raw, written, section)
+        flaw = self._find_flaw(line, column, raw, written, section)
         if flaw is None and isinstance(value, dt.date):
             if written.days[0].year:
                 self.whole[raw] = value
@@ -200,8 +200,9 @@ class DateCellReader:
         return replace(written, turned=False) if order else dates.day_first(written)
 
     def _find_flaw(
-        self, line: Line, name: str, raw: Any, written: ParsedDates, section: dict[str, Any]
+        self, line: Line, column: Field, raw: Any, written: ParsedDates, section: dict[str, Any]
     ) -> Flaw | None:
+        name = column.name
         value, year = line.values[name], written.days[0].year
         own = name == self.day and isinstance(value, dt.date) and year
         own = own and year != section.get("_year")  # 上年度转来 stands over it
@@ -209,8 +210,17 @@ class DateCellReader:
             return typo
         if not written.unclear:
             return None
-        same = "两种读法都在同一个月里"
-        return Flaw(name, "date_as_number", cells.as_text(raw), value, same)
+        text, first = cells.as_text(raw), written.days[0]
+        if first.day is not None:
+            return Flaw(name, "date_as_number", text, value, "两种读法都在同一个月里")
+        if first.month != 1:  # there is no month 20
+            return None
+        if column.kind is Kind.MONTH and is_historic_field(name):
+            line.values[name] = str(year)
+            words = f"“{column.heading}”写的是“{text}”，分不清是1月还是10月，先只登记年份"
+            line.repair("year_only", words, field=name)
+            return None
+        return Flaw(name, "date_as_number", text)
 
     def typo(self, line: Line, raw: Any, day: dt.date) -> Flaw | None:
         """Return a flaw if the main date's year differs from its neighbours', else None."""

@@ -11,7 +11,6 @@ from functools import cached_property
 from operator import itemgetter
 
 from daibiao.lib.date_ranges import Month
-from daibiao.lib.date_text import format_month_day
 from daibiao.lib.dates import PartialDate
 
 MAX_DAYS_LATER = 330
@@ -70,8 +69,8 @@ class YearGuide:
         neighbour = above or below
         if neighbour is None or (below or neighbour).year != neighbour.year:
             return None
-        days = "和".join(format_month_day(day) for day in (above, below) if day)
-        return Month(neighbour.year, neighbour.month), f"相邻的行是{neighbour.year}年{days}"
+        months = "和".join(dict.fromkeys(f"{day.month}月" for day in (above, below) if day))
+        return Month(neighbour.year, neighbour.month), f"相邻的行在{neighbour.year}年{months}"
 
     def begins(self, row: int) -> bool:
         """Return whether no date is written above the row."""

@@ -118,6 +118,7 @@ class ImportContext:
         self.headings: dict[str, str] = {}  # of the page being examined, by field
         self.ended: list[tuple[Person, Source]] = []  # mandates that the roster says are over
         self.listed: frozenset[str] = frozenset()  # levels of which this import has a list
+        self.awaited: set[str] = set()  # names on roster lines that wait for an answer
 
     def uid(self, row: Model | None) -> int | None:
         """Return an id for the row that is stable throughout this import, saved or not."""

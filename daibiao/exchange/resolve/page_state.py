@@ -10,6 +10,7 @@ from typing import Any
 from django.db.models import Model
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
+from daibiao.exchange.detect.guesses import ONLY_PLANNED
 from daibiao.exchange.drafts.draft import Source
 from daibiao.exchange.layouts.parsers.matrix import Matrix
 from daibiao.exchange.layouts.parsers.table import Table
@@ -105,7 +106,8 @@ def drop_redundant_logs(pieces: Iterable[PageState]) -> list[PageState]:
     every, remaining = list(pieces), []
     fields_by_slug: dict[str, set[str]] = {}
     for piece in every:
-        if piece.page.layout != LOG:
+        is_plan = any(guess.answer == ONLY_PLANNED for guess in piece.guesses)
+        if piece.page.layout != LOG and not is_plan:
             fields_by_slug.setdefault(piece.slug, set()).update(piece.page.headings)
     for piece in every:
         if (

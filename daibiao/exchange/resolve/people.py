@@ -282,7 +282,10 @@ def _report_not_found(lookup: Lookup, column: Column, name: Name) -> None:
     register, named = lookup.slug, f"{column.heading}“{name.text}”"
     # A sign beside a name (韦永康×) says that the deputy did not come.
     candidates = lookup.context.people.candidates(name.text) if name.text.isalpha() else []
-    if candidates and not _NO_DEPUTY.search(lookup.remark):
+    if name.text in lookup.context.awaited:
+        message = f"{named}在名册里的那一行还有问题待答复，答复后自动对上"
+        lookup.add_problem(Severity.DOUBTFUL, "deputy_unknown", message, column.field)
+    elif candidates and not _NO_DEPUTY.search(lookup.remark):
         message = (
             f"{named}不在代表名册中，请确定是不是{'、'.join(map(describe_person, candidates))}"
         )

@@ -22,6 +22,7 @@ from daibiao.exchange.write.import_run import build_workbook_context, with_file_
 from daibiao.exchange.write.retained_workbooks import digest_of
 from daibiao.exchange.write.saved_choices import plans_for
 from daibiao.lib.sheets import read
+from daibiao.lib.sheets.archives import is_archive
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from tests.support import desk
@@ -41,7 +42,7 @@ class Clerk:
 
     def load(self, file: Path, *changes: Change, answer: str = "", **more: Any) -> Verdict:
         """Import a file after those changes to its plan, giving every question that answer."""
-        plans = edited_plans(self.town, 2025, file, None, *changes)
+        plans = {} if is_archive(file) else edited_plans(self.town, 2025, file, None, *changes)
         import_request = replace(desk.import_request(self.town, file), **{"plans": plans, **more})
         asked = questions(preview(wish=import_request)) if answer else []
         answers = import_request.answers | {all_rows_place(one.question): answer for one in asked}

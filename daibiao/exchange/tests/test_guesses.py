@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
+from openpyxl import Workbook
 
+from daibiao.activities.models import Training
 from daibiao.events.models import Event
 from daibiao.exchange.actions import confirm
 from daibiao.exchange.detect.guesses import LEAVE_EMPTY, ONLY_PLANNED, TO_REMARK
@@ -20,8 +24,9 @@ from daibiao.exchange.tests.clerk import Clerk, counts, questions
 from daibiao.households.models import Household, IncomeSurvey
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.money.models import FundEntry
-from daibiao.people.models import Group, Mandate
+from daibiao.people.models import Group, Mandate, Person
 from daibiao.places.models import District, TownshipKind
+from daibiao.supervision.models import Finding
 from tests.support import desk
 
 pytestmark = pytest.mark.slow
@@ -211,3 +216,75 @@ def test_a_folder_vouches_for_a_table_without_a_title(clerk: Clerk) -> None:
     assert guesses(desk.previewed(clerk.town, bare, *own)) == []
     confirm(wish=replace(desk.import_request(clerk.town, bare), confirm_tables=True), by=desk.BY)
     assert FundEntry.objects.count() == 1
+
+
+ACTIVITIES = ("代表活动登记表", "时间,活动类型,活动内容,应到,实到")
+TRAININGS = "时间,培训内容,参加对象,人数"
+
+
+def workbook(clerk: Clerk, name: str, *rows: Sequence[object]) -> Path:
+    book = Workbook()
+    for row in rows:
+        book.worksheets[0].append(list(row))
+    book.save(path := clerk.folder / f"{name}.xlsx")
+    return path
+
+
+def folder(clerk: Clerk, *files: Path) -> Path:
+    with ZipFile(path := clerk.folder / "台账.zip", "w") as archive:
+        for file in files:
+            archive.write(file, file.name)
+    return path
+
+
+def test_an_event_whose_title_says_cancelled_was_not_held(clerk: Clerk) -> None:
+    rows = ("2025.3.18,视察,视察春耕备耕,5,4", "2025.10.20,视察,视察敬老院（因雨取消）,4,0")
+    clerk.load(clerk.file("活动", *ACTIVITIES, *rows), accept=True)
+    assert [event.title for event in Event.objects.filter(standing="confirmed")] == ["视察春耕备耕"]
+
+
+def test_a_plan_of_trainings_does_not_hide_one_that_was_held(clerk: Clerk) -> None:
+    headings = f"{ACTIVITIES[1]},主讲人"
+    held = clerk.file("活动", ACTIVITIES[0], headings, "2025.4.22,学习培训,学习代表法,10,10,赵老师")
+    planned = clerk.file("安排", "代表培训安排", TRAININGS, "2025.11.12,预算审查,全体代表,10")
+    clerk.load(folder(clerk, held, planned), answer=ONLY_PLANNED)
+    trainings = Training.objects.filter(event__standing="confirmed")
+    assert [row.event.title for row in trainings] == ["学习代表法"]
+
+
+def test_a_total_of_deputies_is_not_residents(clerk: Clerk) -> None:
+    clerk.load(clerk.file("培训", "代表培训登记", TRAININGS, "2025.4.12,预算审查,全体代表,10"))
+    training = Training.objects.get()
+    assert (training.deputies, training.residents or 0) == (10, 0)
+
+
+def test_a_folder_does_not_vouch_for_a_table_with_another_title(clerk: Clerk) -> None:
+    own = [
+        clerk.file("经费", *FUNDS, CAR),
+        clerk.file("活动", *ACTIVITIES, "2025.3.18,视察,视察春耕备耕,5,4"),
+        clerk.file("培训", "代表培训登记", TRAININGS, "2025.4.12,预算审查,全体代表,10"),
+    ]
+    checks = clerk.file(
+        "检查",
+        "镇人民政府2025年安全生产检查台账",
+        "检查日期,被检查单位,检查人员,发现问题,整改情况",
+        "2025.3.5,宏达砖厂,马骏,灭火器过期,已整改",
+    )
+    verdict = clerk.load(folder(clerk, *own, checks), accept=True)
+    assert [(one.kind, one.answer) for one in guesses(verdict)] == [(GuessKind.FOLDER, "")]
+    assert not Finding.objects.exists()
+
+
+def test_a_birth_month_that_may_have_lost_a_zero_stays_unknown(clerk: Clerk) -> None:
+    rows = [["欧阳明", "男", 1968.1], ["司马兰", "女", 1972.2]]
+    file = workbook(clerk, "名册", ["镇人大代表名册"], ["姓名", "性别", "出生年月"], *rows)
+    clerk.load(file, accept=True)
+    births = Person.objects.filter(name__in=("欧阳明", "司马兰")).order_by("birth")
+    assert [person.birth for person in births] == ["1968", "1972-02"]
+
+
+def test_a_name_waits_for_its_line_of_the_roster(clerk: Clerk) -> None:
+    roster = clerk.file("名册", "人大代表名册", "姓名,性别,当选时间", "欧阳明,男,2021.2.30")
+    asked = clerk.file("建议", "代表建议台账", "建议标题,领衔代表,收到时间", "修路,欧阳明,2025.3.1")
+    verdict = clerk.load(folder(clerk, roster, asked))
+    assert counts(verdict) == {"doubtful": 2}

@@ -64,7 +64,7 @@ from daibiao.homes.queries import required_equipment
 from daibiao.lib.sheets import NotAWorkbook, UnreadableFile, read
 from daibiao.lib.sheets.archives import is_archive
 from daibiao.reading.defaults import last_day
-from daibiao.reading.lines import Line, Page, RowKind, WorkbookContext
+from daibiao.reading.lines import Line, Name, Page, RowKind, WorkbookContext
 
 log = logging.getLogger(__name__)
 NOT_READ = "程序读这个文件时出了错，整个文件没有读入。请把各张表分开另存后再导入，并告诉管理员。"
@@ -287,6 +287,7 @@ class Run:
         self.near.check(examined_lines)
         states = [examined.state or state_of(examined) for examined in examined_lines]
         self._drop_wrong_lines(examined_lines, states)
+        self.context.awaited.update(_waiting_deputies(piece, examined_lines, states))
         piece.verdict.count_remark_cells(
             cell for examined in examined_lines for cell in examined.line.unmapped_cells
         )
@@ -355,6 +356,18 @@ class Run:
     def _prepare(self, drafts: list[Draft]) -> None:
         if self.prepared is not None:
             self.prepared.add(drafts)
+
+
+def _waiting_deputies(
+    piece: PageState, examined_lines: list[Examined], states: list[RowState]
+) -> Iterator[str]:
+    """Yield the names on those lines of a roster that wait for an answer."""
+    if piece.slug != ROSTER_SLUG:
+        return
+    for examined, state in zip(examined_lines, states, strict=True):
+        name = examined.line.values.get("person__name")
+        if name and state is RowState.DOUBTFUL:
+            yield name.text if isinstance(name, Name) else str(name)
 
 
 def _held_back(piece: PageState, line: Line) -> Examined | None:

@@ -151,7 +151,7 @@ def _ask_whose(
     sentence = f"格式像“{BY_CODE[code].name}”，但{doubt}。请确认是否导入"
     guess = Guess(GuessKind.OWNER, guess_key(source), sentence, ANSWERS, f"A{plan.first_row}", code)
     if vouched:
-        guess.kind, guess.evidence = GuessKind.FOLDER, "一起导入的多是人大的台账"
+        guess.kind = GuessKind.FOLDER  # no evidence: its own title speaks against its neighbours
     if decisions.confirm_tables:
         guess.answer, guess.settled_by = IMPORT_IT, SettledBy.USER
     # The plan remembers the answer: it follows the table into a file of another name.

@@ -30,6 +30,7 @@ _NOT_DONE = re.compile(
 )
 _NOT_OPENED = re.compile(
     r"(?:^|[，,；;。])(?:会议?|本次会议?)?(?:未|没|没有|没能|未能)(?:开成?会?|召开|举行|开展|成行|办成)(?:[，,；;。]|$)"
+    r"|[（(](?:因[^（()）]{1,8}|已)?(?<![不未])(?:取消|未(?:召开|举行|开展|举办|成行))[）)]$"
 )
 # informal wording → the standard word
 _INFORMAL_WORDS = (
@@ -168,7 +169,7 @@ def extract_lone_note(row: Sequence[Any]) -> str:
 
 
 def was_not_opened(raw: Any) -> bool:
-    """Whether the cell says that a meeting was not opened: 到会不足半数，未开会."""
+    """Whether the cell says that an event was not held: 人数不足，未开会 or 视察（因雨取消）."""
     return isinstance(raw, str) and bool(_NOT_OPENED.search(raw))
 
 
