@@ -436,7 +436,7 @@ KINDS: dict[str, RecordKind] = {
             "village": text("village__name"),
             "kind": choice("kind"),
             "deputies": listing("deputies", lambda deputy: deputy.name, is_person=True),
-            "agreement": choice("outcome"),
+            "agreement": when("outcome", written="书面协议", oral="口头协议"),
         },
         order=("-outcome", "-amount"), varied=("kind", "village", "month"),
         of_deputy=linked("deputies"),
