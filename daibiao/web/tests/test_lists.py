@@ -10,14 +10,16 @@ import pytest
 from django.test import Client
 
 from daibiao.audit.models import Entry
-from daibiao.catalogue import REGISTERS
+from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.exchange.actions import ImportRequest, preview
+from daibiao.households.models import Visit
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role
 from daibiao.places.models import ReportYear, Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.web.desk.registers import listing
+from daibiao.web.desk.registers.cells import format_cell
 from daibiao.web.desk.registers.facets import build_facets
 from daibiao.web.desk.registers.list_query import RESERVED_PARAMS
 from tests.support.builders import a_deputy, a_home, a_township, an_account, some_opinions
@@ -211,3 +213,9 @@ def test_everything_is_searched_from_one_box(clerk: Client, town: Township) -> N
     assert "没有找到" in page(clerk, "/search/", q="金锁")
     assert "请输入查找内容" in page(clerk, "/search/")
     assert "<script>alert" not in page(clerk, "/search/", q="<script>alert(1)")
+
+
+def test_a_day_known_only_by_its_month_is_listed_as_that_month() -> None:
+    visit = Visit(visited_on=date(2025, 9, 11), month_only=True)
+    column = BY_SLUG["visits"].column("visited_on")
+    assert [format_cell(visit, column, year) for year in (2025, 2026)] == ["9月", "2025年9月"]

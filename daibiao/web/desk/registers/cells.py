@@ -10,12 +10,16 @@ from typing import Any
 from django.core.exceptions import FieldDoesNotExist
 from django.db.models import Model
 
+from daibiao.catalogue import REGISTERS
 from daibiao.exports.cell_formatter import format_iso_dates, yes_or_no
-from daibiao.lib.date_text import format_day, format_month_day
+from daibiao.lib.date_ranges import is_year_only
+from daibiao.lib.date_text import format_day, format_month, format_month_day
 from daibiao.lib.masks import mask_phones
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.joined_fields import FormerMember
 from daibiao.registers.masking import mask_value
+
+_OWN_DAYS = frozenset((register.model, register.day) for register in REGISTERS)
 
 
 def joined(things: Iterable[object]) -> str:
@@ -47,8 +51,18 @@ def format_cell(row: Model, column: Column, year: int | None = None) -> str:
     value = column.computed_value(row, None) if column.is_computed else _follow(row, column.field)
     if value is None and column.empty_label is not None:
         return column.empty_label(row)
+    if isinstance(value, date) and _is_month_only(row, column.field):
+        return f"{value.month}月" if value.year == year else format_month(value)
     text = format_value(value, column, year)
     return mask_value(text, column) if column.restricted else mask_phones(text)
+
+
+def _is_month_only(row: Model, field: str) -> bool:
+    """Whether the field is the row's own day, of which the month but not the day is known."""
+    mark = "__".join([*field.split("__")[:-1], "month_only"])
+    if (type(row), field) not in _OWN_DAYS or not field_path(type(row), mark):
+        return False
+    return bool(_follow(row, mark)) and not is_year_only(_follow(row, field))
 
 
 def _follow(row: Any, field: str) -> object:

@@ -14,7 +14,7 @@ from daibiao.entries.actions import load
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.register_row import RegisterRow
 from daibiao.households.models import Visit
-from daibiao.lib.date_text import format_month_day
+from daibiao.lib.date_text import format_month, format_month_day
 from daibiao.matters.models import Dispute
 from daibiao.registers.personal_data import PersonalData
 from daibiao.registers.register import Register
@@ -77,7 +77,8 @@ def title_of(entry: RegisterRow) -> str:
     if isinstance(entry.row, Dispute):
         return entry.row.called
     if isinstance(visit := entry.row, Visit):
-        day = format_month_day(visit.visited_on) if visit.visited_on else ""
+        formatter = format_month if visit.month_only else format_month_day
+        day = formatter(visit.visited_on) if visit.visited_on else ""
         return f"{visit.deputy or '代表'}{day}走访{visit.village or '群众'}"
     value: Any = entry.row
     for name in entry.register.title.split("__"):
