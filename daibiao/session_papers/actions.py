@@ -119,7 +119,10 @@ def _stamp_version(draft: Draft, key: str, version: int, on: date) -> Draft:
         draft = replace(draft, number=f"第{version}号")
     if version == 1:
         return draft
-    draft = replace(draft, note=f"（第{version}版，{day_or_blank(on)}更正，以此件为准）")
+    what = f"第{version}版，{day_or_blank(on)}更正"
+    if key == "announcement":
+        what = f"本公告更正第{version - 1}号公告"
+    draft = replace(draft, note=f"（{what}，以此件为准）")
     return replace(draft, dated=day_or_blank(on)) if key in NUMBERED_ON_ISSUE else draft
 
 

@@ -90,14 +90,17 @@ def _script(
 
 
 def _adjournment(facts: MeetingFacts, sitting: SessionSitting | None) -> str:
-    """The end of a sitting, with the next one that its audience attends."""
+    """The end of a sitting, with the presidium's if that follows, and the next for all."""
     if sitting is None:
         return "会议到此结束。"
     sittings = facts.timetable.sittings
-    following = [row for row in sittings[sittings.index(sitting) + 1 :] if row.is_for_all][:1]
+    later = sittings[sittings.index(sitting) + 1 :]
+    following = [row for row in later[:1] if not row.is_for_all]
+    following += [row for row in later if row.is_for_all][:1]
     return f"{sitting}到此结束。" + "".join(
         f"{format_moment(row)}{f'在{row.place}' if row.place else ''}"
-        f"{'举行' if row.may_vote else '进行'}{row}，请准时参加。"
+        f"{'进行' if row.kind == SittingKind.GROUPS else '举行'}{row}，"
+        f"请{'' if row.is_for_all else '主席团成员'}准时参加。"
         for row in following
     )
 

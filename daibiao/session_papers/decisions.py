@@ -112,8 +112,9 @@ def _winners_and_decisions(facts: MeetingFacts) -> tuple[dict[str, list[str]], l
     """Names by post, and titles: from the votes, or as typed in the register if there are none."""
     if any(result.votes for result in facts.results):
         won = [(r.item.post, row.name) for r in facts.results if r.item.post for row in r.elected]
-        items = [r.item for r in facts.results if r.passed and r.item.decision]
-        titles = [item.decision for item in sorted(items, key=lambda item: item.chooses)]
+        # What a ballot chose is announced by name, and its decision is not voted on again.
+        items = [r.item for r in facts.results if r.passed and not r.item.chooses]
+        titles = [item.decision for item in items if item.decision]
     else:
         won = [
             (row.post, row.name)
@@ -133,6 +134,11 @@ def build_announcement(facts: MeetingFacts) -> Draft:
         f"{'、'.join(names)}当选{f'为{_full_post(facts, post)}' if post else ''}。"
         for post, names in winners.items()
     ]
+    elected += [
+        f"{_full_post(facts, result.item.post)}暂缺{result.empty}名。"
+        for result in facts.results
+        if result.item.post and result.votes and result.empty and not result.is_open
+    ]
     projects = "；".join(
         row.name
         for result in facts.results
@@ -149,7 +155,7 @@ def build_announcement(facts: MeetingFacts) -> Draft:
         "代表议案": f"会议通过了{bills}。" if bills else "",
         "决议和决定": f"会议通过了{adopted}。" if adopted else "",
     }
-    subject = "表决" if not winners else "选举和表决" if adopted or projects or bills else "选举"
+    subject = "表决" if not elected else "选举和表决" if adopted or projects or bills else "选举"
     values = {"时间": facts.span, "公布事项": subject, "结果": sections(parts) or BLANK}
     return Draft(
         title=facts.title("公告"),

@@ -10,6 +10,7 @@ from django.db.models import Q
 from daibiao.congress.results import VoteResult
 from daibiao.documents.paper import Kind, Paper, text_of
 from daibiao.lib.periods import Period
+from daibiao.matters.models import Suggestion
 from daibiao.reports.drafting import draft_paper
 from daibiao.reports.drafts.draft import Draft as ReportText
 from daibiao.reports.drafts.serialization import from_stored
@@ -61,14 +62,26 @@ def build_work_report(facts: MeetingFacts, report: Report) -> Draft:
     return replace(draft, subtitle="\n".join(lines))
 
 
+def _reported_period(facts: MeetingFacts) -> Period:
+    first, year = facts.days[0], reported_year(facts)
+    return Period.year(year) if year < first.year else Period(date(year, 1, 1), first)
+
+
+def lacks_suggestions(facts: MeetingFacts) -> bool:
+    """Whether the report on suggestions has neither records nor the office's own text."""
+    period = _reported_period(facts)
+    received = Suggestion.objects.filter(
+        township=facts.event.township_id, received_on__range=(period.first, period.last)
+    )
+    return not received.exists() and not _find_report(facts, Q(form="suggestions"))
+
+
 def build_suggestions_report(facts: MeetingFacts, result: VoteResult) -> Draft:
     """The office's own report, or else the one that the writer drafts from the register."""
     if report := _find_report(facts, Q(form="suggestions")):
         return build_work_report(facts, report)
-    first, year = facts.days[0], reported_year(facts)
-    period = Period.year(year) if year < first.year else Period(date(year, 1, 1), first)
-    text = draft_paper(BY_SLUG["suggestions"], Scope(facts.event.township, period)).draft
-    draft = _as_draft(facts, text)
+    scope = Scope(facts.event.township, _reported_period(facts))
+    draft = _as_draft(facts, draft_paper(BY_SLUG["suggestions"], scope).draft)
     return replace(
         draft,
         body=facts.text("suggestions", {"办理情况": draft.body}),

@@ -176,3 +176,13 @@ def test_papers_in_the_former_wording_are_corrected_only_by_facts(clerk: Clerk) 
     event.place = "大礼堂"
     event.agenda.get(post="镇长").candidates.create(name="另一人")
     assert outdated() == {"notice", "method", "candidates"}
+
+
+def test_a_report_without_suggestions_is_flagged(clerk: Clerk) -> None:
+    assert "代表建议还没有登记" in clerk.get("papers/")
+    Suggestion.objects.create(township=clerk.town, title="修路", received_on="2025-03-01")
+    assert "代表建议还没有登记" not in clerk.get("papers/")
+
+
+def test_the_presidium_is_told_when_it_meets(clerk: Clerk) -> None:
+    assert "主席团第一次会议，请主席团成员准时参加。" in clerk.paper("script")

@@ -378,6 +378,7 @@ def test_a_corrected_paper_is_an_unnumbered_draft_until_it_is_issued_again(two_d
     assert clerk.paper("announcement", version=1) == issued
     clerk.post("papers/", issue="announcement")
     assert [word in clerk.paper("announcement") for word in ("第2号", "更正稿")] == [True, False]
+    assert "本公告更正第1号公告" in clerk.paper("announcement")
 
 
 @pytest.mark.slow

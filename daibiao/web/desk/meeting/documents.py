@@ -32,7 +32,7 @@ from daibiao.session_papers.output import ENDINGS, find_paper, render
 from daibiao.session_papers.reviews import budgets
 from daibiao.session_papers.standing_texts import DEFAULTS, LETTERHEAD_KEYS, NAMES, own_texts
 from daibiao.session_papers.versions import paper_states
-from daibiao.session_papers.written_reports import reported_year
+from daibiao.session_papers.written_reports import lacks_suggestions, reported_year
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.homes.pdf_responses import pdf_response as as_pdf
 from daibiao.web.desk.meeting.access import (
@@ -83,6 +83,7 @@ def list_documents(request: HttpRequest, pk: int) -> HttpResponse:
         "here": "papers",
         "papers": list(states.values()),
         "lacks_work_report": Topic.OWN_WORK in topics - states.keys(),
+        "lacks_suggestions": Topic.SUGGESTIONS in topics and lacks_suggestions(facts),
         "report_year": reported_year(facts),
         "problems": [text for budget in budgets(facts) for text in budget.problems()],
     }

@@ -20,8 +20,9 @@ from daibiao.congress.actions import (
 )
 from daibiao.congress.models import AgendaItem, PhonePoll, Vote
 from daibiao.congress.preparation import reschedule_item
+from daibiao.congress.results import result_of
 from daibiao.congress.timetable import Timetable
-from daibiao.congress.vote_text import describe_vote
+from daibiao.congress.vote_text import describe_outcome, describe_vote
 from daibiao.entries.live_attendance import count_present, present_for
 from daibiao.entries.lookups import TownLookups
 from daibiao.entries.meeting_results import updating_meeting_results
@@ -163,6 +164,7 @@ def _write_correction(form: CorrectionForm, by_roll: int, by: Author) -> str:
         withdraw_vote(vote=vote, reason=cleaned["reason"], by=by)
         return "已作废，可以重新登记票数。"
     present = by_roll if cleaned["by_roll"] else vote.present
+    before = _current_outcome(vote)
     correct_vote(
         vote=vote,
         counted=form.counted(vote.voted_at, present),
@@ -171,4 +173,13 @@ def _write_correction(form: CorrectionForm, by_roll: int, by: Author) -> str:
         present=present,
         void_later=cleaned["void_later"],
     )
-    return "已更正，原票数留在更正记录里。"
+    if (after := _current_outcome(vote)) == before:
+        return "已更正，原票数留在更正记录里。"
+    return (
+        f"已更正，原票数留在更正记录里。结果变了：{after or '本次投票无效。'}"
+        "请核对公告、决议和当选证书。"
+    )
+
+
+def _current_outcome(vote: Vote) -> str:
+    return describe_outcome(result_of(AgendaItem.objects.get(pk=vote.item_id)))
