@@ -26,7 +26,9 @@ from daibiao.web.backup_uploads import store_backup
 
 Result = TypeVar("Result")
 Result_co = TypeVar("Result_co", covariant=True)
-MISSING_ADVICE = "可以在下面填上它所在的文件夹；确实找不回来的，勾选“先恢复其余内容”。"
+MISSING_ADVICE = "确实找不回来的，勾选“先恢复其余内容”。"
+# A browser sends the chosen file alone, and does not say where it lies.
+FOLDER_NEEDED = "照片和附件不在备份文件里，存在它旁边。请再填上“备份所在的文件夹”。"
 
 
 class Restore(Protocol[Result_co]):
@@ -53,7 +55,7 @@ class BackupSourceForm(forms.Form):
         label="恢复码单上的8组数字",
         required=False,
         max_length=90,
-        help_text="别的电脑自动存的第二份备份必须填。自己下载的备份可以先不填，身份证号和银行卡号暂不显示",
+        help_text="重装或换了电脑，用U盘上的备份时必须填。自己下载的备份可以先不填，身份证号和银行卡号暂不显示",
         widget=forms.TextInput(attrs={"autocomplete": "off", "inputmode": "numeric"}),
     )
     skip_missing = forms.BooleanField(
@@ -123,7 +125,9 @@ class BackupSourceForm(forms.Form):
                 result = restore(backup, allow_missing=cleaned["skip_missing"])
         except MissingAttachments as error:
             self.fields["skip_missing"].widget = forms.CheckboxInput()
-            self.add_error(None, f"没有恢复。{error}{MISSING_ADVICE}")
+            is_alone = cleaned.get("kept") and not cleaned["folder"]
+            reason = FOLDER_NEEDED if is_alone else error
+            self.add_error(None, f"没有恢复。{reason}{MISSING_ADVICE}")
         except NotABackup as error:
             self._drop_upload()
             self.add_error("file", f"没有恢复，现在的台账没有变。{error}")

@@ -119,7 +119,7 @@ def test_everything_comes_back_from_the_stick_and_the_sheet(
     desk = click_icon(office, page, "--port", free_port())
     page.get_by_role("link", name="从备份恢复").click()
     page.get_by_label("备份文件").set_input_files(max(stick.glob("*/*.backup")))
-    for groups, outcome in ((sheet[::-1], "打不开这份备份"), (sheet, "照片和附件没有找到")):
+    for groups, outcome in ((sheet[::-1], "打不开这份备份"), (sheet, "照片和附件不在备份文件里")):
         page.get_by_label("8组数字").fill(" ".join(groups))
         desk.submit("恢复")
         expect(page.locator("#main")).to_contain_text(outcome)

@@ -219,7 +219,8 @@ def _computer_status(desk: Desk) -> dict[str, object]:
     return {
         "may_remedy": True,
         "urgent": [finding for finding in findings if finding.level is health.Level.URGENT],
-        "other": [finding for finding in findings if finding.level is not health.Level.URGENT],
+        "warnings": [finding for finding in findings if finding.level is health.Level.WARNING],
+        "good": [finding for finding in findings if finding.level is health.Level.GOOD],
         "must_print_code": must_be_printed() or second_copy.lacks_sheet(),
         "is_unreachable": bool(setting.address) and (setting.has_moved or network.needs_restart()),
     }
