@@ -51,6 +51,11 @@ MISREAD = {
         ),
         "the visiting deputy is named only in section headings": "visits.deputies",
     },
+    "fengmuao": {
+        "the title 自己找的 does not say whose the table is, so it waits for one answer": (
+            "findings.listed findings.closed findings.open findings.closing_rate"
+        ),
+    },
     "huapidian": {
         "one row of the subsidy sheet is misread until four of its cells are emptied": (
             "subsidies.payments subsidies.amount"
