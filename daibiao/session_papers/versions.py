@@ -93,8 +93,9 @@ class PaperState:
         if self.section is Section.RESOLUTIONS:
             items = [item for item in items if item.pk == self.versions[-1].row]
         names = {row.name for item in items if item.chooses for row in item.candidates.all()}
+        decisions = {item.decision for item in items if not item.chooses}
         text = "".join(draft.statements).replace("\n", "")
-        return {name for name in names | {item.decision for item in items} if name in text}
+        return {name for name in names | decisions if name in text}
 
     @property
     def has_blanks(self) -> bool:
