@@ -142,12 +142,11 @@ def names_fund_field(name: str, heading: Heading) -> bool:
 def split_by_sign(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
     """Split +20000 and -1200 into income and expense columns, if the balance agrees."""
     sums = [h for h in header.headings if SUM.match(h.spellings[-1])]
-    balances = (
-        [h for h in header.headings if names_fund_field("balance", h)] if len(sums) == 1 else []
-    )
     start = header.row + header.height
-    if not balances or not _moves_balance(
-        sheet.rows[start : min(end, start + BALANCE_SAMPLE_ROWS)], sums[0], balances[0]
+    sample = sheet.rows[start : min(end, start + BALANCE_SAMPLE_ROWS)]
+    # The arithmetic shows which column is the balance, whatever its heading.
+    if len(sums) != 1 or not any(
+        _moves_balance(sample, sums[0], other) for other in header.headings if other is not sums[0]
     ):
         return sheet, header
     column, rows = sums[0].column, list(sheet.rows)
