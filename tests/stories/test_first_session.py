@@ -163,7 +163,8 @@ def adopt(clerk: Clerk, *titles: str) -> None:
         row = agenda_item(clerk.desk.page, title)
         clerk.tick(row.get_by_label("其余都赞成"))
         clerk.press(row.get_by_role("button", name="记录结果"))
-        expect(row.locator(".item-end .is-done")).to_be_visible()
+        # Ballots are shown at once and sent in turn, so several may be ahead of this vote.
+        expect(row.locator(".item-end .is-done")).to_be_visible(timeout=MOST_WAITING)
 
 
 def count_ballots(clerk: Clerk, title: str, votes: tuple[int, ...], outcome: str) -> None:

@@ -5,15 +5,15 @@ from __future__ import annotations
 import os
 import stat
 import time
-from collections.abc import Iterator
+from dataclasses import replace
 from io import BytesIO
 from pathlib import Path
 
 import pytest
 import time_machine
-from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
+from pytest_django import Settings
 
 from daibiao.figures.count import count
 from daibiao.homes.models import Equipment
@@ -42,12 +42,14 @@ FORM_DATA = {
 
 
 @pytest.fixture(autouse=True)
-def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    folder = settings.CONFIGURATION.data
-    folder.mkdir(parents=True, exist_ok=True)
-    yield folder
-    for entrance in OneTimePage:
-        (folder / f"{entrance.value}.code").unlink(missing_ok=True)
+def data(tmp_path: Path, settings: Settings) -> Path:
+    """A data folder of its own: other tests' backups would look like a lost database."""
+    folder = tmp_path / "data"
+    folder.mkdir()
+    settings.CONFIGURATION = replace(
+        settings.CONFIGURATION, data=folder, backups=folder / "backups"
+    )
+    return folder
 
 
 def test_one_page_founds_the_office_and_leads_to_the_import(data: Path) -> None:
