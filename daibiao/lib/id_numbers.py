@@ -74,13 +74,16 @@ def mask_id_number(number: str) -> str:
     return f"{number[:VISIBLE_HEAD]}{'*' * hidden}{number[-VISIBLE_TAIL:]}"
 
 
-def mask_id_numbers(text: str) -> str:
-    """Return the text with every identity and card number masked."""
+def mask_id_numbers(text: str, *, spare: str = "") -> str:
+    """Return the text with every identity and card number masked, but for the digits `spare`."""
     if len(text) < MIN_DIGITS:
         return text
-    return _CANDIDATE.sub(
-        lambda match: mask_id_number(match[0]) if _is_private(match) else match[0], text
-    )
+
+    def mask(match: re.Match[str]) -> str:
+        is_spared = spare and re.sub(_SPACER, "", match[0]) == spare
+        return mask_id_number(match[0]) if not is_spared and _is_private(match) else match[0]
+
+    return _CANDIDATE.sub(mask, text)
 
 
 def _is_private(match: re.Match[str]) -> bool:

@@ -6,6 +6,8 @@ import re
 import secrets
 from dataclasses import dataclass
 
+from daibiao.lib.id_numbers import has_id_number
+
 MAX_TEXT_LENGTH = 2000
 MAX_NAME_LENGTH = 60
 MAX_PHONE_LENGTH = 40
@@ -24,7 +26,11 @@ NO_DIGIT = re.compile(r"[^0-9]")
 
 
 def new_code() -> str:
-    return "".join(secrets.choice("0123456789") for _ in range(CODE_DIGITS))
+    """Return a random receipt number that no page would mask as a card's."""
+    while True:
+        code = "".join(secrets.choice("0123456789") for _ in range(CODE_DIGITS))
+        if not has_id_number(code):
+            return code
 
 
 def format_code(code: str) -> str:

@@ -75,7 +75,9 @@ def _masks_for(request: HttpRequest) -> list[Callable[[str], str]]:
     viewer, township = request.META.get(VIEWER, (Author(), 0))
     masks: list[Callable[[str], str]] = []
     if not may_see_numbers(viewer, township):
-        masks.append(mask_id_numbers)
+        # An older receipt's number may look like a card's; whoever opens it by that number has it.
+        code = request.resolver_match.kwargs.get("code", "") if request.resolver_match else ""
+        masks.append(partial(mask_id_numbers, spare=code))
     if not (may_see(viewer, PersonalData.CONTACT, township) or request.META.get(PHONES_FLAG)):
         masks.append(mask_mobiles)
     return masks

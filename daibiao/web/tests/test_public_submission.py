@@ -14,6 +14,7 @@ from pytest_django import Settings
 
 from daibiao.figures.count import count
 from daibiao.files.tests.samples import A_PDF, A_VOICE, a_photo
+from daibiao.lib.id_numbers import has_id_number
 from daibiao.lib.periods import Period
 from daibiao.matters.feedback import finish_rework, reopen_opinion
 from daibiao.matters.kinds.opinion_choices import Result, Route
@@ -23,7 +24,7 @@ from daibiao.registers.actions import save
 from daibiao.registers.standing import Standing
 from daibiao.slips import queries
 from daibiao.slips.models import Slip
-from daibiao.slips.rules import LIMIT_WITHOUT_PROOF
+from daibiao.slips.rules import LIMIT_WITHOUT_PROOF, new_code
 from tests.support.builders import OPERATOR, a_home, a_township, a_unit
 from tests.support.url_examples import a_suggestion
 
@@ -229,3 +230,16 @@ def test_behind_our_own_proxy_each_sender_has_a_limit_of_their_own(
     answers = [status("10.0.0.7", number) for number in range(3)]
     assert answers == [200, 200, 429]
     assert status("10.0.0.8", 4) == 200
+
+
+def test_a_receipt_shows_its_number_though_it_looks_like_a_cards(villager: Client) -> None:
+    slip = submit_opinion(villager)
+    Slip.objects.update(code="6218831317853152")
+    slip.refresh_from_db()
+    page = shown(villager, slip)
+    assert "6218 8313 1785 3152" in page
+    assert "621***" not in page
+
+
+def test_no_new_receipt_number_looks_like_a_cards() -> None:
+    assert not any(has_id_number(new_code()) for _ in range(500))
