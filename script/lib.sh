@@ -103,7 +103,7 @@ install() {
 # the package itself, editable; the build hook compiles the assets
 install_project() {
     local stamp=.venv/.installed-house mark began
-    mark=$(digest pyproject.toml hatch_build.py daibiao/web/assets/{package.json,package-lock.json,.npmrc,base.scss})
+    mark=$(digest pyproject.toml hatch_build.py requirements/base.txt daibiao/web/assets/{package.json,package-lock.json,.npmrc,base.scss})
     if [ "$(cat "$stamp" 2>/dev/null)" = "$mark" ] && [ -f daibiao/web/static/built/base.css ]; then
         return
     fi
