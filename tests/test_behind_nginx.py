@@ -201,6 +201,7 @@ def send_file(port: int, path: str, file: Path, headers: Mapping[str, str], **fi
 def large_backup(ports: tuple[int, int], settings: Settings, tmp_path: Path) -> Iterator[Path]:
     """A town's backup above nginx's usual limit; neither server can use a temporary folder."""
     an_office(tmp_path / "town.backup")
+    settings.CONFIGURATION = replace(settings.CONFIGURATION, backups=tmp_path / "backups")
     settings.FILE_UPLOAD_TEMP_DIR = tmp_path / "absent"
     (tmp_path / "client_body").rmdir()
     yield add_photographs(tmp_path / "town.backup", TOO_LARGE)

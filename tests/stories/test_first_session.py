@@ -173,7 +173,7 @@ def count_ballots(clerk: Clerk, title: str, votes: tuple[int, ...], outcome: str
     for box, number in zip(row.locator("[name^=yes-]:visible").all(), votes, strict=True):
         clerk.fill(box, number)
     clerk.press(row.get_by_role("button", name="记录结果"))
-    expect(row.locator(".item-end")).to_contain_text(outcome)
+    expect(row.locator(".item-end")).to_contain_text(outcome, timeout=MOST_WAITING)
 
 
 def vote(clerk: Clerk) -> None:

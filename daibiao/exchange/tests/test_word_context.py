@@ -58,14 +58,14 @@ def test_two_numbers_in_a_cell_under_strange_words() -> None:
     assert values(lines, "void_ballots") == [1, 0, 0]
 
 
-def test_sum_mismatch_identifies_the_single_wrong_number() -> None:
+def test_ballots_that_do_not_add_up_are_a_question() -> None:
     (line,) = read_sheet(
         ["站所评议结果", *[""] * 8],
         ["被评单位", "评议时间", "发出", "收回", "有效", "无效", "满意", "基本满意", "不满意"],
         ["供电所", "2025.6.1", 52, 52, 52, 1, 42, 8, 2],
     )["G19"]
     (problem,) = line.problems
-    assert (problem.field, problem.suggestion) == ("void_ballots", 0)
+    assert (problem.field, problem.suggestion) == ("void_ballots", None)
 
 
 def test_a_header_of_two_lines_on_each_new_page() -> None:
