@@ -65,7 +65,8 @@ def add_appraisals(builder: DemoBuilder, year: int, scale: Scale) -> None:
 
 def add_projects(builder: DemoBuilder, year: int, scale: Scale) -> None:
     """Of what was collected under a half becomes a candidate, under a third is chosen."""
-    candidates, chosen = round(scale.projects * 0.45), max(1, round(scale.projects * 0.28))
+    chosen = max(1, round(scale.projects * 0.28))
+    candidates = max(chosen, round(scale.projects * 0.45))
     finished = max(1, round(chosen * 0.6))
     days = [demo_date(year, 1, 8) + timedelta(days=number // 3) for number in range(scale.projects)]
     rows = [

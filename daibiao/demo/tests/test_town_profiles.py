@@ -5,8 +5,25 @@ from __future__ import annotations
 from itertools import islice
 from random import Random
 
-from daibiao.demo.town_profiles import RECORD_KEEPING, RecordKeeping, scale_of, size_of, town_names
-from daibiao.demo.vocabulary import TOWNS
+import pytest
+
+from daibiao.demo.builder import DemoBuilder
+from daibiao.demo.county import YEAR, populate_town
+from daibiao.demo.town_profiles import (
+    RECORD_KEEPING,
+    SHARE,
+    SMALLER,
+    RecordKeeping,
+    Scale,
+    scale_of,
+    size_of,
+    town_names,
+)
+from daibiao.demo.vocabulary import TOWNS, VILLAGES
+from daibiao.places.actions import found_township
+from daibiao.places.models import Township
+from daibiao.supervision.models import LivelihoodProject
+from tests.support.builders import OPERATOR, a_county
 
 MOST_SEATS = 3  # of a district; a village has two
 
@@ -37,3 +54,13 @@ def test_any_number_of_towns_have_names_and_codes_of_their_own() -> None:
 
 def test_habits_refer_to_existing_demo_towns() -> None:
     assert set(RECORD_KEEPING) < {code for _, code in TOWNS}
+
+
+@pytest.mark.slow
+@pytest.mark.django_db
+def test_the_smallest_neighbour_can_be_generated() -> None:
+    town = Township(county=a_county(), code="baishi", name="白石乡", population=SMALLER.population)
+    found_township(township=town, villages=VILLAGES[: SMALLER.villages], by=OPERATOR)
+    builder = DemoBuilder(town=town, size=SMALLER, random=seeded_random(1), by=OPERATOR)
+    populate_town(builder, range(YEAR - 1, YEAR + 1), Scale().times(min(SHARE)), ())
+    assert list(LivelihoodProject.objects.values_list("candidate", "chosen")) == [(True, True)] * 2
