@@ -68,7 +68,7 @@ def measure(towns: int, times: int) -> Times:
     from tests.support.builders import an_account, some_opinions  # noqa: PLC0415
 
     make_tables()
-    generate_county(DemoOptions(towns=towns))
+    generate_county(DemoOptions(towns=towns), commit_town)
     town, officer = Township.objects.earliest("pk"), Client(headers={"host": "localhost"})
     log_in(officer, an_account(Role.COUNTY, town))
     draft = {"source": "usual", "first": "2025-01-01", "last": "2025-11-20"}
@@ -89,6 +89,19 @@ def measure(towns: int, times: int) -> Times:
     drop_tables()
     connection.close()
     return results
+
+
+def commit_town(name: str) -> None:
+    """End the demo's single transaction after each town, and show progress.
+
+    PostgreSQL keeps every version of the audit log's head row until the transaction ends, and
+    each write passes over them all: in one transaction the time grows with the towns' square.
+    """
+    from django.db import connection  # noqa: PLC0415 - as above
+
+    with connection.cursor() as cursor:
+        cursor.execute("COMMIT AND CHAIN")
+    print(name, file=sys.stderr)
 
 
 def sample(
