@@ -79,8 +79,13 @@ def store_in_cache(kind: str, database: str) -> None:
         *CACHE_DIR.glob("*.pickle"),
         *CACHE_DIR.glob("*-office-*"),
     ):
-        if not old.name.startswith((source_digest(), "half-")):
-            shutil.rmtree(old) if old.is_dir() else old.unlink(missing_ok=True)
+        if old.name.startswith((source_digest(), "half-")):
+            continue
+        # Other processes may be removing the same entries.
+        if old.is_dir():
+            shutil.rmtree(old, ignore_errors=True)
+        else:
+            old.unlink(missing_ok=True)
     half = CACHE_DIR / f"half-{os.getpid()}"
     copy(database, str(half))
     half.replace(cached_path(kind))
