@@ -10,15 +10,21 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from daibiao.exchange.models import ImportBatch
+from daibiao.lib.periods import Period
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.places.parameter_values import ParameterInput, set_parameter
+from daibiao.reports.facts.scope import Scope
+from daibiao.reports.facts.store import MAX_CANDIDATES, Facts
+from daibiao.reports.material import save_note
+from daibiao.reports.models import RecordNote
 from daibiao.rollup.circulars import confirm_read, send_circular
 from daibiao.rollup.models import Circular, Receipt
 from daibiao.rollup.table_requests import build_request_form, send_back
 from tests.permissions.county import a_matter_above, a_taken_file
 from tests.support.builders import (
     OPERATOR,
+    a_county,
     a_deputy,
     a_home,
     a_township,
@@ -34,6 +40,7 @@ from tests.support.query_budget import BUDGET
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ROUTES = [a for a in ADDRESSES if a.startswith("county/") and who_may(a).answer != 405]
 TABLE = build_request_form("统计", ["培训场次"])
+DRAFT = {"source": "usual", "first": "2025-01-01", "last": "2025-12-31"}
 
 
 def take_part(town: Township, notice: Circular) -> None:
@@ -82,8 +89,7 @@ def test_every_county_page_takes_as_many_queries_with_more_towns() -> None:
 
     take_part(town, notice)
     add_towns(range(2))
-    draft = {"source": "usual", "first": "2025-01-01", "last": "2025-12-31"}
-    report = client.post("/county/report/", draft).headers["Location"]
+    report = client.post("/county/report/", DRAFT).headers["Location"]
     addresses = [*(example(route, office) for route in ROUTES), report]
     addresses.append("/county/figures/opinions.received/")
     client.get("/county/", {"year": 2025})
@@ -92,3 +98,24 @@ def test_every_county_page_takes_as_many_queries_with_more_towns() -> None:
     add_towns(range(2, 6))
     assert count_after_a_write(client, town, addresses) == with_few
     assert {a: n for a, n in with_few.items() if n > BUDGET.get(a, n)} == {}
+
+
+def test_drafting_takes_as_many_queries_beyond_the_candidate_limit(client: Client) -> None:
+    county, trainings, counts = a_county(), [], []
+    for number, size in enumerate((2, 2, MAX_CANDIDATES)):
+        town = a_township(f"town-{number}", f"{number}镇", county)
+        trainings += [a_training(town) for _ in range(size)]
+        note = RecordNote(township=town, book="trainings", row=trainings[-1].pk, year=2025)
+        save_note(note=note, by=OPERATOR)
+        if number == 0:
+            client.force_login(an_account(Role.COUNTY, town))
+        with CaptureQueriesContext(connection) as seen:
+            assert client.post("/county/report/", DRAFT).status_code == 302
+        counts.append(len(seen))
+
+    facts = Facts(Scope(county, Period.year(2025)))
+    candidates = [record.row for record in facts.candidates("training")]
+    assert candidates == [*trainings[:MAX_CANDIDATES], trainings[-1]]
+    assert facts.total("training") == len(trainings)
+    _warming_up, with_few, with_many = counts
+    assert with_many == with_few

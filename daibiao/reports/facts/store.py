@@ -9,7 +9,7 @@ from decimal import Decimal
 from functools import cached_property
 from typing import Any
 
-from django.db.models import F
+from django.db.models import F, Q
 
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import figure_of, require_figure
@@ -166,12 +166,10 @@ class Facts:
     def candidates(self, name: str) -> list[Record]:
         """Return the weightiest records of a kind, and all that the clerk has a note on."""
         if name not in self._candidates:
-            kind, rows = KINDS[name], [*self.rows(name)[:MAX_CANDIDATES]]
-            if len(rows) == MAX_CANDIDATES:
-                noted = [
-                    row for register_slug, row in self.notes if register_slug == kind.register_slug
-                ]
-                rows += self.rows(name).filter(**{f"{kind.parent}__in": noted})
+            kind, rows = KINDS[name], self.rows(name)[:MAX_CANDIDATES]
+            if noted := [row for slug, row in self.notes if slug == kind.register_slug]:
+                is_noted = Q(**{f"{kind.parent}__in": noted})
+                rows = self.rows(name).filter(Q(pk__in=rows.values("pk")) | is_noted)
             self._candidates[name] = [Record(name, row) for row in dict.fromkeys(rows)]
         return self._candidates[name]
 
