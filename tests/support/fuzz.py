@@ -13,10 +13,11 @@ from __future__ import annotations
 
 import argparse
 import io
+import signal
 import time
 import zipfile
-from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from typing import TypeVar
 
 from hypothesis import HealthCheck, given, seed, settings
@@ -40,6 +41,7 @@ Made = Mapping[str, st.SearchStrategy[object]]
 LONG = 3_000
 SLOWEST = 3.0
 SLOWEST_PROOFREADING = 10.0  # a text with a possible typo at every place takes 1.6 to 3.2 s
+HANG_SECONDS = 60
 EXAMPLES = 100
 
 _VOCABULARY = """
@@ -63,6 +65,22 @@ _PIECES = [
     "😀",
     "\u200b",
 ]
+
+
+@contextmanager
+def failing_on_hang() -> Iterator[None]:
+    """Interrupt the block after HANG_SECONDS of processor time, also inside a pattern."""
+
+    def fail(*_: object) -> None:
+        raise AssertionError(f"no end after {HANG_SECONDS} s")
+
+    previous = signal.signal(signal.SIGVTALRM, fail)
+    signal.setitimer(signal.ITIMER_VIRTUAL, HANG_SECONDS)
+    try:
+        yield
+    finally:
+        signal.setitimer(signal.ITIMER_VIRTUAL, 0)
+        signal.signal(signal.SIGVTALRM, previous)
 
 
 def texts() -> st.SearchStrategy[str]:
@@ -174,7 +192,7 @@ def trial(check: Callable[..., None], made: Made, examples: int = EXAMPLES) -> C
         database=None,
         suppress_health_check=list(HealthCheck),
     )
-    return patient(given(**made)(check))
+    return patient(given(**made)(failing_on_hang()(check)))
 
 
 CELLS = st.one_of(st.sampled_from(_PIECES), st.text(max_size=8), st.integers().map(str))
