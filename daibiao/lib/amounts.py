@@ -69,7 +69,9 @@ _NUMBER_THEN_LABEL = re.compile(
     r"(\d+|[一二两三四五六七八九十百]+(?=[名位个]))(?:余|多)?(?:人次|[名位个])?"
     r"([^\d、,，;；+/和及与人名位个余多][^\d、,，;；+/和及与]*?|人大代表)(?:[、,，;；+/和及与。]|以及|$|(?=\d))"
 )
-_NUMBER_FIRST = re.compile(rf"(?:共有?|有|约)?(?:{_NUMBER_THEN_LABEL.pattern})+")
+_NUMBER_FIRST = re.compile(
+    rf"(?:共有?|有|约)?(?>{_NUMBER_THEN_LABEL.pattern}(?=\Z|[\d一二两三四五六七八九十百]))+"
+)
 
 
 def read(value: Any) -> Amount:

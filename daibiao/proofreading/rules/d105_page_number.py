@@ -46,10 +46,14 @@ _CHUNK_NUMBER = lazy_re(r"(?<=[^\n]{199}[\u4e00-\u9fff]\n)(?P<at>(?:[2-9]|[1-9]\
 _ORNAMENT = (
     r"[ \u3000\-—–－﹣_=＝~～·•*＊<>＜＞《》〈〉\[\]［］〔〕【】()（）|｜/／,，.:：◆●■▲☆★※#＃]"
 )
+_PAGE_LEAD_IN = r"[第共总转接见上下前后续]|背面|反面|[Pp]age|PAGE|[Pp]|No|of"
+_PAGE_LINK = r"页码?|頁|of|共|之|[Pp]"
+# Atomic, because a slash is both an ornament and a link: a run of them splits in 2ⁿ ways.
 _ORNAMENTED = lazy_re(
-    rf"(?:^|(?<=\n)){_ORNAMENT}*(?:(?:第|共|总|转|接|见|上|下|前|后|续|背面|反面|[Pp]age|PAGE|[Pp]|No\.?|of|/){_ORNAMENT}*)*"
-    rf"(?:\d{{1,3}}|[一二三四五六七八九十]{{1,3}}|[ivxIVX]{{1,5}})?{_ORNAMENT}*(?:(?:页码?|頁|of|/|共|之|[Pp]"
-    rf"|(?<=[/／·—－ \-])(?=\d)){_ORNAMENT}*\d{{0,3}}{_ORNAMENT}*)*(?=\n|$)"
+    rf"(?:^|(?<=\n))(?>(?:{_PAGE_LEAD_IN}|{_ORNAMENT})*)"
+    r"(?:\d{1,3}|[一二三四五六七八九十]{1,3}|[ivxIVX]{1,5})?"
+    rf"(?>(?:(?:(?:{_PAGE_LINK}|/){_ORNAMENT}*+|(?<=[/／·—－ \-]))\d{{1,3}}"
+    rf"|{_PAGE_LINK}|{_ORNAMENT})*)(?=\n|$)"
 )
 _PAGE_WORD = lazy_re(r"页|頁|背面|反面|[Pp]age|PAGE|^\W*[Pp]\W*\d|\d\W*of\W*\d")
 _PAGE_WORDS_LINE = lazy_re(

@@ -24,8 +24,11 @@ _TERM = lazy_re(
     rf"{MARK_BEGINS}(?:(?<=第){MARK}(?=\s?[届次])"
     rf"|{MARK}(?=\s?[届大次](?:会|人|三|一|二|四|中|代|$|[，。])))"
 )
+_SEPARATOR = r"\s?[＼\\/／、，]\s?"
+# Each further name is atomic: ○○ is a placeholder in two ways, so a list of them in 2ⁿ.
 _HOMES = lazy_re(
-    rf"{_PLACEHOLDER}(?:\s?村|社区)?(?:\s?[＼\\/／、，]\s?{_PLACEHOLDER}(?:村|社区)?)*"
+    rf"{_PLACEHOLDER}(?:\s?村|社区)?"
+    rf"(?>{_SEPARATOR}{_PLACEHOLDER}(?:村|社区)?(?={_SEPARATOR}|[等“\"人代]))*"
     r"(?=(?:等[^，。；\n]{0,8}?)?[“\"]?(?:人大)?代表(?:之家|联络站|工作站|联络室))"
 )
 _NAME = lazy_re(rf"{_PLACEHOLDER}")

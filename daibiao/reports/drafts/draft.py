@@ -20,7 +20,7 @@ from daibiao.lib.round_numbers import QUANTITY
 from daibiao.reports.drafts.recipe import Recipe
 
 # A code may carry filters: opinions.received@village=清水村
-_SINGLE_CODE = r"[a-z0-9_]+(?:\.[a-z0-9_]+)+(?:@[a-z0-9_]+=[^\s【】#/@=]+)*"
+_SINGLE_CODE = r"[a-z0-9_]+(?:\.[a-z0-9_]+)+(?:@[a-z0-9_]+=[^\s【】#/@=]++)*"
 CODE = rf"{_SINGLE_CODE}(?:\+{_SINGLE_CODE})*"  # a sum of figures
 TOKEN = lazy_re(rf"【([^【】#\n]*)#({CODE})(?:/([万亿]))?】")
 _INSET = lazy_re(r"【图片#([0-9a-f]{16})/([1-9]\d{0,2})】|【注#】|【并([左上])#】")
