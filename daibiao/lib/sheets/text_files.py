@@ -8,6 +8,7 @@ import re
 
 from lxml import etree, html
 
+from daibiao.lib.sheets.engine import DAMAGED
 from daibiao.lib.sheets.model import (
     NotAWorkbook,
     Sheet,
@@ -18,13 +19,16 @@ from daibiao.lib.sheets.model import (
 
 NO_TEXT = "文件不是表格，也不是可以识别的文本。请用 Excel 或 WPS 打开并另存为 .xlsx 后再导入。"
 NO_TABLE = "文件里没有表格。请用 Excel 或 WPS 打开并另存为 .xlsx 后再导入。"
+CUT_SHORT = "文件不完整，缺少结尾部分。请重新导出或复制一份后再导入。"
 LINE_TOO_LONG = (
     "文件里有一行长得没有尽头（可能缺了换行或引号），不像表格。请用 Excel 打开检查，另存后再导入。"
 )
 MAX_LINE_LENGTH = 1_000_000
+MAX_MERGED_COLUMNS = 16_384  # the width of an Excel sheet
 _ENCODINGS = ("utf-8-sig", "gb18030")
 _AS_TEXT = re.compile(r'^="([^"]*)"$')
 _MARKUP = re.compile(rb"^\s*(<\?xml|<!doctype|<html|<table|<head|<meta|<workbook)", re.IGNORECASE)
+_WORKBOOK_END = re.compile(rb"</(?:\w+:)?Workbook\s*>")
 Merge = tuple[int, int, int, int]
 _STYLE = "{urn:schemas-microsoft-com:office:spreadsheet}"
 
@@ -32,7 +36,10 @@ _STYLE = "{urn:schemas-microsoft-com:office:spreadsheet}"
 def read(data: bytes, name: str) -> Workbook:
     """Read text: a marked-up table, or lines with a delimiter."""
     if _MARKUP.match(data[:512].lstrip(b"\xef\xbb\xbf")):
-        return _read_markup(data, name)
+        try:
+            return _read_markup(data, name)
+        except (etree.LxmlError, UnicodeDecodeError) as error:
+            raise UnreadableFile(DAMAGED) from error
     text = decode(data)
     _check_line_lengths(text)
     try:
@@ -137,7 +144,7 @@ def _html_rows(table: html.HtmlElement) -> tuple[list[list[str]], list[Merge]]:
 
 
 def _count(text: str | None) -> int:
-    return min(int(text), 200) if text and text.isdigit() else 1
+    return min(int(text), 200) if text and text.isdecimal() else 1
 
 
 def _spreadsheet_xml(data: bytes) -> Workbook:
@@ -149,6 +156,8 @@ def _spreadsheet_xml(data: bytes) -> Workbook:
         Sheet(sheet.get(f"{_STYLE}Name") or "表", trim_rows(_xml_rows(sheet)))
         for sheet in tree.iter(f"{_STYLE}Worksheet")
     ]
+    if sheets and not _WORKBOOK_END.search(data):  # the parser's recovery hides missing rows
+        raise UnreadableFile(CUT_SHORT)
     return Workbook(sheets, "xml")
 
 
@@ -160,6 +169,14 @@ def _xml_rows(sheet: etree._Element) -> list[list[str]]:
         for cell in line.iterchildren(f"{_STYLE}Cell"):
             row.extend([""] * (_count(cell.get(f"{_STYLE}Index")) - 1 - len(row)))
             row.append("".join(map(str, cell.itertext())).strip())
-            row.extend([""] * int(cell.get(f"{_STYLE}MergeAcross") or 0))
+            row.extend([""] * _merged_columns(cell))
         rows.append(row)
     return rows
+
+
+def _merged_columns(cell: etree._Element) -> int:
+    """Return how many further columns the cell covers. Raises UnreadableFile."""
+    try:
+        return min(int(cell.get(f"{_STYLE}MergeAcross") or 0), MAX_MERGED_COLUMNS)
+    except ValueError as error:
+        raise UnreadableFile(DAMAGED) from error

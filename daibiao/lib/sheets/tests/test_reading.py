@@ -13,6 +13,12 @@ import xlsxwriter
 from daibiao.lib.sheets import UnreadableFile, read, read_bytes
 
 TABLE = "序号,姓名,备注\n1,李椿,无\n2,杜松,\n"
+EXCEL_XML = (
+    '<?xml version="1.0"?><Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet"'
+    ' xmlns:ss="urn:schemas-microsoft-com:office:spreadsheet"><Worksheet ss:Name="名册"><Table>'
+    '<Row><Cell ss:MergeAcross="1"><Data>姓名</Data></Cell><Cell><Data>备注</Data></Cell></Row>'
+    "<Row><Cell><Data>李椿</Data></Cell></Row></Table></Worksheet></Workbook>"
+)
 
 
 def workbook(path: Path) -> Path:
@@ -80,6 +86,28 @@ def test_a_web_page_called_xls_is_read_as_its_table() -> None:
         "<html><table><tr><td>序号</td><td>姓名</td></tr><tr><td>1</td><td>李椿</td></tr></table>"
     )
     assert read_bytes(page.encode()).sheets[0].rows == [["序号", "姓名"], ["1", "李椿"]]
+
+
+def test_excel_xml_is_read_whole_or_refused() -> None:
+    assert read_bytes(EXCEL_XML.encode()).sheets[0].rows == [["姓名", "", "备注"], ["李椿"]]
+    for end in range(EXCEL_XML.index("<Table>"), len(EXCEL_XML)):
+        with pytest.raises(UnreadableFile, match="不完整"):
+            read_bytes(EXCEL_XML[:end].encode())
+
+
+@pytest.mark.parametrize(
+    "markup",
+    [
+        "<?xml",
+        "<!doctype html>",
+        EXCEL_XML.replace('MergeAcross="1"', 'MergeAcross="x"'),
+        EXCEL_XML.replace("李椿", "&#xD800;"),
+    ],
+    ids=["declaration", "doctype", "span", "surrogate"],
+)
+def test_damaged_markup_is_refused(markup: str) -> None:
+    with pytest.raises(UnreadableFile, match="已损坏"):
+        read_bytes(markup.encode())
 
 
 def test_cells_that_span_rows_and_columns_keep_the_others_in_their_places() -> None:
