@@ -85,7 +85,7 @@ def _file_names(content: bytes, words: set[str]) -> bool:
     if content.startswith(_PICTURE_STARTS):
         return False
     try:
-        workbook = read_bytes(content, name="")
+        workbook = read_bytes(content, name="", allow_damage=True)
     except UnreadableFile:
         return False
     return any(words & _words_in(row) for sheet in workbook.sheets for row in sheet.rows)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import zlib
 from dataclasses import replace
 from pathlib import Path
 
@@ -161,3 +162,18 @@ def test_resolving_a_waiting_row_keeps_manual_edits(town: Township, tmp_path: Pa
     desk.imported(town, roster(tmp_path))
     stored = Opinion.objects.get()
     assert (stored.result, stored.deputy and stored.deputy.name) == ("closed", "王春生")
+
+
+@pytest.mark.parametrize("accept", [False, True], ids=["waiting", "written by name"])
+def test_a_cut_off_table_stored_by_an_earlier_release_loses_no_row(
+    town: Township, tmp_path: Path, *, accept: bool
+) -> None:
+    rows = PAPERS, ("1", "王春生", "修渠的建议", "2025.3.4", "水利站")
+    cut_off = "<table>" + "".join(f"<tr><td>{'<td>'.join(row)}" for row in rows)
+    path = tmp_path / "代表建议办理台账.xls"
+    path.write_text(f"{cut_off}</table>", encoding="utf-8")
+    desk.imported(town, path, accept=accept)
+    assert BookBytes.objects.update(content=zlib.compress(cut_off.encode())) == 1
+    desk.imported(town, roster(tmp_path), accept=accept)
+    assert Suggestion.objects.get().title == "修渠的建议"
+    assert Person.objects.count() == 2

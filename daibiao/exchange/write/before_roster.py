@@ -22,6 +22,7 @@ from daibiao.exchange.write.retained_workbooks import BY_NAME, PackedFile, store
 from daibiao.exchange.write.undo import undo
 from daibiao.exchange.write.unwritten_rows import NotKept
 from daibiao.lib.refusal import Refused
+from daibiao.lib.sheets.detection import is_damaged
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 
@@ -58,7 +59,7 @@ def undo_pre_roster_imports(
 ) -> EarlierImports:
     """Undo those imports and return their inputs; call within a transaction.
 
-    Nothing is undone if their records were edited or a workbook was not stored.
+    Nothing is undone if their records were edited, or a workbook is missing or damaged.
     """
     batches = list(_pre_roster_batches(township, year).order_by("-pk"))
     workbooks = {
@@ -71,6 +72,8 @@ def undo_pre_roster_imports(
         with transaction.atomic():
             if len(files) < len(wanted):  # too large to be kept: what is written stays
                 raise NotKept("有的台账太大，没有留存。")
+            if any(is_damaged(path.read_bytes()) for _, path in files):
+                raise NotKept("有的台账不完整，不能重新导入。")
             for batch in batches:
                 undo(batch=batch.pk, by=by)
     except Refused:

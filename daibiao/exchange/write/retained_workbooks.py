@@ -43,7 +43,7 @@ class RetainedWorkbook:
 
     def workbook(self) -> Workbook:
         content = BookBytes.objects.get(digest=self.digest).content
-        return read_bytes(zlib.decompress(content), name=Path(self.file).stem)
+        return read_bytes(zlib.decompress(content), name=Path(self.file).stem, allow_damage=True)
 
 
 def load_retained(

@@ -43,15 +43,29 @@ def read(path: str | Path, called: str = "") -> Workbook:
     return read_bytes(data, name=Path(called).stem or path.stem)
 
 
-def read_bytes(data: bytes, *, name: str = "表") -> Workbook:
-    """Read a file's content; ``name`` serves only as the sheet name of a .csv."""
+def read_bytes(data: bytes, *, name: str = "表", allow_damage: bool = False) -> Workbook:
+    """Read a file's content; ``name`` serves only as the sheet name of a .csv.
+
+    ``allow_damage`` returns the readable part of a damaged text table instead of refusing it.
+    It is for stored files, since earlier releases accepted such tables.
+    """
     if not data.strip(b"\x00 \r\n\t"):
         raise UnreadableFile("文件是空的，里面没有任何内容。请检查是否选错了文件。")
     workbook = _read(data, name)
+    if workbook.damage and not allow_damage:
+        raise UnreadableFile(workbook.damage)
     for sheet in workbook.sheets:
         _check_column_count(sheet)
         _clear_placeholders(sheet)
     return workbook
+
+
+def is_damaged(data: bytes) -> bool:
+    """Return whether the data is a text table that can be read only in part."""
+    try:
+        return not data.startswith(ocr.PICTURES) and bool(_read(data, "").damage)
+    except UnreadableFile:
+        return False
 
 
 def _clear_placeholders(sheet: Sheet) -> None:

@@ -69,11 +69,15 @@ class Sheet:
 
 @dataclass(slots=True)
 class Workbook:
-    """``named`` is false where a sheet's name is only the file's name (.csv, .html)."""
+    """``named`` is false where a sheet's name is only the file's name (.csv, .html).
+
+    ``damage`` tells the user why rows or text may be missing; it is empty for a sound file.
+    """
 
     sheets: list[Sheet]
     form: str
     named: bool = True
+    damage: str = ""
 
     def __iter__(self) -> Iterator[Sheet]:
         return iter(self.sheets)

@@ -1,14 +1,14 @@
-"""Text files: .csv in any encoding and delimiter, and tables saved as .html or .xml."""
+"""Text files: detect the encoding, then read .csv with any delimiter or pass markup on."""
 
 from __future__ import annotations
 
+import codecs
 import csv
 import io
 import re
+from contextlib import suppress
 
-from lxml import etree, html
-
-from daibiao.lib.sheets.engine import DAMAGED
+from daibiao.lib.sheets import markup
 from daibiao.lib.sheets.model import (
     NotAWorkbook,
     Sheet,
@@ -18,37 +18,54 @@ from daibiao.lib.sheets.model import (
 )
 
 NO_TEXT = "文件不是表格，也不是可以识别的文本。请用 Excel 或 WPS 打开并另存为 .xlsx 后再导入。"
-NO_TABLE = "文件里没有表格。请用 Excel 或 WPS 打开并另存为 .xlsx 后再导入。"
-CUT_SHORT = "文件不完整，缺少结尾部分。请重新导出或复制一份后再导入。"
+OPEN_QUOTE = (
+    '第 {row} 行有一个引号（"）没有配对，其后的内容分不出行，也可能是文件不完整。'
+    "请重新导出，或用记事本打开，去掉这个引号后再导入。"
+)
 LINE_TOO_LONG = (
     "文件里有一行长得没有尽头（可能缺了换行或引号），不像表格。请用 Excel 打开检查，另存后再导入。"
 )
 MAX_LINE_LENGTH = 1_000_000
-MAX_MERGED_COLUMNS = 16_384  # the width of an Excel sheet
-_ENCODINGS = ("utf-8-sig", "gb18030")
+MIN_CHARACTERS_PER_BAD_BYTE = 5
+_CHINESE_CHARACTER = re.compile("[一-鿿]")
 _AS_TEXT = re.compile(r'^="([^"]*)"$')
-_MARKUP = re.compile(rb"^\s*(<\?xml|<!doctype|<html|<table|<head|<meta|<workbook)", re.IGNORECASE)
-_WORKBOOK_END = re.compile(rb"</(?:\w+:)?Workbook\s*>")
-Merge = tuple[int, int, int, int]
-_STYLE = "{urn:schemas-microsoft-com:office:spreadsheet}"
+_OTHER_XML_ENCODING = re.compile(
+    rb"<\?xml[^>]{1,40}encoding=.(big5|iso-8859-\d+|windows-125\d)", re.IGNORECASE
+)
 
 
 def read(data: bytes, name: str) -> Workbook:
     """Read text: a marked-up table, or lines with a delimiter."""
-    if _MARKUP.match(data[:512].lstrip(b"\xef\xbb\xbf")):
-        try:
-            return _read_markup(data, name)
-        except (etree.LxmlError, UnicodeDecodeError) as error:
-            raise UnreadableFile(DAMAGED) from error
-    text = decode(data)
+    text, is_cut = decode(data)
+    if markup.is_markup(text):
+        return markup.read(text, name)
     _check_line_lengths(text)
     try:
-        rows = list(csv.reader(io.StringIO(text, newline=""), delimiter=detect_delimiter(text)))
+        rows, damage = _parse_rows(text)
     except csv.Error as error:
         raise UnreadableFile(LINE_TOO_LONG) from error
+    if is_cut:
+        damage = markup.CUT_SHORT
     if '="' in text:  # systems write ="0012" so that Excel keeps it as text
         rows = [[_AS_TEXT.sub(r"\1", cell) for cell in row] for row in rows]
-    return Workbook([Sheet(name, trim_rows(rows))], "csv", named=False)
+    return Workbook([Sheet(name, trim_rows(rows))], "csv", named=False, damage=damage)
+
+
+def _parse_rows(text: str) -> tuple[list[list[str]], str]:
+    """Return the rows, and a message if a stray quote swallows lines. Raises csv.Error."""
+    lines = list(io.StringIO(f"{text}\n\n", newline=""))  # one to swallow for the last row too
+    reader = csv.reader(lines, delimiter=detect_delimiter(text))
+    rows, damage, start = [], "", 0
+    for row in reader:
+        rows.append(row)
+        # Careless quoting within one line loses no row, so only longer rows must be well formed.
+        if reader.line_num > start + 1 and not damage:
+            try:
+                next(csv.reader(lines[start : reader.line_num], reader.dialect, strict=True))
+            except csv.Error:
+                damage = OPEN_QUOTE.format(row=len(rows))
+        start = reader.line_num
+    return rows, damage
 
 
 def _check_line_lengths(text: str) -> None:
@@ -61,24 +78,37 @@ def _check_line_lengths(text: str) -> None:
         start = last + 1
 
 
-def decode(data: bytes) -> str:
-    """Decode as UTF-16 (by BOM or zero bytes), UTF-8 or GB18030. Raises NotAWorkbook."""
-    if data.startswith((b"\xff\xfe", b"\xfe\xff")):
-        return _reject_binary(data.decode("utf-16", errors="replace").lstrip("\ufeff"))
+def decode(data: bytes) -> tuple[str, bool]:
+    """Return the text, and whether the data ends inside a character.
+
+    An occasional bad byte becomes U+FFFD. Raises NotAWorkbook for binary data.
+    """
+    if declared := _OTHER_XML_ENCODING.match(data):
+        with suppress(LookupError, UnicodeDecodeError):
+            return data.decode(declared[1].decode()), False
+    encoding = _detect_encoding(data)
+    decoder = codecs.getincrementaldecoder(encoding)(errors="replace")
+    text = _reject_binary(decoder.decode(data).lstrip("\ufeff"))
+    if encoding == "gb18030" and text.count("\ufffd") > len(text) // 100 + 1:
+        raise NotAWorkbook(NO_TEXT)
+    incomplete_character, _ = decoder.getstate()
+    return text, bool(incomplete_character.strip())  # scripts append a one-byte line end to UTF-16
+
+
+def _detect_encoding(data: bytes) -> str:
+    """Return UTF-16 (by BOM or zero bytes), UTF-8 or GB18030."""
+    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        return "utf-16"
     sample = data[:4096]
     if sample.count(0) > len(sample) // 8:
-        order = "utf-16-le" if sample[1::2].count(0) > sample[::2].count(0) else "utf-16-be"
-        return _reject_binary(data.decode(order, errors="replace"))
-    for encoding in _ENCODINGS:
-        try:
-            return _reject_binary(data.decode(encoding))
-        except UnicodeDecodeError:
-            continue
-    # a file cut in the middle of a character, or one bad byte, is still a table
-    text = data.decode("gb18030", errors="replace")
-    if text.count("\ufffd") > len(text) // 100 + 1:
-        raise NotAWorkbook(NO_TEXT)
-    return _reject_binary(text)
+        return "utf-16-le" if sample[1::2].count(0) > sample[::2].count(0) else "utf-16-be"
+    # Damaged UTF-8 is often valid GB18030, but GB18030 gives few Chinese characters in UTF-8.
+    text = data.decode("utf-8", errors="replace")
+    errors = text.count("\ufffd") - data.count("\ufffd".encode())
+    if not errors:
+        return "utf-8"
+    chinese = len(_CHINESE_CHARACTER.findall(text))
+    return "utf-8" if chinese >= errors * MIN_CHARACTERS_PER_BAD_BYTE else "gb18030"
 
 
 def _reject_binary(text: str) -> str:
@@ -98,85 +128,3 @@ def detect_delimiter(text: str) -> str:
         return (counts.count(usual) if usual > 1 else 0, usual)
 
     return max((",", "\t", ";", "|", "，"), key=weight)
-
-
-def _read_markup(data: bytes, name: str) -> Workbook:
-    if b"urn:schemas-microsoft-com:office:spreadsheet" in data[:2000]:
-        return _spreadsheet_xml(data)
-    encoding = "utf-8" if _is_utf8(data) else "gb18030"
-    tree = html.fromstring(data, parser=html.HTMLParser(encoding=encoding))
-    tables = [t for t in tree.iter("table") if not any(True for _ in t.iterdescendants("table"))]
-    sheets = [
-        Sheet(f"{name}{i or ''}", rows, merged=merged)
-        for i, (rows, merged) in enumerate(map(_html_rows, tables))
-    ]
-    if not sheets:
-        raise NotAWorkbook(NO_TABLE)
-    return Workbook(sheets, "html", named=False)
-
-
-def _is_utf8(data: bytes) -> bool:
-    try:
-        data.decode("utf-8")
-    except UnicodeDecodeError:
-        return False
-    return True
-
-
-def _html_rows(table: html.HtmlElement) -> tuple[list[list[str]], list[Merge]]:
-    """Return the rows and merged ranges; a spanning cell's text goes into its top left cell."""
-    rows: list[list[str]] = []
-    merged: list[Merge] = []
-    covered: set[tuple[int, int]] = set()
-    for index, line in enumerate(table.iter("tr")):
-        row: list[str] = []
-        for cell in line.iterchildren("td", "th"):
-            while (index, len(row)) in covered:
-                row.append("")
-            down, right = _count(cell.get("rowspan")), _count(cell.get("colspan"))
-            left = len(row)
-            if down > 1 or right > 1:
-                merged.append((index, left, index + down - 1, left + right - 1))
-                covered |= {(index + d, left + r) for d in range(1, down) for r in range(right)}
-            row += [cell.text_content().strip(), *[""] * (right - 1)]
-        rows.append(row)
-    return trim_rows(rows), merged
-
-
-def _count(text: str | None) -> int:
-    return min(int(text), 200) if text and text.isdecimal() else 1
-
-
-def _spreadsheet_xml(data: bytes) -> Workbook:
-    parser = etree.XMLParser(resolve_entities=False, no_network=True, recover=True)
-    tree = etree.fromstring(data, parser=parser)
-    if tree is None:
-        raise NotAWorkbook(NO_TABLE)
-    sheets = [
-        Sheet(sheet.get(f"{_STYLE}Name") or "表", trim_rows(_xml_rows(sheet)))
-        for sheet in tree.iter(f"{_STYLE}Worksheet")
-    ]
-    if sheets and not _WORKBOOK_END.search(data):  # the parser's recovery hides missing rows
-        raise UnreadableFile(CUT_SHORT)
-    return Workbook(sheets, "xml")
-
-
-def _xml_rows(sheet: etree._Element) -> list[list[str]]:
-    rows: list[list[str]] = []
-    for line in sheet.iter(f"{_STYLE}Row"):
-        rows.extend([] for _ in range(_count(line.get(f"{_STYLE}Index")) - 1 - len(rows)))
-        row: list[str] = []
-        for cell in line.iterchildren(f"{_STYLE}Cell"):
-            row.extend([""] * (_count(cell.get(f"{_STYLE}Index")) - 1 - len(row)))
-            row.append("".join(map(str, cell.itertext())).strip())
-            row.extend([""] * _merged_columns(cell))
-        rows.append(row)
-    return rows
-
-
-def _merged_columns(cell: etree._Element) -> int:
-    """Return how many further columns the cell covers. Raises UnreadableFile."""
-    try:
-        return min(int(cell.get(f"{_STYLE}MergeAcross") or 0), MAX_MERGED_COLUMNS)
-    except ValueError as error:
-        raise UnreadableFile(DAMAGED) from error

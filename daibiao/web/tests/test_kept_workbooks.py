@@ -152,3 +152,12 @@ def test_erasure_drops_the_values_that_imports_kept_for_an_undo(clerk: Client) -
     assert "患糖尿病" in kept()
     erase_households([Household.objects.get()], "本人要求", OPERATOR)
     assert "患糖尿病" not in kept()
+
+
+def test_a_damaged_table_is_refused_and_still_searched_by_an_erasure(clerk: Client) -> None:
+    upload(clerk, "联系户登记.csv", HOUSEHOLDS, write=True)
+    job = upload(clerk, "意见.csv", OPINIONS.format("冯守田", '"路灯不亮'))
+    assert "第 2 行有一个引号" in clerk.get(f"/import/{job.pk}/").content.decode()
+    clerk.post(f"/households/{Household.objects.get().pk}/forget/", {"reason": "本人要求"})
+    job.refresh_from_db()
+    assert job.state == JobState.CANCELLED

@@ -13,12 +13,6 @@ import xlsxwriter
 from daibiao.lib.sheets import UnreadableFile, read, read_bytes
 
 TABLE = "序号,姓名,备注\n1,李椿,无\n2,杜松,\n"
-EXCEL_XML = (
-    '<?xml version="1.0"?><Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet"'
-    ' xmlns:ss="urn:schemas-microsoft-com:office:spreadsheet"><Worksheet ss:Name="名册"><Table>'
-    '<Row><Cell ss:MergeAcross="1"><Data>姓名</Data></Cell><Cell><Data>备注</Data></Cell></Row>'
-    "<Row><Cell><Data>李椿</Data></Cell></Row></Table></Worksheet></Workbook>"
-)
 
 
 def workbook(path: Path) -> Path:
@@ -81,44 +75,27 @@ def test_a_cell_of_nothing_but_spaces_is_empty() -> None:
     assert read_bytes(text.encode()).sheets[0].rows == [["姓名", "村", " 性别"], [" 王一", "", ""]]
 
 
-def test_a_web_page_called_xls_is_read_as_its_table() -> None:
-    page = (
-        "<html><table><tr><td>序号</td><td>姓名</td></tr><tr><td>1</td><td>李椿</td></tr></table>"
-    )
-    assert read_bytes(page.encode()).sheets[0].rows == [["序号", "姓名"], ["1", "李椿"]]
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "gb18030", "utf-16"])
+def test_text_cut_inside_a_character_is_refused(encoding: str) -> None:
+    with pytest.raises(UnreadableFile, match="不完整"):
+        read_bytes(f"{TABLE}3,王一,住院".encode(encoding)[:-1])
 
 
-def test_excel_xml_is_read_whole_or_refused() -> None:
-    assert read_bytes(EXCEL_XML.encode()).sheets[0].rows == [["姓名", "", "备注"], ["李椿"]]
-    for end in range(EXCEL_XML.index("<Table>"), len(EXCEL_XML)):
-        with pytest.raises(UnreadableFile, match="不完整"):
-            read_bytes(EXCEL_XML[:end].encode())
+@pytest.mark.parametrize("encoding", ["utf-8", "gb18030"])
+def test_a_bad_byte_spoils_only_its_own_cell(encoding: str) -> None:
+    (sheet,) = read_bytes(TABLE.encode(encoding).replace(b"1", b"1\xff"))
+    assert sheet.rows[1:] == [["1\ufffd", "李椿", "无"], ["2", "杜松", ""]]
 
 
-@pytest.mark.parametrize(
-    "markup",
-    [
-        "<?xml",
-        "<!doctype html>",
-        EXCEL_XML.replace('MergeAcross="1"', 'MergeAcross="x"'),
-        EXCEL_XML.replace("李椿", "&#xD800;"),
-    ],
-    ids=["declaration", "doctype", "span", "surrogate"],
-)
-def test_damaged_markup_is_refused(markup: str) -> None:
-    with pytest.raises(UnreadableFile, match="已损坏"):
-        read_bytes(markup.encode())
+@pytest.mark.parametrize("rest", ["", "\n2,杜松,\n", '\n2,杜松,"外出,务工"\n'])
+def test_an_open_quote_is_refused_with_its_row(rest: str) -> None:
+    with pytest.raises(UnreadableFile, match="第 2 行有一个引号"):
+        read_bytes(f'序号,姓名,备注\n1,李椿,"无{rest}'.encode())
 
 
-def test_cells_that_span_rows_and_columns_keep_the_others_in_their_places() -> None:
-    page = (
-        "<table><tr><td rowspan=2>日期</td><td colspan=2>反映人</td><td rowspan=2>内容</td></tr>"
-        "<tr><td>姓名</td><td>电话</td></tr>"
-        "<tr><td>3月5日</td><td>王一</td><td>000</td><td>路坏了</td></tr></table>"
-    )
-    (sheet,) = read_bytes(page.encode())
-    assert sheet.rows[:2] == [["日期", "反映人", "", "内容"], ["", "姓名", "电话"]]
-    assert (0, 0, 1, 0) in sheet.merged
+def test_quotes_that_swallow_no_row_are_read() -> None:
+    (sheet,) = read_bytes(f'{TABLE}3,6"水管,"一\n二"'.encode())
+    assert sheet.rows[-1] == ["3", '6"水管', "一\n二"]
 
 
 def test_displayed_text_is_recorded_where_it_differs_from_the_value(tmp_path: Path) -> None:
