@@ -148,7 +148,7 @@ def _resolve_village(lookup: Lookup, column: Column) -> None:
         )
     elif match.several:
         _ask_village(lookup, column, text, match.several)
-    elif match.village is None and text and lookup.context.villages.all:
+    elif match.village is None and text:
         lookup.unmatched.append(f"{column.heading}：{text}")
         message = f"{column.heading}“{text}”不在本乡镇的村里，这一栏先空着，原文留在备注里"
         lookup.add_problem(

@@ -177,3 +177,12 @@ def test_a_cut_off_table_stored_by_an_earlier_release_loses_no_row(
     desk.imported(town, roster(tmp_path), accept=accept)
     assert Suggestion.objects.get().title == "修渠的建议"
     assert Person.objects.count() == 2
+
+
+def test_a_village_that_is_not_entered_yet_is_reported_and_filled_in_later(tmp_path: Path) -> None:
+    town = Township.objects.create(code="qinghe", name="青河镇")
+    path = roster(tmp_path, "王春生")
+    assert desk.codes(desk.imported(town, path)) == ["village_unknown"]
+    village = Village.objects.create(township=town, name="东坡村")
+    desk.imported(town, path)
+    assert Person.objects.get().village == village
