@@ -23,6 +23,7 @@ RULE_LABELS = {
     "successors": "终止资格和随后补选的两行合为一条",
     "one_day": "一天的各项日程合为一次活动",
     "continuations": "只写事项的续行并入上一条",
+    "attendee_rows": "一人一行的同一次活动合为一条",
     "opening_balance": "表头上方的上年结转登记为第一笔",
     "nil_rows": "写明“无”的行、只写单位的行不登记",
     "repeats": "写明重复反映或测试的行不计数",

@@ -19,6 +19,7 @@ from daibiao.exchange.layouts.parsers.amount_checks import (
     find_outliers,
     find_signature_checks,
 )
+from daibiao.exchange.layouts.parsers.attendee_rows import AttendeeRowsRule
 from daibiao.exchange.layouts.parsers.chunk_reader import ChunkReader
 from daibiao.exchange.layouts.parsers.clauses import ELSEWHERE
 from daibiao.exchange.layouts.parsers.column import (
@@ -162,6 +163,8 @@ class Table:
         self.blanks = ticked.usual if ticked in self.markers else {}
         self.continuations = ContinuationRule(self.match, self.sheet.rows)
         self.joins = bool(self.continuations.items) and use("continuations")
+        self.attendee_rows = AttendeeRowsRule(self.match, self.body)
+        self.joins_attendees = self.attendee_rows.applies and use("attendee_rows")
         self.has_opening_balance = any(self._opening_balance()) and use("opening_balance")
 
     def _opening_balance(self) -> Iterator[Line]:
@@ -259,6 +262,8 @@ class Table:
 
     def __iter__(self) -> Iterator[Line]:
         lines = self._lines()
+        if self.joins_attendees:
+            lines = self.attendee_rows.joined(lines)
         return self.total.checked(self.continuations.joined(lines) if self.joins else lines)
 
     def _lines(self) -> Iterator[Line]:
