@@ -21,10 +21,12 @@ from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.reports.counting import totals_of
 from daibiao.reports.county_tables.workbooks import bind_cells, create_table, fill_workbook
+from daibiao.reports.creation import Start, start_report
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.figure_answers import count_values
 from daibiao.reports.material import state_facts
+from daibiao.reports.periods import first_half
 from daibiao.reports.queries import wanted
 from daibiao.rollup.county_table import build_county_table
 from daibiao.rollup.submission_content import collect_figures
@@ -39,6 +41,7 @@ from tests.support.builders import OPERATOR, a_county, a_township, a_training, a
 
 pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-01-11")]
 YEAR = Period.year(2025)
+NINE_MONTHS = Period(YEAR.first, date(2025, 9, 30))
 CONFIRMED, FLOOR = "suggestions.received", "training.sessions"
 CODES = (CONFIRMED, FLOOR, "suggestions.replied", "disputes.found")
 FIGURES = [BY_CODE[code] for code in CODES]
@@ -117,11 +120,41 @@ def test_a_figure_of_an_older_file_is_its_count(town: Township) -> None:
 
 
 def test_a_years_total_enters_its_term_but_no_part_of_the_year(town: Township) -> None:
-    nine_months = Period(YEAR.first, date(2025, 9, 30))
-    assert totals_of(town, nine_months, FIGURES)[CONFIRMED].value is None
+    assert totals_of(town, NINE_MONTHS, FIGURES)[CONFIRMED].value is None
     lines = count_term(town, Period(date(2024, 1, 1), YEAR.last))
     term = {line.whole.figure.code: line.whole for line in lines}
     assert (term[CONFIRMED].value, term[FLOOR].basis) == (21, "at_least")
+
+
+@pytest.mark.parametrize(
+    ("last", "told"),
+    [
+        (date(2025, 5, 15), None),
+        (date(2025, 6, 20), 9),
+        (date(2025, 8, 31), None),
+        (date(2025, 9, 30), None),
+        (date(2025, 11, 30), 21),
+    ],
+)
+def test_a_draft_tells_no_total_of_other_months(
+    town: Township, last: date, told: int | None
+) -> None:
+    state_facts(scope=Scope(town, first_half(2025)), values={CONFIRMED: "9"}, by=OPERATOR)
+    assert (Facts(Scope(town, Period(YEAR.first, last))).number(CONFIRMED) or None) == told
+
+
+@pytest.mark.today("2025-10-09")
+def test_a_total_stated_in_october_is_that_of_nine_months(town: Township) -> None:
+    assert Facts(Scope(town, NINE_MONTHS)).number(CONFIRMED) == 21
+
+
+def test_the_material_of_nine_months_leaves_the_years_total(town: Township, client: Client) -> None:
+    start = Start(township=town, year=2025, period=NINE_MONTHS, words="汇报\n组织培训XX场次。")
+    page = f"/report/material/?report={start_report(start=start, by=OPERATOR).pk}"
+    client.force_login(an_account(Role.CLERK, town))
+    assert f'name="{CONFIRMED}"' not in client.get(page).text
+    assert client.post(page, {"event.inspections": "5月视察了水厂"}).status_code == 302
+    assert totals_of(town, YEAR, FIGURES)[CONFIRMED].value == 21
 
 
 def test_the_poster_prints_a_total_only_once_it_is_confirmed(town: Township) -> None:

@@ -18,12 +18,15 @@ from daibiao.lib.compat import with_old_names
 from daibiao.lib.office_wording import Wording
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township, TownshipKind
+from daibiao.places.queries import period_of
 from daibiao.registers.standing import Standing
 from daibiao.reports.models import Edition, Report, StatedFact, towns_of
 from daibiao.reports.periods import first_half
 
 DEPUTY = "deputies"
 MAX_WAIT_FOR_SESSION = timedelta(days=200)
+# A report that closes its books at the end of November is still the report of the year.
+MAX_CUT_OFF_SHIFT = timedelta(days=31)
 
 
 @with_old_names({"book": "register_slug"})
@@ -137,6 +140,27 @@ class Scope:
         return (
             self.town is not None and not self.register_slug and (self.is_year or self.is_half_year)
         )
+
+    def takes_total(self, stated_on: date) -> bool:
+        """Whether the total of the year or half-year, as stated on that day, is this period's.
+
+        The first nine months do not take what was stated in December. A period that begins on
+        another day, such as that between two sessions, stands for its year.
+        """
+        whole = self._period_of_statements
+        if self.period.first != whole.first:
+            return True
+        if self.is_half_year and self.period.last > whole.last + MAX_CUT_OFF_SHIFT:
+            return False
+        return self.period.last >= min(whole.last, stated_on) - MAX_CUT_OFF_SHIFT
+
+    @cached_property
+    def _period_of_statements(self) -> Period:
+        if self.is_half_year:
+            return first_half(self.year)
+        if self.town is None or self.period == Period.year(self.year):
+            return self.period
+        return period_of(self.town, self.year)
 
     @property
     def deputy_prefix(self) -> str:

@@ -10,6 +10,7 @@ from functools import cached_property
 from typing import Any
 
 from django.db.models import F, Q
+from django.utils import timezone
 
 from daibiao.catalogue.reader import OUTSIDER, Reader
 from daibiao.figures.basis import Basis
@@ -122,7 +123,12 @@ class Facts:
 
     @cached_property
     def stated(self) -> dict[str, StatedFact]:
-        return {fact.code: fact for fact in self.rows(STATED) if not self._is_overtaken(fact)}
+        return {fact.code: fact for fact in self.rows(STATED) if self._applies(fact)}
+
+    def _applies(self, fact: StatedFact) -> bool:
+        if fact.code in BY_CODE and not self.scope.takes_total(timezone.localdate(fact.stated_at)):
+            return False
+        return not self._is_overtaken(fact)
 
     def _is_overtaken(self, fact: StatedFact) -> bool:
         figure = BY_CODE.get(fact.code)

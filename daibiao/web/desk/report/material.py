@@ -8,6 +8,7 @@ from django import forms
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.catalogue import BY_SLUG
@@ -59,6 +60,8 @@ class StatementsForm(forms.Form):
     def __init__(self, data: Any, facts: Facts) -> None:
         super().__init__(data, initial={code: fact.value for code, fact in facts.stated.items()})
         self.facts = facts
+        # A number typed for a part of the year would replace the total of the whole.
+        self.asks_totals = facts.scope.takes_total(timezone.localdate())
         self.needed: list[tuple[str, list[forms.BoundField]]] = []
         self.optional: list[tuple[str, list[forms.BoundField]]] = []
         unknown = unknown_subjects([*offered_subjects()], facts)
@@ -80,7 +83,8 @@ class StatementsForm(forms.Form):
         for key, subject in offered_subjects().items():
             if is_street and subject.registers and subject.registers[0] in CONGRESS_ONLY:
                 continue
-            fields: dict[str, Any] = {code: self._number(code) for code in subject.asks}
+            totals = subject.asks if self.asks_totals else ()
+            fields: dict[str, Any] = {code: self._number(code) for code in totals}
             if subject.example:
                 fields[f"event.{key}"] = forms.CharField(
                     label=f"{facts.scope.wording(subject.name)}的具体内容",
