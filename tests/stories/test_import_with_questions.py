@@ -9,6 +9,7 @@ from django_tasks_db.models import DBTaskResult
 from playwright.sync_api import expect
 from pytest_django import Settings
 
+from daibiao.ops.backup.create import create_backup
 from daibiao.places.models import Township, Village
 from tests.stories.conftest import Desk
 from tests.support.desk import opinions
@@ -50,4 +51,5 @@ def test_a_doubtful_import_is_fixed_and_undone(
     desk.reads("已经整批撤销")
     assert not desk.is_wider_than_the_window()
     assert desk.complaints == []
-    assert DBTaskResult.objects.exists()  # the backup after this story finds a queue that was used
+    assert DBTaskResult.objects.exists()
+    assert create_backup(tmp_path / "with a used queue.backup").rows["matters_opinion"]
