@@ -28,9 +28,14 @@ FAITHFUL = "一、主要工作回顾\n代表接待群众298人次。［<298人�
 PAPER = Path("报告.txt")
 
 
-@pytest.fixture
-def report() -> Report:
+@pytest.fixture(scope="module")
+def _stored(module_transaction: None) -> Report:
     return a_cited_report(a_township(county=a_county()))
+
+
+@pytest.fixture
+def report(_stored: Report) -> Report:
+    return Report.objects.get(pk=_stored.pk)
 
 
 @pytest.fixture

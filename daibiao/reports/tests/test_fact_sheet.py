@@ -46,14 +46,19 @@ NEWS = (
 )
 
 
-@pytest.fixture
-def town() -> Township:
-    return a_township(county=a_county())
+@pytest.fixture(scope="module")
+def _stored(module_transaction: None) -> Report:
+    return a_cited_report(a_township(county=a_county()))
 
 
 @pytest.fixture
-def report(town: Township) -> Report:
-    return a_cited_report(town)
+def town(_stored: Report) -> Township:
+    return Township.objects.get(pk=_stored.township_id)
+
+
+@pytest.fixture
+def report(_stored: Report) -> Report:
+    return Report.objects.get(pk=_stored.pk)
 
 
 def request_of(report: Report) -> str:
@@ -188,7 +193,8 @@ def test_a_fact_that_she_left_out_cannot_be_cited(report: Report) -> None:
     assert ("error", "lost_fact", "") in problems(report)
 
 
-def test_what_is_known_only_from_news_items_is_a_floor(town: Township) -> None:
+def test_what_is_known_only_from_news_items_is_a_floor() -> None:
+    town = a_township("linzhen", "邻镇")
     for month in (5, 6):
         inspection = an_inspection(town, f"视察{month}号水厂", date(2025, month, 12))
         a_news_item(inspection, "代表们查看了消毒设备。", is_cleared=True)

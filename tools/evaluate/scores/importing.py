@@ -18,7 +18,8 @@ from daibiao.ops.schema_setup import make_tables
 from daibiao.reading import words
 from daibiao.reading.choice_guesses import leading_code, rank_choices
 from daibiao.reading.lines import Line, Name, Severity
-from tests.support import towns, truth
+from tests.support import towns
+from tests.support.databases import in_the_sample_towns
 from tests.support.sample_pages import pages_of
 from tests.support.shared_samples import shared
 from tools.evaluate.scores.share import Share
@@ -32,8 +33,9 @@ def measure() -> Iterator[Share]:
     for name in TOWNS:
         yield _values(shared() / "registers/dev" / name)
     make_tables()
-    for name in truth.TOWNS:
-        yield from _questions(name)
+    with in_the_sample_towns() as imported:
+        for town in imported.values():
+            yield from _questions(town)
     connection.close()
 
 
@@ -60,8 +62,8 @@ def _guesses() -> Share:
     )
 
 
-def _questions(name: str) -> Iterator[Share]:
-    verdict = towns.imported(truth.made(name), name, towns.files_of(name))
+def _questions(town: towns.Imported) -> Iterator[Share]:
+    name, verdict = town.town, town.verdict
     asked = towns.problems_by_place(verdict, Severity.DOUBTFUL).keys()
     entries = list(towns.truth_entries(name, "ask"))
     missed = [entry for entry in entries if asked.isdisjoint(towns.places(entry))]
