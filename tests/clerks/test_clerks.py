@@ -39,7 +39,7 @@ def mismatched_figures(hand: Hand, town: str, folder: Path) -> object:
 
 @pytest.mark.django_db
 @pytest.mark.parametrize(("name", "town"), STYLE_TOWN_PAIRS)
-@pytest.mark.sweep(2)
+@pytest.mark.sweep(1)
 def test_figures_are_right_in_every_clerk_style(name: str, town: str, tmp_path: Path) -> None:
     assert mismatched_figures(BY_NAME[name], town, tmp_path) == {}
 

@@ -29,6 +29,7 @@ def test_an_unmapped_column_stays_in_the_remark() -> None:
 
 
 @pytest.mark.parametrize("name", TOWNS)
+@pytest.mark.sweep(1)
 def test_every_filled_cell_is_accounted_for(name: str) -> None:
     folder = shared() / "registers" / "dev" / name
     context, _ = town(folder)

@@ -51,6 +51,7 @@ def _other(heading: Heading, field: Field | None, known: Match, dice: random.Ran
 
 
 @pytest.mark.parametrize("name", TOWNS)
+@pytest.mark.sweep(1)
 def test_synonym_headings_map_to_the_same_columns(name: str) -> None:
     dice = random.Random(name)  # noqa: S311 - a test's dice
     wrong, tried = [], 0
