@@ -15,6 +15,7 @@ from typing import Any
 import pytest
 
 from daibiao.ops.backup.readable_rows import TableScan, open_damaged
+from daibiao.ops.rescues import LOST_LIST
 from tests.support.command_line import Installation
 from tests.support.data_folders import empty_office
 
@@ -43,6 +44,24 @@ print(json.dumps({
     "lost": [entry.excerpt for entry in result.lost],
     "opinions": list(Opinion.objects.values_list("content", flat=True)),
 }))
+"""
+RESCUE = """
+from contextlib import closing, nullcontext
+from http.client import HTTPConnection
+from urllib.parse import urlsplit
+from daibiao.ops.integrity import is_file_damaged
+from daibiao.ops.rescue_server import offer_rescue
+from daibiao.ops.rescues import DamagedDatabase
+answers = []
+def visit(address):
+    url = urlsplit(address)
+    for method, path in (("GET", url.path), ("POST", "/"), ("POST", url.path), ("POST", url.path)):
+        with closing(HTTPConnection(url.netloc)) as browser:
+            browser.request(method, path)
+            answer = browser.getresponse()
+            answers.append((answer.status, is_file_damaged(), answer.read().decode()))
+assert offer_rescue(visit, DamagedDatabase(nullcontext, lambda: "/"))
+print(json.dumps(answers))
 """
 
 
@@ -139,3 +158,14 @@ def test_every_row_is_either_read_or_in_a_gap(tmp_path: Path, spacing: int) -> N
         read = [row[0] for row in scan]
     assert read == [key for key in keys if not scan.is_in_gap(key)]
     assert len(keys) - len(read) == 3 * 10  # a page holds ten
+
+
+def test_the_rescue_page_repairs_once_and_only_at_its_secret_address(office: Installation) -> None:
+    damage(office, "matters_opinion", leaf=-1)
+    statuses, is_damaged, pages = zip(*json.loads(run_python(office, RESCUE)), strict=True)
+    assert statuses == (200, 404, 200, 200)
+    assert is_damaged == (True, True, False, False)
+    assert pages[2] == pages[3]
+    (lost_list,) = office.data.glob(f"damaged-*/{LOST_LIST}")
+    assert "备份以后第" in lost_list.read_text(encoding="utf-8-sig")
+    assert "备份以后第" in pages[2]
