@@ -210,7 +210,7 @@ def test_the_icon_obeys_the_saved_port(office: Installation, page: Page) -> None
     desk.log_in("maxiaoyun")
     desk.open("/settings/network/")
     page.get_by_label("端口").fill(port := free_port())
-    desk.submit("保存")
+    desk.submit("保存", exact=True)
     desk.reads("还差一步")
     office.run("open", "--stop")
     with socket.create_server(("127.0.0.1", int(port))):
