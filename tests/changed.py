@@ -11,6 +11,7 @@ import subprocess
 import time
 from collections.abc import Iterable, Iterator
 from functools import cache
+from itertools import chain, zip_longest
 from pathlib import Path
 
 import pytest
@@ -19,7 +20,7 @@ from tests.support.heavy_tests import is_heavy
 
 PROJECT = Path(__file__).parents[1]
 FOLDERS = ("daibiao", "tests")
-MAX_FILES = 15  # beside the changed ones; importing a file takes time, too
+MAX_FILES = 25  # beside the changed ones; importing a file takes time, too
 SECONDS = 40  # no further test is begun then, unless its own file has changed
 BEGAN = time.monotonic()
 FOR_ANY_CHANGE = Path("tests/test_docs.py")
@@ -42,6 +43,19 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 def pytest_runtest_setup(item: pytest.Item) -> None:
     if time.monotonic() - BEGAN > SECONDS and not _has_changed(item):
         pytest.skip(f"the {SECONDS} seconds are over")
+
+
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    """Name the files, so that a pass is not taken for more than it is."""
+    for heading, outcomes in (
+        ("ran tests of", ("passed", "failed")),
+        ("skipped tests of (see the reasons below)", ("skipped",)),
+        ("left out heavy or nightly tests of", ("deselected",)),
+    ):
+        tests = (test for outcome in outcomes for test in terminalreporter.stats.get(outcome, ()))
+        if files := dict.fromkeys(test.nodeid.partition("::")[0] for test in tests):
+            terminalreporter.section(heading)
+            terminalreporter.line("\n".join(files))
 
 
 def _has_changed(item: pytest.Item) -> bool:
@@ -89,9 +103,17 @@ def _tests_near(path: Path, sources: dict[Path, str]) -> Iterator[Path]:
     if path.suffix == ".py":
         yield from filter(_is_test, users)
         yield from beside
-    for user in users:
-        yield from _tests_beside(user, sources)
+    # The users take turns, or the first large package among them would use up the time.
+    users.sort(key=lambda user: path.parent.name not in user.parts)
+    turns = zip_longest(*(_own_tests_first(user, sources) for user in users))
+    yield from filter(None, chain.from_iterable(turns))
     yield from beside
+
+
+def _own_tests_first(path: Path, sources: dict[Path, str]) -> list[Path]:
+    """Return the tests beside a file, first those named after it or its folder."""
+    names = (f"test_{path.stem}", f"test_{path.parent.name}")
+    return sorted(_tests_beside(path, sources), key=lambda test: test.stem not in names)
 
 
 def _users_of(path: Path, sources: dict[Path, str]) -> list[Path]:

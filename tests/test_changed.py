@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.changed import FOR_ANY_CHANGE, changed_files, nearest_tests
+from tests.changed import FOR_ANY_CHANGE, MAX_FILES, changed_files, nearest_tests
 
 FILES = {
     "daibiao/lib/dates.py": "",
@@ -37,6 +37,18 @@ def test_the_nearest_tests_come_first(tmp_path: Path, edited: str, expected: lis
         (tmp_path / name).write_text(text)
     found = nearest_tests(tmp_path, [Path(edited)])
     assert [path.stem for path in found] == [*expected, FOR_ANY_CHANGE.stem]
+
+
+def test_a_large_package_does_not_crowd_out_the_other_users(tmp_path: Path) -> None:
+    crowd = [f"ops/tests/test_{number}.py" for number in range(MAX_FILES)]
+    wanted = ["web/binder/tests/test_binder.py", "ops/tests/test_volume.py"]
+    users = ["ops/volume.py", "web/binder/views.py"]
+    for name in (*crowd, *wanted, *users):
+        file = tmp_path / "daibiao" / name
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text("import daibiao.binder.queries" if name in users else "")
+    found = nearest_tests(tmp_path, [Path("daibiao/binder/queries.py")])
+    assert found[:2] == [Path("daibiao", name) for name in wanted]
 
 
 def test_edited_new_and_removed_files_count(
