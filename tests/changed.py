@@ -9,6 +9,7 @@ import os
 import re
 import subprocess
 import time
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cache
 from itertools import chain, zip_longest
@@ -24,6 +25,7 @@ MAX_FILES = 25  # beside the changed ones; importing a file takes time, too
 SECONDS = 40  # no further test is begun then, unless its own file has changed
 BEGAN = time.monotonic()
 FOR_ANY_CHANGE = Path("tests/test_docs.py")
+TestsByFolder = dict[Path, list[Path]]
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -83,21 +85,24 @@ def nearest_tests(project: Path, changed: Iterable[Path]) -> list[Path]:
         for path in sorted((project / folder).rglob("*.py"))
         if "node_modules" not in path.parts
     }
+    by_folder = defaultdict(list)
+    for test in filter(_is_test, sources):
+        by_folder[test.parent].append(test)
     edited_tests, ranks = [], {}
     for path in changed:
         if _is_test(path) and path in sources:
             edited_tests.append(path)
         elif path.parts[0] in FOLDERS:
-            for rank, test in enumerate(dict.fromkeys(_tests_near(path, sources))):
+            for rank, test in enumerate(dict.fromkeys(_tests_near(path, sources, by_folder))):
                 ranks[test] = min(rank, ranks.get(test, rank))
     nearest = sorted(ranks, key=ranks.__getitem__)[:MAX_FILES]
     return list(dict.fromkeys([*edited_tests, *nearest, FOR_ANY_CHANGE]))
 
 
-def _tests_near(path: Path, sources: dict[Path, str]) -> Iterator[Path]:
+def _tests_near(path: Path, sources: dict[Path, str], by_folder: TestsByFolder) -> Iterator[Path]:
     """Yield the tests that bear its name or use it, those beside it, then those of its users."""
     users = _users_of(path, sources)
-    beside = _tests_beside(path, sources)
+    beside = _tests_beside(path, by_folder)
     yield from (test for test in beside if test.stem == f"test_{path.stem}")
     yield from (test for test in beside if test in users)
     if path.suffix == ".py":
@@ -105,15 +110,15 @@ def _tests_near(path: Path, sources: dict[Path, str]) -> Iterator[Path]:
         yield from beside
     # The users take turns, or the first large package among them would use up the time.
     users.sort(key=lambda user: path.parent.name not in user.parts)
-    turns = zip_longest(*(_own_tests_first(user, sources) for user in users))
+    turns = zip_longest(*(_own_tests_first(user, by_folder) for user in users))
     yield from filter(None, chain.from_iterable(turns))
     yield from beside
 
 
-def _own_tests_first(path: Path, sources: dict[Path, str]) -> list[Path]:
+def _own_tests_first(path: Path, by_folder: TestsByFolder) -> list[Path]:
     """Return the tests beside a file, first those named after it or its folder."""
     names = (f"test_{path.stem}", f"test_{path.parent.name}")
-    return sorted(_tests_beside(path, sources), key=lambda test: test.stem not in names)
+    return sorted(_tests_beside(path, by_folder), key=lambda test: test.stem not in names)
 
 
 def _users_of(path: Path, sources: dict[Path, str]) -> list[Path]:
@@ -129,11 +134,10 @@ def _users_of(path: Path, sources: dict[Path, str]) -> list[Path]:
     return [user for user, text in sources.items() if name in text and imported.search(text)]
 
 
-def _tests_beside(path: Path, sources: dict[Path, str]) -> list[Path]:
+def _tests_beside(path: Path, by_folder: TestsByFolder) -> list[Path]:
     """Return the tests of the nearest folder above the file that has any."""
     for folder in path.parents[:-1]:
-        wanted = folder / "tests"
-        if found := [test for test in sources if test.parent == wanted and _is_test(test)]:
+        if found := by_folder.get(folder / "tests"):
             return found
     return []
 
