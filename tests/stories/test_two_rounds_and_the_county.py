@@ -3,23 +3,25 @@
 from __future__ import annotations
 
 import pytest
+from django.utils import timezone
 from playwright.sync_api import Browser, expect
 
+from daibiao.households.actions import unlink_household
+from daibiao.households.queries import vacated_pairings
 from daibiao.people.models import DeputyDoor
 from tests.stories.conftest import Desk
 from tests.stories.suggestion_roles import RoleBrowsers, follow
+from tests.support.builders import OPERATOR
 
 OPINION_TEXT = "县道过村的桥栏杆断了"
 
 
-def pick_up(hands: RoleBrowsers, login: str, *, may_scroll: bool = False) -> Desk:
-    """Log in and follow the matter's link, which must be in view unless they `may_scroll`."""
+def pick_up(hands: RoleBrowsers, login: str) -> Desk:
+    """Log in and follow the matter's link, which must be in view without scrolling."""
     if earlier := hands.known.pop(login, None):
         earlier.page.context.close()
     desk = hands.of(login)
     link = desk.page.get_by_role("link", name=OPINION_TEXT).first
-    if may_scroll:
-        link.scroll_into_view_if_needed()
     expect(link).to_be_in_viewport()
     assert not desk.is_wider_than_the_window()
     with desk.page.expect_navigation(wait_until="domcontentloaded"):
@@ -32,14 +34,17 @@ def test_a_letter_goes_through_two_rounds_and_the_county(desk: Desk, browser: Br
     hands, villager = RoleBrowsers(browser, desk.address), desk.page
     villager.set_viewport_size({"width": 390, "height": 844})
     code = DeputyDoor.objects.get(person__name="王建国", person__township__code="qingshan")
+    # The demo's households without a deputy are due today, and so would come before the letter.
+    today = timezone.localdate()
+    for pairing in vacated_pairings(code.person.township, today):
+        unlink_household(pairing=pairing, on=today, by=OPERATOR)
     desk.open(f"/d/{code.token}/")
     follow(desk, "有话要说")
     villager.get_by_label("什么事").fill(OPINION_TEXT)
     desk.submit("送出")
 
     pick_up(hands, "wangjianguo").submit("转交镇人大")
-    # The demo gives the clerk four matters that are due no later, and they fill a phone.
-    pick_up(hands, "maxiaoyun", may_scroll=True).reads("下一步：定处理方式")
+    pick_up(hands, "maxiaoyun").reads("下一步：定处理方式")
     chair = pick_up(hands, "zhuxi")
     expect(chair.page.get_by_role("link", name="上报县级")).to_be_in_viewport()
     follow(chair, "上报县级")
