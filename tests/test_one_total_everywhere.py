@@ -27,7 +27,9 @@ from daibiao.reports.facts.store import Facts
 from daibiao.reports.figure_answers import count_values
 from daibiao.reports.material import state_facts
 from daibiao.reports.periods import first_half
-from daibiao.reports.queries import wanted
+from daibiao.reports.queries import review_of, wanted
+from daibiao.reports.signing.caveats import caveats_of
+from daibiao.reports.tests.drafting import drafted
 from daibiao.rollup.county_table import build_county_table
 from daibiao.rollup.submission_content import collect_figures
 from daibiao.rollup.submission_file import SubmittedFigure
@@ -155,6 +157,15 @@ def test_the_material_of_nine_months_leaves_the_years_total(town: Township, clie
     assert f'name="{CONFIRMED}"' not in client.get(page).text
     assert client.post(page, {"event.inspections": "5月视察了水厂"}).status_code == 302
     assert totals_of(town, YEAR, FIGURES)[CONFIRMED].value == 21
+
+
+@pytest.mark.parametrize(
+    "period", [YEAR, Period(YEAR.first, date(2025, 11, 30)), Period(date(2025, 3, 20), YEAR.last)]
+)
+def test_the_signer_is_told_of_a_total_of_other_days(town: Township, period: Period) -> None:
+    report = drafted(town, period=period)
+    messages = [caveat.message for caveat in caveats_of(report, review_of(report))]
+    assert any("21件是全年的总数" in message for message in messages) == (period != YEAR)
 
 
 def test_the_poster_prints_a_total_only_once_it_is_confirmed(town: Township) -> None:

@@ -34,7 +34,7 @@ class KnownTotals:
         self._confirmed: dict[tuple[int, str], Number] = {}
         self._short_sources: set[tuple[int, Source]] = set()
         self._towns_by_register: dict[str, set[int]] = {}
-        if stated := [*_stated_totals(towns, period)]:
+        if stated := [*stated_totals(towns, period)]:
             counts = count_each(towns, period, [BY_CODE[fact.code] for fact in stated])
             for fact in stated:
                 self._add_statement(fact, counts[fact.township_id][fact.code])
@@ -93,7 +93,7 @@ def confirmed_in(totals: Counts) -> Counts:
     return {code: total for code, total in totals.items() if total.basis is Basis.CONFIRMED}
 
 
-def _stated_totals(towns: QuerySet[Township], period: Period) -> Iterator[StatedFact]:
+def stated_totals(towns: QuerySet[Township], period: Period) -> Iterator[StatedFact]:
     """Yield what was stated for the whole period: a year's total is not that of nine months."""
     year = period.book_year
     is_half_year = period == first_half(year)

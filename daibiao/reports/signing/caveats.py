@@ -9,6 +9,7 @@ from dataclasses import dataclass
 
 from daibiao.catalogue import REGISTERS
 from daibiao.exchange.kinds.unwritten import OPEN, LeftBook
+from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import figure_of, require_figure
 from daibiao.prose.segmentation import SENTENCE
 from daibiao.reports.drafts.draft import Draft
@@ -17,6 +18,7 @@ from daibiao.reports.drafts.review import Review
 from daibiao.reports.facts.kinds import KINDS
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts, detail_of, valid_citation
+from daibiao.reports.known_totals import stated_totals
 from daibiao.reports.models import Report
 from daibiao.reports.stories.hints import HintKind
 from daibiao.reports.values import format_number
@@ -64,6 +66,7 @@ def caveats_of(report: Report, review: Review) -> list[Caveat]:
         *([residents] if residents else []),
         *_unwritten_rows(review.draft, scope),
         *_implausible_figures(review.draft, facts),
+        *_totals_of_another_period(facts),
         *_possible_names(review, facts),
         *comments,
     ]
@@ -99,6 +102,23 @@ def _unwritten_rows(draft: Draft, scope: Scope) -> Iterator[Caveat]:
             yield Caveat(message, sentences, is_about_import=True)
     if not scope.register_slug and (sheets := sum(len(w.sheets) for w in workbooks)):
         yield Caveat(f"导入的文件里还有{sheets}张表没有读入，数字可能少了", is_about_import=True)
+
+
+def _totals_of_another_period(facts: Facts) -> Iterator[Caveat]:
+    """A paper takes the totals of nearly its period; only a person knows whether they hold."""
+    taken = [fact for code, fact in facts.stated.items() if code in BY_CODE]
+    if not taken:
+        return
+    scope = facts.scope
+    exact = set(stated_totals(scope.towns, scope.period))
+    listed = "、".join(
+        f"{BY_CODE[fact.code].name}{fact.value}{BY_CODE[fact.code].unit}"
+        for fact in taken
+        if fact not in exact
+    )
+    if listed:
+        whole = "上半年" if scope.is_half_year else "全年"
+        yield Caveat(f"填报的{listed}是{whole}的总数，本报告的期间与{whole}不同，请核对是否适用")
 
 
 def _possible_names(review: Review, facts: Facts) -> Iterator[Caveat]:
