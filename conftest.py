@@ -5,7 +5,7 @@ from __future__ import annotations
 import gc
 import os
 from collections.abc import Iterator
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager
 from dataclasses import replace
 from functools import cache, partial
 from pathlib import Path
@@ -21,11 +21,12 @@ from django.test import TransactionTestCase, override_settings
 from django.test.utils import setup_databases, teardown_databases
 from pytest_django import DjangoDbBlocker
 
-from daibiao.registers.wordtable import make
+from daibiao.registers import wordtable
 from tests.support.direct_writes import clear_caches, watch_writes
 
-# Examples of each property by profile: (for every change, at night). A "slow" one takes seconds.
-EXAMPLES = {"pure": (50, 300), "database": (4, 60), "slow": (4, 12)}
+# Examples of each property by profile: (for every change, at night). A "slow" one takes seconds,
+# and a "long" one, a walk of many steps, ten or more.
+EXAMPLES = {"pure": (50, 300), "database": (4, 60), "slow": (4, 12), "long": (2, 12)}
 
 
 def pytest_configure() -> None:
@@ -136,12 +137,12 @@ def django_db_setup(
         return
     with django_db_blocker.unblock():
         made = setup_databases(verbosity=0, interactive=False)
-        make(connection)
+        wordtable.make(connection)
         call_command("migrate", fake=True, interactive=False, verbosity=0)
         if connection.vendor == "sqlite":
             databases.store_in_cache(databases.EMPTY, str(connection.settings_dict["NAME"]))
     mine = str(connection.settings_dict["NAME"])
-    with reset_by_copying(mine) if connection.vendor == "sqlite" else nullcontext():
+    with reset_by_copying(mine) if connection.vendor == "sqlite" else reset_with_the_index():
         yield
     with django_db_blocker.unblock():
         if connection.vendor == "postgresql":
@@ -156,6 +157,17 @@ def reset_by_copying(name: str) -> AbstractContextManager[object]:
     databases.copy(name, f"{name}-empty")
     empty = partial(databases.restore_from, f"{name}-empty")
     return patch.object(TransactionTestCase, "_fixture_teardown", lambda _: empty())
+
+
+def reset_with_the_index() -> AbstractContextManager[object]:
+    """Empty the search index after a committing test: it has no model, so a flush leaves it."""
+    flush = TransactionTestCase._fixture_teardown  # noqa: SLF001
+
+    def flush_everything(case: TransactionTestCase) -> None:
+        flush(case)
+        wordtable.empty(connections["default"])
+
+    return patch.object(TransactionTestCase, "_fixture_teardown", flush_everything)
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -20,7 +20,7 @@ from tests.stories.page_walk import REFUSED, measure_layout, visit
 from tests.stories.pages import pages
 from tests.support.winter import seat_demo_deputies
 
-PARTS = 3
+PARTS = 6  # CI looks at one, the night at all
 
 
 @pytest.mark.parametrize("part", range(PARTS))

@@ -14,7 +14,7 @@ from daibiao.exchange.actions import ImportRequest
 from tests.support import towns, truth
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite")]
-OFFICES_A_RUN = 6  # each takes ten seconds
+OFFICES_A_RUN = 3  # each takes ten seconds
 OFFICES = (
     "banan", "chahuaqing", "chaqing", "chunxi", "dingao", "duanshupao", "fengmuao", "gudang",
     "huaibo", "huaixian", "huapidian", "jianquangou", "jinyuan", "liao", "maiduoying", "mayingqing",

@@ -184,5 +184,5 @@ class Corrections(RuleBasedStateMachine):
 @pytest.mark.longer_at_night
 def test_correcting_equals_entering_rightly() -> None:
     run_state_machine_as_test(
-        Corrections, settings=settings(settings.get_profile("slow"), stateful_step_count=8)
+        Corrections, settings=settings(settings.get_profile("long"), stateful_step_count=8)
     )

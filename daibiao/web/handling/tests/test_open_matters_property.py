@@ -231,7 +231,7 @@ class Handling(RuleBasedStateMachine):
 def test_open_matter_is_always_on_its_holders_list(book: str) -> None:
     roles, compared = Roles(), set[tuple[str, ...]]()
     limits = settings(
-        settings.get_profile("slow"),
+        settings.get_profile("long"),
         phases=[Phase.generate],
         stateful_step_count=15,
     )
