@@ -27,6 +27,12 @@ from tests.support.query_budget import BUDGET, GROWING, count_queries
 pytestmark = pytest.mark.django_db
 
 
+@pytest.fixture(autouse=True)
+def whole_tables(monkeypatch: pytest.MonkeyPatch) -> None:
+    """High keys are counted in ranges, and PostgreSQL's keys go on from the tests before."""
+    monkeypatch.setattr("daibiao.figures.count_cache.MIN_RANGE_ROWS", 10**9)
+
+
 def test_a_page_takes_as_many_queries_at_a_thousand_rows_as_at_ten() -> None:
     town = a_township()
     client = Client()
