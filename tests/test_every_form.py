@@ -18,7 +18,7 @@ from tests.support.form_checks import FormChecks, is_written_once, survives_logi
 from tests.support.form_walk import find_forms, rolled_back
 from tests.support.forms import PageForm, log_in
 from tests.support.office import INSIDE, TwoTowns
-from tests.support.permission_walk import ADDRESSES, example, who_may
+from tests.support.permission_walk import ADDRESSES, example, who_may, without_template_contexts
 
 pytestmark = pytest.mark.django_db
 
@@ -43,6 +43,7 @@ def logged_in(login: str) -> Client:
     return client
 
 
+@without_template_contexts()
 def test_every_route_withstands_repeats_stale_pages_and_expired_logins() -> None:
     office, checks = TwoTowns(), FormChecks()
     logins = {role: office.user(role).username for role in INSIDE}

@@ -27,6 +27,7 @@ from tests.support.permission_walk import (
     cached_users,
     client_of,
     example,
+    without_template_contexts,
     written,
 )
 
@@ -77,6 +78,7 @@ def test_the_table_names_addresses_that_exist() -> None:
 
 @pytest.mark.parametrize("address", GUARDED)
 @pytest.mark.longer_at_night
+@without_template_contexts()
 def test_each_role_gets_the_access_in_the_route_table(
     address: str, office: TwoTowns, pytestconfig: pytest.Config
 ) -> None:

@@ -9,7 +9,6 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
-from unittest.mock import patch
 
 import pytest
 from django.db import connection
@@ -19,7 +18,7 @@ from daibiao.ops.backup.create import create_backup
 from daibiao.registers.town_texts import find_rows
 from tests.support.file_texts import text_of
 from tests.support.leak_walk import ROLES, LeakWalk
-from tests.support.permission_walk import cached_users
+from tests.support.permission_walk import cached_users, without_template_contexts
 from tests.support.planted_data import PlantedTown
 from tests.support.travelling_words import LABELS, TravellingWords
 
@@ -64,10 +63,6 @@ REACHED = {
 }
 
 
-def _ignore(*_: object, **__: object) -> None:
-    pass
-
-
 @pytest.fixture
 def planted(settings: Settings, tmp_path: Path) -> PlantedTown:
     settings.MEDIA_ROOT = tmp_path / "uploads"
@@ -90,8 +85,7 @@ def test_no_route_shows_a_mark_to_a_role_that_may_not_see_it(planted: PlantedTow
     # The clerk's archive is waiting; the presidium asks for it, and then makes one of its own.
     for address in ("handover/pack/file/", "handover/pack/", "handover/pack/file/"):
         walk.visit("presidium", address)
-    # The test client would copy the context of every template, which nothing here reads.
-    with cached_users({}), patch("django.test.client.store_rendered_templates", _ignore):
+    with cached_users({}), without_template_contexts():
         for role in ROLES:
             walk.visit_all(role)
     allowed = {(role, mark.label) for mark in planted.marks for role in ("clerk", *mark.seen_by)}
@@ -124,7 +118,7 @@ def test_not_even_the_clerk_finds_those_who_were_erased(
     texts = [planted.text_of(label) for label in erased]
     assert [*find_rows(planted.town.pk, lambda text: any(t in text for t in texts))] == []
     walk = LeakWalk(planted)
-    with cached_users({}), patch("django.test.client.store_rendered_templates", _ignore):
+    with cached_users({}), without_template_contexts():
         walk.visit_all("clerk")
     assert walk.found["clerk", "pasted: illness"]
     assert [(label, *found) for label in erased if (found := walk.found["clerk", label])] == []

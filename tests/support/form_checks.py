@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from html import unescape
 from typing import Any
 
 from django.test import Client
 
 from daibiao.web.form_safety.restoring import INPUT_RESTORED
+from daibiao.web.form_safety.tickets import TICKET_FIELD, new_ticket
 from tests.permissions.interfaces import OPEN
 from tests.support.form_walk import FoundForm, plausible_input, rolled_back, text_boxes
 from tests.support.forms import PageForm, forms_in, send_after_expiry
@@ -36,7 +37,7 @@ class FormChecks:
         self.checked.add(found.identity)
         self.record("twice", client, found.route, is_written_once, form, plausible_input(form))
         for name in text_boxes(form)[:BOXES_TRIED]:
-            self.record("stale", client, found.route, keeps_newer_work, found, name)
+            self.record("stale", client, found.route, keeps_newer_work, found, form, name)
         if text_boxes(form) and found.route not in OPEN:  # those need no login
             self.restored_routes.add(found.route)
             self.record("expired", client, found.route, returns_after_login, login, form)
@@ -64,21 +65,24 @@ def is_written_once(client: Client, form: PageForm, filled: dict[str, Any]) -> b
     return True
 
 
-def keeps_newer_work(client: Client, found: FoundForm, name: str) -> bool:
+def in_another_tab(form: PageForm) -> PageForm:
+    """Return the form as a second load of its unchanged page gives it: only the ticket differs."""
+    ticket = {TICKET_FIELD: [new_ticket()]} if TICKET_FIELD in form.values else {}
+    return replace(form, values=form.values | ticket)
+
+
+def keeps_newer_work(client: Client, found: FoundForm, form: PageForm, name: str) -> bool:
     """Save a new text in the box; if it is stored there, send an older form over it."""
 
     def stored() -> str | None:
         form = found.open(client)
         return form.value(name) if form else None
 
-    stale, newer = found.open(client), found.open(client)
-    assert stale is not None
-    assert newer is not None
+    stale, newer = in_another_tab(form), in_another_tab(form)
     newer.send(client, **plausible_input(newer) | {name: FIRST})
-    if stored() != FIRST:
-        return False
     current = found.open(client)
-    assert current is not None
+    if current is None or current.value(name) != FIRST:
+        return False
     filled = {key: value for key, value in plausible_input(stale).items() if not current.value(key)}
     answer = stale.send(client, **filled | {name: SECOND})
     assert answer.status_code == 409, f"{name}: no conflict but {answer.status_code}"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from copy import copy
 from typing import Any
 from unittest.mock import patch
@@ -153,6 +153,13 @@ class Walk:
 def skip_rendering() -> AbstractContextManager[object]:
     """Where the status is asked for alone no page is filled in: that is most of the time."""
     return patch.object(Template, "render", lambda *_, **__: "")
+
+
+@contextmanager
+def without_template_contexts() -> Iterator[None]:
+    """Spare a walk over many pages the test client's copy of each template's context."""
+    with patch("django.test.client.store_rendered_templates", lambda *_, **__: None):
+        yield
 
 
 def cached_users(known: dict[str | None, User | AnonymousUser]) -> AbstractContextManager[object]:
